@@ -6,7 +6,7 @@
  * each response and notes its time. Warm-up requests are not counted. With `--peers`, other systems are measured in
  * turns (`peers/contest.ts`).
  */
-import type { Consistency } from "../src/lib/ports/client-listener.ts";
+import type { Consistency } from "../src/lib/raft/ports/client-listener.ts";
 import type { Bench, BenchRun } from "./bench.ts";
 import { allMeasures, contest, countOf, type Pressure, pressures, titleOf, warmUp } from "./peers/contest.ts";
 import { type BenchOperation, driveSteadily } from "./peers/load.ts";

@@ -8,10 +8,10 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createRequester, type Requester } from "../src/lib/client/requester.ts";
-import { TRAILING_ENTRIES } from "../src/lib/core/state.ts";
 import { encodeCommand } from "../src/lib/kv/format.ts";
 import { connectNats } from "../src/lib/nats/connection.ts";
 import { proposals } from "../src/lib/nats/subjects.ts";
+import { TRAILING_ENTRIES } from "../src/lib/raft/core/state.ts";
 import { SNAPSHOT_NAME } from "../src/lib/storage/snapshots.ts";
 import { createClientCodec } from "../src/lib/wire/client-codec.ts";
 import { sizeOf } from "./arguments.ts";

@@ -6,7 +6,7 @@ import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { type BrokerHandle, openBroker } from "../src/lab/cluster/broker-handle.ts";
-import { DEFAULT_TIMING } from "../src/lib/core/types.ts";
+import { DEFAULT_TIMING } from "../src/lib/raft/core/types.ts";
 import { type KnownLeader, type Moment, type NextLeader, pause, type TrialCluster } from "./harness.ts";
 import { type OwnNodeMessage, type OwnNodeOptions, type OwnNodeReport, sharedMs } from "./own-node.ts";
 import { Scratch } from "./peers/scratch.ts";

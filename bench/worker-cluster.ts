@@ -6,8 +6,8 @@ import { type NatsServer, startNatsServer } from "../src/lab/broker/nats-server.
 import { type Cluster, startChecked } from "../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../src/lab/cluster/events.ts";
 import { checkOptions } from "../src/lab/cluster/options.ts";
-import type { Timing } from "../src/lib/core/types.ts";
-import type { HintSources } from "../src/lib/ports/transport.ts";
+import type { Timing } from "../src/lib/raft/core/types.ts";
+import type { HintSources } from "../src/lib/raft/ports/transport.ts";
 import { CLUSTER, type KnownLeader, type Moment, type NextLeader, pause, type TrialCluster } from "./harness.ts";
 
 const POLL_MS = 20;

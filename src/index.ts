@@ -60,13 +60,8 @@ export type {
 } from "./lib/coordination/transactions.ts";
 export type { KvChange, WatchBatch, WatchOptions } from "./lib/coordination/watch.ts";
 export type { Grant } from "./lib/coordination/work.ts";
-export type { Cause, RoleName } from "./lib/core/effect.ts";
-export type { MemberChange } from "./lib/core/event.ts";
-export { DEFAULT_TIMING, type Member, type NodeId, type Term, type Timing } from "./lib/core/types.ts";
 export type { Why, WhyCause, WhyEvidence } from "./lib/diagnostics/leader-change/explain.ts";
 export type { ThreadLoad } from "./lib/diagnostics/leader-change/observation.ts";
-export type { StateHash } from "./lib/driver/apply/state-hash.ts";
-export type { NodeReport } from "./lib/driver/report.ts";
 export { type ErrorCode, type ErrorValues, GraftError, isGraftError } from "./lib/errors.ts";
 export {
   type CasOutcome,
@@ -96,15 +91,20 @@ export type { OperatorOptions } from "./lib/operator/channel.ts";
 export type { ClusterState, ClusterStatus, MemberStatus } from "./lib/operator/cluster-status.ts";
 export type { Alarm, NodeStatus, NotReadyReason, StoreUsage } from "./lib/operator/node-status.ts";
 export { clusterStatus } from "./lib/operator/status.ts";
-export type { Consistency } from "./lib/ports/client-listener.ts";
-export type { FormationWait } from "./lib/ports/formation.ts";
-export type { MemberReport, MembersReport } from "./lib/ports/members.ts";
-export type { MemoryReading, MemoryUsage } from "./lib/ports/memory.ts";
-export type { NatsAccess, NatsSecurity, NatsTls } from "./lib/ports/nats.ts";
-export type { NatsClientConnection } from "./lib/ports/nats-connection.ts";
-export type { StateMachine, StateMachineFactory } from "./lib/ports/state-machine.ts";
 export { createProbes, type ProbeRequest, type ProbeResponse, type Probes } from "./lib/probes/probes.ts";
 export type { Health } from "./lib/probes/sample.ts";
+export type { Cause, RoleName } from "./lib/raft/core/effect.ts";
+export type { MemberChange } from "./lib/raft/core/event.ts";
+export { DEFAULT_TIMING, type Member, type NodeId, type Term, type Timing } from "./lib/raft/core/types.ts";
+export type { StateHash } from "./lib/raft/driver/apply/state-hash.ts";
+export type { NodeReport } from "./lib/raft/driver/report.ts";
+export type { Consistency } from "./lib/raft/ports/client-listener.ts";
+export type { FormationWait } from "./lib/raft/ports/formation.ts";
+export type { MemberReport, MembersReport } from "./lib/raft/ports/members.ts";
+export type { MemoryReading, MemoryUsage } from "./lib/raft/ports/memory.ts";
+export type { NatsAccess, NatsSecurity, NatsTls } from "./lib/raft/ports/nats.ts";
+export type { NatsClientConnection } from "./lib/raft/ports/nats-connection.ts";
+export type { StateMachine, StateMachineFactory } from "./lib/raft/ports/state-machine.ts";
 export type { StoreLimits } from "./lib/store/limits.ts";
 
 /**

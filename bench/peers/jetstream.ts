@@ -8,7 +8,7 @@
  */
 import { type NatsServer, startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { connectNats } from "../../src/lib/nats/connection.ts";
-import type { NatsLink } from "../../src/lib/ports/nats-link.ts";
+import type { NatsLink } from "../../src/lib/raft/ports/nats-link.ts";
 import { openLinks } from "./over-nats.ts";
 import {
   type Done,

@@ -10,7 +10,7 @@ import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { openBroker } from "../../src/lab/cluster/broker-handle.ts";
 import { createRequester, type Requester } from "../../src/lib/client/requester.ts";
 import { WORKER_LIMITS } from "../../src/lib/node/worker/worker-file.ts";
-import type { NatsLink } from "../../src/lib/ports/nats-link.ts";
+import type { NatsLink } from "../../src/lib/raft/ports/nats-link.ts";
 import { createClientCodec } from "../../src/lib/wire/client-codec.ts";
 import type { BenchBroker } from "../arguments.ts";
 import { BENCH_PROGRAM } from "../program.ts";

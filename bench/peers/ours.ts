@@ -9,8 +9,8 @@ import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
 import { createRequester, type Requester } from "../../src/lib/client/requester.ts";
 import { encodeQuery } from "../../src/lib/kv/format.ts";
 import { proposals, reads } from "../../src/lib/nats/subjects.ts";
-import type { Consistency } from "../../src/lib/ports/client-listener.ts";
-import type { NatsLink } from "../../src/lib/ports/nats-link.ts";
+import type { Consistency } from "../../src/lib/raft/ports/client-listener.ts";
+import type { NatsLink } from "../../src/lib/raft/ports/nats-link.ts";
 import { createClientCodec } from "../../src/lib/wire/client-codec.ts";
 import { openLinks, preparedPuts } from "./over-nats.ts";
 import {

@@ -1,7 +1,7 @@
 /** Helpers for the peers that are accessed over NATS. */
 import { encodeCommand } from "../../src/lib/kv/format.ts";
 import { connectNats } from "../../src/lib/nats/connection.ts";
-import type { NatsLink } from "../../src/lib/ports/nats-link.ts";
+import type { NatsLink } from "../../src/lib/raft/ports/nats-link.ts";
 import { createClientCodec } from "../../src/lib/wire/client-codec.ts";
 import { filledValue, keyName, prepared } from "./peer.ts";
 

@@ -5,9 +5,9 @@ import { ProcessCluster } from "../../bench/process-cluster.ts";
 import { untilTaken } from "../../bench/transfer.ts";
 import { WorkerCluster } from "../../bench/worker-cluster.ts";
 import { longestGap, type WritingClient } from "../../bench/writing-client.ts";
-import type { Message } from "../../src/lib/core/message.ts";
 import type { RecordedStep } from "../../src/lib/diagnostics/recorder/recording.ts";
 import { type ErrorCode, GraftError } from "../../src/lib/errors.ts";
+import type { Message } from "../../src/lib/raft/core/message.ts";
 
 describe("the longest wait of a client", () => {
   test("is the longest gap between two responses that ends after the fault, even if it began before", () => {

@@ -7,7 +7,7 @@ import type { ChaosReport } from "../../src/lab/chaos/report.ts";
 import type { ClusterOptions } from "../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
 import type { RunningCluster, RunningClusterNode } from "../../src/lab/console/running-cluster.ts";
-import type { NodeReport } from "../../src/lib/driver/report.ts";
+import type { NodeReport } from "../../src/lib/raft/driver/report.ts";
 
 export class FakeStream extends EventEmitter implements OutputStream {
   text = "";

@@ -11,7 +11,7 @@ import { type NatsServer, startNatsServer } from "../../src/lab/broker/nats-serv
 import { type GraftError, isGraftError } from "../../src/lib/errors.ts";
 import { connectNats, type NatsLink } from "../../src/lib/nats/connection.ts";
 import { startNode } from "../../src/lib/node/start-node.ts";
-import type { NatsSecurity } from "../../src/lib/ports/nats.ts";
+import type { NatsSecurity } from "../../src/lib/raft/ports/nats.ts";
 import { newNkeyUser, Operator } from "./accounts.ts";
 import { Authority, opensslMissing, type Signed } from "./certificates.ts";
 import { REAL_SERVERS } from "./servers.ts";

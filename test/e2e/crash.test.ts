@@ -7,8 +7,8 @@
 import { expect, onTestFinished, test } from "vitest";
 import { startCluster } from "../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
-import type { NodeId, Term } from "../../src/lib/core/types.ts";
-import type { NodeReport } from "../../src/lib/driver/report.ts";
+import type { NodeId, Term } from "../../src/lib/raft/core/types.ts";
+import type { NodeReport } from "../../src/lib/raft/driver/report.ts";
 import { repeats } from "../support/repeats.ts";
 
 const CRASHES = repeats(10, 50);

@@ -17,7 +17,7 @@ import { decodeResult, encodeCommand, encodeQuery } from "../../src/lib/kv/forma
 import { type NodeEngine, RaftNode } from "../../src/lib/node/raft-node.ts";
 import { type ElectedNode, startNode } from "../../src/lib/node/start-node.ts";
 import type { RaftNodeOptions } from "../../src/lib/node/start-raft-node.ts";
-import type { FormationWait } from "../../src/lib/ports/formation.ts";
+import type { FormationWait } from "../../src/lib/raft/ports/formation.ts";
 import { UNFINISHED_SNAPSHOT_NAME } from "../../src/lib/storage/snapshots.ts";
 import { QUICK, STEADY, testFolder } from "../support/live-cluster.ts";
 

@@ -7,9 +7,9 @@ import { failureMessage, operatingErrorMessage } from "../../src/i18n/error-mess
 import { environmentLanguage, LANGUAGES } from "../../src/i18n/language.ts";
 import { CATALOGS, createTranslator, fill, placeholdersOf, translatorFor } from "../../src/i18n/messages.ts";
 import { ZH } from "../../src/i18n/zh/commands.ts";
-import type { Cause, RoleName } from "../../src/lib/core/effect.ts";
 import { type ErrorCode, type ErrorValues, GraftError } from "../../src/lib/errors.ts";
 import { CONNECTION, natsRefused } from "../../src/lib/nats/errors.ts";
+import type { Cause, RoleName } from "../../src/lib/raft/core/effect.ts";
 
 const keys = Object.keys(EN) as (keyof typeof EN)[];
 

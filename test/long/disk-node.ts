@@ -7,20 +7,20 @@
 
 import { randomBytes } from "node:crypto";
 import { createInterface } from "node:readline";
-import { initialState } from "../../src/lib/core/state.ts";
-import { configurationOfVoters } from "../../src/lib/core/types.ts";
-import { Sessions } from "../../src/lib/driver/apply/sessions.ts";
-import { Driver } from "../../src/lib/driver/driver.ts";
 import { realClock } from "../../src/lib/platform/real-clock.ts";
-import type { ClientListener } from "../../src/lib/ports/client-listener.ts";
-import type { Logger } from "../../src/lib/ports/log.ts";
-import type { Transport } from "../../src/lib/ports/transport.ts";
+import { initialState } from "../../src/lib/raft/core/state.ts";
+import { configurationOfVoters } from "../../src/lib/raft/core/types.ts";
+import { Sessions } from "../../src/lib/raft/driver/apply/sessions.ts";
+import { Driver } from "../../src/lib/raft/driver/driver.ts";
+import type { ClientListener } from "../../src/lib/raft/ports/client-listener.ts";
+import type { Logger } from "../../src/lib/raft/ports/log.ts";
+import type { Transport } from "../../src/lib/raft/ports/transport.ts";
 import { realFileSystem } from "../../src/lib/storage/file-system.ts";
 import { openStorage } from "../../src/lib/storage/open-storage.ts";
 import { Store } from "../../src/lib/store/store.ts";
-import { noTraffic } from "../lib/driver/fake-transport.ts";
-import { idleCoordinator } from "../lib/driver/idle-coordinator.ts";
-import { JournalMachine } from "../lib/driver/journal-machine.ts";
+import { noTraffic } from "../lib/raft/driver/fake-transport.ts";
+import { idleCoordinator } from "../lib/raft/driver/idle-coordinator.ts";
+import { JournalMachine } from "../lib/raft/driver/journal-machine.ts";
 
 const print = (line: object): void => void process.stdout.write(`${JSON.stringify(line)}\n`);
 const quiet: Logger = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };

@@ -9,8 +9,8 @@ import { expect, onTestFinished, test } from "vitest";
 import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
 import { connectKv } from "../../src/lib/client/connect.ts";
-import type { NodeId, Term } from "../../src/lib/core/types.ts";
 import { isGraftError } from "../../src/lib/errors.ts";
+import type { NodeId, Term } from "../../src/lib/raft/core/types.ts";
 import { random, Writer } from "../e2e/workload.ts";
 import { repeats } from "../support/repeats.ts";
 

@@ -9,12 +9,12 @@ import { setTimeout as passed } from "node:timers/promises";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { newFormation } from "../../src/lab/cluster/formation.ts";
 import { connectKv } from "../../src/lib/client/connect.ts";
-import { DEFAULT_TIMING } from "../../src/lib/core/types.ts";
-import type { Driver } from "../../src/lib/driver/driver.ts";
-import type { Announcement } from "../../src/lib/driver/driver-deps.ts";
-import type { NodeReport } from "../../src/lib/driver/report.ts";
 import type { KvClient } from "../../src/lib/kv/client.ts";
 import { type OpenNode, openNode } from "../../src/lib/node/open-node.ts";
+import { DEFAULT_TIMING } from "../../src/lib/raft/core/types.ts";
+import type { Driver } from "../../src/lib/raft/driver/driver.ts";
+import type { Announcement } from "../../src/lib/raft/driver/driver-deps.ts";
+import type { NodeReport } from "../../src/lib/raft/driver/report.ts";
 import { REAL_SERVERS } from "../conformance/servers.ts";
 import { ServerCluster } from "./server-routes.ts";
 

@@ -13,7 +13,7 @@ import {
   type RaftNodeOptions,
 } from "../../src/index.ts";
 import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
-import { FEATURE_LEVEL_MAX } from "../../src/lib/core/types.ts";
+import { FEATURE_LEVEL_MAX } from "../../src/lib/raft/core/types.ts";
 import { testFolder } from "../support/live-cluster.ts";
 import { libraryUrl, releasedLibrary, type Version } from "./released.ts";
 

@@ -20,7 +20,7 @@ function impurities({ path, text }: Source): string[] {
 
 describe("purity of the core", () => {
   test("no file of it names a clock, randomness, a promise, or the platform", () => {
-    const core = sourcesUnder("src/lib/core");
+    const core = sourcesUnder("src/lib/raft/core");
     expect(core.length).toBeGreaterThan(10);
     expect(core.flatMap(impurities)).toEqual([]);
   });

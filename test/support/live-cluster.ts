@@ -8,8 +8,8 @@ import { type AddressInfo, createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
-import type { Timing } from "../../src/lib/core/types.ts";
 import type { NodeWorkerOptions } from "../../src/lib/node/worker/node-worker.ts";
+import type { Timing } from "../../src/lib/raft/core/types.ts";
 
 export const QUICK: Timing = {
   electionTimeoutMinMs: 150,

@@ -7,9 +7,9 @@
  */
 
 import { DISCONNECTS } from "../../src/lib/nats/subjects.ts";
-import type { Clock } from "../../src/lib/ports/clock.ts";
-import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../src/lib/ports/nats-link.ts";
-import { connectionName } from "../../src/lib/ports/nats-link.ts";
+import type { Clock } from "../../src/lib/raft/ports/clock.ts";
+import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../src/lib/raft/ports/nats-link.ts";
+import { connectionName } from "../../src/lib/raft/ports/nats-link.ts";
 import { matches } from "../../src/lib/wire/subject-pattern.ts";
 
 interface Subscription {

@@ -3,8 +3,8 @@
 import { CHAOS_LEVELS, type ChaosLevel } from "../../lab/chaos/plan.ts";
 import { BROKERS } from "../../lab/cluster/options.ts";
 import { SEED_MAX } from "../../lab/console/prompt-command.ts";
-import type { Timing } from "../../lib/core/types.ts";
 import type { NatsAccess } from "../../lib/node/options.ts";
+import type { Timing } from "../../lib/raft/core/types.ts";
 import {
   fileName,
   type GivenValues,

@@ -4,9 +4,9 @@
  */
 
 import type { Text } from "../../i18n/messages.ts";
-import { DEFAULT_TIMING, FEATURE_LEVEL_MAX } from "../../lib/core/types.ts";
 import { CLUSTER_SIZE_MAX } from "../../lib/node/options.ts";
 import { LOG_LEVELS } from "../../lib/node/worker/protocol.ts";
+import { DEFAULT_TIMING, FEATURE_LEVEL_MAX } from "../../lib/raft/core/types.ts";
 import type { OptionKind } from "./command-line.ts";
 import { NATS_FLAGS } from "./nats-flags.ts";
 

@@ -1,6 +1,6 @@
 /** The subcommands and flags of `graft-members`. */
 
-import type { MembersRequest } from "../../lib/driver/members-report.ts";
+import type { MembersRequest } from "../../lib/raft/driver/members-report.ts";
 import type { TypedCommand } from "../define-command.ts";
 import { parseName } from "./arguments.ts";
 import { type ClusterTarget, clientFlags, targetOf } from "./client-flags.ts";

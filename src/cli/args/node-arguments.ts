@@ -1,7 +1,7 @@
 /** The flags of `graft-node`, and the settings that they are parsed to. */
 
-import type { Timing } from "../../lib/core/types.ts";
 import type { NatsAccess } from "../../lib/node/options.ts";
+import type { Timing } from "../../lib/raft/core/types.ts";
 import {
   clusterNameOf,
   fileName,

@@ -1,7 +1,7 @@
 /** Parses the flags of protocol `raft` that `graft-cluster` and `graft-node` share. */
 
-import { FEATURE_LEVEL_MAX } from "../../lib/core/types.ts";
 import type { LogLevel } from "../../lib/node/worker/protocol.ts";
+import { FEATURE_LEVEL_MAX } from "../../lib/raft/core/types.ts";
 import { fileName, type GivenValues, oneOf, optional, required, wholeNumber } from "./arguments.ts";
 import { LOG_LEVELS, SNAPSHOT_EVERY_MAX, SNAPSHOT_EVERY_MIN } from "./flags.ts";
 

@@ -8,7 +8,7 @@ import { whySentence } from "../../i18n/why-sentence.ts";
 import { STATUS_ZH } from "../../i18n/zh/status.ts";
 import type { ClusterStatus, MemberStatus } from "../../lib/operator/cluster-status.ts";
 import type { Alarm } from "../../lib/operator/node-status.ts";
-import { MEMORY_ALARM_LEVEL, MEMORY_WARNING_PERCENT } from "../../lib/ports/memory.ts";
+import { MEMORY_ALARM_LEVEL, MEMORY_WARNING_PERCENT } from "../../lib/raft/ports/memory.ts";
 
 export const statusTranslator = createTranslator({ en: STATUS_EN, zh: STATUS_ZH });
 

@@ -8,7 +8,7 @@
 import { linkSignals, onAbort, pause, sharedController } from "../../lib/coordination/signals.ts";
 import { within } from "../../lib/platform/deadline.ts";
 import { realClock } from "../../lib/platform/real-clock.ts";
-import type { NatsAccess } from "../../lib/ports/nats.ts";
+import type { NatsAccess } from "../../lib/raft/ports/nats.ts";
 import { outcomeOfError } from "../scenario/client-call.ts";
 import { RecordedClient } from "../scenario/clients/recorded-client.ts";
 import { noCounts, Recorder } from "../scenario/clients/recorder.ts";

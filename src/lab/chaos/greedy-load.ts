@@ -6,7 +6,7 @@ import { connect } from "../../lib/coordination/connect.ts";
 import { abortable, linkSignals, pause } from "../../lib/coordination/signals.ts";
 import { reasonOf } from "../../lib/errors.ts";
 import { realClock } from "../../lib/platform/real-clock.ts";
-import type { NatsAccess } from "../../lib/ports/nats.ts";
+import type { NatsAccess } from "../../lib/raft/ports/nats.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import { Bystander } from "../greedy/bystander.ts";
 import {

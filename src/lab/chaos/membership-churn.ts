@@ -6,8 +6,8 @@
  * retried, at the latest in the recovery phase.
  */
 import { setTimeout as pause } from "node:timers/promises";
-import type { NodeId } from "../../lib/core/types.ts";
 import { GraftError, isGraftError } from "../../lib/errors.ts";
+import type { NodeId } from "../../lib/raft/core/types.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import { changeThroughLeader } from "../cluster/member-change.ts";
 

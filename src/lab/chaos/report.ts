@@ -1,7 +1,7 @@
 /**
  * The result of a chaos run, as plain data. The verdict "ok" means that all checkers ran to the end and found nothing.
  */
-import type { NodeId } from "../../lib/core/types.ts";
+import type { NodeId } from "../../lib/raft/core/types.ts";
 import type { WatchStats } from "../checkers/sentinel/watch.ts";
 import type { CoordinationCounts } from "../scenario/clients/recorder.ts";
 import type { ChaosLevel } from "./plan.ts";

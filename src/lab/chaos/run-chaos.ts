@@ -12,7 +12,7 @@ import { linkSignals, pause as pauseOn } from "../../lib/coordination/signals.ts
 import { GraftError, invalidOption, isGraftError } from "../../lib/errors.ts";
 import { callIsolated } from "../../lib/platform/isolated-callback.ts";
 import { realClock } from "../../lib/platform/real-clock.ts";
-import type { NatsAccess } from "../../lib/ports/nats.ts";
+import type { NatsAccess } from "../../lib/raft/ports/nats.ts";
 import { type Watch, watchCluster } from "../checkers/sentinel/watch.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { ClusterEvent } from "../cluster/events.ts";

@@ -2,7 +2,7 @@
  * A map whose keys are members. Two incarnations of one id are different members. Nested maps avoid building a key
  * string for each lookup, which matters because the checkers run after every event.
  */
-import type { Member, NodeId } from "../../lib/core/types.ts";
+import type { Member, NodeId } from "../../lib/raft/core/types.ts";
 
 export class ByMember<T> {
   readonly #byIncarnation = new Map<Member["incarnation"], Map<NodeId, T>>();

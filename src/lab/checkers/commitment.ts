@@ -3,7 +3,7 @@
  * commitIndex and term never decrease within an instance, and a leader advances commitIndex only to an entry of its own
  * term (§5.4.2).
  */
-import type { Index, Term } from "../../lib/core/types.ts";
+import type { Index, Term } from "../../lib/raft/core/types.ts";
 import type { Ledger } from "./ledger.ts";
 import { entryText, findEntry, findTerm, type ReportViolation, type ServerView, sameEntry } from "./server-view.ts";
 

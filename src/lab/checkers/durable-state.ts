@@ -5,9 +5,9 @@
  * Each incarnation is a separate member. Its record is kept after its disk is lost, because its promises were true when
  * others relied on them.
  */
-import type { Message } from "../../lib/core/message.ts";
-import type { Configuration, HardState, Index, LogPosition, Member, NodeId, Term } from "../../lib/core/types.ts";
-import type { Recovered, StorageBatch } from "../../lib/ports/storage.ts";
+import type { Message } from "../../lib/raft/core/message.ts";
+import type { Configuration, HardState, Index, LogPosition, Member, NodeId, Term } from "../../lib/raft/core/types.ts";
+import type { Recovered, StorageBatch } from "../../lib/raft/ports/storage.ts";
 import { ByMember } from "./by-member.ts";
 
 interface Disk {

@@ -2,7 +2,7 @@
  * Checks Election Safety: "at most one leader can be elected in a given term" (Figure 3). A leader that restarts after
  * a crash counts as a different server. It has lost its leader state and must win a new election in a new term.
  */
-import type { Term } from "../../lib/core/types.ts";
+import type { Term } from "../../lib/raft/core/types.ts";
 import type { ReportViolation, ServerView } from "./server-view.ts";
 
 export class ElectionSafety {

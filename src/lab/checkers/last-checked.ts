@@ -3,9 +3,9 @@
  * is safe because entries, members and roles are replaced, never mutated. A log with the same base and last entry is
  * the same log, by the log's own invariants.
  */
-import type { Entry } from "../../lib/core/entry.ts";
-import type { ServerState } from "../../lib/core/state.ts";
-import type { Configuration, Index, Term } from "../../lib/core/types.ts";
+import type { Entry } from "../../lib/raft/core/entry.ts";
+import type { ServerState } from "../../lib/raft/core/state.ts";
+import type { Configuration, Index, Term } from "../../lib/raft/core/types.ts";
 import type { ServerView } from "./server-view.ts";
 
 /** Each instance has one outline, which is overwritten when its state changes. */

@@ -2,7 +2,7 @@
  * Checks Leader Append-Only: "a leader never overwrites or deletes entries in its log; it only appends new entries"
  * (Figure 3).
  */
-import type { LogPosition, Term } from "../../lib/core/types.ts";
+import type { LogPosition, Term } from "../../lib/raft/core/types.ts";
 import { findTerm, lastOf, type ReportViolation, type ServerView } from "./server-view.ts";
 
 interface Leadership {

@@ -3,7 +3,7 @@
  * of the leaders for all higher-numbered terms" (Figure 3). One check at the start of each leadership suffices, because
  * a leader never removes entries.
  */
-import type { Term } from "../../lib/core/types.ts";
+import type { Term } from "../../lib/raft/core/types.ts";
 import type { Ledger } from "./ledger.ts";
 import { entryText, findTerm, type ReportViolation, type ServerView } from "./server-view.ts";
 

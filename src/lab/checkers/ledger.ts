@@ -2,8 +2,8 @@
  * The cluster's committed log: each entry as the first server committed it. Entries are never changed. If another
  * server disagrees, one of the two servers is wrong, and either case is a violation.
  */
-import type { Entry } from "../../lib/core/entry.ts";
-import type { Configuration, Index, Term } from "../../lib/core/types.ts";
+import type { Entry } from "../../lib/raft/core/entry.ts";
+import type { Configuration, Index, Term } from "../../lib/raft/core/types.ts";
 
 export interface Committed {
   readonly entry: Entry;

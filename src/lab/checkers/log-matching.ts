@@ -3,8 +3,8 @@
  * entries up through the given index" (Figure 3). The check is inductive: an index and a term must identify one entry
  * and one preceding term.
  */
-import type { Entry } from "../../lib/core/entry.ts";
-import type { Index, LogPosition, Term } from "../../lib/core/types.ts";
+import type { Entry } from "../../lib/raft/core/entry.ts";
+import type { Index, LogPosition, Term } from "../../lib/raft/core/types.ts";
 import {
   entryText,
   findEntry,

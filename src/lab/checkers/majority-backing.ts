@@ -3,7 +3,7 @@
  * commitIndex by the entry at that index. The checker counts independently, from confirmed disk writes and the
  * configuration in the leader's log, so it catches a miscount whatever the cause.
  */
-import type { Index, Term } from "../../lib/core/types.ts";
+import type { Index, Term } from "../../lib/raft/core/types.ts";
 import { type DurableState, isMajority } from "./durable-state.ts";
 import { findTerm, type ReportViolation, type ServerView } from "./server-view.ts";
 

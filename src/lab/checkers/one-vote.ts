@@ -3,7 +3,7 @@
  * that it sends, across crashes and restarts. Each incarnation is a separate member. A vote request does not count as
  * the candidate's vote for itself, because that vote need not be durable yet.
  */
-import type { Message } from "../../lib/core/message.ts";
+import type { Message } from "../../lib/raft/core/message.ts";
 import type { ReportViolation } from "./server-view.ts";
 
 export class OneVote {

@@ -2,9 +2,9 @@
  * Checks that state is "updated on stable storage before responding to RPCs" (Figure 2; docs/architecture.md, rule 1).
  * When a member sends a response, its disk must have confirmed the term, the granted vote and the acknowledged entries.
  */
-import type { Body, Message } from "../../lib/core/message.ts";
-import type { ServerState } from "../../lib/core/state.ts";
-import type { Index } from "../../lib/core/types.ts";
+import type { Body, Message } from "../../lib/raft/core/message.ts";
+import type { ServerState } from "../../lib/raft/core/state.ts";
+import type { Index } from "../../lib/raft/core/types.ts";
 import type { DurableState } from "./durable-state.ts";
 import { findTerm, type ReportViolation, type ServerView } from "./server-view.ts";
 

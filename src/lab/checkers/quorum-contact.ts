@@ -2,9 +2,9 @@
  * Checks CheckQuorum (thesis 6.2): a leader must not keep sending heartbeats long after a majority last responded. The
  * limit is counted in heartbeats rather than in time, so that a paused or suspended process gets a chance to notice.
  */
-import type { Message } from "../../lib/core/message.ts";
-import type { ServerState } from "../../lib/core/state.ts";
-import { type Member, type NodeId, sameMember, type Term, type Timing } from "../../lib/core/types.ts";
+import type { Message } from "../../lib/raft/core/message.ts";
+import type { ServerState } from "../../lib/raft/core/state.ts";
+import { type Member, type NodeId, sameMember, type Term, type Timing } from "../../lib/raft/core/types.ts";
 import { ByMember } from "./by-member.ts";
 import { isMajority } from "./durable-state.ts";
 import type { ReportViolation } from "./server-view.ts";

@@ -4,7 +4,7 @@
  * stricter than checking the clients' history, because clients may not know of a committed write yet, and it detects a
  * stale read immediately.
  */
-import type { Index } from "../../lib/core/types.ts";
+import type { Index } from "../../lib/raft/core/types.ts";
 import type { Ledger } from "./ledger.ts";
 import type { ReportViolation } from "./server-view.ts";
 

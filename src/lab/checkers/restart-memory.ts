@@ -3,9 +3,9 @@
  * RPCs"): the term and vote of every response, and the entries that it acknowledged in that term, which the term's
  * leader never removes. Each incarnation is a separate member.
  */
-import type { Message } from "../../lib/core/message.ts";
-import type { ServerState } from "../../lib/core/state.ts";
-import type { Index, Member, NodeId, Term } from "../../lib/core/types.ts";
+import type { Message } from "../../lib/raft/core/message.ts";
+import type { ServerState } from "../../lib/raft/core/state.ts";
+import type { Index, Member, NodeId, Term } from "../../lib/raft/core/types.ts";
 import { ByMember } from "./by-member.ts";
 import { lastOf, type ReportViolation } from "./server-view.ts";
 

@@ -3,9 +3,9 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { crc32 } from "node:zlib";
-import type { Entry } from "../../lib/core/entry.ts";
-import type { ServerState } from "../../lib/core/state.ts";
-import type { Index, LogPosition, Term } from "../../lib/core/types.ts";
+import type { Entry } from "../../lib/raft/core/entry.ts";
+import type { ServerState } from "../../lib/raft/core/state.ts";
+import type { Index, LogPosition, Term } from "../../lib/raft/core/types.ts";
 
 export interface ServerView {
   /** Names one run of one member's process. A restart or a new incarnation gets a new name. */

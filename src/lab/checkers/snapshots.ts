@@ -3,7 +3,7 @@
  * the one in force there. Also checks that a member never replaces a snapshot with an older one, because the log
  * between the two may be gone.
  */
-import type { Configuration, Index, Member } from "../../lib/core/types.ts";
+import type { Configuration, Index, Member } from "../../lib/raft/core/types.ts";
 import { ByMember } from "./by-member.ts";
 import type { Ledger } from "./ledger.ts";
 import { entryText, type ReportViolation, type ServerView } from "./server-view.ts";

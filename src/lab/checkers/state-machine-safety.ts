@@ -5,7 +5,7 @@
  * same results. It therefore detects a session that one server kept and another lost.
  */
 import { crc32 } from "node:zlib";
-import type { Index } from "../../lib/core/types.ts";
+import type { Index } from "../../lib/raft/core/types.ts";
 import type { ReportViolation } from "./server-view.ts";
 
 const UNKNOWN = -1;

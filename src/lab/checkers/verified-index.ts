@@ -3,8 +3,8 @@
  * 4). By Log Matching, comparing the terms at that index is enough. A follower's commitIndex depends on
  * `verifiedIndex`, so this check catches an error before the follower commits a wrong entry.
  */
-import type { ServerState } from "../../lib/core/state.ts";
-import type { Term } from "../../lib/core/types.ts";
+import type { ServerState } from "../../lib/raft/core/state.ts";
+import type { Term } from "../../lib/raft/core/types.ts";
 import { findTerm, lastOf, type ReportViolation, type ServerView } from "./server-view.ts";
 
 export class VerifiedIndex {

@@ -4,13 +4,14 @@
  * Each fault method is a shorthand for `Cluster.inject`, with the same errors and lifetimes. Durations are
  * milliseconds, or strings such as "500ms", "3s" and "2m".
  */
-import type { NodeId } from "../../lib/core/types.ts";
+
 import type { NodeTrace, TraceRequest } from "../../lib/diagnostics/trace/node-tracer.ts";
 import { GraftError, invalidOption, isGraftError, isRecord, optionalOptions } from "../../lib/errors.ts";
 import { NodeHandle, type NodeHooks } from "../../lib/node/worker/node-handle.ts";
 import type { NodeWorkerOptions } from "../../lib/node/worker/node-worker.ts";
 import { within } from "../../lib/platform/deadline.ts";
-import type { ClientResponse } from "../../lib/ports/client-listener.ts";
+import type { NodeId } from "../../lib/raft/core/types.ts";
+import type { ClientResponse } from "../../lib/raft/ports/client-listener.ts";
 import type { NodeFaults } from "../faults/node-faults.ts";
 import type { Fault } from "../scenario/language/syntax.ts";
 import type { InjectOptions } from "./faults/active-fault.ts";

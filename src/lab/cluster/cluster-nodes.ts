@@ -4,8 +4,9 @@
  * An id is never reused, because the other nodes may remember its former owner. A dropped node can never be restarted,
  * even through an old handle, because closing the cluster would not stop it.
  */
-import type { NodeId } from "../../lib/core/types.ts";
+
 import { unknownNode } from "../../lib/node/worker/node-handle.ts";
+import type { NodeId } from "../../lib/raft/core/types.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import { byNumber } from "./formation.ts";
 

@@ -6,16 +6,17 @@
  * up-to-date log (Raft paper §5.4.1), not from the number of folders: every committed change is in that log, or in the
  * log of a member that it names.
  */
+
+import { GraftError } from "../../lib/errors.ts";
+import type { OpenedNode } from "../../lib/node/worker/protocol.ts";
 import {
   type Configuration,
   configurationOfVoters,
   type LogPosition,
   type Member,
   type NodeId,
-} from "../../lib/core/types.ts";
-import { GraftError } from "../../lib/errors.ts";
-import type { OpenedNode } from "../../lib/node/worker/protocol.ts";
-import type { Formation } from "../../lib/ports/storage.ts";
+} from "../../lib/raft/core/types.ts";
+import type { Formation } from "../../lib/raft/ports/storage.ts";
 import type { CheckedOptions } from "./options.ts";
 
 export interface Roster {

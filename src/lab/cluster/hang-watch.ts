@@ -5,7 +5,7 @@
  * A node has at most one open probe, so a hung node costs nothing. Each hang is reported once, and so is its end. A
  * stopped node is not hung.
  */
-import type { NodeId } from "../../lib/core/types.ts";
+import type { NodeId } from "../../lib/raft/core/types.ts";
 
 export interface WatchedNode {
   readonly id: NodeId;

@@ -2,10 +2,11 @@
  * Tracks the leader from the nodes' announcements. The leader is the node that claims leadership in the highest term
  * that any running node has announced.
  */
-import type { RoleStatus } from "../../lib/core/effect.ts";
-import type { NodeId, Term } from "../../lib/core/types.ts";
+
 import { GraftError } from "../../lib/errors.ts";
 import { DURATION_MS_MAX } from "../../lib/platform/timer-duration.ts";
+import type { RoleStatus } from "../../lib/raft/core/effect.ts";
+import type { NodeId, Term } from "../../lib/raft/core/types.ts";
 
 export const noLeader = (timeoutMs: number, cause: string): GraftError =>
   new GraftError("TIMED_OUT", `no leader within ${timeoutMs} ms: ${cause}`, { timeoutMs });

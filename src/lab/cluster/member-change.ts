@@ -7,12 +7,12 @@
  * Without such doubt, a refusal is passed on and means that nothing was changed.
  */
 import { setTimeout as pause } from "node:timers/promises";
-import type { MemberChange } from "../../lib/core/event.ts";
-import type { NodeId } from "../../lib/core/types.ts";
 import { type ErrorCode, GraftError, isGraftError } from "../../lib/errors.ts";
 import type { NodeHandle } from "../../lib/node/worker/node-handle.ts";
 import { within } from "../../lib/platform/deadline.ts";
-import type { Formation } from "../../lib/ports/storage.ts";
+import type { MemberChange } from "../../lib/raft/core/event.ts";
+import type { NodeId } from "../../lib/raft/core/types.ts";
+import type { Formation } from "../../lib/raft/ports/storage.ts";
 import { noLeader } from "./leader-watch.ts";
 
 /** The part of a cluster that a change needs. */

@@ -7,12 +7,12 @@
  * node that is removed and re-added concurrently could become a member without a worker.
  */
 import { setTimeout as pause } from "node:timers/promises";
-import type { Member, NodeId } from "../../lib/core/types.ts";
 import { GraftError, invalidOption, isGraftError, reasonOf } from "../../lib/errors.ts";
 import { CLUSTER_SIZE_MAX } from "../../lib/node/options.ts";
 import { plainError } from "../../lib/node/worker/error-transfer.ts";
 import type { PlainError } from "../../lib/node/worker/protocol.ts";
-import type { Formation } from "../../lib/ports/storage.ts";
+import type { Member, NodeId } from "../../lib/raft/core/types.ts";
+import type { Formation } from "../../lib/raft/ports/storage.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import type { ClusterNodes } from "./cluster-nodes.ts";
 import type { DataFolder } from "./data-folder.ts";

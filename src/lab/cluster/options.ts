@@ -1,6 +1,5 @@
 /** The options of `startCluster` and their checks. The options that a single node has too are checked by the library. */
 import { warnOfUnknownNats } from "../../lib/client/connect.ts";
-import type { Timing } from "../../lib/core/types.ts";
 import { isRecord } from "../../lib/errors.ts";
 import { warnOfUnknown } from "../../lib/input/unknown-options.ts";
 import { checkFunction } from "../../lib/node/arguments.ts";
@@ -14,8 +13,9 @@ import {
 } from "../../lib/node/options.ts";
 import type { LogLevel } from "../../lib/node/worker/protocol.ts";
 import { DURATION_MS_MAX } from "../../lib/platform/timer-duration.ts";
-import type { NatsAccess } from "../../lib/ports/nats.ts";
-import type { HintSources } from "../../lib/ports/transport.ts";
+import type { Timing } from "../../lib/raft/core/types.ts";
+import type { NatsAccess } from "../../lib/raft/ports/nats.ts";
+import type { HintSources } from "../../lib/raft/ports/transport.ts";
 import { isName } from "../../lib/wire/names.ts";
 import type { ClusterEvent } from "./events.ts";
 

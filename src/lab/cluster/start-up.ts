@@ -4,18 +4,18 @@
  * No node starts before all are known to belong to one cluster, and a non-member never starts.
  */
 import { randomBytes } from "node:crypto";
+import { withoutCredentials } from "../../lib/errors.ts";
+import { warnOfIneffectiveOptions } from "../../lib/node/ineffective-options.ts";
+import { jsonLog, toStderr } from "../../lib/node/json-log.ts";
+import type { OpenedNode } from "../../lib/node/worker/protocol.ts";
+import { callIsolated } from "../../lib/platform/isolated-callback.ts";
 import {
   type Configuration,
   featureLevelOf,
   LEASE_CHANGE_LEVEL,
   type Member,
   type NodeId,
-} from "../../lib/core/types.ts";
-import { withoutCredentials } from "../../lib/errors.ts";
-import { warnOfIneffectiveOptions } from "../../lib/node/ineffective-options.ts";
-import { jsonLog, toStderr } from "../../lib/node/json-log.ts";
-import type { OpenedNode } from "../../lib/node/worker/protocol.ts";
-import { callIsolated } from "../../lib/platform/isolated-callback.ts";
+} from "../../lib/raft/core/types.ts";
 import { allOrFirstError } from "./all.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import { type ClusterNodes, firstIds } from "./cluster-nodes.ts";

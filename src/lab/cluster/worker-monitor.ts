@@ -6,7 +6,6 @@
  * `close`.
  */
 import { setTimeout as pause } from "node:timers/promises";
-import type { NodeId } from "../../lib/core/types.ts";
 import type { Why } from "../../lib/diagnostics/leader-change/explain.ts";
 import { WhyHistory } from "../../lib/diagnostics/leader-change/history.ts";
 import type { Observation } from "../../lib/diagnostics/leader-change/observation.ts";
@@ -14,6 +13,7 @@ import { type GraftError, isGraftError } from "../../lib/errors.ts";
 import { plainError } from "../../lib/node/worker/error-transfer.ts";
 import type { WorkerExit } from "../../lib/node/worker/node-worker.ts";
 import type { PlainError } from "../../lib/node/worker/protocol.ts";
+import type { NodeId } from "../../lib/raft/core/types.ts";
 import type { ClusterEvent } from "./events.ts";
 import { HangWatch, type WatchedNode } from "./hang-watch.ts";
 import type { RestartOptions } from "./options.ts";

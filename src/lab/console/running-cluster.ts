@@ -1,7 +1,7 @@
 /** The cluster and the timers as the console uses them. Tests substitute fakes for both. */
 
 import type { Why } from "../../lib/diagnostics/leader-change/explain.ts";
-import type { NodeReport } from "../../lib/driver/report.ts";
+import type { NodeReport } from "../../lib/raft/driver/report.ts";
 import type { ChaosOptions } from "../chaos/options.ts";
 import type { ChaosReport } from "../chaos/report.ts";
 import type { Cluster } from "../cluster/cluster.ts";

@@ -7,7 +7,6 @@ import { randomBytes } from "node:crypto";
 import type { Language } from "../../i18n/language.ts";
 import { translatorFor } from "../../i18n/messages.ts";
 import { WhyLineFilter } from "../../i18n/why-sentence.ts";
-import { DEFAULT_TIMING } from "../../lib/core/types.ts";
 import { WhyHistory, type WhyUpdate } from "../../lib/diagnostics/leader-change/history.ts";
 import { parseObservation } from "../../lib/diagnostics/leader-change/parse.ts";
 import type { GraftError } from "../../lib/errors.ts";
@@ -15,7 +14,8 @@ import { eventSender, members as membersSubject, subscriptionToEvents } from "..
 import type { OperatorChannel } from "../../lib/operator/channel.ts";
 import { statusFrom } from "../../lib/operator/node-status.ts";
 import { type TraceQuery, traceFrom } from "../../lib/operator/trace.ts";
-import type { LinkFrame } from "../../lib/ports/nats-link.ts";
+import { DEFAULT_TIMING } from "../../lib/raft/core/types.ts";
+import type { LinkFrame } from "../../lib/raft/ports/nats-link.ts";
 import { objectIn } from "../../lib/wire/json.ts";
 import { answerFrom } from "../../lib/wire/members-messages.ts";
 import { eventLine } from "../console/event-line.ts";

@@ -12,7 +12,7 @@ import {
   type Measurements,
   noMeasurements,
 } from "../../lib/diagnostics/trace/sampling.ts";
-import type { EntryView, TraceRecord } from "../../lib/ports/trace.ts";
+import type { EntryView, TraceRecord } from "../../lib/raft/ports/trace.ts";
 import { electionIntervals, History } from "./history.ts";
 import {
   type About,

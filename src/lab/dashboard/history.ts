@@ -4,7 +4,7 @@
  *
  * Invariant: after `prune`, the number of records is bounded, however long the cluster has run.
  */
-import type { NodeView, TraceRecord } from "../../lib/ports/trace.ts";
+import type { NodeView, TraceRecord } from "../../lib/raft/ports/trace.ts";
 import type { Leadership } from "./protocol.ts";
 
 export type Interval = readonly [fromMs: number, untilMs: number];

@@ -2,8 +2,9 @@
  * Feeds the dashboard from a cluster in this process. The supervisor's events arrive in any case. The nodes are traced
  * only while a page is connected, apart from one collection after the first election.
  */
-import type { Timing } from "../../lib/core/types.ts";
+
 import { within } from "../../lib/platform/deadline.ts";
+import type { Timing } from "../../lib/raft/core/types.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { ClusterEvent } from "../cluster/events.ts";
 import { isBroken, linkFaults } from "../cluster/faults/links.ts";

@@ -5,7 +5,7 @@
  */
 import type { Language } from "../../i18n/language.ts";
 import type { Why } from "../../lib/diagnostics/leader-change/explain.ts";
-import type { EntryView, StoreView, TraceRecord } from "../../lib/ports/trace.ts";
+import type { EntryView, StoreView, TraceRecord } from "../../lib/raft/ports/trace.ts";
 
 /** Something that the connection to a running cluster does not let the page see. */
 export type BlindSpot = "permission" | "unanswered" | "events" | "disconnected";

@@ -5,8 +5,8 @@
  * events on two nodes may swap places if they are closer together than half of that round trip.
  */
 import type { TraceReply } from "../../lib/operator/trace.ts";
-import type { MembersReport } from "../../lib/ports/members.ts";
-import type { NodeView, TraceRecord } from "../../lib/ports/trace.ts";
+import type { MembersReport } from "../../lib/raft/ports/members.ts";
+import type { NodeView, TraceRecord } from "../../lib/raft/ports/trace.ts";
 import type { Feed } from "./feed.ts";
 
 interface RemoteNode {

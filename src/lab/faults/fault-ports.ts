@@ -2,12 +2,13 @@
  * Wraps the ports of one worker so that faults can be injected. The node runs the same code as in production; only its
  * file system, clock and connection change.
  */
-import type { NodeId } from "../../lib/core/types.ts";
+
 import { GraftError, withoutCredentials } from "../../lib/errors.ts";
-import type { Clock, WallClock } from "../../lib/ports/clock.ts";
-import type { Codec } from "../../lib/ports/codec.ts";
-import type { FileSystem } from "../../lib/ports/file-system.ts";
-import type { NatsLink } from "../../lib/ports/nats-link.ts";
+import type { NodeId } from "../../lib/raft/core/types.ts";
+import type { Clock, WallClock } from "../../lib/raft/ports/clock.ts";
+import type { Codec } from "../../lib/raft/ports/codec.ts";
+import type { FileSystem } from "../../lib/raft/ports/file-system.ts";
+import type { NatsLink } from "../../lib/raft/ports/nats-link.ts";
 import { BusyLoop } from "./busy-loop.ts";
 import { FaultyClock } from "./faulty-clock.ts";
 import { FaultyFileSystem } from "./faulty-file-system.ts";

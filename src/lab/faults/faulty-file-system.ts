@@ -7,7 +7,7 @@
  * Storage).
  */
 
-import type { File, FileLock, FileSystem, OpenMode } from "../../lib/ports/file-system.ts";
+import type { File, FileLock, FileSystem, OpenMode } from "../../lib/raft/ports/file-system.ts";
 import type { BadDisk } from "./node-faults.ts";
 
 export interface DiskFaults {

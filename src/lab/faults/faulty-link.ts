@@ -8,10 +8,11 @@
  * Liveness probes (503) between partitioned nodes are dropped too, as if the NATS servers had lost each other but kept
  * their routing tables. Disconnect events still reach every node.
  */
-import type { NodeId } from "../../lib/core/types.ts";
+
 import { liveness, parseSubject } from "../../lib/nats/subjects.ts";
-import type { Codec } from "../../lib/ports/codec.ts";
-import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../lib/ports/nats-link.ts";
+import type { NodeId } from "../../lib/raft/core/types.ts";
+import type { Codec } from "../../lib/raft/ports/codec.ts";
+import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../lib/raft/ports/nats-link.ts";
 import { DelayQueue } from "./delay-queue.ts";
 import { corrupted, deliveryOf, isCut, type Random } from "./link-rules.ts";
 import type { LinkFault } from "./node-faults.ts";

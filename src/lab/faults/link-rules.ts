@@ -2,7 +2,7 @@
  * Decides what happens to a message on a faulty network. The receiver decides, once per message, so a broadcast can
  * fare differently at each receiver. The sender drops only messages that certainly reach nobody.
  */
-import type { NodeId } from "../../lib/core/types.ts";
+import type { NodeId } from "../../lib/raft/core/types.ts";
 import type { LinkEffect, LinkFault } from "./node-faults.ts";
 
 /** Returns a number in [0, 1). */

@@ -2,8 +2,8 @@
  * The faults of one node, as plain values that the supervisor sends to the node's worker. Each update is complete: a
  * fault that it does not include has ended.
  */
-import type { Body } from "../../lib/core/message.ts";
-import type { NodeId } from "../../lib/core/types.ts";
+import type { Body } from "../../lib/raft/core/message.ts";
+import type { NodeId } from "../../lib/raft/core/types.ts";
 
 export interface NodeFaults {
   readonly links: readonly LinkFault[];

@@ -5,7 +5,7 @@
 import { onAbort, pause } from "../../lib/coordination/signals.ts";
 import { reasonOf } from "../../lib/errors.ts";
 import { within } from "../../lib/platform/deadline.ts";
-import type { Clock } from "../../lib/ports/clock.ts";
+import type { Clock } from "../../lib/raft/ports/clock.ts";
 import { type LoadClient, numberedValue, numberOf } from "./load-client.ts";
 
 export interface Harm {

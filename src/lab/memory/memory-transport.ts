@@ -9,12 +9,18 @@
  * flight. A held frame waits for `release`, so later frames can overtake it. A disconnected node sends nothing and,
  * like a NATS subscriber, loses the frames in flight to it.
  */
-import type { Message } from "../../lib/core/message.ts";
+
 import { noLog, type TransportLog } from "../../lib/nats/log.ts";
 import { type Addresses, parseSubject } from "../../lib/nats/subjects.ts";
-import type { Clock } from "../../lib/ports/clock.ts";
-import type { Codec } from "../../lib/ports/codec.ts";
-import type { Transport, TransportCounters, TransportHandlers, TransportIdentity } from "../../lib/ports/transport.ts";
+import type { Message } from "../../lib/raft/core/message.ts";
+import type { Clock } from "../../lib/raft/ports/clock.ts";
+import type { Codec } from "../../lib/raft/ports/codec.ts";
+import type {
+  Transport,
+  TransportCounters,
+  TransportHandlers,
+  TransportIdentity,
+} from "../../lib/raft/ports/transport.ts";
 import { Endpoint, newEndpointStats } from "../../lib/transport/endpoint.ts";
 
 export interface InFlight {

@@ -3,7 +3,7 @@
  * backend knows nothing of the scenario language. It receives plain values with node ids, lets time pass, and exposes
  * the cluster's observable state.
  */
-import type { RoleName } from "../../lib/core/effect.ts";
+import type { RoleName } from "../../lib/raft/core/effect.ts";
 import type { ClientHost } from "./clients/process.ts";
 import type { MessageType } from "./language/kinds.ts";
 import type { Fault, ScenarioCluster, ScenarioOperation } from "./language/syntax.ts";

@@ -6,7 +6,7 @@
 import { type ErrorCode, isGraftError } from "../../lib/errors.ts";
 import type { KvClient } from "../../lib/kv/client.ts";
 import { decodeResult } from "../../lib/kv/format.ts";
-import type { ClientResponse, Consistency } from "../../lib/ports/client-listener.ts";
+import type { ClientResponse, Consistency } from "../../lib/raft/ports/client-listener.ts";
 import type { Call, KvOutcome } from "../checkers/history.ts";
 
 /** These errors leave open whether the call was executed. NODE_STOPPED comes from a call made directly to a node. */

@@ -4,7 +4,7 @@
  */
 import { byteStringOf } from "../../lib/kv/bytes.ts";
 import { decodeResult, encodeCommand, encodeQuery } from "../../lib/kv/format.ts";
-import type { ClientRequest, ClientResponse } from "../../lib/ports/client-listener.ts";
+import type { ClientRequest, ClientResponse } from "../../lib/raft/ports/client-listener.ts";
 import type { Call, KvOutcome } from "../checkers/history.ts";
 import type { ScenarioAnswer } from "./backend.ts";
 import { readOutcome } from "./client-call.ts";

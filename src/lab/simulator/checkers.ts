@@ -2,12 +2,13 @@
  * Feeds the events of a simulation to all checkers and collects their violations. The first violation matters most,
  * because later ones may merely result from it.
  */
-import type { Message } from "../../lib/core/message.ts";
-import type { ServerState } from "../../lib/core/state.ts";
-import type { Index, LogPosition, Member, Timing } from "../../lib/core/types.ts";
+
 import { textOf } from "../../lib/kv/bytes.ts";
 import { decodeCommand, decodeResult } from "../../lib/kv/format.ts";
-import type { Recovered } from "../../lib/ports/storage.ts";
+import type { Message } from "../../lib/raft/core/message.ts";
+import type { ServerState } from "../../lib/raft/core/state.ts";
+import type { Index, LogPosition, Member, Timing } from "../../lib/raft/core/types.ts";
+import type { Recovered } from "../../lib/raft/ports/storage.ts";
 import { ClientOutcomes, type ExecutedWrite } from "../checkers/client-outcomes.ts";
 import { Commitment } from "../checkers/commitment.ts";
 import { DurableState } from "../checkers/durable-state.ts";

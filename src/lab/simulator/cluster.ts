@@ -2,15 +2,15 @@
  * The simulated cluster and its operator. The operator acts as a human one would: it forms the cluster once, restarts
  * dead nodes, and replaces a member that has lost its disk, always through a membership change.
  */
-import type { MemberChange } from "../../lib/core/event.ts";
+import type { MemberChange } from "../../lib/raft/core/event.ts";
 import {
   type Configuration,
   configurationOfVoters,
   FEATURE_LEVEL_MAX,
   type Member,
   sameMember,
-} from "../../lib/core/types.ts";
-import type { Formation } from "../../lib/ports/storage.ts";
+} from "../../lib/raft/core/types.ts";
+import type { Formation } from "../../lib/raft/ports/storage.ts";
 import type { Rng } from "../scenario/rng.ts";
 import { type NodeSurroundings, SimulatedNode } from "./node.ts";
 

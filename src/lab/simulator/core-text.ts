@@ -6,11 +6,11 @@ import { SIMULATOR_EN } from "../../i18n/en/simulator.ts";
 import type { Language } from "../../i18n/language.ts";
 import { createTranslator } from "../../i18n/messages.ts";
 import { SIMULATOR_ZH } from "../../i18n/zh/simulator.ts";
-import type { Answer, Effect, RoleStatus } from "../../lib/core/effect.ts";
-import type { Entry } from "../../lib/core/entry.ts";
-import type { Event } from "../../lib/core/event.ts";
-import type { Body, Message } from "../../lib/core/message.ts";
-import type { Configuration, HardState, LogPosition, Member, NodeId } from "../../lib/core/types.ts";
+import type { Answer, Effect, RoleStatus } from "../../lib/raft/core/effect.ts";
+import type { Entry } from "../../lib/raft/core/entry.ts";
+import type { Event } from "../../lib/raft/core/event.ts";
+import type { Body, Message } from "../../lib/raft/core/message.ts";
+import type { Configuration, HardState, LogPosition, Member, NodeId } from "../../lib/raft/core/types.ts";
 
 const translatorFor = createTranslator({ en: SIMULATOR_EN, zh: SIMULATOR_ZH });
 

@@ -8,7 +8,7 @@
  *
  * The kinds of fault are in `faults/`, grouped by target. `faults/profiles.ts` chooses the kinds for a run.
  */
-import type { Message } from "../../lib/core/message.ts";
+import type { Message } from "../../lib/raft/core/message.ts";
 import type { RngState } from "../scenario/rng.ts";
 import { clientFaults } from "./faults/clients.ts";
 import { diskFaults } from "./faults/disks.ts";

@@ -5,9 +5,9 @@
  */
 import { graftOver } from "../../lib/coordination/graft.ts";
 import { pause, sharedController } from "../../lib/coordination/signals.ts";
-import { TRAILING_ENTRIES } from "../../lib/core/state.ts";
-import { DEFAULT_TIMING, FEATURE_LEVEL_MAX } from "../../lib/core/types.ts";
 import { reasonOf } from "../../lib/errors.ts";
+import { TRAILING_ENTRIES } from "../../lib/raft/core/state.ts";
+import { DEFAULT_TIMING, FEATURE_LEVEL_MAX } from "../../lib/raft/core/types.ts";
 import { Bystander } from "../greedy/bystander.ts";
 import { isStatedLimit, prepareGreedy } from "../greedy/greedy-client.ts";
 import { type LoadClient, loadClientOf, times } from "../greedy/load-client.ts";

@@ -5,7 +5,7 @@
  * Callbacks that become due during a pause run on resumption, in the order of Node's event loop: expired timers, then
  * input, then `afterInput` callbacks. A dead process never runs another callback.
  */
-import type { Clock, Timer, WallClock } from "../../lib/ports/clock.ts";
+import type { Clock, Timer, WallClock } from "../../lib/raft/ports/clock.ts";
 import type { EventLoop, Scheduled } from "./event-loop.ts";
 
 /** A monotonic clock begins at an arbitrary number. */

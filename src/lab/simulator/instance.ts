@@ -4,13 +4,13 @@
  */
 
 import type { FormationDriver } from "../../lib/bootstrap/formation-driver.ts";
-import type { Message } from "../../lib/core/message.ts";
-import type { ServerState } from "../../lib/core/state.ts";
-import type { Timing } from "../../lib/core/types.ts";
-import type { Driver } from "../../lib/driver/driver.ts";
 import type { NodeEnvironment, NodeSizes } from "../../lib/node/environment.ts";
 import type { OpenNode } from "../../lib/node/open-node.ts";
-import type { FormationWait } from "../../lib/ports/formation.ts";
+import type { Message } from "../../lib/raft/core/message.ts";
+import type { ServerState } from "../../lib/raft/core/state.ts";
+import type { Timing } from "../../lib/raft/core/types.ts";
+import type { Driver } from "../../lib/raft/driver/driver.ts";
+import type { FormationWait } from "../../lib/raft/ports/formation.ts";
 import { createCodec } from "../../lib/wire/codec.ts";
 import type { ServerView } from "../checkers/server-view.ts";
 import type { MemoryFileSystem } from "../memory/memory-file-system.ts";

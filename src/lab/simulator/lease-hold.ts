@@ -4,7 +4,7 @@
  * clock, and only until the wall clock has outrun that clock by more than the margin. A suspended host runs no code, so
  * suspensions do not count.
  */
-import type { Lease } from "../../lib/core/effect.ts";
+import type { Lease } from "../../lib/raft/core/effect.ts";
 import type { Host } from "./host.ts";
 
 /** The wall clock is read twice, and each reading is rounded to a whole ms. */

@@ -2,8 +2,9 @@
  * Numbers the server states and messages of the model checker, and caches the outcome of each event in each server
  * state. Every outcome is computed once and never changes.
  */
-import type { Message } from "../../lib/core/message.ts";
+
 import { reasonOf } from "../../lib/errors.ts";
+import type { Message } from "../../lib/raft/core/message.ts";
 import { contradict } from "./model-invariants.ts";
 import {
   happen,

@@ -21,7 +21,7 @@
  * of a collision is about n^2 / 2^65.
  */
 
-import type { NodeId } from "../../lib/core/types.ts";
+import type { NodeId } from "../../lib/raft/core/types.ts";
 import { Catalogue, CRASH, PERMUTATIONS, RECEIVE } from "./model-catalogue.ts";
 import { conflictText } from "./model-invariants.ts";
 import {

@@ -2,7 +2,7 @@
  * The model checker's invariants on pairs of messages: a term has one leader, and a server votes once in a term, even
  * across restarts.
  */
-import type { Message } from "../../lib/core/message.ts";
+import type { Message } from "../../lib/raft/core/message.ts";
 
 /** Returns whether the messages show two leaders in one term, or two different votes of one server in one term. */
 export function contradict(a: Message, b: Message): boolean {

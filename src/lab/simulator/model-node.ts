@@ -16,14 +16,22 @@
  *   network permits.
  * - Leases are disabled (`leaseMs` is 0).
  */
-import type { Effect } from "../../lib/core/effect.ts";
-import type { Entry } from "../../lib/core/entry.ts";
-import type { Event } from "../../lib/core/event.ts";
-import { captureBeforeStep, checkState, checkStep } from "../../lib/core/invariants.ts";
-import type { Message } from "../../lib/core/message.ts";
-import { newProgress } from "../../lib/core/progress.ts";
-import { type Campaigner, type Candidate, initialState, type Role, type ServerState } from "../../lib/core/state.ts";
-import { step } from "../../lib/core/step.ts";
+
+import { ValueWriter } from "../../lib/diagnostics/recorder/value-writer.ts";
+import type { Effect } from "../../lib/raft/core/effect.ts";
+import type { Entry } from "../../lib/raft/core/entry.ts";
+import type { Event } from "../../lib/raft/core/event.ts";
+import { captureBeforeStep, checkState, checkStep } from "../../lib/raft/core/invariants.ts";
+import type { Message } from "../../lib/raft/core/message.ts";
+import { newProgress } from "../../lib/raft/core/progress.ts";
+import {
+  type Campaigner,
+  type Candidate,
+  initialState,
+  type Role,
+  type ServerState,
+} from "../../lib/raft/core/state.ts";
+import { step } from "../../lib/raft/core/step.ts";
 import {
   configurationOfVoters,
   DEFAULT_TIMING,
@@ -31,8 +39,7 @@ import {
   type Member,
   type NodeId,
   sameMember,
-} from "../../lib/core/types.ts";
-import { ValueWriter } from "../../lib/diagnostics/recorder/value-writer.ts";
+} from "../../lib/raft/core/types.ts";
 
 type Persist = Extract<Effect, { type: "persist" }>;
 

@@ -5,17 +5,17 @@
  * because of an injected fault. Any other stop is reported as a violation.
  */
 
-import type { Message } from "../../lib/core/message.ts";
-import type { ServerState } from "../../lib/core/state.ts";
-import { FEATURE_LEVEL_MAX, type Preferences } from "../../lib/core/types.ts";
-import type { Driver } from "../../lib/driver/driver.ts";
-import type { Announcement } from "../../lib/driver/driver-deps.ts";
 import { isGraftError } from "../../lib/errors.ts";
 import { type OpenNode, openNode } from "../../lib/node/open-node.ts";
-import type { Consistency, Respond } from "../../lib/ports/client-listener.ts";
-import type { FormationWait } from "../../lib/ports/formation.ts";
-import type { Logger } from "../../lib/ports/log.ts";
-import type { Formation, Identity } from "../../lib/ports/storage.ts";
+import type { Message } from "../../lib/raft/core/message.ts";
+import type { ServerState } from "../../lib/raft/core/state.ts";
+import { FEATURE_LEVEL_MAX, type Preferences } from "../../lib/raft/core/types.ts";
+import type { Driver } from "../../lib/raft/driver/driver.ts";
+import type { Announcement } from "../../lib/raft/driver/driver-deps.ts";
+import type { Consistency, Respond } from "../../lib/raft/ports/client-listener.ts";
+import type { FormationWait } from "../../lib/raft/ports/formation.ts";
+import type { Logger } from "../../lib/raft/ports/log.ts";
+import type { Formation, Identity } from "../../lib/raft/ports/storage.ts";
 import { type Choose, MemoryFileSystem } from "../memory/memory-file-system.ts";
 import type { Rng } from "../scenario/rng.ts";
 import type { Checkers } from "./checkers.ts";

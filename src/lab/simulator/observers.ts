@@ -2,13 +2,13 @@
  * Wrappers around a node's storage, codec and state machine that report each call to the checkers. They do not change
  * behaviour. The checkers learn of a confirmed write before the node does.
  */
-import type { Message } from "../../lib/core/message.ts";
-import type { LogPosition, Member } from "../../lib/core/types.ts";
-import type { Codec } from "../../lib/ports/codec.ts";
-import type { SnapshotStore } from "../../lib/ports/snapshots.ts";
-import type { StateMachine } from "../../lib/ports/state-machine.ts";
-import type { Storage, StorageBatch } from "../../lib/ports/storage.ts";
-import type { ReplicatedStore } from "../../lib/ports/store.ts";
+import type { Message } from "../../lib/raft/core/message.ts";
+import type { LogPosition, Member } from "../../lib/raft/core/types.ts";
+import type { Codec } from "../../lib/raft/ports/codec.ts";
+import type { SnapshotStore } from "../../lib/raft/ports/snapshots.ts";
+import type { StateMachine } from "../../lib/raft/ports/state-machine.ts";
+import type { Storage, StorageBatch } from "../../lib/raft/ports/storage.ts";
+import type { ReplicatedStore } from "../../lib/raft/ports/store.ts";
 import type { Checkers } from "./checkers.ts";
 
 export function observedStorage(storage: Storage, instance: string, checkers: Checkers): Storage {

@@ -1,5 +1,5 @@
 /** The phases that every kind of run has: the formation, the passing of time, and the comparison of the voters' states. */
-import type { StateHash } from "../../lib/driver/apply/state-hash.ts";
+import type { StateHash } from "../../lib/raft/driver/apply/state-hash.ts";
 import type { Checkers } from "./checkers.ts";
 import type { SimulatedCluster } from "./cluster.ts";
 import type { EventLoop } from "./event-loop.ts";

@@ -5,13 +5,14 @@
  * exception, each chunk must begin in the state in which the previous one ended, and the final state must match. The
  * replay stops at the first difference, because later ones could merely result from it.
  */
-import type { Effect } from "../../lib/core/effect.ts";
-import { captureBeforeStep, checkState, checkStep } from "../../lib/core/invariants.ts";
-import type { ServerState } from "../../lib/core/state.ts";
-import { step } from "../../lib/core/step.ts";
+
 import { checksum } from "../../lib/diagnostics/recorder/flight-recorder.ts";
 import { hashOfState, type RecordedStep, type Recording } from "../../lib/diagnostics/recorder/recording.ts";
 import { ValueWriter } from "../../lib/diagnostics/recorder/value-writer.ts";
+import type { Effect } from "../../lib/raft/core/effect.ts";
+import { captureBeforeStep, checkState, checkStep } from "../../lib/raft/core/invariants.ts";
+import type { ServerState } from "../../lib/raft/core/state.ts";
+import { step } from "../../lib/raft/core/step.ts";
 
 export interface ReplayedStep extends RecordedStep {
   /** The step's number on the recording node, from 1. */

@@ -5,7 +5,7 @@
  *
  * The seed and the options determine everything, so two runs have the same trace on any host.
  */
-import { DEFAULT_TIMING, DRIFT_MAX, FEATURE_LEVEL_MAX, type Timing } from "../../lib/core/types.ts";
+import { DEFAULT_TIMING, DRIFT_MAX, FEATURE_LEVEL_MAX, type Timing } from "../../lib/raft/core/types.ts";
 import { History } from "../checkers/history.ts";
 import { Rng } from "../scenario/rng.ts";
 import { SimulatedBroker } from "./broker.ts";

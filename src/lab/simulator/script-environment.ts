@@ -2,10 +2,10 @@
  * The simulated environment of a scenario. It has the same components as a seed's run, but only latencies and timeouts
  * are random. The scenario, its options and its seed determine everything.
  */
-import { BATCH_ENTRIES_MAX, TRAILING_ENTRIES } from "../../lib/core/state.ts";
-import { type Configuration, configurationOfVoters, DEFAULT_TIMING, sameMember } from "../../lib/core/types.ts";
-import { SNAPSHOT_CHUNK_BYTES } from "../../lib/driver/snapshots/snapshot-manager.ts";
-import type { FormationWait } from "../../lib/ports/formation.ts";
+import { BATCH_ENTRIES_MAX, TRAILING_ENTRIES } from "../../lib/raft/core/state.ts";
+import { type Configuration, configurationOfVoters, DEFAULT_TIMING, sameMember } from "../../lib/raft/core/types.ts";
+import { SNAPSHOT_CHUNK_BYTES } from "../../lib/raft/driver/snapshots/snapshot-manager.ts";
+import type { FormationWait } from "../../lib/raft/ports/formation.ts";
 import { History } from "../checkers/history.ts";
 import type { ClusterView, GrantedVote, NodeView } from "../scenario/backend.ts";
 import type { ScenarioCluster } from "../scenario/language/syntax.ts";

@@ -4,11 +4,11 @@
  */
 
 import { type ClientConnection, kvOver } from "../../lib/client/connect.ts";
-import type { MemberChange } from "../../lib/core/event.ts";
 import { isGraftError } from "../../lib/errors.ts";
 import { byteStringOf } from "../../lib/kv/bytes.ts";
 import type { KvClient } from "../../lib/kv/client.ts";
 import { encodeCommand, encodeQuery } from "../../lib/kv/format.ts";
+import type { MemberChange } from "../../lib/raft/core/event.ts";
 import type { Call, KvOutcome } from "../checkers/history.ts";
 import type { ScenarioAnswer, ScenarioRequest } from "../scenario/backend.ts";
 import { callKv, outcomeOfError, readOutcome } from "../scenario/client-call.ts";

@@ -8,7 +8,7 @@
  *     text    length u16 | UTF-8
  */
 import { crc32 } from "node:zlib";
-import { FEATURE_LEVEL_MAX, featureLevelOf, type NodeId, type SnapshotMeta } from "../core/types.ts";
+import { FEATURE_LEVEL_MAX, featureLevelOf, type NodeId, type SnapshotMeta } from "../raft/core/types.ts";
 import { ByteReader, ByteWriter, MalformedBytes } from "../storage/bytes.ts";
 import { readConfiguration, writeConfiguration } from "../storage/entry-record.ts";
 import type { BackupDefect } from "./backup-errors.ts";

@@ -1,6 +1,7 @@
 /** Describes a backup file to the callers of `backup` and `verify`. */
-import { type Configuration, featureLevelOf, type NodeId } from "../core/types.ts";
+
 import { codeOf, reasonOf } from "../errors.ts";
+import { type Configuration, featureLevelOf, type NodeId } from "../raft/core/types.ts";
 import { backupUnreadable } from "./backup-errors.ts";
 import type { BackupSummary } from "./backup-format.ts";
 

@@ -4,14 +4,15 @@
  *
  * Invariant: every pin is released, when the client closes the transfer or has been silent for IDLE_MS.
  */
-import type { NodeId } from "../core/types.ts";
+
 import { GraftError, reasonOf } from "../errors.ts";
 import type { OperatorHandler } from "../operator/listener.ts";
 import { within } from "../platform/deadline.ts";
-import type { WallClock } from "../ports/clock.ts";
-import type { Logger } from "../ports/log.ts";
-import type { NatsLink } from "../ports/nats-link.ts";
-import type { PinnedSnapshot, SnapshotSupplier } from "../ports/snapshots.ts";
+import type { NodeId } from "../raft/core/types.ts";
+import type { WallClock } from "../raft/ports/clock.ts";
+import type { Logger } from "../raft/ports/log.ts";
+import type { NatsLink } from "../raft/ports/nats-link.ts";
+import type { PinnedSnapshot, SnapshotSupplier } from "../raft/ports/snapshots.ts";
 import {
   CHUNK_BYTES_MAX,
   DATA_OVERHEAD_BYTES,

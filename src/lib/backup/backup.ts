@@ -7,13 +7,13 @@
 import { stat } from "node:fs/promises";
 import type { Writable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { NodeId } from "../core/types.ts";
 import { type ErrorCode, type GraftError, isGraftError } from "../errors.ts";
 import { NamedStream, nameOf } from "../input/named-stream.ts";
 import { type OperatorChannel, type OperatorOptions, openOperatorChannel } from "../operator/channel.ts";
 import type { ClusterStatus, MemberStatus } from "../operator/cluster-status.ts";
 import { requestStatus } from "../operator/status.ts";
 import { explainTimeout } from "../platform/timeouts.ts";
+import type { NodeId } from "../raft/core/types.ts";
 import { checkPath, checkProgressOptions, type ProgressOptions, withProgress } from "./arguments.ts";
 import { backupFailed, nodesFailed } from "./backup-errors.ts";
 import { createBackup } from "./backup-file.ts";

@@ -7,9 +7,9 @@
 import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { crc32 } from "node:zlib";
-import type { NodeId } from "../core/types.ts";
 import { type ErrorCode, GraftError, isGraftError } from "../errors.ts";
 import type { OperatorChannel } from "../operator/channel.ts";
+import type { NodeId } from "../raft/core/types.ts";
 import type { ProgressOptions } from "./arguments.ts";
 import { READS_IN_FLIGHT, ReadSize } from "./read-size.ts";
 import {

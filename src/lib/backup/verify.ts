@@ -2,12 +2,12 @@
 
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { configurationOfVoters, type NodeId } from "../core/types.ts";
 import { GraftError, optionalOptions } from "../errors.ts";
 import type { InputSource } from "../input/input.ts";
 import { nameOf } from "../input/named-stream.ts";
 import { checkOptionNames } from "../input/unknown-options.ts";
 import type { MachineKind } from "../machine/folder-marker.ts";
+import { configurationOfVoters, type NodeId } from "../raft/core/types.ts";
 import { realFileSystem } from "../storage/file-system.ts";
 import { isFolderLocked } from "../storage/folder-lock.ts";
 import { type FolderContents, readFolder } from "../storage/read-folder.ts";

@@ -6,13 +6,14 @@
  * status with `isLeaving` set, and the leader removes one member at a time. The member knows that it has left only from
  * a committed configuration without it, so it keeps voting for as long as the change may need its vote.
  */
-import { type Member, type NodeId, sameMember } from "../core/types.ts";
-import { supervised } from "../driver/driver-errors.ts";
-import { changeRefused } from "../driver/requests/pending-conf-changes.ts";
+
 import { GraftError, isGraftError } from "../errors.ts";
-import type { Clock, Timer } from "../ports/clock.ts";
-import type { DepartureHost } from "../ports/departure-host.ts";
-import type { FormationMessage, FormedBody } from "../ports/formation.ts";
+import { type Member, type NodeId, sameMember } from "../raft/core/types.ts";
+import { supervised } from "../raft/driver/driver-errors.ts";
+import { changeRefused } from "../raft/driver/requests/pending-conf-changes.ts";
+import type { Clock, Timer } from "../raft/ports/clock.ts";
+import type { DepartureHost } from "../raft/ports/departure-host.ts";
+import type { FormationMessage, FormedBody } from "../raft/ports/formation.ts";
 
 /** The interval between two requests. The leader turns a request down while another change is under way. */
 const REQUEST_PERIOD_MS = 100;

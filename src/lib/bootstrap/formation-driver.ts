@@ -5,11 +5,12 @@
  * The protocol receives `saved` only after a write is durable, so no message depends on unsynced state. A member keeps
  * answering for as long as it runs, because another node may still be in doubt about the formation.
  */
-import type { Member } from "../core/types.ts";
-import { supervised } from "../driver/driver-errors.ts";
+
 import { GraftError } from "../errors.ts";
-import type { Clock, Timer } from "../ports/clock.ts";
-import type { DepartureHost } from "../ports/departure-host.ts";
+import type { Member } from "../raft/core/types.ts";
+import { supervised } from "../raft/driver/driver-errors.ts";
+import type { Clock, Timer } from "../raft/ports/clock.ts";
+import type { DepartureHost } from "../raft/ports/departure-host.ts";
 import type {
   FormationMessage,
   FormationRequest,
@@ -17,9 +18,9 @@ import type {
   FormationTransport,
   FormationWait,
   FormedBody,
-} from "../ports/formation.ts";
-import type { Logger } from "../ports/log.ts";
-import type { Formation } from "../ports/storage.ts";
+} from "../raft/ports/formation.ts";
+import type { Logger } from "../raft/ports/log.ts";
+import type { Formation } from "../raft/ports/storage.ts";
 import { Departures } from "./departures.ts";
 import {
   type CommittedMembership,

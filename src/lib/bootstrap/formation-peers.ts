@@ -2,8 +2,8 @@
  * Read-only queries on the last formation message from each peer. Only recent messages show which peers are alive, but
  * a message of any age shows that a cluster exists or may exist.
  */
-import { type Index, type Member, type NodeId, sameMember } from "../core/types.ts";
-import type { FormationMessage, FormationProposal, FormationWait, FormedBody } from "../ports/formation.ts";
+import { type Index, type Member, type NodeId, sameMember } from "../raft/core/types.ts";
+import type { FormationMessage, FormationProposal, FormationWait, FormedBody } from "../raft/ports/formation.ts";
 
 /** The interval between the status messages of a node that is not in a cluster yet. */
 export const ANNOUNCE_PERIOD_MS = 250;

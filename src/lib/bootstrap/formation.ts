@@ -35,7 +35,7 @@ import {
   type Index,
   type Member,
   sameMember,
-} from "../core/types.ts";
+} from "../raft/core/types.ts";
 import type {
   FormationAim,
   FormationBody,
@@ -43,8 +43,8 @@ import type {
   FormationProposal,
   FormationRecord,
   FormationWait,
-} from "../ports/formation.ts";
-import type { Formation } from "../ports/storage.ts";
+} from "../raft/ports/formation.ts";
+import type { Formation } from "../raft/ports/storage.ts";
 import {
   ANNOUNCE_PERIOD_MS,
   byId,

@@ -12,16 +12,17 @@
  * - An old member stops if it hears the successor while it starts, or while it has no leader.
  * - A member that is past its start and has a leader only logs the conflict, because the other cluster may be a stray copy.
  */
-import type { Member, NodeId, Term, Timing } from "../core/types.ts";
+
 import { GraftError } from "../errors.ts";
 import { noLog } from "../nats/log.ts";
 import { hasNoResponders } from "../nats/no-responders.ts";
 import { formationSubject } from "../nats/subjects.ts";
 import { within } from "../platform/deadline.ts";
-import type { Clock, Timer } from "../ports/clock.ts";
-import type { FormationMessage, FormationTransport } from "../ports/formation.ts";
-import type { Logger } from "../ports/log.ts";
-import type { NatsLink } from "../ports/nats-link.ts";
+import type { Member, NodeId, Term, Timing } from "../raft/core/types.ts";
+import type { Clock, Timer } from "../raft/ports/clock.ts";
+import type { FormationMessage, FormationTransport } from "../raft/ports/formation.ts";
+import type { Logger } from "../raft/ports/log.ts";
+import type { NatsLink } from "../raft/ports/nats-link.ts";
 import { createFormationCodec } from "../wire/formation-codec.ts";
 import type { KeySource } from "../wire/signature.ts";
 import { clusterExists } from "./formation-driver.ts";

@@ -3,7 +3,7 @@
  * anything is sent.
  */
 import { invalidOption, isRecord } from "../errors.ts";
-import type { Consistency } from "../ports/client-listener.ts";
+import type { Consistency } from "../raft/ports/client-listener.ts";
 
 /**
  * Returns the consistency that a read asks for, by default "linearizable". `{ consistency }`, the form that `list` takes, is

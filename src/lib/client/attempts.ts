@@ -6,8 +6,8 @@
  * later attempts are refused for.
  */
 import { type ErrorCode, GraftError } from "../errors.ts";
-import type { ClientResponse } from "../ports/client-listener.ts";
-import type { Clock } from "../ports/clock.ts";
+import type { ClientResponse } from "../raft/ports/client-listener.ts";
+import type { Clock } from "../raft/ports/clock.ts";
 import type { ClientTransport, Reply, SessionCodec } from "./transport.ts";
 
 export interface AttemptDeps {

@@ -6,14 +6,14 @@
  * again, and may still commit. An error says that nothing was changed only if that is certain.
  */
 
-import type { NodeId } from "../core/types.ts";
 import { GraftError, invalidOption } from "../errors.ts";
 import { natsRefused } from "../nats/errors.ts";
 import { members } from "../nats/subjects.ts";
 import { within } from "../platform/deadline.ts";
 import { namingCluster } from "../platform/timeouts.ts";
-import type { MembersReport, MembersRequest } from "../ports/members.ts";
-import type { LinkFrame, NatsLink } from "../ports/nats-link.ts";
+import type { NodeId } from "../raft/core/types.ts";
+import type { MembersReport, MembersRequest } from "../raft/ports/members.ts";
+import type { LinkFrame, NatsLink } from "../raft/ports/nats-link.ts";
 import { answerFrom, encodeMembersMessage, errorOf, type MembersAnswer } from "../wire/members-messages.ts";
 import { isName } from "../wire/names.ts";
 

@@ -4,8 +4,8 @@
  */
 
 import type { GraftError } from "../errors.ts";
-import type { Clock } from "../ports/clock.ts";
-import { RETRY_WAIT_MS } from "../ports/nats-link.ts";
+import type { Clock } from "../raft/ports/clock.ts";
+import { RETRY_WAIT_MS } from "../raft/ports/nats-link.ts";
 
 export class PermissionRefusals {
   readonly #clock: Clock;

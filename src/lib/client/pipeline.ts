@@ -16,8 +16,8 @@
  */
 import { reasonOf } from "../errors.ts";
 import { FlowWindow } from "../platform/flow-window.ts";
-import type { Target } from "../ports/client-listener.ts";
-import { isKvFormat } from "../ports/store.ts";
+import type { Target } from "../raft/ports/client-listener.ts";
+import { isKvFormat } from "../raft/ports/store.ts";
 import type { ClientProposal } from "../wire/proposal.ts";
 import {
   type AttemptDeps,

@@ -9,7 +9,7 @@
  */
 import { Fifo } from "../platform/fifo.ts";
 import { FlowWindow } from "../platform/flow-window.ts";
-import type { ClientRequest } from "../ports/client-listener.ts";
+import type { ClientRequest } from "../raft/ports/client-listener.ts";
 import { type AttemptDeps, errorOf, type Failure, NOT_SENT, type Outcome, repeat } from "./attempts.ts";
 import { CLIENT_WINDOW, nextExpectedBytes, QueueBudget, REQUEST_OVERHEAD_BYTES } from "./send-limits.ts";
 

@@ -4,8 +4,8 @@
  * held reads bypass. All are retried until their deadline.
  */
 import { isGraftError } from "../errors.ts";
-import { type Consistency, type Target, WINDOW_MAX } from "../ports/client-listener.ts";
-import { isKvFormat } from "../ports/store.ts";
+import { type Consistency, type Target, WINDOW_MAX } from "../raft/ports/client-listener.ts";
+import { isKvFormat } from "../raft/ports/store.ts";
 import { copiedQuery, ownProposalOf, proposalOf } from "../wire/client-codec.ts";
 import { priorityOf } from "../wire/priority.ts";
 import type { ClientProposal } from "../wire/proposal.ts";

@@ -3,7 +3,7 @@
  * in flight, so it is executed exactly once (see `session-client.ts`). Concurrent commands may be executed in any
  * order. This serves the option `concurrency`, which is needed only below feature level 2.
  */
-import type { Consistency, Target } from "../ports/client-listener.ts";
+import type { Consistency, Target } from "../raft/ports/client-listener.ts";
 import { proposalOf } from "../wire/client-codec.ts";
 import type { ClientProposal } from "../wire/proposal.ts";
 import {

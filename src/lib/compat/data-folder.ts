@@ -13,9 +13,9 @@
  * (STORAGE_FAILED), and nothing more is written.
  */
 import { join } from "node:path";
-import type { NodeId } from "../core/types.ts";
 import { codeOf, GraftError, isGraftError, reasonOf } from "../errors.ts";
-import type { File, FileLock, FileSystem } from "../ports/file-system.ts";
+import type { NodeId } from "../raft/core/types.ts";
+import type { File, FileLock, FileSystem } from "../raft/ports/file-system.ts";
 import type { Ballot, BallotStore } from "./ports.ts";
 import { decodeBallot, encodeBallot } from "./state-file.ts";
 

@@ -8,8 +8,8 @@
  * terms above `lastTermAt`. That limit rises faster than elections use up terms, so a higher term soon becomes
  * available. Go nodes accept any term up to 2^64 - 1, and our nodes do not follow them beyond the limit.
  */
-import type { Term } from "../core/types.ts";
-import type { DecodeProblem } from "../ports/codec.ts";
+import type { Term } from "../raft/core/types.ts";
+import type { DecodeProblem } from "../raft/ports/codec.ts";
 import { boundsProblem } from "../wire/bounds.ts";
 import { checkedCount, isCount } from "../wire/counts.ts";
 import { checkedName, isName } from "../wire/names.ts";

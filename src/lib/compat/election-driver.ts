@@ -11,12 +11,13 @@
  * The application's hooks are called here, which keeps the election logic pure: `grantVote` when a vote request
  * arrives, and `currentState` when one is sent. A hook that throws loses one vote but does not stop the node.
  */
-import type { Cause, RoleStatus } from "../core/effect.ts";
-import type { NodeId } from "../core/types.ts";
-import { duplicateId, withErrorCode } from "../driver/driver-errors.ts";
-import { type Drained, Inbox } from "../driver/inbox.ts";
+
 import { GraftError } from "../errors.ts";
-import type { Clock } from "../ports/clock.ts";
+import type { Cause, RoleStatus } from "../raft/core/effect.ts";
+import type { NodeId } from "../raft/core/types.ts";
+import { duplicateId, withErrorCode } from "../raft/driver/driver-errors.ts";
+import { type Drained, Inbox } from "../raft/driver/inbox.ts";
+import type { Clock } from "../raft/ports/clock.ts";
 import { BallotWriter } from "./ballot-writer.ts";
 import { electionStatusOf, restsOnNamedVotes, stepElection } from "./election.ts";
 import type { GraftReport } from "./election-report.ts";

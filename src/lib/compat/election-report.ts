@@ -1,6 +1,6 @@
 /** The status report of a node of protocol `graft`. */
-import type { Cause, RoleName } from "../core/effect.ts";
-import type { NodeId, Term } from "../core/types.ts";
+import type { Cause, RoleName } from "../raft/core/effect.ts";
+import type { NodeId, Term } from "../raft/core/types.ts";
 import type { ElectionCounters } from "./ports.ts";
 
 /**

@@ -21,8 +21,8 @@
  * The protocol's messages cannot carry PreVote, CheckQuorum or leases. A partitioned leader whose NATS connection is
  * still up therefore does not notice the partition.
  */
-import type { Cause, RoleStatus } from "../core/effect.ts";
-import type { NodeId, Term } from "../core/types.ts";
+import type { Cause, RoleStatus } from "../raft/core/effect.ts";
+import type { NodeId, Term } from "../raft/core/types.ts";
 import type { Ballot, ElectionMessage } from "./ports.ts";
 import type { ElectionEffect, ElectionEvent } from "./protocol.ts";
 import {

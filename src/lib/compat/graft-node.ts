@@ -8,8 +8,6 @@
 import { randomBytes, randomInt } from "node:crypto";
 import { resolve } from "node:path";
 import { warnOfUnknownNats } from "../client/connect.ts";
-import type { Cause, RoleName, RoleStatus } from "../core/effect.ts";
-import { DEFAULT_TIMING, filledTiming, type NodeId, type Term, type Timing, timingProblem } from "../core/types.ts";
 import { type GraftError, invalidOption, numberIfNumeric, optionalOptions } from "../errors.ts";
 import { warnOfUnknown } from "../input/unknown-options.ts";
 import { adoptNats, connectNats } from "../nats/connection.ts";
@@ -19,9 +17,18 @@ import type { NatsOptions } from "../nats/options.ts";
 import type { NatsConnection } from "../node/environment.ts";
 import { type Listener, Listeners, type ListenersOf, listenersFor } from "../platform/listeners.ts";
 import { realClock } from "../platform/real-clock.ts";
-import type { Clock } from "../ports/clock.ts";
-import type { FileSystem } from "../ports/file-system.ts";
-import type { NatsSecurity } from "../ports/nats.ts";
+import type { Cause, RoleName, RoleStatus } from "../raft/core/effect.ts";
+import {
+  DEFAULT_TIMING,
+  filledTiming,
+  type NodeId,
+  type Term,
+  type Timing,
+  timingProblem,
+} from "../raft/core/types.ts";
+import type { Clock } from "../raft/ports/clock.ts";
+import type { FileSystem } from "../raft/ports/file-system.ts";
+import type { NatsSecurity } from "../raft/ports/nats.ts";
 import { realFileSystem } from "../storage/file-system.ts";
 import { isGoCluster, isName } from "../wire/names.ts";
 import { type ElectionFolder, openElectionFolder } from "./data-folder.ts";

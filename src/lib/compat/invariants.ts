@@ -1,5 +1,5 @@
 /** The invariants of protocol `graft`. The driver checks them after every step, and stops the node if one is broken. */
-import type { NodeId, Term } from "../core/types.ts";
+import type { NodeId, Term } from "../raft/core/types.ts";
 import { type ElectionState, quorumOf, votesOf } from "./state.ts";
 
 /** The state before a step, to be compared with the state after it. */

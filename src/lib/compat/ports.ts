@@ -4,7 +4,7 @@
  * A transport delivers only messages that have passed the codec's checks, and may lose any message. A saved ballot
  * survives a power failure.
  */
-import type { NodeId, Term } from "../core/types.ts";
+import type { NodeId, Term } from "../raft/core/types.ts";
 
 /** The term and vote, which a node must not forget. */
 export interface Ballot {

@@ -6,8 +6,8 @@
  * delivered once its term is durable. The position in a `voteRequest` is empty here; the driver fills it in when it
  * sends the request.
  */
-import type { Cause, RoleStatus } from "../core/effect.ts";
-import type { NodeId, Term } from "../core/types.ts";
+import type { Cause, RoleStatus } from "../raft/core/effect.ts";
+import type { NodeId, Term } from "../raft/core/types.ts";
 import type { Ballot, ElectionMessage } from "./ports.ts";
 
 export type ElectionEvent =

@@ -2,7 +2,7 @@
  * The state and roles of a node of protocol `graft`. The state holds only plain values, so it can be cloned and
  * compared. Each role holds the fields that only that role needs.
  */
-import { DEFAULT_TIMING, type NodeId, type Term, type Timing, timingProblem } from "../core/types.ts";
+import { DEFAULT_TIMING, type NodeId, type Term, type Timing, timingProblem } from "../raft/core/types.ts";
 import type { Ballot } from "./ports.ts";
 
 export interface ElectionFollower {

@@ -8,7 +8,7 @@ import { checkedText } from "../kv/arguments.ts";
 import { adoptNats, connectNats, type NatsLink, type NatsOptions } from "../nats/connection.ts";
 import { realClock } from "../platform/real-clock.ts";
 import { explainTimeout } from "../platform/timeouts.ts";
-import type { NatsClientConnection } from "../ports/nats-connection.ts";
+import type { NatsClientConnection } from "../raft/ports/nats-connection.ts";
 import { CLIENT_NAME_BYTES_MAX, LEASE_TTL_MS_MAX, LEASE_TTL_MS_MIN } from "../store/limits.ts";
 import { checkedFlag, checkedSignal, checkedWhole } from "./arguments.ts";
 import { type Graft, graftOver, LEASE_TTL_MS } from "./graft.ts";

@@ -1,6 +1,6 @@
 /** What the features of one client share: its access to the store, its lease, and the signals of its closing. */
 import { GraftError } from "../errors.ts";
-import type { Clock } from "../ports/clock.ts";
+import type { Clock } from "../raft/ports/clock.ts";
 import { Lease } from "./lease.ts";
 import { ReleaseRetries } from "./release-retries.ts";
 import { SharedReads } from "./shared-read.ts";

@@ -10,8 +10,8 @@
  * A lease that is not valid may still exist, for example after an outage of the cluster. It is renewed until the cluster says that it
  * has ended, so the client keeps its ephemeral keys and its places in queues.
  */
-import { leaseMarginMs } from "../core/types.ts";
-import type { Clock, Timer, WallClock } from "../ports/clock.ts";
+import { leaseMarginMs } from "../raft/core/types.ts";
+import type { Clock, Timer, WallClock } from "../raft/ports/clock.ts";
 import type { GrantLease, LeaseRef, StoreCommand } from "../wire/store-codec.ts";
 import { hasCode, isTemporary, type Result, type StoreAccess } from "./store-access.ts";
 

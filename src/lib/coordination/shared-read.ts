@@ -9,7 +9,7 @@
  * a time. The leader has therefore checked every cursor that is advanced.
  */
 import { isGraftError } from "../errors.ts";
-import type { Clock } from "../ports/clock.ts";
+import type { Clock } from "../raft/ports/clock.ts";
 import { WATCH_MANY_PREFIXES_MAX } from "../store/limits.ts";
 import type { Change, Cursor, Decoded, WatchResult } from "../wire/store-codec.ts";
 import { HOLD_MS, type StoreAccess } from "./store-access.ts";

@@ -1,6 +1,6 @@
 /** Helpers for abort signals. None leaves a listener behind, because a signal may live as long as the process. */
 import { setMaxListeners } from "node:events";
-import type { Clock } from "../ports/clock.ts";
+import type { Clock } from "../raft/ports/clock.ts";
 
 /** Returns a controller to whose signal any number of calls may listen. */
 export function sharedController(): AbortController {

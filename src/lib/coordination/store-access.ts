@@ -1,7 +1,7 @@
 /** Sends protobuf commands and queries to the built-in store, and turns its refusals into errors. */
 import type { ProposalClient, StoreQueryOptions } from "../client/session-client.ts";
 import { type ErrorCode, GraftError, invalidOption, isGraftError, limitExceeded, numberIfNumeric } from "../errors.ts";
-import type { Clock } from "../ports/clock.ts";
+import type { Clock } from "../raft/ports/clock.ts";
 import { ownProposalOf } from "../wire/client-codec.ts";
 import {
   type Decoded,

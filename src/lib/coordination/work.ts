@@ -2,9 +2,10 @@
  * Runs the application's work under a claim, and drains it: the work is asked to stop, and keeps its claim until it returns or until
  * its time for that is over.
  */
-import { WAIT_MS_MAX } from "../core/types.ts";
+
 import { callersAmong, callInFrame, type FrameName, newFrameName } from "../platform/call-chain.ts";
-import type { Timer } from "../ports/clock.ts";
+import { WAIT_MS_MAX } from "../raft/core/types.ts";
+import type { Timer } from "../raft/ports/clock.ts";
 import { checkedWhole } from "./arguments.ts";
 import type { Claim } from "./claim.ts";
 import type { ClientContext } from "./context.ts";

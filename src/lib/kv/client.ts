@@ -4,7 +4,7 @@ import { checkedConsistency } from "../client/arguments.ts";
 import type { CommandClient } from "../client/session-client.ts";
 import { GraftError, invalidOption, isRecord, limitExceeded } from "../errors.ts";
 import { checkedStoreOptions } from "../input/unknown-options.ts";
-import type { Consistency } from "../ports/client-listener.ts";
+import type { Consistency } from "../raft/ports/client-listener.ts";
 import { checkedExpectation, checkedKey, checkedText, checkedValue, type Value } from "./arguments.ts";
 import { textOf } from "./bytes.ts";
 import { entryOf, type StoredEntry } from "./entry.ts";

@@ -4,7 +4,7 @@ import { checkedConsistency } from "../client/arguments.ts";
 import type { CommandClient } from "../client/session-client.ts";
 import { GraftError, invalidOption } from "../errors.ts";
 import { checkOptionNames } from "../input/unknown-options.ts";
-import type { Consistency } from "../ports/client-listener.ts";
+import type { Consistency } from "../raft/ports/client-listener.ts";
 import {
   type CommandInput,
   type HandlerInput,

@@ -5,7 +5,7 @@
  * fails for a reason that depends on the host. Other nodes may execute that command, so skipping it would make the states differ.
  */
 import { invalidOption } from "../errors.ts";
-import type { CommandNames, NamedStateMachine } from "../ports/command-names.ts";
+import type { CommandNames, NamedStateMachine } from "../raft/ports/command-names.ts";
 import { announcementOf, hashOfName } from "./announcement.ts";
 import { type Handler, runCommand, runQuery } from "./calls.ts";
 import type { InputSchema, MachineDefinition } from "./definition.ts";

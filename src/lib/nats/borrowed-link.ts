@@ -1,6 +1,6 @@
 /** A link over a connection that the application owns. Its client pings and reconnects; the link follows its status events. */
 import { GraftError } from "../errors.ts";
-import type { NatsClientConnection } from "../ports/nats-connection.ts";
+import type { NatsClientConnection } from "../raft/ports/nats-connection.ts";
 import { ClientLink } from "./client-link.ts";
 import { endStatuses, inboxPrefixOf, onClosed, type Statuses } from "./clients.ts";
 import { isInbox } from "./subjects.ts";

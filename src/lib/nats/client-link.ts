@@ -7,9 +7,9 @@
 
 import { randomBytes } from "node:crypto";
 import { within } from "../platform/deadline.ts";
-import type { NatsClientConnection, NatsMessage, NatsSubscription } from "../ports/nats-connection.ts";
-import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../ports/nats-link.ts";
-import { connectionName } from "../ports/nats-link.ts";
+import type { NatsClientConnection, NatsMessage, NatsSubscription } from "../raft/ports/nats-connection.ts";
+import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../raft/ports/nats-link.ts";
+import { connectionName } from "../raft/ports/nats-link.ts";
 import { isConnected, serverErrorOf } from "./clients.ts";
 
 const FLUSH_WAIT_MS = 800;

@@ -4,8 +4,8 @@
  */
 
 import { realClock } from "../platform/real-clock.ts";
-import type { NatsClientConnection } from "../ports/nats-connection.ts";
-import type { NatsLink } from "../ports/nats-link.ts";
+import type { NatsClientConnection } from "../raft/ports/nats-connection.ts";
+import type { NatsLink } from "../raft/ports/nats-link.ts";
 import { BorrowedLink } from "./borrowed-link.ts";
 import { checkConnection } from "./clients.ts";
 import { LoginRefused } from "./diagnosis.ts";

@@ -3,7 +3,7 @@
  * gets the whole timeout however many addresses there are. A server that refuses the login is tried less and less often.
  */
 import { isIP } from "node:net";
-import type { Clock } from "../ports/clock.ts";
+import type { Clock } from "../raft/ports/clock.ts";
 import { endpointOf, LoginRefused } from "./diagnosis.ts";
 import type { ServerAddress } from "./socket.ts";
 import { staggeredRace, withTimeout } from "./staggered-race.ts";

@@ -2,7 +2,7 @@
  * Caches the subjects that a node builds and parses for every frame. The caches are bounded, so a sender that invents
  * subjects cannot exhaust memory.
  */
-import type { NodeId } from "../core/types.ts";
+import type { NodeId } from "../raft/core/types.ts";
 import { type Addresses, fromAll, fromTo, parseSubject } from "./subjects.ts";
 
 /** This is far more than the number of members in a cluster. */

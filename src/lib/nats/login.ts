@@ -11,10 +11,10 @@ import {
   nkeys,
 } from "nats";
 import { NodeTransport } from "nats/lib/src/node_transport.js";
-import { WAIT_MS_MAX } from "../core/types.ts";
 import { codeOf, reasonOf } from "../errors.ts";
 import { realClock } from "../platform/real-clock.ts";
-import type { NatsClientConnection } from "../ports/nats-connection.ts";
+import { WAIT_MS_MAX } from "../raft/core/types.ts";
+import type { NatsClientConnection } from "../raft/ports/nats-connection.ts";
 import { readSecrets } from "./credentials.ts";
 import { isTlsCode, LoginRefused, serverErrorIn, tlsReason } from "./diagnosis.ts";
 import type { Dialed } from "./dialer.ts";

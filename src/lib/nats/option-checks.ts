@@ -2,9 +2,10 @@
  * Checks the options of a NATS connection at run time, for JavaScript callers. The files that the options name are
  * checked when they are read.
  */
-import { WAIT_MS_MAX } from "../core/types.ts";
+
 import { type GraftError, invalidOption, isRecord, numberIfNumeric } from "../errors.ts";
-import type { NatsTls } from "../ports/nats.ts";
+import { WAIT_MS_MAX } from "../raft/core/types.ts";
+import type { NatsTls } from "../raft/ports/nats.ts";
 import { checkConnection } from "./clients.ts";
 import { type NatsOptions, natsAddress } from "./options.ts";
 import { isInbox } from "./subjects.ts";

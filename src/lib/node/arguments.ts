@@ -5,10 +5,10 @@
  * INVALID_OPTION, which names the argument, its value and what is allowed.
  */
 
-import type { MemberChange } from "../core/event.ts";
 import { invalidOption, isRecord } from "../errors.ts";
 import { checkOptionNames } from "../input/unknown-options.ts";
-import type { ClientRequest } from "../ports/client-listener.ts";
+import type { MemberChange } from "../raft/core/event.ts";
+import type { ClientRequest } from "../raft/ports/client-listener.ts";
 import { isName } from "../wire/names.ts";
 
 export function checkFunction(name: string, value: unknown): void {

@@ -1,7 +1,5 @@
 /** Builds the driver of a formed node, and connects it to the transport, the listeners and the diagnostics. */
-import { BATCH_BYTES_MAX } from "../core/replication.ts";
-import { configurationIn, initialState, type ServerState } from "../core/state.ts";
-import type { Configuration, Member } from "../core/types.ts";
+
 import { divergenceAlarm } from "../diagnostics/divergence/alarm.ts";
 import { comparedState } from "../diagnostics/divergence/compared-state.ts";
 import { DivergenceMonitor } from "../diagnostics/divergence/monitor.ts";
@@ -14,16 +12,19 @@ import { FlightRecorder } from "../diagnostics/recorder/flight-recorder.ts";
 import { saveAs, saveInFolder } from "../diagnostics/recorder/recording-file.ts";
 import { Tracing } from "../diagnostics/trace/tracing.ts";
 import { createViewer } from "../diagnostics/trace/viewer.ts";
-import { Driver } from "../driver/driver.ts";
-import { ENVELOPE_BYTES_MAX } from "../driver/requests/admission.ts";
-import { SNAPSHOT_CHUNK_BYTES } from "../driver/snapshots/snapshot-manager.ts";
 import { isRejection } from "../machine/format.ts";
-import type { AppliedBlock } from "../ports/applied.ts";
-import type { ClientListener } from "../ports/client-listener.ts";
-import type { EventBus } from "../ports/event-bus.ts";
-import type { MembersHost } from "../ports/members.ts";
-import type { Formation } from "../ports/storage.ts";
-import { ALL_HINTS } from "../ports/transport.ts";
+import { BATCH_BYTES_MAX } from "../raft/core/replication.ts";
+import { configurationIn, initialState, type ServerState } from "../raft/core/state.ts";
+import type { Configuration, Member } from "../raft/core/types.ts";
+import { Driver } from "../raft/driver/driver.ts";
+import { ENVELOPE_BYTES_MAX } from "../raft/driver/requests/admission.ts";
+import { SNAPSHOT_CHUNK_BYTES } from "../raft/driver/snapshots/snapshot-manager.ts";
+import type { AppliedBlock } from "../raft/ports/applied.ts";
+import type { ClientListener } from "../raft/ports/client-listener.ts";
+import type { EventBus } from "../raft/ports/event-bus.ts";
+import type { MembersHost } from "../raft/ports/members.ts";
+import type { Formation } from "../raft/ports/storage.ts";
+import { ALL_HINTS } from "../raft/ports/transport.ts";
 import { createNatsClientListener } from "../server/client-listener.ts";
 import { StoreCoordinator } from "../server/coordinator/coordinator.ts";
 import { MembersListener } from "../server/members-listener.ts";

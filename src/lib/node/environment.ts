@@ -5,29 +5,29 @@
  * replace them all.
  */
 import { randomBytes, randomInt } from "node:crypto";
-import type { ServerState } from "../core/state.ts";
-import type { Preferences, Timing } from "../core/types.ts";
 import type { WhyUpdate } from "../diagnostics/leader-change/history.ts";
 import type { Observation } from "../diagnostics/leader-change/observation.ts";
 import type { Tracing } from "../diagnostics/trace/tracing.ts";
-import type { DriverObserver } from "../driver/driver-deps.ts";
 import { connectNats } from "../nats/connection.ts";
 import type { NatsOptions } from "../nats/options.ts";
 import { openMemoryMeter } from "../platform/memory-meter.ts";
 import { realClock } from "../platform/real-clock.ts";
 import { openThreadMeter } from "../platform/thread-meter.ts";
-import type { Clock, WallClock } from "../ports/clock.ts";
-import type { Codec } from "../ports/codec.ts";
-import type { FileSystem } from "../ports/file-system.ts";
-import type { Logger } from "../ports/log.ts";
-import type { OpenMemoryMeter } from "../ports/memory.ts";
-import type { NatsSecurity } from "../ports/nats.ts";
-import type { NatsLink } from "../ports/nats-link.ts";
-import type { StateMachineFactory } from "../ports/state-machine.ts";
-import type { Storage } from "../ports/storage.ts";
-import type { ReplicatedStore } from "../ports/store.ts";
-import type { ThreadMeter } from "../ports/thread-meter.ts";
-import type { HintSources } from "../ports/transport.ts";
+import type { ServerState } from "../raft/core/state.ts";
+import type { Preferences, Timing } from "../raft/core/types.ts";
+import type { DriverObserver } from "../raft/driver/driver-deps.ts";
+import type { Clock, WallClock } from "../raft/ports/clock.ts";
+import type { Codec } from "../raft/ports/codec.ts";
+import type { FileSystem } from "../raft/ports/file-system.ts";
+import type { Logger } from "../raft/ports/log.ts";
+import type { OpenMemoryMeter } from "../raft/ports/memory.ts";
+import type { NatsSecurity } from "../raft/ports/nats.ts";
+import type { NatsLink } from "../raft/ports/nats-link.ts";
+import type { StateMachineFactory } from "../raft/ports/state-machine.ts";
+import type { Storage } from "../raft/ports/storage.ts";
+import type { ReplicatedStore } from "../raft/ports/store.ts";
+import type { ThreadMeter } from "../raft/ports/thread-meter.ts";
+import type { HintSources } from "../raft/ports/transport.ts";
 import { realFileSystem } from "../storage/file-system.ts";
 import { createCodec } from "../wire/codec.ts";
 import type { KeySource } from "../wire/signature.ts";
@@ -87,7 +87,7 @@ export const realEnvironment: NodeEnvironment = {
 
 export type { Nats2Connection } from "../nats/login.ts";
 /** A connection that the application owns. The node uses the connection and leaves it open. */
-export type { NatsClientConnection as NatsConnection } from "../ports/nats-connection.ts";
+export type { NatsClientConnection as NatsConnection } from "../raft/ports/nats-connection.ts";
 
 /** Internal size limits. The simulator and scenarios make them small, so that boundary cases occur often. */
 export interface NodeSizes {

@@ -1,7 +1,7 @@
 /** Logs a warning for each option that the existing cluster overrides. The node still starts. */
-import { LEASE_CHANGE_LEVEL } from "../core/types.ts";
-import type { NodeReport } from "../driver/report.ts";
-import type { Logger } from "../ports/log.ts";
+import { LEASE_CHANGE_LEVEL } from "../raft/core/types.ts";
+import type { NodeReport } from "../raft/driver/report.ts";
+import type { Logger } from "../raft/ports/log.ts";
 
 /** The options as the caller gave them, without defaults. */
 interface GivenOptions {

@@ -2,21 +2,22 @@
  * Looks at a node from its own thread, and says whether it is ready and which alarms it raises. The operator's `status` and the
  * node's probes both rest on it. It changes nothing.
  */
-import { termAt } from "../core/log.ts";
-import { allMembers, isVoter } from "../core/quorum.ts";
-import { configurationIn, type ServerState } from "../core/state.ts";
-import { type NodeId, sameMember } from "../core/types.ts";
+
 import type { Why } from "../diagnostics/leader-change/explain.ts";
 import type { WhyUpdate } from "../diagnostics/leader-change/history.ts";
 import { NodeMetrics } from "../diagnostics/metrics/node-metrics.ts";
-import type { NodeReport } from "../driver/report.ts";
 import type { Alarm, NodeStatus, NotReadyReason, StoreUsage } from "../operator/node-status.ts";
-import type { ClientLoad } from "../ports/client-load.ts";
-import type { Clock } from "../ports/clock.ts";
-import type { FormationWait } from "../ports/formation.ts";
-import type { MemoryUsage } from "../ports/memory.ts";
-import type { NatsLink } from "../ports/nats-link.ts";
 import type { NodeSample } from "../probes/sample.ts";
+import { termAt } from "../raft/core/log.ts";
+import { allMembers, isVoter } from "../raft/core/quorum.ts";
+import { configurationIn, type ServerState } from "../raft/core/state.ts";
+import { type NodeId, sameMember } from "../raft/core/types.ts";
+import type { NodeReport } from "../raft/driver/report.ts";
+import type { ClientLoad } from "../raft/ports/client-load.ts";
+import type { Clock } from "../raft/ports/clock.ts";
+import type { FormationWait } from "../raft/ports/formation.ts";
+import type { MemoryUsage } from "../raft/ports/memory.ts";
+import type { NatsLink } from "../raft/ports/nats-link.ts";
 import type { Store } from "../store/store.ts";
 
 export interface InspectorDeps {

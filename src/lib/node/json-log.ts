@@ -1,5 +1,5 @@
 /** A logger for the main thread that writes the same lines of JSON as the workers' loggers. */
-import type { Logger } from "../ports/log.ts";
+import type { Logger } from "../raft/ports/log.ts";
 import { LOG_LEVELS, type LogLevel } from "./worker/protocol.ts";
 
 export const toStderr = (line: string): void => void process.stderr.write(`${line}\n`);

@@ -8,8 +8,8 @@
  * Deadlines use `hrtime`, because the threads of a process share that clock but not the origin of `performance.now`.
  * Any delay during the conversion only shortens the lease.
  */
-import type { Lease } from "../core/effect.ts";
-import type { LeaderWork } from "../driver/driver-deps.ts";
+import type { Lease } from "../raft/core/effect.ts";
+import type { LeaderWork } from "../raft/driver/driver-deps.ts";
 
 const VERSION = 0;
 const FROM_NS = 1;

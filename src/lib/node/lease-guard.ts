@@ -5,10 +5,11 @@
  * aborted when the lease expires even if the Raft thread hangs. No signal reaches a suspended machine, so external writes must
  * carry the fencing token. Each call yields to the event loop once; otherwise short work in a loop would starve this thread.
  */
-import type { MemberChange } from "../core/event.ts";
+
 import { GraftError } from "../errors.ts";
 import { callersAmong, callInFrame, type FrameName, newFrameName } from "../platform/call-chain.ts";
 import { within } from "../platform/deadline.ts";
+import type { MemberChange } from "../raft/core/event.ts";
 import { checkFunction, signalOf } from "./arguments.ts";
 import type { LeaseCell, LeaseReading } from "./lease-cell.ts";
 

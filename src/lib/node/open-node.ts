@@ -9,6 +9,12 @@ import { AbortableFormation } from "../bootstrap/abortable-formation.ts";
 import { type FormationDeps, type FormationDriver, refuseSecondCluster } from "../bootstrap/formation-driver.ts";
 import { createFormationTransport } from "../bootstrap/formation-transport.ts";
 import { type SuccessionDeps, SuccessionGuard } from "../bootstrap/succession-guard.ts";
+import type { Tracing } from "../diagnostics/trace/tracing.ts";
+import { GraftError, invalidOption } from "../errors.ts";
+import type { TransportLog } from "../nats/log.ts";
+import { listenToOperator } from "../operator/listener.ts";
+import { encodeStatus } from "../operator/node-status.ts";
+import { traceHandler } from "../operator/trace.ts";
 import {
   type Configuration,
   configurationOfVoters,
@@ -17,19 +23,13 @@ import {
   type LogPosition,
   type Member,
   type Timing,
-} from "../core/types.ts";
-import type { Tracing } from "../diagnostics/trace/tracing.ts";
-import type { Driver } from "../driver/driver.ts";
-import { supervised, withErrorCode } from "../driver/driver-errors.ts";
-import { GraftError, invalidOption } from "../errors.ts";
-import type { TransportLog } from "../nats/log.ts";
-import { listenToOperator } from "../operator/listener.ts";
-import { encodeStatus } from "../operator/node-status.ts";
-import { traceHandler } from "../operator/trace.ts";
-import type { FormationRequest, FormationTransport } from "../ports/formation.ts";
-import type { MembersHost } from "../ports/members.ts";
-import type { NatsLink } from "../ports/nats-link.ts";
-import type { Formation, Identity, Storage } from "../ports/storage.ts";
+} from "../raft/core/types.ts";
+import type { Driver } from "../raft/driver/driver.ts";
+import { supervised, withErrorCode } from "../raft/driver/driver-errors.ts";
+import type { FormationRequest, FormationTransport } from "../raft/ports/formation.ts";
+import type { MembersHost } from "../raft/ports/members.ts";
+import type { NatsLink } from "../raft/ports/nats-link.ts";
+import type { Formation, Identity, Storage } from "../raft/ports/storage.ts";
 import { type FormationFile, openFormationFile } from "../storage/formation-file.ts";
 import type { KeySource } from "../wire/signature.ts";
 import { assembleDriver, type NodeParts } from "./assemble-driver.ts";

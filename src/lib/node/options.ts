@@ -5,6 +5,11 @@
 
 import { basename, resolve } from "node:path";
 import { warnOfUnknownNats } from "../client/connect.ts";
+import { invalidOption, isRecord, shownValue } from "../errors.ts";
+import { warnOfIgnored, warnOfUnknown } from "../input/unknown-options.ts";
+import { isMachineDefinition, type MachineDefinition } from "../machine/definition.ts";
+import { hasEcho } from "../nats/clients.ts";
+import { NodeProbes, type Probes } from "../probes/probes.ts";
 import {
   DEFAULT_TIMING,
   FEATURE_LEVEL_MAX,
@@ -14,14 +19,9 @@ import {
   type Timing,
   timingProblem,
   WAIT_MS_MAX,
-} from "../core/types.ts";
-import { invalidOption, isRecord, shownValue } from "../errors.ts";
-import { warnOfIgnored, warnOfUnknown } from "../input/unknown-options.ts";
-import { isMachineDefinition, type MachineDefinition } from "../machine/definition.ts";
-import { hasEcho } from "../nats/clients.ts";
-import type { FormationWait } from "../ports/formation.ts";
-import type { NatsAccess, NatsSecurity } from "../ports/nats.ts";
-import { NodeProbes, type Probes } from "../probes/probes.ts";
+} from "../raft/core/types.ts";
+import type { FormationWait } from "../raft/ports/formation.ts";
+import type { NatsAccess, NatsSecurity } from "../raft/ports/nats.ts";
 import { isName } from "../wire/names.ts";
 import { checkFunction, checkSignal } from "./arguments.ts";
 import type { RecordingSettings } from "./environment.ts";
@@ -31,7 +31,7 @@ import type { RaftNats } from "./raft-node.ts";
 import { MODULE_ALLOWED, machineUrl } from "./state-machine-module.ts";
 import { LOG_LEVELS, type LogLevel } from "./worker/protocol.ts";
 
-export type { NatsAccess, NatsSecurity } from "../ports/nats.ts";
+export type { NatsAccess, NatsSecurity } from "../raft/ports/nats.ts";
 
 /** The options of `startNode` for protocol `raft`. */
 export interface RaftNodeOptions {

@@ -1,8 +1,8 @@
 /** The waits of `startNode` after the node has started, which let a resolved start serve as a readiness signal. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { sameMember } from "../core/types.ts";
-import type { NodeReport } from "../driver/report.ts";
-import type { FormationWait } from "../ports/formation.ts";
+import { sameMember } from "../raft/core/types.ts";
+import type { NodeReport } from "../raft/driver/report.ts";
+import type { FormationWait } from "../raft/ports/formation.ts";
 
 const POLL_MS = 10;
 const CATCH_UP_POLL_MS = 50;

@@ -2,14 +2,15 @@
  * Opens what a node needs before it can run: its folder, its NATS connection and its state. If one of them fails to open, the
  * others are closed again.
  */
-import { Sessions } from "../driver/apply/sessions.ts";
-import { duplicateId } from "../driver/driver-errors.ts";
-import { latestChunks } from "../driver/snapshots/snapshot-manager.ts";
+
 import { securityFor } from "../nats/credentials.ts";
 import type { TransportLog } from "../nats/log.ts";
-import type { NamedStateMachine } from "../ports/command-names.ts";
-import type { NatsLink } from "../ports/nats-link.ts";
-import type { Storage } from "../ports/storage.ts";
+import { Sessions } from "../raft/driver/apply/sessions.ts";
+import { duplicateId } from "../raft/driver/driver-errors.ts";
+import { latestChunks } from "../raft/driver/snapshots/snapshot-manager.ts";
+import type { NamedStateMachine } from "../raft/ports/command-names.ts";
+import type { NatsLink } from "../raft/ports/nats-link.ts";
+import type { Storage } from "../raft/ports/storage.ts";
 import { openStorage } from "../storage/open-storage.ts";
 import type { LogState } from "../storage/record.ts";
 import { Store } from "../store/store.ts";

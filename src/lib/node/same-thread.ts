@@ -2,13 +2,14 @@
  * Runs a node of protocol `raft` in the caller's thread, where it can use a connection that the application owns.
  * Anything that blocks this thread also blocks the node's heartbeats.
  */
-import type { MemberChange } from "../core/event.ts";
-import type { StateHash } from "../driver/apply/state-hash.ts";
-import type { NodeReport } from "../driver/report.ts";
+
 import { within } from "../platform/deadline.ts";
-import type { FormationRequest } from "../ports/formation.ts";
-import type { Formation } from "../ports/storage.ts";
 import type { NodeSample } from "../probes/sample.ts";
+import type { MemberChange } from "../raft/core/event.ts";
+import type { StateHash } from "../raft/driver/apply/state-hash.ts";
+import type { NodeReport } from "../raft/driver/report.ts";
+import type { FormationRequest } from "../raft/ports/formation.ts";
+import type { Formation } from "../raft/ports/storage.ts";
 import { checkedChange, checkFile, checkTarget } from "./arguments.ts";
 import { LeaseCell, newLeaseBuffer } from "./lease-cell.ts";
 import { type LeadOptions, LeaseGuard, type RunOptions, type Work } from "./lease-guard.ts";

@@ -6,14 +6,14 @@
  * data folder records the cluster afterwards.
  */
 
-import { type Configuration, type NodeId, sameMember } from "../core/types.ts";
 import { type GraftError, invalidOption } from "../errors.ts";
 import { adoptNats } from "../nats/connection.ts";
 import { callIsolated } from "../platform/isolated-callback.ts";
 import { explainTimeout } from "../platform/timeouts.ts";
-import type { FormationWait } from "../ports/formation.ts";
-import type { Logger } from "../ports/log.ts";
-import type { Formation } from "../ports/storage.ts";
+import { type Configuration, type NodeId, sameMember } from "../raft/core/types.ts";
+import type { FormationWait } from "../raft/ports/formation.ts";
+import type { Logger } from "../raft/ports/log.ts";
+import type { Formation } from "../raft/ports/storage.ts";
 import { warnOfIneffectiveOptions } from "./ineffective-options.ts";
 import { jsonLog, toStderr } from "./json-log.ts";
 import { type CheckedNodeOptions, checkNodeOptions, preferencesOf, type RaftNodeOptions } from "./options.ts";

@@ -12,7 +12,7 @@ import { codeOf, GraftError, invalidOption, isRecord, reasonOf } from "../errors
 import { isMachineDefinition, type MachineDefinition } from "../machine/definition.ts";
 import { MARKERS, type MachineKind, markedKind } from "../machine/folder-marker.ts";
 import { PRIVATE_FILE } from "../platform/permissions.ts";
-import type { StateMachine, StateMachineFactory } from "../ports/state-machine.ts";
+import type { StateMachine, StateMachineFactory } from "../raft/ports/state-machine.ts";
 import { isTypeScript, registerTsx, TYPESCRIPT_ADVICE } from "./typescript-module.ts";
 
 export const MODULE_ALLOWED =

@@ -6,8 +6,8 @@ import { adoptNats, connectNats, type NatsOptions } from "../nats/connection.ts"
 import { natsRefused, natsUnreachable } from "../nats/errors.ts";
 import { operatorInbox, operatorRequest } from "../nats/subjects.ts";
 import { within } from "../platform/deadline.ts";
-import type { NatsClientConnection } from "../ports/nats-connection.ts";
-import type { LinkFrame, NatsLink } from "../ports/nats-link.ts";
+import type { NatsClientConnection } from "../raft/ports/nats-connection.ts";
+import type { LinkFrame, NatsLink } from "../raft/ports/nats-link.ts";
 import { answerFrom, errorOf } from "../wire/members-messages.ts";
 
 export interface OperatorOptions extends Omit<NatsOptions, "servers" | "name"> {

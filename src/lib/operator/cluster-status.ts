@@ -1,10 +1,11 @@
 /** Judges the health of a cluster from the answers of its nodes. This file does no I/O; `status.ts` collects the answers. */
-import type { RoleName } from "../core/effect.ts";
-import { majority } from "../core/quorum.ts";
-import type { Member, NodeId, Term } from "../core/types.ts";
+
 import type { Why } from "../diagnostics/leader-change/explain.ts";
-import type { NodeReport } from "../driver/report.ts";
-import type { MemberReport, MembersReport } from "../ports/members.ts";
+import type { RoleName } from "../raft/core/effect.ts";
+import { majority } from "../raft/core/quorum.ts";
+import type { Member, NodeId, Term } from "../raft/core/types.ts";
+import type { NodeReport } from "../raft/driver/report.ts";
+import type { MemberReport, MembersReport } from "../raft/ports/members.ts";
 import { type Alarm, distinctAlarms, type NodeStatus, type NotReadyReason } from "./node-status.ts";
 
 /**

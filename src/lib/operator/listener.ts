@@ -10,7 +10,7 @@
 import { GraftError } from "../errors.ts";
 import { onceLog, type TransportLog } from "../nats/log.ts";
 import { isOperatorInbox, operatorVerb, subscriptionsToOperator } from "../nats/subjects.ts";
-import type { LinkFrame, NatsLink } from "../ports/nats-link.ts";
+import type { LinkFrame, NatsLink } from "../raft/ports/nats-link.ts";
 import { encodeMembersMessage, errorAnswer } from "../wire/members-messages.ts";
 
 /**

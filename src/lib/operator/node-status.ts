@@ -1,10 +1,11 @@
 /** What one node says about itself, and the JSON message in which it answers the operator's verb `status`. */
-import type { NodeId } from "../core/types.ts";
+
 import type { Why, WhyCause } from "../diagnostics/leader-change/explain.ts";
-import type { NodeReport } from "../driver/report.ts";
 import type { ErrorValues } from "../errors.ts";
-import type { FormationWait } from "../ports/formation.ts";
-import type { MemoryUsage } from "../ports/memory.ts";
+import type { NodeId } from "../raft/core/types.ts";
+import type { NodeReport } from "../raft/driver/report.ts";
+import type { FormationWait } from "../raft/ports/formation.ts";
+import type { MemoryUsage } from "../raft/ports/memory.ts";
 import { isCount } from "../wire/counts.ts";
 import { objectIn } from "../wire/json.ts";
 import { isKnownOrLater, isNumber, isText, isValues, listOf, optional, orNull, shaped } from "../wire/json-checks.ts";

@@ -1,12 +1,13 @@
 /** Checks the parts of a node's status that arrives over NATS. */
-import type { Member } from "../core/types.ts";
+
 import type { Why, WhyEvidence } from "../diagnostics/leader-change/explain.ts";
 import type { Stall } from "../diagnostics/leader-change/observation.ts";
 import { isThreadLoad } from "../diagnostics/leader-change/parse.ts";
-import type { NodeReport } from "../driver/report.ts";
-import type { FormationWait } from "../ports/formation.ts";
-import type { MemoryUsage } from "../ports/memory.ts";
-import type { DetectorReport, TransportCounters } from "../ports/transport.ts";
+import type { Member } from "../raft/core/types.ts";
+import type { NodeReport } from "../raft/driver/report.ts";
+import type { FormationWait } from "../raft/ports/formation.ts";
+import type { MemoryUsage } from "../raft/ports/memory.ts";
+import type { DetectorReport, TransportCounters } from "../raft/ports/transport.ts";
 import { isCount } from "../wire/counts.ts";
 import {
   isFlag,

@@ -5,12 +5,13 @@
  * stays silent, two older requests follow: the ping of the NATS micro service shows which nodes run, and the leader's list of
  * members shows how far they are.
  */
-import type { NodeId } from "../core/types.ts";
+
 import type { GraftError } from "../errors.ts";
 import { members as membersSubject } from "../nats/subjects.ts";
 import { within } from "../platform/deadline.ts";
-import type { MembersReport } from "../ports/members.ts";
-import type { LinkFrame } from "../ports/nats-link.ts";
+import type { NodeId } from "../raft/core/types.ts";
+import type { MembersReport } from "../raft/ports/members.ts";
+import type { LinkFrame } from "../raft/ports/nats-link.ts";
 import { objectIn } from "../wire/json.ts";
 import { answerFrom } from "../wire/members-messages.ts";
 import { isName } from "../wire/names.ts";

@@ -1,7 +1,8 @@
 /** Checks the parts of a node's trace that arrives over NATS. */
-import type { Timing } from "../core/types.ts";
+
 import type { NodeTrace } from "../diagnostics/trace/node-tracer.ts";
 import type { Durations, Measurements } from "../diagnostics/trace/sampling.ts";
+import type { Timing } from "../raft/core/types.ts";
 import type {
   EntryView,
   KeyView,
@@ -11,7 +12,7 @@ import type {
   NodeView,
   StoreView,
   TraceRecord,
-} from "../ports/trace.ts";
+} from "../raft/ports/trace.ts";
 import { isCount } from "../wire/counts.ts";
 import {
   isFlag,

@@ -2,12 +2,13 @@
  * The operator's verb `trace`, with which `graft dashboard` collects a node's recent steps and messages. Requests and
  * replies are JSON. A node traces only for as long as the requests keep coming.
  */
-import { configurationIn } from "../core/state.ts";
-import type { NodeId, Timing } from "../core/types.ts";
+
 import type { NodeTrace } from "../diagnostics/trace/node-tracer.ts";
 import type { Tracing } from "../diagnostics/trace/tracing.ts";
 import { GraftError } from "../errors.ts";
-import type { Clock } from "../ports/clock.ts";
+import { configurationIn } from "../raft/core/state.ts";
+import type { NodeId, Timing } from "../raft/core/types.ts";
+import type { Clock } from "../raft/ports/clock.ts";
 import { objectIn } from "../wire/json.ts";
 import { isNumber, isText, listOf, oneOf, shaped } from "../wire/json-checks.ts";
 import { isName } from "../wire/names.ts";

@@ -3,7 +3,7 @@ import { totalmem } from "node:os";
 import { constants, type PerformanceEntry, PerformanceObserver } from "node:perf_hooks";
 import { getHeapSpaceStatistics, getHeapStatistics } from "node:v8";
 import { resourceLimits } from "node:worker_threads";
-import type { OpenMemoryMeter } from "../ports/memory.ts";
+import type { OpenMemoryMeter } from "../raft/ports/memory.ts";
 
 const MIB = 2 ** 20;
 /** A container's limit can be changed while it runs, and reading it takes several system calls. */

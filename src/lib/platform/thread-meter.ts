@@ -3,7 +3,7 @@
  * runqueue", in ns). The meter measures the thread that opens it. On a system without that file, `read` returns null.
  */
 import { closeSync, openSync, readSync } from "node:fs";
-import type { ThreadMeter, ThreadUse } from "../ports/thread-meter.ts";
+import type { ThreadMeter, ThreadUse } from "../raft/ports/thread-meter.ts";
 
 const FILE = "/proc/thread-self/schedstat";
 const NS_PER_MS = 1e6;

@@ -6,10 +6,10 @@
  */
 import Registry from "prom-client/lib/registry.js";
 import { BUCKET_BOUNDS_MS, type HistogramCounts } from "../diagnostics/metrics/histogram.ts";
-import type { NodeReport } from "../driver/report.ts";
 import { ALARM_TYPES, type Alarm, distinctAlarms, type StoreUsage } from "../operator/node-status.ts";
-import type { ClientLoad, ClientUse } from "../ports/client-load.ts";
-import type { MemoryUsage } from "../ports/memory.ts";
+import type { NodeReport } from "../raft/driver/report.ts";
+import type { ClientLoad, ClientUse } from "../raft/ports/client-load.ts";
+import type { MemoryUsage } from "../raft/ports/memory.ts";
 import type { Health, NodeSample } from "./sample.ts";
 
 interface Series {

@@ -2,7 +2,7 @@
 import type { MetricValues } from "../diagnostics/metrics/node-metrics.ts";
 import type { ErrorCode } from "../errors.ts";
 import type { NodeStatus, NotReadyReason } from "../operator/node-status.ts";
-import type { ClientLoad } from "../ports/client-load.ts";
+import type { ClientLoad } from "../raft/ports/client-load.ts";
 
 export interface NodeSample extends MetricValues {
   readonly status: NodeStatus;

@@ -24,11 +24,17 @@
 import { noLog, type OnceLog, onceLog, type TransportLog } from "../nats/log.ts";
 import { directSubject, events, isInbox, proposals, reads, whoListens } from "../nats/subjects.ts";
 import { realClock } from "../platform/real-clock.ts";
-import type { ClientListener, ClientRequest, ClientResponse, OnRequest, Respond } from "../ports/client-listener.ts";
-import type { ClientLoad } from "../ports/client-load.ts";
-import type { Clock } from "../ports/clock.ts";
-import type { DecodeProblem } from "../ports/codec.ts";
-import type { LinkFrame, LinkSubscription, NatsLink } from "../ports/nats-link.ts";
+import type {
+  ClientListener,
+  ClientRequest,
+  ClientResponse,
+  OnRequest,
+  Respond,
+} from "../raft/ports/client-listener.ts";
+import type { ClientLoad } from "../raft/ports/client-load.ts";
+import type { Clock } from "../raft/ports/clock.ts";
+import type { DecodeProblem } from "../raft/ports/codec.ts";
+import type { LinkFrame, LinkSubscription, NatsLink } from "../raft/ports/nats-link.ts";
 import { batchFrom } from "../wire/client-batches.ts";
 import { COMMAND_BYTES_MAX, createClientCodec, type DecodedRequest, RESPONSE_BYTES_MAX } from "../wire/client-codec.ts";
 import { encodeListensEvent } from "../wire/listener-events.ts";

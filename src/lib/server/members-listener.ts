@@ -8,9 +8,9 @@
 
 import { type OnceLog, onceLog, type TransportLog } from "../nats/log.ts";
 import { isInbox, members } from "../nats/subjects.ts";
-import type { ClientListener, OnRequest } from "../ports/client-listener.ts";
-import type { MembersHost, MembersRequest } from "../ports/members.ts";
-import type { LinkFrame, LinkSubscription, NatsLink } from "../ports/nats-link.ts";
+import type { ClientListener, OnRequest } from "../raft/ports/client-listener.ts";
+import type { MembersHost, MembersRequest } from "../raft/ports/members.ts";
+import type { LinkFrame, LinkSubscription, NatsLink } from "../raft/ports/nats-link.ts";
 import { encodeMembersMessage, errorAnswer, type MembersAnswer, requestFrom } from "../wire/members-messages.ts";
 
 export interface MembersListenerOptions {

@@ -17,8 +17,8 @@
  */
 
 import { events, isInbox, LEADERS, subscriptionToEvents } from "../nats/subjects.ts";
-import type { Clock, Timer } from "../ports/clock.ts";
-import type { LinkFrame, LinkSubscription, NatsLink } from "../ports/nats-link.ts";
+import type { Clock, Timer } from "../raft/ports/clock.ts";
+import type { LinkFrame, LinkSubscription, NatsLink } from "../raft/ports/nats-link.ts";
 import { objectIn } from "../wire/json.ts";
 
 /**

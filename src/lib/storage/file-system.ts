@@ -15,7 +15,7 @@ import { dirname, resolve } from "node:path";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { codeOf } from "../errors.ts";
 import { PRIVATE_FILE, PRIVATE_FOLDER } from "../platform/permissions.ts";
-import type { File, FileLock, FileSystem, OpenMode } from "../ports/file-system.ts";
+import type { File, FileLock, FileSystem, OpenMode } from "../raft/ports/file-system.ts";
 import { lockFolder } from "./folder-lock.ts";
 import { type ExpectedFile, FolderWatch } from "./folder-watch.ts";
 import { io } from "./io.ts";

@@ -14,9 +14,9 @@
  */
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
-import type { Member } from "../core/types.ts";
-import type { FileSystem } from "../ports/file-system.ts";
-import type { FormationProposal, FormationRecord } from "../ports/formation.ts";
+import type { Member } from "../raft/core/types.ts";
+import type { FileSystem } from "../raft/ports/file-system.ts";
+import type { FormationProposal, FormationRecord } from "../raft/ports/formation.ts";
 import { readWhole, writeDurably } from "./segment-file.ts";
 import { logDamaged, onDisk, otherVersion, storageFailed } from "./storage-errors.ts";
 

@@ -4,9 +4,9 @@
  *
  * Invariant: a segment is released only when it holds no entry of the log and all earlier segments have been released.
  */
-import type { Entry } from "../core/entry.ts";
-import type { Index, LogPosition, Term } from "../core/types.ts";
-import type { StorageBatch } from "../ports/storage.ts";
+import type { Entry } from "../raft/core/entry.ts";
+import type { Index, LogPosition, Term } from "../raft/core/types.ts";
+import type { StorageBatch } from "../raft/ports/storage.ts";
 
 /** The `lastIndex` of a segment that holds no entry of the log. */
 export const NO_ENTRIES = 0;

@@ -8,10 +8,10 @@
  * as clean that the disk may not have (docs/architecture.md, rule 6).
  */
 import { join } from "node:path";
-import type { LogPosition } from "../core/types.ts";
 import { GraftError, invalidOption, isGraftError } from "../errors.ts";
-import type { File, FileLock, FileSystem } from "../ports/file-system.ts";
-import type { Identity } from "../ports/storage.ts";
+import type { LogPosition } from "../raft/core/types.ts";
+import type { File, FileLock, FileSystem } from "../raft/ports/file-system.ts";
+import type { Identity } from "../raft/ports/storage.ts";
 import { BatchBuffer } from "./batch-buffer.ts";
 import { NO_ENTRIES } from "./log-shape.ts";
 import { type LogState, NO_RECORDS } from "./record.ts";

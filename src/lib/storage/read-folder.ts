@@ -4,12 +4,12 @@
  * Invariant: files are opened for reading only, so a folder on a read-only volume can be read, and no byte changes.
  */
 import { join } from "node:path";
-import type { Configuration, LogPosition } from "../core/types.ts";
 import { GraftError, isGraftError } from "../errors.ts";
 import { type MachineKind, markedKind } from "../machine/folder-marker.ts";
-import type { File, FileSystem } from "../ports/file-system.ts";
-import type { SnapshotStore } from "../ports/snapshots.ts";
-import type { Recovered } from "../ports/storage.ts";
+import type { Configuration, LogPosition } from "../raft/core/types.ts";
+import type { File, FileSystem } from "../raft/ports/file-system.ts";
+import type { SnapshotStore } from "../raft/ports/snapshots.ts";
+import type { Recovered } from "../raft/ports/storage.ts";
 import { FORMATION_FILE, readFormationFile } from "./formation-file.ts";
 import { joinLogAndSnapshot } from "./open-storage.ts";
 import { recover } from "./recovery.ts";

@@ -17,8 +17,8 @@
  * is damage. The chain begins at the oldest generation that the last segment's extent names; other segments are not
  * read.
  */
-import type { Entry } from "../core/entry.ts";
-import type { LogPosition } from "../core/types.ts";
+import type { Entry } from "../raft/core/entry.ts";
+import type { LogPosition } from "../raft/core/types.ts";
 import { NO_ENTRIES, type SegmentSpan } from "./log-shape.ts";
 import { applyBatch, checkpointState, type Extent, type LogState } from "./record.ts";
 import { batchAt, decodeSegmentHeader, findBatches, SEGMENT_HEADER_BYTES } from "./segment.ts";

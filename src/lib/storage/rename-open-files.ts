@@ -8,7 +8,7 @@
  * Handles are closed only after a refusal, because a process that has run out of descriptors could not open the file again.
  */
 import { codeOf } from "../errors.ts";
-import type { File, FileSystem } from "../ports/file-system.ts";
+import type { File, FileSystem } from "../raft/ports/file-system.ts";
 
 const REFUSED_WHILE_OPEN = new Set(["EPERM", "EACCES", "EBUSY"]);
 

@@ -8,8 +8,9 @@
  * Invariant: the first marker is durable before any other file changes, and it is renamed only when all files are durable. A node
  * refuses a folder with that marker, so it never starts on half of a restore.
  */
-import type { LogPosition } from "../core/types.ts";
+
 import { GraftError } from "../errors.ts";
+import type { LogPosition } from "../raft/core/types.ts";
 
 const UNFINISHED = /^unfinished-(restore|rescue)(-\d+-\d+)?$/;
 const FINISHED = /^restored-from-[\w-]+$/;

@@ -23,16 +23,16 @@
  */
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
+import { codeOf } from "../errors.ts";
 import {
   type Configuration,
   FEATURE_LEVEL_MAX,
   featureLevelOf,
   type LogPosition,
   type SnapshotMeta,
-} from "../core/types.ts";
-import { codeOf } from "../errors.ts";
-import type { File, FileSystem } from "../ports/file-system.ts";
-import type { PinnedSnapshot, SnapshotSink, SnapshotStore } from "../ports/snapshots.ts";
+} from "../raft/core/types.ts";
+import type { File, FileSystem } from "../raft/ports/file-system.ts";
+import type { PinnedSnapshot, SnapshotSink, SnapshotStore } from "../raft/ports/snapshots.ts";
 import { ByteReader, ByteWriter, MalformedBytes } from "./bytes.ts";
 import { readConfiguration, writeConfiguration } from "./entry-record.ts";
 import { readPosition, writePosition } from "./record.ts";

@@ -1,6 +1,6 @@
 /** Builds the storage's errors. Each has a code and the values that a translation of its message needs. */
 import { codeOf, GraftError, isGraftError, reasonOf } from "../errors.ts";
-import type { Identity } from "../ports/storage.ts";
+import type { Identity } from "../raft/ports/storage.ts";
 
 /**
  * The disk or the user's quota is full, or no more files may be opened. A lack of descriptors is treated like a full

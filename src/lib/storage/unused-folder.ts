@@ -3,7 +3,7 @@
  * a mistake, the operator corrects it and starts again on the same folder. That is safe only while the node has promised nothing.
  */
 import { join } from "node:path";
-import type { FileSystem } from "../ports/file-system.ts";
+import type { FileSystem } from "../raft/ports/file-system.ts";
 import { FORMATION_FILE } from "./formation-file.ts";
 import type { FoundLog } from "./recovery.ts";
 import { isSegmentName } from "./segment-file.ts";

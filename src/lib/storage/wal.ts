@@ -24,10 +24,11 @@
  * copy-on-write file system even an overwrite can lack space, so retiring the segment of a failed roll can fail too.
  * That segment is then retired before anything else is written.
  */
-import type { LogPosition } from "../core/types.ts";
+
 import { type GraftError, isGraftError } from "../errors.ts";
-import type { FileLock } from "../ports/file-system.ts";
-import type { Recovered, Storage, StorageBatch } from "../ports/storage.ts";
+import type { LogPosition } from "../raft/core/types.ts";
+import type { FileLock } from "../raft/ports/file-system.ts";
+import type { Recovered, Storage, StorageBatch } from "../raft/ports/storage.ts";
 import { BatchBuffer } from "./batch-buffer.ts";
 import { FORMATION_FILE } from "./formation-file.ts";
 import { LogShape, NO_ENTRIES, oldestNeeded, spansAfterAppend } from "./log-shape.ts";

@@ -2,9 +2,10 @@
  * The replicated state of the built-in store, and the changes that involve several of its parts. It reads no clock: time passes and
  * leases end only through the leader's commands.
  */
-import type { NodeId } from "../core/types.ts";
+
 import type { ByteString } from "../kv/bytes.ts";
 import { KvMachine, storedBytes } from "../kv/state-machine.ts";
+import type { NodeId } from "../raft/core/types.ts";
 import { ChangeKind, type Decoded, type LeaderCommand } from "../wire/store-codec.ts";
 import { Expiries, type Expiry } from "./expiries.ts";
 import { type Change, History } from "./history.ts";

@@ -5,12 +5,13 @@
  * A command that is malformed or refused changes nothing and gets a result that says so. It is already in the log, so it must never
  * stop a node.
  */
-import type { NodeId } from "../core/types.ts";
+
 import { textOf } from "../kv/bytes.ts";
 import { encodeResult, isFullResult } from "../kv/format.ts";
-import type { Footprint, GuardedStore } from "../ports/memory.ts";
-import type { StateMachine } from "../ports/state-machine.ts";
-import { isKvFormat, type ReplicatedStore } from "../ports/store.ts";
+import type { NodeId } from "../raft/core/types.ts";
+import type { Footprint, GuardedStore } from "../raft/ports/memory.ts";
+import type { StateMachine } from "../raft/ports/state-machine.ts";
+import { isKvFormat, type ReplicatedStore } from "../raft/ports/store.ts";
 import {
   ChangeKind,
   type Decoded,

@@ -10,7 +10,7 @@ import { statSync } from "node:fs";
 import { type GraftError, invalidOption, reasonOf } from "../errors.ts";
 import { readSecretFile } from "../input/secret-file.ts";
 import type { TransportLog } from "../nats/log.ts";
-import type { Clock } from "../ports/clock.ts";
+import type { Clock } from "../raft/ports/clock.ts";
 import type { KeySource } from "../wire/signature.ts";
 
 const POLL_INTERVAL_MS = 1000;

@@ -12,10 +12,10 @@ import { noLog } from "../nats/log.ts";
 import { hasNoResponders } from "../nats/no-responders.ts";
 import { liveness, subscriptionToOwnName } from "../nats/subjects.ts";
 import { within } from "../platform/deadline.ts";
-import type { Clock } from "../ports/clock.ts";
-import type { Codec } from "../ports/codec.ts";
-import type { NatsLink } from "../ports/nats-link.ts";
-import type { TransportIdentity } from "../ports/transport.ts";
+import type { Clock } from "../raft/ports/clock.ts";
+import type { Codec } from "../raft/ports/codec.ts";
+import type { NatsLink } from "../raft/ports/nats-link.ts";
+import type { TransportIdentity } from "../raft/ports/transport.ts";
 import { Endpoint, newEndpointStats } from "./endpoint.ts";
 
 /** A duplicate node answers within about 50 ms. */

@@ -9,13 +9,14 @@
  * id, it comes from a duplicate node or a previous run (`duplicate-watch.ts`). With another incarnation, it comes from
  * another member that uses the same id, and the cluster's configuration decides which of the two counts.
  */
-import type { Message } from "../core/message.ts";
+
 import { KnownSubjects } from "../nats/known-subjects.ts";
 import { type OnceLog, onceLog, type TransportLog } from "../nats/log.ts";
 import type { Addresses } from "../nats/subjects.ts";
-import type { Clock } from "../ports/clock.ts";
-import type { Codec, DecodeProblem, Frame } from "../ports/codec.ts";
-import type { TransportCounters, TransportHandlers, TransportIdentity } from "../ports/transport.ts";
+import type { Message } from "../raft/core/message.ts";
+import type { Clock } from "../raft/ports/clock.ts";
+import type { Codec, DecodeProblem, Frame } from "../raft/ports/codec.ts";
+import type { TransportCounters, TransportHandlers, TransportIdentity } from "../raft/ports/transport.ts";
 import { DuplicateWatch } from "./duplicate-watch.ts";
 
 /** The counters are separate from the endpoint, because they can be read before a transport is started. */

@@ -12,13 +12,13 @@
  * 503 proves nothing, because an observer may subscribe to all subjects.
  */
 
-import type { NodeId } from "../core/types.ts";
 import { type OnceLog, onceLog, type TransportLog } from "../nats/log.ts";
 import { DISCONNECTS, liveness } from "../nats/subjects.ts";
-import type { Clock } from "../ports/clock.ts";
-import type { LinkFrame, NatsLink } from "../ports/nats-link.ts";
-import { connectionName } from "../ports/nats-link.ts";
-import type { DetectorReport, HintSources } from "../ports/transport.ts";
+import type { NodeId } from "../raft/core/types.ts";
+import type { Clock } from "../raft/ports/clock.ts";
+import type { LinkFrame, NatsLink } from "../raft/ports/nats-link.ts";
+import { connectionName } from "../raft/ports/nats-link.ts";
+import type { DetectorReport, HintSources } from "../raft/ports/transport.ts";
 import { objectIn } from "../wire/json.ts";
 
 /** The minimum time between two attempts to prove the 503 source. */

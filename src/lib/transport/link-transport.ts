@@ -10,16 +10,16 @@
  * was awaited in an earlier epoch is ignored.
  */
 
-import type { Message } from "../core/message.ts";
-import type { NodeId } from "../core/types.ts";
 import { GraftError } from "../errors.ts";
 import { natsRefused } from "../nats/errors.ts";
 import { type OnceLog, onceLog, type TransportLog } from "../nats/log.ts";
 import { appliedBy, subscriptionToAll, subscriptionToOne, subscriptionToOwnName } from "../nats/subjects.ts";
-import type { Clock, Timer } from "../ports/clock.ts";
-import type { Codec } from "../ports/codec.ts";
-import type { LinkFrame, NatsLink } from "../ports/nats-link.ts";
-import { RETRY_WAIT_MS } from "../ports/nats-link.ts";
+import type { Message } from "../raft/core/message.ts";
+import type { NodeId } from "../raft/core/types.ts";
+import type { Clock, Timer } from "../raft/ports/clock.ts";
+import type { Codec } from "../raft/ports/codec.ts";
+import type { LinkFrame, NatsLink } from "../raft/ports/nats-link.ts";
+import { RETRY_WAIT_MS } from "../raft/ports/nats-link.ts";
 import {
   ALL_HINTS,
   type DetectorReport,
@@ -28,7 +28,7 @@ import {
   type TransportCounters,
   type TransportHandlers,
   type TransportIdentity,
-} from "../ports/transport.ts";
+} from "../raft/ports/transport.ts";
 import { Endpoint, type EndpointStats, newEndpointStats } from "./endpoint.ts";
 import { FailureDetector } from "./failure-detector.ts";
 

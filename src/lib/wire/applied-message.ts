@@ -9,8 +9,8 @@
  * JSON, and validates each field. The message is sent once in hundreds of entries and is read by tools, so it need not
  * be compact.
  */
-import type { AppliedMessage } from "../ports/applied.ts";
-import type { DecodeProblem } from "../ports/codec.ts";
+import type { AppliedMessage } from "../raft/ports/applied.ts";
+import type { DecodeProblem } from "../raft/ports/codec.ts";
 import { checkedCount, isCount } from "./counts.ts";
 import { envelopeOf } from "./frame.ts";
 import { objectIn } from "./json.ts";

@@ -14,9 +14,9 @@ import type {
   TimeoutNow,
   VoteRequest,
   VoteResponse,
-} from "../core/message.ts";
-import type { Index, NodeId, Term } from "../core/types.ts";
-import type { DecodeProblem } from "../ports/codec.ts";
+} from "../raft/core/message.ts";
+import type { Index, NodeId, Term } from "../raft/core/types.ts";
+import type { DecodeProblem } from "../raft/ports/codec.ts";
 import { checkedCount, isCount, positionFrom } from "./counts.ts";
 import { logBodyFromWire, putLogBody } from "./log-bodies.ts";
 import { checkedConnection, checkedName, isConnection, isName } from "./names.ts";

@@ -10,8 +10,8 @@
  * leaves the meaning of fields to the decoder. Groups (wire types 3 and 4) do not occur in proto3 and are rejected. A
  * list is counted across all occurrences of its parent field, because a decoder merges them.
  */
-import { FEATURE_LEVEL_MAX } from "../core/types.ts";
-import type { DecodeProblem } from "../ports/codec.ts";
+import { FEATURE_LEVEL_MAX } from "../raft/core/types.ts";
+import type { DecodeProblem } from "../raft/ports/codec.ts";
 import { type Bound, COUNTERS, ENTRIES, ENVELOPE, FIRST_MEMBERS, type Shape } from "./shapes.ts";
 
 /** The version of formation messages, and of frames that need no more than feature level 1. */

@@ -15,8 +15,8 @@ import {
   type ClientResponse,
   HOLD_MS_MAX,
   WINDOW_MAX,
-} from "../ports/client-listener.ts";
-import type { DecodeProblem } from "../ports/codec.ts";
+} from "../raft/ports/client-listener.ts";
+import type { DecodeProblem } from "../raft/ports/codec.ts";
 import { boundsProblem } from "./bounds.ts";
 import { checkedCount, isCount } from "./counts.ts";
 import { isName } from "./names.ts";

@@ -12,9 +12,9 @@
  * Unknown fields are skipped, so that a newer node can add fields. An unknown body is rejected, because the body is the
  * whole meaning of a frame.
  */
-import type { AppendEntries, Message } from "../core/message.ts";
-import { type Member, sameMember } from "../core/types.ts";
-import type { Codec, Decoded, DecodeProblem, Frame } from "../ports/codec.ts";
+import type { AppendEntries, Message } from "../raft/core/message.ts";
+import { type Member, sameMember } from "../raft/core/types.ts";
+import type { Codec, Decoded, DecodeProblem, Frame } from "../raft/ports/codec.ts";
 import { bodyFromWire, putBody } from "./bodies.ts";
 import { isKnownVersion, PROTOCOL_VERSION, signsOf } from "./bounds.ts";
 import { checkedCount, isCount } from "./counts.ts";

@@ -4,8 +4,8 @@
  * A decoded configuration has at least one voter, at most 128 members with distinct ids in each list, and no id that is
  * both a voter and a learner. All ids and incarnations are valid names.
  */
-import { type Configuration, FEATURE_LEVEL_MAX, type Member } from "../core/types.ts";
-import type { DecodeProblem } from "../ports/codec.ts";
+import { type Configuration, FEATURE_LEVEL_MAX, type Member } from "../raft/core/types.ts";
+import type { DecodeProblem } from "../raft/ports/codec.ts";
 import { checkedCount, isCount } from "./counts.ts";
 import { checkedName, isName } from "./names.ts";
 import type { WireConfiguration, WireMember } from "./schema.ts";

@@ -6,9 +6,10 @@
  * The tag works as in a frame (`signature.ts`). The version covers the way in which the digests are computed. A node ignores other
  * versions, because it would mistake their digests for a divergence.
  */
-import type { Member } from "../core/types.ts";
+
 import { isRecord } from "../errors.ts";
-import type { Difference, DigestReport, RangeDigests, StateDigest } from "../ports/divergence.ts";
+import type { Member } from "../raft/core/types.ts";
+import type { Difference, DigestReport, RangeDigests, StateDigest } from "../raft/ports/divergence.ts";
 import { isCount } from "./counts.ts";
 import { envelopeOf } from "./frame.ts";
 import { objectIn } from "./json.ts";

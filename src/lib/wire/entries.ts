@@ -8,9 +8,9 @@
  * The bytes of `AppendEntries.entries` (raft.proto) are written here without protobufjs, which avoids an object for
  * each entry. The same run of entries goes to every follower, so it is encoded once and cached.
  */
-import type { Entry } from "../core/entry.ts";
-import type { LogPosition, Term } from "../core/types.ts";
-import type { DecodeProblem } from "../ports/codec.ts";
+import type { Entry } from "../raft/core/entry.ts";
+import type { LogPosition, Term } from "../raft/core/types.ts";
+import type { DecodeProblem } from "../raft/ports/codec.ts";
 import { configurationFrom, wireConfiguration } from "./configurations.ts";
 import { checkedCount, isCount } from "./counts.ts";
 import { bytesFrom, Configuration, type WireEntry } from "./schema.ts";

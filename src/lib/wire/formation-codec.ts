@@ -5,9 +5,9 @@
  * As in `codec.ts`, decoding checks the signature and the bounds first, validates every field, and returns no view of
  * the input. A proposal must name distinct members, including its sender. No node may be both a voter and a learner.
  */
-import type { Member } from "../core/types.ts";
-import type { DecodeProblem } from "../ports/codec.ts";
-import type { FormationBody, FormationMessage, FormationProposal, FormedBody } from "../ports/formation.ts";
+import type { Member } from "../raft/core/types.ts";
+import type { DecodeProblem } from "../raft/ports/codec.ts";
+import type { FormationBody, FormationMessage, FormationProposal, FormedBody } from "../raft/ports/formation.ts";
 import { boundsProblem, PROTOCOL_VERSION } from "./bounds.ts";
 import { membersFrom, wireMembers } from "./configurations.ts";
 import { checkedCount, isCount } from "./counts.ts";

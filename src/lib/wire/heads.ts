@@ -8,8 +8,8 @@
  * that begins with it has been decoded and validated. If a field of the head occurs again later in a frame, the frame
  * is decoded whole.
  */
-import type { Member } from "../core/types.ts";
-import type { Frame } from "../ports/codec.ts";
+import type { Member } from "../raft/core/types.ts";
+import type { Frame } from "../raft/ports/codec.ts";
 import { PROTOCOL_VERSION } from "./bounds.ts";
 import { TAG_BYTES } from "./frame.ts";
 import { checkedName } from "./names.ts";

@@ -6,9 +6,9 @@
  * bounds. For anything else it returns null, and `codec.ts` falls back to protobufjs, which also diagnoses invalid
  * frames.
  */
-import type { Entry } from "../core/entry.ts";
-import type { AppendEntries, Body, Heartbeat, Message } from "../core/message.ts";
-import type { Member, Term } from "../core/types.ts";
+import type { Entry } from "../raft/core/entry.ts";
+import type { AppendEntries, Body, Heartbeat, Message } from "../raft/core/message.ts";
+import type { Member, Term } from "../raft/core/types.ts";
 import { heartbeatOf } from "./bodies.ts";
 import { checkedCount } from "./counts.ts";
 import { countBytes, writeCount, writeVarint } from "./entries.ts";

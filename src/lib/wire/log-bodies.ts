@@ -20,9 +20,9 @@ import type {
   TimeoutNow,
   VoteRequest,
   VoteResponse,
-} from "../core/message.ts";
-import type { Term } from "../core/types.ts";
-import type { DecodeProblem } from "../ports/codec.ts";
+} from "../raft/core/message.ts";
+import type { Term } from "../raft/core/types.ts";
+import type { DecodeProblem } from "../raft/ports/codec.ts";
 import { configurationFrom, wireConfiguration } from "./configurations.ts";
 import { checkedCount, isCount, positionFrom } from "./counts.ts";
 import { entriesFrom } from "./entries.ts";

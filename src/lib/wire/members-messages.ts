@@ -12,7 +12,7 @@
  * The decoders return null for anything else.
  */
 import { type ErrorCode, type ErrorValues, GraftError, isGraftError, reasonOf } from "../errors.ts";
-import type { MemberReport, MembersReport, MembersRequest } from "../ports/members.ts";
+import type { MemberReport, MembersReport, MembersRequest } from "../raft/ports/members.ts";
 import { isCount } from "./counts.ts";
 import { objectIn } from "./json.ts";
 import {

@@ -1,5 +1,5 @@
 /** Holds a client's command from the moment of the call until a session is free to send it. */
-import type { Pipelining } from "../ports/client-listener.ts";
+import type { Pipelining } from "../raft/ports/client-listener.ts";
 import { checkedCount } from "./counts.ts";
 import { ClientRequest } from "./schema.ts";
 

@@ -4,7 +4,7 @@ import { parseArguments } from "../../../src/cli/args/cluster-arguments.ts";
 import { FLAGS } from "../../../src/cli/args/flags.ts";
 import { type UsageProblem, usageMessage } from "../../../src/cli/args/usage.ts";
 import { translatorFor } from "../../../src/i18n/messages.ts";
-import { DEFAULT_TIMING } from "../../../src/lib/core/types.ts";
+import { DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
 import { runSentinelCommand } from "../commands.ts";
 import { FakeEnvironment } from "../fake-environment.ts";
 

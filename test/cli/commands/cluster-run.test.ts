@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { DEFAULT_TIMING } from "../../../src/lib/core/types.ts";
 import type { Why } from "../../../src/lib/diagnostics/leader-change/explain.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
+import { DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
 import { runClusterCommand } from "../commands.ts";
 import { FakeEnvironment, type FakeEnvironmentOptions, jsonLines } from "../fake-environment.ts";
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import type { MembersOperations, MembersTarget } from "../../../src/cli/commands/members.ts";
 import { MEMBERS_COMMAND } from "../../../src/cli/commands/members.ts";
-import type { MemberReport } from "../../../src/lib/driver/members-report.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
+import type { MemberReport } from "../../../src/lib/raft/driver/members-report.ts";
 import { runMembersCommand } from "../commands.ts";
 import { FakeStream, jsonLines } from "../fake-environment.ts";
 

@@ -2,9 +2,9 @@
 import { expect, test } from "vitest";
 import { ByMember } from "../../../src/lab/checkers/by-member.ts";
 import { LastChecked } from "../../../src/lab/checkers/last-checked.ts";
-import type { ServerState } from "../../../src/lib/core/state.ts";
-import { initialState } from "../../../src/lib/core/state.ts";
-import { configurationOfVoters, DEFAULT_TIMING } from "../../../src/lib/core/types.ts";
+import type { ServerState } from "../../../src/lib/raft/core/state.ts";
+import { initialState } from "../../../src/lib/raft/core/state.ts";
+import { configurationOfVoters, DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
 
 const self = { id: "n1", incarnation: "one" };
 const noOp = (index: number, term: number) => ({ type: "noOp", index, term }) as const;

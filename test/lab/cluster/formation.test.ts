@@ -1,8 +1,13 @@
 import { describe, expect, test } from "vitest";
 import { newFormation, refuseOtherSize, rosterOf } from "../../../src/lab/cluster/formation.ts";
-import { type Configuration, configurationOfVoters, type Member, type NodeId } from "../../../src/lib/core/types.ts";
 import type { OpenedNode } from "../../../src/lib/node/worker/protocol.ts";
-import type { Formation } from "../../../src/lib/ports/storage.ts";
+import {
+  type Configuration,
+  configurationOfVoters,
+  type Member,
+  type NodeId,
+} from "../../../src/lib/raft/core/types.ts";
+import type { Formation } from "../../../src/lib/raft/ports/storage.ts";
 
 const ids = (size: number): NodeId[] => Array.from({ length: size }, (_, i) => `n${i + 1}`);
 const disk = (id: NodeId): Member => ({ id, incarnation: `${id}-disk` });

@@ -1,9 +1,9 @@
 /** Membership changes during which the leader is lost. */
 import { describe, expect, test } from "vitest";
 import { changeThroughLeader, formationByLeader, type Leaders } from "../../../src/lab/cluster/member-change.ts";
-import { configurationOfVoters } from "../../../src/lib/core/types.ts";
 import { type ErrorCode, GraftError } from "../../../src/lib/errors.ts";
-import type { Formation } from "../../../src/lib/ports/storage.ts";
+import { configurationOfVoters } from "../../../src/lib/raft/core/types.ts";
+import type { Formation } from "../../../src/lib/raft/ports/storage.ts";
 
 /** Leaders that answer one after the other: null is "done". */
 function leaders(answers: (ErrorCode | null)[]): Leaders {

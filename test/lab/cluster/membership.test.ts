@@ -9,8 +9,8 @@ import type { ClusterEvent } from "../../../src/lab/cluster/events.ts";
 import { LogCopies } from "../../../src/lab/cluster/faults/log-copies.ts";
 import type { Leaders } from "../../../src/lab/cluster/member-change.ts";
 import { MembershipManager } from "../../../src/lab/cluster/membership.ts";
-import type { MemberChange } from "../../../src/lib/core/event.ts";
 import { type ErrorCode, GraftError } from "../../../src/lib/errors.ts";
+import type { MemberChange } from "../../../src/lib/raft/core/event.ts";
 import { testFolder } from "../../support/live-cluster.ts";
 
 type Changes = (change: MemberChange) => Promise<void>;

@@ -4,9 +4,9 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { startCluster } from "../../../src/lab/cluster/cluster.ts";
 import { type ClusterOptions, checkOptions } from "../../../src/lab/cluster/options.ts";
-import { DEFAULT_TIMING } from "../../../src/lib/core/types.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
 import { CLUSTER_SIZE_MAX } from "../../../src/lib/node/options.ts";
+import { DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
 
 function refusal(options: ClusterOptions): GraftError {
   try {

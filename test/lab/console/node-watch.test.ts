@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { NodeWatch } from "../../../src/lab/console/node-watch.ts";
-import type { NodeReport } from "../../../src/lib/driver/report.ts";
+import type { NodeReport } from "../../../src/lib/raft/driver/report.ts";
 import { FakeCluster, reportOf } from "../../cli/fake-environment.ts";
 
 const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));

@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { Feed } from "../../../src/lab/dashboard/feed.ts";
 import { LabObserver } from "../../../src/lab/dashboard/lab-observer.ts";
 import { LabSession } from "../../../src/lab/dashboard/lab-session.ts";
-import { DEFAULT_TIMING } from "../../../src/lib/core/types.ts";
+import { DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
 import { Running } from "../../e2e/run-cluster.ts";
 import { followDashboard } from "./stream.ts";
 

@@ -12,7 +12,7 @@ import { KEPT, type PageMessage, STORY_STEPS } from "../../../src/lab/dashboard/
 import { RemoteNodes } from "../../../src/lab/dashboard/remote-nodes.ts";
 import { noMeasurements } from "../../../src/lib/diagnostics/trace/sampling.ts";
 import type { TraceReply } from "../../../src/lib/operator/trace.ts";
-import type { NodeView, TraceRecord } from "../../../src/lib/ports/trace.ts";
+import type { NodeView, TraceRecord } from "../../../src/lib/raft/ports/trace.ts";
 
 const view = (given: Partial<NodeView> = {}): NodeView => ({
   ...{ role: "follower", term: 1, votedFor: null, leader: null, votes: [], connected: true, isVoter: true },

@@ -3,9 +3,9 @@ import { onTestFinished } from "vitest";
 import { type Cluster, type ClusterOptions, startCluster } from "../../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../../src/lab/cluster/events.ts";
 import { connectKv } from "../../../src/lib/client/connect.ts";
-import type { NodeId } from "../../../src/lib/core/types.ts";
-import type { NodeReport } from "../../../src/lib/driver/report.ts";
 import type { KvClient } from "../../../src/lib/kv/client.ts";
+import type { NodeId } from "../../../src/lib/raft/core/types.ts";
+import type { NodeReport } from "../../../src/lib/raft/driver/report.ts";
 
 const TIMING = { electionTimeoutMinMs: 500, electionTimeoutMaxMs: 900, heartbeatMs: 50 };
 const WAIT_MS = 15_000;

@@ -10,8 +10,8 @@ import type { NodeFaults } from "../../../src/lab/faults/node-faults.ts";
 import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
 import type { Fault } from "../../../src/lab/scenario/language/syntax.ts";
 import { faultText } from "../../../src/lab/scenario/language/write-fault.ts";
-import type { NodeReport } from "../../../src/lib/driver/report.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
+import type { NodeReport } from "../../../src/lib/raft/driver/report.ts";
 import { STEADY, testFolder, workerOptions } from "../../support/live-cluster.ts";
 import { ended, faultBench, nobody } from "./bench.ts";
 

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type Choose, MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
-import type { File } from "../../../src/lib/ports/file-system.ts";
+import type { File } from "../../../src/lib/raft/ports/file-system.ts";
 import { chooser, keepPrefix, loseAll } from "../../lib/storage/support.ts";
 
 const keepAll: Choose = (bound) => (bound === 2 || bound === 4 ? 1 : bound - 1);

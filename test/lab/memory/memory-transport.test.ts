@@ -4,7 +4,7 @@ import {
   type MemoryNetwork,
   type MemoryTransport,
 } from "../../../src/lab/memory/memory-transport.ts";
-import type { Codec, Frame } from "../../../src/lib/ports/codec.ts";
+import type { Codec, Frame } from "../../../src/lib/raft/ports/codec.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
 import { heartbeat, identityOf, Recorder } from "../../lib/transport/node.ts";
 import { VirtualClock } from "../../lib/transport/virtual-clock.ts";

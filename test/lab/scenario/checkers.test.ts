@@ -14,9 +14,9 @@ import { OneVote } from "../../../src/lab/checkers/one-vote.ts";
 import { RestartMemory } from "../../../src/lab/checkers/restart-memory.ts";
 import type { ServerView } from "../../../src/lab/checkers/server-view.ts";
 import { StateMachineSafety } from "../../../src/lab/checkers/state-machine-safety.ts";
-import type { Entry } from "../../../src/lib/core/entry.ts";
-import { append, compactTo } from "../../../src/lib/core/log.ts";
-import type { Message } from "../../../src/lib/core/message.ts";
+import type { Entry } from "../../../src/lib/raft/core/entry.ts";
+import { append, compactTo } from "../../../src/lib/raft/core/log.ts";
+import type { Message } from "../../../src/lib/raft/core/message.ts";
 import { command, entry, MEMBERS, view } from "./views.ts";
 
 let found: string[] = [];

@@ -12,11 +12,11 @@ import { QuorumContact } from "../../../src/lab/checkers/quorum-contact.ts";
 import { Reads } from "../../../src/lab/checkers/reads.ts";
 import { Snapshots } from "../../../src/lab/checkers/snapshots.ts";
 import { VerifiedIndex } from "../../../src/lab/checkers/verified-index.ts";
-import type { Entry } from "../../../src/lib/core/entry.ts";
-import { append } from "../../../src/lib/core/log.ts";
-import type { Body, Message } from "../../../src/lib/core/message.ts";
-import { DEFAULT_TIMING, type Member } from "../../../src/lib/core/types.ts";
-import type { Recovered, StorageBatch } from "../../../src/lib/ports/storage.ts";
+import type { Entry } from "../../../src/lib/raft/core/entry.ts";
+import { append } from "../../../src/lib/raft/core/log.ts";
+import type { Body, Message } from "../../../src/lib/raft/core/message.ts";
+import { DEFAULT_TIMING, type Member } from "../../../src/lib/raft/core/types.ts";
+import type { Recovered, StorageBatch } from "../../../src/lib/raft/ports/storage.ts";
 import { entry, MEMBERS, view } from "./views.ts";
 
 let found: string[] = [];

@@ -1,7 +1,7 @@
 /** The recorder must not mistake a busy thread for a violation, nor excuse a holder that really is notified late. */
 import { expect, test } from "vitest";
 import { Recorder } from "../../../src/lab/scenario/clients/recorder.ts";
-import type { Clock } from "../../../src/lib/ports/clock.ts";
+import type { Clock } from "../../../src/lib/raft/ports/clock.ts";
 
 /** Time passes without any timer firing, until `runTimers`. Each reading takes a moment. */
 function busyClock() {

@@ -1,9 +1,9 @@
 /** Servers as checkers see them, made by hand. */
 
 import type { ServerView } from "../../../src/lab/checkers/server-view.ts";
-import type { Entry } from "../../../src/lib/core/entry.ts";
-import { initialState, type Leader, type ServerState } from "../../../src/lib/core/state.ts";
-import { configurationOfVoters, DEFAULT_TIMING } from "../../../src/lib/core/types.ts";
+import type { Entry } from "../../../src/lib/raft/core/entry.ts";
+import { initialState, type Leader, type ServerState } from "../../../src/lib/raft/core/state.ts";
+import { configurationOfVoters, DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
 
 export const MEMBERS = configurationOfVoters(["n1", "n2", "n3"].map((id) => ({ id, incarnation: id.repeat(16) })));
 

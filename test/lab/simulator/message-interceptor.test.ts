@@ -8,7 +8,7 @@ import { EventLoop } from "../../../src/lab/simulator/event-loop.ts";
 import { Host } from "../../../src/lab/simulator/host.ts";
 import { LATENCIES, LinkConditions } from "../../../src/lab/simulator/link-conditions.ts";
 import { MessageInterceptor } from "../../../src/lab/simulator/message-interceptor.ts";
-import type { Body } from "../../../src/lib/core/message.ts";
+import type { Body } from "../../../src/lib/raft/core/message.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
 
 const ANY = { kind: null, from: null, to: null };

@@ -20,8 +20,8 @@ import {
   renamedNode,
 } from "../../../src/lab/simulator/model-node.ts";
 import { StateTable } from "../../../src/lab/simulator/model-table.ts";
-import type { Message } from "../../../src/lib/core/message.ts";
-import { nextRandom } from "../../../src/lib/core/random.ts";
+import type { Message } from "../../../src/lib/raft/core/message.ts";
+import { nextRandom } from "../../../src/lib/raft/core/random.ts";
 import { runModelCommand } from "../../cli/commands.ts";
 
 const DEPTH = 10;

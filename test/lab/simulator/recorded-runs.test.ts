@@ -6,15 +6,15 @@
  */
 import { afterEach, expect, test, vi } from "vitest";
 import { replay } from "../../../src/lab/simulator/replay.ts";
-import type { ServerState } from "../../../src/lib/core/state.ts";
-import type * as StepModule from "../../../src/lib/core/step.ts";
 import { FlightRecorder } from "../../../src/lib/diagnostics/recorder/flight-recorder.ts";
 import { decodeRecording } from "../../../src/lib/diagnostics/recorder/recording.ts";
+import type { ServerState } from "../../../src/lib/raft/core/state.ts";
+import type * as StepModule from "../../../src/lib/raft/core/step.ts";
 
 const SEEDS = 3;
 
 afterEach(() => {
-  vi.doUnmock("../../../src/lib/core/step.ts");
+  vi.doUnmock("../../../src/lib/raft/core/step.ts");
   vi.resetModules();
 });
 
@@ -23,7 +23,7 @@ test(`the recordings of ${SEEDS} simulated clusters stay small, and replay bit f
 }, async () => {
   const recorders = new Map<ServerState, FlightRecorder>();
   vi.resetModules();
-  vi.doMock("../../../src/lib/core/step.ts", async (original) => {
+  vi.doMock("../../../src/lib/raft/core/step.ts", async (original) => {
     const { step } = await original<typeof StepModule>();
     const recorded: typeof step = (state, event, nowMs) => {
       const recorder = recorders.get(state) ?? recorderOf(state);

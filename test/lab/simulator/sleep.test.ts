@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { EventLoop } from "../../../src/lab/simulator/event-loop.ts";
 import { Host } from "../../../src/lab/simulator/host.ts";
 import { LeaseHold } from "../../../src/lab/simulator/lease-hold.ts";
-import type { Lease } from "../../../src/lib/core/effect.ts";
+import type { Lease } from "../../../src/lib/raft/core/effect.ts";
 
 const machine = (clockRate = 1) => {
   const loop = new EventLoop();

@@ -8,7 +8,7 @@ import { createBackup } from "../../../src/lib/backup/backup-file.ts";
 import { type BackupHeader, decodeHead, encodeHead } from "../../../src/lib/backup/backup-header.ts";
 import { openBackup } from "../../../src/lib/backup/backup-reader.ts";
 import { verify } from "../../../src/lib/backup/verify.ts";
-import { configurationOfVoters, FEATURE_LEVEL_MAX } from "../../../src/lib/core/types.ts";
+import { configurationOfVoters, FEATURE_LEVEL_MAX } from "../../../src/lib/raft/core/types.ts";
 import { testFolder } from "../../support/live-cluster.ts";
 
 const FIXTURE = join(import.meta.dirname, "fixtures/version-1.backup");

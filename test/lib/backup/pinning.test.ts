@@ -2,10 +2,10 @@
 import { crc32 } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
-import type { PinnedSnapshot } from "../../../src/lib/ports/snapshots.ts";
-import type { Storage } from "../../../src/lib/ports/storage.ts";
-import { newDisk } from "../driver/fake-storage.ts";
-import { type Instance, NetworkRig } from "../driver/network-rig.ts";
+import type { PinnedSnapshot } from "../../../src/lib/raft/ports/snapshots.ts";
+import type { Storage } from "../../../src/lib/raft/ports/storage.ts";
+import { newDisk } from "../raft/driver/fake-storage.ts";
+import { type Instance, NetworkRig } from "../raft/driver/network-rig.ts";
 import { append, commands, formation, open, write } from "../storage/support.ts";
 
 describe("the storage", () => {

@@ -6,10 +6,10 @@ import { BackupSource, IDLE_MS, READS_MAX, TRANSFERS_MAX } from "../../../src/li
 import { Download, type DownloadOptions } from "../../../src/lib/backup/download.ts";
 import { READS_IN_FLIGHT, ReadSize } from "../../../src/lib/backup/read-size.ts";
 import { CHUNK_BYTES_MAX, encodeRequest } from "../../../src/lib/backup/transfer-messages.ts";
-import { configurationOfVoters } from "../../../src/lib/core/types.ts";
 import { OperatorChannel } from "../../../src/lib/operator/channel.ts";
 import { listenToOperator } from "../../../src/lib/operator/listener.ts";
-import type { PinnedSnapshot } from "../../../src/lib/ports/snapshots.ts";
+import { configurationOfVoters } from "../../../src/lib/raft/core/types.ts";
+import type { PinnedSnapshot } from "../../../src/lib/raft/ports/snapshots.ts";
 import { MemoryNats } from "../../support/memory-nats.ts";
 
 const QUIET = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };

@@ -2,12 +2,12 @@
 import { expect, test } from "vitest";
 import { Departures } from "../../../src/lib/bootstrap/departures.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
-import type { DepartureHost } from "../../../src/lib/ports/departure-host.ts";
-import type { FormedBody } from "../../../src/lib/ports/formation.ts";
+import type { DepartureHost } from "../../../src/lib/raft/ports/departure-host.ts";
+import type { FormedBody } from "../../../src/lib/raft/ports/formation.ts";
 import { createFormationCodec } from "../../../src/lib/wire/formation-codec.ts";
 import { noKeys } from "../../../src/lib/wire/signature.ts";
-import { member, readyLeader } from "../driver/rig.ts";
-import { VirtualClock } from "../driver/virtual-clock.ts";
+import { member, readyLeader } from "../raft/driver/rig.ts";
+import { VirtualClock } from "../raft/driver/virtual-clock.ts";
 
 const codec = createFormationCodec("c", noKeys);
 

@@ -6,8 +6,8 @@ import { createFormationTransport } from "../../../src/lib/bootstrap/formation-t
 import { connectNats } from "../../../src/lib/nats/connection.ts";
 import { formationSender, formationSubject, subscriptionToFormation } from "../../../src/lib/nats/subjects.ts";
 import { realClock } from "../../../src/lib/platform/real-clock.ts";
-import type { FormationMessage } from "../../../src/lib/ports/formation.ts";
-import type { LinkWatcher } from "../../../src/lib/ports/nats-link.ts";
+import type { FormationMessage } from "../../../src/lib/raft/ports/formation.ts";
+import type { LinkWatcher } from "../../../src/lib/raft/ports/nats-link.ts";
 import { createFormationCodec } from "../../../src/lib/wire/formation-codec.ts";
 import { noKeys } from "../../../src/lib/wire/signature.ts";
 import { MemoryNats } from "../../support/memory-nats.ts";

@@ -2,9 +2,9 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { MEMBER_ANNOUNCE_PERIOD_MS, PROPOSAL_MS } from "../../../src/lib/bootstrap/formation.ts";
 import { ANNOUNCE_PERIOD_MS } from "../../../src/lib/bootstrap/formation-peers.ts";
-import { type Configuration, configurationOfVoters, type Member } from "../../../src/lib/core/types.ts";
-import type { FormationMessage } from "../../../src/lib/ports/formation.ts";
-import { type Action, brokenInvariant, FormationLab } from "../driver/formation-lab.ts";
+import { type Configuration, configurationOfVoters, type Member } from "../../../src/lib/raft/core/types.ts";
+import type { FormationMessage } from "../../../src/lib/raft/ports/formation.ts";
+import { type Action, brokenInvariant, FormationLab } from "../raft/driver/formation-lab.ts";
 
 const NODES_MAX = 6;
 const node = fc.nat(NODES_MAX - 1);

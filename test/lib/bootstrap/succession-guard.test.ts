@@ -4,8 +4,8 @@ import { FormationDriver } from "../../../src/lib/bootstrap/formation-driver.ts"
 import { createFormationTransport } from "../../../src/lib/bootstrap/formation-transport.ts";
 import { successorId } from "../../../src/lib/bootstrap/lineage.ts";
 import { STARTING_MS, SuccessionGuard } from "../../../src/lib/bootstrap/succession-guard.ts";
-import { configurationOfVoters, DEFAULT_TIMING } from "../../../src/lib/core/types.ts";
 import type { GraftError } from "../../../src/lib/errors.ts";
+import { configurationOfVoters, DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
 import { type KeySource, noKeys } from "../../../src/lib/wire/signature.ts";
 import { MemoryNats } from "../../support/memory-nats.ts";
 import { VirtualClock } from "../transport/virtual-clock.ts";

@@ -8,11 +8,11 @@ import {
   connectMembers,
   kvOver,
 } from "../../../src/lib/client/connect.ts";
-import type { LinkFrame } from "../../../src/lib/ports/nats-link.ts";
+import type { LinkFrame } from "../../../src/lib/raft/ports/nats-link.ts";
 import { createClientCodec } from "../../../src/lib/wire/client-codec.ts";
 import { nobodysAddress } from "../../support/live-cluster.ts";
 import { MemoryNats } from "../../support/memory-nats.ts";
-import { VirtualClock } from "../driver/virtual-clock.ts";
+import { VirtualClock } from "../raft/driver/virtual-clock.ts";
 
 /** Nobody listens there: who tried to connect would be told so. */
 const options = { servers: ["nats://127.0.0.1:1"], name: "test", cluster: "zy" };

@@ -3,10 +3,10 @@ import { expect, test } from "vitest";
 import { SessionClient, storeClientOf } from "../../../src/lib/client/session-client.ts";
 import type { Reply } from "../../../src/lib/client/transport.ts";
 import { encodeCommand, encodeQuery, encodeResult } from "../../../src/lib/kv/format.ts";
-import type { ClientErrorCode, ClientRequest } from "../../../src/lib/ports/client-listener.ts";
+import type { ClientErrorCode, ClientRequest } from "../../../src/lib/raft/ports/client-listener.ts";
 import { createClientCodec } from "../../../src/lib/wire/client-codec.ts";
 import { storeCommands } from "../../../src/lib/wire/store-codec.ts";
-import { VirtualClock } from "../driver/virtual-clock.ts";
+import { VirtualClock } from "../raft/driver/virtual-clock.ts";
 
 const codec = createClientCodec();
 const ok = (index = 1, result: Uint8Array = new Uint8Array()): Reply => ({

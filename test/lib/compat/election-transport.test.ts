@@ -4,8 +4,8 @@ import { describe, expect, test } from "vitest";
 import { encodeElection } from "../../../src/lib/compat/election-codec.ts";
 import { createElectionTransport } from "../../../src/lib/compat/election-transport.ts";
 import type { ElectionMessage } from "../../../src/lib/compat/ports.ts";
-import type { LinkFrame, LinkWatcher, NatsLink } from "../../../src/lib/ports/nats-link.ts";
-import { RETRY_WAIT_MS } from "../../../src/lib/ports/nats-link.ts";
+import type { LinkFrame, LinkWatcher, NatsLink } from "../../../src/lib/raft/ports/nats-link.ts";
+import { RETRY_WAIT_MS } from "../../../src/lib/raft/ports/nats-link.ts";
 import { VirtualClock } from "../transport/virtual-clock.ts";
 
 class FakeLink implements NatsLink {

@@ -18,9 +18,9 @@ import type {
   ElectionTransport,
 } from "../../../src/lib/compat/ports.ts";
 import { decodeBallot } from "../../../src/lib/compat/state-file.ts";
-import type { RoleName } from "../../../src/lib/core/effect.ts";
 import type { GraftError } from "../../../src/lib/errors.ts";
-import { VirtualClock } from "../driver/virtual-clock.ts";
+import type { RoleName } from "../../../src/lib/raft/core/effect.ts";
+import { VirtualClock } from "../raft/driver/virtual-clock.ts";
 
 const TRAVEL_MS = 1;
 

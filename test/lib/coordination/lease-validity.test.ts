@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { Lease } from "../../../src/lib/coordination/lease.ts";
 import type { StoreAccess } from "../../../src/lib/coordination/store-access.ts";
-import { VirtualClock } from "../driver/virtual-clock.ts";
+import { VirtualClock } from "../raft/driver/virtual-clock.ts";
 import { deferred } from "./simulated.ts";
 
 const microtasks = () => new Promise(setImmediate);

@@ -7,8 +7,8 @@ import type { Line } from "../../../src/lab/simulator/line.ts";
 import { cutLink } from "../../../src/lab/simulator/link-conditions.ts";
 import { CLUSTER_NAME, ScriptEnvironment } from "../../../src/lab/simulator/script-environment.ts";
 import { graftOver } from "../../../src/lib/coordination/graft.ts";
-import { DEFAULT_TIMING } from "../../../src/lib/core/types.ts";
-import type { NatsLink } from "../../../src/lib/ports/nats-link.ts";
+import { DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
+import type { NatsLink } from "../../../src/lib/raft/ports/nats-link.ts";
 
 export const TTL_MS = 2000;
 

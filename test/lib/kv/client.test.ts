@@ -2,14 +2,14 @@ import { describe, expect, test } from "vitest";
 import { SessionClient, type SessionClientDeps } from "../../../src/lib/client/session-client.ts";
 import { SessionPool } from "../../../src/lib/client/session-pool.ts";
 import type { Reply } from "../../../src/lib/client/transport.ts";
-import { encodeEnvelope } from "../../../src/lib/driver/apply/envelope.ts";
-import { Sessions } from "../../../src/lib/driver/apply/sessions.ts";
 import { KvClient } from "../../../src/lib/kv/client.ts";
 import { encodeCommand, VALUE_BYTES_MAX } from "../../../src/lib/kv/format.ts";
-import type { ClientErrorCode, ClientResponse } from "../../../src/lib/ports/client-listener.ts";
+import { encodeEnvelope } from "../../../src/lib/raft/driver/apply/envelope.ts";
+import { Sessions } from "../../../src/lib/raft/driver/apply/sessions.ts";
+import type { ClientErrorCode, ClientResponse } from "../../../src/lib/raft/ports/client-listener.ts";
 import { Store } from "../../../src/lib/store/store.ts";
 import { COMMAND_BYTES_MAX, createClientCodec } from "../../../src/lib/wire/client-codec.ts";
-import { VirtualClock } from "../driver/virtual-clock.ts";
+import { VirtualClock } from "../raft/driver/virtual-clock.ts";
 
 /** What becomes of one request: executed and answered, or one of the ways to fail. */
 type Fate =

@@ -10,7 +10,7 @@ import { isGraftError } from "../../../src/lib/errors.ts";
 import { adoptNats, connectNats, type NatsLink, type NatsOptions } from "../../../src/lib/nats/connection.ts";
 import { noLog } from "../../../src/lib/nats/log.ts";
 import { realClock } from "../../../src/lib/platform/real-clock.ts";
-import type { TransportIdentity } from "../../../src/lib/ports/transport.ts";
+import type { TransportIdentity } from "../../../src/lib/raft/ports/transport.ts";
 import { LinkTransport, type LinkTransportOptions } from "../../../src/lib/transport/link-transport.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
 import { heartbeat, identityOf, Recorder } from "../transport/node.ts";

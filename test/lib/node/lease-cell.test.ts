@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { Lease } from "../../../src/lib/core/effect.ts";
 import { LeaseCell, newLeaseBuffer } from "../../../src/lib/node/lease-cell.ts";
+import type { Lease } from "../../../src/lib/raft/core/effect.ts";
 
 /** Both clocks in the hands of the test; `driverMs` has another origin, as `performance.now` has. */
 class Clocks {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { NodeReport } from "../../../src/lib/driver/report.ts";
 import { untilReplayed } from "../../../src/lib/node/readiness.ts";
+import type { NodeReport } from "../../../src/lib/raft/driver/report.ts";
 
 /** Plays the reports [commit index, applied index] in order, and returns how many were left when the wait ended. */
 async function reportsLeft(heartbeatMs: number, ...reports: [number, number][]): Promise<number> {

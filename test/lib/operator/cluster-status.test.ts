@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import type { ClusterStatus } from "../../../src/lib/operator/cluster-status.ts";
 import { type Alarm, encodeStatus, statusFrom } from "../../../src/lib/operator/node-status.ts";
-import type { MemberReport } from "../../../src/lib/ports/members.ts";
+import type { MemberReport } from "../../../src/lib/raft/ports/members.ts";
 import { judged, membersOf, statusOf } from "./statuses.ts";
 
 const [n1, n2, n3] = [statusOf("n1"), statusOf("n2"), statusOf("n3")];

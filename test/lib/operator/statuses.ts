@@ -1,7 +1,8 @@
 /** The answers of made-up nodes in a cluster of n1, n2 and n3, which n1 leads in term 2. */
-import type { NodeReport } from "../../../src/lib/driver/report.ts";
+
 import { type Answers, type ClusterStatus, judgeCluster } from "../../../src/lib/operator/cluster-status.ts";
 import type { NodeStatus } from "../../../src/lib/operator/node-status.ts";
+import type { NodeReport } from "../../../src/lib/raft/driver/report.ts";
 import { reportOf } from "../../cli/fake-environment.ts";
 
 export const membersOf = (...ids: string[]) => ids.map((id) => ({ id, incarnation: "00" }));

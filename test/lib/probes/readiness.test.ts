@@ -1,9 +1,9 @@
 /** The rule by which a node is ready. */
 import { expect, test } from "vitest";
-import { initialState, type ServerState } from "../../../src/lib/core/state.ts";
-import { configurationOfVoters, DEFAULT_TIMING } from "../../../src/lib/core/types.ts";
-import type { NodeReport } from "../../../src/lib/driver/report.ts";
 import { whyNotReady } from "../../../src/lib/node/inspector.ts";
+import { initialState, type ServerState } from "../../../src/lib/raft/core/state.ts";
+import { configurationOfVoters, DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
+import type { NodeReport } from "../../../src/lib/raft/driver/report.ts";
 import { membersOf } from "../operator/statuses.ts";
 
 const [self, other] = [{ id: "n2", incarnation: "00" }, membersOf("n1")];

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { atOnce } from "../../../src/lib/ports/client-listener.ts";
-import type { NatsLink } from "../../../src/lib/ports/nats-link.ts";
+import { atOnce } from "../../../src/lib/raft/ports/client-listener.ts";
+import type { NatsLink } from "../../../src/lib/raft/ports/nats-link.ts";
 import { StoreCoordinator } from "../../../src/lib/server/coordinator/coordinator.ts";
 import { Store } from "../../../src/lib/store/store.ts";
 import { LockKind, type StoreQuery, storeCommands, storeQueries } from "../../../src/lib/wire/store-codec.ts";

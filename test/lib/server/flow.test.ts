@@ -1,6 +1,6 @@
 /** How the leader shares the log, its line and its CPU time among clients. */
 import { describe, expect, test } from "vitest";
-import type { ClientResponse, InTurn, OnRequest, Respond } from "../../../src/lib/ports/client-listener.ts";
+import type { ClientResponse, InTurn, OnRequest, Respond } from "../../../src/lib/raft/ports/client-listener.ts";
 import { ClientAccount, ClientAccounts } from "../../../src/lib/server/flow/client-accounts.ts";
 import { CommandScheduler, QUEUED_COST_MAX } from "../../../src/lib/server/flow/command-scheduler.ts";
 import { FairQueue } from "../../../src/lib/server/flow/fair-queue.ts";
@@ -11,7 +11,7 @@ import {
   WAITING_READS_MAX,
 } from "../../../src/lib/server/flow/read-scheduler.ts";
 import { storeQueries } from "../../../src/lib/wire/store-codec.ts";
-import { VirtualClock } from "../driver/virtual-clock.ts";
+import { VirtualClock } from "../raft/driver/virtual-clock.ts";
 
 const ok = (bytes = 0): ClientResponse => ({ type: "ok", index: 1, result: new Uint8Array(bytes) });
 const codeOf = (response: ClientResponse) => (response.type === "ok" ? "ok" : response.code);

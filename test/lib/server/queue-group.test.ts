@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
 import { type Broker, startBroker } from "../../../src/lab/broker/server.ts";
 import { connectNats } from "../../../src/lib/nats/connection.ts";
 import { LEADERS } from "../../../src/lib/nats/subjects.ts";
-import type { NatsLink } from "../../../src/lib/ports/nats-link.ts";
+import type { NatsLink } from "../../../src/lib/raft/ports/nats-link.ts";
 import { createNatsClientListener } from "../../../src/lib/server/client-listener.ts";
 import { CLEAN_REQUESTS, EXTRA_MEMBERS, ROLL_CALL_MS } from "../../../src/lib/server/queue-group.ts";
 import { createClientCodec } from "../../../src/lib/wire/client-codec.ts";

@@ -4,9 +4,9 @@
  */
 import { describe, expect, test } from "vitest";
 import { type Choose, MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
-import { configurationOfVoters } from "../../../src/lib/core/types.ts";
 import { isGraftError } from "../../../src/lib/errors.ts";
-import type { Recovered, StorageBatch } from "../../../src/lib/ports/storage.ts";
+import { configurationOfVoters } from "../../../src/lib/raft/core/types.ts";
+import type { Recovered, StorageBatch } from "../../../src/lib/raft/ports/storage.ts";
 import { repeats } from "../../support/repeats.ts";
 import {
   append,

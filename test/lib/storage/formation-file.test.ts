@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type Choose, MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
-import type { FormationRecord } from "../../../src/lib/ports/formation.ts";
+import type { FormationRecord } from "../../../src/lib/raft/ports/formation.ts";
 import { FORMATION_FILE, openFormationFile } from "../../../src/lib/storage/formation-file.ts";
 import { FOLDER, INCARNATION, member, open } from "./support.ts";
 

@@ -9,10 +9,10 @@ import {
   MemoryFileSystem,
   type OperationType,
 } from "../../../src/lab/memory/memory-file-system.ts";
-import type { Entry } from "../../../src/lib/core/entry.ts";
-import type { LogPosition } from "../../../src/lib/core/types.ts";
 import { isGraftError } from "../../../src/lib/errors.ts";
-import type { Recovered, Storage, StorageBatch } from "../../../src/lib/ports/storage.ts";
+import type { Entry } from "../../../src/lib/raft/core/entry.ts";
+import type { LogPosition } from "../../../src/lib/raft/core/types.ts";
+import type { Recovered, Storage, StorageBatch } from "../../../src/lib/raft/ports/storage.ts";
 import { END_MARK_BYTES, SEAL_BYTES } from "../../../src/lib/storage/segment.ts";
 import {
   append,

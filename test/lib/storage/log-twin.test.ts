@@ -2,8 +2,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
-import type { Entry } from "../../../src/lib/core/entry.ts";
-import type { LogPosition } from "../../../src/lib/core/types.ts";
+import type { Entry } from "../../../src/lib/raft/core/entry.ts";
+import type { LogPosition } from "../../../src/lib/raft/core/types.ts";
 import type { Wal } from "../../../src/lib/storage/wal.ts";
 import { append, chooser, commands, open, settle, takeSnapshot, write } from "./support.ts";
 

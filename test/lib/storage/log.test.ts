@@ -1,8 +1,8 @@
 /** How entries are stored, replaced, compacted and reset, across many segments. */
 import { describe, expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
-import type { Entry } from "../../../src/lib/core/entry.ts";
-import type { Storage } from "../../../src/lib/ports/storage.ts";
+import type { Entry } from "../../../src/lib/raft/core/entry.ts";
+import type { Storage } from "../../../src/lib/raft/ports/storage.ts";
 import { decodeSegmentHeader, findBatches } from "../../../src/lib/storage/segment.ts";
 import {
   append,

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { Entry } from "../../../src/lib/core/entry.ts";
+import type { Entry } from "../../../src/lib/raft/core/entry.ts";
 import { ByteWriter } from "../../../src/lib/storage/bytes.ts";
 import {
   applyBatch,

@@ -1,8 +1,8 @@
 /** Bugs that real systems shipped, replayed against the log alone. */
 import { describe, expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
-import type { HardState } from "../../../src/lib/core/types.ts";
-import type { Storage } from "../../../src/lib/ports/storage.ts";
+import type { HardState } from "../../../src/lib/raft/core/types.ts";
+import type { Storage } from "../../../src/lib/raft/ports/storage.ts";
 import { batchAt, findBatches } from "../../../src/lib/storage/segment.ts";
 import {
   append,

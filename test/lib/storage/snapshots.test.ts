@@ -1,7 +1,7 @@
 /** Snapshot files, and how the log is recovered with them. */
 import { describe, expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
-import type { Storage } from "../../../src/lib/ports/storage.ts";
+import type { Storage } from "../../../src/lib/raft/ports/storage.ts";
 import {
   append,
   chooser,

@@ -1,11 +1,11 @@
 /** What the storage tests share: a folder in memory, states that cannot be mistaken for each other, and seeded choices. */
 
 import type { Choose } from "../../../src/lab/memory/memory-file-system.ts";
-import type { Entry } from "../../../src/lib/core/entry.ts";
-import { configurationOfVoters, type LogPosition } from "../../../src/lib/core/types.ts";
 import { isGraftError } from "../../../src/lib/errors.ts";
-import type { FileSystem } from "../../../src/lib/ports/file-system.ts";
-import type { Formation, Recovered, Storage, StorageBatch } from "../../../src/lib/ports/storage.ts";
+import type { Entry } from "../../../src/lib/raft/core/entry.ts";
+import { configurationOfVoters, type LogPosition } from "../../../src/lib/raft/core/types.ts";
+import type { FileSystem } from "../../../src/lib/raft/ports/file-system.ts";
+import type { Formation, Recovered, Storage, StorageBatch } from "../../../src/lib/raft/ports/storage.ts";
 import { openStorage, type StorageOptions } from "../../../src/lib/storage/open-storage.ts";
 import { BATCH_HEADER_BYTES, type BatchPlace, finishBatch, markBytes } from "../../../src/lib/storage/segment.ts";
 import type { Wal } from "../../../src/lib/storage/wal.ts";

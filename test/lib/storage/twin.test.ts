@@ -2,8 +2,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
-import { configurationOfVoters, type HardState } from "../../../src/lib/core/types.ts";
-import type { Formation, Storage, StorageBatch } from "../../../src/lib/ports/storage.ts";
+import { configurationOfVoters, type HardState } from "../../../src/lib/raft/core/types.ts";
+import type { Formation, Storage, StorageBatch } from "../../../src/lib/raft/ports/storage.ts";
 import { append, chooser, formation, member, NOTHING, open, vote } from "./support.ts";
 
 interface Sent {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { type FileOperation, MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
-import { configurationOfVoters } from "../../../src/lib/core/types.ts";
-import type { StorageBatch } from "../../../src/lib/ports/storage.ts";
+import { configurationOfVoters } from "../../../src/lib/raft/core/types.ts";
+import type { StorageBatch } from "../../../src/lib/raft/ports/storage.ts";
 import { append, FOLDER, formation, INCARNATION, loseAll, NOTHING, open, refusal, reopen, vote } from "./support.ts";
 
 const ioError = (code: string): Error => Object.assign(new Error(`${code}: i/o error`), { code });

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { type Broker, startBroker } from "../../../src/lab/broker/server.ts";
 import { createRequester, type RequestOutcome } from "../../../src/lib/client/requester.ts";
 import { connectNats, type NatsLink } from "../../../src/lib/nats/connection.ts";
-import type { ClientRequest, ClientResponse, Respond } from "../../../src/lib/ports/client-listener.ts";
+import type { ClientRequest, ClientResponse, Respond } from "../../../src/lib/raft/ports/client-listener.ts";
 import { createNatsClientListener } from "../../../src/lib/server/client-listener.ts";
 import { answersFrom, batchFrom, encodeAnswers, encodeBatch } from "../../../src/lib/wire/client-batches.ts";
 import { createClientCodec } from "../../../src/lib/wire/client-codec.ts";

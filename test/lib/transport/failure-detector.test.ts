@@ -1,8 +1,8 @@
 import { afterEach, describe, expect, test } from "vitest";
 import { startBroker } from "../../../src/lab/broker/server.ts";
 import { connectNats } from "../../../src/lib/nats/connection.ts";
-import type { LinkFrame, LinkSubscription, NatsLink } from "../../../src/lib/ports/nats-link.ts";
-import { ALL_HINTS } from "../../../src/lib/ports/transport.ts";
+import type { LinkFrame, LinkSubscription, NatsLink } from "../../../src/lib/raft/ports/nats-link.ts";
+import { ALL_HINTS } from "../../../src/lib/raft/ports/transport.ts";
 import { FailureDetector } from "../../../src/lib/transport/failure-detector.ts";
 import { VirtualClock } from "./virtual-clock.ts";
 

@@ -1,14 +1,14 @@
 /** No frame exceeds `FRAME_BYTES_SENT_MAX`, the payload size that a node requires of NATS at its start. */
 import { expect, test } from "vitest";
-import type { Entry } from "../../../src/lib/core/entry.ts";
-import { append, recoveredLog, slice } from "../../../src/lib/core/log.ts";
-import type { Body } from "../../../src/lib/core/message.ts";
-import { BATCH_BYTES_MAX } from "../../../src/lib/core/replication.ts";
-import { BATCH_ENTRIES_MAX } from "../../../src/lib/core/state.ts";
-import { type Configuration, configurationOfVoters, type Member } from "../../../src/lib/core/types.ts";
-import { ENVELOPE_BYTES_MAX } from "../../../src/lib/driver/requests/admission.ts";
-import { SNAPSHOT_CHUNK_BYTES } from "../../../src/lib/driver/snapshots/snapshot-manager.ts";
 import { FRAME_BYTES_SENT_MAX } from "../../../src/lib/node/assemble-driver.ts";
+import type { Entry } from "../../../src/lib/raft/core/entry.ts";
+import { append, recoveredLog, slice } from "../../../src/lib/raft/core/log.ts";
+import type { Body } from "../../../src/lib/raft/core/message.ts";
+import { BATCH_BYTES_MAX } from "../../../src/lib/raft/core/replication.ts";
+import { BATCH_ENTRIES_MAX } from "../../../src/lib/raft/core/state.ts";
+import { type Configuration, configurationOfVoters, type Member } from "../../../src/lib/raft/core/types.ts";
+import { ENVELOPE_BYTES_MAX } from "../../../src/lib/raft/driver/requests/admission.ts";
+import { SNAPSHOT_CHUNK_BYTES } from "../../../src/lib/raft/driver/snapshots/snapshot-manager.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
 
 const LARGEST = Number.MAX_SAFE_INTEGER;

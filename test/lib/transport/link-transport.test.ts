@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../../src/lib/ports/nats-link.ts";
-import { RETRY_WAIT_MS } from "../../../src/lib/ports/nats-link.ts";
+import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../../src/lib/raft/ports/nats-link.ts";
+import { RETRY_WAIT_MS } from "../../../src/lib/raft/ports/nats-link.ts";
 import { LinkTransport } from "../../../src/lib/transport/link-transport.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
 import { heartbeat, identityOf, Recorder } from "./node.ts";

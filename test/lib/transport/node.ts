@@ -1,7 +1,8 @@
 /** A node as a transport sees it: an identity, and handlers that remember and can be waited for. */
-import type { Message } from "../../../src/lib/core/message.ts";
+
 import { isGraftError } from "../../../src/lib/errors.ts";
-import type { TransportHandlers, TransportIdentity } from "../../../src/lib/ports/transport.ts";
+import type { Message } from "../../../src/lib/raft/core/message.ts";
+import type { TransportHandlers, TransportIdentity } from "../../../src/lib/raft/ports/transport.ts";
 
 export const identityOf = (nodeId: string, changes: Partial<TransportIdentity> = {}): TransportIdentity => ({
   clusterName: "zy",

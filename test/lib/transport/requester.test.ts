@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { createRequester, type RequestOutcome } from "../../../src/lib/client/requester.ts";
 import { directSubject, events, LEADERS, whoListens } from "../../../src/lib/nats/subjects.ts";
-import type { LinkWatcher } from "../../../src/lib/ports/nats-link.ts";
-import { RETRY_WAIT_MS } from "../../../src/lib/ports/nats-link.ts";
+import type { LinkWatcher } from "../../../src/lib/raft/ports/nats-link.ts";
+import { RETRY_WAIT_MS } from "../../../src/lib/raft/ports/nats-link.ts";
 import { createNatsClientListener } from "../../../src/lib/server/client-listener.ts";
 import { createClientCodec } from "../../../src/lib/wire/client-codec.ts";
 import { MemoryLink, MemoryNats } from "../../support/memory-nats.ts";
-import { VirtualClock } from "../driver/virtual-clock.ts";
+import { VirtualClock } from "../raft/driver/virtual-clock.ts";
 
 const PROPOSE = "graft.zy.propose";
 const READ = "graft.zy.read";

@@ -1,5 +1,5 @@
 /** A Clock that stands still until it is told to go on. */
-import type { Clock, Timer } from "../../../src/lib/ports/clock.ts";
+import type { Clock, Timer } from "../../../src/lib/raft/ports/clock.ts";
 
 export class VirtualClock implements Clock {
   #nowMs = 1000;

@@ -1,10 +1,10 @@
 /** Frames that a server may send, for property tests. */
 import fc from "fast-check";
-import type { Entry } from "../../../src/lib/core/entry.ts";
-import type { Body } from "../../../src/lib/core/message.ts";
-import type { Configuration, Member } from "../../../src/lib/core/types.ts";
-import type { ClientErrorCode, ClientRequest, ClientResponse } from "../../../src/lib/ports/client-listener.ts";
-import type { Frame } from "../../../src/lib/ports/codec.ts";
+import type { Entry } from "../../../src/lib/raft/core/entry.ts";
+import type { Body } from "../../../src/lib/raft/core/message.ts";
+import type { Configuration, Member } from "../../../src/lib/raft/core/types.ts";
+import type { ClientErrorCode, ClientRequest, ClientResponse } from "../../../src/lib/raft/ports/client-listener.ts";
+import type { Frame } from "../../../src/lib/raft/ports/codec.ts";
 
 const NAME_CHARACTERS = [..."ABCXYZabcxyz0123456789_-"];
 

@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { Entry } from "../../../src/lib/core/entry.ts";
-import type { AppendEntries } from "../../../src/lib/core/message.ts";
-import type { Member } from "../../../src/lib/core/types.ts";
-import type { Frame } from "../../../src/lib/ports/codec.ts";
+import type { Entry } from "../../../src/lib/raft/core/entry.ts";
+import type { AppendEntries } from "../../../src/lib/raft/core/message.ts";
+import type { Member } from "../../../src/lib/raft/core/types.ts";
+import type { Frame } from "../../../src/lib/raft/ports/codec.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
 import { wireConfiguration } from "../../../src/lib/wire/configurations.ts";
 import { Envelope } from "../../../src/lib/wire/schema.ts";

@@ -5,11 +5,11 @@
  * @module-tag long
  */
 import { expect, test } from "vitest";
-import type { Entry } from "../../../src/lib/core/entry.ts";
-import type { AppendEntries, Body, InstallSnapshot } from "../../../src/lib/core/message.ts";
-import type { Configuration, Member } from "../../../src/lib/core/types.ts";
-import type { ClientRequest, ClientResponse } from "../../../src/lib/ports/client-listener.ts";
-import type { Frame } from "../../../src/lib/ports/codec.ts";
+import type { Entry } from "../../../src/lib/raft/core/entry.ts";
+import type { AppendEntries, Body, InstallSnapshot } from "../../../src/lib/raft/core/message.ts";
+import type { Configuration, Member } from "../../../src/lib/raft/core/types.ts";
+import type { ClientRequest, ClientResponse } from "../../../src/lib/raft/ports/client-listener.ts";
+import type { Frame } from "../../../src/lib/raft/ports/codec.ts";
 import { createClientCodec } from "../../../src/lib/wire/client-codec.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
 import { toHex } from "./bytes.ts";

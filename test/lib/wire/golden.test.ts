@@ -3,10 +3,10 @@
  * protocol. To accept one, run vitest with `-u` and say in raft.proto why old nodes can live with it.
  */
 import { expect, test } from "vitest";
-import type { Entry } from "../../../src/lib/core/entry.ts";
-import type { Body } from "../../../src/lib/core/message.ts";
-import type { ClientRequest, ClientResponse } from "../../../src/lib/ports/client-listener.ts";
-import type { Frame } from "../../../src/lib/ports/codec.ts";
+import type { Entry } from "../../../src/lib/raft/core/entry.ts";
+import type { Body } from "../../../src/lib/raft/core/message.ts";
+import type { ClientRequest, ClientResponse } from "../../../src/lib/raft/ports/client-listener.ts";
+import type { Frame } from "../../../src/lib/raft/ports/codec.ts";
 import { createClientCodec } from "../../../src/lib/wire/client-codec.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
 import { fromHex, toHex } from "./bytes.ts";

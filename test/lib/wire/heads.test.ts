@@ -1,7 +1,7 @@
 /** A codec caches the frame headers of known senders. These tests compare it with a fresh codec. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Frame } from "../../../src/lib/ports/codec.ts";
+import type { Frame } from "../../../src/lib/raft/ports/codec.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
 import { bytes, frame } from "./arbitraries.ts";
 import { bytesField, FIELD, textField, varintField } from "./bytes.ts";

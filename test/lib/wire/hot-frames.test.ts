@@ -1,7 +1,7 @@
 /** Compares the hand-written codec for frequent bodies with protobufjs, which decodes frames of unknown senders. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Frame } from "../../../src/lib/ports/codec.ts";
+import type { Frame } from "../../../src/lib/raft/ports/codec.ts";
 import { putBody } from "../../../src/lib/wire/bodies.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
 import { encodeEntries } from "../../../src/lib/wire/entries.ts";

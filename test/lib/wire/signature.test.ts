@@ -2,7 +2,7 @@
 import { createHmac, randomBytes } from "node:crypto";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { Frame } from "../../../src/lib/ports/codec.ts";
+import type { Frame } from "../../../src/lib/raft/ports/codec.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
 import { TAG_BYTES } from "../../../src/lib/wire/frame.ts";
 

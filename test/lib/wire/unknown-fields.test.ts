@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import protobuf from "protobufjs";
 import { expect, test } from "vitest";
-import type { FormationBody } from "../../../src/lib/ports/formation.ts";
+import type { FormationBody } from "../../../src/lib/raft/ports/formation.ts";
 import { answersFrom, batchFrom, encodeAnswers, encodeBatch } from "../../../src/lib/wire/client-batches.ts";
 import { createClientCodec } from "../../../src/lib/wire/client-codec.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";

@@ -2,7 +2,7 @@
  * Records what clients saw of locks, elections, watches and TTLs, and checks every promise at the end of a run. The
  * simulator, scenarios and live chaos runs all use this class. `events.ts` defines what to report.
  */
-import { DRIFT_MAX } from "../../../lib/core/types.ts";
+import { DRIFT_MAX } from "../../../lib/raft/core/types.ts";
 import type { ReportViolation } from "../server-view.ts";
 import { checkCallOrder } from "./call-order.ts";
 import { grantedClaims } from "./claims.ts";

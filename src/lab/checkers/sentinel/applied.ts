@@ -2,8 +2,8 @@
  * Compares the digests that nodes publish for blocks of applied entries. All nodes must publish the same digest for a
  * block. The sentinel cannot know which digest is right, so it compares the later ones with the first.
  */
-import type { Index, Member } from "../../../lib/core/types.ts";
-import type { AppliedBlock } from "../../../lib/ports/applied.ts";
+import type { Index, Member } from "../../../lib/raft/core/types.ts";
+import type { AppliedBlock } from "../../../lib/raft/ports/applied.ts";
 import { nameOf } from "./elections.ts";
 import type { ViolationLog } from "./invariants.ts";
 

@@ -7,9 +7,9 @@
  * either.
  */
 import { crc32 } from "node:zlib";
-import type { Entry } from "../../../lib/core/entry.ts";
-import type { Message } from "../../../lib/core/message.ts";
-import type { Index, Term } from "../../../lib/core/types.ts";
+import type { Entry } from "../../../lib/raft/core/entry.ts";
+import type { Message } from "../../../lib/raft/core/message.ts";
+import type { Index, Term } from "../../../lib/raft/core/types.ts";
 import type { ViolationLog } from "./invariants.ts";
 
 const INDEXES_KEPT = 20_000;

@@ -7,9 +7,9 @@
  * never decreases between messages of the same kind; and no instance responds in a lower term than an earlier instance
  * did.
  */
-import type { Message } from "../../../lib/core/message.ts";
-import type { Member, Term } from "../../../lib/core/types.ts";
-import type { Frame } from "../../../lib/ports/codec.ts";
+import type { Message } from "../../../lib/raft/core/message.ts";
+import type { Member, Term } from "../../../lib/raft/core/types.ts";
+import type { Frame } from "../../../lib/raft/ports/codec.ts";
 import type { ViolationLog } from "./invariants.ts";
 
 const TERMS_KEPT = 1024;

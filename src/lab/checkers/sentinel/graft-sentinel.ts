@@ -7,7 +7,7 @@
  */
 
 import type { ElectionMessage } from "../../../lib/compat/ports.ts";
-import type { NodeId, Term } from "../../../lib/core/types.ts";
+import type { NodeId, Term } from "../../../lib/raft/core/types.ts";
 import { type OnViolation, ViolationLog } from "./invariants.ts";
 import type { SentinelStats } from "./sentinel.ts";
 

@@ -4,9 +4,9 @@
  * It only listens, so it cannot affect the cluster, and it draws no conclusions from frames that it missed. Clusters
  * that share a name but have different cluster ids are checked separately.
  */
-import type { Index, Term } from "../../../lib/core/types.ts";
-import type { AppliedMessage } from "../../../lib/ports/applied.ts";
-import type { Frame } from "../../../lib/ports/codec.ts";
+import type { Index, Term } from "../../../lib/raft/core/types.ts";
+import type { AppliedMessage } from "../../../lib/raft/ports/applied.ts";
+import type { Frame } from "../../../lib/raft/ports/codec.ts";
 import { AppliedEntries } from "./applied.ts";
 import { Commitments } from "./commitments.ts";
 import { Elections } from "./elections.ts";

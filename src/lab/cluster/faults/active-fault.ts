@@ -1,5 +1,5 @@
 /** Plain data types for the faults of a running cluster and the options with which they are injected. */
-import type { NodeId } from "../../../lib/core/types.ts";
+import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { Fault } from "../../scenario/language/syntax.ts";
 
 /** The options of `Cluster.inject`. */

@@ -1,8 +1,9 @@
 /** Convenience methods for injecting faults. Each one is a shorthand for `Cluster.inject`. */
-import type { NodeId } from "../../../lib/core/types.ts";
+
 import { invalidOption } from "../../../lib/errors.ts";
 import { type DurationRange, parseDurationRange } from "../../../lib/input/duration.ts";
 import { parseDuration } from "../../../lib/platform/timer-duration.ts";
+import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { Fault, LinkCondition } from "../../scenario/language/syntax.ts";
 import type { InjectOptions } from "./active-fault.ts";
 import { checkedFaultOptions } from "./check-fault.ts";

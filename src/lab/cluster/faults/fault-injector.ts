@@ -9,8 +9,8 @@
  * does not matter.
  */
 import { setTimeout as pause } from "node:timers/promises";
-import type { NodeId } from "../../../lib/core/types.ts";
 import { type ErrorCode, GraftError, isGraftError } from "../../../lib/errors.ts";
+import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { Fault } from "../../scenario/language/syntax.ts";
 import { faultText } from "../../scenario/language/write-fault.ts";
 import { allOrFirstError } from "../all.ts";

@@ -2,8 +2,9 @@
  * Checks at run time that a fault has the fields of its type, for JavaScript callers. `check-fault.ts` then checks the values. A fault
  * with a missing or misspelled field would otherwise be listed as active and have no effect.
  */
-import type { NodeId } from "../../../lib/core/types.ts";
+
 import { invalidOption, isRecord } from "../../../lib/errors.ts";
+import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { DiskFault, Fault, LinkCondition } from "../../scenario/language/syntax.ts";
 
 /** Throws INVALID_OPTION, naming `option`, if the value has the wrong shape. */

@@ -2,11 +2,11 @@
  * The operations on a cluster, its nodes and its broker that the fault injector needs. This file makes no decisions.
  */
 import { join } from "node:path";
-import type { NodeId } from "../../../lib/core/types.ts";
 import { GraftError, isGraftError } from "../../../lib/errors.ts";
 import { plainError } from "../../../lib/node/worker/error-transfer.ts";
 import type { NodeHandle } from "../../../lib/node/worker/node-handle.ts";
 import { within } from "../../../lib/platform/deadline.ts";
+import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { NodeFaults } from "../../faults/node-faults.ts";
 import { faultText } from "../../scenario/language/write-fault.ts";
 import type { DataFolder } from "../data-folder.ts";

@@ -2,7 +2,7 @@
  * Classifies faults for a live cluster. A fault either lasts for a while, or is a one-time action, or is refused
  * because it needs virtual time.
  */
-import type { NodeId } from "../../../lib/core/types.ts";
+import type { NodeId } from "../../../lib/raft/core/types.ts";
 import { type Fault, isSimulatedOnly } from "../../scenario/language/syntax.ts";
 import { LIFETIME_DEFAULT_MS } from "./active-fault.ts";
 

@@ -1,5 +1,5 @@
 /** Translates a network fault into rules for links. A link has one direction, and an end of null matches any node. */
-import type { NodeId } from "../../../lib/core/types.ts";
+import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { LinkFault } from "../../faults/node-faults.ts";
 import { MESSAGE_KINDS } from "../../scenario/language/kinds.ts";
 import type { Fault, FaultLink } from "../../scenario/language/syntax.ts";

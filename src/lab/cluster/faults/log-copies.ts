@@ -3,7 +3,7 @@
  * intact copies must remain, whatever else is broken. A node that is down returns with its data, but a lost copy never
  * returns. A node with a new disk does not count until it is a voter.
  */
-import type { NodeId } from "../../../lib/core/types.ts";
+import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { QuorumShortage } from "./quorum.ts";
 
 export class LogCopies {

@@ -2,7 +2,7 @@
  * Computes the faults that one node's worker must apply. The later of two faults of one kind wins, except that clock
  * jumps add up.
  */
-import type { NodeId } from "../../../lib/core/types.ts";
+import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { BadDisk, NodeFaults } from "../../faults/node-faults.ts";
 import type { DiskFault, Fault } from "../../scenario/language/syntax.ts";
 import { linkFaults } from "./links.ts";

@@ -2,7 +2,7 @@
  * Decides whether a cluster still has a quorum. It does if some working node has links in both directions to enough
  * other working nodes to form a majority. A node works if it is running, not paused, connected and able to write.
  */
-import type { NodeId } from "../../../lib/core/types.ts";
+import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { Fault } from "../../scenario/language/syntax.ts";
 import { isOfBroker } from "./kinds-of-fault.ts";
 import { covers, isBroken, linkFaults } from "./links.ts";

@@ -9,8 +9,9 @@
  * A disk that is lost, or that the node refuses as damaged, is replaced by an empty one. Replacing a disk is a
  * membership change, so replacements run one at a time.
  */
-import type { NodeId } from "../../../lib/core/types.ts";
+
 import { type ErrorCode, isGraftError } from "../../../lib/errors.ts";
+import type { NodeId } from "../../../lib/raft/core/types.ts";
 import { allOrFirstError } from "../all.ts";
 import { isNatsAway, NATS_AGAIN_MS } from "../restarts.ts";
 import type { FaultyCluster, FaultyNode } from "./faulty-cluster.ts";

@@ -1,6 +1,6 @@
 /** Shows the ends of all logs side by side, as in the figures of the Raft paper. */
 import type { PlainPageKey } from "../../../i18n/page-messages.ts";
-import type { NodeView } from "../../../lib/ports/trace.ts";
+import type { NodeView } from "../../../lib/raft/ports/trace.ts";
 import type { NodeAt } from "../history.ts";
 import type { Context, View } from "./context.ts";
 import { html, label, rebuild, termClass } from "./dom.ts";

@@ -1,5 +1,5 @@
 /** What the page knows about the cluster. All of it comes from the server's stream, and all of it is bounded. */
-import type { EntryView } from "../../../lib/ports/trace.ts";
+import type { EntryView } from "../../../lib/raft/ports/trace.ts";
 import { electionIntervals, History, type Interval, type NodeAt } from "../history.ts";
 import {
   type About,

@@ -1,5 +1,5 @@
 /** Draws the messages on their way. Each family has a shape of its own, so colour is never the only difference. */
-import type { MessageKind, MessageView } from "../../../lib/ports/trace.ts";
+import type { MessageKind, MessageView } from "../../../lib/raft/ports/trace.ts";
 import { KeyedChildren, rebuild, set, svg } from "./dom.ts";
 import { ARC_RADIUS, between, type Layout, translate } from "./geometry.ts";
 import type { Player } from "./player.ts";

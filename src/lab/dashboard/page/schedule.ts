@@ -5,7 +5,7 @@
  *
  * Invariant: screen time increases with real time, so events keep their real order.
  */
-import type { MessageView, TraceRecord } from "../../../lib/ports/trace.ts";
+import type { MessageView, TraceRecord } from "../../../lib/raft/ports/trace.ts";
 import { linkState, type Model } from "./model.ts";
 import { describeStep, isHeartbeat } from "./steps.ts";
 

@@ -1,6 +1,6 @@
 /** Shows the built-in store as it is now: locks with their queues, the clients' leases, and keys. */
 import { formatSpan } from "../../../i18n/format.ts";
-import type { KeyView, LeaseView, LockView } from "../../../lib/ports/trace.ts";
+import type { KeyView, LeaseView, LockView } from "../../../lib/raft/ports/trace.ts";
 import { PREFIX_LENGTH_MAX } from "../protocol.ts";
 import type { Context, View } from "./context.ts";
 import { type Child, html, label, named, rebuild, set, setText } from "./dom.ts";

@@ -1,6 +1,6 @@
 /** The process of a client, as a backend provides it: a clock and a connection to NATS, and the faults that hit them. */
-import type { Clock } from "../../../lib/ports/clock.ts";
-import type { NatsLink } from "../../../lib/ports/nats-link.ts";
+import type { Clock } from "../../../lib/raft/ports/clock.ts";
+import type { NatsLink } from "../../../lib/raft/ports/nats-link.ts";
 
 export interface ClientProcess {
   readonly cluster: string;

@@ -9,7 +9,7 @@ import { hasCode } from "../../../lib/coordination/store-access.ts";
 import type { KvCondition, KvWrite, PutOptions } from "../../../lib/coordination/transactions.ts";
 import type { KvChange, WatchBatch } from "../../../lib/coordination/watch.ts";
 import type { Grant } from "../../../lib/coordination/work.ts";
-import type { Timer } from "../../../lib/ports/clock.ts";
+import type { Timer } from "../../../lib/raft/ports/clock.ts";
 import type { SeenChange } from "../../checkers/coordination/events.ts";
 import type { KeyValue } from "../language/client-syntax.ts";
 import type { ClientProcess } from "./process.ts";

@@ -5,7 +5,7 @@
  * That is no fault of the cluster. So news that could prove a holder wrong is stamped by a timer of its own, which fires
  * after all timers that were due when the news arrived.
  */
-import type { Clock } from "../../../lib/ports/clock.ts";
+import type { Clock } from "../../../lib/raft/ports/clock.ts";
 import { CoordinationCheckers, type CoordinationViolation } from "../../checkers/coordination/coordination-checkers.ts";
 import type { CoordinationEvent } from "../../checkers/coordination/events.ts";
 

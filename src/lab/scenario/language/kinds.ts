@@ -2,7 +2,7 @@
  * The names of messages in scenarios. Requests have the Raft paper's names, and a response is named after its request.
  * Each message of the core has exactly one name, which means the same on every backend.
  */
-import type { Body } from "../../../lib/core/message.ts";
+import type { Body } from "../../../lib/raft/core/message.ts";
 
 export type MessageType = Body["type"];
 

@@ -3,7 +3,7 @@
  *
  *   cluster of 5, election timeout 500ms..1s, heartbeat 100ms, lease 450ms, snapshot every 20 entries, network cloud
  */
-import { DEFAULT_TIMING, timingProblem } from "../../../lib/core/types.ts";
+import { DEFAULT_TIMING, timingProblem } from "../../../lib/raft/core/types.ts";
 import type { Cursor } from "./cursor.ts";
 import { type Names, needNode, needNumber, needTime, needTimes } from "./keywords.ts";
 import type { RangeName } from "./limits.ts";

@@ -8,7 +8,7 @@
 import { randomBytes } from "node:crypto";
 import type { NodeSizes } from "../../../lib/node/environment.ts";
 import { within } from "../../../lib/platform/deadline.ts";
-import type { NatsAccess } from "../../../lib/ports/nats.ts";
+import type { NatsAccess } from "../../../lib/raft/ports/nats.ts";
 import { History } from "../../checkers/history.ts";
 import { linearizabilityViolation } from "../../checkers/linearizability.ts";
 import { type Watch, watchCluster } from "../../checkers/sentinel/watch.ts";

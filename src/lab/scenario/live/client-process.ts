@@ -5,8 +5,8 @@
  */
 import { connectNats, type NatsOptions } from "../../../lib/nats/connection.ts";
 import { realClock } from "../../../lib/platform/real-clock.ts";
-import type { Clock, Timer, WallClock } from "../../../lib/ports/clock.ts";
-import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../../lib/ports/nats-link.ts";
+import type { Clock, Timer, WallClock } from "../../../lib/raft/ports/clock.ts";
+import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../../lib/raft/ports/nats-link.ts";
 import { FaultyLink } from "../../faults/faulty-link.ts";
 import type { ClientProcess } from "../clients/process.ts";
 

@@ -8,7 +8,7 @@ import { type ClientConnection, connectKv } from "../../../lib/client/connect.ts
 import { isGraftError } from "../../../lib/errors.ts";
 import type { KvClient } from "../../../lib/kv/client.ts";
 import { realClock } from "../../../lib/platform/real-clock.ts";
-import type { NatsSecurity } from "../../../lib/ports/nats.ts";
+import type { NatsSecurity } from "../../../lib/raft/ports/nats.ts";
 import type { Call, History, KvOutcome } from "../../checkers/history.ts";
 import { type Finding, type ScenarioAnswer, UnsupportedAction } from "../backend.ts";
 import { callKv, outcomeOfError } from "../client-call.ts";

@@ -2,10 +2,11 @@
  * Injects a scenario's faults into a live cluster. Faults are forced, because a scenario may break the quorum on
  * purpose. A fault that cannot be applied to real workers is refused with a reason.
  */
-import type { NodeId } from "../../../lib/core/types.ts";
+
 import { isGraftError } from "../../../lib/errors.ts";
 import { within } from "../../../lib/platform/deadline.ts";
-import type { Formation } from "../../../lib/ports/storage.ts";
+import type { NodeId } from "../../../lib/raft/core/types.ts";
+import type { Formation } from "../../../lib/raft/ports/storage.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { UnsupportedAction } from "../backend.ts";
 import type { Fault } from "../language/syntax.ts";

@@ -2,9 +2,10 @@
  * Performs a scenario's requests on a live cluster. A request is answered as refused only if it certainly was not
  * executed, and as unknown if it may still take effect.
  */
-import type { MemberChange } from "../../../lib/core/event.ts";
-import type { NodeId } from "../../../lib/core/types.ts";
+
 import { isGraftError } from "../../../lib/errors.ts";
+import type { MemberChange } from "../../../lib/raft/core/event.ts";
+import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { Call } from "../../checkers/history.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { changeThroughLeader } from "../../cluster/member-change.ts";

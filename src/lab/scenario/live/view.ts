@@ -5,9 +5,9 @@
  *
  * The view also checks that no two nodes hold the lease at once, by reading the shared lease cells directly.
  */
-import type { RoleName } from "../../../lib/core/effect.ts";
-import type { Index, NodeId, Term } from "../../../lib/core/types.ts";
-import type { NodeReport } from "../../../lib/driver/report.ts";
+import type { RoleName } from "../../../lib/raft/core/effect.ts";
+import type { Index, NodeId, Term } from "../../../lib/raft/core/types.ts";
+import type { NodeReport } from "../../../lib/raft/driver/report.ts";
 import { LeaseWatch } from "../../chaos/lease-watch.ts";
 import type { ClusterEvent } from "../../cluster/events.ts";
 import type { ClusterView, Finding, GrantedVote, NodeView } from "../backend.ts";

@@ -3,7 +3,7 @@
  * death. It reports its pauses and its death to the checkers.
  */
 import { type Graft, graftOver } from "../../../lib/coordination/graft.ts";
-import { DRIFT_MAX } from "../../../lib/core/types.ts";
+import { DRIFT_MAX } from "../../../lib/raft/core/types.ts";
 import type { CoordinationEvent } from "../../checkers/coordination/events.ts";
 import type { Rng } from "../../scenario/rng.ts";
 import type { SimulatedBroker } from "../broker.ts";

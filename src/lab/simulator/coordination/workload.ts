@@ -5,7 +5,7 @@
  * After the faults, each activity must succeed once more. Then, while the clients still renew their leases, no claim
  * may remain and every watcher must catch up. At last the clients close, and no lease may remain.
  */
-import type { Timing } from "../../../lib/core/types.ts";
+import type { Timing } from "../../../lib/raft/core/types.ts";
 import type { CoordinationEvent } from "../../checkers/coordination/events.ts";
 import type { Rng } from "../../scenario/rng.ts";
 import type { Checkers } from "../checkers.ts";

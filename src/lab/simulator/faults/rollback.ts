@@ -7,8 +7,8 @@
  * checkers the fault is one long outage, in which the outcome of every call is unknown.
  */
 
-import { featureLevelOf } from "../../../lib/core/types.ts";
-import { RANDOM_IDS_LEVEL } from "../../../lib/driver/requests/client-ids.ts";
+import { featureLevelOf } from "../../../lib/raft/core/types.ts";
+import { RANDOM_IDS_LEVEL } from "../../../lib/raft/driver/requests/client-ids.ts";
 import { Checkers } from "../checkers.ts";
 import { type FaultTable, type FaultTools, mendDisk } from "./tools.ts";
 

@@ -2,8 +2,8 @@
  * Sequences of faults that steer the cluster into a situation in which a certain class of bug appears. A sequence only
  * makes that situation more likely. Each of its steps could also happen by chance.
  */
-import type { Body } from "../../../lib/core/message.ts";
-import type { NodeId } from "../../../lib/core/types.ts";
+import type { Body } from "../../../lib/raft/core/message.ts";
+import type { NodeId } from "../../../lib/raft/core/types.ts";
 import { cutLink, type LinkRule } from "../link-conditions.ts";
 import type { SimulatedNode } from "../node.ts";
 import type { FaultTable, FaultTools } from "./tools.ts";

@@ -2,8 +2,8 @@
  * Helpers shared by all simulated faults: random durations, the choice of a victim, and traps that a message triggers.
  * After `calm`, no scheduled fault fires and all active faults end.
  */
-import type { Body, Message } from "../../../lib/core/message.ts";
-import { leaseMarginMs, type NodeId, type Timing } from "../../../lib/core/types.ts";
+import type { Body, Message } from "../../../lib/raft/core/message.ts";
+import { leaseMarginMs, type NodeId, type Timing } from "../../../lib/raft/core/types.ts";
 import type { History } from "../../checkers/history.ts";
 import type { Rng } from "../../scenario/rng.ts";
 import type { SimulatedBroker } from "../broker.ts";

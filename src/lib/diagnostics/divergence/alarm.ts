@@ -1,6 +1,6 @@
 /** Describes a divergence for the log and for the list of alarms. */
 import type { Alarm } from "../../operator/node-status.ts";
-import type { Divergence } from "../../ports/divergence.ts";
+import type { Divergence } from "../../raft/ports/divergence.ts";
 
 export function divergenceAlarm(divergence: Divergence): Alarm {
   const { node, kind, index, differsFrom, isOutvoted } = divergence;

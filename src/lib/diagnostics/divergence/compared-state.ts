@@ -3,9 +3,9 @@
  * qualifies only if equal states give equal snapshots, because anything else would raise false alarms. Sessions are left out: they
  * hold only results, which are compared when they are produced.
  */
-import { CheckedStateMachine } from "../../driver/apply/checked-state-machine.ts";
-import type { SnapshotStore } from "../../ports/snapshots.ts";
-import type { StateMachine } from "../../ports/state-machine.ts";
+import { CheckedStateMachine } from "../../raft/driver/apply/checked-state-machine.ts";
+import type { SnapshotStore } from "../../raft/ports/snapshots.ts";
+import type { StateMachine } from "../../raft/ports/state-machine.ts";
 import type { Store } from "../../store/store.ts";
 import type { ComparedState } from "./state-digests.ts";
 

@@ -7,12 +7,12 @@
  *
  * The alarm only reports. Stopping a member could cost the quorum, and the majority is not always right.
  */
-import { type Configuration, type Index, type Member, type NodeId, sameMember } from "../../core/types.ts";
-import type { ClientResponse } from "../../ports/client-listener.ts";
-import type { Clock, Timer } from "../../ports/clock.ts";
-import type { ApplyObserver, Difference, Divergence, RangeDigests, StateDigest } from "../../ports/divergence.ts";
-import type { EventBus } from "../../ports/event-bus.ts";
-import type { Logger } from "../../ports/log.ts";
+import { type Configuration, type Index, type Member, type NodeId, sameMember } from "../../raft/core/types.ts";
+import type { ClientResponse } from "../../raft/ports/client-listener.ts";
+import type { Clock, Timer } from "../../raft/ports/clock.ts";
+import type { ApplyObserver, Difference, Divergence, RangeDigests, StateDigest } from "../../raft/ports/divergence.ts";
+import type { EventBus } from "../../raft/ports/event-bus.ts";
+import type { Logger } from "../../raft/ports/log.ts";
 import {
   DIFFERENCES_MAX,
   decodeDigestReport,

@@ -4,7 +4,7 @@
  * Invariant: a digest is compared only with this node's own digest of the same indexes. What one side has not applied itself proves
  * nothing, so a restart, a join or an installed snapshot is never taken for a difference.
  */
-import type { Index, Member } from "../../core/types.ts";
+import type { Index, Member } from "../../raft/core/types.ts";
 import type {
   Difference,
   DigestReport,
@@ -12,7 +12,7 @@ import type {
   RangeDigests,
   StateDigest,
   StatePart,
-} from "../../ports/divergence.ts";
+} from "../../raft/ports/divergence.ts";
 import { partsOf, type ResultDigests } from "./result-digests.ts";
 import type { StateDigests } from "./state-digests.ts";
 

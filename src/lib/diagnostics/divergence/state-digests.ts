@@ -8,10 +8,10 @@
  * Invariant: a digest is computed only from a state that belongs to one index, and never while a snapshot is being restored.
  */
 import { createHash } from "node:crypto";
-import type { Index } from "../../core/types.ts";
-import type { SnapshotStream } from "../../driver/apply/checked-state-machine.ts";
-import type { Clock } from "../../ports/clock.ts";
-import type { StateDigest, StatePart } from "../../ports/divergence.ts";
+import type { Index } from "../../raft/core/types.ts";
+import type { SnapshotStream } from "../../raft/driver/apply/checked-state-machine.ts";
+import type { Clock } from "../../raft/ports/clock.ts";
+import type { StateDigest, StatePart } from "../../raft/ports/divergence.ts";
 
 export const STRIDE_MIN = 1024;
 /** Under load, at most this many bytes of state are hashed for each entry. */

@@ -5,8 +5,8 @@
 
 import { onceLog, type TransportLog } from "../../nats/log.ts";
 import { eventSender, events, subscriptionToEvents } from "../../nats/subjects.ts";
-import type { EventBus } from "../../ports/event-bus.ts";
-import type { LinkFrame, NatsLink } from "../../ports/nats-link.ts";
+import type { EventBus } from "../../raft/ports/event-bus.ts";
+import type { LinkFrame, NatsLink } from "../../raft/ports/nats-link.ts";
 import { objectIn } from "../../wire/json.ts";
 
 const EVENT_BYTES_MAX = 8_192;

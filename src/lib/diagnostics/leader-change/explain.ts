@@ -14,10 +14,10 @@
  * A record is final once the old leader, its next instance or its supervisor has reported what happened. Until then a
  * later observation may refine the record.
  */
-import type { Cause } from "../../core/effect.ts";
-import type { NodeId, Term } from "../../core/types.ts";
-import type { TransferBy } from "../../ports/leader-change.ts";
-import { MEMORY_WARNING_PERCENT } from "../../ports/memory.ts";
+import type { Cause } from "../../raft/core/effect.ts";
+import type { NodeId, Term } from "../../raft/core/types.ts";
+import type { TransferBy } from "../../raft/ports/leader-change.ts";
+import { MEMORY_WARNING_PERCENT } from "../../raft/ports/memory.ts";
 import type { Hint, NodeHealth, Observation, Stall, ThreadLoad } from "./observation.ts";
 import { clipped, type Interval, SLACK_MS, worstStall } from "./stalls.ts";
 

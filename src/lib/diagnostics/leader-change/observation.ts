@@ -5,9 +5,9 @@
  * Points in time (`atMs`) use the wall clock, because nodes may run on different hosts. Durations use each node's
  * monotonic clock.
  */
-import type { Cause, RoleName } from "../../core/effect.ts";
-import type { NodeId, Term } from "../../core/types.ts";
-import type { TransferBy } from "../../ports/leader-change.ts";
+import type { Cause, RoleName } from "../../raft/core/effect.ts";
+import type { NodeId, Term } from "../../raft/core/types.ts";
+import type { TransferBy } from "../../raft/ports/leader-change.ts";
 
 export type { TransferBy };
 

@@ -12,8 +12,8 @@
 
 import { type OnceLog, onceLog, type TransportLog } from "../../nats/log.ts";
 import { isInbox, LEADERS, proposals, reads } from "../../nats/subjects.ts";
-import type { Clock, WallClock } from "../../ports/clock.ts";
-import type { LinkFrame, NatsLink } from "../../ports/nats-link.ts";
+import type { Clock, WallClock } from "../../raft/ports/clock.ts";
+import type { LinkFrame, NatsLink } from "../../raft/ports/nats-link.ts";
 import type { EndpointTally, MeteredListener } from "./metered-listener.ts";
 
 export interface NatsServiceOptions {

@@ -1,8 +1,8 @@
 /** Counts and times what a node does, in the node's own thread. `probes/prometheus.ts` formats a copy of these numbers. */
-import type { Term } from "../../core/types.ts";
-import type { ClientErrorCode, ClientResponse } from "../../ports/client-listener.ts";
-import type { Clock } from "../../ports/clock.ts";
-import type { Storage } from "../../ports/storage.ts";
+import type { Term } from "../../raft/core/types.ts";
+import type { ClientErrorCode, ClientResponse } from "../../raft/ports/client-listener.ts";
+import type { Clock } from "../../raft/ports/clock.ts";
+import type { Storage } from "../../raft/ports/storage.ts";
 import { WHY_CAUSES, type WhyCause } from "../leader-change/explain.ts";
 import type { WhyUpdate } from "../leader-change/history.ts";
 import { Histogram, type HistogramCounts } from "./histogram.ts";

@@ -9,11 +9,11 @@
  * A failure of the recorder does not affect the node. Recording stops, and the next dump reports the error.
  */
 import { crc32 } from "node:zlib";
-import type { Effect } from "../../core/effect.ts";
-import type { Event } from "../../core/event.ts";
-import type { ServerState } from "../../core/state.ts";
 import { GraftError, reasonOf } from "../../errors.ts";
-import type { RecordedFailure, StepRecorder } from "../../ports/step-recorder.ts";
+import type { Effect } from "../../raft/core/effect.ts";
+import type { Event } from "../../raft/core/event.ts";
+import type { ServerState } from "../../raft/core/state.ts";
+import type { RecordedFailure, StepRecorder } from "../../raft/ports/step-recorder.ts";
 import { encodeRecording, hashOfState } from "./recording.ts";
 import { ValueWriter } from "./value-writer.ts";
 

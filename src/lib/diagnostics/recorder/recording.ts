@@ -18,10 +18,10 @@
  */
 import { createHash } from "node:crypto";
 import { crc32 } from "node:zlib";
-import type { Event } from "../../core/event.ts";
-import type { ServerState } from "../../core/state.ts";
 import { GraftError } from "../../errors.ts";
-import type { RecordedFailure } from "../../ports/step-recorder.ts";
+import type { Event } from "../../raft/core/event.ts";
+import type { ServerState } from "../../raft/core/state.ts";
+import type { RecordedFailure } from "../../raft/ports/step-recorder.ts";
 import { MalformedValue } from "./plain-values.ts";
 import { ValueReader } from "./value-reader.ts";
 import { ValueWriter } from "./value-writer.ts";

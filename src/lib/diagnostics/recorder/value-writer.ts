@@ -2,7 +2,7 @@
  * Encodes values in the format of `plain-values.ts`. Later output refers to texts and shapes in earlier output, so the
  * bytes written after `rewind` can be compared but not decoded.
  */
-import type { Command } from "../../core/entry.ts";
+import type { Command } from "../../raft/core/entry.ts";
 import { SMALL, SMALL_MAX, TAGS } from "./plain-values.ts";
 import { storedKeyOf } from "./stored-keys.ts";
 

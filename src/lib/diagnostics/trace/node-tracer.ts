@@ -2,11 +2,11 @@
  * Records a node's steps and messages for one observer, in the node's own thread. Messages and routine steps are
  * sampled, so the cost does not grow with the load. Changes of role, term and vote are always recorded.
  */
-import type { Event } from "../../core/event.ts";
-import { lastPosition } from "../../core/log.ts";
-import type { Message } from "../../core/message.ts";
-import type { ServerState } from "../../core/state.ts";
-import type { EntryView, StepTracer, StoreView, TraceRecord, Viewer } from "../../ports/trace.ts";
+import type { Event } from "../../raft/core/event.ts";
+import { lastPosition } from "../../raft/core/log.ts";
+import type { Message } from "../../raft/core/message.ts";
+import type { ServerState } from "../../raft/core/state.ts";
+import type { EntryView, StepTracer, StoreView, TraceRecord, Viewer } from "../../raft/ports/trace.ts";
 import { addDuration, type Measurements, messageView, noMeasurements, Sampler, Stopwatch } from "./sampling.ts";
 
 export interface TraceRequest {

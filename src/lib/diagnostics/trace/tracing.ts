@@ -4,10 +4,10 @@
  * Invariant: a tracer runs only while its observer keeps collecting. Without an observer, a step or a message costs one
  * comparison.
  */
-import type { Event } from "../../core/event.ts";
-import type { Message } from "../../core/message.ts";
-import type { ServerState } from "../../core/state.ts";
-import type { StepTracer, Viewer } from "../../ports/trace.ts";
+import type { Event } from "../../raft/core/event.ts";
+import type { Message } from "../../raft/core/message.ts";
+import type { ServerState } from "../../raft/core/state.ts";
+import type { StepTracer, Viewer } from "../../raft/ports/trace.ts";
 import { type NodeTrace, NodeTracer, type TraceRequest } from "./node-tracer.ts";
 
 export interface TraceObserver {

@@ -1,15 +1,15 @@
 /** Builds the views of a node's state, log and store that the dashboard shows. It runs only on request. */
 import { isUtf8 } from "node:buffer";
-import type { Entry } from "../../core/entry.ts";
-import { type Log, lastPosition, termAt } from "../../core/log.ts";
-import { isVoter } from "../../core/quorum.ts";
-import { configurationIn, knownLeader, type ServerState } from "../../core/state.ts";
-import { decodeEnvelope } from "../../driver/apply/envelope.ts";
 import { byteStringOf, textOf } from "../../kv/bytes.ts";
 import { decodeCommand } from "../../kv/format.ts";
-import type { Clock } from "../../ports/clock.ts";
-import { isKvFormat } from "../../ports/store.ts";
-import type { EntryView, LockView, NodeView, StoreView, Viewer } from "../../ports/trace.ts";
+import type { Entry } from "../../raft/core/entry.ts";
+import { type Log, lastPosition, termAt } from "../../raft/core/log.ts";
+import { isVoter } from "../../raft/core/quorum.ts";
+import { configurationIn, knownLeader, type ServerState } from "../../raft/core/state.ts";
+import { decodeEnvelope } from "../../raft/driver/apply/envelope.ts";
+import type { Clock } from "../../raft/ports/clock.ts";
+import { isKvFormat } from "../../raft/ports/store.ts";
+import type { EntryView, LockView, NodeView, StoreView, Viewer } from "../../raft/ports/trace.ts";
 import type { Lease } from "../../store/leases.ts";
 import type { Lock } from "../../store/lock-queues.ts";
 import type { Store } from "../../store/store.ts";

@@ -11,14 +11,14 @@
 import { join, resolve } from "node:path";
 import { checkPath, checkProgressOptions, type ProgressOptions, withProgress } from "../../backup/arguments.ts";
 import { type FolderInfo, folderInfo } from "../../backup/verify.ts";
-import { CheckedStateMachine } from "../../driver/apply/checked-state-machine.ts";
-import { Sessions } from "../../driver/apply/sessions.ts";
-import { latestChunks } from "../../driver/snapshots/snapshot-manager.ts";
 import { GraftError, isGraftError, optionalOptions, reasonOf } from "../../errors.ts";
 import { checkOptionNames } from "../../input/unknown-options.ts";
 import { isMachineDefinition, type MachineDefinition } from "../../machine/definition.ts";
-import type { FileSystem } from "../../ports/file-system.ts";
-import type { StateMachine } from "../../ports/state-machine.ts";
+import { CheckedStateMachine } from "../../raft/driver/apply/checked-state-machine.ts";
+import { Sessions } from "../../raft/driver/apply/sessions.ts";
+import { latestChunks } from "../../raft/driver/snapshots/snapshot-manager.ts";
+import type { FileSystem } from "../../raft/ports/file-system.ts";
+import type { StateMachine } from "../../raft/ports/state-machine.ts";
 import { takeLock } from "../../storage/open-storage.ts";
 import { type FolderContents, readFolder } from "../../storage/read-folder.ts";
 import {

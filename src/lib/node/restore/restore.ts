@@ -14,7 +14,7 @@ import { hasNeverRun } from "../../bootstrap/lineage.ts";
 import { GraftError, isRecord } from "../../errors.ts";
 import type { InputSource } from "../../input/input.ts";
 import { checkOptionNames } from "../../input/unknown-options.ts";
-import type { FileLock, FileSystem } from "../../ports/file-system.ts";
+import type { FileLock, FileSystem } from "../../raft/ports/file-system.ts";
 import { takeLock } from "../../storage/open-storage.ts";
 import { readFolder } from "../../storage/read-folder.ts";
 import { finishedName, refuseUnfinished, UNFINISHED_RESTORE } from "../../storage/restore-marker.ts";

@@ -7,11 +7,11 @@
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
 import { successorId } from "../../bootstrap/lineage.ts";
-import { type Configuration, configurationOfVoters, type LogPosition, type NodeId } from "../../core/types.ts";
 import { MARKERS, type MachineKind } from "../../machine/folder-marker.ts";
 import { realClock } from "../../platform/real-clock.ts";
-import type { FileSystem } from "../../ports/file-system.ts";
-import { STORE_LEVEL } from "../../ports/store.ts";
+import { type Configuration, configurationOfVoters, type LogPosition, type NodeId } from "../../raft/core/types.ts";
+import type { FileSystem } from "../../raft/ports/file-system.ts";
+import { STORE_LEVEL } from "../../raft/ports/store.ts";
 import { realFileSystem } from "../../storage/file-system.ts";
 import { FORMATION_FILE } from "../../storage/formation-file.ts";
 import { DEFAULT_SEGMENT_BYTES, firstSegment } from "../../storage/open-storage.ts";

@@ -9,9 +9,10 @@
  * - The history of changes begins anew, so every watch is reset.
  * - The memory alarm ends. It was about a node of the old cluster, and the successor begins below the alarm's feature level.
  */
-import type { LogPosition } from "../../core/types.ts";
-import { encodeSessions, encodeStore, SectionReader } from "../../driver/apply/snapshot-sections.ts";
+
 import { invalidOption } from "../../errors.ts";
+import type { LogPosition } from "../../raft/core/types.ts";
+import { encodeSessions, encodeStore, SectionReader } from "../../raft/driver/apply/snapshot-sections.ts";
 import { Store } from "../../store/store.ts";
 import { ChangeKind } from "../../wire/store-codec.ts";
 

@@ -5,18 +5,18 @@
  * never hangs.
  */
 
-import type { MemberChange } from "../../core/event.ts";
-import type { Member, NodeId } from "../../core/types.ts";
-import type { StateHash } from "../../driver/apply/state-hash.ts";
-import type { NodeReport } from "../../driver/report.ts";
 import { GraftError, shownValue } from "../../errors.ts";
 import { checkOptionNames } from "../../input/unknown-options.ts";
 import { within } from "../../platform/deadline.ts";
 import { namingCluster } from "../../platform/timeouts.ts";
-import type { ClientRequest, ClientResponse } from "../../ports/client-listener.ts";
-import type { FormationRequest } from "../../ports/formation.ts";
-import type { Formation } from "../../ports/storage.ts";
 import type { NodeSample } from "../../probes/sample.ts";
+import type { MemberChange } from "../../raft/core/event.ts";
+import type { Member, NodeId } from "../../raft/core/types.ts";
+import type { StateHash } from "../../raft/driver/apply/state-hash.ts";
+import type { NodeReport } from "../../raft/driver/report.ts";
+import type { ClientRequest, ClientResponse } from "../../raft/ports/client-listener.ts";
+import type { FormationRequest } from "../../raft/ports/formation.ts";
+import type { Formation } from "../../raft/ports/storage.ts";
 import { checkedChange, checkedRequest, checkFile, checkTarget, checkTransferable } from "../arguments.ts";
 import type { LeadOptions, RunOptions, Work } from "../lease-guard.ts";
 import { requireLog } from "../require-log.ts";

@@ -4,23 +4,23 @@
  * Calls go through Comlink. Events go through a port of their own, which keeps them in order.
  */
 import type { MessagePort } from "node:worker_threads";
-import type { MemberChange } from "../../core/event.ts";
-import type { Configuration, LogPosition, Preferences, Timing } from "../../core/types.ts";
 import type { WhyUpdate } from "../../diagnostics/leader-change/history.ts";
 import type { Observation, TransferBy } from "../../diagnostics/leader-change/observation.ts";
-import type { StateHash } from "../../driver/apply/state-hash.ts";
-import type { Announcement } from "../../driver/driver-deps.ts";
-import type { NodeReport } from "../../driver/report.ts";
 import type { ErrorCode, ErrorValues } from "../../errors.ts";
-import type { ClientRequest, ClientResponse } from "../../ports/client-listener.ts";
-import type { FormationRequest, FormationWait } from "../../ports/formation.ts";
-import type { NatsSecurity } from "../../ports/nats.ts";
-import type { Formation } from "../../ports/storage.ts";
-import type { HintSources } from "../../ports/transport.ts";
 import type { NodeSample } from "../../probes/sample.ts";
+import type { MemberChange } from "../../raft/core/event.ts";
+import type { Configuration, LogPosition, Preferences, Timing } from "../../raft/core/types.ts";
+import type { StateHash } from "../../raft/driver/apply/state-hash.ts";
+import type { Announcement } from "../../raft/driver/driver-deps.ts";
+import type { NodeReport } from "../../raft/driver/report.ts";
+import type { ClientRequest, ClientResponse } from "../../raft/ports/client-listener.ts";
+import type { FormationRequest, FormationWait } from "../../raft/ports/formation.ts";
+import type { NatsSecurity } from "../../raft/ports/nats.ts";
+import type { Formation } from "../../raft/ports/storage.ts";
+import type { HintSources } from "../../raft/ports/transport.ts";
 import type { NodeSizes, RecordingSettings } from "../environment.ts";
 
-export type { FormationWait } from "../../ports/formation.ts";
+export type { FormationWait } from "../../raft/ports/formation.ts";
 
 export const LOG_LEVELS = ["trace", "debug", "info", "warn", "error", "fatal", "silent"] as const;
 /** The lowest level that a node logs. */

@@ -3,8 +3,8 @@
  * the duties of the current term (`term-duties.ts`), which exist only while this node leads.
  */
 import { reasonOf } from "../../errors.ts";
-import type { ClientResponse, Respond } from "../../ports/client-listener.ts";
-import type { Logger } from "../../ports/log.ts";
+import type { ClientResponse, Respond } from "../../raft/ports/client-listener.ts";
+import type { Logger } from "../../raft/ports/log.ts";
 import {
   type Coordinator,
   type CoordinatorHost,
@@ -12,7 +12,7 @@ import {
   type LeaderCommand,
   type StoreRead,
   type StoreReadOptions,
-} from "../../ports/store.ts";
+} from "../../raft/ports/store.ts";
 import type { Lease } from "../../store/leases.ts";
 import { invalid, Refused } from "../../store/refusal.ts";
 import type { Store } from "../../store/store.ts";

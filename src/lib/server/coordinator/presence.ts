@@ -5,7 +5,7 @@
  *
  * A 503 also comes when the client is merely cut off, which is why the option is only for work that is fenced.
  */
-import type { LinkSubscription, NatsLink } from "../../ports/nats-link.ts";
+import type { LinkSubscription, NatsLink } from "../../raft/ports/nats-link.ts";
 import type { StoreState } from "../../store/state.ts";
 
 const PROBE_GAP_MS = 100;

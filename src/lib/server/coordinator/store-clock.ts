@@ -5,7 +5,7 @@
  * The time after a leader's last entry is lost when the leader changes. A new leader therefore logs often at first, and then less
  * and less, so that at most a fifth of its term is lost. Nothing is logged while no TTL runs.
  */
-import { DRIFT_MAX } from "../../core/types.ts";
+import { DRIFT_MAX } from "../../raft/core/types.ts";
 import type { StoreState } from "../../store/state.ts";
 
 /** How soon a new TTL begins. Keys that are written meanwhile share the entry. */

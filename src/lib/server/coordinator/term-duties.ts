@@ -4,9 +4,9 @@
  *
  * The duties begin when the leader has applied an entry of its own term, and so knows all commands of earlier leaders.
  */
-import type { Clock } from "../../ports/clock.ts";
-import type { NatsLink } from "../../ports/nats-link.ts";
-import type { LeaderCommand } from "../../ports/store.ts";
+import type { Clock } from "../../raft/ports/clock.ts";
+import type { NatsLink } from "../../raft/ports/nats-link.ts";
+import type { LeaderCommand } from "../../raft/ports/store.ts";
 import type { Lease } from "../../store/leases.ts";
 import { checkLimit, leaseExpired } from "../../store/refusal.ts";
 import type { StoreState } from "../../store/state.ts";

@@ -2,7 +2,7 @@
  * Keeps an account for each client: what waits for it, and how much of the leader it has used. A client is a reply subject without
  * its last token, because a NATS client receives all its replies under one prefix.
  */
-import type { ClientUse } from "../../ports/client-load.ts";
+import type { ClientUse } from "../../raft/ports/client-load.ts";
 
 /** The busiest clients are reported for the last complete period of this length. */
 const PERIOD_MS = 10_000;

@@ -10,8 +10,8 @@
  * - A copy of a command that is refused here was never admitted.
  */
 import { type Flight, FlowWindow } from "../../platform/flow-window.ts";
-import { atOnce, type ClientRequest, type OnRequest, type Respond } from "../../ports/client-listener.ts";
-import type { Clock } from "../../ports/clock.ts";
+import { atOnce, type ClientRequest, type OnRequest, type Respond } from "../../raft/ports/client-listener.ts";
+import type { Clock } from "../../raft/ports/clock.ts";
 import { copyOf } from "../../wire/schema.ts";
 import { type ClientAccount, REQUEST_COST } from "./client-accounts.ts";
 import { FairQueue, type Job } from "./fair-queue.ts";

@@ -17,8 +17,8 @@ import {
   type InTurn,
   type OnRequest,
   type Respond,
-} from "../../ports/client-listener.ts";
-import type { Clock } from "../../ports/clock.ts";
+} from "../../raft/ports/client-listener.ts";
+import type { Clock } from "../../raft/ports/clock.ts";
 import { priorityOf } from "../../wire/priority.ts";
 import { type ClientAccount, COST_PER_MS, REQUEST_COST } from "./client-accounts.ts";
 import { FairQueue, type Job } from "./fair-queue.ts";

@@ -1,5 +1,5 @@
 /** The responses that the client listener gives by itself. */
-import type { ClientErrorCode, ClientResponse } from "../../ports/client-listener.ts";
+import type { ClientErrorCode, ClientResponse } from "../../raft/ports/client-listener.ts";
 
 export const failure = (code: ClientErrorCode, message: string, mayHaveExecuted = false) =>
   ({ type: "error", code, message, mayHaveExecuted, leader: null }) as const;

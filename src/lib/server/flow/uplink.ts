@@ -5,8 +5,8 @@
  * The server answers a ping when it has read everything before the ping. A ping after some answers therefore acknowledges them.
  */
 import { FlowWindow } from "../../platform/flow-window.ts";
-import type { Clock } from "../../ports/clock.ts";
-import type { NatsLink } from "../../ports/nats-link.ts";
+import type { Clock } from "../../raft/ports/clock.ts";
+import type { NatsLink } from "../../raft/ports/nats-link.ts";
 
 const WINDOW = { targetMs: 20, bytesMin: 8 * 1024, bytesMax: 1024 * 1024 };
 

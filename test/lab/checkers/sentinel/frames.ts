@@ -2,10 +2,10 @@
 
 import type { SentinelViolation } from "../../../../src/lab/checkers/sentinel/invariants.ts";
 import { Sentinel } from "../../../../src/lab/checkers/sentinel/sentinel.ts";
-import type { Entry } from "../../../../src/lib/core/entry.ts";
-import type { Body } from "../../../../src/lib/core/message.ts";
-import type { Index, NodeId, Term } from "../../../../src/lib/core/types.ts";
-import type { Frame } from "../../../../src/lib/ports/codec.ts";
+import type { Entry } from "../../../../src/lib/raft/core/entry.ts";
+import type { Body } from "../../../../src/lib/raft/core/message.ts";
+import type { Index, NodeId, Term } from "../../../../src/lib/raft/core/types.ts";
+import type { Frame } from "../../../../src/lib/raft/ports/codec.ts";
 
 export const memberOf = (id: NodeId) => ({ id, incarnation: `inc-${id}` });
 

@@ -1,7 +1,7 @@
 /** A scenario's view of a live cluster. */
 import { expect, test } from "vitest";
 import { LiveView } from "../../../../src/lab/scenario/live/view.ts";
-import type { NodeReport } from "../../../../src/lib/driver/report.ts";
+import type { NodeReport } from "../../../../src/lib/raft/driver/report.ts";
 
 const voters = ["n1", "n2"].map((id) => ({ id, incarnation: `of-${id}` }));
 

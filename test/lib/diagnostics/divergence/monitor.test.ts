@@ -5,8 +5,8 @@ import { byteStringOf } from "../../../../src/lib/kv/bytes.ts";
 import { encodeCommand } from "../../../../src/lib/kv/format.ts";
 import { defineMachine } from "../../../../src/lib/machine/definition.ts";
 import { TypedMachine } from "../../../../src/lib/machine/typed-machine.ts";
-import type { DigestReport } from "../../../../src/lib/ports/divergence.ts";
-import type { StateMachine } from "../../../../src/lib/ports/state-machine.ts";
+import type { DigestReport } from "../../../../src/lib/raft/ports/divergence.ts";
+import type { StateMachine } from "../../../../src/lib/raft/ports/state-machine.ts";
 import { decodeDigestReport, encodeDigestReport } from "../../../../src/lib/wire/digest-report.ts";
 import { Replicas } from "./replicas.ts";
 

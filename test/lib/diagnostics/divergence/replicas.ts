@@ -1,20 +1,20 @@
 /** Replicas that apply one log and compare their digests over an in-memory NATS, in virtual time. */
 import { setImmediate as nextTurn } from "node:timers/promises";
-import type { Entry } from "../../../../src/lib/core/entry.ts";
-import type { Member } from "../../../../src/lib/core/types.ts";
 import { comparedState } from "../../../../src/lib/diagnostics/divergence/compared-state.ts";
 import { DivergenceMonitor, INTERVAL_MS } from "../../../../src/lib/diagnostics/divergence/monitor.ts";
 import { createEventBus } from "../../../../src/lib/diagnostics/leader-change/event-bus.ts";
-import { encodeEnvelope } from "../../../../src/lib/driver/apply/envelope.ts";
-import { Sessions } from "../../../../src/lib/driver/apply/sessions.ts";
-import { StateMachineHost } from "../../../../src/lib/driver/apply/state-machine-host.ts";
-import { PendingProposals } from "../../../../src/lib/driver/requests/pending-proposals.ts";
 import { isRejection } from "../../../../src/lib/machine/format.ts";
-import type { NamedStateMachine } from "../../../../src/lib/ports/command-names.ts";
-import type { Divergence } from "../../../../src/lib/ports/divergence.ts";
+import type { Entry } from "../../../../src/lib/raft/core/entry.ts";
+import type { Member } from "../../../../src/lib/raft/core/types.ts";
+import { encodeEnvelope } from "../../../../src/lib/raft/driver/apply/envelope.ts";
+import { Sessions } from "../../../../src/lib/raft/driver/apply/sessions.ts";
+import { StateMachineHost } from "../../../../src/lib/raft/driver/apply/state-machine-host.ts";
+import { PendingProposals } from "../../../../src/lib/raft/driver/requests/pending-proposals.ts";
+import type { NamedStateMachine } from "../../../../src/lib/raft/ports/command-names.ts";
+import type { Divergence } from "../../../../src/lib/raft/ports/divergence.ts";
 import { Store } from "../../../../src/lib/store/store.ts";
 import { MemoryNats } from "../../../support/memory-nats.ts";
-import { VirtualClock } from "../../driver/virtual-clock.ts";
+import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
 
 export interface Replica {
   readonly host: StateMachineHost;

@@ -14,7 +14,7 @@ import {
   type ThreadLoad,
 } from "../../../../src/lib/diagnostics/leader-change/observation.ts";
 import { parseObservation } from "../../../../src/lib/diagnostics/leader-change/parse.ts";
-import type { TransferBy } from "../../../../src/lib/ports/leader-change.ts";
+import type { TransferBy } from "../../../../src/lib/raft/ports/leader-change.ts";
 
 type Leads = Extract<Observation, { type: "leads" }>;
 type Lost = Extract<Observation, { type: "lost" }>;

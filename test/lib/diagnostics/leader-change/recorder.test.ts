@@ -1,12 +1,12 @@
 /** The observations that nodes exchange about a leader change, over a NATS connection that the test can cut. */
 import { expect, test } from "vitest";
-import type { Effect, RoleStatus } from "../../../../src/lib/core/effect.ts";
-import type { Event } from "../../../../src/lib/core/event.ts";
-import { initialState } from "../../../../src/lib/core/state.ts";
-import { configurationOfVoters, DEFAULT_TIMING, type NodeId } from "../../../../src/lib/core/types.ts";
 import type { Why } from "../../../../src/lib/diagnostics/leader-change/explain.ts";
 import { LeaderChangeRecorder } from "../../../../src/lib/diagnostics/leader-change/recorder.ts";
-import { VirtualClock } from "../../driver/virtual-clock.ts";
+import type { Effect, RoleStatus } from "../../../../src/lib/raft/core/effect.ts";
+import type { Event } from "../../../../src/lib/raft/core/event.ts";
+import { initialState } from "../../../../src/lib/raft/core/state.ts";
+import { configurationOfVoters, DEFAULT_TIMING, type NodeId } from "../../../../src/lib/raft/core/types.ts";
+import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
 
 type Cause = Extract<Effect, { type: "announce" }>["cause"];
 

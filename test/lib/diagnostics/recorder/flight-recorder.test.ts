@@ -5,15 +5,15 @@
 import fc from "fast-check";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { replay } from "../../../../src/lab/simulator/replay.ts";
-import type { Effect } from "../../../../src/lib/core/effect.ts";
-import type { ServerState } from "../../../../src/lib/core/state.ts";
-import { step } from "../../../../src/lib/core/step.ts";
 import { FlightRecorder } from "../../../../src/lib/diagnostics/recorder/flight-recorder.ts";
 import { decodeRecording, hashOfState } from "../../../../src/lib/diagnostics/recorder/recording.ts";
 import { GraftError } from "../../../../src/lib/errors.ts";
-import { Lab } from "../../core/lab.ts";
-import type { Instance } from "../../core/lab-node.ts";
-import { histories, play } from "../../core/schedule.ts";
+import type { Effect } from "../../../../src/lib/raft/core/effect.ts";
+import type { ServerState } from "../../../../src/lib/raft/core/state.ts";
+import { step } from "../../../../src/lib/raft/core/step.ts";
+import { Lab } from "../../raft/core/lab.ts";
+import type { Instance } from "../../raft/core/lab-node.ts";
+import { histories, play } from "../../raft/core/schedule.ts";
 
 const recorderOf = (state: ServerState, bytesMax: number): FlightRecorder =>
   new FlightRecorder({ state, cluster: "c", bytesMax, wallMs: () => 1e12, save: async () => "" });
@@ -32,7 +32,7 @@ function recorded({ first, taken }: Instance, bytesMax: number): { recorder: Fli
 const bytesOf = (recorder: FlightRecorder): Buffer => Buffer.from(recorder.recording(null));
 
 afterEach(() => {
-  vi.doUnmock("../../../../src/lib/core/log.ts");
+  vi.doUnmock("../../../../src/lib/raft/core/log.ts");
   vi.resetModules();
 });
 
@@ -138,7 +138,7 @@ describe("the replay of a changed core", () => {
     if (instance === undefined) throw new Error("n2 refuses nobody");
     const recording = decodeRecording(bytesOf(recorded(instance, 1e6).recorder));
     vi.resetModules();
-    vi.doMock("../../../../src/lib/core/log.ts", async (original) => ({
+    vi.doMock("../../../../src/lib/raft/core/log.ts", async (original) => ({
       ...(await original<object>()),
       isUpToDate: () => true,
     }));

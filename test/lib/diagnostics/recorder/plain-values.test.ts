@@ -1,10 +1,10 @@
 /** The recorder's encoding of values: round trips, compactness, and damaged input. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { Entry } from "../../../../src/lib/core/entry.ts";
 import { MalformedValue } from "../../../../src/lib/diagnostics/recorder/plain-values.ts";
 import { ValueReader } from "../../../../src/lib/diagnostics/recorder/value-reader.ts";
 import { ValueWriter } from "../../../../src/lib/diagnostics/recorder/value-writer.ts";
+import type { Entry } from "../../../../src/lib/raft/core/entry.ts";
 
 function throughBytes(...values: readonly unknown[]): unknown[] {
   const writer = new ValueWriter(16);

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../../src/lab/memory/memory-file-system.ts";
 import { saveAs, saveInFolder } from "../../../../src/lib/diagnostics/recorder/recording-file.ts";
-import type { FileSystem } from "../../../../src/lib/ports/file-system.ts";
+import type { FileSystem } from "../../../../src/lib/raft/ports/file-system.ts";
 
 const BYTES = Uint8Array.of(1, 2, 3);
 

@@ -1,13 +1,13 @@
 /** A node is traced only for an observer that keeps collecting, and at a cost that does not grow with the load. */
 import { expect, test } from "vitest";
-import { append } from "../../../../src/lib/core/log.ts";
-import type { Message } from "../../../../src/lib/core/message.ts";
-import { initialState } from "../../../../src/lib/core/state.ts";
-import { configurationOfVoters, DEFAULT_TIMING } from "../../../../src/lib/core/types.ts";
 import { OBSERVERS_MAX, Tracing } from "../../../../src/lib/diagnostics/trace/tracing.ts";
 import { createViewer } from "../../../../src/lib/diagnostics/trace/viewer.ts";
 import { byteStringOf } from "../../../../src/lib/kv/bytes.ts";
 import { traceFrom, traceHandler } from "../../../../src/lib/operator/trace.ts";
+import { append } from "../../../../src/lib/raft/core/log.ts";
+import type { Message } from "../../../../src/lib/raft/core/message.ts";
+import { initialState } from "../../../../src/lib/raft/core/state.ts";
+import { configurationOfVoters, DEFAULT_TIMING } from "../../../../src/lib/raft/core/types.ts";
 import { Store } from "../../../../src/lib/store/store.ts";
 
 const REQUEST = { originMs: 0, storePrefix: null };

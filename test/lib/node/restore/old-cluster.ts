@@ -5,13 +5,17 @@ import { basename, join } from "node:path";
 import { crc32, gunzipSync } from "node:zlib";
 import { MemoryFileSystem } from "../../../../src/lab/memory/memory-file-system.ts";
 import { createBackup } from "../../../../src/lib/backup/backup-file.ts";
-import { configurationOfVoters, type LogPosition } from "../../../../src/lib/core/types.ts";
-import { encodeEnvelope, encodeLeaderCommand, encodeRegistration } from "../../../../src/lib/driver/apply/envelope.ts";
-import { Sessions } from "../../../../src/lib/driver/apply/sessions.ts";
-import { latestChunks } from "../../../../src/lib/driver/snapshots/snapshot-manager.ts";
 import { textOf } from "../../../../src/lib/kv/bytes.ts";
 import type { RestoreEnvironment } from "../../../../src/lib/node/restore/successor-folder.ts";
-import type { StateMachine } from "../../../../src/lib/ports/state-machine.ts";
+import { configurationOfVoters, type LogPosition } from "../../../../src/lib/raft/core/types.ts";
+import {
+  encodeEnvelope,
+  encodeLeaderCommand,
+  encodeRegistration,
+} from "../../../../src/lib/raft/driver/apply/envelope.ts";
+import { Sessions } from "../../../../src/lib/raft/driver/apply/sessions.ts";
+import { latestChunks } from "../../../../src/lib/raft/driver/snapshots/snapshot-manager.ts";
+import type { StateMachine } from "../../../../src/lib/raft/ports/state-machine.ts";
 import { openStorage } from "../../../../src/lib/storage/open-storage.ts";
 import { Store } from "../../../../src/lib/store/store.ts";
 import {

@@ -4,11 +4,11 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { MemoryFileSystem } from "../../../../src/lab/memory/memory-file-system.ts";
 import { supersedes } from "../../../../src/lib/bootstrap/lineage.ts";
-import { configurationOfVoters } from "../../../../src/lib/core/types.ts";
-import { encodeEnvelope, encodeLoggedCommand } from "../../../../src/lib/driver/apply/envelope.ts";
 import { encodeCommand } from "../../../../src/lib/kv/format.ts";
 import { type RescueOptions, rescueFolder } from "../../../../src/lib/node/restore/rescue.ts";
 import { loadMachine, machineUrl } from "../../../../src/lib/node/state-machine-module.ts";
+import { configurationOfVoters } from "../../../../src/lib/raft/core/types.ts";
+import { encodeEnvelope, encodeLoggedCommand } from "../../../../src/lib/raft/driver/apply/envelope.ts";
 import { diskWith, environmentOn, FOLDER, imageOf, NOW_MS, OLD_ID, RELEASED, startOn } from "./old-cluster.ts";
 
 const COUNTER = "examples/counter-machine.js";

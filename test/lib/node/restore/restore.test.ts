@@ -5,9 +5,9 @@ import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../../src/lab/memory/memory-file-system.ts";
 import { supersedes } from "../../../../src/lib/bootstrap/lineage.ts";
-import { encodeEnvelope } from "../../../../src/lib/driver/apply/envelope.ts";
 import { type RestoreOptions, restoreBackup } from "../../../../src/lib/node/restore/restore.ts";
 import { loadMachine, machineUrl } from "../../../../src/lib/node/state-machine-module.ts";
+import { encodeEnvelope } from "../../../../src/lib/raft/driver/apply/envelope.ts";
 import { ClaimState, LockKind, RefusalCode } from "../../../../src/lib/wire/store-codec.ts";
 import {
   backupOf,

@@ -1,0 +1,154 @@
+/**
+ * The layout of a snapshot's data: the sessions, the built-in store and the application's state machine. Numbers are big-endian.
+ *
+ *     version 1   1 | bytes u32 | count u32 | count x session | state machine
+ *                 session = client id u64 | sequence u64 | result
+ *     version 2   2 | bytes u32 | count u32 | count x session | store | state machine, if the cluster has one
+ *                 session = client id u64 | sequence u64 | results u32 | results x result
+ *
+ *     result = index u64 | length u32 | bytes
+ *     store  = any number of (length u32 | bytes) | 0 u32
+ *
+ * The field `bytes` is the length of everything from `count` to the last session. Sessions are stored least recently used first.
+ * Version 1 is that of graft-ts 0.1, and is written until the log has held an entry that needs version 2.
+ */
+import { GraftError } from "../../../errors.ts";
+import { readU64, writeU64 } from "./big-endian.ts";
+import { type Result, Session } from "./session.ts";
+
+export type SnapshotVersion = 1 | 2;
+
+/** A session as it was when the snapshot began. */
+export interface SessionCopy {
+  readonly clientId: number;
+  readonly sequence: number;
+  readonly results: readonly Result[];
+}
+
+const HEADER_BYTES = 5;
+const LENGTH_BYTES = 4;
+const RESULT_HEADER_BYTES = 12;
+const sessionHeaderBytes = (version: SnapshotVersion): number => (version === 1 ? 16 : 20);
+
+/** A chunk ends with the first session that brings it to this size. */
+const CHUNK_BYTES = 64 * 1024;
+
+/** Yields a few sessions at a time, because copying all results at once could take longer than a heartbeat interval. */
+export function* encodeSessions(version: SnapshotVersion, sessions: readonly SessionCopy[]): Generator<Uint8Array> {
+  const sizeOf = ({ results }: SessionCopy): number =>
+    results.reduce((sum, { bytes }) => sum + RESULT_HEADER_BYTES + bytes.length, sessionHeaderBytes(version));
+  const sectionBytes = sessions.reduce((sum, session) => sum + sizeOf(session), LENGTH_BYTES);
+  let buffers: Uint8Array[] = [Uint8Array.of(version), u32(sectionBytes), u32(sessions.length)];
+  let bytes = HEADER_BYTES + LENGTH_BYTES;
+  for (const session of sessions) {
+    buffers.push(u64(session.clientId), u64(session.sequence));
+    if (version === 2) buffers.push(u32(session.results.length));
+    for (const result of session.results) buffers.push(u64(result.index), u32(result.bytes.length), result.bytes);
+    bytes += sizeOf(session);
+    if (bytes < CHUNK_BYTES) continue;
+    yield Buffer.concat(buffers);
+    buffers = [];
+    bytes = 0;
+  }
+  if (buffers.length > 0) yield Buffer.concat(buffers);
+}
+
+export async function* encodeStore(
+  chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+): AsyncGenerator<Uint8Array> {
+  for await (const chunk of chunks) if (chunk.length > 0) yield Buffer.concat([u32(chunk.length), chunk]);
+  yield u32(0);
+}
+
+function u32(value: number): Buffer {
+  const bytes = Buffer.allocUnsafe(4);
+  bytes.writeUInt32BE(value);
+  return bytes;
+}
+
+function u64(value: number): Buffer {
+  const bytes = Buffer.allocUnsafe(8);
+  writeU64(bytes, value, 0);
+  return bytes;
+}
+
+/** Reads the sections of a snapshot in order. Every method throws GraftError SNAPSHOT_UNREADABLE if the data is malformed. */
+export class SectionReader {
+  readonly #source: AsyncIterator<Uint8Array>;
+  #buffered: Buffer = Buffer.alloc(0);
+
+  constructor(chunks: AsyncIterable<Uint8Array>) {
+    this.#source = chunks[Symbol.asyncIterator]();
+  }
+
+  async sessions(): Promise<{ version: SnapshotVersion; sessions: Map<number, Session> }> {
+    const { version, bytes } = await this.#header();
+    return { version, sessions: decodeSessions(version, await this.#read(bytes, "sessions")) };
+  }
+
+  /** Passes over the sessions without holding them in memory, and returns the version. */
+  async skipSessions(): Promise<SnapshotVersion> {
+    const { version, bytes } = await this.#header();
+    for (let left = bytes; left > 0; left -= CHUNK_BYTES) await this.#read(Math.min(left, CHUNK_BYTES), "sessions");
+    return version;
+  }
+
+  async #header(): Promise<{ version: SnapshotVersion; bytes: number }> {
+    const header = await this.#read(HEADER_BYTES, "sessions");
+    const version = header.readUInt8();
+    if (version !== 1 && version !== 2) throw unreadable(`its version ${version} is unknown here`);
+    return { version, bytes: header.readUInt32BE(1) };
+  }
+
+  async *store(): AsyncGenerator<Uint8Array> {
+    for (;;) {
+      const length = (await this.#read(LENGTH_BYTES, "store")).readUInt32BE();
+      if (length === 0) return;
+      yield await this.#read(length, "store");
+    }
+  }
+
+  async *rest(): AsyncGenerator<Uint8Array> {
+    if (this.#buffered.length > 0) yield this.#buffered;
+    for (let next = await this.#source.next(); next.done !== true; next = await this.#source.next()) yield next.value;
+  }
+
+  /** Concatenates once, which avoids quadratic copying. */
+  async #read(length: number, section: string): Promise<Buffer> {
+    const buffers: Uint8Array[] = [this.#buffered];
+    for (let missing = length - this.#buffered.length; missing > 0; ) {
+      const next = await this.#source.next();
+      if (next.done === true) throw unreadable(`it ends within the ${section}`);
+      buffers.push(next.value);
+      missing -= next.value.length;
+    }
+    const bytes = buffers.length === 1 ? this.#buffered : Buffer.concat(buffers);
+    this.#buffered = bytes.subarray(length);
+    return bytes.subarray(0, length);
+  }
+}
+
+function decodeSessions(version: SnapshotVersion, section: Buffer): Map<number, Session> {
+  let at = 0;
+  const take = (length: number): Buffer => {
+    if (length > section.length - at) throw unreadable("its sessions are malformed");
+    at += length;
+    return section.subarray(at - length, at);
+  };
+  const sessions = new Map<number, Session>();
+  const count = take(LENGTH_BYTES).readUInt32BE();
+  for (let place = 0; place < count; place += 1) {
+    const header = take(sessionHeaderBytes(version));
+    const results: Result[] = [];
+    for (let left = version === 1 ? 1 : header.readUInt32BE(16); left > 0; left -= 1) {
+      const result = take(RESULT_HEADER_BYTES);
+      results.push({ index: readU64(result, 0), bytes: new Uint8Array(take(result.readUInt32BE(8))) });
+    }
+    sessions.set(readU64(header, 0), new Session(readU64(header, 8), results, place - count));
+  }
+  if (at !== section.length || sessions.size !== count) throw unreadable("its sessions are malformed");
+  return sessions;
+}
+
+const unreadable = (reason: string): GraftError =>
+  new GraftError("SNAPSHOT_UNREADABLE", `the snapshot's session table cannot be read: ${reason}`, { reason });

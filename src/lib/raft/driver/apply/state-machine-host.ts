@@ -1,0 +1,170 @@
+/**
+ * Applies committed entries to the state machine.
+ *
+ * Invariant: each committed entry is applied once, in index order. Entries wait while a snapshot is restored, and
+ * entries that the snapshot covers are skipped. An exception leaves the state machine in an unknown state, so the node
+ * stops with an error that names the entry.
+ *
+ * The state machine runs for about TURN_MS per turn of the event loop, and the remaining entries wait for the next
+ * turn. A leader that blocked for much longer would lose leadership, and so would each of its successors.
+ */
+
+import { GraftError, isGraftError, reasonOf } from "../../../errors.ts";
+import { type Entry, entryBytes } from "../../core/entry.ts";
+import type { Index } from "../../core/types.ts";
+import type { ClientResponse } from "../../ports/client-listener.ts";
+import type { Clock } from "../../ports/clock.ts";
+import type { ApplyObserver } from "../../ports/divergence.ts";
+import { failure, type PendingProposals, type WriteRequest } from "../requests/pending-proposals.ts";
+import type { Applied } from "../snapshots/snapshot-pace.ts";
+import type { AppliedBlocks } from "./applied-blocks.ts";
+import type { SnapshotStream } from "./checked-state-machine.ts";
+import type { Sessions } from "./sessions.ts";
+
+const NOTHING = new Uint8Array();
+
+const TURN_MS = 10;
+/**
+ * The most entries applied between two clock readings, each of which can cost as much as a small command. The first
+ * readings of a turn are closer together.
+ */
+const UNTIMED_MAX = 16;
+
+export class StateMachineHost {
+  readonly #stateMachine: Sessions;
+  readonly #requests: PendingProposals;
+  readonly #clock: Pick<Clock, "nowMs">;
+  readonly #blocks: AppliedBlocks | null;
+  readonly #observer: ApplyObserver | null;
+  #appliedIndex: Index;
+  #appliedBytes = 0;
+  /** The number of pending restores. */
+  #restores = 0;
+  /** The restore that is replacing the state, or null. */
+  #restoring: Promise<void> | null = null;
+  /** Committed entries that wait for a restore or for a later turn. */
+  #waiting: Entry[] = [];
+  /** The end of this turn's time budget, or null if nothing has been applied in this turn. */
+  #turnEndsMs: number | null = null;
+
+  /** If `blocks` is null, no digests of applied entries are computed. */
+  constructor(
+    stateMachine: Sessions,
+    requests: PendingProposals,
+    appliedIndex: Index,
+    clock: Pick<Clock, "nowMs">,
+    blocks: AppliedBlocks | null = null,
+    observer: ApplyObserver | null = null,
+  ) {
+    this.#clock = clock;
+    this.#blocks = blocks;
+    this.#observer = observer;
+    this.#stateMachine = stateMachine;
+    this.#requests = requests;
+    this.#appliedIndex = appliedIndex;
+  }
+
+  get appliedIndex(): Index {
+    return this.#appliedIndex;
+  }
+
+  get applied(): Applied {
+    return { index: this.#appliedIndex, bytes: this.#appliedBytes };
+  }
+
+  /** Whether entries are waiting for a later turn. */
+  get isBehind(): boolean {
+    return this.#restores === 0 && this.#waiting.length > 0;
+  }
+
+  /** While this is not null, the state is incomplete and must not be read. */
+  get restoring(): Promise<void> | null {
+    return this.#restoring;
+  }
+
+  beginTurn(): void {
+    this.#turnEndsMs = null;
+  }
+
+  /**
+   * Applies the waiting entries and then `entries`, as far as this turn's time budget allows.
+   * @throws GraftError APPLY_FAILED
+   */
+  apply(entries: readonly Entry[]): void {
+    this.#waiting.push(...entries);
+    if (this.#restores > 0) return;
+    const nowMs = this.#clock.nowMs();
+    this.#turnEndsMs ??= nowMs + TURN_MS;
+    if (nowMs < this.#turnEndsMs) this.#applyUntil(this.#turnEndsMs);
+  }
+
+  /** Returns the stored response to a retried command, or null if there is none. */
+  outcomeOf(request: WriteRequest): ClientResponse | null {
+    return request.type === "propose" ? this.#stateMachine.outcomeOf(request.clientId, request.sequence) : null;
+  }
+
+  query(query: Uint8Array): ClientResponse {
+    try {
+      return { type: "ok", index: this.#appliedIndex, result: this.#stateMachine.query(query) };
+    } catch (error) {
+      const message = reasonOf(error);
+      return failure("INVALID_REQUEST", message, false, null);
+    }
+  }
+
+  /** Returns the state as of `appliedIndex`. Entries that are applied while the stream is read do not affect it. */
+  snapshot(): SnapshotStream {
+    return this.#stateMachine.snapshot();
+  }
+
+  /** Holds back entries until the matching call of `restore` has finished. */
+  awaitRestore(): void {
+    this.#restores += 1;
+    this.#observer?.restoring();
+  }
+
+  /** Replaces the state with a snapshot that ends at `index`, and then applies the entries that arrived meanwhile. */
+  async restore(index: Index, chunks: AsyncIterable<Uint8Array>): Promise<void> {
+    this.#restoring = this.#stateMachine.restore(chunks);
+    await this.#restoring;
+    this.#restoring = null;
+    this.#appliedIndex = index;
+    this.#restores -= 1;
+    this.apply([]);
+  }
+
+  #applyUntil(endsMs: number): void {
+    let done = 0;
+    let nextClockCheck = 1;
+    for (const entry of this.#waiting) {
+      if (done === nextClockCheck) {
+        if (this.#clock.nowMs() >= endsMs) break;
+        nextClockCheck += Math.min(done, UNTIMED_MAX);
+      }
+      if (entry.index > this.#appliedIndex) this.#applyOne(entry);
+      done += 1;
+    }
+    this.#waiting.splice(0, done);
+    this.#requests.applied(this.#appliedIndex);
+  }
+
+  #applyOne(entry: Entry): void {
+    const { index, term } = entry;
+    this.#appliedIndex = index;
+    this.#appliedBytes += entryBytes(entry);
+    this.#blocks?.applied(entry);
+    const response = entry.type === "command" ? this.#execute(entry.command, index) : null;
+    this.#observer?.applied(index, response);
+    this.#requests.executed(index, term, response ?? { type: "ok", index, result: NOTHING });
+  }
+
+  #execute(command: Uint8Array, index: Index): ClientResponse {
+    try {
+      return this.#stateMachine.apply(command, index);
+    } catch (cause) {
+      if (isGraftError(cause) && cause.code === "APPLY_FAILED") throw cause;
+      const reason = reasonOf(cause);
+      throw new GraftError("APPLY_FAILED", `entry ${index}: ${reason}`, { index, reason }, { cause });
+    }
+  }
+}

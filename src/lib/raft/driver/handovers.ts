@@ -1,0 +1,235 @@
+/**
+ * Leadership transfers and membership changes, from the request to its outcome.
+ *
+ * A request that ends this node's leadership first drains the application's work (`work-drain.ts`), and only then reaches the core.
+ * A request that the core would refuse is refused before the drain, so it does not interrupt the work.
+ */
+
+import { GraftError } from "../../errors.ts";
+import { canServe } from "../core/apply-lag.ts";
+import type { Answer } from "../core/effect.ts";
+import type { Event, MemberChange } from "../core/event.ts";
+import { idOf, refusalOf } from "../core/membership.ts";
+import type { Message } from "../core/message.ts";
+import { allMembers } from "../core/quorum.ts";
+import { configurationIn, knownLeader, type ServerState } from "../core/state.ts";
+import { successorOf } from "../core/succession.ts";
+import { transferLeadership } from "../core/transfer.ts";
+import { beginTurn } from "../core/turn.ts";
+import { type Member, type NodeId, sameMember } from "../core/types.ts";
+import type { DepartureHost } from "../ports/departure-host.ts";
+import type { TransferBy } from "../ports/leader-change.ts";
+import type { DriverDeps } from "./driver-deps.ts";
+import { changeRefused, PendingConfChanges, problemOf, TRANSIENT_REFUSALS } from "./requests/pending-conf-changes.ts";
+import { notTakenOver, PendingTransfers, transferRefused } from "./requests/pending-transfers.ts";
+import { pollUntil, WorkDrain } from "./work-drain.ts";
+
+/**
+ * After a hand-over by priority has interrupted work and then failed, the next one waits this many election timeouts.
+ * The wait doubles with each failure.
+ */
+const OFFER_PAUSE_MIN = 10;
+const OFFER_PAUSE_MAX = 640;
+
+/** How long a transfer waits for its target to finish replaying. It is below the 5 s that `close()` allows for a hand-over. */
+const REPLAY_WAIT_MS = 4_000;
+
+const OFFER_NOT_TAKEN = "a node of higher priority did not take over leadership";
+
+export interface HandoverHooks {
+  nextRequestId(): number;
+  /** Queues an event for the core. */
+  push(event: Event): void;
+  /** Called just before a transfer is queued for the core. */
+  onTransfer(by: TransferBy): void;
+}
+
+export class Handovers implements DepartureHost {
+  readonly #deps: DriverDeps;
+  readonly #hooks: HandoverHooks;
+  readonly #transfers: PendingTransfers;
+  readonly #changes: PendingConfChanges;
+  /** Null if no application is attached, as in the simulator. */
+  readonly #drain: WorkDrain | null;
+  /** The leader's `offerAtMs` at the last offer. It distinguishes a new offer from one that was already handled. */
+  #lastOfferAtMs: number | null = null;
+  #ignoresOffersUntilMs = Number.NEGATIVE_INFINITY;
+  #offerPause = OFFER_PAUSE_MIN;
+
+  constructor(deps: DriverDeps, hooks: HandoverHooks) {
+    const { clock, observer } = deps;
+    this.#deps = deps;
+    this.#hooks = hooks;
+    this.#transfers = new PendingTransfers(clock, hooks.nextRequestId);
+    this.#changes = new PendingConfChanges(clock, hooks.nextRequestId, (requestId, change) =>
+      hooks.push({ type: "changeMembers", requestId, change }),
+    );
+    this.#drain = observer.work === undefined ? null : new WorkDrain(deps, observer.work);
+  }
+
+  /** The part of the members report that tells clients how much longer a drain may delay their hand-over. */
+  get drainReport(): { readonly drainLeftMs?: number } {
+    const drainLeftMs = this.#drain?.leftMs ?? null;
+    return drainLeftMs === null ? {} : { drainLeftMs };
+  }
+
+  /** The part of the event `connected` that tells the core to leave hand-overs by priority to this class. */
+  get offerMode(): { readonly defersOffers?: true } {
+    return this.#drain === null ? {} : { defersOffers: true };
+  }
+
+  /** See `Driver.transferLeadership`. */
+  transfer(to: NodeId | null, by: TransferBy): Promise<void> {
+    return this.#drain === null ? this.#beginTransfer(to, by) : this.#drainAndTransfer(this.#drain, to, by);
+  }
+
+  /** See `Driver.changeMembers`. `timeoutMs` counts from the end of the drain. */
+  changeMembers(change: MemberChange, timeoutMs: number): Promise<void> {
+    const { state, clock } = this.#deps;
+    const begin = (): Promise<void> =>
+      state.role.name === "stopped"
+        ? Promise.reject(changeRefused("notLeader", change))
+        : this.#changes.open(change, timeoutMs);
+    if (this.#drain === null || problemOf(change) !== null || idOf(change) !== state.self.id) return begin();
+    const refusal = state.role.name === "leader" ? refusalOf(state, state.role, change, clock.nowMs()) : "notLeader";
+    // Some refusals end with the next commit, and `PendingConfChanges` waits for that.
+    if (refusal !== null && !TRANSIENT_REFUSALS.has(refusal)) return Promise.reject(changeRefused(refusal, change));
+    return this.#drain.before(begin);
+  }
+
+  leader(): NodeId | null {
+    return knownLeader(this.#deps.state)?.id ?? null;
+  }
+
+  async removeMember(member: Member, timeoutMs: number): Promise<void> {
+    const change = { type: "remove", id: member.id } as const;
+    const members = allMembers(configurationIn(this.#deps.state));
+    // Another incarnation may have taken over the id.
+    if (!members.some((other) => sameMember(other, member))) throw changeRefused("unknownMember", change);
+    await this.changeMembers(change, timeoutMs);
+  }
+
+  afterDrain(action: () => Promise<void>): Promise<void> {
+    return this.#drain?.before(action) ?? action();
+  }
+
+  /**
+   * Removes the lease waiver from an outgoing vote while work is still running. The next leader then waits for one lease,
+   * which gives that work time to see its aborted signal. No new work can start, because the lease has already ended.
+   */
+  withSafeWaiver(message: Message): Message {
+    if (message.body.type !== "voteResponse" || this.#drain?.hasWork !== true) return message;
+    const { waivesLease: _, ...body } = message.body;
+    return { ...message, body };
+  }
+
+  /** Handles the core's answer to a request. Answers to other kinds of request are ignored. */
+  answer(requestId: number, answer: Answer): void {
+    this.#transfers.answer(requestId, answer);
+    this.#changes.answer(requestId, answer);
+  }
+
+  /** Called after each batch of steps. */
+  poll(): void {
+    const { state, clock } = this.#deps;
+    this.#changes.poll(state);
+    const { role } = state;
+    if (role.name !== "leader" || role.offeredTo === undefined || role.offerAtMs === this.#lastOfferAtMs) return;
+    this.#lastOfferAtMs = role.offerAtMs;
+    if (clock.nowMs() >= this.#ignoresOffersUntilMs) void this.#offer(role.offeredTo);
+  }
+
+  leadershipLost(): void {
+    this.#transfers.leadershipLost();
+    this.#changes.leadershipLost(this.#deps.state);
+  }
+
+  close(): void {
+    this.#transfers.close();
+    this.#changes.close(this.#deps.state);
+  }
+
+  async #drainAndTransfer(drain: WorkDrain, to: NodeId | null, by: TransferBy): Promise<void> {
+    const { state, clock } = this.#deps;
+    const answer = predictTransfer(state, to, clock.nowMs());
+    if (answer.type === "done") return;
+    // A shutdown stops the work in any case, and a successor may appear during the drain.
+    const mayRecover = by === "shutdown" && state.role.name === "leader";
+    if (answer.type === "refused" && !mayRecover) throw transferRefused(answer.refusal, to);
+    if (to !== null && drain.hasWork) await this.#untilResponsive(to);
+    if (this.#isReplaying(to)) {
+      const isReady = await pollUntil(clock, clock.nowMs() + REPLAY_WAIT_MS, () => !this.#isReplaying(to));
+      // A node that shuts down has no better choice than a successor that is still replaying.
+      if (!isReady && by !== "shutdown") throw stillReplaying(to);
+    }
+    return drain.before(async () => {
+      // Another node became leader during the drain, which satisfies a request without a target.
+      if (to === null && state.role.name !== "leader") return;
+      return this.#beginTransfer(to, by);
+    });
+  }
+
+  /**
+   * Returns whether `to` (by default the best-placed voter) is not ready to serve clients. This leader serves them
+   * meanwhile.
+   */
+  #isReplaying(to: NodeId | null): boolean {
+    const { state, clock } = this.#deps;
+    if (state.role.name !== "leader") return false;
+    const successor = state.role.progress.get(to ?? successorOf(state, state.role, clock.nowMs()) ?? "");
+    return successor !== undefined && !canServe(successor);
+  }
+
+  /**
+   * Waits until `to` responds. The core accepts a transfer to a voter that is down and lets it time out, which would
+   * interrupt the work for nothing.
+   */
+  async #untilResponsive(to: NodeId): Promise<void> {
+    const { state, clock } = this.#deps;
+    const timeoutMs = state.timing.electionTimeoutMinMs;
+    const isDecided = (): boolean => {
+      if (state.role.name !== "leader") return true;
+      return clock.nowMs() - (state.role.progress.get(to)?.answeredMs ?? Number.NEGATIVE_INFINITY) < timeoutMs;
+    };
+    if (!(await pollUntil(clock, clock.nowMs() + timeoutMs, isDecided))) throw notTakenOver(to, timeoutMs);
+  }
+
+  #beginTransfer(to: NodeId | null, by: TransferBy): Promise<void> {
+    const { state } = this.#deps;
+    if (state.role.name === "stopped") return Promise.reject(transferRefused("notLeader", to));
+    this.#hooks.onTransfer(by);
+    const { requestId, done } = this.#transfers.open(to, state.timing.electionTimeoutMinMs);
+    this.#hooks.push({ type: "transferLeadership", requestId, to });
+    return done;
+  }
+
+  async #offer(to: NodeId): Promise<void> {
+    const { state, clock, log } = this.#deps;
+    const interruptsWork = this.#drain?.hasWork === true;
+    let pauseMs = 0;
+    this.#ignoresOffersUntilMs = Number.POSITIVE_INFINITY;
+    try {
+      await this.transfer(to, "priority");
+      this.#offerPause = OFFER_PAUSE_MIN;
+    } catch (err) {
+      log.info({ err, to }, OFFER_NOT_TAKEN);
+      if (!interruptsWork) return;
+      pauseMs = this.#offerPause * state.timing.electionTimeoutMaxMs;
+      this.#offerPause = Math.min(2 * this.#offerPause, OFFER_PAUSE_MAX);
+    } finally {
+      this.#ignoresOffersUntilMs = clock.nowMs() + pauseMs;
+    }
+  }
+}
+
+function stillReplaying(to: NodeId | null): GraftError {
+  const message = `${to ?? "every other voter"} is still replaying its log, so leadership was not transferred: try again later`;
+  return new GraftError("TIMED_OUT", message, { timeoutMs: REPLAY_WAIT_MS, reason: "replaying" });
+}
+
+/** Returns what the core would answer to a transfer now. The core runs on a shallow copy, so the state does not change. */
+function predictTransfer(state: ServerState, to: NodeId | null, nowMs: number): Answer {
+  const turn = beginTurn({ ...state, role: { ...state.role } }, nowMs);
+  transferLeadership(turn, 0, to);
+  return turn.effects.find((effect) => effect.type === "answer")?.answer ?? { type: "started" };
+}

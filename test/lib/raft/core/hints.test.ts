@@ -1,0 +1,324 @@
+/**
+ * A follower that learns from NATS that its leader is gone (a hint) does not wait for an election timeout. Safety never
+ * depends on a hint.
+ */
+import { describe, expect, test } from "vitest";
+import type { Effect } from "../../../../src/lib/raft/core/effect.ts";
+import type { Entry } from "../../../../src/lib/raft/core/entry.ts";
+import type { Body, Message } from "../../../../src/lib/raft/core/message.ts";
+import { initialState, type ServerState } from "../../../../src/lib/raft/core/state.ts";
+import { step } from "../../../../src/lib/raft/core/step.ts";
+import { configurationOfVoters, DEFAULT_TIMING, type HardState } from "../../../../src/lib/raft/core/types.ts";
+import { memberOf } from "./lab.ts";
+import { causes, held, logOf, sentMessages } from "./unit.ts";
+
+const CONNECTION = "S/1";
+const STEP_MS = DEFAULT_TIMING.earlyStartStepMs;
+const IDS = ["n1", "n2", "n3", "n4", "n5"];
+
+const from = (id: string, body: Body, term: number): Message => ({ from: memberOf(id), to: null, term, body });
+
+interface FollowerOptions {
+  readonly id?: string;
+  readonly ids?: readonly string[];
+  readonly successor?: string;
+  readonly connection?: string;
+  readonly leaseMs?: number;
+  readonly entries?: readonly Entry[];
+}
+
+/** Follows n1 in term 3, whose heartbeat came at 1000. */
+function follower({
+  id = "n2",
+  ids = IDS.slice(0, 3),
+  successor,
+  connection = "S/9",
+  leaseMs,
+  entries = [],
+}: FollowerOptions = {}): ServerState {
+  const hardState: HardState = { term: 3, votedFor: null };
+  const configuration = configurationOfVoters(
+    ids.map((each) => memberOf(each)),
+    leaseMs,
+  );
+  const state = initialState({
+    self: memberOf(id),
+    configuration,
+    hardState,
+    timing: DEFAULT_TIMING,
+    seed: 7,
+    isNew: true,
+    entries,
+  });
+  step(state, { type: "connected", connection }, 900);
+  receiveHeartbeat(state, 1000, successor);
+  return state;
+}
+
+const receiveHeartbeat = (state: ServerState, atMs: number, successor?: string, connection = CONNECTION): Effect[] => {
+  const body = {
+    type: "heartbeat",
+    round: atMs,
+    commitIndex: 0,
+    ...(successor === undefined ? {} : { successor: successor }),
+    connection,
+  } as const;
+  return step(state, { type: "receive", message: from("n1", body, 3) }, atMs);
+};
+
+const ended = (state: ServerState, atMs: number, connection = CONNECTION): Effect[] =>
+  step(state, { type: "connectionEnded", connection }, atMs);
+const gone = (state: ServerState, atMs: number, id = "n1"): Effect[] => step(state, { type: "peerGone", id }, atMs);
+
+const preVotes = (effects: readonly Effect[]) =>
+  sentMessages(effects).filter(({ body }) => body.type === "preVoteRequest");
+const probes = (effects: readonly Effect[]) =>
+  effects.flatMap((effect) => (effect.type === "probePeer" ? [effect.to] : []));
+
+/** n3 asks, in term 3, whether it would be elected in term 4. */
+const preVoteFromN3 = (state: ServerState, atMs: number, isHinted: boolean): Effect[] => {
+  const body = { type: "preVoteRequest", nextTerm: 4, last: { index: 0, term: 0 }, isHinted, tiebreaker: 0 } as const;
+  return step(state, { type: "receive", message: from("n3", body, 3) }, atMs);
+};
+
+const answersOf = (effects: readonly Effect[]) =>
+  [...sentMessages(effects), ...held(effects)].flatMap(({ body }) =>
+    body.type === "preVoteResponse" ? [body.granted] : [],
+  );
+
+describe("the successor of a leader that is gone", () => {
+  test("campaigns at once, without PreVote, when the leader's connection has ended", () => {
+    const state = follower({ successor: "n2" });
+    const effects = ended(state, 1001);
+    expect(sentMessages(effects)).toMatchObject([{ term: 4, body: { type: "voteRequest", transfer: false } }]);
+    expect(causes(effects)).toEqual(["leaderGone"]);
+    expect(state).toMatchObject({ term: 4, votedFor: memberOf("n2"), role: { name: "candidate" } });
+  });
+
+  test("starts with a PreVote when the only hint is that the leader has no subscription", () => {
+    const state = follower({ successor: "n2" });
+    const effects = gone(state, 1001);
+    expect(preVotes(effects)).toMatchObject([{ body: { nextTerm: 4, isHinted: true } }]);
+    expect(causes(effects)).toEqual(["leaderGone"]);
+    expect(state.term).toBe(3);
+  });
+
+  test("sends no request while its own disk is stalled", () => {
+    const state = follower({ successor: "n2" });
+    state.diskBusySinceMs = 0;
+    expect(sentMessages(ended(state, 1001))).toEqual([]);
+    expect(sentMessages(step(state, { type: "wake" }, 1001))).toEqual([]);
+    expect(state.role.name).toBe("follower");
+  });
+
+  test("goes first, and the other followers wait one step each in the order of their ids", () => {
+    const waits = ["n2", "n3", "n4", "n5"].map((id) => {
+      const state = follower({ id, ids: IDS, successor: "n4" });
+      ended(state, 1001);
+      return state.role.name === "follower" ? state.wakeAtMs - 1001 : 0;
+    });
+    expect(waits).toEqual([STEP_MS, 2 * STEP_MS, 0, 3 * STEP_MS]);
+  });
+
+  test.each([
+    ["for votes", ended],
+    ["for PreVotes", gone],
+  ])("repeats its request %s with a doubling delay, up to the heartbeat interval", (_, hint) => {
+    const state = follower({ successor: "n2" });
+    let atMs = 1001;
+    hint(state, atMs);
+    const gaps: number[] = [];
+    for (let count = 0; count < 6; count += 1) {
+      const dueMs = state.wakeAtMs;
+      gaps.push(dueMs - atMs);
+      atMs = dueMs;
+      expect(sentMessages(step(state, { type: "wake" }, atMs))).toHaveLength(1);
+    }
+    expect(gaps).toEqual([STEP_MS, 2 * STEP_MS, 4 * STEP_MS, 8 * STEP_MS, 100, 100]);
+  });
+});
+
+/** The leader's last words reached one follower alone, so that it alone can win; the successor does not know, and campaigns. */
+describe("a follower whose log is ahead of the successor's", () => {
+  const campaignOfN2 = (state: ServerState, atMs: number): Effect[] => {
+    const body = { type: "voteRequest", last: { index: 1, term: 3 }, transfer: false } as const;
+    return step(state, { type: "receive", message: from("n2", body, 4) }, atMs);
+  };
+  const n3 = (): ServerState => follower({ id: "n3", successor: "n2", entries: logOf(3, 3) });
+
+  const ELECTION_MS = DEFAULT_TIMING.heartbeatMs / 2;
+
+  test("refuses the successor its vote, and starts a PreVote half a heartbeat interval later", () => {
+    const state = n3();
+    ended(state, 1001);
+    expect(held(campaignOfN2(state, 1002))).toMatchObject([{ body: { type: "voteResponse", granted: false } }]);
+    expect(state.wakeAtMs).toBe(1002 + ELECTION_MS);
+    expect(preVotes(step(state, { type: "wake" }, state.wakeAtMs))).toMatchObject([{ body: { nextTerm: 5 } }]);
+  });
+
+  test("retries after half a heartbeat interval when a newer term interrupts its PreVote", () => {
+    const refusal = { type: "preVoteResponse", nextTerm: 4, granted: false } as const;
+    const term4Deliveries = [
+      campaignOfN2,
+      (state: ServerState, atMs: number) => step(state, { type: "receive", message: from("n2", refusal, 4) }, atMs),
+    ];
+    for (const deliver of term4Deliveries) {
+      const state = n3();
+      ended(state, 1001);
+      step(state, { type: "wake" }, state.wakeAtMs);
+      deliver(state, 1020);
+      expect(state).toMatchObject({ term: 4, role: { name: "follower" }, wakeAtMs: 1020 + ELECTION_MS });
+    }
+  });
+
+  test("waits a full election timeout if it has granted its vote after all", () => {
+    const state = follower({ id: "n3", successor: "n2", entries: logOf(3) });
+    ended(state, 1001);
+    expect(held(campaignOfN2(state, 1002))).toMatchObject([{ body: { type: "voteResponse", granted: true } }]);
+    expect(state.wakeAtMs).toBeGreaterThanOrEqual(1002 + DEFAULT_TIMING.electionTimeoutMinMs);
+  });
+});
+
+describe("a hint that does not apply", () => {
+  test.each([
+    [
+      "the end of another connection, such as an earlier one of the leader",
+      (state: ServerState) => ended(state, 1001, "S/0"),
+    ],
+    ["the end of a connection without a name", (state: ServerState) => ended(state, 1001, "")],
+    ["a hint that another peer is gone", (state: ServerState) => gone(state, 1001, "n3")],
+  ])("a follower ignores %s", (_, hint) => {
+    const state = follower({ successor: "n2" });
+    const before = structuredClone(state);
+    expect(hint(state)).toEqual([]);
+    expect(state).toEqual(before);
+  });
+
+  test("after the leader reconnects, only the end of its new connection starts an election", () => {
+    const state = follower({ successor: "n2" });
+    receiveHeartbeat(state, 1050, "n2", "S/2");
+    expect(ended(state, 1051)).toEqual([]);
+    expect(causes(ended(state, 1052, "S/2"))).toEqual(["leaderGone"]);
+  });
+
+  test("a heartbeat from the leader cancels an earlier hint", () => {
+    const state = follower({ id: "n3", successor: "n2" });
+    ended(state, 1001);
+    receiveHeartbeat(state, 1002, "n2");
+    expect(answersOf(preVoteFromN3(follower({ id: "n2", successor: "n2" }), 1002, false))).toEqual([false]);
+    expect(state.role).toMatchObject({ name: "follower", isLeaderGone: false });
+    expect(preVotes(step(state, { type: "wake" }, 1001 + 5 * STEP_MS))).toEqual([]);
+  });
+
+  test("a server sends no PreVote on a hint about itself, or while it is disconnected", () => {
+    const leader = follower({ ids: ["n2"], id: "n2" });
+    expect(preVotes(gone(leader, 1001, "n2"))).toEqual([]);
+    const cut = follower({ successor: "n2" });
+    step(cut, { type: "disconnected" }, 1001);
+    expect([...ended(cut, 1002), ...gone(cut, 1002)]).toEqual([]);
+  });
+});
+
+describe("a follower that has recently heard from its leader", () => {
+  test("grants a PreVote once it has received the hint too", () => {
+    const state = follower({ id: "n2", ids: IDS, successor: "n3" });
+    expect(answersOf(preVoteFromN3(state, 1001, false))).toEqual([false]);
+    ended(state, 1001);
+    expect(answersOf(preVoteFromN3(state, 1002, true))).toEqual([true]);
+    expect(state.role).toMatchObject({ name: "follower", leader: { id: "n1" } });
+  });
+
+  test("probes the leader and does not answer when a PreVote cites a hint that it has not received", () => {
+    const state = follower({ successor: "n3" });
+    const effects = preVoteFromN3(state, 1001, true);
+    expect([probes(effects), answersOf(effects)]).toEqual([["n1"], []]);
+    gone(state, 1002);
+    expect(answersOf(preVoteFromN3(state, 1003, true))).toEqual([true]);
+  });
+
+  test("probes the leader and does not answer a vote request until it has received the hint", () => {
+    const state = follower({ successor: "n3" });
+    const body = { type: "voteRequest", last: { index: 0, term: 0 }, transfer: false } as const;
+    const request = (atMs: number): Effect[] => step(state, { type: "receive", message: from("n3", body, 4) }, atMs);
+    const effects = request(1001);
+    expect([probes(effects), sentMessages(effects), held(effects), state.term]).toEqual([["n1"], [], [], 3]);
+    gone(state, 1002);
+    expect(held(request(1003))).toMatchObject([{ body: { type: "voteResponse", granted: true } }]);
+  });
+
+  test("refuses a hinted PreVote at once if the term is stale or it cannot probe the leader", () => {
+    const behind = follower({ successor: "n3" });
+    const old = {
+      type: "preVoteRequest",
+      nextTerm: 3,
+      last: { index: 0, term: 0 },
+      isHinted: true,
+      tiebreaker: 0,
+    } as const;
+    const effects = step(behind, { type: "receive", message: from("n3", old, 3) }, 1001);
+    expect([probes(effects), answersOf(effects)]).toEqual([[], [false]]);
+    const blind = follower({ successor: "n3", connection: "" });
+    expect(answersOf(preVoteFromN3(blind, 1001, true))).toEqual([false]);
+  });
+});
+
+describe("probing the leader", () => {
+  test("a follower probes every half interval once a heartbeat is half an interval late, and does not campaign early", () => {
+    const state = follower({ successor: "n2" });
+    const probedAtMs: number[] = [];
+    while (state.role.name === "follower") {
+      const atMs = state.wakeAtMs;
+      if (probes(step(state, { type: "wake" }, atMs)).length > 0) probedAtMs.push(atMs);
+    }
+    expect(probedAtMs.slice(0, 3)).toEqual([1150, 1200, 1250]);
+    expect(probedAtMs.at(-1)).toBeGreaterThan(1400);
+  });
+
+  test("a heartbeat postpones the probe, and AppendEntries does not", () => {
+    const state = follower({ successor: "n2" });
+    const entries = { type: "appendEntries", prev: { index: 0, term: 0 }, entries: [], commitIndex: 0 } as const;
+    step(state, { type: "receive", message: from("n1", entries, 3) }, 1090);
+    expect(state.wakeAtMs).toBe(1150);
+    receiveHeartbeat(state, 1100, "n2");
+    expect(state.wakeAtMs).toBe(1250);
+  });
+
+  test.each([
+    ["one step after a message that came at once", 1001, 1001 + STEP_MS],
+    ["after four gaps", 1010, 1050],
+    ["no later than a late heartbeat would be", 1090, 1240],
+  ])("under load a follower does not wait for a late heartbeat, and probes %s", (_, atMs, probeAtMs) => {
+    const state = follower({ successor: "n2" });
+    state.preferences = { featureLevel: 1, leaseMs: 0 };
+    const entries = { type: "appendEntries", prev: { index: 0, term: 0 }, entries: [], commitIndex: 0 } as const;
+    step(state, { type: "receive", message: from("n1", entries, 3) }, atMs);
+    expect(state.wakeAtMs).toBe(probeAtMs);
+    expect(probes(step(state, { type: "wake" }, probeAtMs))).toHaveLength(1);
+  });
+
+  test("a follower probes again after half the silence so far, but at least every half interval", () => {
+    const state = follower({ successor: "n2" });
+    state.preferences = { featureLevel: 1, leaseMs: 0 };
+    receiveHeartbeat(state, 1000, "n2");
+    const silences = Array.from({ length: 8 }, () => {
+      const atMs = state.wakeAtMs;
+      expect(probes(step(state, { type: "wake" }, atMs))).toHaveLength(1);
+      return atMs - 1000;
+    });
+    expect(silences).toEqual([10, 20, 30, 45, 67.5, 101.25, 151.25, 201.25]);
+  });
+
+  test("a follower without a named NATS connection never probes", () => {
+    const state = follower({ successor: "n2", connection: "" });
+    expect(state.wakeAtMs).toBeGreaterThanOrEqual(1500);
+    expect(probes(step(state, { type: "wake" }, 1200))).toEqual([]);
+  });
+});
+
+test("a vote granted after a hint is marked early while the old leader's lease may still run", () => {
+  const state = follower({ leaseMs: 300, successor: "n3" });
+  ended(state, 1001);
+  const body = { type: "voteRequest", last: { index: 0, term: 0 }, transfer: false } as const;
+  const effects = step(state, { type: "receive", message: from("n3", body, 4) }, 1010);
+  expect(held(effects)).toMatchObject([{ body: { type: "voteResponse", granted: true, early: true } }]);
+});

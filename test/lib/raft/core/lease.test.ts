@@ -1,0 +1,248 @@
+/** The leader's lease, which ensures that at most one server acts as leader at any moment of real time. */
+import { describe, expect, test } from "vitest";
+import type { Effect, Lease } from "../../../../src/lib/raft/core/effect.ts";
+import { configurationOfVoters, DRIFT_MAX, leaseMarginMs } from "../../../../src/lib/raft/core/types.ts";
+import { leaderIsAlive } from "../../../../src/lib/raft/core/vote.ts";
+import {
+  a,
+  appendEntries,
+  b,
+  c,
+  candidate,
+  d,
+  e,
+  expire,
+  follower,
+  followerOf,
+  heartbeat,
+  heartbeatAck,
+  held,
+  leader,
+  member,
+  messages,
+  NO_LOG,
+  on,
+  persisted,
+  preCandidate,
+  preVoteGranted,
+  receiveFrom,
+  TIMING,
+  timeoutNow,
+  voteGranted,
+  voteGrantedEarly,
+  voteRequest,
+} from "./unit.ts";
+
+const LEASE_MS = 300;
+const MARGIN_MS = leaseMarginMs(LEASE_MS);
+const configuration = configurationOfVoters([a, b, c], LEASE_MS);
+const spec = { configuration };
+
+const leasesIn = (effects: readonly Effect[]): (Lease | null)[] =>
+  effects.flatMap((effect) => (effect.type === "setLease" ? [effect.lease] : []));
+
+/** Elected in time, and its disk is done. */
+function settled() {
+  const { state, nowMs } = leader(spec);
+  persisted(state, nowMs);
+  return { state, nowMs };
+}
+
+/** Elected by b; the vote of b, or its own, was early. */
+function electedEarly() {
+  const { state, nowMs } = candidate(spec);
+  persisted(state, nowMs);
+  receiveFrom(state, b, state.term, voteGrantedEarly, nowMs);
+  persisted(state, nowMs);
+  return { state, nowMs };
+}
+
+const voteOf = (effects: readonly Effect[]) => held(effects).map(({ body }) => body);
+
+describe("a lease", () => {
+  test("lasts leaseMs minus the margin, counted from the sending of a heartbeat round that a majority answered", () => {
+    const { state, nowMs } = settled();
+    expect(state.lease).toBeNull();
+    const effects = receiveFrom(state, b, 1, heartbeatAck(1), nowMs + 40);
+    expect(leasesIn(effects)).toEqual([
+      { fromMs: nowMs, untilMs: nowMs + LEASE_MS - MARGIN_MS, term: 1, marginMs: MARGIN_MS },
+    ]);
+  });
+
+  test("is renewed by an answer to a later round, but not by another answer to the same round", () => {
+    const { state, nowMs } = settled();
+    receiveFrom(state, b, 1, heartbeatAck(1), nowMs + 10);
+    expect(leasesIn(receiveFrom(state, c, 1, heartbeatAck(1), nowMs + 20))).toEqual([]);
+    on(state, { type: "wake" }, nowMs + 100);
+    expect(leasesIn(receiveFrom(state, c, 1, heartbeatAck(2), nowMs + 110))).toMatchObject([
+      { untilMs: nowMs + 100 + LEASE_MS - MARGIN_MS },
+    ]);
+  });
+
+  test("is not taken on the votes alone, nor on the answers of a minority", () => {
+    const five = { configuration: configurationOfVoters([a, b, c, d, e], LEASE_MS) };
+    const { state, nowMs, effects } = leader(five);
+    expect(leasesIn(effects)).toEqual([]);
+    persisted(state, nowMs);
+    for (let times = 0; times < 3; times += 1) receiveFrom(state, b, 1, heartbeatAck(1), nowMs + 1);
+    expect(state.lease).toBeNull();
+    receiveFrom(state, member("d", "d-disk-2"), 1, heartbeatAck(1), nowMs + 1);
+    expect(state.lease).toBeNull();
+    receiveFrom(state, c, 1, heartbeatAck(1), nowMs + 1);
+    expect(state.lease).not.toBeNull();
+  });
+
+  test("needs both majorities while the configuration is joint", () => {
+    const joint = { ...configurationOfVoters([a, b, c], LEASE_MS), outgoing: [a, d, e] };
+    const { state, nowMs } = preCandidate({ configuration: joint });
+    for (const voter of [b, d]) receiveFrom(state, voter, 0, preVoteGranted(1), nowMs);
+    persisted(state, nowMs);
+    for (const voter of [b, d]) receiveFrom(state, voter, 1, voteGranted, nowMs);
+    persisted(state, nowMs);
+    receiveFrom(state, b, 1, heartbeatAck(1), nowMs + 1);
+    expect(state.lease).toBeNull();
+    receiveFrom(state, d, 1, heartbeatAck(1), nowMs + 1);
+    expect(state.lease).not.toBeNull();
+  });
+
+  test("ends on the slowest allowed clock before leaseMs have passed on the fastest", () => {
+    const longestMs = (LEASE_MS - MARGIN_MS) / (1 - DRIFT_MAX);
+    expect(longestMs).toBeLessThanOrEqual(LEASE_MS / (1 + DRIFT_MAX));
+  });
+
+  test("does not exist in a cluster without leases", () => {
+    const { state, nowMs } = leader();
+    persisted(state, nowMs);
+    expect(leasesIn(receiveFrom(state, b, 1, heartbeatAck(1), nowMs + 1))).toEqual([]);
+  });
+
+  test("is taken by a single server without any answers", () => {
+    const state = follower({ configuration: configurationOfVoters([a], LEASE_MS) });
+    const { nowMs } = expire(state);
+    persisted(state, nowMs);
+    expect(state.lease).toMatchObject({ untilMs: nowMs + LEASE_MS - MARGIN_MS });
+  });
+
+  test("is revoked in the first effect of the step that loses leadership", () => {
+    const { state, nowMs } = settled();
+    receiveFrom(state, b, 1, heartbeatAck(1), nowMs + 10);
+    const effects = receiveFrom(state, c, 2, voteRequest({ index: 9, term: 1 }, true), nowMs + 20);
+    expect(effects[0]).toEqual({ type: "setLease", lease: null });
+    expect(voteOf(effects)).toMatchObject([{ granted: true, early: true }]);
+  });
+
+  test("ends when the connection is lost, and when the server stops", () => {
+    for (const type of ["disconnected", "stop"] as const) {
+      const { state, nowMs } = settled();
+      receiveFrom(state, b, 1, heartbeatAck(1), nowMs + 10);
+      expect(on(state, { type }, nowMs + 20)[0]).toEqual({ type: "setLease", lease: null });
+    }
+  });
+
+  test("ends when the host is suspended, and is not renewed by rounds sent before the suspension", () => {
+    const { state, nowMs } = settled();
+    receiveFrom(state, b, 1, heartbeatAck(1), nowMs + 10);
+    expect(on(state, { type: "suspended" }, nowMs + 20)[0]).toEqual({ type: "setLease", lease: null });
+    receiveFrom(state, c, 1, heartbeatAck(1), nowMs + 30);
+    expect(state.lease).toBeNull();
+    on(state, { type: "wake" }, nowMs + 100);
+    receiveFrom(state, c, 1, heartbeatAck(2), nowMs + 110);
+    expect(state.lease).toMatchObject({ untilMs: nowMs + 100 + LEASE_MS - MARGIN_MS });
+  });
+});
+
+describe("the early flag of a vote", () => {
+  test("is set until leaseMs after the voter last acknowledged a leader", () => {
+    for (const [afterMs, early] of [
+      [LEASE_MS - 1, true],
+      [LEASE_MS, false],
+    ] as const) {
+      const state = followerOf(b, 1, 1000, { ...spec, isNew: true });
+      const effects = receiveFrom(state, c, 2, voteRequest(NO_LOG, true), 1000 + afterMs);
+      expect(voteOf(effects)).toMatchObject([{ granted: true, early }]);
+    }
+  });
+
+  test("is set after the voter acknowledged AppendEntries, even as a learner", () => {
+    const learning = { ...configurationOfVoters([b, c], LEASE_MS), learners: [a] };
+    const state = followerOf(b, 1, 1000, { configuration: learning, isNew: true });
+    receiveFrom(state, b, 1, appendEntries(NO_LOG), 1500);
+    persisted(state, 1500);
+    const effects = receiveFrom(state, c, 2, voteRequest(NO_LOG, true), 1500 + LEASE_MS - 1);
+    expect(voteOf(effects)).toMatchObject([{ granted: true, early: true }]);
+  });
+
+  test("is set for leaseMs after a restart, but not on a new server", () => {
+    for (const [atMs, isNew, early] of [
+      [LEASE_MS - 1, false, true],
+      [LEASE_MS, false, false],
+      [LEASE_MS - 1, true, false],
+    ] as const) {
+      const state = follower({ ...spec, isNew });
+      expect(voteOf(receiveFrom(state, b, 1, voteRequest(), atMs))).toMatchObject([{ granted: true, early }]);
+    }
+  });
+
+  test("is set when the voter was leader until this request, however old its last quorum is", () => {
+    const { state, nowMs } = settled();
+    const lateMs = nowMs + TIMING.electionTimeoutMaxMs - 1;
+    const effects = receiveFrom(state, b, 2, voteRequest({ index: 9, term: 1 }, true), lateMs);
+    expect(voteOf(effects)).toMatchObject([{ granted: true, early: true }]);
+  });
+
+  test("is also set on the refusal of a delayed older request from the same candidate", () => {
+    const state = followerOf(b, 1, 1000, { ...spec, isNew: true });
+    receiveFrom(state, c, 3, voteRequest(NO_LOG, true), 1001);
+    persisted(state, 1001);
+    const effects = receiveFrom(state, c, 2, voteRequest(NO_LOG, true), 1002);
+    expect(messages(effects)).toMatchObject([{ term: 3, body: { granted: false, early: true } }]);
+  });
+
+  test("is taken from the voter's latest answer when the candidate has asked twice", () => {
+    const { state, nowMs } = candidate({ configuration: configurationOfVoters([a, b, c, d, e], LEASE_MS) });
+    persisted(state, nowMs);
+    receiveFrom(state, b, 1, voteGrantedEarly, nowMs);
+    receiveFrom(state, b, 1, voteGranted, nowMs + 1);
+    receiveFrom(state, c, 1, voteGranted, nowMs + 1);
+    expect(state.role).toMatchObject({ name: "leader", leaseFromMs: nowMs + 1 });
+  });
+});
+
+describe("a leader elected with an early vote", () => {
+  test("takes no lease until every lease that was running at its election has ended", () => {
+    const { state, nowMs } = electedEarly();
+    receiveFrom(state, b, 1, heartbeatAck(1), nowMs + 1);
+    expect(state.lease).toMatchObject({ fromMs: nowMs + LEASE_MS + MARGIN_MS });
+  });
+
+  test("delays its lease when the early vote is its own, after TimeoutNow", () => {
+    const state = followerOf(b, 1, 1000, { ...spec, isNew: true });
+    receiveFrom(state, b, 1, timeoutNow, 1010);
+    persisted(state, 1011);
+    receiveFrom(state, c, 2, voteGranted, 1012);
+    expect(state.role).toMatchObject({ name: "leader", leaseFromMs: 1012 + LEASE_MS + MARGIN_MS });
+  });
+
+  test("has the leader role at once, while it waits for its lease", () => {
+    const { state, nowMs } = electedEarly();
+    expect(state.role.name).toBe("leader");
+    expect(leaderIsAlive(state, nowMs + 1)).toBe(true);
+  });
+
+  test("is the only one to wait: an early refusal or a non-member's early vote delays no lease", () => {
+    const { state, nowMs } = candidate({ configuration: configurationOfVoters([a, b, c, d, e], LEASE_MS) });
+    persisted(state, nowMs);
+    receiveFrom(state, e, 1, { type: "voteResponse", granted: false, early: true }, nowMs);
+    receiveFrom(state, member("x"), 1, voteGrantedEarly, nowMs);
+    receiveFrom(state, b, 1, voteGranted, nowMs);
+    receiveFrom(state, c, 1, voteGranted, nowMs);
+    expect(state.role).toMatchObject({ name: "leader", leaseFromMs: nowMs });
+  });
+});
+
+test("a heartbeat of an old term does not make a later vote early", () => {
+  const state = followerOf(b, 5, 1000, { ...spec, isNew: true });
+  receiveFrom(state, c, 4, heartbeat(9), 1200);
+  const effects = receiveFrom(state, c, 6, voteRequest(NO_LOG, true), 1000 + LEASE_MS);
+  expect(voteOf(effects)).toMatchObject([{ granted: true, early: false }]);
+});

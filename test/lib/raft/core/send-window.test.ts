@@ -1,0 +1,65 @@
+/** The leader's send window, step by step. `test/lib/raft/driver/slow-link.test.ts` measures it over whole links. */
+import { expect, test } from "vitest";
+import type { Effect } from "../../../../src/lib/raft/core/effect.ts";
+import { WINDOW_BYTES_MAX } from "../../../../src/lib/raft/core/send-window.ts";
+import type { ServerState } from "../../../../src/lib/raft/core/state.ts";
+import { appendAck, b, heartbeatAck, leader, on, persisted, receiveFrom, sentMessages, TIMING } from "./unit.ts";
+
+const COMMAND = new Uint8Array(1000);
+
+function propose(state: ServerState, count: number, nowMs: number): Effect[] {
+  const proposals = Array.from({ length: count }, (_, requestId) => ({ requestId, command: COMMAND }));
+  return on(state, { type: "propose", proposals }, nowMs);
+}
+
+const entriesToB = (effects: readonly Effect[]) =>
+  sentMessages(effects).flatMap(({ to, body }) => (to === b.id && body.type === "appendEntries" ? body.entries : []));
+
+const windowOfB = ({ role }: ServerState) => (role.name === "leader" ? role.progress.get(b.id)?.window : undefined);
+
+/** A leader that has found its link to b to be fast, and has a full window in flight when it sends its second heartbeat. */
+function busyLeader() {
+  const { state, nowMs } = leader();
+  persisted(state, nowMs);
+  receiveFrom(state, b, 1, heartbeatAck(1, 1), nowMs);
+  let sent = entriesToB(propose(state, 4000, nowMs));
+  let matchIndex = 1;
+  while (windowOfB(state)?.limitBytes !== WINDOW_BYTES_MAX && sent.length > 0) {
+    matchIndex = sent.at(-1)?.index ?? 0;
+    sent = entriesToB(receiveFrom(state, b, 1, appendAck(matchIndex), nowMs));
+  }
+  persisted(state, nowMs);
+  on(state, { type: "wake" }, nowMs);
+  const heartbeatAtMs = nowMs + TIMING.heartbeatMs;
+  on(state, { type: "wake" }, heartbeatAtMs);
+  expect(windowOfB(state)?.limitBytes).toBe(WINDOW_BYTES_MAX);
+  const inFlight = state.role.name === "leader" ? state.role.progress.get(b.id)?.inFlight : [];
+  return { state, heartbeatAtMs, matchIndex, lastSent: inFlight?.at(-1)?.lastIndex ?? 0 };
+}
+
+test("a heartbeat that waited behind entries shrinks the window in proportion", () => {
+  const { state, heartbeatAtMs, matchIndex, lastSent } = busyLeader();
+  receiveFrom(state, b, 1, heartbeatAck(2, lastSent, matchIndex), heartbeatAtMs + 8 * TIMING.heartbeatMs);
+  expect(windowOfB(state)?.limitBytes).toBeLessThan(WINDOW_BYTES_MAX / 6);
+  expect(windowOfB(state)?.limitBytes).toBeGreaterThan(WINDOW_BYTES_MAX / 10);
+});
+
+test("a late acknowledgement of entries does not shrink the window, because the disk may be the cause", () => {
+  const { state, heartbeatAtMs, matchIndex, lastSent } = busyLeader();
+  receiveFrom(state, b, 1, heartbeatAck(2, lastSent, matchIndex), heartbeatAtMs + 1);
+  receiveFrom(state, b, 1, appendAck(lastSent), heartbeatAtMs + 8 * TIMING.heartbeatMs);
+  expect(windowOfB(state)?.limitBytes).toBe(WINDOW_BYTES_MAX);
+});
+
+test("after a loss the leader starts again with a small message", () => {
+  const { state, heartbeatAtMs, matchIndex } = busyLeader();
+  const again = entriesToB(receiveFrom(state, b, 1, heartbeatAck(2, matchIndex), heartbeatAtMs + 1));
+  expect(again.map(({ index }) => index - matchIndex)).toEqual([1, 2, 3]);
+});
+
+test("a state from a recording with a fixed window keeps that window, and gains no field", () => {
+  const { sizesWindows: _, ...recorded } = structuredClone(leader().state);
+  if (recorded.role.name === "leader") for (const progress of recorded.role.progress.values()) delete progress.window;
+  expect(entriesToB(propose(recorded, 400, 1000))).toHaveLength(400);
+  expect(windowOfB(recorded)).toBeUndefined();
+});

@@ -1,0 +1,58 @@
+/** Digests of applied entries. Equal entries give equal digests, and only complete blocks are reported. */
+import { describe, expect, test } from "vitest";
+import type { Entry } from "../../../../../src/lib/raft/core/entry.ts";
+import { AppliedBlocks } from "../../../../../src/lib/raft/driver/apply/applied-blocks.ts";
+import type { AppliedBlock } from "../../../../../src/lib/raft/ports/applied.ts";
+
+const entry = (index: number, text = "x", term = 1): Entry => ({
+  type: "command",
+  index,
+  term,
+  command: Buffer.from(text),
+});
+
+function toldOf(entries: readonly Entry[], appliedIndex = 0): AppliedBlock[] {
+  const reported: AppliedBlock[] = [];
+  const blocks = new AppliedBlocks(appliedIndex, (block) => reported.push(block));
+  for (const one of entries) blocks.applied(one);
+  return reported;
+}
+
+const run = (from: number, to: number): Entry[] => Array.from({ length: to - from + 1 }, (_, at) => entry(from + at));
+
+describe("blocks of applied entries", () => {
+  test("are reported when their last entry is applied", () => {
+    expect(toldOf(run(1, 255))).toEqual([]);
+    expect(toldOf(run(1, 600)).map(({ from, to }) => [from, to])).toEqual([
+      [1, 256],
+      [257, 512],
+    ]);
+  });
+
+  test("have the same digest on a node that started later, from its first complete block on", () => {
+    const [, second] = toldOf(run(1, 512));
+    expect(toldOf(run(100, 512), 99)).toEqual([second]);
+  });
+
+  test("are not reported when a snapshot replaced some of their entries", () => {
+    expect(toldOf([...run(1, 100), ...run(200, 512)]).map(({ from }) => from)).toEqual([257]);
+  });
+
+  test.each([
+    ["a command", entry(7, "y")],
+    ["a term", entry(7, "x", 2)],
+    ["a length", entry(7, "")],
+    ["a kind", { type: "noOp", index: 7, term: 1 } as const],
+  ])("have different digests if one entry differs in %s", (_, other) => {
+    const [whole] = toldOf(run(1, 256));
+    const [changed] = toldOf(run(1, 256).map((one) => (one.index === 7 ? other : one)));
+    expect(changed?.digest).toMatch(/^[0-9a-f]{16}$/);
+    expect(changed?.digest).not.toBe(whole?.digest);
+  });
+
+  test("have different digests if two commands are swapped", () => {
+    const swapped = run(1, 256).map((one) => (one.index === 7 ? entry(7, "a") : one.index === 8 ? entry(8, "b") : one));
+    const back = run(1, 256).map((one) => (one.index === 7 ? entry(7, "b") : one.index === 8 ? entry(8, "a") : one));
+    expect(toldOf(swapped)[0]?.digest).not.toBe(toldOf(back)[0]?.digest);
+  });
+});

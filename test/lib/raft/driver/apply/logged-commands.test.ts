@@ -1,0 +1,82 @@
+/** Envelope 7, and the memory alarm that it carries. */
+import { readFileSync } from "node:fs";
+import { Readable } from "node:stream";
+import { expect, test } from "vitest";
+import { decodeResult, encodeCommand } from "../../../../../src/lib/kv/format.ts";
+import {
+  encodeEnvelope,
+  encodeLeaderCommand,
+  encodeLoggedCommand,
+  encodeRegistration,
+} from "../../../../../src/lib/raft/driver/apply/envelope.ts";
+import { Store } from "../../../../../src/lib/store/store.ts";
+import { Replica } from "../../../node/restore/old-cluster.ts";
+
+const CLIENT = 9;
+const alarmCommand = (node: string | null) => new Store().memoryAlarmCommand(node);
+const alarmEntry = (node: string | null) => encodeLoggedCommand(alarmCommand(node));
+const apply = (replica: Replica, entry: Uint8Array) => replica.sessions.apply(entry, ++replica.index);
+
+/** The entries that a leader of any version makes of a client's bytes. */
+const clientEntries = (command: Uint8Array): Uint8Array[] =>
+  [
+    { clientId: 0, sequence: 0 },
+    { clientId: CLIENT, sequence: 1 },
+    { clientId: CLIENT, sequence: 2, pipelining: { floor: 2, target: "machine" } as const },
+    { clientId: CLIENT, sequence: 3, pipelining: { floor: 3, target: "store" } as const },
+    { clientId: 0, sequence: 0, pipelining: { floor: 0, target: "store" } as const },
+  ].map((session) => encodeEnvelope({ type: "propose", command, ...session }));
+
+test.each([
+  [null, "n2"],
+  ["n2", null],
+])("no envelope from 1 to 6 changes the alarm from %s to %s", (before, wanted) => {
+  for (const bytes of [alarmCommand(wanted), alarmEntry(wanted)]) {
+    const replica = new Replica();
+    apply(replica, encodeRegistration(CLIENT));
+    apply(replica, alarmEntry(before));
+    for (const entry of [...clientEntries(bytes), encodeLeaderCommand(bytes)]) {
+      expect(apply(replica, entry).type).toBe("ok");
+      expect(replica.store.memoryAlarm).toBe(before);
+    }
+  }
+});
+
+test("an envelope 7 that has a session or a namespace, or is truncated, gives INVALID_REQUEST", () => {
+  const replica = new Replica();
+  for (const entry of [alarmEntry("n2").with(8, 1), alarmEntry("n2").with(25, 1), Uint8Array.of(7, 0)])
+    expect(apply(replica, entry)).toMatchObject({ code: "INVALID_REQUEST" });
+  expect(replica.store.memoryAlarm).toBeNull();
+});
+
+test("a write that the alarm refused gets the same result when it is retried after the alarm", () => {
+  const replica = new Replica();
+  const command = encodeCommand({ type: "put", key: "k", value: Uint8Array.of(1) });
+  const pipelining = { floor: 1, target: "store" } as const;
+  const put = encodeEnvelope({ type: "propose", clientId: CLIENT, sequence: 1, command, pipelining });
+  const [, , first, , retry] = [encodeRegistration(CLIENT), alarmEntry("n2"), put, alarmEntry(null), put].map((entry) =>
+    apply(replica, entry),
+  );
+  expect(first?.type === "ok" && decodeResult(first.result)).toEqual({ type: "full", bytes: 258, allowed: 0 });
+  expect([retry, replica.entries]).toEqual([first, []]);
+});
+
+test("a client of version 0.1 is refused too, with a result that it knows", () => {
+  const replica = new Replica();
+  apply(replica, alarmEntry("n2"));
+  const command = encodeCommand({ type: "put", key: "k", value: Uint8Array.of(1) });
+  const response = apply(replica, encodeEnvelope({ type: "propose", clientId: 0, sequence: 0, command }));
+  expect([response.type === "ok" && decodeResult(response.result), replica.entries]).toEqual([{ type: "invalid" }, []]);
+});
+
+test("the entries and the snapshot of the fixture of level 3 still give the same state", async () => {
+  const fixture = JSON.parse(readFileSync(new URL("fixtures/level-3.json", import.meta.url), "utf8"));
+  const [replayed, restored] = [new Replica(), new Replica()];
+  for (const entry of fixture.entries) apply(replayed, Buffer.from(entry, "hex"));
+  await restored.sessions.restore(Readable.from([Buffer.from(fixture.snapshot, "hex")]));
+  for (const replica of [replayed, restored]) {
+    expect([replica.store.memoryAlarm, replica.entries]).toEqual(["n3", ["after 4 76"]]);
+    expect((await replica.data()).toString("hex")).toBe(fixture.snapshot);
+  }
+  expect(Buffer.from(alarmEntry("n3")).toString("hex")).toBe(fixture.entries[4]);
+});

@@ -1,0 +1,61 @@
+import { expect, test } from "vitest";
+import type { StateHash } from "../../../../../src/lib/raft/driver/apply/state-hash.ts";
+import { type Rig, readyLeader } from "../rig.ts";
+
+/** The one voter has executed these, in a session of its own where a sequence is given. */
+async function after(...commands: readonly string[]): Promise<Rig> {
+  const rig = await readyLeader({ size: 1 });
+  rig.request({ type: "register" });
+  for (const command of commands) {
+    rig.propose(command);
+    rig.clock.settle();
+    rig.sync();
+  }
+  return rig;
+}
+
+/** `meanwhile` is called in each turn of the event loop that it takes. */
+async function hashOf(rig: Rig, meanwhile = (): void => undefined): Promise<StateHash> {
+  const computed: StateHash[] = [];
+  const done = rig.driver.stateHash().then((hash) => computed.push(hash));
+  while (computed.length === 0) {
+    await new Promise((resolve) => setImmediate(resolve));
+    meanwhile();
+    rig.clock.settle();
+  }
+  await done;
+  return computed[0] as StateHash;
+}
+
+test("the state hash is equal for equal states, differs for others, and comes with its applied index", async () => {
+  const [one, same, other] = await Promise.all([after("a", "b"), after("a", "b"), after("a", "c")]);
+  const hash = await hashOf(one);
+  expect(hash).toEqual({ appliedIndex: one.state.appliedIndex, hash: expect.stringMatching(/^[0-9a-f]{64}$/) });
+  expect(await hashOf(same)).toEqual(hash);
+  expect((await hashOf(other)).hash).not.toBe(hash.hash);
+});
+
+test("the state hash covers the sessions as well as the state machine", async () => {
+  const [one, other] = await Promise.all([after("a"), after("a")]);
+  other.request({ type: "register" });
+  other.clock.settle();
+  other.sync();
+  expect(other.machine.journal).toEqual(one.machine.journal);
+  expect((await hashOf(other)).hash).not.toBe((await hashOf(one)).hash);
+});
+
+test("the state hash is of the state at the time of the call, while the node keeps applying entries", async () => {
+  const large = "a".repeat(200_000);
+  const rig = await after(large, "a");
+  const { appliedIndex } = rig.state;
+  let turns = 0;
+  const before = await hashOf(rig, () => {
+    turns += 1;
+    rig.propose("b");
+    rig.clock.settle();
+    rig.sync();
+  });
+  expect(before).toEqual({ ...(await hashOf(await after(large, "a"))), appliedIndex });
+  expect(turns).toBeGreaterThan(1);
+  expect((await hashOf(rig)).hash).not.toBe(before.hash);
+});

@@ -1,0 +1,238 @@
+/** Planned hand-overs drain the application's work before they reach the core. Time is virtual. */
+import { describe, expect, test } from "vitest";
+import { GraftError } from "../../../../src/lib/errors.ts";
+import type { LeaderWork } from "../../../../src/lib/raft/driver/driver-deps.ts";
+import { heartbeat, heartbeatAck, type Rig, readyLeader, statusOf, TIMING } from "./rig.ts";
+
+const DRAIN_MS = 1_000;
+
+class FakeWork implements LeaderWork {
+  readonly drainMs = DRAIN_MS;
+  running = true;
+  isDraining = false;
+  drains = 0;
+
+  setDraining(isDraining: boolean): void {
+    this.isDraining = isDraining;
+    if (isDraining) this.drains += 1;
+  }
+
+  isRunning = (): boolean => this.running;
+  isAwaited = (): boolean => this.running;
+}
+
+/** n1 leads and its work runs. `pass` lets time go by while the followers in `priorities` answer every heartbeat. */
+async function workingLeader(priorities: Record<string, number> = { n2: 0, n3: 0 }) {
+  const work = new FakeWork();
+  const rig = await readyLeader({ work, leaseMs: 60 });
+  const replaying = new Set<string>();
+  const pass = async (ms: number): Promise<void> => {
+    for (let leftMs = ms; leftMs > 0; leftMs -= 10) {
+      const { role, term } = rig.state;
+      if (role.name === "leader")
+        for (const [id, priority] of Object.entries(priorities))
+          rig.receive(id, term, {
+            ...heartbeatAck(role.round, 1),
+            priority,
+            status: statusOf({ isReplaying: replaying.has(id) }),
+          });
+      rig.clock.pass(10);
+      for (let turns = 0; turns < 20; turns += 1) await Promise.resolve();
+      rig.clock.settle();
+    }
+  };
+  await pass(20);
+  return { rig, work, pass, replaying };
+}
+
+const outcomeOf = (promise: Promise<void>): Promise<string> =>
+  promise.then(
+    () => "done",
+    (error: unknown) => (error instanceof GraftError ? error.code : String(error)),
+  );
+
+const transfers = (rig: Rig): (string | null)[] => rig.sentOf("timeoutNow").map(({ to }) => to);
+
+function depose(rig: Rig): void {
+  rig.receive("n2", 2, heartbeat(1));
+  rig.sync();
+}
+
+test.each([
+  ["is sent when no work runs", false, true],
+  ["is withheld while work runs", true, undefined],
+])("the lease waiver %s", async (_, running, waivesLease) => {
+  const { rig, work, pass } = await workingLeader();
+  rig.state.preferences = { featureLevel: 1, leaseMs: 60 };
+  await pass(100);
+  work.running = running;
+  rig.receive("n2", 2, { type: "voteRequest", last: { index: 1, term: 1 }, transfer: true });
+  rig.sync();
+  expect(rig.sentOf("voteResponse").map(({ body }) => [body.granted, body.waivesLease])).toEqual([[true, waivesLease]]);
+  expect(rig.leases.at(-1)).toBeNull();
+});
+
+describe("a transfer", () => {
+  test("waits for the work while the leader renews its lease and accepts writes", async () => {
+    const { rig, work, pass } = await workingLeader();
+    const outcome = outcomeOf(rig.driver.transferLeadership("n2"));
+    await pass(DRAIN_MS / 2);
+    expect([work.isDraining, transfers(rig)]).toEqual([true, []]);
+    expect(rig.leases.at(-1)?.untilMs).toBeGreaterThan(rig.clock.nowMs());
+    expect(rig.driver.membersReport().drainLeftMs).toBeLessThan(DRAIN_MS);
+    const { answers } = rig.propose("a");
+    rig.clock.settle();
+    rig.sync();
+    rig.acknowledge("n2", 1, 2);
+    expect(answers).toMatchObject([{ type: "ok" }]);
+    work.running = false;
+    await pass(10);
+    expect([work.isDraining, transfers(rig)]).toEqual([true, ["n2"]]);
+    depose(rig);
+    expect([await outcome, work.isDraining]).toEqual(["done", false]);
+  });
+
+  test("begins without any delay when no work runs", async () => {
+    const { rig, work } = await workingLeader();
+    work.running = false;
+    void outcomeOf(rig.driver.transferLeadership("n2"));
+    rig.clock.settle();
+    expect([work.isDraining, transfers(rig)]).toEqual([true, ["n2"]]);
+  });
+
+  test("goes ahead after drainMs with a warning, and a repeated request does not move that deadline", async () => {
+    const { rig, work, pass } = await workingLeader();
+    const outcomes = [outcomeOf(rig.driver.transferLeadership("n2"))];
+    await pass(DRAIN_MS - 20);
+    outcomes.push(outcomeOf(rig.driver.transferLeadership("n2")));
+    expect(transfers(rig)).toEqual([]);
+    await pass(40);
+    expect(new Set(transfers(rig))).toEqual(new Set(["n2"]));
+    depose(rig);
+    expect([await Promise.all(outcomes), work.drains]).toEqual([["done", "done"], 1]);
+    expect(rig.logged.filter(({ message }) => message.includes("drainMs"))).toMatchObject([{ level: "warn" }]);
+  });
+
+  test.each([
+    ["an unknown node", "n9", "UNKNOWN_NODE"],
+    ["the leader itself", "n1", "done"],
+    ["a voter that is down", "n3", "TIMED_OUT"],
+  ])("to %s does not interrupt the work", async (_, to, expected) => {
+    const { rig, work, pass } = await workingLeader({ n2: 0 });
+    await pass(TIMING.electionTimeoutMaxMs);
+    const outcome = outcomeOf(rig.driver.transferLeadership(to));
+    await pass(TIMING.electionTimeoutMaxMs);
+    expect([await outcome, work.drains]).toEqual([expected, 0]);
+  });
+
+  test("that fails lets work start again", async () => {
+    const { rig, work, pass } = await workingLeader();
+    const outcome = outcomeOf(rig.driver.transferLeadership("n2"));
+    await pass(10);
+    work.running = false;
+    await pass(TIMING.electionTimeoutMaxMs);
+    expect([await outcome, work.drains, work.isDraining, rig.role]).toEqual(["TIMED_OUT", 1, false, "leader"]);
+  });
+
+  test.each([
+    [null, "done"],
+    ["n3", "NOT_LEADER"],
+  ])("to %s ends as %s when leadership is lost during the drain", async (to, expected) => {
+    const { rig, work, pass } = await workingLeader();
+    const outcome = outcomeOf(rig.driver.transferLeadership(to));
+    await pass(10);
+    depose(rig);
+    await pass(20);
+    expect([await outcome, work.isDraining, transfers(rig)]).toEqual([expected, false, []]);
+  });
+
+  test("is refused when the node stops during the drain", async () => {
+    const { rig, pass } = await workingLeader();
+    const outcome = outcomeOf(rig.driver.transferLeadership("n2"));
+    await pass(10);
+    await rig.driver.close();
+    await pass(10);
+    expect(await outcome).toBe("NOT_LEADER");
+  });
+});
+
+describe("a hand-over by priority", () => {
+  test("waits for the work", async () => {
+    const { rig, work, pass } = await workingLeader({ n2: 1, n3: 0 });
+    await pass(DRAIN_MS / 2);
+    expect([work.isDraining, transfers(rig)]).toEqual([true, []]);
+    work.running = false;
+    await pass(10);
+    expect(transfers(rig)).toEqual(["n2"]);
+  });
+
+  test("that keeps failing interrupts the work less and less often", async () => {
+    const { work, pass } = await workingLeader({ n2: 1, n3: 0 });
+    await pass(80 * TIMING.electionTimeoutMaxMs);
+    // Each attempt takes 5.5 election timeouts, and the pauses are 10, 20 and 40.
+    expect(work.drains).toBe(3);
+  });
+});
+
+describe("a removal", () => {
+  const isJoint = (rig: Rig): boolean => rig.driver.formation().configuration.outgoing.length > 0;
+
+  test("of the leader waits for the work, and its timeout starts after the drain", async () => {
+    const { rig, work, pass } = await workingLeader();
+    void outcomeOf(rig.driver.changeMembers({ type: "remove", id: "n1" }, 100));
+    await pass(DRAIN_MS / 2);
+    expect([work.isDraining, isJoint(rig)]).toEqual([true, false]);
+    work.running = false;
+    await pass(10);
+    expect([work.isDraining, isJoint(rig)]).toEqual([true, true]);
+  });
+
+  test("of the leader that is refused does not interrupt the work", async () => {
+    const { rig, work, pass } = await workingLeader({ n2: 0 });
+    await pass(1_100);
+    const outcome = await outcomeOf(rig.driver.changeMembers({ type: "remove", id: "n1" }));
+    expect([outcome, work.drains]).toEqual(["TOO_FEW_VOTERS", 0]);
+  });
+
+  test("of a follower does not interrupt the work", async () => {
+    const { rig, work, pass } = await workingLeader();
+    void outcomeOf(rig.driver.changeMembers({ type: "remove", id: "n3" }));
+    await pass(10);
+    expect([work.drains, isJoint(rig)]).toEqual([0, true]);
+  });
+});
+
+describe("a transfer while the other voters are replaying their logs", () => {
+  async function amongReplaying() {
+    const leader = await workingLeader();
+    leader.replaying.add("n2").add("n3");
+    await leader.pass(20);
+    return leader;
+  }
+
+  test("waits for the first one that can serve", async () => {
+    const { rig, work, pass, replaying } = await amongReplaying();
+    work.running = false;
+    void outcomeOf(rig.driver.transferLeadership(null, "shutdown"));
+    await pass(1_000);
+    expect(transfers(rig)).toEqual([]);
+    replaying.delete("n3");
+    await pass(30);
+    expect(transfers(rig)).toEqual(["n3"]);
+  });
+
+  test("fails in the end without interrupting the work", async () => {
+    const { rig, work, pass } = await amongReplaying();
+    const outcome = outcomeOf(rig.driver.transferLeadership("n2"));
+    await pass(4_100);
+    expect([await outcome, work.drains, transfers(rig)]).toEqual(["TIMED_OUT", 0, []]);
+  });
+
+  test("goes ahead in the end if the leader is shutting down", async () => {
+    const { rig, work, pass } = await amongReplaying();
+    work.running = false;
+    void outcomeOf(rig.driver.transferLeadership(null, "shutdown"));
+    await pass(4_100);
+    expect(transfers(rig)).toHaveLength(1);
+  });
+});

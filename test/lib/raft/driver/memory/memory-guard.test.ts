@@ -1,0 +1,142 @@
+/** The memory guard of one driver, whose meter and followers the test controls. */
+import { expect, test } from "vitest";
+import type { MemberStatus } from "../../../../../src/lib/raft/core/message.ts";
+import { UNCOMMITTED_ENTRIES_MAX } from "../../../../../src/lib/raft/core/propose.ts";
+import { configurationIn } from "../../../../../src/lib/raft/core/state.ts";
+import { decodeEnvelope } from "../../../../../src/lib/raft/driver/apply/envelope.ts";
+import { CALM_MS } from "../../../../../src/lib/raft/driver/memory/alarm-decision.ts";
+import { settled } from "../network-rig.ts";
+import { heartbeatAck, member, type Rig, type RigOptions, readyLeader, statusOf, TIMING } from "../rig.ts";
+
+async function guarded(options: RigOptions = {}) {
+  const meter = { percent: 10 };
+  const read = () => ({ heapBytes: 0, heapLimitBytes: 1, residentBytes: 8 * meter.percent, residentLimitBytes: 1000 });
+  const openMemoryMeter = () => ({ read, close: () => undefined });
+  const level = options.featureLevel ?? 3;
+  const rig = await readyLeader({
+    featureLevel: level,
+    preferences: { featureLevel: level, leaseMs: 0 },
+    openMemoryMeter,
+    ...options,
+  });
+  return { rig, meter };
+}
+
+/** Lets time pass, in which the followers store all entries and answer each heartbeat with their status. */
+function pass(rig: Rig, forMs: number, statuses: Record<string, Partial<MemberStatus>> = { n2: {}, n3: {} }): void {
+  for (let ms = 0; ms < forMs; ms += TIMING.heartbeatMs) {
+    rig.clock.pass(TIMING.heartbeatMs);
+    rig.storage.sync();
+    const round = rig.sentOf("heartbeat").at(-1)?.body.round ?? 0;
+    const last = rig.state.log.entries.at(-1)?.index ?? rig.state.commitIndex;
+    for (const [id, status] of Object.entries(statuses)) {
+      rig.acknowledge(id, 1, last);
+      rig.receive(id, 1, { ...heartbeatAck(round, last), status: statusOf({ featureLevel: 3, ...status }) });
+    }
+  }
+}
+
+const loggedEntries = ({ state }: Rig) =>
+  state.log.entries.filter((entry) => entry.type === "command" && decodeEnvelope(entry.command)?.type === "logged");
+
+const propose = (rig: Rig, bytes: number) =>
+  rig.request({ type: "propose", clientId: 0, sequence: 0, command: new Uint8Array(bytes) });
+
+test("below feature level 3 a node that is out of budget warns once, and logs no alarm", async () => {
+  const { rig, meter } = await guarded({ featureLevel: 2 });
+  meter.percent = 110;
+  pass(rig, 200);
+  expect(loggedEntries(rig)).toEqual([]);
+  expect(rig.logged.filter(({ message }) => message.includes("memory"))).toEqual([
+    { level: "warn", message: expect.stringContaining("below feature level 3") },
+  ]);
+});
+
+test("a leader that is out of budget logs the alarm once, and logs an error when it is applied", async () => {
+  const { rig, meter } = await guarded();
+  meter.percent = 99;
+  pass(rig, 200);
+  expect(rig.store.memoryAlarm).toBeNull();
+  meter.percent = 100;
+  rig.clock.pass(3 * TIMING.heartbeatMs);
+  pass(rig, 200);
+  expect([rig.store.memoryAlarm, loggedEntries(rig).length]).toEqual(["n1", 1]);
+  expect(rig.logged).toContainEqual({ level: "error", message: expect.stringContaining("memory alarm is raised") });
+});
+
+test("a learner that is out of budget causes no alarm", async () => {
+  const { rig } = await guarded();
+  rig.driver.admit(member("n4"), 3);
+  pass(rig, 20);
+  const round = rig.sentOf("heartbeat").at(-1)?.body.round ?? 0;
+  rig.receive("n4", 1, { ...heartbeatAck(round), status: statusOf({ featureLevel: 3, memoryPercent: 120 }) });
+  pass(rig, 100);
+  expect(configurationIn(rig.state).learners).toEqual([member("n4")]);
+  expect(rig.store.memoryAlarm).toBeNull();
+});
+
+test("the alarm stays while a voter replays its log, although that voter uses little memory so far", async () => {
+  const { rig } = await guarded();
+  pass(rig, 100, { n2: { memoryPercent: 100 }, n3: {} });
+  pass(rig, CALM_MS + 200, { n2: { memoryPercent: 5, isReplaying: true }, n3: {} });
+  expect(rig.store.memoryAlarm).toBe("n2");
+  pass(rig, CALM_MS + 200);
+  expect(rig.store.memoryAlarm).toBeNull();
+});
+
+test("the alarm names another voter when the first has recovered and the other is out of budget", async () => {
+  const { rig } = await guarded();
+  pass(rig, 100, { n2: {}, n3: { memoryPercent: 100 } });
+  pass(rig, 100, { n2: { memoryPercent: 105 }, n3: { memoryPercent: 95 } });
+  expect(rig.store.memoryAlarm).toBe("n3");
+  pass(rig, 100, { n2: { memoryPercent: 105 }, n3: {} });
+  expect(rig.store.memoryAlarm).toBe("n2");
+});
+
+test("the alarm is logged although clients offer more commands than the log accepts", async () => {
+  const { rig, meter } = await guarded();
+  rig.clock.pass(TIMING.heartbeatMs - 1);
+  meter.percent = 100;
+  const clock = rig.clock.nowMs() + 2 * TIMING.heartbeatMs;
+  rig.clock.nowMs = () => clock;
+  for (let count = 0; count < UNCOMMITTED_ENTRIES_MAX; count++) propose(rig, 1);
+  rig.clock.settle();
+  expect(loggedEntries(rig)).toHaveLength(1);
+});
+
+test.each([
+  [69, false],
+  [75, true],
+])("at %i percent of its budget, whether a node snapshots a log of 5 MB early is %s", async (percent, isTaken) => {
+  const { rig, meter } = await guarded();
+  meter.percent = percent;
+  for (let count = 0; count < 20; count++) propose(rig, 250_000);
+  pass(rig, 100);
+  expect(await hasSnapshot(rig)).toBe(isTaken);
+});
+
+test("during an alarm, large commands wait for the snapshot of a long log, and small ones do not", async () => {
+  const { rig } = await guarded();
+  const short = { n2: { memoryPercent: 100 }, n3: {} };
+  for (let count = 0; count < 20; count++) propose(rig, 250_000);
+  pass(rig, 100, short);
+  const [large, small] = [propose(rig, 2000), propose(rig, 200)];
+  pass(rig, 40, short);
+  expect([large.answers, small.answers]).toMatchObject([
+    [{ code: "OVERLOADED", mayHaveExecuted: false }],
+    [{ type: "ok" }],
+  ]);
+  expect(await hasSnapshot(rig)).toBe(true);
+  const again = propose(rig, 2000);
+  pass(rig, 40, short);
+  expect(again.answers).toMatchObject([{ type: "ok" }]);
+});
+
+/** Lets a snapshot that has begun finish. */
+async function hasSnapshot(rig: Rig): Promise<boolean> {
+  for (let turn = 0; turn < 100; turn++) {
+    await settled();
+    rig.clock.settle();
+  }
+  return rig.state.snapshot !== null;
+}

@@ -1,0 +1,50 @@
+/** A follower that loads the leader's snapshot holds one store at a time, and shows no incomplete state. */
+import { expect, test } from "vitest";
+import { configurationIn } from "../../../../../src/lib/raft/core/state.ts";
+import { busyReplica } from "../../../node/restore/old-cluster.ts";
+import { JournalMachine } from "../journal-machine.ts";
+import { settled } from "../network-rig.ts";
+import { follower } from "../rig.ts";
+
+/** Returns a follower whose state machine is loading a snapshot, until `finish` is called. */
+async function restoring() {
+  const rig = await follower();
+  const gate = { finish: (): void => undefined, hasBegun: false };
+  const restore = rig.machine.restore.bind(rig.machine);
+  rig.machine.restore = async (chunks) => {
+    gate.hasBegun = true;
+    await new Promise<void>((resolve) => Object.assign(gate, { finish: resolve }));
+    return restore(chunks);
+  };
+  const data = await busyReplica(new JournalMachine()).data();
+  const [last, configuration] = [{ index: 50, term: 1 }, configurationIn(rig.state)];
+  rig.receive("n2", 1, { type: "installSnapshot", last, configuration, totalBytes: data.length, offset: 0, data });
+  while (!gate.hasBegun) {
+    await settled();
+    rig.clock.settle();
+    rig.storage.sync();
+  }
+  return { rig, finish: () => gate.finish() };
+}
+
+test("the old store is dropped before the first byte of a snapshot is read", async () => {
+  const replica = busyReplica();
+  const data = await replica.data();
+  const keysSeen: number[] = [];
+  async function* chunks() {
+    keysSeen.push(replica.store.state.keys.size);
+    yield data;
+  }
+  await replica.sessions.restore(chunks());
+  expect([keysSeen, replica.store.state.keys.size]).toEqual([[0], 2]);
+});
+
+test("a stale read is refused while a snapshot is loaded, and the state's hash waits for it", async () => {
+  const { rig, finish } = await restoring();
+  const read = () => rig.request({ type: "read", consistency: "stale", query: Buffer.from("count") }).answers;
+  expect(read()).toMatchObject([{ code: "OVERLOADED" }]);
+  const hash = rig.driver.stateHash();
+  finish();
+  expect(await hash).toMatchObject({ appliedIndex: 50 });
+  expect(read()).toMatchObject([{ type: "ok", index: 50 }]);
+});

@@ -1,0 +1,136 @@
+/**
+ * A few nodes on one memory network and one virtual clock: real drivers, cores, codec and transport checks; disks worked by
+ * hand, or prompt.
+ *
+ * Invariant: a node that is crashed is only forgotten, with its disk as the last sync left it. What it had asked for besides never
+ * comes to pass.
+ */
+
+import {
+  createMemoryNetwork,
+  type InFlight,
+  type MemoryNetwork,
+  type MemoryTransport,
+} from "../../../../src/lab/memory/memory-transport.ts";
+import type { GraftError } from "../../../../src/lib/errors.ts";
+import type { ServerState } from "../../../../src/lib/raft/core/state.ts";
+import type { NodeId, Term, Timing } from "../../../../src/lib/raft/core/types.ts";
+import { Sessions } from "../../../../src/lib/raft/driver/apply/sessions.ts";
+import type { Driver } from "../../../../src/lib/raft/driver/driver.ts";
+import { latestChunks } from "../../../../src/lib/raft/driver/snapshots/snapshot-manager.ts";
+import type { Logger } from "../../../../src/lib/raft/ports/log.ts";
+import { Store } from "../../../../src/lib/store/store.ts";
+import { createCodec } from "../../../../src/lib/wire/codec.ts";
+import { FakeListener } from "./fake-listener.ts";
+import { type Disk, FakeStorage, newDisk } from "./fake-storage.ts";
+import { JournalMachine } from "./journal-machine.ts";
+import { makeDriver } from "./rig.ts";
+import { VirtualClock } from "./virtual-clock.ts";
+
+const QUIET: Logger = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
+
+export interface Instance {
+  readonly id: NodeId;
+  readonly storage: FakeStorage;
+  readonly listener: FakeListener;
+  readonly machine: JournalMachine;
+  readonly state: ServerState;
+  readonly transport: MemoryTransport;
+  readonly driver: Driver;
+  readonly stopped: (GraftError | null)[];
+}
+
+export interface NetworkOptions {
+  /** How many voters the configuration names. */
+  readonly size: number;
+  /** Frames arrive by themselves after this, Infinity: never; without it they wait for `flush`. */
+  readonly delayMs?: number | ((frame: InFlight) => number);
+  /** Default: never. */
+  readonly snapshotEvery?: number;
+  /** Bytes in a chunk of a snapshot, as the machine gives it. */
+  readonly chunkBytes?: number;
+  /** Default: the short timing of `rig.ts`. */
+  readonly timing?: Timing;
+}
+
+export class NetworkRig {
+  readonly clock = new VirtualClock();
+  readonly network: MemoryNetwork;
+  /** Who has ever led, and in which term. */
+  readonly led: { readonly id: NodeId; readonly term: Term }[] = [];
+  readonly #options: NetworkOptions;
+  #starts = 0;
+
+  constructor(options: NetworkOptions) {
+    this.#options = options;
+    const { clock } = this;
+    const { delayMs } = options;
+    const delayOf = typeof delayMs === "number" ? () => delayMs : delayMs;
+    const schedule = delayOf === undefined ? {} : { schedule: { clock, delayMs: delayOf } };
+    this.network = createMemoryNetwork({ codec: createCodec(), clock, ...schedule });
+  }
+
+  async start(id: NodeId, disk: Disk = newDisk(), promptDisk = false): Promise<Instance> {
+    this.#starts += 1;
+    const { size, snapshotEvery = Infinity, chunkBytes } = this.#options;
+    const { hardState } = disk;
+    const storage = new FakeStorage(disk, []);
+    const listener = new FakeListener();
+    const machine = new JournalMachine(chunkBytes);
+    const sessions = new Sessions(machine, new Store());
+    if (storage.snapshots.latest !== null) await sessions.restore(latestChunks(storage.snapshots));
+    if (promptDisk) storage.onAppend = () => this.clock.afterInput(() => storage.sync());
+    const transport = this.network.transport(`boot-${this.#starts}`);
+    const stopped: (GraftError | null)[] = [];
+    const { driver, state } = makeDriver({
+      id,
+      size,
+      hardState,
+      seed: this.#starts,
+      storage,
+      listener,
+      stateMachine: sessions,
+      snapshotEvery,
+      transport,
+      clock: this.clock,
+      log: QUIET,
+      observer: {
+        onLease: () => undefined,
+        onAnnounce: ({ to }) => void (to.role === "leader" && this.led.push({ id, term: to.term })),
+        onStopped: (error) => stopped.push(error),
+      },
+    });
+    Object.assign(state, { timing: this.#options.timing ?? state.timing });
+    await driver.start();
+    this.clock.settle();
+    return { id, storage, listener, machine, state, transport, driver, stopped };
+  }
+
+  /** The power is cut: what is left is on the disk. */
+  crash({ storage, transport }: Instance): Disk {
+    transport.disconnect();
+    return storage.afterCrash();
+  }
+
+  /** All that is on its way arrives, and what that gives rise to. Nothing is synced, and no time passes. */
+  flush(): void {
+    do this.clock.settle();
+    while (this.network.flush() > 0);
+  }
+
+  sync({ storage }: Instance): void {
+    if (!storage.sync()) throw new Error("nothing is being written");
+    this.clock.settle();
+  }
+
+  /** Time in small steps, with time for promises to run out between them. */
+  async pass(forMs: number): Promise<void> {
+    for (let passedMs = 0; passedMs < forMs; passedMs++) {
+      this.clock.pass(1);
+      await settled();
+    }
+  }
+}
+
+/** Every promise that can settle has done so. */
+export const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));

@@ -1,0 +1,192 @@
+/** A real driver with a typed state machine. The test plays the other members, which announce the commands that it chooses. */
+import { describe, expect, test } from "vitest";
+import { announcementOf } from "../../../../../src/lib/machine/announcement.ts";
+import { defineMachine } from "../../../../../src/lib/machine/definition.ts";
+import { TypedMachine } from "../../../../../src/lib/machine/typed-machine.ts";
+import { createClientCodec } from "../../../../../src/lib/wire/client-codec.ts";
+import {
+  candidate,
+  follower,
+  heartbeatAck,
+  member,
+  type Rig,
+  type RigOptions,
+  readyLeader,
+  settledLeader,
+  statusOf,
+  TIMING,
+  utf8,
+} from "../rig.ts";
+
+const OLD = ["add"];
+const NEW = ["add", "take"];
+
+/** This node knows the new commands. */
+function options(inUse: readonly string[] = []): RigOptions & { readonly typedMachine: TypedMachine } {
+  const typedMachine = new TypedMachine(defineMachine({ initial: () => ({}), commands: { add() {}, take() {} } }));
+  typedMachine.apply(typedMachine.encodeInUse(inUse));
+  return { typedMachine, preferences: { featureLevel: 1, leaseMs: 0, commands: typedMachine.announcement } };
+}
+
+/** Acknowledges the latest heartbeat. Without `names`, the member runs version 0.1. */
+function announce(rig: Rig, id: string, names?: readonly string[]): void {
+  const round = rig.sentOf("heartbeat").at(-1)?.body.round ?? 1;
+  rig.receive(id, 1, {
+    ...heartbeatAck(round),
+    ...(names && { status: statusOf({ commands: announcementOf(names) }) }),
+  });
+}
+
+/** Lets more than an election timeout pass, in which only n2 responds. */
+function silenceOfN3(rig: Rig): void {
+  for (let ms = 0; ms <= TIMING.electionTimeoutMaxMs; ms += TIMING.heartbeatMs) {
+    rig.storage.sync();
+    rig.clock.pass(TIMING.heartbeatMs);
+    announce(rig, "n2", NEW);
+  }
+}
+
+const logged = (rig: Rig, text: string): number =>
+  rig.state.log.entries.filter((entry) => entry.type === "command" && Buffer.from(entry.command).includes(text)).length;
+
+/** Returns "logged", or the refusal. */
+function call(rig: Rig, name: string): unknown {
+  const command = JSON.stringify({ command: name });
+  const before = logged(rig, command);
+  const { answers } = rig.propose(command);
+  rig.clock.settle();
+  return logged(rig, command) > before ? "logged" : answers[0];
+}
+
+function commitAll(rig: Rig): void {
+  while (rig.storage.sync()) rig.clock.settle();
+  rig.acknowledge("n2", 1, rig.state.log.entries.at(-1)?.index ?? 0);
+}
+
+const notEnabled = (name: string, nodes: string) => ({
+  code: "FEATURE_NOT_ENABLED",
+  mayHaveExecuted: false,
+  command: name,
+  nodes,
+  message: expect.stringContaining(`"${name}" has not been announced by ${nodes}.`),
+});
+
+const TRY_AGAIN = { code: "NOT_LEADER", mayHaveExecuted: false };
+
+test("a follower announces its commands with each heartbeat acknowledgement", async () => {
+  const rig = await follower(options());
+  expect(rig.sentOf("heartbeatAck").at(-1)?.body.status?.commands).toBe(announcementOf(NEW));
+});
+
+test("bytes that are no command are refused before they are logged", async () => {
+  const rig = await readyLeader(options(NEW));
+  const { answers } = rig.propose('{"inUse":["refund"]}');
+  rig.clock.settle();
+  expect(answers).toMatchObject([{ code: "INVALID_REQUEST", mayHaveExecuted: false }]);
+  expect(logged(rig, "refund")).toBe(0);
+});
+
+describe("a new command", () => {
+  test("is refused by name until the last member has announced it", async () => {
+    const rig = await readyLeader(options());
+    announce(rig, "n2", OLD);
+    announce(rig, "n3", OLD);
+    expect([call(rig, "add"), call(rig, "take")]).toMatchObject(["logged", notEnabled("take", "n2, n3")]);
+    announce(rig, "n2", NEW);
+    expect(call(rig, "take")).toMatchObject(notEnabled("take", "n3"));
+    announce(rig, "n3", NEW);
+    expect(call(rig, "take")).toBe("logged");
+  });
+
+  test("is refused while a member runs version 0.1", async () => {
+    const rig = await readyLeader(options());
+    announce(rig, "n2", NEW);
+    announce(rig, "n3");
+    expect(call(rig, "take")).toMatchObject(notEnabled("take", "n3"));
+  });
+
+  test("waits for learners too", async () => {
+    const rig = await readyLeader(options());
+    rig.driver.admit(member("n4"), 1);
+    rig.clock.pass(TIMING.heartbeatMs);
+    announce(rig, "n2", NEW);
+    announce(rig, "n3", NEW);
+    announce(rig, "n4", OLD);
+    expect(call(rig, "take")).toMatchObject(notEnabled("take", "n4"));
+  });
+
+  test("gets a retryable error while a new leader waits for a member, and is refused once that member counts as down", async () => {
+    const rig = await readyLeader(options());
+    announce(rig, "n2", NEW);
+    expect(call(rig, "take")).toMatchObject(TRY_AGAIN);
+    silenceOfN3(rig);
+    expect(call(rig, "take")).toMatchObject(notEnabled("take", "n3"));
+  });
+
+  test("gets a retryable error while the leader has not applied the entries of earlier terms", async () => {
+    const rig = await settledLeader(options());
+    silenceOfN3(rig);
+    expect(call(rig, "take")).toMatchObject(TRY_AGAIN);
+  });
+
+  test("gets a retryable error from a candidate, which has received no announcements", async () => {
+    expect(call(await candidate(options()), "take")).toMatchObject(TRY_AGAIN);
+  });
+});
+
+describe("a command that the leader does not know", () => {
+  test("is refused, even if it is in use and the others know it", async () => {
+    const rig = await readyLeader(options(["refund"]));
+    announce(rig, "n2", ["refund"]);
+    announce(rig, "n3", ["refund"]);
+    expect(call(rig, "refund")).toMatchObject(notEnabled("refund", "n1"));
+  });
+
+  test("is refused with a response that a client can decode, whatever its name", async () => {
+    const rig = await readyLeader(options());
+    const codec = createClientCodec();
+    const decoded = codec.decodeResponse(codec.encodeResponse(call(rig, "库".repeat(128)) as never));
+    expect(decoded).toMatchObject({ ok: true, response: notEnabled("库".repeat(128), "n1") });
+  });
+
+  test("stops a follower once it is committed", async () => {
+    const rig = await follower(options());
+    const command = Uint8Array.of(3, ...utf8('{"command":"refund"}'));
+    const entries = [{ type: "command", index: 1, term: 1, command } as const];
+    rig.receive("n2", 1, { type: "appendEntries", prev: { index: 0, term: 0 }, entries, commitIndex: 1 });
+    rig.storage.sync();
+    rig.clock.settle();
+    await rig.driver.close();
+    expect(rig.stopped).toMatchObject([
+      { code: "APPLY_FAILED", values: { reason: expect.stringContaining("refund") } },
+    ]);
+  });
+});
+
+describe("a command that is in use", () => {
+  test("is one that all members have announced, and the leader logs that once without a client request", async () => {
+    const given = options();
+    const rig = await readyLeader(given);
+    announce(rig, "n2", NEW);
+    announce(rig, "n3", OLD);
+    announce(rig, "n3", OLD);
+    commitAll(rig);
+    silenceOfN3(rig);
+    expect([given.typedMachine.unused, logged(rig, "inUse")]).toEqual([["take"], 1]);
+  });
+
+  test("is logged by a new leader that has no announcements yet, and while a member is down", async () => {
+    const rig = await readyLeader(options(NEW));
+    expect(call(rig, "take")).toBe("logged");
+    silenceOfN3(rig);
+    expect(call(rig, "take")).toBe("logged");
+  });
+
+  test("is refused while a member responds without it, but not once that member is down", async () => {
+    const rig = await readyLeader(options(NEW));
+    announce(rig, "n3", OLD);
+    expect(call(rig, "take")).toMatchObject(notEnabled("take", "n3"));
+    silenceOfN3(rig);
+    expect(call(rig, "take")).toBe("logged");
+  });
+});

@@ -1,0 +1,245 @@
+import { describe, expect, test } from "vitest";
+import type { MemberChange } from "../../../../../src/lib/raft/core/event.ts";
+import {
+  follower,
+  heartbeatAck,
+  leader,
+  member,
+  type Rig,
+  readyLeader,
+  settledLeader,
+  startedNode,
+  TIMING,
+  utf8,
+} from "../rig.ts";
+
+const add = (id: string): MemberChange => ({ type: "add", member: member(id) });
+const remove = (id: string): MemberChange => ({ type: "remove", id });
+
+interface Outcome {
+  /** "done", or the error's code; null: neither yet. */
+  result: string | null;
+}
+
+/** Asks the node, and lets the core hear of it. */
+function request(rig: Rig, change: MemberChange, timeoutMs?: number): Outcome {
+  const outcome: Outcome = { result: null };
+  rig.driver.changeMembers(change, timeoutMs).then(
+    () => (outcome.result = "done"),
+    (error: { code: string }) => (outcome.result = error.code),
+  );
+  rig.clock.settle();
+  return outcome;
+}
+
+const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+
+async function results(...outcomes: Outcome[]): Promise<(string | null)[]> {
+  await settled();
+  return outcomes.map(({ result }) => result);
+}
+
+const lastIndex = ({ state }: Rig): number => state.log.base.index + state.log.entries.length;
+
+describe("adding a member", () => {
+  test("completes only when the final configuration is committed, not at the learner or joint stage", async () => {
+    const rig = await readyLeader({ size: 1 });
+    const outcome = request(rig, add("n2"));
+    rig.sync();
+    expect(rig.driver.report().learners).toEqual([member("n2")]);
+    expect(await results(outcome)).toEqual([null]);
+    rig.acknowledge("n2", 1, lastIndex(rig));
+    rig.sync();
+    expect(rig.driver.report().voters).toEqual([member("n1"), member("n2")]);
+    expect(await results(outcome)).toEqual([null]);
+    rig.acknowledge("n2", 1, lastIndex(rig));
+    rig.sync();
+    expect(await results(outcome)).toEqual([null]);
+    rig.acknowledge("n2", 1, lastIndex(rig));
+    expect(await results(outcome)).toEqual(["done"]);
+  });
+
+  test("fails with UNKNOWN_NODE if the learner is removed before its promotion", async () => {
+    const rig = await readyLeader({ size: 1 });
+    const added = request(rig, add("n2"));
+    rig.sync();
+    const removed = request(rig, remove("n2"));
+    rig.sync();
+    expect(await results(added, removed)).toEqual(["UNKNOWN_NODE", "done"]);
+  });
+});
+
+describe("removing a member", () => {
+  test("completes when the final configuration is committed, not at the joint stage", async () => {
+    const rig = await readyLeader();
+    const outcome = request(rig, remove("n3"));
+    rig.sync();
+    expect(await results(outcome)).toEqual([null]);
+    rig.acknowledge("n2", 1, lastIndex(rig));
+    rig.sync();
+    expect(await results(outcome)).toEqual([null]);
+    rig.acknowledge("n2", 1, lastIndex(rig));
+    expect(await results(outcome)).toEqual(["done"]);
+  });
+
+  test("completes when the leader removes itself and steps down", async () => {
+    const rig = await readyLeader();
+    const outcome = request(rig, remove("n1"));
+    rig.sync();
+    for (const id of ["n2", "n3"]) rig.acknowledge(id, 1, lastIndex(rig));
+    rig.sync();
+    for (const id of ["n2", "n3"]) rig.acknowledge(id, 1, lastIndex(rig));
+    expect(rig.role).toBe("follower");
+    expect(await results(outcome)).toEqual(["done"]);
+  });
+});
+
+describe("a membership change is refused and appends nothing", () => {
+  test.each([
+    ["on a follower", () => follower(), remove("n3"), "NOT_LEADER"],
+    ["when it adds an existing member", () => readyLeader(), add("n2"), "ALREADY_MEMBER"],
+    ["when it removes an unknown member", () => readyLeader(), remove("n7"), "UNKNOWN_NODE"],
+    ["when it removes the last voter", () => readyLeader({ size: 1 }), remove("n1"), "LAST_VOTER"],
+    ["when it has no type", () => readyLeader(), { remove: "n2" } as unknown as MemberChange, "INVALID_OPTION"],
+    [
+      "when it adds without a member",
+      () => readyLeader(),
+      { type: "add", id: "n4" } as unknown as MemberChange,
+      "INVALID_OPTION",
+    ],
+    ["when it removes an empty id", () => readyLeader(), remove(""), "INVALID_OPTION"],
+    [
+      "when it adds an empty incarnation",
+      () => readyLeader(),
+      { type: "add", member: { id: "n4", incarnation: "" } } as MemberChange,
+      "INVALID_OPTION",
+    ],
+    [
+      "when its id is not valid in a subject",
+      () => readyLeader(),
+      { type: "add", member: { id: "n.4", incarnation: "x" } } as MemberChange,
+      "INVALID_OPTION",
+    ],
+  ])("%s", async (_, start, change, code) => {
+    const rig = await start();
+    const before = lastIndex(rig);
+    expect(await results(request(rig, change))).toEqual([code]);
+    expect(lastIndex(rig)).toBe(before);
+    expect(rig.clock.alarms).toBeLessThanOrEqual(1);
+  });
+
+  test("with a timeout of NaN", async () => {
+    const rig = await readyLeader();
+    const before = lastIndex(rig);
+    expect(await results(request(rig, remove("n3"), Number.NaN))).toEqual(["INVALID_OPTION"]);
+    expect(lastIndex(rig)).toBe(before);
+  });
+
+  test("while another change is under way", async () => {
+    const rig = await readyLeader();
+    const first = request(rig, remove("n3"));
+    const before = lastIndex(rig);
+    expect(await results(first, request(rig, remove("n2")))).toEqual([null, "CHANGE_UNDER_WAY"]);
+    expect(lastIndex(rig)).toBe(before);
+  });
+
+  test("while leadership is being handed over", async () => {
+    const rig = await readyLeader();
+    rig.driver.transferLeadership("n2").catch(() => undefined);
+    expect(await results(request(rig, remove("n3")))).toEqual(["CHANGE_UNDER_WAY"]);
+  });
+
+  test("on a closed node", async () => {
+    const rig = await startedNode();
+    await rig.driver.close();
+    expect(await results(request(rig, remove("n3")))).toEqual(["NOT_LEADER"]);
+  });
+});
+
+describe("a new leader that has not yet committed in its term", () => {
+  test("holds a membership change until its first commit", async () => {
+    const rig = await settledLeader();
+    const outcome = request(rig, remove("n3"));
+    expect(lastIndex(rig)).toBe(1);
+    rig.acknowledge("n2", 1, 1);
+    expect(lastIndex(rig)).toBe(2);
+    expect(await results(outcome)).toEqual([null]);
+  });
+
+  test("fails a held change with NOT_LEADER when it loses leadership", async () => {
+    const rig = await settledLeader();
+    const outcome = request(rig, remove("n3"));
+    rig.receiveHeartbeat("n2", 2);
+    rig.sync();
+    expect(await results(outcome)).toEqual(["NOT_LEADER"]);
+  });
+
+  test("fails a held change with TIMED_OUT when it does not commit in time", async () => {
+    const rig = await leader({ size: 5 });
+    const outcome = request(rig, remove("n3"), 50);
+    for (let round = 1; round <= 6; round++) {
+      rig.clock.pass(10);
+      for (const voter of ["n2", "n3"]) rig.receive(voter, 1, heartbeatAck(rig.sentOf("heartbeat").length));
+    }
+    expect(await results(outcome)).toEqual(["TIMED_OUT"]);
+  });
+});
+
+describe("a change that is in the log", () => {
+  test("fails with UNCERTAIN when leadership is lost", async () => {
+    const rig = await readyLeader();
+    const outcome = request(rig, remove("n3"));
+    rig.receiveHeartbeat("n2", 2);
+    rig.sync();
+    rig.sync();
+    expect(await results(outcome)).toEqual(["UNCERTAIN"]);
+  });
+
+  test("fails with UNCERTAIN when the node closes or the timeout expires", async () => {
+    const closed = await readyLeader();
+    const first = request(closed, remove("n3"));
+    await closed.driver.close();
+    const late = await readyLeader();
+    const second = request(late, remove("n3"), TIMING.heartbeatMs);
+    late.clock.pass(TIMING.heartbeatMs);
+    expect(await results(first, second)).toEqual(["UNCERTAIN", "UNCERTAIN"]);
+    expect(closed.clock.alarms).toBe(0);
+  });
+});
+
+describe("a linearizable read through a node that was removed", () => {
+  const read = { type: "read", consistency: "linearizable", query: utf8("x") } as const;
+
+  test("is refused at once by a former leader that knows of its removal", async () => {
+    const rig = await readyLeader();
+    request(rig, remove("n1"));
+    for (let stage = 0; stage < 2; stage++) {
+      rig.sync();
+      for (const id of ["n2", "n3"]) rig.acknowledge(id, 1, lastIndex(rig));
+    }
+    rig.receiveHeartbeat("n2", 2);
+    rig.sync();
+    const requested = rig.request(read);
+    rig.clock.settle();
+    expect(requested.answers).toMatchObject([{ type: "error", code: "NOT_LEADER", mayHaveExecuted: false }]);
+  });
+
+  test("is refused after ten seconds if the node gets a read index but never the entries", async () => {
+    const rig = await follower();
+    const requested = rig.request(read);
+    rig.clock.settle();
+    const [question] = rig.sentOf("readIndexRequest");
+    rig.receive("n2", 1, { type: "readIndexResponse", requestId: question?.body.requestId ?? 0, index: 7 });
+    rig.clock.pass(9_000);
+    expect(requested.answers).toEqual([]);
+    rig.clock.pass(1_000);
+    expect(requested.answers).toMatchObject([{ type: "error", code: "NOT_LEADER", mayHaveExecuted: false }]);
+  });
+
+  test("gets no read index from the leader", async () => {
+    const rig = await readyLeader();
+    rig.receive("n9", 1, { type: "readIndexRequest", requestId: 5 });
+    for (const id of ["n2", "n3"]) rig.receive(id, 1, heartbeatAck(rig.sentOf("heartbeat").length));
+    expect(rig.sentOf("readIndexResponse")).toEqual([]);
+  });
+});

@@ -1,0 +1,344 @@
+/**
+ * One node on the bench: the real driver and core over a virtual clock, a disk and a link that the test works by hand.
+ *
+ * Invariant: nothing happens by itself. A message is heard after `hear` and `settle`, a write is durable after `sync`. The journal
+ * keeps what reached disk and link, in order.
+ */
+
+import { createHash } from "node:crypto";
+import type { GraftError } from "../../../../src/lib/errors.ts";
+import type { Lease } from "../../../../src/lib/raft/core/effect.ts";
+import type { Body, Heartbeat, HeartbeatAck, MemberStatus, Message } from "../../../../src/lib/raft/core/message.ts";
+import { initialState, type ServerState } from "../../../../src/lib/raft/core/state.ts";
+import {
+  configurationOfVoters,
+  type HardState,
+  type Member,
+  type NodeId,
+  type Preferences,
+  type Timing,
+} from "../../../../src/lib/raft/core/types.ts";
+import { Sessions } from "../../../../src/lib/raft/driver/apply/sessions.ts";
+import { Driver } from "../../../../src/lib/raft/driver/driver.ts";
+import type {
+  Announcement,
+  DriverDeps,
+  DriverObserver,
+  LeaderWork,
+} from "../../../../src/lib/raft/driver/driver-deps.ts";
+import type { ClientRequest, ClientResponse } from "../../../../src/lib/raft/ports/client-listener.ts";
+import type { Clock, WallClock } from "../../../../src/lib/raft/ports/clock.ts";
+import type { CommandNames, NamedStateMachine } from "../../../../src/lib/raft/ports/command-names.ts";
+import type { Logger } from "../../../../src/lib/raft/ports/log.ts";
+import type { OpenMemoryMeter } from "../../../../src/lib/raft/ports/memory.ts";
+import type { Storage } from "../../../../src/lib/raft/ports/storage.ts";
+import type { Transport } from "../../../../src/lib/raft/ports/transport.ts";
+import { Store } from "../../../../src/lib/store/store.ts";
+import { FakeListener } from "./fake-listener.ts";
+import { FakeStorage, newDisk } from "./fake-storage.ts";
+import { FakeTransport } from "./fake-transport.ts";
+import { idleCoordinator } from "./idle-coordinator.ts";
+import { JournalMachine } from "./journal-machine.ts";
+import { VirtualClock } from "./virtual-clock.ts";
+
+export const TIMING: Timing = {
+  electionTimeoutMinMs: 100,
+  electionTimeoutMaxMs: 200,
+  heartbeatMs: 20,
+  earlyStartStepMs: 10,
+};
+
+export const member = (id: NodeId): Member => ({ id, incarnation: `${id}-disk` });
+
+export interface RigOptions {
+  /** Up to 5. */
+  readonly size?: number;
+  readonly hardState?: HardState;
+  readonly seed?: number;
+  /** Default: never. */
+  readonly snapshotEvery?: number;
+  /** Default: no leases. */
+  readonly leaseMs?: number;
+  readonly clusterId?: string;
+  /** The level that the cluster was formed at. Default 1. */
+  readonly featureLevel?: number;
+  /** Default: none, like a node of version 0.1. */
+  readonly preferences?: Preferences;
+  /** Default: the journal machine. */
+  readonly typedMachine?: NamedStateMachine;
+  /** Default: no application is attached. */
+  readonly work?: LeaderWork;
+  /** Default: no memory guard. */
+  readonly openMemoryMeter?: OpenMemoryMeter;
+}
+
+/** Repeatable, and never the same twice in one process. */
+let draws = 0;
+const randomHex = (): string => createHash("md5").update(String(draws++)).digest("hex");
+
+const LAST = { index: 0, term: 0 };
+
+export const heartbeat = (round: number, commitIndex = 0): Heartbeat => ({ type: "heartbeat", round, commitIndex });
+
+export const heartbeatAck = (round: number, matchIndex = 0): HeartbeatAck => ({
+  type: "heartbeatAck",
+  round,
+  verifiedIndex: matchIndex,
+  matchIndex,
+  priority: 0,
+});
+
+/** The id of the client that entry `index` registers at feature level 1. */
+export const levelOneClientId = (index: number): number =>
+  createHash("sha256").update("c-id").digest().readUIntBE(0, 6) + index;
+
+export const statusOf = (given: Partial<MemberStatus> = {}): MemberStatus => ({
+  featureLevel: 2,
+  leaseMs: 0,
+  appliedIndex: 0,
+  isReplaying: false,
+  ...given,
+});
+
+export const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text);
+
+/** What a client has been told; the invariant is that it is one answer. */
+export interface Requested {
+  readonly answers: ClientResponse[];
+}
+
+export interface DriverSpec extends Pick<RigOptions, "featureLevel" | "preferences"> {
+  readonly id: NodeId;
+  /** n1 to n`size` are the voters. */
+  readonly size: number;
+  readonly hardState: HardState;
+  readonly seed: number;
+  readonly storage: Storage;
+  readonly listener: FakeListener;
+  readonly stateMachine: Sessions;
+  readonly commandNames?: CommandNames | undefined;
+  readonly memory?: DriverDeps["memory"];
+  /** Default: never. */
+  readonly snapshotEvery?: number;
+  /** Default: no leases. */
+  readonly leaseMs?: number;
+  readonly clusterId?: string;
+  readonly transport: Transport;
+  readonly clock: Clock & WallClock;
+  readonly log: Logger;
+  readonly observer: DriverObserver;
+}
+
+/** As a node is put together: the core from what the disk holds, the machine from the latest snapshot. */
+export function makeDriver({
+  id,
+  size,
+  hardState,
+  seed,
+  snapshotEvery = Infinity,
+  leaseMs = 0,
+  clusterId = "c-id",
+  featureLevel,
+  preferences,
+  ...overrides
+}: DriverSpec): {
+  driver: Driver;
+  state: ServerState;
+} {
+  const self = member(id);
+  const voters = Array.from({ length: size }, (_, i) => member(`n${i + 1}`));
+  const { base, entries } = overrides.storage.recovered;
+  const snapshot = overrides.storage.snapshots.latest;
+  const configuration = snapshot?.configuration ?? configurationOfVoters(voters, leaseMs, featureLevel);
+  const isNew = hardState.term === 0;
+  const state = initialState({
+    self,
+    configuration,
+    hardState,
+    timing: TIMING,
+    seed,
+    base,
+    snapshot,
+    entries,
+    isNew,
+    ...(preferences && { preferences }),
+  });
+  const identity = { clusterName: "c", clusterId, nodeId: id, incarnation: self.incarnation };
+  return {
+    driver: new Driver({ state, identity, ...overrides, snapshotEvery, randomHex, coordinator: idleCoordinator }),
+    state,
+  };
+}
+
+export class Rig {
+  readonly journal: string[] = [];
+  readonly clock = new VirtualClock();
+  readonly storage: FakeStorage;
+  readonly clientListener = new FakeListener();
+  readonly machine = new JournalMachine();
+  readonly store = new Store();
+  readonly transport = new FakeTransport(this.journal);
+  readonly state: ServerState;
+  readonly driver: Driver;
+  readonly announced: Announcement[] = [];
+  readonly leases: (Lease | null)[] = [];
+  readonly stopped: (GraftError | null)[] = [];
+  readonly logged: { readonly level: string; readonly message: string }[] = [];
+  /** Called with each announcement, from within the driver. */
+  onAnnounce: (announcement: Announcement) => void = () => undefined;
+
+  constructor(options: RigOptions = {}) {
+    const {
+      size = 3,
+      hardState = { term: 0, votedFor: null },
+      seed = 1,
+      snapshotEvery = Infinity,
+      leaseMs = 0,
+      clusterId = "c-id",
+    } = options;
+    this.storage = new FakeStorage(newDisk(hardState), this.journal);
+    const { driver, state } = makeDriver({
+      ...options,
+      id: "n1",
+      size,
+      hardState,
+      seed,
+      storage: this.storage,
+      listener: this.clientListener,
+      stateMachine: new Sessions(options.typedMachine ?? this.machine, this.store),
+      memory: options.openMemoryMeter && { openMeter: options.openMemoryMeter, store: this.store },
+      commandNames: options.typedMachine?.commandNames,
+      snapshotEvery,
+      leaseMs,
+      clusterId,
+      transport: this.transport,
+      clock: this.clock,
+      log: this.#log(),
+      observer: {
+        ...(options.work === undefined ? {} : { work: options.work }),
+        onLease: (lease) => {
+          this.leases.push(lease);
+          this.journal.push(lease === null ? "lease over" : "lease");
+        },
+        onAnnounce: (announcement) => {
+          this.announced.push(announcement);
+          this.onAnnounce(announcement);
+        },
+        onStopped: (error) => this.stopped.push(error),
+      },
+    });
+    this.driver = driver;
+    this.state = state;
+  }
+
+  #log(): Logger {
+    const keep = (level: string) => (_values: object, message: string) => void this.logged.push({ level, message });
+    return { debug: keep("debug"), info: keep("info"), warn: keep("warn"), error: keep("error") };
+  }
+
+  /** Puts a message into the inbox; it is heard with the next `settle`. */
+  arrive(from: NodeId, term: number, body: Body): void {
+    this.transport.handlers.onMessage({ from: member(from), to: "n1", term, body });
+  }
+
+  receive(from: NodeId, term: number, body: Body): void {
+    this.arrive(from, term, body);
+    this.clock.settle();
+  }
+
+  receiveHeartbeat(from: NodeId, term: number, round = 1, commitIndex = 0): void {
+    this.receive(from, term, heartbeat(round, commitIndex));
+  }
+
+  /** A client's request; it reaches the core with the next `settle`. */
+  request(request: ClientRequest): Requested {
+    const requested: Requested = { answers: [] };
+    this.driver.request(request, (response) => requested.answers.push(response));
+    return requested;
+  }
+
+  propose(text: string): Requested {
+    return this.request({ type: "propose", clientId: 0, sequence: 0, command: utf8(text) });
+  }
+
+  /** This follower has all up to `matchIndex` on its disk. */
+  acknowledge(from: NodeId, term: number, matchIndex: number): void {
+    this.receive(from, term, { type: "appendAck", matchIndex });
+  }
+
+  requestVote(from: NodeId, term: number): void {
+    this.receive(from, term, { type: "voteRequest", last: LAST, transfer: false });
+  }
+
+  grant(from: NodeId, term: number): void {
+    this.receive(from, term, { type: "voteResponse", granted: true, early: false });
+  }
+
+  sync(): void {
+    if (!this.storage.sync()) throw new Error("nothing is being written");
+    this.clock.settle();
+  }
+
+  get sent(): readonly Message[] {
+    return this.transport.sent;
+  }
+
+  sentOf<T extends Body["type"]>(type: T): (Message & { readonly body: Extract<Body, { type: T }> })[] {
+    return this.sent.filter((message): message is Message & { readonly body: Extract<Body, { type: T }> } => {
+      return message.body.type === type;
+    });
+  }
+
+  get role(): string {
+    return this.state.role.name;
+  }
+}
+
+/** Heard by nobody yet: connected, following nobody, its early start still to come. */
+export async function startedNode(options: RigOptions = {}): Promise<Rig> {
+  const rig = new Rig(options);
+  await rig.driver.start();
+  rig.clock.settle();
+  return rig;
+}
+
+/** Follows n2, which leads term 1; the term is durable. */
+export async function follower(options: RigOptions = {}): Promise<Rig> {
+  const rig = await startedNode(options);
+  rig.receiveHeartbeat("n2", 1);
+  rig.sync();
+  return rig;
+}
+
+/** The fewest others that make a majority with n1. */
+const enough = ({ size = 3 }: RigOptions): NodeId[] => ["n2", "n3"].slice(0, Math.floor(size / 2));
+
+/** Asks for votes in term 1; its own is being written. */
+export async function candidate(options: RigOptions = {}): Promise<Rig> {
+  const rig = await startedNode(options);
+  rig.clock.pass(TIMING.earlyStartStepMs);
+  for (const id of enough(options)) rig.receive(id, 0, { type: "preVoteResponse", nextTerm: 1, granted: true });
+  return rig;
+}
+
+/** Leads term 1 by the votes of the fewest; its no-op, entry 1, is being written. */
+export async function leader(options: RigOptions = {}): Promise<Rig> {
+  const rig = await candidate(options);
+  rig.sync();
+  for (const id of enough(options)) rig.grant(id, 1);
+  return rig;
+}
+
+/** Leads term 1, and its no-op is durable here; with `size` above 1 it is not committed. */
+export async function settledLeader(options: RigOptions = {}): Promise<Rig> {
+  const rig = await leader(options);
+  rig.sync();
+  return rig;
+}
+
+/** Leads term 1; its no-op is committed and applied. */
+export async function readyLeader(options: RigOptions = {}): Promise<Rig> {
+  const rig = await settledLeader(options);
+  for (const id of enough(options)) rig.acknowledge(id, 1, 1);
+  return rig;
+}

@@ -1,0 +1,52 @@
+import { describe, expect, test } from "vitest";
+import { SnapshotPace } from "../../../../../src/lib/raft/driver/snapshots/snapshot-pace.ts";
+
+const MIB = 1024 * 1024;
+const at = (index: number, mib = 0) => ({ index, bytes: mib * MIB });
+
+describe("a snapshot is due", () => {
+  test("after the configured number of entries, or after 64 MiB of entries", () => {
+    const pace = new SnapshotPace(1_000, at(50));
+    expect([at(1_049, 63), at(1_050), at(51, 64)].map((now) => pace.isDue(now))).toEqual([false, true, true]);
+    pace.taken(at(51, 64), 5);
+    expect([at(1_050, 127), at(52, 128)].map((now) => pace.isDue(now))).toEqual([false, true]);
+  });
+
+  test("only after the log has grown by the size of the latest snapshot, if that exceeds 64 MiB", () => {
+    const pace = new SnapshotPace(1_000, at(50, 300));
+    expect([at(51, 299), at(51, 300)].map((now) => pace.isDue(now))).toEqual([false, true]);
+    pace.taken(at(51, 300), 100 * MIB);
+    expect([at(52, 399), at(52, 400)].map((now) => pace.isDue(now))).toEqual([false, true]);
+  });
+
+  test("after more bytes when the entry interval is larger, and never when the interval is infinite", () => {
+    expect(new SnapshotPace(1_000_000, at(0)).isDue(at(99_999, 600))).toBe(false);
+    expect(new SnapshotPace(Number.POSITIVE_INFINITY, at(0)).isDue(at(10 ** 9, 10 ** 9))).toBe(false);
+  });
+
+  test("after proportionally more entries if the latest is larger than 64 MiB", () => {
+    const pace = new SnapshotPace(100_000, at(0, 192));
+    expect([at(299_999, 100), at(300_000, 100)].map((now) => pace.isDue(now))).toEqual([false, true]);
+  });
+
+  test("after a tenth of the entries, but at least 10,000, once the log is twice as large as the latest", () => {
+    const pace = new SnapshotPace(200_000, at(0, 2));
+    expect([at(19_999, 4), at(20_000, 3), at(20_000, 4)].map((now) => pace.isDue(now))).toEqual([false, false, true]);
+    expect(new SnapshotPace(20_000, at(0, 2)).isDue(at(9_999, 4))).toBe(false);
+  });
+
+  test("only after four times as many bytes while the latest one is being sent", () => {
+    const pace = new SnapshotPace(1_000, at(0));
+    pace.sent(at(9_500, 250));
+    expect([at(10_000, 255), at(10_000, 256)].map((now) => pace.isDue(now))).toEqual([false, true]);
+    expect(pace.isDue(at(10_500, 250))).toBe(true);
+  });
+
+  test("sooner after a failed attempt, but not at once", () => {
+    const pace = new SnapshotPace(1_000, at(0));
+    pace.missed(at(1_000, 8));
+    expect([at(1_124, 15), at(1_125, 8), at(1_001, 16)].map((now) => pace.isDue(now))).toEqual([false, true, true]);
+    pace.taken(at(1_125, 16), 5);
+    expect([pace.isDue(at(1_300, 30)), pace.hasMissed]).toEqual([false, false]);
+  });
+});
