@@ -34,16 +34,6 @@ export {
 } from "./lib/client/connect.ts";
 export type { MembersClient } from "./lib/client/members-client.ts";
 export type { CommandClient, Outcome } from "./lib/client/session-client.ts";
-export type { PositionHooks } from "./lib/compat/election-driver.ts";
-export type { GraftReport, Guard } from "./lib/compat/election-report.ts";
-export type {
-  GraftNode,
-  GraftNodeEvents,
-  GraftNodeOptions,
-  LeaderChange,
-  NatsSource,
-  StateChange,
-} from "./lib/compat/graft-node.ts";
 export { type ConnectOptions, connect } from "./lib/coordination/connect.ts";
 export type { Election, ElectionLeader, ElectionOptions } from "./lib/coordination/election.ts";
 export type { ClientCloseOptions, Graft } from "./lib/coordination/graft.ts";
@@ -77,6 +67,16 @@ export type { Expectation } from "./lib/kv/format.ts";
 export { checkDeterminism, type DeterminismReport, type LoggedCommand } from "./lib/machine/check-determinism.ts";
 export type { MachineClient, QueryOptions } from "./lib/machine/client.ts";
 export { defineMachine, type InputSchema, type MachineDefinition } from "./lib/machine/definition.ts";
+export type { PositionHooks } from "./lib/node/compat/election-driver.ts";
+export type { GraftReport, Guard } from "./lib/node/compat/election-report.ts";
+export type {
+  GraftNode,
+  GraftNodeEvents,
+  GraftNodeOptions,
+  LeaderChange,
+  NatsSource,
+  StateChange,
+} from "./lib/node/compat/graft-node.ts";
 export type { Nats2Connection as NatsConnection } from "./lib/node/environment.ts";
 export type { Lead, LeadOptions, RunOptions } from "./lib/node/lease-guard.ts";
 export type { RaftNodeOptions, RecordOptions } from "./lib/node/options.ts";

@@ -8,8 +8,8 @@ import { fdatasync, openSync, write, writeSync } from "node:fs";
 import { join } from "node:path";
 import { parentPort, workerData } from "node:worker_threads";
 import { connectNats } from "../../src/lib/nats/connection.ts";
+import { ResponseBatch } from "../../src/lib/node/server/response-batch.ts";
 import type { LinkFrame, NatsLink } from "../../src/lib/raft/ports/nats-link.ts";
-import { ResponseBatch } from "../../src/lib/server/response-batch.ts";
 import { batchFrom, encodeBatch } from "../../src/lib/wire/client-batches.ts";
 import { createClientCodec } from "../../src/lib/wire/client-codec.ts";
 

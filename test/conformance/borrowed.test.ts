@@ -10,7 +10,7 @@ import { encodeCommand } from "../../src/lib/kv/format.ts";
 import { adoptNats } from "../../src/lib/nats/connection.ts";
 import { startNode } from "../../src/lib/node/start-node.ts";
 import type { LinkFrame, LinkWatcher } from "../../src/lib/raft/ports/nats-link.ts";
-import { WeakLine } from "../lib/transport/weak-line.ts";
+import { WeakLine } from "../lib/node/transport/weak-line.ts";
 import { QUICK, testFolder } from "../support/live-cluster.ts";
 import { natsServerMissing, skipNote } from "./servers.ts";
 

@@ -18,7 +18,7 @@ import { scratchFolder } from "../lib/storage/scratch.ts";
 import { QUICK } from "../support/live-cluster.ts";
 
 // `startNode` imports these modules on first need, and Node.js reads modules through the pool.
-await Promise.all([import("../../src/lib/node/same-thread.ts"), import("../../src/lib/compat/graft-node.ts")]);
+await Promise.all([import("../../src/lib/node/same-thread.ts"), import("../../src/lib/node/compat/graft-node.ts")]);
 
 const LOST = { code: "DATA_FOLDER_LOST" };
 const PATIENTLY = { timeout: 20_000 };

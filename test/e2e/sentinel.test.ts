@@ -16,8 +16,8 @@ import { type WatchOptions, watchCluster } from "../../src/lab/checkers/sentinel
 import { type ClusterOptions, startCluster } from "../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
 import { connectKv } from "../../src/lib/client/connect.ts";
-import { encodeElection } from "../../src/lib/compat/election-codec.ts";
 import { fromAll } from "../../src/lib/nats/subjects.ts";
+import { encodeElection } from "../../src/lib/node/compat/election-codec.ts";
 import { BLOCK_ENTRIES } from "../../src/lib/raft/ports/applied.ts";
 import { createCodec } from "../../src/lib/wire/codec.ts";
 import { runSentinelCommand } from "../cli/commands.ts";

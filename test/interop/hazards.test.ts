@@ -11,8 +11,8 @@ import { join } from "node:path";
 import { connect, type NatsConnection } from "nats";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { findNatsServer, type NatsServer, startNatsServer } from "../../src/lab/broker/nats-server.ts";
-import { decodeElection, encodeElection } from "../../src/lib/compat/election-codec.ts";
-import type { ElectionMessage } from "../../src/lib/compat/ports.ts";
+import { decodeElection, encodeElection } from "../../src/lib/node/compat/election-codec.ts";
+import type { ElectionMessage } from "../../src/lib/node/compat/ports.ts";
 import { Observer } from "./observer.ts";
 import { buildGoNode, findGo, type NodePlace, type NodeProcess, startGo, startOurs } from "./processes.ts";
 

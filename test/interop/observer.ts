@@ -2,8 +2,8 @@
  * Hears all that a cluster says, and checks it. Invariant: what is checked was said on the wire; no node is asked.
  */
 import { connect, type NatsConnection } from "nats";
-import { decodeElection } from "../../src/lib/compat/election-codec.ts";
-import type { ElectionMessage } from "../../src/lib/compat/ports.ts";
+import { decodeElection } from "../../src/lib/node/compat/election-codec.ts";
+import type { ElectionMessage } from "../../src/lib/node/compat/ports.ts";
 
 interface Grant {
   readonly candidate: string;

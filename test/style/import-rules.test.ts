@@ -112,7 +112,7 @@ describe("the checks", () => {
     ["src/lib/raft/ports/x.ts", 'export * from "../wire/codec.ts";', "ports import only"],
     ["src/lib/raft/driver/x.ts", 'import {\n  x,\n} from "../wire/codec.ts";', "the driver imports only"],
     ["src/lib/client/x.ts", 'import "../storage/wal.ts";', "a client loads nothing"],
-    ["src/lib/server/x.ts", 'import "../driver/driver.ts";', "assemble"],
+    ["src/lib/node/server/x.ts", 'import "../driver/driver.ts";', "assemble"],
     ["src/cli/x.ts", 'import { connect } from "nats";', "nats belongs elsewhere"],
     ["src/cli/x.ts", 'import x from "left-pad";', "left-pad belongs elsewhere"],
   ])("refuse in %s: %s", (path, text, problem) => {

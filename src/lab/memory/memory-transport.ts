@@ -12,6 +12,7 @@
 
 import { noLog, type TransportLog } from "../../lib/nats/log.ts";
 import { type Addresses, parseSubject } from "../../lib/nats/subjects.ts";
+import { Endpoint, newEndpointStats } from "../../lib/node/transport/endpoint.ts";
 import type { Message } from "../../lib/raft/core/message.ts";
 import type { Clock } from "../../lib/raft/ports/clock.ts";
 import type { Codec } from "../../lib/raft/ports/codec.ts";
@@ -21,7 +22,6 @@ import type {
   TransportHandlers,
   TransportIdentity,
 } from "../../lib/raft/ports/transport.ts";
-import { Endpoint, newEndpointStats } from "../../lib/transport/endpoint.ts";
 
 export interface InFlight {
   /** Numbers the frames of the whole network. */

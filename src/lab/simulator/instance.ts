@@ -3,7 +3,7 @@
  * instance has its own host, clock, lease and connection. Only the disk outlives the instance.
  */
 
-import type { FormationDriver } from "../../lib/bootstrap/formation-driver.ts";
+import type { FormationDriver } from "../../lib/node/bootstrap/formation-driver.ts";
 import type { NodeEnvironment, NodeSizes } from "../../lib/node/environment.ts";
 import type { OpenNode } from "../../lib/node/open-node.ts";
 import type { Message } from "../../lib/raft/core/message.ts";

@@ -25,14 +25,13 @@ import type { EventBus } from "../raft/ports/event-bus.ts";
 import type { MembersHost } from "../raft/ports/members.ts";
 import type { Formation } from "../raft/ports/storage.ts";
 import { ALL_HINTS } from "../raft/ports/transport.ts";
-import { createNatsClientListener } from "../server/client-listener.ts";
-import { StoreCoordinator } from "../server/coordinator/coordinator.ts";
-import { MembersListener } from "../server/members-listener.ts";
-import { LinkTransport } from "../transport/link-transport.ts";
 import type { NodeEnvironment, NodeOptions, NodeSizes } from "./environment.ts";
 import type { NodeInspector } from "./inspector.ts";
-
 import { type NodeResources, warningsOf } from "./resources.ts";
+import { createNatsClientListener } from "./server/client-listener.ts";
+import { StoreCoordinator } from "./server/coordinator/coordinator.ts";
+import { MembersListener } from "./server/members-listener.ts";
+import { LinkTransport } from "./transport/link-transport.ts";
 
 /**
  * Space for a frame's envelope, and for the joint configuration of the largest cluster, which travels with a snapshot

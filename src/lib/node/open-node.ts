@@ -5,10 +5,6 @@
  */
 
 import { BackupSource } from "../backup/backup-source.ts";
-import { AbortableFormation } from "../bootstrap/abortable-formation.ts";
-import { type FormationDeps, type FormationDriver, refuseSecondCluster } from "../bootstrap/formation-driver.ts";
-import { createFormationTransport } from "../bootstrap/formation-transport.ts";
-import { type SuccessionDeps, SuccessionGuard } from "../bootstrap/succession-guard.ts";
 import type { Tracing } from "../diagnostics/trace/tracing.ts";
 import { GraftError, invalidOption } from "../errors.ts";
 import type { TransportLog } from "../nats/log.ts";
@@ -33,6 +29,10 @@ import type { Formation, Identity, Storage } from "../raft/ports/storage.ts";
 import { type FormationFile, openFormationFile } from "../storage/formation-file.ts";
 import type { KeySource } from "../wire/signature.ts";
 import { assembleDriver, type NodeParts } from "./assemble-driver.ts";
+import { AbortableFormation } from "./bootstrap/abortable-formation.ts";
+import { type FormationDeps, type FormationDriver, refuseSecondCluster } from "./bootstrap/formation-driver.ts";
+import { createFormationTransport } from "./bootstrap/formation-transport.ts";
+import { type SuccessionDeps, SuccessionGuard } from "./bootstrap/succession-guard.ts";
 import { type NodeEnvironment, type NodeOptions, realEnvironment } from "./environment.ts";
 import { NodeInspector } from "./inspector.ts";
 import { type NodeResources, openResources, warningsOf } from "./resources.ts";

@@ -9,7 +9,6 @@
 import { resolve } from "node:path";
 import { type ClientConnection, commandsOver } from "../client/connect.ts";
 import type { Outcome, ProposalClient } from "../client/session-client.ts";
-import type { GraftNodeEvents } from "../compat/graft-node.ts";
 import { secureRandom } from "../coordination/connect.ts";
 import { Graft, LEASE_TTL_MS } from "../coordination/graft.ts";
 import type { Why } from "../diagnostics/leader-change/explain.ts";
@@ -34,6 +33,7 @@ import type { NatsAccess } from "../raft/ports/nats.ts";
 import type { Formation } from "../raft/ports/storage.ts";
 import { checkedBytes, proposalOf } from "../wire/client-codec.ts";
 import { checkFunction, signalOf } from "./arguments.ts";
+import type { GraftNodeEvents } from "./compat/graft-node.ts";
 import type { NatsConnection } from "./environment.ts";
 import type { LeadOptions, RunOptions, Work } from "./lease-guard.ts";
 

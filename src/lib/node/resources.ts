@@ -14,10 +14,10 @@ import type { Storage } from "../raft/ports/storage.ts";
 import { openStorage } from "../storage/open-storage.ts";
 import type { LogState } from "../storage/record.ts";
 import { Store } from "../store/store.ts";
-import { openClusterKeys } from "../transport/cluster-keys.ts";
-import { hasDuplicate } from "../transport/duplicate-check.ts";
 import { type KeySource, noKeys } from "../wire/signature.ts";
 import type { NodeEnvironment, NodeOptions } from "./environment.ts";
+import { openClusterKeys } from "./transport/cluster-keys.ts";
+import { hasDuplicate } from "./transport/duplicate-check.ts";
 
 export interface NodeResources {
   readonly storage: Storage;

@@ -5,9 +5,6 @@
  * `close` may be called at any moment. A resource that finishes opening after that is closed at once.
  */
 import { setTimeout as sleep } from "node:timers/promises";
-import type { FormationDriver } from "../bootstrap/formation-driver.ts";
-import { isRestored } from "../bootstrap/lineage.ts";
-import type { SuccessionGuard } from "../bootstrap/succession-guard.ts";
 import type { TransferBy } from "../diagnostics/leader-change/observation.ts";
 import { GraftError } from "../errors.ts";
 import type { MachineDefinition } from "../machine/definition.ts";
@@ -20,6 +17,9 @@ import type { ClientRequest, ClientResponse } from "../raft/ports/client-listene
 import type { FormationRequest, FormationWait } from "../raft/ports/formation.ts";
 import type { Logger } from "../raft/ports/log.ts";
 import type { Formation } from "../raft/ports/storage.ts";
+import type { FormationDriver } from "./bootstrap/formation-driver.ts";
+import { isRestored } from "./bootstrap/lineage.ts";
+import type { SuccessionGuard } from "./bootstrap/succession-guard.ts";
 import type { NodeEnvironment, NodeObserver, NodeOptions } from "./environment.ts";
 import type { LeaseCell } from "./lease-cell.ts";
 import { type OpenNode, openNode } from "./open-node.ts";

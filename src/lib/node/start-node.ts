@@ -2,9 +2,10 @@
  * The public `startNode`. It only selects the protocol. Each protocol has an overload, so the result type follows from
  * the options.
  */
-import type { GraftNode, GraftNodeEvents, GraftNodeOptions } from "../compat/graft-node.ts";
+
 import { invalidOption, isRecord } from "../errors.ts";
 import type { Listener } from "../platform/listeners.ts";
+import type { GraftNode, GraftNodeEvents, GraftNodeOptions } from "./compat/graft-node.ts";
 import type { RaftNodeOptions } from "./options.ts";
 import type { RaftNode } from "./raft-node.ts";
 import { startRaftNode } from "./start-raft-node.ts";
@@ -59,6 +60,6 @@ export async function startNode(
   const thread: string = options.thread ?? "same";
   if (thread !== "same") throw invalidOption("thread", thread, "same");
   // This module loads storage, which a process that is only a client does not need.
-  const { startGraftNode } = await import("../compat/graft-node.ts");
+  const { startGraftNode } = await import("./compat/graft-node.ts");
   return startGraftNode(options);
 }

@@ -6,8 +6,8 @@ import {
 } from "../../../src/lab/memory/memory-transport.ts";
 import type { Codec, Frame } from "../../../src/lib/raft/ports/codec.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
-import { heartbeat, identityOf, Recorder } from "../../lib/transport/node.ts";
-import { VirtualClock } from "../../lib/transport/virtual-clock.ts";
+import { heartbeat, identityOf, Recorder } from "../../lib/node/transport/node.ts";
+import { VirtualClock } from "../../lib/node/transport/virtual-clock.ts";
 
 interface Peer {
   readonly transport: MemoryTransport;

@@ -6,8 +6,8 @@ import { connectMembers } from "../../../src/lib/client/connect.ts";
 import { MembersClient } from "../../../src/lib/client/members-client.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
 import { connectNats, type NatsLink } from "../../../src/lib/nats/connection.ts";
+import { MembersListener } from "../../../src/lib/node/server/members-listener.ts";
 import type { MembersHost, MembersReport } from "../../../src/lib/raft/ports/members.ts";
-import { MembersListener } from "../../../src/lib/server/members-listener.ts";
 import { FakeListener } from "../raft/driver/fake-listener.ts";
 
 const cleanups: (() => Promise<void>)[] = [];

@@ -5,8 +5,8 @@ import { describe, expect, test } from "vitest";
 import { readSecretFile } from "../../../src/lib/input/secret-file.ts";
 import { connectNats } from "../../../src/lib/nats/connection.ts";
 import { noLog } from "../../../src/lib/nats/log.ts";
+import { openClusterKeys } from "../../../src/lib/node/transport/cluster-keys.ts";
 import { realClock } from "../../../src/lib/platform/real-clock.ts";
-import { openClusterKeys } from "../../../src/lib/transport/cluster-keys.ts";
 import { testFolder } from "../../support/live-cluster.ts";
 
 const connectWith = (options: object) => connectNats({ servers: "127.0.0.1:1", name: "", ...options });

@@ -11,8 +11,8 @@ import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { readTextFile, TEXT_FILE_BYTES_MAX } from "../../../src/lib/input/text-file.ts";
 import { connectNats } from "../../../src/lib/nats/connection.ts";
 import { readSecrets } from "../../../src/lib/nats/credentials.ts";
+import { openClusterKeys } from "../../../src/lib/node/transport/cluster-keys.ts";
 import { realClock } from "../../../src/lib/platform/real-clock.ts";
-import { openClusterKeys } from "../../../src/lib/transport/cluster-keys.ts";
 import { newNkeyUser } from "../../conformance/accounts.ts";
 import { Authority, opensslMissing } from "../../conformance/certificates.ts";
 

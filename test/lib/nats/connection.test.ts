@@ -9,12 +9,12 @@ import { createAppliedPublisher } from "../../../src/lib/diagnostics/metrics/app
 import { isGraftError } from "../../../src/lib/errors.ts";
 import { adoptNats, connectNats, type NatsLink, type NatsOptions } from "../../../src/lib/nats/connection.ts";
 import { noLog } from "../../../src/lib/nats/log.ts";
+import { LinkTransport, type LinkTransportOptions } from "../../../src/lib/node/transport/link-transport.ts";
 import { realClock } from "../../../src/lib/platform/real-clock.ts";
 import type { TransportIdentity } from "../../../src/lib/raft/ports/transport.ts";
-import { LinkTransport, type LinkTransportOptions } from "../../../src/lib/transport/link-transport.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
-import { heartbeat, identityOf, Recorder } from "../transport/node.ts";
-import { WeakLine } from "../transport/weak-line.ts";
+import { heartbeat, identityOf, Recorder } from "../node/transport/node.ts";
+import { WeakLine } from "../node/transport/weak-line.ts";
 
 const codec = createCodec();
 const cleanups: (() => Promise<void>)[] = [];

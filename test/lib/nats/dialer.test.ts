@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { LoginRefused } from "../../../src/lib/nats/diagnosis.ts";
 import { Dialer } from "../../../src/lib/nats/dialer.ts";
-import { VirtualClock } from "../transport/virtual-clock.ts";
+import { VirtualClock } from "../node/transport/virtual-clock.ts";
 
 /** A number is the time in ms that the login takes. */
 type Behaviour = number | "silent" | "down" | "refuses" | "lame";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { LivenessMonitor } from "../../../src/lib/nats/liveness.ts";
-import { VirtualClock } from "../transport/virtual-clock.ts";
+import { VirtualClock } from "../node/transport/virtual-clock.ts";
 
 const KIB = 1024;
 

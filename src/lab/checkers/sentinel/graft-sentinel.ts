@@ -6,7 +6,7 @@
  * leaders in one term, and the sentinel then reports that.
  */
 
-import type { ElectionMessage } from "../../../lib/compat/ports.ts";
+import type { ElectionMessage } from "../../../lib/node/compat/ports.ts";
 import type { NodeId, Term } from "../../../lib/raft/core/types.ts";
 import { type OnViolation, ViolationLog } from "./invariants.ts";
 import type { SentinelStats } from "./sentinel.ts";

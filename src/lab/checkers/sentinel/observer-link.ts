@@ -6,19 +6,19 @@
  * are missed, and the disconnections are counted too.
  */
 
-import { decodeElection } from "../../../lib/compat/election-codec.ts";
-import { heartbeats, voteRequests } from "../../../lib/compat/election-subjects.ts";
-import type { ElectionMessage } from "../../../lib/compat/ports.ts";
 import { connectNats } from "../../../lib/nats/connection.ts";
 import { natsRefused, natsUnreachable } from "../../../lib/nats/errors.ts";
 import { noLog } from "../../../lib/nats/log.ts";
 import type { NatsOptions } from "../../../lib/nats/options.ts";
 import { appliedSender, parseSubject, subscriptionToAllFrom } from "../../../lib/nats/subjects.ts";
+import { decodeElection } from "../../../lib/node/compat/election-codec.ts";
+import { heartbeats, voteRequests } from "../../../lib/node/compat/election-subjects.ts";
+import type { ElectionMessage } from "../../../lib/node/compat/ports.ts";
+import { openClusterKeys } from "../../../lib/node/transport/cluster-keys.ts";
 import { realClock } from "../../../lib/platform/real-clock.ts";
 import type { AppliedMessage } from "../../../lib/raft/ports/applied.ts";
 import type { Codec, Frame } from "../../../lib/raft/ports/codec.ts";
 import type { LinkFrame, NatsLink } from "../../../lib/raft/ports/nats-link.ts";
-import { openClusterKeys } from "../../../lib/transport/cluster-keys.ts";
 import { decodeAppliedMessage } from "../../../lib/wire/applied-message.ts";
 import { createCodec } from "../../../lib/wire/codec.ts";
 import { type KeySource, noKeys } from "../../../lib/wire/signature.ts";

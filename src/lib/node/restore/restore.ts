@@ -10,7 +10,6 @@ import {
   withProgress,
 } from "../../backup/arguments.ts";
 import { type BackupReader, openBackup } from "../../backup/backup-reader.ts";
-import { hasNeverRun } from "../../bootstrap/lineage.ts";
 import { GraftError, isRecord } from "../../errors.ts";
 import type { InputSource } from "../../input/input.ts";
 import { checkOptionNames } from "../../input/unknown-options.ts";
@@ -20,6 +19,7 @@ import { readFolder } from "../../storage/read-folder.ts";
 import { finishedName, refuseUnfinished, UNFINISHED_RESTORE } from "../../storage/restore-marker.ts";
 import { onDisk } from "../../storage/storage-errors.ts";
 import { isName } from "../../wire/names.ts";
+import { hasNeverRun } from "../bootstrap/lineage.ts";
 import { must } from "../option-checks.ts";
 import {
   checkMaxTtl,

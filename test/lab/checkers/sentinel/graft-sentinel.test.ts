@@ -1,8 +1,8 @@
 /** The sentinel of protocol graft, tested with constructed messages in the codec's encoding. */
 import { describe, expect, test } from "vitest";
 import { GraftSentinel } from "../../../../src/lab/checkers/sentinel/graft-sentinel.ts";
-import { decodeElection, encodeElection } from "../../../../src/lib/compat/election-codec.ts";
-import type { ElectionMessage } from "../../../../src/lib/compat/ports.ts";
+import { decodeElection, encodeElection } from "../../../../src/lib/node/compat/election-codec.ts";
+import type { ElectionMessage } from "../../../../src/lib/node/compat/ports.ts";
 
 const heartbeat = (leader: string, term: number): ElectionMessage => ({ type: "heartbeat", term, leader });
 const vote = (voter: string | null, candidate: string, term: number): ElectionMessage => ({

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { MeteredListener } from "../../../../src/lib/diagnostics/metrics/metered-listener.ts";
 import type { ClientRequest, ClientResponse, Respond } from "../../../../src/lib/raft/ports/client-listener.ts";
-import { VirtualClock } from "../../transport/virtual-clock.ts";
+import { VirtualClock } from "../../node/transport/virtual-clock.ts";
 
 const READ: ClientRequest = { type: "read", consistency: "stale", query: new Uint8Array() };
 const OK: ClientResponse = { type: "ok", index: 1, result: new Uint8Array() };

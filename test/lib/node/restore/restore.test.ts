@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../../src/lab/memory/memory-file-system.ts";
-import { supersedes } from "../../../../src/lib/bootstrap/lineage.ts";
+import { supersedes } from "../../../../src/lib/node/bootstrap/lineage.ts";
 import { type RestoreOptions, restoreBackup } from "../../../../src/lib/node/restore/restore.ts";
 import { loadMachine, machineUrl } from "../../../../src/lib/node/state-machine-module.ts";
 import { encodeEnvelope } from "../../../../src/lib/raft/driver/apply/envelope.ts";

@@ -1,7 +1,7 @@
 /** What a node on a new folder tells its operator about the cluster that it finds. */
 import { expect, test, vi } from "vitest";
 import { failureMessage } from "../../../../src/i18n/error-message.ts";
-import { FormationDriver } from "../../../../src/lib/bootstrap/formation-driver.ts";
+import { FormationDriver } from "../../../../src/lib/node/bootstrap/formation-driver.ts";
 import type { FormationAim, FormedBody } from "../../../../src/lib/raft/ports/formation.ts";
 
 const pods = (from: number, to: number) =>

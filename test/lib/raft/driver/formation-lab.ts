@@ -9,7 +9,7 @@ import {
   formationWakesAtMs,
   initialFormation,
   stepFormation,
-} from "../../../../src/lib/bootstrap/formation.ts";
+} from "../../../../src/lib/node/bootstrap/formation.ts";
 import type { Configuration, Member } from "../../../../src/lib/raft/core/types.ts";
 import type { FormationAim, FormationMessage, FormationWait } from "../../../../src/lib/raft/ports/formation.ts";
 import type { Formation } from "../../../../src/lib/raft/ports/storage.ts";

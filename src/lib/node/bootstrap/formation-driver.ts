@@ -1,0 +1,279 @@
+/**
+ * Runs the formation protocol of `formation.ts`: it delivers messages and timer events, and performs the sends and
+ * writes.
+ *
+ * The protocol receives `saved` only after a write is durable, so no message depends on unsynced state. A member keeps
+ * answering for as long as it runs, because another node may still be in doubt about the formation.
+ */
+
+import { GraftError } from "../../errors.ts";
+import type { Member } from "../../raft/core/types.ts";
+import { supervised } from "../../raft/driver/driver-errors.ts";
+import type { Clock, Timer } from "../../raft/ports/clock.ts";
+import type { DepartureHost } from "../../raft/ports/departure-host.ts";
+import type {
+  FormationMessage,
+  FormationRequest,
+  FormationStore,
+  FormationTransport,
+  FormationWait,
+  FormedBody,
+} from "../../raft/ports/formation.ts";
+import type { Logger } from "../../raft/ports/log.ts";
+import type { Formation } from "../../raft/ports/storage.ts";
+import { Departures } from "./departures.ts";
+import {
+  type CommittedMembership,
+  type FormationEffect,
+  type FormationEvent,
+  type FormationState,
+  formationWakesAtMs,
+  initialFormation,
+  statusMessageOf,
+  stepFormation,
+} from "./formation.ts";
+import { ANNOUNCE_PERIOD_MS, latestClusterOf, memberIdsOf, VOTERS_RECOMMENDED_MAX } from "./formation-peers.ts";
+
+/** The running Raft node, as the formation protocol sees it. */
+export interface Participant {
+  /** The latest committed configuration and the index of its log entry. */
+  readonly membership: CommittedMembership;
+  /** Handles a request to join. The node repeats its request until it is a member, so no answer is needed. */
+  admit(member: Member, featureLevel: number): void;
+  /** If absent, members cannot leave by themselves. */
+  readonly departureHost?: DepartureHost;
+}
+
+export interface FormationDeps extends FormationRequest {
+  readonly clusterName: string;
+  readonly self: Member;
+  /** The stored formation, or null if the data folder is new. */
+  readonly formation: Formation | null;
+  readonly store: FormationStore;
+  readonly transport: FormationTransport;
+  readonly clock: Clock;
+  /** Receives the warning about a join that makes too many voters. */
+  readonly log?: Logger;
+  /** Returns 16 random bytes in hex. */
+  readonly makeId: () => string;
+  /** Returns the Raft node, or null if it does not run yet. */
+  readonly participant: () => Participant | null;
+  /** Called when the reason for waiting changes. */
+  readonly onWait: (on: FormationWait) => void;
+  /** Called when the members have removed this node from its cluster. */
+  readonly onRemoved: () => void;
+}
+
+export class FormationDriver {
+  readonly #deps: FormationDeps;
+  readonly #state: FormationState;
+  readonly #departures: Departures;
+  #timer: Timer | null = null;
+  #isClosed = false;
+  #hasWarnedOfVoters = false;
+  #settle: { resolve(formation: Formation): void; reject(error: unknown): void } | null = null;
+
+  constructor(deps: FormationDeps) {
+    this.#deps = deps;
+    const { self, size, leaseMs, aim, formation, store } = deps;
+    const status = formation === null ? store.record : ({ type: "formed", formation } as const);
+    this.#state = initialFormation(self, { size: size ?? 0, leaseMs, aim }, status);
+    this.#departures = new Departures({
+      ...deps,
+      isSupervised: aim === "answer",
+      host: () => deps.participant()?.departureHost ?? null,
+      announce: (extra) => this.#announce(extra),
+    });
+  }
+
+  /** See `Departures.leave`. */
+  leave(timeoutMs: number): Promise<void> {
+    return this.#departures.leave(timeoutMs);
+  }
+
+  /**
+   * Resolves once this node belongs to a cluster and the formation is in its log.
+   * @throws GraftError CLUSTER_FULL, CLUSTER_SUPERVISED, DUPLICATE_ID, NATS_REFUSED, NATS_UNREACHABLE or
+   * STORAGE_FAILED; NODE_STOPPED if `close` is called first.
+   */
+  async run(): Promise<Formation> {
+    await this.#deps.transport.start(
+      (message) => this.#receive(message),
+      (error) => this.#onRefused(error),
+    );
+    if (this.#isClosed) throw this.#stopped();
+    const { formation } = this.#deps;
+    const formed = new Promise<Formation>((resolve, reject) => {
+      this.#settle = { resolve, reject };
+    });
+    this.#step({ type: "wake" });
+    if (formation !== null) this.#settle?.resolve(formation);
+    return formed;
+  }
+
+  close(): void {
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    this.#timer?.cancel();
+    this.#departures.close();
+    this.#deps.transport.close();
+    this.#settle?.reject(this.#stopped());
+  }
+
+  #stopped(): GraftError {
+    const { id: node } = this.#deps.self;
+    return new GraftError("NODE_STOPPED", `${node} was closed before it had joined a cluster`, { node });
+  }
+
+  #receive(message: FormationMessage): void {
+    this.#step({ type: "receive", message });
+    const { status } = this.#state;
+    const { body } = message;
+    if (this.#isClosed || status.type !== "formed" || body.type !== "formed") return;
+    if (body.clusterId === status.formation.clusterId) this.#departures.receive(message, body);
+  }
+
+  #announce(extra: Partial<FormedBody>): void {
+    // Step first, so that the message holds the latest committed members.
+    this.#step({ type: "wake" });
+    const message = statusMessageOf(this.#state);
+    if (!this.#isClosed && message.body.type === "formed")
+      this.#deps.transport.send({ ...message, body: { ...message.body, ...extra } });
+  }
+
+  #step(event: FormationEvent): void {
+    if (this.#isClosed) return;
+    const { clock, makeId, participant } = this.#deps;
+    const context = { nowMs: clock.nowMs(), freshId: makeId(), membership: participant()?.membership ?? null };
+    const effects = stepFormation(this.#state, event, context);
+    for (const effect of effects) this.#perform(effect);
+    if (this.#isClosed) return;
+    this.#timer?.cancel();
+    const atMs = formationWakesAtMs(this.#state);
+    this.#timer = atMs === Number.POSITIVE_INFINITY ? null : clock.at(atMs, () => this.#step({ type: "wake" }));
+  }
+
+  #perform(effect: FormationEffect): void {
+    const { store, transport, participant, onWait, onRemoved, self } = this.#deps;
+    switch (effect.type) {
+      case "send":
+        return transport.send(effect.message);
+      case "save":
+        return this.#stepWhenSaved(store.save(effect.record));
+      case "form":
+        return this.#stepWhenSaved(store.form(effect.formation));
+      case "formed":
+        return this.#settle?.resolve(effect.formation);
+      case "admit":
+        return participant()?.admit(effect.member, effect.featureLevel);
+      case "waits":
+        this.#warnOfTooManyVoters(effect.on);
+        return onWait(effect.on);
+      case "removed":
+        if (this.#departures.confirm()) return this.close();
+        this.close();
+        return onRemoved();
+      case "full":
+        return this.#fail(this.#refusal(effect.members));
+      case "duplicateId":
+        return this.#fail(duplicateId(self.id));
+    }
+  }
+
+  /**
+   * Builds the error for a node that the cluster does not accept. A joining node is refused only by a supervised
+   * cluster.
+   */
+  #refusal(members: readonly Member[]): GraftError {
+    const { aim, clusterName, self } = this.#deps;
+    if (aim === "join") return supervised(clusterName);
+    const cluster = latestClusterOf(this.#state);
+    if (cluster?.isClosed === true) return clusterFull(clusterName, self.id, members, "supervised");
+    const wasMember = cluster !== undefined && memberIdsOf(cluster).has(self.id);
+    return clusterFull(clusterName, self.id, members, wasMember ? "dataLost" : "notMember");
+  }
+
+  #warnOfTooManyVoters(on: FormationWait): void {
+    if (on.type !== "admission" || on.tooManyVoters === undefined || this.#hasWarnedOfVoters) return;
+    this.#hasWarnedOfVoters = true;
+    this.#deps.log?.warn(
+      { voters: on.tooManyVoters, recommendedMax: VOTERS_RECOMMENDED_MAX },
+      "this join makes more than seven voters: a stopped node counts towards the majority until it is removed, so remove members before scaling down",
+    );
+  }
+
+  #stepWhenSaved(write: Promise<void>): void {
+    write.then(
+      () => this.#step({ type: "saved" }),
+      (error: unknown) => this.#fail(error),
+    );
+  }
+
+  /** A member only answers other nodes, so it can keep running when NATS refuses formation messages. */
+  #onRefused(error: Error): void {
+    if (this.#state.status.type !== "formed") this.#fail(error);
+  }
+
+  #fail(error: unknown): void {
+    this.#settle?.reject(error);
+    this.close();
+  }
+}
+
+/**
+ * Checks that no cluster with this name exists, by announcing a free node and waiting for a reply. It is meant for
+ * callers that form a cluster without this protocol, such as the supervisor.
+ * @throws GraftError CLUSTER_EXISTS, NATS_REFUSED or NATS_UNREACHABLE
+ */
+export async function refuseSecondCluster(
+  deps: Pick<FormationDeps, "clusterName" | "self" | "transport" | "clock" | "leaseMs"> & { readonly size: number },
+): Promise<void> {
+  const { clusterName, self, transport, clock, leaseMs, size } = deps;
+  let finish: (members: readonly Member[] | null) => void = () => undefined;
+  let fail: (error: Error) => void = () => undefined;
+  const answered = new Promise<readonly Member[] | null>((resolve, reject) => {
+    finish = resolve;
+    fail = reject;
+  });
+  answered.catch(() => undefined); // A refusal may arrive before the promise is awaited.
+  let timer: Timer | null = null;
+  try {
+    await transport.start(({ body }) => (body.type === "formed" ? finish(body.members) : undefined), fail);
+    timer = clock.at(clock.nowMs() + ANNOUNCE_PERIOD_MS, () => finish(null));
+    transport.send({ from: self, size, leaseMs, body: { type: "free" } });
+    const members = await answered;
+    if (members !== null) throw clusterExists(clusterName, namesOf(members));
+  } finally {
+    timer?.cancel();
+    transport.close();
+  }
+}
+
+const namesOf = (members: readonly Member[]): string => members.map(({ id }) => id).join(", ");
+
+export function clusterExists(cluster: string, names: string): GraftError {
+  const message = `a cluster named ${cluster} already runs on these servers (${names}): give this one another name`;
+  return new GraftError("CLUSTER_EXISTS", message, { cluster, members: names });
+}
+
+function clusterFull(
+  cluster: string,
+  node: string,
+  members: readonly Member[],
+  reason: "dataLost" | "notMember" | "supervised",
+): GraftError {
+  const names = namesOf(members);
+  const messages = {
+    dataLost:
+      `${node} is a member of the cluster ${cluster} (${names}), but its data is gone: its data folder is empty. ` +
+      "If the data still exists, start the node on that folder. Otherwise start it with `join: true` while a majority of the members runs",
+    notMember: `${node} is not a member of the cluster ${cluster} (${names}): start it with \`join: true\` to add it`,
+    supervised: `one program runs all nodes of the cluster ${cluster} (${names}): add ${node} there, or use another cluster name`,
+  };
+  return new GraftError("CLUSTER_FULL", messages[reason], { cluster, node, members: names, reason });
+}
+
+function duplicateId(node: string): GraftError {
+  const message = `another process runs as ${node}, on another data folder: give each node its own \`id\` (the default is the name of its data folder)`;
+  return new GraftError("DUPLICATE_ID", message, { node, reason: "newFolder" });
+}

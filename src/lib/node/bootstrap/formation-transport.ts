@@ -1,0 +1,102 @@
+/**
+ * Carries formation messages over NATS, before the nodes have become a cluster.
+ *
+ * Nothing is sent or queued while the connection is down, because every node repeats its status. A message whose
+ * subject names another node than its sender is dropped, so that NATS permissions can stop one node from accepting a
+ * proposal in another's name.
+ */
+
+import type { GraftError } from "../../errors.ts";
+import { natsRefused, natsUnreachable } from "../../nats/errors.ts";
+import { type OnceLog, onceLog, type TransportLog } from "../../nats/log.ts";
+import { formationSender, formationSubject, subscriptionToFormation } from "../../nats/subjects.ts";
+import { within } from "../../platform/deadline.ts";
+import type { NodeId } from "../../raft/core/types.ts";
+import type { Clock } from "../../raft/ports/clock.ts";
+import type { FormationMessage, FormationTransport } from "../../raft/ports/formation.ts";
+import type { LinkFrame, LinkSubscription, NatsLink } from "../../raft/ports/nats-link.ts";
+import { createFormationCodec, type FormationCodec } from "../../wire/formation-codec.ts";
+import type { KeySource } from "../../wire/signature.ts";
+
+export interface FormationTransportOptions {
+  /** The transport does not close the link. */
+  readonly link: NatsLink;
+  readonly keys: KeySource;
+  readonly clusterName: string;
+  readonly nodeId: NodeId;
+  readonly clock: Clock;
+  readonly log: TransportLog;
+  /** How long to wait for the server to confirm the subscription. The default is 2500 ms. */
+  readonly timeoutMs?: number;
+}
+
+const START_TIMEOUT_MS = 2500;
+
+export const createFormationTransport = (options: FormationTransportOptions): FormationTransport =>
+  new LinkFormationTransport(options);
+
+class LinkFormationTransport implements FormationTransport {
+  readonly #options: FormationTransportOptions;
+  readonly #codec: FormationCodec;
+  readonly #logOnce: OnceLog;
+  #subscription: LinkSubscription | null = null;
+  #isClosed = false;
+  #refused: GraftError | null = null;
+
+  constructor(options: FormationTransportOptions) {
+    this.#options = options;
+    this.#codec = createFormationCodec(options.clusterName, options.keys);
+    this.#logOnce = onceLog(options.log);
+  }
+
+  async start(onMessage: (message: FormationMessage) => void, onRefused: (error: Error) => void): Promise<void> {
+    if (this.#isClosed) return;
+    const { link, clusterName, nodeId, timeoutMs = START_TIMEOUT_MS } = this.#options;
+    link.watch({
+      onEnded: (error) => {
+        if (!this.#isClosed) onRefused(error);
+      },
+      onPublicationRefused: (subject, reason) => {
+        if (!this.#isClosed && subject === formationSubject(clusterName, nodeId))
+          onRefused(natsRefused(link.servers, "a publication", reason));
+      },
+    });
+    this.#subscription = link.subscribe(
+      subscriptionToFormation(clusterName),
+      (frame) => this.#receive(frame, onMessage),
+      (reason) => {
+        if (this.#refused !== null) return; // The link retries, so refusals repeat.
+        this.#refused = natsRefused(link.servers, "a subscription", reason);
+        this.#options.log(this.#refused.message, this.#refused.values);
+      },
+    );
+    const flushing = link.flush().catch(() => "late" as const);
+    const flushed = await within(flushing, timeoutMs, this.#options.clock);
+    if (this.#refused !== null) throw this.#refused;
+    if (flushed === "late") throw natsUnreachable(link.servers);
+  }
+
+  send(message: FormationMessage): void {
+    if (this.#isClosed) return;
+    const { link, clusterName, nodeId } = this.#options;
+    if (link.isUp) link.publish(formationSubject(clusterName, nodeId), this.#codec.encode(message));
+  }
+
+  close(): void {
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    this.#subscription?.drain();
+  }
+
+  #receive({ subject, bytes }: LinkFrame, onMessage: (message: FormationMessage) => void): void {
+    if (this.#isClosed) return;
+    const decoded = this.#codec.decode(bytes);
+    if (!decoded.ok) return this.#logInvalid(subject, decoded.problem);
+    if (decoded.message.from.id !== formationSender(subject)) return this.#logInvalid(subject, "misaddressed");
+    onMessage(decoded.message);
+  }
+
+  #logInvalid(subject: string, problem: string): void {
+    this.#logOnce("dropped an invalid formation message", problem, { subject, problem });
+  }
+}

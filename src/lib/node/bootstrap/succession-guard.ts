@@ -1,0 +1,199 @@
+/**
+ * Keeps an old cluster and its restored successor from running together. Both serve the same subjects, so clients would write to
+ * either, and two old members that return are still a majority of the old cluster.
+ *
+ * Before a member starts, it asks on the formation subject who runs under its cluster's name. That subject is signed with the cluster
+ * key and open under every server configuration, and members of all versions answer there. The cluster ids tell which of two
+ * clusters replaces the other (`lineage.ts`).
+ *
+ * Invariants:
+ * - A successor does not start while a node of the old cluster answers, unless other members of the successor already run.
+ * - A successor that has never run tells nobody its id, so a restore under a name that is in use stops nothing.
+ * - An old member stops if it hears the successor while it starts, or while it has no leader.
+ * - A member that is past its start and has a leader only logs the conflict, because the other cluster may be a stray copy.
+ */
+
+import { GraftError } from "../../errors.ts";
+import { noLog } from "../../nats/log.ts";
+import { hasNoResponders } from "../../nats/no-responders.ts";
+import { formationSubject } from "../../nats/subjects.ts";
+import { within } from "../../platform/deadline.ts";
+import type { Member, NodeId, Term, Timing } from "../../raft/core/types.ts";
+import type { Clock, Timer } from "../../raft/ports/clock.ts";
+import type { FormationMessage, FormationTransport } from "../../raft/ports/formation.ts";
+import type { Logger } from "../../raft/ports/log.ts";
+import type { NatsLink } from "../../raft/ports/nats-link.ts";
+import { createFormationCodec } from "../../wire/formation-codec.ts";
+import type { KeySource } from "../../wire/signature.ts";
+import { clusterExists } from "./formation-driver.ts";
+import { ANNOUNCE_PERIOD_MS } from "./formation-peers.ts";
+import { createFormationTransport } from "./formation-transport.ts";
+import { hasNeverRun, isRestored, supersedes } from "./lineage.ts";
+
+/** A restored cluster asks this many times, and any other once, unless a member of its own answers sooner. */
+const RESTORED_QUESTIONS = 4;
+/** A member counts as starting for this long. The members of a successor announce themselves at least once in that time. */
+export const STARTING_MS = 5_000;
+/** A running member that has heard a successor gets this many election timeouts to find a leader. */
+const LEADERLESS_TIMEOUTS = 4;
+/** The proposer in a question. No folder has this incarnation, so a forming node takes the question as a reason to wait. */
+const RESTARTING = "restarting";
+/** The cluster id in the question of a successor that has never run. */
+const UNDISCLOSED = "undisclosed";
+
+export interface SuccessionDeps {
+  readonly clusterName: string;
+  readonly clusterId: string;
+  readonly self: Member;
+  /** The term that the node has stored. */
+  readonly term: Term;
+  readonly folder: string;
+  readonly timing: Timing;
+  readonly link: NatsLink;
+  readonly keys: KeySource;
+  readonly clock: Clock;
+  readonly log: Logger;
+  readonly hasLeader: () => boolean;
+  /** Called at most once, with CLUSTER_SUPERSEDED, OLD_CLUSTER_RUNNING or CLUSTER_EXISTS. The node must stop. */
+  readonly onConflict: (error: GraftError) => void;
+}
+
+export class SuccessionGuard {
+  readonly #deps: SuccessionDeps;
+  readonly #transport: FormationTransport;
+  readonly #isFirstStart: boolean;
+  /** The nodes of other clusters that forbid this node's start, with their cluster ids. */
+  readonly #rivals = new Map<NodeId, string>();
+  /** Ends the questions. It is null while the node is not asking. */
+  #stopAsking: (() => void) | null = null;
+  #startingUntilMs = Number.POSITIVE_INFINITY;
+  #leaderlessTimer: Timer | null = null;
+  #hasLogged = false;
+  #isClosed = false;
+
+  constructor(deps: SuccessionDeps) {
+    this.#deps = deps;
+    this.#isFirstStart = hasNeverRun(deps.clusterId, deps.term);
+    this.#transport = createFormationTransport({ ...deps, nodeId: deps.self.id, log: noLog });
+  }
+
+  /**
+   * Listens until `close`. If `asks` is set, it resolves only once the others have had time to answer. It never rejects, because the
+   * rest of the start reports a failure of NATS.
+   */
+  async start(asks: boolean): Promise<void> {
+    const isAlone = asks && (await this.#isAlone());
+    const isListening = await this.#transport
+      .start((message) => this.#receive(message), ignore)
+      .then(
+        () => true,
+        () => false,
+      );
+    if (isListening && asks && !isAlone) await this.#ask();
+    this.#startingUntilMs = this.#deps.clock.nowMs() + STARTING_MS;
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#stopAsking?.();
+    this.#leaderlessTimer?.cancel();
+    this.#transport.close();
+  }
+
+  get #question(): FormationMessage {
+    const { self, clusterId } = this.#deps;
+    const proposer = { id: self.id, incarnation: RESTARTING };
+    const body = { type: "bound", clusterId: this.#isFirstStart ? UNDISCLOSED : clusterId, proposer } as const;
+    return { from: self, size: 0, leaseMs: 0, body };
+  }
+
+  /** A node need not wait for answers if nobody listens. This must be checked before the node itself subscribes. */
+  async #isAlone(): Promise<boolean> {
+    const { link, keys, clock, clusterName, self } = this.#deps;
+    if (!link.isUp) return false;
+    const bytes = createFormationCodec(clusterName, keys).encode(this.#question);
+    const checking = hasNoResponders(link, formationSubject(clusterName, self.id), bytes).catch(() => false);
+    return (await within(checking, ANNOUNCE_PERIOD_MS, clock)) === true;
+  }
+
+  async #ask(): Promise<void> {
+    const { clock, clusterId } = this.#deps;
+    const stopped = new Promise<void>((resolve) => {
+      this.#stopAsking = resolve;
+    });
+    for (let left = isRestored(clusterId) ? RESTORED_QUESTIONS : 1; left > 0 && !this.#isClosed; left -= 1) {
+      this.#transport.send(this.#question);
+      if ((await within(stopped, ANNOUNCE_PERIOD_MS, clock)) !== "late") break;
+    }
+    this.#stopAsking = null;
+    if (this.#rivals.size > 0) this.#fail(this.#refusal());
+  }
+
+  #receive({ from, body }: FormationMessage): void {
+    const { clusterId: own } = this.#deps;
+    if (body.type === "bound" && body.proposer.incarnation === RESTARTING) {
+      // Both nodes are starting. The old one gives way, whichever of them asked first.
+      if (this.#stopAsking === null) return;
+      if (supersedes(body.clusterId, own)) this.#fail(this.#superseded(from.id));
+      else if (supersedes(own, body.clusterId) && !this.#isFirstStart) this.#transport.send(this.#question);
+    }
+    if (body.type !== "formed") return;
+    if (body.clusterId === own) this.#heardOwnCluster();
+    else if (supersedes(body.clusterId, own)) this.#heardSuccessor(from.id);
+    else if (this.#stopAsking !== null && (this.#isFirstStart || supersedes(own, body.clusterId)))
+      this.#rivals.set(from.id, body.clusterId);
+    else if (supersedes(own, body.clusterId))
+      this.#logOnce(from.id, "a node of the cluster that this one replaced is running: stop it, or writes may be lost");
+  }
+
+  /** The cluster already runs, so refusing this member would only weaken it. */
+  #heardOwnCluster(): void {
+    this.#rivals.clear();
+    this.#stopAsking?.();
+    this.#stopAsking = null;
+  }
+
+  #heardSuccessor(successor: NodeId): void {
+    const { clock, hasLeader, timing } = this.#deps;
+    if (clock.nowMs() < this.#startingUntilMs) return this.#fail(this.#superseded(successor));
+    this.#logOnce(
+      successor,
+      "a restored cluster runs under this cluster's name: stop one of the two, or writes may be lost",
+    );
+    if (hasLeader()) return;
+    this.#leaderlessTimer ??= clock.at(clock.nowMs() + LEADERLESS_TIMEOUTS * timing.electionTimeoutMaxMs, () => {
+      this.#leaderlessTimer = null;
+      if (!hasLeader()) this.#fail(this.#superseded(successor));
+    });
+  }
+
+  #logOnce(other: NodeId, message: string): void {
+    if (!this.#hasLogged) this.#deps.log.error({ other }, message);
+    this.#hasLogged = true;
+  }
+
+  #fail(error: GraftError): void {
+    if (this.#isClosed) return;
+    this.close();
+    this.#deps.onConflict(error);
+  }
+
+  #refusal(): GraftError {
+    const { clusterName: cluster, clusterId } = this.#deps;
+    const nodes = [...this.#rivals.keys()].sort().join(", ");
+    if (![...this.#rivals.values()].some((other) => supersedes(clusterId, other))) return clusterExists(cluster, nodes);
+    const advice = "stop those nodes or lock them out. If this is a copy for a test, restore it under another name";
+    const message = `the cluster ${cluster} that this one replaces is still running (${nodes}): ${advice}`;
+    return new GraftError("OLD_CLUSTER_RUNNING", message, { cluster, nodes });
+  }
+
+  #superseded(successor: NodeId): GraftError {
+    const { clusterName: cluster, folder } = this.#deps;
+    const { id: node } = this.#deps.self;
+    const advice = `to add ${node} to it, start it with \`join: true\` on an empty folder`;
+    const message = `a restore or a rescue has replaced the cluster ${cluster}, and ${successor} runs the new one: ${advice}`;
+    return new GraftError("CLUSTER_SUPERSEDED", message, { cluster, node, successor, folder });
+  }
+}
+
+const ignore = (): void => undefined;

@@ -1,0 +1,331 @@
+/**
+ * Receives client requests from NATS, and publishes the responses.
+ *
+ * While the listener is closed, it has no subscriptions, so NATS answers clients with a 503. A request that the server
+ * sent before it processed the unsubscribe still arrives. That request gets NOT_LEADER so that its client need not
+ * wait, or is served if the listener has reopened.
+ *
+ * Invariant: each request is answered at most once. Invalid requests are answered here. While the link is down,
+ * responses are dropped and counted, and the client times out. If an attempt arrives twice, only the first copy is
+ * served (`seen-attempts.ts`).
+ *
+ * The listener announces itself right after subscribing, on the same connection, so a client that receives the
+ * announcement can reach it. Such a client retries its pending requests on this node's direct subject, because a frozen
+ * former leader stays in the queue group and would receive half of them. Other clients use the discovery subject, which
+ * has no queue group, so that a frozen node cannot swallow the question.
+ *
+ * Requests are served only through the leaders' queue group. A request that went to a dead member of that group is
+ * answered with UNCERTAIN, so that its client retries at once (`queue-group.ts`).
+ *
+ * The requests of a batch are served individually. The responses that are ready at the end of a turn are sent together.
+ * Clients are served in turns (`flow/`).
+ */
+
+import { noLog, type OnceLog, onceLog, type TransportLog } from "../../nats/log.ts";
+import { directSubject, events, isInbox, proposals, reads, whoListens } from "../../nats/subjects.ts";
+import { realClock } from "../../platform/real-clock.ts";
+import type {
+  ClientListener,
+  ClientRequest,
+  ClientResponse,
+  OnRequest,
+  Respond,
+} from "../../raft/ports/client-listener.ts";
+import type { ClientLoad } from "../../raft/ports/client-load.ts";
+import type { Clock } from "../../raft/ports/clock.ts";
+import type { DecodeProblem } from "../../raft/ports/codec.ts";
+import type { LinkFrame, LinkSubscription, NatsLink } from "../../raft/ports/nats-link.ts";
+import { batchFrom } from "../../wire/client-batches.ts";
+import {
+  COMMAND_BYTES_MAX,
+  createClientCodec,
+  type DecodedRequest,
+  RESPONSE_BYTES_MAX,
+} from "../../wire/client-codec.ts";
+import { encodeListensEvent } from "../../wire/listener-events.ts";
+import { type ClientAccount, ClientAccounts } from "./flow/client-accounts.ts";
+import { CommandScheduler } from "./flow/command-scheduler.ts";
+import { ReadScheduler } from "./flow/read-scheduler.ts";
+import { failure, NOT_LEADER } from "./flow/refusals.ts";
+import { Uplink } from "./flow/uplink.ts";
+import { QueueGroup } from "./queue-group.ts";
+import { ResponseBatch, type SendAnswers } from "./response-batch.ts";
+import { SeenAttempts } from "./seen-attempts.ts";
+
+export interface NatsClientListenerOptions {
+  readonly link: NatsLink;
+  readonly clusterName: string;
+  readonly nodeId: string;
+  /** By default nothing is logged. */
+  readonly log?: TransportLog;
+  /** The default is the real clock. */
+  readonly clock?: Clock;
+}
+
+/** Totals since the listener was created. */
+export interface ClientListenerCounters {
+  requests: number;
+  /** Requests that the listener itself answered with INVALID_REQUEST or TOO_LARGE. */
+  refused: number;
+  /** Requests that arrived just after the listener was closed. */
+  late: number;
+  /** Requests without a reply subject, or with a reserved one. */
+  unanswerable: number;
+  /** Responses that were dropped because NATS was disconnected. */
+  droppedDisconnected: number;
+}
+
+export interface NatsClientListener extends ClientListener {
+  readonly counters: Readonly<ClientListenerCounters>;
+  load(): ClientLoad;
+}
+
+export const createNatsClientListener = (options: NatsClientListenerOptions): NatsClientListener =>
+  new LinkClientListener(options);
+
+type RequestType = ClientRequest["type"];
+
+/** The way back to the sender of one message. */
+interface Sender {
+  readonly client: ClientAccount;
+  readonly answers: { add(position: number, response: Uint8Array): void };
+}
+
+/** The result of a command waits for its turn like the answer to a read if it is larger than this. */
+const PROMPT_RESULT_BYTES_MAX = 4 * 1024;
+
+/** A server may allow a client to read but not to propose, so each subject accepts only its own request types. */
+const PROPOSALS: readonly RequestType[] = ["register", "propose"];
+const READS: readonly RequestType[] = ["read"];
+
+const REPEATED = "a command came again with the same reply subject, and is ignored: each attempt needs its own";
+
+const DEAD_MEMBER =
+  "NATS gives some requests to a subscriber that does not answer; their clients are instructed to retry until NATS drops it";
+
+const UNPROTECTED = "NATS does not let this node watch for requests that go to a dead subscriber";
+
+class LinkClientListener implements NatsClientListener {
+  readonly #link: NatsLink;
+  readonly #clusterName: string;
+  readonly #nodeId: string;
+  readonly #codec = createClientCodec();
+  readonly #seen = new SeenAttempts();
+  readonly #logOnce: OnceLog;
+  readonly #group: QueueGroup;
+  readonly #clock: Clock;
+  readonly #accounts: ClientAccounts;
+  readonly #uplink: Uplink;
+  readonly #commands: CommandScheduler;
+  readonly #reads: ReadScheduler;
+  #onRequest: OnRequest | null = null;
+  #whoListens: LinkSubscription | null = null;
+  readonly counters: ClientListenerCounters = {
+    requests: 0,
+    refused: 0,
+    late: 0,
+    unanswerable: 0,
+    droppedDisconnected: 0,
+  };
+
+  constructor({ link, clusterName, nodeId, log = noLog, clock = realClock }: NatsClientListenerOptions) {
+    this.#link = link;
+    this.#clusterName = clusterName;
+    this.#nodeId = nodeId;
+    this.#logOnce = onceLog(log);
+    this.#clock = clock;
+    this.#accounts = new ClientAccounts(clock.nowMs());
+    this.#uplink = new Uplink(link, clock, () => this.#reads.requestTurn());
+    const admit: OnRequest = (request, respond, inTurn) => this.#onRequest?.(request, respond, inTurn);
+    this.#commands = new CommandScheduler(clock, admit);
+    this.#reads = new ReadScheduler({ clock, admit, uplink: this.#uplink });
+    this.#group = new QueueGroup({
+      link,
+      clock,
+      clusterName,
+      nodeId,
+      onMissed: (subject, reply) => {
+        this.#logOnce(DEAD_MEMBER, subject, { subject });
+        this.#publish(reply, this.#encoded(MISSED, true));
+      },
+      onUnavailable: (subject, reason) => this.#logOnce(UNPROTECTED, "", { subject, reason }),
+    });
+    link.watch({
+      onUp: () => this.#uplink.restart(),
+      onPublicationRefused: (subject, reason) => {
+        if (isInbox(subject)) this.#logOnce("NATS does not let this node answer clients", "", { subject, reason });
+      },
+    });
+  }
+
+  open(onRequest: OnRequest): void {
+    this.close();
+    this.#onRequest = onRequest;
+    this.#reads.open();
+    this.#subscribe(proposals(this.#clusterName), PROPOSALS);
+    this.#subscribe(reads(this.#clusterName), READS);
+    this.#whoListens = this.#answerWhoListens();
+    this.#link.publish(events(this.#clusterName, this.#nodeId), encodeListensEvent(this.#nodeId));
+    this.#uplink.restart();
+  }
+
+  close(): void {
+    this.#onRequest = null;
+    this.#commands.refuseAll();
+    this.#reads.close();
+    this.#group.leave();
+    this.#whoListens?.drain();
+    this.#whoListens = null;
+  }
+
+  load(): ClientLoad {
+    return {
+      queued: { commands: this.#commands.queued, ...this.#reads.queued },
+      refused: this.#commands.refused + this.#reads.refused,
+      busiest: this.#accounts.busiest(this.#clock.nowMs()),
+    };
+  }
+
+  /**
+   * Subscribes to the subject that all leaders share, and to this node's direct subject. Clients can work without the
+   * latter.
+   */
+  #subscribe(shared: string, allowed: readonly RequestType[]): void {
+    const listen = (subject: string, refusal: string): void =>
+      this.#group.join(
+        subject,
+        (frame) => this.#receive(frame, allowed),
+        (reason) => this.#logOnce(refusal, subject, { subject, reason }),
+      );
+    listen(shared, "NATS does not let this node serve clients");
+    listen(directSubject(this.#nodeId, shared), "NATS does not let this node subscribe to its direct subject");
+  }
+
+  #answerWhoListens(): LinkSubscription {
+    const subject = whoListens(this.#clusterName);
+    return this.#link.subscribe(
+      subject,
+      ({ reply }) => {
+        if (this.#onRequest !== null && isInbox(reply)) this.#link.publish(reply, encodeListensEvent(this.#nodeId));
+      },
+      (reason) =>
+        this.#logOnce("NATS does not let this node subscribe to the discovery subject", subject, { subject, reason }),
+    );
+  }
+
+  #receive({ subject, bytes, reply }: LinkFrame, allowed: readonly RequestType[]): void {
+    const batch = batchFrom(bytes);
+    this.counters.requests += batch?.length ?? 1;
+    if (!isInbox(reply)) {
+      this.counters.unanswerable += batch?.length ?? 1;
+      return;
+    }
+    const requests = (batch ?? [bytes]).map((each) => this.#codec.decodeRequest(each));
+    if (this.#seen.isRepeated(reply, requests)) return this.#logOnce(REPEATED, subject, { subject });
+    const client = this.#accounts.of(reply, this.#clock.nowMs());
+    client.requests += requests.length;
+    client.bytes += bytes.length;
+    const sender = { client, answers: this.#answersTo(reply, batch !== null) };
+    let position = 0;
+    for (const each of requests) this.#handleRequest(each, subject, allowed, sender, position++);
+  }
+
+  #answersTo(reply: string, isBatch: boolean): Sender["answers"] {
+    const send: SendAnswers = (message, responseBytes) => {
+      this.#publish(reply, message);
+      this.#uplink.published(responseBytes);
+    };
+    return isBatch
+      ? new ResponseBatch(this.#bytesMax, send)
+      : { add: (_, response) => send(response, response.length) };
+  }
+
+  #handleRequest(
+    decoded: DecodedRequest,
+    subject: string,
+    allowed: readonly RequestType[],
+    sender: Sender,
+    position: number,
+  ): void {
+    if (!decoded.ok) return this.#refuse(sender, position, decodeFailure(decoded.problem));
+    const { request } = decoded;
+    if (allowed.includes(request.type)) return this.#serve(request, sender, position);
+    const reason = `a request to ${request.type} does not belong on ${subject}`;
+    this.#refuse(sender, position, invalid(reason));
+  }
+
+  #serve(request: ClientRequest, sender: Sender, position: number): void {
+    if (this.#onRequest === null) {
+      this.counters.late += 1;
+      return this.#answer(sender, position, NOT_LEADER, false);
+    }
+    const changes = request.type !== "read";
+    let answered = false;
+    // This closure must not refer to the request, because there may be thousands of pending ones.
+    const respond: Respond = (response) => {
+      if (answered) return;
+      answered = true;
+      if (changes) this.#answerCommand(sender, position, response);
+      else this.#answer(sender, position, response, false);
+    };
+    if (request.type === "read") this.#reads.submit(sender.client, request, respond);
+    else this.#commands.submit(sender.client, request, respond);
+  }
+
+  /** The session keeps a result, so the client gets one that could not be sent in time with its next attempt. */
+  #answerCommand(sender: Sender, position: number, response: ClientResponse): void {
+    if (response.type === "error" || response.result.length <= PROMPT_RESULT_BYTES_MAX)
+      return this.#answer(sender, position, response, true);
+    const send = (): void => this.#answer(sender, position, response, true);
+    const giveUp = (): void => this.#answer(sender, position, RESULT_NOT_SENT, true);
+    this.#reads.sendInTurn(sender.client, send, giveUp, response.result.length);
+  }
+
+  #refuse(sender: Sender, position: number, response: ClientResponse): void {
+    this.counters.refused += 1;
+    this.#answer(sender, position, response, false);
+  }
+
+  #answer({ client, answers }: Sender, position: number, response: ClientResponse, changes: boolean): void {
+    if (!this.#link.isUp) return this.#dropped();
+    const bytes = this.#encoded(response, changes);
+    client.bytes += bytes.length;
+    this.#uplink.built(bytes.length);
+    answers.add(position, bytes);
+  }
+
+  get #bytesMax(): number {
+    return Math.min(this.#link.payloadBytesMax, RESPONSE_BYTES_MAX);
+  }
+
+  /** `changes` is true if the request may have changed the state. */
+  #encoded(response: ClientResponse, changes: boolean): Uint8Array {
+    const fits = response.type === "error" || response.result.length + RESPONSE_OVERHEAD_BYTES <= this.#bytesMax;
+    return this.#codec.encodeResponse(fits ? response : tooLarge(response.result.length, changes));
+  }
+
+  #publish(reply: string, answer: Uint8Array): void {
+    if (!this.#link.publish(reply, answer)) this.#dropped();
+  }
+
+  #dropped(): void {
+    this.counters.droppedDisconnected += 1;
+  }
+}
+
+/** An upper bound for the tags, the lengths and the index in a response. */
+const RESPONSE_OVERHEAD_BYTES = 64;
+
+const RESULT_NOT_SENT = failure("UNCERTAIN", "the result of the command could not be sent in time", true);
+
+const MISSED = failure("UNCERTAIN", "NATS gave the request to a subscriber that does not answer", true);
+
+const invalid = (message: string): ClientResponse => failure("INVALID_REQUEST", message);
+
+const decodeFailure = (problem: DecodeProblem): ClientResponse =>
+  problem === "tooLarge"
+    ? failure("TOO_LARGE", `more than ${COMMAND_BYTES_MAX} bytes`, false)
+    : invalid(`not a ClientRequest that this node understands (${problem})`);
+
+const tooLarge = (bytes: number, changes: boolean): ClientResponse =>
+  failure("TOO_LARGE", `the result has ${bytes} bytes, more than are allowed`, changes);

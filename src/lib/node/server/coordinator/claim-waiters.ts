@@ -1,0 +1,79 @@
+/** Holds the queries of clients that wait for a claim or observe an election. A grant wakes only the clients that it concerns. */
+import { textOf } from "../../../kv/bytes.ts";
+import { leaderOf, statusOf } from "../../../store/claims.ts";
+import type { Claim } from "../../../store/lock-queues.ts";
+import type { StoreState } from "../../../store/state.ts";
+import { LockKind, type StoreResult } from "../../../wire/store-codec.ts";
+import { HeldQueries, type HeldQuery } from "./held-queries.ts";
+import type { Reply } from "./reply.ts";
+
+interface Waiter extends HeldQuery {
+  readonly reply: Reply;
+  readonly result: () => StoreResult;
+}
+
+const claimTopic = (leaseId: string, claim: number): string => `${claim} ${leaseId}`;
+
+export class ClaimWaiters {
+  readonly #state: StoreState;
+  readonly #claims = new HeldQueries<Waiter>();
+  /** By the election's name. */
+  readonly #observers = new HeldQueries<Waiter>();
+  #woken: (readonly Waiter[])[] = [];
+
+  constructor(state: StoreState) {
+    this.#state = state;
+  }
+
+  get observerCount(): number {
+    return this.#observers.size;
+  }
+
+  get wakeAtMs(): number {
+    return Math.min(this.#claims.wakeAtMs, this.#observers.wakeAtMs);
+  }
+
+  awaitClaim(leaseId: string, id: number, reply: Reply): void {
+    const { queues, leases } = this.#state;
+    const result = (): StoreResult => ({
+      claim: statusOf(queues.claim(leaseId, id)),
+      leaseVersion: leases.get(leaseId)?.version ?? 0,
+    });
+    if (queues.claim(leaseId, id)?.token !== 0) return reply.send(result());
+    // A claim has one client. An earlier query is one that the client has given up, so it takes no place here.
+    this.#answer(this.#claims.take(claimTopic(leaseId, id)));
+    this.#claims.hold({ topics: [claimTopic(leaseId, id)], untilMs: reply.untilMs, reply, result });
+  }
+
+  /** `beforeHold` may refuse the query by throwing. */
+  observe(name: string, knownToken: number, reply: Reply, beforeHold: () => void): void {
+    const result = (): StoreResult => {
+      const claim = leaderOf(this.#state, name);
+      return { leader: claim && { client: claim.lease.client, token: claim.token, value: claim.value } };
+    };
+    if ((leaderOf(this.#state, name)?.token ?? 0) !== knownToken) return reply.send(result());
+    beforeHold();
+    this.#observers.hold({ topics: [name], untilMs: reply.untilMs, reply, result });
+  }
+
+  changed({ lease, id, lock, token }: Claim): void {
+    this.#woken.push(this.#claims.take(claimTopic(lease.id, id)));
+    if (lock.kind === LockKind.ELECTION && token !== 0) this.#woken.push(this.#observers.take(textOf(lock.name)));
+  }
+
+  /** Answers the queries that were woken, and those whose time is over. */
+  poll(nowMs: number): void {
+    for (const waiters of this.#woken.splice(0)) this.#answer(waiters);
+    this.#answer(this.#claims.takeOverdue(nowMs));
+    this.#answer(this.#observers.takeOverdue(nowMs));
+  }
+
+  close(): void {
+    for (const { reply } of [...this.#woken.splice(0).flat(), ...this.#claims.takeAll(), ...this.#observers.takeAll()])
+      reply.retry();
+  }
+
+  #answer(waiters: readonly Waiter[]): void {
+    for (const { reply, result } of waiters) reply.sendInTurn(result);
+  }
+}

@@ -1,0 +1,61 @@
+/**
+ * Finds out that a client with `releaseOnDisconnect` is gone, long before its TTL is over. Such a client subscribes to a subject of
+ * its own. While somebody waits for one of its claims, the leader publishes there, and NATS answers with a 503 if the subscription
+ * has ended.
+ *
+ * A 503 also comes when the client is merely cut off, which is why the option is only for work that is fenced.
+ */
+import type { LinkSubscription, NatsLink } from "../../../raft/ports/nats-link.ts";
+import type { StoreState } from "../../../store/state.ts";
+
+const PROBE_GAP_MS = 100;
+/** The gap grows if there are very many locks, so that at most 5,000 holders a second are examined. */
+const GAP_MS_PER_HOLDER = 0.2;
+
+const NOTHING = new Uint8Array();
+
+export class PresenceProbes {
+  readonly #link: NatsLink;
+  readonly #state: StoreState;
+  readonly #onGone: (leaseId: string) => void;
+  /** Opened with the first probe. */
+  #inbox: { readonly prefix: string; readonly subscription: LinkSubscription } | null = null;
+  #nextMs = 0;
+
+  constructor(link: NatsLink, state: StoreState, onGone: (leaseId: string) => void) {
+    this.#link = link;
+    this.#state = state;
+    this.#onGone = onGone;
+  }
+
+  /** The time at which `poll` next has work to do, or Infinity. */
+  get wakeAtMs(): number {
+    return this.#state.queues.contended.size === 0 ? Number.POSITIVE_INFINITY : this.#nextMs;
+  }
+
+  poll(nowMs: number): void {
+    if (nowMs < this.wakeAtMs) return;
+    const holders = [...this.#state.queues.contended].flatMap((lock) => [...lock.holders]);
+    this.#nextMs = nowMs + Math.max(PROBE_GAP_MS, holders.length * GAP_MS_PER_HOLDER);
+    for (const { id, presence } of new Set(holders.map(({ lease }) => lease)))
+      if (presence !== "") this.#link.publish(presence, NOTHING, this.#replyPrefix() + Buffer.from(id).toString("hex"));
+  }
+
+  close(): void {
+    this.#inbox?.subscription.drain();
+  }
+
+  #replyPrefix(): string {
+    if (this.#inbox !== null) return this.#inbox.prefix;
+    const prefix = `${this.#link.newInbox()}.`;
+    const subscription = this.#link.subscribe(
+      `${prefix}*`,
+      ({ subject, isNoResponders }) => {
+        if (isNoResponders) this.#onGone(Buffer.from(subject.slice(prefix.length), "hex").toString());
+      },
+      () => {}, // Without the permission, leases end by their TTL.
+    );
+    this.#inbox = { prefix, subscription };
+    return prefix;
+  }
+}

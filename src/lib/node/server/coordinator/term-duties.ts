@@ -1,0 +1,139 @@
+/**
+ * What a leader does for the built-in store during one term: it renews and ends leases, logs the passing of time, and holds queries
+ * that wait for a change. Nothing here is replicated. The next leader starts afresh from the store's state.
+ *
+ * The duties begin when the leader has applied an entry of its own term, and so knows all commands of earlier leaders.
+ */
+import type { Clock } from "../../../raft/ports/clock.ts";
+import type { NatsLink } from "../../../raft/ports/nats-link.ts";
+import type { LeaderCommand } from "../../../raft/ports/store.ts";
+import type { Lease } from "../../../store/leases.ts";
+import { checkLimit, leaseExpired } from "../../../store/refusal.ts";
+import type { StoreState } from "../../../store/state.ts";
+import { RESPONSE_BYTES_MAX } from "../../../wire/client-codec.ts";
+import { type Decoded, type LeaseRef, leaderCommands, type StoreQuery } from "../../../wire/store-codec.ts";
+import { ClaimWaiters } from "./claim-waiters.ts";
+import { LeaseDeadlines } from "./lease-deadlines.ts";
+import { PresenceProbes } from "./presence.ts";
+import type { Reply } from "./reply.ts";
+import { StoreClock } from "./store-clock.ts";
+import { Watchers } from "./watchers.ts";
+
+export interface TermDutiesDeps {
+  readonly link: NatsLink;
+  readonly clock: Pick<Clock, "nowMs">;
+  /** Returns 16 random bytes in hex. */
+  readonly randomHex: () => string;
+  readonly requestPoll: () => void;
+}
+
+/** The pause after a command was refused, for example during a leadership transfer. */
+const RETRY_MS = 50;
+
+/** An upper bound for what a message holds besides the changes and entries of a watch. */
+const RESULT_OVERHEAD_BYTES = 1024;
+
+export class TermDuties {
+  readonly #deps: TermDutiesDeps;
+  readonly #state: StoreState;
+  readonly #deadlines = new LeaseDeadlines();
+  readonly #storeClock: StoreClock;
+  readonly #probes: PresenceProbes;
+  readonly #watchers: Watchers;
+  readonly #waiters: ClaimWaiters;
+  /** No command is issued before this time. It is Infinity while one is in the log and has not been applied. */
+  #pausedUntilMs = 0;
+
+  constructor(state: StoreState, deps: TermDutiesDeps) {
+    const { link, clock, requestPoll } = deps;
+    this.#deps = deps;
+    this.#state = state;
+    this.#storeClock = new StoreClock(state, clock.nowMs());
+    this.#watchers = new Watchers(
+      state,
+      () => Math.min(link.payloadBytesMax, RESPONSE_BYTES_MAX) - RESULT_OVERHEAD_BYTES,
+    );
+    this.#waiters = new ClaimWaiters(state);
+    this.#probes = new PresenceProbes(link, state, (id) => {
+      const lease = state.leases.get(id);
+      if (lease !== null) this.#deadlines.end(lease);
+      requestPoll();
+    });
+    for (const lease of state.leases.all()) this.#deadlines.renew(lease, clock.nowMs());
+    state.observer = {
+      leaseGranted: (lease) => this.#deadlines.renew(lease, clock.nowMs()),
+      leaseEnded: (lease) => this.#deadlines.ended(lease),
+      claimChanged: (claim) => this.#waiters.changed(claim),
+    };
+  }
+
+  /** The watches and election observers that wait for a change. */
+  get watcherCount(): number {
+    return this.#watchers.size + this.#waiters.observerCount;
+  }
+
+  get wakeAtMs(): number {
+    const waits = [this.#deadlines, this.#probes, this.#watchers, this.#waiters].map(({ wakeAtMs }) => wakeAtMs);
+    return Math.min(this.#commandAtMs, ...waits);
+  }
+
+  /** Returns false if the lease has ended, or if its end is decided. */
+  renew(ref: Decoded<LeaseRef> | null): boolean {
+    const lease = this.#state.leases.find(ref);
+    return lease !== null && this.#deadlines.renew(lease, this.#deps.clock.nowMs());
+  }
+
+  leaseDeadlineMs(lease: Lease): number | null {
+    return this.#deadlines.deadlineMs(lease);
+  }
+
+  /** Serves a query that a quorum has confirmed, or that needs no confirmation. */
+  serve({ renewLease, watch, watchMany, awaitClaim, observeElection }: Decoded<StoreQuery>, reply: Reply): void {
+    const checkWatchers = (count = 1): void => checkLimit(this.#state.limits, "watchers", this.watcherCount + count);
+    if (watch) this.#watchers.serve(watch, reply, this.#deps.clock.nowMs(), checkWatchers);
+    else if (watchMany) this.#watchers.serveMany(watchMany, reply, this.#deps.clock.nowMs(), checkWatchers);
+    else if (awaitClaim) this.#waiters.awaitClaim(awaitClaim.leaseId, awaitClaim.claim, reply);
+    else if (observeElection)
+      this.#waiters.observe(observeElection.name, observeElection.knownToken, reply, checkWatchers);
+    else if (this.renew(renewLease?.lease ?? null)) reply.send({});
+    else throw leaseExpired();
+  }
+
+  poll(): readonly LeaderCommand[] {
+    const nowMs = this.#deps.clock.nowMs();
+    this.#waiters.poll(nowMs);
+    this.#watchers.poll(nowMs);
+    this.#probes.poll(nowMs);
+    this.#deadlines.findOverdue(nowMs);
+    return nowMs < this.#commandAtMs ? [] : [this.#command(nowMs)];
+  }
+
+  close(): void {
+    this.#state.observer = null;
+    this.#probes.close();
+    this.#watchers.close();
+    this.#waiters.close();
+  }
+
+  get #commandAtMs(): number {
+    const isUrgent = this.#deadlines.hasEnding || this.#watchers.needsHistory;
+    return Math.max(this.#pausedUntilMs, isUrgent ? 0 : this.#storeClock.dueAtMs);
+  }
+
+  #command(nowMs: number): LeaderCommand {
+    const { clock, randomHex } = this.#deps;
+    this.#pausedUntilMs = Number.POSITIVE_INFINITY;
+    const command = leaderCommands.encode({
+      elapsedMs: this.#storeClock.takeElapsedMs(nowMs),
+      expiredLeases: this.#deadlines.nextToEnd(),
+      history: this.#watchers.needsHistory ? Number.parseInt(randomHex().slice(0, 8), 16) || 1 : 0,
+    });
+    return {
+      command,
+      respond: (response) => {
+        if (response.type === "error" && !response.mayHaveExecuted) this.#storeClock.putBack();
+        this.#pausedUntilMs = response.type === "ok" ? 0 : clock.nowMs() + RETRY_MS;
+      },
+    };
+  }
+}

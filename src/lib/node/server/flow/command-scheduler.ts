@@ -1,0 +1,123 @@
+/**
+ * Admits the commands of many clients to the log in turns.
+ *
+ * The log is first in, first out, and its entries travel on the same connection as the heartbeats. So only as many commands are
+ * admitted as the cluster executes in a short time, whether the line, the disk or the state machine limits that. The others wait
+ * here, where the command of another client can pass them.
+ *
+ * Invariants:
+ * - The commands of one client are admitted in the order of their arrival.
+ * - A copy of a command that is refused here was never admitted.
+ */
+import { type Flight, FlowWindow } from "../../../platform/flow-window.ts";
+import { atOnce, type ClientRequest, type OnRequest, type Respond } from "../../../raft/ports/client-listener.ts";
+import type { Clock } from "../../../raft/ports/clock.ts";
+import { copyOf } from "../../../wire/schema.ts";
+import { type ClientAccount, REQUEST_COST } from "./client-accounts.ts";
+import { FairQueue, type Job } from "./fair-queue.ts";
+import { failure, NOT_LEADER } from "./refusals.ts";
+
+const WINDOW = { targetMs: 20, bytesMin: 8 * 1024, bytesMax: 4 * 1024 * 1024 };
+
+/** A client may always have this much in the log, so the small commands of a modest client never wait for a turn. */
+const ALLOWANCE_COST = 4 * 1024;
+
+/** The limits of the commands that wait. A client of version 0.2 has up to 2 MiB in flight. */
+export const QUEUED_COST_MAX = { client: 4 * 1024 * 1024, all: 64 * 1024 * 1024 };
+
+/** The most commands that are admitted from the queue in one turn of the event loop. */
+const TURN_COMMANDS_MAX = 2048;
+
+const TOO_MANY = failure("OVERLOADED", "too many commands are waiting for the log: try again later");
+
+export type Command = Exclude<ClientRequest, { type: "read" }>;
+
+interface Waiting extends Job {
+  readonly client: ClientAccount;
+  readonly command: Command;
+  readonly respond: Respond;
+}
+
+export class CommandScheduler {
+  readonly #clock: Clock;
+  readonly #admit: OnRequest;
+  readonly #window = new FlowWindow(WINDOW);
+  readonly #queue = new FairQueue<Waiting>();
+  #queuedCost = 0;
+  #isTurnRequested = false;
+  /** The total of commands that were refused because too many were waiting. */
+  refused = 0;
+
+  constructor(clock: Clock, admit: OnRequest) {
+    this.#clock = clock;
+    this.#admit = admit;
+  }
+
+  get queued(): number {
+    return this.#queue.size;
+  }
+
+  /** The bytes of `command` need to be valid only during this call. */
+  submit(client: ClientAccount, command: Command, respond: Respond): void {
+    const cost = REQUEST_COST + (command.type === "propose" ? command.command.length : 0);
+    const isFree = this.#queue.size === 0 && this.#window.roomBytes > 0;
+    const isModest = client.queuedCommandCost === 0 && client.admittedCommandCost + cost <= ALLOWANCE_COST;
+    if (isFree || isModest) return this.#run({ client, command, respond, expectedCost: cost });
+    if (client.queuedCommandCost >= QUEUED_COST_MAX.client || this.#queuedCost >= QUEUED_COST_MAX.all) {
+      this.refused += 1;
+      return respond(TOO_MANY);
+    }
+    client.queuedCommandCost += cost;
+    this.#queuedCost += cost;
+    const copy = command.type === "propose" ? { ...command, command: copyOf(command.command) } : command;
+    this.#queue.push(client.id, { client, command: copy, respond, expectedCost: cost });
+    this.#requestTurn();
+  }
+
+  /** Refuses the commands that wait, because this node no longer listens. */
+  refuseAll(): void {
+    this.#window.forgetDelay();
+    while (this.#queue.size > 0) this.#takeNext(({ respond }) => respond(NOT_LEADER));
+  }
+
+  #takeNext(handle: (waiting: Waiting) => void): void {
+    this.#queue.runNext((waiting) => {
+      waiting.client.queuedCommandCost -= waiting.expectedCost;
+      this.#queuedCost -= waiting.expectedCost;
+      handle(waiting);
+      return waiting.expectedCost;
+    });
+  }
+
+  #run({ client, command, respond, expectedCost: cost }: Waiting): void {
+    const flight = this.#window.send(cost, this.#clock.nowMs());
+    client.admittedCommandCost += cost;
+    let isInLog = false;
+    const answer: Respond = (response) => {
+      client.admittedCommandCost -= cost;
+      this.#finish(flight, isInLog && response.type === "ok");
+      respond(response);
+    };
+    this.#admit(command, answer, atOnce);
+    isInLog = true;
+  }
+
+  /** A refusal, or a result that a session has kept, says nothing about the log. */
+  #finish(flight: Flight, wasExecuted: boolean): void {
+    if (wasExecuted) this.#window.acknowledge(flight, this.#clock.nowMs());
+    else this.#window.abandon(flight);
+    this.#requestTurn();
+  }
+
+  /** Commands are admitted in a turn of their own, because an answer comes in the middle of the driver's work. */
+  #requestTurn(): void {
+    if (this.#isTurnRequested || this.#queue.size === 0 || this.#window.roomBytes <= 0) return;
+    this.#isTurnRequested = true;
+    this.#clock.afterInput(() => {
+      for (let count = 0; count < TURN_COMMANDS_MAX && this.#queue.size > 0 && this.#window.roomBytes > 0; count += 1)
+        this.#takeNext((waiting) => this.#run(waiting));
+      this.#isTurnRequested = false;
+      this.#requestTurn();
+    });
+  }
+}

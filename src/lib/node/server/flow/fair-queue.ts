@@ -1,0 +1,114 @@
+/**
+ * Orders the jobs of many clients so that each client gets an equal share of the cost (start-time fair queueing).
+ *
+ * Virtual time is measured in cost. A client's next job starts, in virtual time, when its previous job has finished, but not before
+ * the present. The job that is expected to finish first is next. So a client that has used little goes ahead of one that has used
+ * much, and a client cannot save up a share by being idle.
+ *
+ * Invariant: the jobs of one client keep their order.
+ */
+import { Fifo } from "../../../platform/fifo.ts";
+
+export interface Job {
+  /** What the job will cost, or 0 if that is not known. */
+  readonly expectedCost: number;
+}
+
+interface Flow<Queued> {
+  readonly jobs: Fifo<Queued>;
+  /** The virtual time at which the next job starts. */
+  start: number;
+  /** The virtual time at which the next job is expected to finish. It orders the heap. */
+  finish: number;
+  /** Orders flows with the same `finish` by their arrival in the heap. */
+  arrival: number;
+}
+
+const SWEEP_FLOWS_MIN = 64;
+
+const precedes = <Queued>(a: Flow<Queued>, b: Flow<Queued>): boolean =>
+  a.finish < b.finish || (a.finish === b.finish && a.arrival < b.arrival);
+
+export class FairQueue<Queued extends Job> {
+  readonly #flows = new Map<string, Flow<Queued>>();
+  /** A binary heap of the flows that have jobs. */
+  readonly #heap: Flow<Queued>[] = [];
+  #now = 0;
+  #arrivals = 0;
+  #size = 0;
+  #sweepAtFlows = SWEEP_FLOWS_MIN;
+
+  /** The number of jobs. */
+  get size(): number {
+    return this.#size;
+  }
+
+  push(client: string, job: Queued): void {
+    const flow = this.#flows.get(client) ?? this.#newFlow(client);
+    flow.jobs.push(job);
+    this.#size += 1;
+    if (flow.jobs.size === 1) this.#enter(flow);
+  }
+
+  /** Removes the next job, if there is one, and gives it to `run`. `run` returns what the job has cost, and may push jobs. */
+  runNext(run: (job: Queued) => number): void {
+    const flow = this.#takeFirstFlow();
+    const job = flow?.jobs.first;
+    if (flow === undefined || job === undefined) return;
+    this.#now = Math.max(this.#now, flow.start);
+    try {
+      flow.start += run(job);
+    } finally {
+      flow.jobs.shift();
+      this.#size -= 1;
+      if (flow.jobs.size > 0) this.#enter(flow);
+      else if (this.#size === 0) this.#flows.clear();
+    }
+  }
+
+  /** Forgets the idle flows that are not ahead of the present, whenever their number has doubled. */
+  #newFlow(client: string): Flow<Queued> {
+    if (this.#flows.size >= this.#sweepAtFlows) {
+      for (const [name, { jobs, start }] of this.#flows)
+        if (jobs.size === 0 && start <= this.#now) this.#flows.delete(name);
+      this.#sweepAtFlows = Math.max(SWEEP_FLOWS_MIN, 2 * this.#flows.size);
+    }
+    const flow = { jobs: new Fifo<Queued>(), start: 0, finish: 0, arrival: 0 };
+    this.#flows.set(client, flow);
+    return flow;
+  }
+
+  #enter(flow: Flow<Queued>): void {
+    flow.start = Math.max(flow.start, this.#now);
+    flow.finish = flow.start + (flow.jobs.first?.expectedCost ?? 0);
+    flow.arrival = this.#arrivals++;
+    const heap = this.#heap;
+    let at = heap.length;
+    for (
+      let parent = heap[(at - 1) >> 1];
+      parent !== undefined && precedes(flow, parent);
+      parent = heap[(at - 1) >> 1]
+    ) {
+      heap[at] = parent;
+      at = (at - 1) >> 1;
+    }
+    heap[at] = flow;
+  }
+
+  #takeFirstFlow(): Flow<Queued> | undefined {
+    const heap = this.#heap;
+    const [first] = heap;
+    const last = heap.pop();
+    if (last === undefined || last === first) return first;
+    let at = 0;
+    for (;;) {
+      const [left, right] = [heap[2 * at + 1], heap[2 * at + 2]];
+      const child = left !== undefined && right !== undefined && precedes(right, left) ? right : left;
+      if (child === undefined || !precedes(child, last)) break;
+      heap[at] = child;
+      at = 2 * at + (child === left ? 1 : 2);
+    }
+    heap[at] = last;
+    return first;
+  }
+}

@@ -1,0 +1,194 @@
+/**
+ * Serves the reads of many clients in turns, by the bytes and the CPU time that they cost.
+ *
+ * A read first waits for a majority to confirm the leader, and then here for its turn. Its answer is built only then, so a waiting
+ * read holds no value. A read that has waited so long that its client is about to retry is refused, which leaves the line to reads
+ * that clients still wait for.
+ *
+ * Invariants:
+ * - Renewals never wait. Answers about claims wait only for CPU time, and go before all other reads.
+ * - Other reads are served only while the uplink has room, so a heartbeat waits behind few answers.
+ * - After `TURN_MS` of serving, the event loop gets a turn.
+ */
+import {
+  atOnce,
+  type ClientRequest,
+  type ClientResponse,
+  type InTurn,
+  type OnRequest,
+  type Respond,
+} from "../../../raft/ports/client-listener.ts";
+import type { Clock } from "../../../raft/ports/clock.ts";
+import { priorityOf } from "../../../wire/priority.ts";
+import { type ClientAccount, COST_PER_MS, REQUEST_COST } from "./client-accounts.ts";
+import { FairQueue, type Job } from "./fair-queue.ts";
+import { failure, NOT_LEADER } from "./refusals.ts";
+
+export const TURN_MS = 2;
+
+/** Half of a client's retry timeout. The other half is left for the network. */
+export const SERVED_WITHIN_MS = 500;
+
+/** A client's longest retry timeout. Giving a result up makes the client repeat all its later commands too. */
+const RESULT_SENT_WITHIN_MS = 4000;
+
+/**
+ * The limits of the reads that wait, for one client and for all. The second is well below the core's limit, so renewals always find
+ * a place there. A client with fewer than `modest` waiting reads is exempt from it.
+ */
+export const WAITING_READS_MAX = { client: 2048, all: 16_384, modest: 8 };
+
+const TOO_MANY = failure("OVERLOADED", "too many reads are waiting: try again later");
+const TOO_LATE = failure("OVERLOADED", "the leader cannot keep up with the reads: try again later");
+
+export type Read = Extract<ClientRequest, { type: "read" }>;
+
+interface Waiting extends Job {
+  readonly client: ClientAccount;
+  readonly serve: () => void;
+  readonly respond: Respond;
+  readonly deadlineMs: number;
+}
+
+export interface ReadSchedulerDeps {
+  readonly clock: Clock;
+  readonly admit: OnRequest;
+  readonly uplink: { readonly hasRoom: boolean };
+}
+
+export class ReadScheduler {
+  readonly #deps: ReadSchedulerDeps;
+  readonly #claims = new FairQueue<Waiting>();
+  readonly #bulk = new FairQueue<Waiting>();
+  #waitingReads = 0;
+  /** The time spent on serving since this scheduler last gave the event loop a turn. */
+  #spentMs = 0;
+  #isTurnRequested = false;
+  #isOpen = false;
+  /** The total of reads that were refused because too many were waiting, or because they had waited too long. */
+  refused = 0;
+
+  constructor(deps: ReadSchedulerDeps) {
+    this.#deps = deps;
+  }
+
+  get queued(): { readonly reads: number; readonly claims: number } {
+    return { reads: this.#bulk.size, claims: this.#claims.size };
+  }
+
+  open(): void {
+    this.#isOpen = true;
+  }
+
+  /** Refuses the reads that wait, and those that ask for a turn later. */
+  close(): void {
+    this.#isOpen = false;
+    for (const queue of [this.#claims, this.#bulk])
+      while (queue.size > 0) queue.runNext(({ respond }) => refuse(respond, NOT_LEADER));
+  }
+
+  submit(client: ClientAccount, read: Read, respond: Respond): void {
+    const { clock, admit } = this.#deps;
+    const priority = read.store === undefined ? "bulk" : priorityOf(read.query);
+    if (priority === "renewal") return admit(read, respond, atOnce);
+    // A client's other reads cannot take all the places of its queries about claims.
+    if (this.#isFull(client, priority === "claim" ? 2 : 1)) {
+      this.refused += 1;
+      return respond(TOO_MANY);
+    }
+    const queue = priority === "claim" ? this.#claims : this.#bulk;
+    const deadlineMs = clock.nowMs() + (read.store?.waitMs ?? 0) + SERVED_WITHIN_MS;
+    const stopCounting = this.#count(client);
+    const inTurn: InTurn = (serve, refusal, expectedBytes = 0) => {
+      const run = (): void => {
+        stopCounting();
+        serve();
+      };
+      this.#schedule(queue, { client, serve: run, respond: refusal, deadlineMs, expectedCost: expectedBytes });
+    };
+    const answer: Respond = (response) => {
+      stopCounting();
+      respond(fitted(response, read));
+    };
+    admit(read, answer, inTurn);
+  }
+
+  /** Sends the large result of a command in turn with the answers to reads. `respond` may get a refusal instead. */
+  sendInTurn(client: ClientAccount, send: () => void, respond: Respond, expectedCost: number): void {
+    const deadlineMs = this.#deps.clock.nowMs() + RESULT_SENT_WITHIN_MS;
+    this.#schedule(this.#bulk, { client, serve: send, respond, deadlineMs, expectedCost });
+  }
+
+  /** Serves waiting reads in the next turn of the event loop, if any can be served. */
+  requestTurn(): void {
+    if (this.#isTurnRequested || this.#nextQueue === null) return;
+    this.#isTurnRequested = true;
+    this.#deps.clock.afterInput(() => {
+      this.#spentMs = 0;
+      for (let queue = this.#nextQueue; queue !== null && this.#spentMs < TURN_MS; queue = this.#nextQueue)
+        queue.runNext((waiting) => this.#runUnlessLate(waiting));
+      this.#isTurnRequested = false;
+      this.requestTurn();
+    });
+  }
+
+  #isFull({ waitingReads }: ClientAccount, factor: number): boolean {
+    const { client, all, modest } = WAITING_READS_MAX;
+    return waitingReads >= factor * client || (this.#waitingReads >= all && waitingReads >= modest);
+  }
+
+  /** Counts a read as waiting, until the returned function is first called. */
+  #count(client: ClientAccount): () => void {
+    let counted = 1;
+    client.waitingReads += 1;
+    this.#waitingReads += 1;
+    return () => {
+      client.waitingReads -= counted;
+      this.#waitingReads -= counted;
+      counted = 0;
+    };
+  }
+
+  get #nextQueue(): FairQueue<Waiting> | null {
+    if (this.#claims.size > 0) return this.#claims;
+    return this.#bulk.size > 0 && this.#deps.uplink.hasRoom ? this.#bulk : null;
+  }
+
+  #schedule(queue: FairQueue<Waiting>, waiting: Waiting): void {
+    if (!this.#isOpen) return waiting.respond(NOT_LEADER);
+    const hasRoom = queue === this.#claims || this.#deps.uplink.hasRoom;
+    if (hasRoom && queue.size === 0 && this.#spentMs < TURN_MS) return void this.#run(waiting);
+    queue.push(waiting.client.id, waiting);
+    this.requestTurn();
+  }
+
+  #runUnlessLate(waiting: Waiting): number {
+    if (this.#deps.clock.nowMs() < waiting.deadlineMs) return this.#run(waiting);
+    this.refused += 1;
+    return refuse(waiting.respond, TOO_LATE);
+  }
+
+  /** Returns the cost. */
+  #run({ client, serve }: Waiting): number {
+    const { clock } = this.#deps;
+    const [startMs, bytesBefore] = [clock.nowMs(), client.bytes];
+    serve();
+    const tookMs = clock.nowMs() - startMs;
+    this.#spentMs += tookMs;
+    client.cpuMs += tookMs;
+    // A garbage collection or a descheduled thread must not cost the client that happened to be served its next turns.
+    return REQUEST_COST + (client.bytes - bytesBefore) + Math.min(tookMs, TURN_MS) * COST_PER_MS;
+  }
+}
+
+/** Returns the cost, which is nothing, so that the client keeps its place for the retry. */
+function refuse(respond: Respond, refusal: ClientResponse): number {
+  respond(refusal);
+  return 0;
+}
+
+/** Replaces a result for which the client has no room by its size. */
+function fitted(response: ClientResponse, { resultBytesMax = Number.POSITIVE_INFINITY }: Read): ClientResponse {
+  if (response.type !== "ok" || response.result.length <= resultBytesMax) return response;
+  return { ...failure("OVERLOADED", "the result is larger than the read allows"), resultBytes: response.result.length };
+}

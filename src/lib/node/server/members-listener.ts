@@ -1,0 +1,82 @@
+/**
+ * Serves administration requests, which list and change the members (see `wire/members-messages.ts`).
+ *
+ * This listener wraps the client listener, and opens and closes with it. It uses no queue group, so a frozen leader
+ * cannot swallow a request. A former leader answers NOT_LEADER. If the server forbids the subscription, the node only
+ * logs that.
+ */
+
+import { type OnceLog, onceLog, type TransportLog } from "../../nats/log.ts";
+import { isInbox, members } from "../../nats/subjects.ts";
+import type { ClientListener, OnRequest } from "../../raft/ports/client-listener.ts";
+import type { MembersHost, MembersRequest } from "../../raft/ports/members.ts";
+import type { LinkFrame, LinkSubscription, NatsLink } from "../../raft/ports/nats-link.ts";
+import { encodeMembersMessage, errorAnswer, type MembersAnswer, requestFrom } from "../../wire/members-messages.ts";
+
+export interface MembersListenerOptions {
+  /** The client listener to wrap. */
+  readonly listener: ClientListener;
+  readonly link: NatsLink;
+  readonly clusterName: string;
+  readonly host: MembersHost;
+  readonly log: TransportLog;
+}
+
+const NOT_UNDERSTOOD: MembersAnswer = {
+  type: "error",
+  code: "INVALID_REQUEST",
+  message: 'asked may be {"type":"list"}, {"type":"remove","id":"n1"}, {"type":"lead","id":"n1"}',
+  values: { reason: "not understood" },
+};
+
+export class MembersListener implements ClientListener {
+  readonly #options: MembersListenerOptions;
+  readonly #logOnce: OnceLog;
+  #subscription: LinkSubscription | null = null;
+
+  constructor(options: MembersListenerOptions) {
+    this.#options = options;
+    this.#logOnce = onceLog(options.log);
+  }
+
+  open(onRequest: OnRequest): void {
+    this.#leave();
+    this.#options.listener.open(onRequest);
+    this.#subscription = this.#listen();
+  }
+
+  close(): void {
+    this.#leave();
+    this.#options.listener.close();
+  }
+
+  #leave(): void {
+    this.#subscription?.drain();
+    this.#subscription = null;
+  }
+
+  #listen(): LinkSubscription {
+    const { link, clusterName } = this.#options;
+    const subject = members(clusterName);
+    return link.subscribe(
+      subject,
+      (frame) => void this.#answer(frame),
+      (reason) =>
+        this.#logOnce("NATS does not let this node receive administration requests", subject, { subject, reason }),
+    );
+  }
+
+  async #answer({ bytes, reply }: LinkFrame): Promise<void> {
+    if (!isInbox(reply)) return;
+    const request = requestFrom(bytes);
+    const answer = request === null ? NOT_UNDERSTOOD : await this.#execute(request).catch(errorAnswer);
+    this.#options.link.publish(reply, encodeMembersMessage(answer));
+  }
+
+  async #execute(request: MembersRequest): Promise<MembersAnswer> {
+    const { host } = this.#options;
+    if (request.type === "list") return { type: "members", ...(await host.list()) };
+    await (request.type === "remove" ? host.remove(request.id) : host.lead(request.id));
+    return { type: "done" };
+  }
+}

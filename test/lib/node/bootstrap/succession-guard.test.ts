@@ -1,0 +1,202 @@
+/** An old cluster and its restored successor meet on the formation subject, in virtual time. */
+import { describe, expect, test } from "vitest";
+import type { GraftError } from "../../../../src/lib/errors.ts";
+import { FormationDriver } from "../../../../src/lib/node/bootstrap/formation-driver.ts";
+import { createFormationTransport } from "../../../../src/lib/node/bootstrap/formation-transport.ts";
+import { successorId } from "../../../../src/lib/node/bootstrap/lineage.ts";
+import { STARTING_MS, SuccessionGuard } from "../../../../src/lib/node/bootstrap/succession-guard.ts";
+import { configurationOfVoters, DEFAULT_TIMING } from "../../../../src/lib/raft/core/types.ts";
+import { type KeySource, noKeys } from "../../../../src/lib/wire/signature.ts";
+import { MemoryNats } from "../../../support/memory-nats.ts";
+import { VirtualClock } from "../transport/virtual-clock.ts";
+
+const OLD = "0".repeat(32);
+const FIRST_TERM = 1_800_000_000_000;
+const NEW = successorId(OLD, FIRST_TERM, "1".repeat(32));
+const NEWER = successorId(NEW, FIRST_TERM + 1000, "2".repeat(32));
+const UNRELATED = "f".repeat(32);
+const ignore = (): void => undefined;
+
+interface Settings {
+  readonly clusterName?: string;
+  readonly keys?: KeySource;
+  /** The default is a term in which a restored cluster has run. */
+  readonly term?: number;
+  /** A node of version 0.1 has no guard, but answers. */
+  readonly isReleased?: boolean;
+}
+
+function network() {
+  const clock = new VirtualClock();
+  const nats = new MemoryNats(clock);
+
+  /** Starts a member in the order of `NodeRuntime`: first its guard, and then its announcements. */
+  function start(id: string, clusterId: string, settings: Settings = {}) {
+    const { clusterName = "c", keys = noKeys, term = FIRST_TERM + 5000, isReleased = false } = settings;
+    const self = { id, incarnation: clusterId };
+    const link = nats.connect();
+    const node = { error: null as GraftError | null, startedAtMs: -1, hasLeader: false, logged: [] as string[] };
+    const shared = { clusterName, self, link, keys, clock };
+    const formation = new FormationDriver({
+      ...shared,
+      aim: "form",
+      size: 3,
+      leaseMs: 300,
+      formation: { clusterId, configuration: configurationOfVoters([self]) },
+      store: { record: { type: "free" }, save: async () => {}, form: async () => {} },
+      transport: createFormationTransport({ ...shared, nodeId: id, log: ignore }),
+      makeId: () => "",
+      participant: () => null,
+      onWait: ignore,
+      onRemoved: ignore,
+    });
+    const guard = new SuccessionGuard({
+      ...shared,
+      clusterId,
+      term,
+      folder: id,
+      timing: DEFAULT_TIMING,
+      log: { debug: ignore, info: ignore, warn: ignore, error: (_, message) => node.logged.push(message) },
+      hasLeader: () => node.hasLeader,
+      onConflict: (error) => {
+        node.error = error;
+        formation.close();
+      },
+    });
+    void (isReleased ? Promise.resolve() : guard.start(true)).then(async () => {
+      if (node.error !== null) return;
+      node.startedAtMs = clock.nowMs();
+      await formation.run().catch(ignore);
+    });
+    return node;
+  }
+
+  async function pass(ms: number): Promise<void> {
+    for (const endMs = clock.nowMs() + ms; clock.nowMs() < endMs; clock.advance(50))
+      for (let turn = 0; turn < 4; turn += 1) {
+        clock.advance(0);
+        await new Promise(setImmediate);
+      }
+  }
+  return { clock, start, pass };
+}
+
+const RUNS = { error: null, startedAtMs: expect.toSatisfy((atMs) => atMs >= 0) };
+const refused = (code: string, values = {}) => ({ error: { code, values }, startedAtMs: -1 });
+
+describe("a restored cluster", () => {
+  test.each([
+    ["its first start", FIRST_TERM],
+    ["a later start", FIRST_TERM + 1],
+  ])("is refused at %s while old nodes answer, of whatever version", async (_, term) => {
+    const { start, pass } = network();
+    const old = [start("n2", OLD), start("n3", OLD, { isReleased: true })];
+    await pass(500);
+    const successor = start("n1", NEW, { term });
+    await pass(1500);
+    expect(successor).toMatchObject(refused("OLD_CLUSTER_RUNNING", { nodes: "n2, n3" }));
+    expect(old).toMatchObject([RUNS, RUNS]);
+  });
+
+  test("that has never run stops no old member that starts at the same moment", async () => {
+    const { start, pass } = network();
+    start("x", UNRELATED); // With a listener, neither node takes itself to be alone.
+    await pass(100);
+    const [successor, old] = [start("n1", NEW, { term: FIRST_TERM }), start("n2", OLD)];
+    await pass(1500);
+    expect([successor, old]).toMatchObject([refused("OLD_CLUSTER_RUNNING"), RUNS]);
+  });
+
+  test("is refused at its first start beside any other cluster of its name", async () => {
+    const { start, pass } = network();
+    start("x", UNRELATED);
+    await pass(100);
+    const successor = start("n1", NEW, { term: FIRST_TERM });
+    await pass(1500);
+    expect(successor).toMatchObject(refused("CLUSTER_EXISTS", { members: "x" }));
+  });
+
+  test("that is running lets its members restart even if an old node answers", async () => {
+    const { start, pass } = network();
+    const running = start("n1", NEW);
+    await pass(100);
+    start("n3", OLD, { isReleased: true });
+    await pass(100);
+    const restarted = start("n2", NEW);
+    await pass(1500);
+    expect([running, restarted]).toMatchObject([RUNS, RUNS]);
+    expect(running.logged).toEqual([expect.stringContaining("the cluster that this one replaced")]);
+  });
+});
+
+describe("an old member", () => {
+  test.each([
+    [OLD, NEW],
+    [OLD, NEWER],
+    [NEW, NEWER],
+  ])("of %s does not start beside its successor %s, even with a majority", async (old, successor) => {
+    const { start, pass } = network();
+    const running = start("n1", successor);
+    await pass(100);
+    const returned = [start("n2", old), start("n3", old)];
+    await pass(1500);
+    expect(returned).toMatchObject(Array(2).fill(refused("CLUSTER_SUPERSEDED", { successor: "n1" })));
+    expect(running).toMatchObject(RUNS);
+  });
+
+  test("gives way if it starts at the same moment as a successor that has run", async () => {
+    const { start, pass } = network();
+    start("x", UNRELATED); // With a listener, neither node takes itself to be alone.
+    await pass(100);
+    const nodes = [start("n2", OLD), start("n1", NEW)];
+    await pass(1500);
+    expect(nodes).toMatchObject([refused("CLUSTER_SUPERSEDED"), RUNS]);
+  });
+
+  /** The successor starts without asking, as if NATS had been split at that moment. */
+  async function meetingAfter(ms: number, hasLeader: boolean) {
+    const { start, pass } = network();
+    const old = Object.assign(start("n2", OLD), { hasLeader });
+    await pass(ms);
+    start("n1", NEW, { isReleased: true });
+    await pass(5000);
+    return old;
+  }
+
+  test("stops if it hears the successor just after its start, even with a leader", async () => {
+    expect((await meetingAfter(1000, true)).error?.code).toBe("CLUSTER_SUPERSEDED");
+  });
+
+  test("that has run for a while stops if it has no leader", async () => {
+    expect((await meetingAfter(STARTING_MS + 100, false)).error?.code).toBe("CLUSTER_SUPERSEDED");
+  });
+
+  test("of a healthy cluster keeps running, and logs the conflict once", async () => {
+    const logged = [expect.stringContaining("a restored cluster runs under this cluster's name")];
+    expect(await meetingAfter(STARTING_MS + 100, true)).toMatchObject({ ...RUNS, logged });
+  });
+});
+
+test.each<[string, string, Settings]>([
+  ["a copy under another name", NEW, { clusterName: "test" }],
+  ["a successor without the cluster's key", NEW, { keys: noKeys }],
+  ["the successor of another cluster", successorId(UNRELATED, FIRST_TERM, "3".repeat(32)), {}],
+])("%s stops no member", async (_, clusterId, settings) => {
+  const { start, pass } = network();
+  const keys = () => [Buffer.alloc(32, 1)];
+  const other = start("n1", clusterId, { keys, ...settings });
+  await pass(100);
+  const member = start("n2", OLD, { keys });
+  await pass(1500);
+  expect([other, member]).toMatchObject([RUNS, RUNS]);
+});
+
+test("a member does not wait if it is alone, or once another member has answered", async () => {
+  const { clock, start, pass } = network();
+  for (const id of ["n1", "n2"]) {
+    const [beforeMs, node] = [clock.nowMs(), start(id, OLD)];
+    await pass(300);
+    expect(node.startedAtMs - beforeMs).toBeLessThanOrEqual(50);
+    expect(node).toMatchObject(RUNS);
+  }
+});

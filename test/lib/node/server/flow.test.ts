@@ -1,0 +1,258 @@
+/** How the leader shares the log, its line and its CPU time among clients. */
+import { describe, expect, test } from "vitest";
+import { ClientAccount, ClientAccounts } from "../../../../src/lib/node/server/flow/client-accounts.ts";
+import { CommandScheduler, QUEUED_COST_MAX } from "../../../../src/lib/node/server/flow/command-scheduler.ts";
+import { FairQueue } from "../../../../src/lib/node/server/flow/fair-queue.ts";
+import {
+  ReadScheduler,
+  SERVED_WITHIN_MS,
+  TURN_MS,
+  WAITING_READS_MAX,
+} from "../../../../src/lib/node/server/flow/read-scheduler.ts";
+import type { ClientResponse, InTurn, OnRequest, Respond } from "../../../../src/lib/raft/ports/client-listener.ts";
+import { storeQueries } from "../../../../src/lib/wire/store-codec.ts";
+import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
+
+const ok = (bytes = 0): ClientResponse => ({ type: "ok", index: 1, result: new Uint8Array(bytes) });
+const codeOf = (response: ClientResponse) => (response.type === "ok" ? "ok" : response.code);
+
+describe("the fair queue", () => {
+  function drain(queue: FairQueue<{ expectedCost: number; name: string; cost: number }>) {
+    const names: string[] = [];
+    while (queue.size > 0) queue.runNext(({ name, cost }) => (names.push(name) > 0 ? cost : 0));
+    return names;
+  }
+
+  test("gives clients equal shares of the cost, and keeps the order of each", () => {
+    const queue = new FairQueue<{ expectedCost: number; name: string; cost: number }>();
+    for (let at = 0; at < 3; at++) queue.push("large", { expectedCost: 0, name: `L${at}`, cost: 25 });
+    for (let at = 0; at < 6; at++) queue.push("small", { expectedCost: 0, name: `s${at}`, cost: 10 });
+    expect(drain(queue).join(" ")).toBe("L0 s0 s1 s2 L1 s3 s4 L2 s5");
+  });
+
+  test("puts a small job ahead of the large ones of many clients", () => {
+    const queue = new FairQueue<{ expectedCost: number; name: string; cost: number }>();
+    const names = Array.from({ length: 200 }, (_, at) => `c${at}`);
+    for (const name of names) queue.push(name, { expectedCost: 1000, name, cost: 1000 });
+    queue.push("late", { expectedCost: 0, name: "late", cost: 10 });
+    expect(drain(queue)).toEqual(["late", ...names]);
+  });
+});
+
+describe("commands", () => {
+  function rig() {
+    const clock = new VirtualClock();
+    const log: { name: number; respond: Respond }[] = [];
+    const answers: string[] = [];
+    const scheduler = new CommandScheduler(clock, (request, respond) => {
+      if (request.type === "propose") log.push({ name: request.command[0] ?? 0, respond });
+    });
+    const submit = (client: ClientAccount, name: number, bytes: number) => {
+      const command = new Uint8Array(bytes).fill(name);
+      scheduler.submit(client, { type: "propose", clientId: 0, sequence: 0, command }, (response) =>
+        answers.push(`${name} ${codeOf(response)}`),
+      );
+      command.fill(255); // The socket's buffer is reused.
+    };
+    /** Executes what is in the log, one at a time and slowly, and returns the names in that order. */
+    const executeAll = () => {
+      for (const { respond } of log) {
+        clock.freeze(100);
+        respond(ok());
+        clock.settle();
+      }
+      return log.map(({ name }) => name);
+    };
+    return { scheduler, log, answers, submit, executeAll, a: new ClientAccount("a"), b: new ClientAccount("b") };
+  }
+
+  test("a small command of another client passes the large ones that wait for the log", () => {
+    const { log, submit, executeAll, a, b } = rig();
+    for (const name of [1, 2, 3]) submit(a, name, 100_000);
+    submit(b, 9, 100);
+    expect(log.map(({ name }) => name)).toEqual([1, 9]);
+    expect(executeAll()).toEqual([1, 9, 2, 3]);
+  });
+
+  test("a small command never passes an earlier one of its own client", () => {
+    const { submit, executeAll, a, b } = rig();
+    submit(a, 1, 100_000);
+    submit(b, 2, 100_000);
+    submit(b, 3, 100);
+    expect(executeAll()).toEqual([1, 2, 3]);
+  });
+
+  test("two clients with large commands take turns", () => {
+    const { submit, executeAll, a, b } = rig();
+    for (const name of [1, 2, 3, 4]) submit(a, name, 100_000);
+    for (const name of [11, 12]) submit(b, name, 100_000);
+    expect(executeAll()).toEqual([1, 2, 11, 3, 12, 4]);
+  });
+
+  test("a client whose queue is full is refused, and another client is not", () => {
+    const { answers, submit, a, b } = rig();
+    for (let bytes = 0; bytes <= QUEUED_COST_MAX.client; bytes += 200_000) submit(a, 1, 200_000);
+    submit(a, 1, 200_000);
+    submit(a, 2, 200_000);
+    submit(b, 3, 200_000);
+    expect(answers).toEqual(["2 OVERLOADED"]);
+  });
+
+  test("the commands that wait when the node stops listening are refused, and never admitted", () => {
+    const { scheduler, answers, submit, executeAll, a } = rig();
+    for (const name of [1, 2]) submit(a, name, 100_000);
+    scheduler.refuseAll();
+    expect(executeAll()).toEqual([1]);
+    expect(answers).toEqual(["2 NOT_LEADER", "1 ok"]);
+  });
+});
+
+describe("reads", () => {
+  const QUERIES = {
+    get: storeQueries.encode({ get: { key: "k" } }),
+    renewal: storeQueries.encode({ renewLease: { lease: { id: "l" } } }),
+    claim: storeQueries.encode({ awaitClaim: { leaseId: "l", claim: 1 } }),
+  };
+
+  function rig({ eachMs = 0, resultBytes = 0 } = {}) {
+    const clock = new VirtualClock();
+    const uplink = { hasRoom: true };
+    const counts = { built: 0 };
+    const answers: string[] = [];
+    const serveInTurn = (respond: Respond, inTurn: InTurn) =>
+      inTurn(() => {
+        counts.built += 1;
+        clock.freeze(eachMs);
+        respond(ok(resultBytes));
+      }, respond);
+    const admit: OnRequest = (_, respond, inTurn) => serveInTurn(respond, inTurn);
+    const scheduler = new ReadScheduler({ clock, admit, uplink });
+    scheduler.open();
+    const read = (client: ClientAccount, kind: keyof typeof QUERIES = "get") =>
+      scheduler.submit(
+        client,
+        { type: "read", consistency: "linearizable", query: QUERIES[kind], store: { waitMs: 0 } },
+        (response) => answers.push(`${client.id} ${kind} ${codeOf(response)}`),
+      );
+    const makeRoom = () => {
+      uplink.hasRoom = true;
+      scheduler.requestTurn();
+      clock.settle();
+    };
+    return {
+      clock,
+      uplink,
+      counts,
+      answers,
+      scheduler,
+      read,
+      makeRoom,
+      a: new ClientAccount("a"),
+      b: new ClientAccount("b"),
+    };
+  }
+
+  test("while the uplink is full no answer is built, except for renewals and claims", () => {
+    const { clock, uplink, counts, answers, read, makeRoom, a } = rig();
+    uplink.hasRoom = false;
+    for (const kind of ["get", "renewal", "claim"] as const) read(a, kind);
+    clock.settle();
+    expect([counts.built, ...answers]).toEqual([2, "a renewal ok", "a claim ok"]);
+    makeRoom();
+    expect(answers.at(-1)).toBe("a get ok");
+  });
+
+  test("the read of another client passes the reads that one client has waiting", () => {
+    const { uplink, answers, read, makeRoom, a, b } = rig();
+    uplink.hasRoom = false;
+    for (let at = 0; at < 100; at++) read(a);
+    read(b);
+    makeRoom();
+    expect(answers.indexOf("b get ok")).toBe(1);
+  });
+
+  test("a pause of the thread during a small read does not put its client behind the large reads of others", () => {
+    const { clock, uplink, scheduler, makeRoom, a, b } = rig();
+    const order: string[] = [];
+    const queue = (client: ClientAccount, bytes: number, pauseMs = 0) => {
+      const serve = () => {
+        order.push(client.id);
+        client.bytes += bytes;
+        clock.freeze(pauseMs);
+      };
+      scheduler.sendInTurn(client, serve, () => {}, bytes);
+    };
+    uplink.hasRoom = false;
+    for (let at = 0; at < 3; at++) queue(a, 200_000);
+    queue(b, 10, 100);
+    queue(b, 10);
+    makeRoom();
+    expect(order.join("")).toBe("bbaaa");
+  });
+
+  test("expensive reads give the event loop a turn every few ms, and those that have waited too long are refused", () => {
+    const { clock, answers, read, a } = rig({ eachMs: 3 });
+    let [lastMs, longestMs] = [clock.now, 0];
+    for (let at = 0; at < 400; at++) read(a);
+    const measure = () => {
+      longestMs = Math.max(longestMs, clock.now - lastMs);
+      lastMs = clock.now;
+      if (answers.length < 400) clock.afterInput(measure);
+    };
+    measure();
+    clock.settle();
+    expect(longestMs).toBeLessThanOrEqual(TURN_MS + 3);
+    const served = Math.ceil(SERVED_WITHIN_MS / 3) + 1;
+    expect(answers).toEqual(answers.map((_, at) => (at < served ? "a get ok" : "a get OVERLOADED")));
+  });
+
+  test("a client with too many waiting reads is refused, but its renewals and claims and other clients are not", () => {
+    const { uplink, answers, read, makeRoom, a, b } = rig();
+    uplink.hasRoom = false;
+    for (let at = 0; at <= WAITING_READS_MAX.client; at++) read(a);
+    read(a, "renewal");
+    read(a, "claim");
+    read(b);
+    expect(answers).toEqual(["a get OVERLOADED", "a renewal ok", "a claim ok"]);
+    makeRoom();
+    expect(a.waitingReads + b.waitingReads).toBe(0);
+  });
+
+  test("when other clients have filled the read queue, a client with few reads is still admitted", () => {
+    const { uplink, answers, read, b } = rig();
+    uplink.hasRoom = false;
+    const many = Array.from({ length: 16 }, (_, at) => new ClientAccount(`c${at}`));
+    for (let at = 0; at < WAITING_READS_MAX.all / 16; at++) for (const client of many) read(client);
+    read(b);
+    for (const client of many.slice(0, 1)) read(client);
+    expect(answers).toEqual(["c0 get OVERLOADED"]);
+  });
+
+  test("a result that is larger than the read allows is replaced by its size", () => {
+    const { scheduler, a } = rig({ resultBytes: 1000 });
+    const answers: ClientResponse[] = [];
+    for (const resultBytesMax of [999, 1000])
+      scheduler.submit(a, { type: "read", consistency: "stale", query: QUERIES.get, resultBytesMax }, (one) =>
+        answers.push(one),
+      );
+    expect(answers).toMatchObject([{ code: "OVERLOADED", resultBytes: 1000 }, { type: "ok" }]);
+  });
+
+  test("the reads that wait when the node stops listening are refused", () => {
+    const { uplink, answers, scheduler, read, a } = rig();
+    uplink.hasRoom = false;
+    read(a);
+    scheduler.close();
+    expect(answers).toEqual(["a get NOT_LEADER"]);
+  });
+});
+
+test("the busiest clients of the last period are reported by the prefix of their reply subjects", () => {
+  const accounts = new ClientAccounts(0);
+  for (let at = 0; at < 8; at++)
+    for (const token of ["x", "y"]) accounts.of(`_INBOX.c${at}.${token}`, 100).bytes += 5000 * at;
+  const busiest = accounts.busiest(10_000);
+  expect(busiest.map(({ client }) => client)).toEqual([7, 6, 5, 4, 3].map((at) => `_INBOX.c${at}`));
+  expect(busiest[0]?.bytesPerSecond).toBe(7000);
+  expect(accounts.busiest(20_000)).toEqual([]);
+});

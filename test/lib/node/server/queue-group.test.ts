@@ -1,0 +1,191 @@
+/** A dead member of the leaders' queue group does not keep requests waiting, and live members never share a request. */
+import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
+import { type Broker, startBroker } from "../../../../src/lab/broker/server.ts";
+import { connectNats } from "../../../../src/lib/nats/connection.ts";
+import { LEADERS } from "../../../../src/lib/nats/subjects.ts";
+import { createNatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
+import { CLEAN_REQUESTS, EXTRA_MEMBERS, ROLL_CALL_MS } from "../../../../src/lib/node/server/queue-group.ts";
+import type { NatsLink } from "../../../../src/lib/raft/ports/nats-link.ts";
+import { createClientCodec } from "../../../../src/lib/wire/client-codec.ts";
+import { VirtualClock } from "../transport/virtual-clock.ts";
+
+const codec = createClientCodec();
+const PROPOSAL = codec.encodeRequest({ type: "propose", clientId: 0, sequence: 0, command: new Uint8Array([1]) });
+const READ = codec.encodeRequest({ type: "read", consistency: "linearizable", query: new Uint8Array([1]) });
+const ignore = (): void => {};
+
+let broker: Broker;
+let clock: VirtualClock;
+let links: NatsLink[];
+
+beforeEach(async () => {
+  // The members of a group take turns.
+  let turn = 0;
+  broker = await startBroker({ chooseMember: (members) => turn++ % members });
+  clock = new VirtualClock();
+  links = [];
+});
+
+afterEach(async () => {
+  await Promise.all(links.map((link) => link.close()));
+  await broker.close();
+});
+
+async function connect(): Promise<NatsLink> {
+  const link = await connectNats({ servers: [broker.url], name: "test" });
+  links.push(link);
+  return link;
+}
+
+/** Delivers everything that has been sent, and the answers to it. No time passes. */
+async function settle(): Promise<void> {
+  for (let round = 0; round < 5; round++) {
+    for (const link of links) await link.flush();
+    clock.advance(0);
+  }
+}
+
+async function leader(nodeId: string, link?: NatsLink) {
+  const clientListener = createNatsClientListener({
+    link: link ?? (await connect()),
+    clusterName: "zy",
+    nodeId,
+    clock,
+  });
+  const node = {
+    listener: clientListener,
+    executed: 0,
+    open: () => clientListener.open((_, respond) => respond(done(++node.executed))),
+  };
+  node.open();
+  onTestFinished(() => clientListener.close());
+  await settle();
+  return node;
+}
+
+const done = (index: number) => ({ type: "ok", index, result: new Uint8Array() }) as const;
+
+/** What a frozen server leaves behind: a member of the group that never answers. */
+async function deadMember(subject: string) {
+  const subscription = (await connect()).subscribe(subject, ignore, ignore, LEADERS);
+  await settle();
+  return subscription;
+}
+
+/** Sends `count` requests without a session and lets a roll call pass. Counts the requests by the answers that each received. */
+async function send(subject: string, count: number): Promise<Record<string, number>> {
+  const link = await connect();
+  const inbox = link.newInbox();
+  const answers = new Map(Array.from({ length: count }, (_, i) => [`${inbox}.${i}`, [] as string[]]));
+  link.subscribe(
+    `${inbox}.*`,
+    (frame) => {
+      const decoded = codec.decodeResponse(frame.bytes);
+      if (!decoded.ok) throw new Error(decoded.problem);
+      const { response } = decoded;
+      answers.get(frame.subject)?.push(response.type === "ok" ? "ok" : `${response.code}:${response.mayHaveExecuted}`);
+    },
+    ignore,
+  );
+  for (const reply of answers.keys()) link.publish(subject, subject.includes("read") ? READ : PROPOSAL, reply);
+  await settle();
+  clock.advance(ROLL_CALL_MS);
+  await settle();
+  const counts: Record<string, number> = {};
+  for (const key of [...answers.values()].map((all) => all.join() || "none")) counts[key] = (counts[key] ?? 0) + 1;
+  return counts;
+}
+
+test.each(["graft.zy.propose", "graft.zy.propose.n1", "graft.zy.read", "graft.zy.read.n1"])(
+  "a client whose request on %s went to a dead member is told to retry, and few requests go there afterwards",
+  async (subject) => {
+    await deadMember(subject);
+    const node = await leader("n1");
+    expect(await send(subject, 20)).toEqual({ ok: 10, "UNCERTAIN:true": 10 });
+    expect(await send(subject, 90)).toEqual({ ok: 80, "UNCERTAIN:true": 10 });
+    expect(node.executed).toBe(90);
+  },
+);
+
+test.each([
+  ["an old and a new leader", "n2", "graft.zy.propose"],
+  ["two nodes of one id", "n1", "graft.zy.propose.n1"],
+])("of %s exactly one executes and answers each request", async (_, id, subject) => {
+  const [older, newer] = [await leader("n1"), await leader(id)];
+  expect([await send(subject, 20), await send(subject, 20)]).toEqual([{ ok: 20 }, { ok: 20 }]);
+  expect([older.executed, newer.executed]).toEqual([20, 20]);
+});
+
+test("a leader that takes a request and then stops listening is not taken for a dead member", async () => {
+  const link = await connect();
+  const older = createNatsClientListener({ link, clusterName: "zy", nodeId: "n1", clock });
+  older.open((_, respond) => {
+    respond(done(1));
+    older.close();
+  });
+  await settle();
+  await leader("n2");
+  expect(await send("graft.zy.propose", 1)).toEqual({ ok: 1 });
+});
+
+test("a node never executes a request that went to a member that it takes for dead", async () => {
+  let executedElsewhere = 0;
+  (await connect()).subscribe("graft.zy.propose.n1", () => executedElsewhere++, ignore, LEADERS);
+  const node = await leader("n1");
+  await send("graft.zy.propose.n1", 20);
+  await send("graft.zy.propose.n1", 90);
+  expect(node.executed + executedElsewhere).toBe(110);
+});
+
+test("the additional subscriptions end when the dead member has gone, and when the node stops listening", async () => {
+  const subject = "graft.zy.propose.n1";
+  const dead = await deadMember(subject);
+  const node = await leader("n1");
+  await send(subject, 2);
+  dead.drain();
+  await settle();
+  const before = broker.stats().subscriptions;
+  expect(await send(subject, CLEAN_REQUESTS)).toEqual({ ok: CLEAN_REQUESTS });
+  // Each `send` leaves its inbox behind.
+  expect(broker.stats().subscriptions).toBe(before + 1 - (EXTRA_MEMBERS + 1));
+  node.listener.close();
+  await settle();
+  expect(broker.stats().subscriptions).toBe(2);
+});
+
+test("a leader that has stopped checking for dead members resumes when another node announces that it listens", async () => {
+  await leader("n1");
+  await send("graft.zy.propose", CLEAN_REQUESTS);
+  (await leader("n2")).listener.close();
+  await deadMember("graft.zy.propose");
+  expect(await send("graft.zy.propose", 20)).toEqual({ ok: 10, "UNCERTAIN:true": 10 });
+});
+
+test("a node that may subscribe only in the queue group serves clients, and does not retry the other subscriptions", async () => {
+  const link = await connect();
+  const subscribe = link.subscribe.bind(link);
+  let refused = 0;
+  link.subscribe = (subject, onFrame, onRefused, queue) => {
+    if (queue !== undefined || !/propose|read/.test(subject)) return subscribe(subject, onFrame, onRefused, queue);
+    refused += 1;
+    queueMicrotask(() => onRefused("not permitted"));
+    return { drain: ignore };
+  };
+  const node = await leader("n1", link);
+  node.open();
+  await settle();
+  expect([await send("graft.zy.propose", 2), refused]).toEqual([{ ok: 2 }, 4]);
+});
+
+test("a node that may not subscribe to its own subjects still protects the shared ones", async () => {
+  const link = await connect();
+  const subscribe = link.subscribe.bind(link);
+  link.subscribe = (subject, onFrame, onRefused, queue) => {
+    if (!subject.endsWith(".n1")) return subscribe(subject, onFrame, onRefused, queue);
+    const refusal = setImmediate(() => onRefused("not permitted"));
+    return { drain: () => clearImmediate(refusal) };
+  };
+  await deadMember("graft.zy.propose");
+  await leader("n1", link);
+  expect(await send("graft.zy.propose", 20)).toEqual({ ok: 10, "UNCERTAIN:true": 10 });
+});

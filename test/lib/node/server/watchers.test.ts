@@ -1,0 +1,69 @@
+/** The leader's side of a read that several watches share. */
+import { expect, test } from "vitest";
+import { Watchers } from "../../../../src/lib/node/server/coordinator/watchers.ts";
+import { StoreState } from "../../../../src/lib/store/state.ts";
+import type { Cursor, Decoded, StoreResult } from "../../../../src/lib/wire/store-codec.ts";
+
+function rig() {
+  const state = new StoreState();
+  state.applyLeaderCommand({ elapsedMs: 0, expiredLeases: [], history: 7 }, 1);
+  const watchers = new Watchers(state, () => 1_000_000);
+  const turns: (() => void)[] = [];
+  const results: StoreResult[] = [];
+  const reply = {
+    untilMs: 3000,
+    send: (result: StoreResult) => results.push(result),
+    sendInTurn: (result: () => StoreResult) => turns.push(() => results.push(result())),
+    retry: () => {},
+  };
+  const cursor = () => state.history?.cursorAt(state.history.position) as Decoded<Cursor>;
+  const put = (key: string) => {
+    state.write([{ key, value: new Uint8Array(), ttlMs: 0, lease: null }], cursor().position + 2);
+    watchers.poll(0);
+    return cursor();
+  };
+  const ask = (prefixes: string[], after: Decoded<Cursor>[], id = "") =>
+    watchers.serveMany({ prefixes, after, id }, reply, 0, () => {});
+  const changes = () => results.map(({ watch }) => watch?.changes?.map(({ key, position }) => `${position} ${key}`));
+  return { watchers, turns, results, cursor, put, ask, changes };
+}
+
+test("the result begins after the earliest cursor, and holds a change once although two prefixes match it", () => {
+  const { put, ask, changes } = rig();
+  const cursors = [put("a/old"), put("a/b/1"), put("other"), put("c/2")];
+  ask(["a/", "a/b/", "c/"], cursors.slice(0, 3).reverse());
+  expect(changes()).toEqual([["2 a/b/1", "4 c/2"]]);
+});
+
+test("one cursor from before a rollback resets the read, although the earliest cursor is good", () => {
+  const { put, ask, results } = rig();
+  const [good, later] = [put("a/1"), put("a/2")];
+  ask(["a/", "a/"], [good, { ...later, digest: later.digest + 1 }]);
+  expect(results).toEqual([{ watch: { reset: true } }]);
+});
+
+test("the answer to a held read is built in its client's turn, with all changes up to then", () => {
+  const { watchers, turns, cursor, put, ask, changes } = rig();
+  ask(["a/", "b/"], [cursor()]);
+  expect(watchers.size).toBe(2);
+  for (const key of ["other", "b/1", "a/2"]) put(key);
+  expect([watchers.size, turns.length, changes()]).toEqual([0, 1, []]);
+  turns[0]?.();
+  expect(changes()).toEqual([["2 b/1", "3 a/2"]]);
+});
+
+test("a read replaces a held one only if both have the same id", () => {
+  const { watchers, results, cursor, ask } = rig();
+  for (const id of ["x", "y", "", ""]) ask(["a/"], [cursor()], id);
+  expect([watchers.size, results]).toEqual([4, []]);
+  ask(["a/", "b/"], [cursor()], "x");
+  expect([watchers.size, results]).toEqual([5, [{ watch: {} }]]);
+});
+
+test("a read without prefixes or cursors, or with too many, is refused", () => {
+  const { cursor, ask } = rig();
+  const refusal = (name: string) => expect.objectContaining({ refusal: expect.objectContaining({ name }) });
+  expect(() => ask([], [cursor()])).toThrow(refusal("the number of prefixes"));
+  expect(() => ask(Array(1025).fill("a"), [cursor()])).toThrow(refusal("the number of prefixes"));
+  expect(() => ask(["a"], [])).toThrow(refusal("the number of cursors"));
+});

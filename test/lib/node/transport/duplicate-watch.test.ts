@@ -1,0 +1,134 @@
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { DuplicateWatch, PRESENCE_GAP_MS } from "../../../../src/lib/node/transport/duplicate-watch.ts";
+import { VirtualClock } from "./virtual-clock.ts";
+
+class Twin {
+  readonly presencesMs: number[] = [];
+  readonly named: string[] = [];
+  found = 0;
+  readonly watch: DuplicateWatch;
+
+  constructor(clock: VirtualClock, send: (answers: string) => void = () => {}) {
+    this.watch = new DuplicateWatch({
+      clock,
+      publishPresence: (answers) => {
+        this.presencesMs.push(clock.nowMs());
+        this.named.push(answers);
+        send(answers);
+      },
+      onDuplicate: () => {
+        this.found += 1;
+      },
+    });
+  }
+}
+
+describe("a frame with this node's id and another boot id", () => {
+  test("is answered at once with a presence that names that boot, and reports no duplicate", () => {
+    const clock = new VirtualClock();
+    const twin = new Twin(clock);
+    twin.watch.handleForeignBoot("other", false);
+    clock.advance(10_000);
+    expect([twin.named, twin.found]).toEqual([["other"], 0]);
+  });
+
+  test("proves a duplicate only if it names this boot, because it may be a delayed frame of an earlier run", () => {
+    const clock = new VirtualClock();
+    const twin = new Twin(clock);
+    for (let ms = 0; ms < 5_000; ms += 1) {
+      twin.watch.handleForeignBoot("other", false);
+      clock.advance(1);
+    }
+    expect(twin.found).toBe(0);
+    twin.watch.handleForeignBoot("other", true);
+    expect(twin.found).toBe(1);
+  });
+
+  test("shares one answer with others of the same interval, which names the latest boot", () => {
+    const clock = new VirtualClock();
+    const twin = new Twin(clock);
+    for (const boot of ["first", "second", "third"]) twin.watch.handleForeignBoot(boot, false);
+    clock.advance(PRESENCE_GAP_MS);
+    expect(twin.named).toEqual(["first", "third"]);
+  });
+});
+
+test("presences in answer are 50 ms apart or more, however many frames come", () => {
+  const clock = new VirtualClock();
+  const twin = new Twin(clock);
+  for (let boots = 0; boots < 500; boots += 1) {
+    twin.watch.handleForeignBoot(`run-${boots}`, false);
+    clock.advance(1);
+  }
+  const gaps = twin.presencesMs.slice(1).map((atMs, index) => atMs - (twin.presencesMs[index] ?? 0));
+  expect(gaps.length).toBeGreaterThan(5);
+  expect(Math.min(...gaps)).toBeGreaterThanOrEqual(PRESENCE_GAP_MS);
+});
+
+test("a duplicate node is reported once", () => {
+  const clock = new VirtualClock();
+  const twin = new Twin(clock);
+  for (let count = 0; count < 10; count += 1) {
+    twin.watch.handleForeignBoot("other", true);
+    clock.advance(60);
+  }
+  expect(twin.found).toBe(1);
+});
+
+test("silent() waits for the last presences after a duplicate, and resolves at once otherwise or after stop()", async () => {
+  const clock = new VirtualClock();
+  const twin = new Twin(clock);
+  await twin.watch.silent();
+  const other = new Twin(clock);
+  other.watch.handleForeignBoot("x", true);
+  let isSilent = false;
+  const silent = other.watch.silent().then(() => {
+    isSilent = true;
+  });
+  await Promise.resolve();
+  expect(isSilent).toBe(false);
+  clock.advance(1000);
+  await silent;
+  expect(clock.waiting).toBe(0);
+  const stopped = new Twin(clock);
+  stopped.watch.handleForeignBoot("x", true);
+  stopped.watch.stop();
+  await stopped.watch.silent();
+  expect(clock.waiting).toBe(0);
+});
+
+test("two duplicate nodes both detect each other and then stop sending, whatever the delays and the order", () => {
+  const delay = fc.integer({ min: 0, max: 30 });
+  fc.assert(
+    fc.property(
+      fc.infiniteStream(fc.integer({ min: 0, max: 9 })),
+      delay,
+      delay,
+      fc.boolean(),
+      (jitter, there, back, isBoth) => {
+        const clock = new VirtualClock();
+        const jitterMs = (): number => Number(jitter.next().value);
+        const twins: Twin[] = [];
+        const send = (to: number, delayMs: number) => (answers: string) => {
+          const namesIt = answers === `boot-${to}`;
+          clock.at(clock.nowMs() + delayMs + jitterMs(), () =>
+            twins[to]?.watch.handleForeignBoot(`boot-${1 - to}`, namesIt),
+          );
+        };
+        twins.push(new Twin(clock, send(1, there)), new Twin(clock, send(0, back)));
+        send(1, there)("");
+        twins[0]?.watch.presencePublished();
+        if (isBoth) {
+          send(0, back)("");
+          twins[1]?.watch.presencePublished();
+        }
+        clock.advance(2000);
+        expect(twins.map((twin) => twin.found)).toEqual([1, 1]);
+        for (const twin of twins) expect(twin.presencesMs.length).toBeLessThan(12);
+        expect(clock.waiting).toBe(0);
+      },
+    ),
+    { numRuns: 500 },
+  );
+});

@@ -1,0 +1,261 @@
+import { afterEach, describe, expect, test } from "vitest";
+import { startBroker } from "../../../../src/lab/broker/server.ts";
+import { connectNats } from "../../../../src/lib/nats/connection.ts";
+import { FailureDetector } from "../../../../src/lib/node/transport/failure-detector.ts";
+import type { LinkFrame, LinkSubscription, NatsLink } from "../../../../src/lib/raft/ports/nats-link.ts";
+import { ALL_HINTS } from "../../../../src/lib/raft/ports/transport.ts";
+import { VirtualClock } from "./virtual-clock.ts";
+
+const NOTHING = new Uint8Array();
+
+/** A server that answers what the test has it answer. */
+class ScriptedLink implements NatsLink {
+  readonly servers = ["nats://test"];
+  readonly payloadBytesMax = 1024;
+  readonly connection = "S/1";
+  readonly isUp = true;
+  /** Subjects that nobody listens to. */
+  readonly deserted = new Set<string>();
+  readonly published: string[] = [];
+  readonly #handlers = new Map<string, (frame: LinkFrame) => void>();
+
+  publish(subject: string, _bytes: Uint8Array, reply = ""): boolean {
+    this.published.push(subject);
+    if (this.deserted.has(subject)) this.emit(`${reply.split(".").slice(0, -1).join(".")}.*`, NOTHING, reply, true);
+    return true;
+  }
+
+  subscribe(subject: string, onFrame: (frame: LinkFrame) => void): LinkSubscription {
+    this.#handlers.set(subject, onFrame);
+    return { drain: () => {} };
+  }
+
+  emit(subscription: string, bytes: Uint8Array, subject = subscription, isNoResponders = false): void {
+    this.#handlers.get(subscription)?.({ subject, bytes, reply: "", isNoResponders });
+  }
+
+  newInbox(): string {
+    return "_INBOX.test";
+  }
+
+  async flush(): Promise<void> {}
+
+  watch(): void {}
+
+  async close(): Promise<void> {}
+}
+
+function detectorOver(link: NatsLink, nodeId = "n1", sources = ALL_HINTS) {
+  const clock = new VirtualClock();
+  const gone: string[] = [];
+  const ended: string[] = [];
+  const logged: string[] = [];
+  const detector = new FailureDetector({
+    link,
+    clusterName: "zy",
+    nodeId,
+    clock,
+    sources,
+    log: (message) => void logged.push(message),
+    onPeerGone: (id) => gone.push(id),
+    onConnectionEnded: (connection) => ended.push(connection),
+  });
+  return { detector, clock, gone, ended, logged };
+}
+
+const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+const ALIVE = "graft-alive.zy.n2";
+
+describe("a disabled hint source", () => {
+  test("without noResponders, no probe is sent and no peer is reported gone", async () => {
+    const link = new ScriptedLink();
+    const { detector, gone } = detectorOver(link, "n1", { ...ALL_HINTS, noResponders: false });
+    detector.handleHeartbeat("n2");
+    await turn();
+    link.deserted.add(ALIVE);
+    detector.probe("n2");
+    expect([gone, link.published, detector.report.noResponders]).toEqual([[], [], "unproven"]);
+  });
+
+  test("without connectionEnds, disconnect events are ignored", () => {
+    const link = new ScriptedLink();
+    const { detector, ended } = detectorOver(link, "n1", { ...ALL_HINTS, connectionEnds: false });
+    const event = { server: { id: "S" }, client: { id: 7 } };
+    link.emit("graft.disconnect", new TextEncoder().encode(JSON.stringify(event)));
+    expect([ended, detector.report.connectionsEnded]).toEqual([[], 0]);
+  });
+});
+
+describe('a "no responders" answer to a probe', () => {
+  test("is a hint once an earlier probe has found the live leader's subscription", async () => {
+    const link = new ScriptedLink();
+    const { detector, gone } = detectorOver(link);
+    detector.handleHeartbeat("n2");
+    await turn();
+    expect(detector.report).toMatchObject({ noResponders: "proven", probes: 1 });
+    detector.probe("n2");
+    expect(gone).toEqual([]);
+    link.deserted.add(ALIVE);
+    detector.probe("n2");
+    expect([gone, detector.report.missed]).toEqual([["n2"], 1]);
+  });
+
+  test("is not a hint before that subscription was found, or for a node other than the leader", async () => {
+    const link = new ScriptedLink();
+    link.deserted.add("graft-alive.zy.n3");
+    const { detector, gone } = detectorOver(link);
+    detector.probe("n2");
+    detector.handleHeartbeat("n2");
+    detector.probe("n2");
+    await turn();
+    detector.probe("n3");
+    expect([gone, link.published]).toEqual([[], [ALIVE]]);
+  });
+
+  test("is not a hint for a leader that keeps sending heartbeats, which may lack permission to subscribe", async () => {
+    const link = new ScriptedLink();
+    link.deserted.add(ALIVE);
+    const { detector, clock, gone, logged } = detectorOver(link);
+    for (let count = 0; count < 50; count += 1) {
+      detector.handleHeartbeat("n2");
+      detector.probe("n2");
+      await turn();
+      clock.advance(100);
+    }
+    expect([gone, detector.report.noResponders]).toEqual([[], "broken"]);
+    expect(logged).toEqual(["NATS reports no responders for a node that sends heartbeats"]);
+    expect(link.published.length).toBeLessThan(10);
+  });
+
+  test("is ignored until the leader's subscription has crossed a NATS route, and is a hint afterwards", async () => {
+    const link = new ScriptedLink();
+    link.deserted.add(ALIVE);
+    const { detector, clock, gone } = detectorOver(link);
+    const handle = async (): Promise<void> => {
+      detector.handleHeartbeat("n2");
+      await turn();
+    };
+    await handle();
+    await handle();
+    expect(detector.report.noResponders).toBe("broken");
+    link.deserted.clear();
+    clock.advance(1001);
+    await handle();
+    expect(detector.report.noResponders).toBe("proven");
+    link.deserted.add(ALIVE);
+    detector.probe("n2");
+    expect(gone).toEqual(["n2"]);
+  });
+
+  test("is no longer trusted once the leader has sent a heartbeat after it", async () => {
+    const link = new ScriptedLink();
+    const { detector, gone } = detectorOver(link);
+    detector.handleHeartbeat("n2");
+    await turn();
+    link.deserted.add(ALIVE);
+    detector.probe("n2");
+    detector.handleHeartbeat("n2");
+    detector.probe("n2");
+    expect([gone, detector.report.noResponders]).toEqual([["n2"], "broken"]);
+  });
+
+  test("is ignored if it belongs to an earlier connection", async () => {
+    const link = new ScriptedLink();
+    const { detector, gone } = detectorOver(link);
+    detector.handleHeartbeat("n2");
+    await turn();
+    detector.reset();
+    link.deserted.add(ALIVE);
+    detector.probe("n2");
+    expect(gone).toEqual([]);
+    detector.handleHeartbeat("n2");
+    link.emit("_INBOX.test.*", NOTHING, "_INBOX.test.0-n2", true);
+    expect([gone, detector.report.noResponders]).toEqual([[], "unproven"]);
+  });
+});
+
+describe("a disconnect event", () => {
+  const event = (server: unknown, client: unknown): Uint8Array =>
+    new TextEncoder().encode(JSON.stringify({ type: "x", server: { id: server }, client: { id: client } }));
+
+  test("is reported with the server id and the client id", () => {
+    const link = new ScriptedLink();
+    const { detector, ended } = detectorOver(link);
+    link.emit("graft.disconnect", event("NSERVER", 17));
+    expect([ended, detector.report.connectionsEnded]).toEqual([["NSERVER/17"], 1]);
+  });
+
+  test.each([
+    ["nothing", NOTHING],
+    ["no JSON", new TextEncoder().encode("{")],
+    ["null", new TextEncoder().encode("null")],
+    ["no server", new TextEncoder().encode('{"client":{"id":1}}')],
+    ["a client without a number", event("S", "1")],
+    ["a server without a name", event(5, 1)],
+    ["too many bytes", new Uint8Array(10_000).fill(32)],
+  ])("is ignored if it contains %s", (_, bytes) => {
+    const link = new ScriptedLink();
+    const { ended } = detectorOver(link);
+    link.emit("graft.disconnect", bytes);
+    expect(ended).toEqual([]);
+  });
+});
+
+describe("over a broker", () => {
+  const cleanups: (() => Promise<void>)[] = [];
+  afterEach(async () => {
+    for (const clean of cleanups.splice(0).reverse()) await clean();
+  });
+
+  async function node(url: string, id: string) {
+    const link = await connectNats({ servers: [url], name: id });
+    cleanups.push(() => link.close());
+    const watching = detectorOver(link, id);
+    await link.flush();
+    return { link, ...watching };
+  }
+
+  async function brokerUrl(): Promise<string> {
+    const broker = await startBroker();
+    cleanups.push(() => broker.close());
+    return broker.url;
+  }
+
+  test("a closed node is reported by the disconnect event with its connection's name, and by a probe", async () => {
+    const url = await brokerUrl();
+    const [n1, n2] = [await node(url, "n1"), await node(url, "n2")];
+    n1.detector.handleHeartbeat("n2");
+    await n1.link.flush();
+    const { connection } = n2.link;
+    expect(connection).toMatch(/^.+\/\d+$/);
+    expect(connection).not.toBe(n1.link.connection);
+    await n2.link.close();
+    await n1.link.flush();
+    n1.detector.probe("n2");
+    await n1.link.flush();
+    expect([n1.ended, n1.gone]).toEqual([[connection], ["n2"]]);
+  });
+
+  test("a wildcard subscriber hides a closed node from probes, but not from the disconnect event", async () => {
+    const url = await brokerUrl();
+    const [n1, n2, tap] = [
+      await node(url, "n1"),
+      await node(url, "n2"),
+      await connectNats({ servers: [url], name: "tap" }),
+    ];
+    cleanups.push(() => tap.close());
+    tap.subscribe(
+      "graft-alive.>",
+      () => {},
+      () => {},
+    );
+    await tap.flush();
+    n1.detector.handleHeartbeat("n2");
+    await n1.link.flush();
+    await n2.link.close();
+    n1.detector.probe("n2");
+    await n1.link.flush();
+    expect([n1.gone, n1.detector.report.noResponders]).toEqual([[], "proven"]);
+    expect(n1.ended).toHaveLength(1);
+  });
+});

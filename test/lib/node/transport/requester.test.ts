@@ -1,0 +1,282 @@
+import { describe, expect, test } from "vitest";
+import { createRequester, type RequestOutcome } from "../../../../src/lib/client/requester.ts";
+import { directSubject, events, LEADERS, whoListens } from "../../../../src/lib/nats/subjects.ts";
+import { createNatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
+import type { LinkWatcher } from "../../../../src/lib/raft/ports/nats-link.ts";
+import { RETRY_WAIT_MS } from "../../../../src/lib/raft/ports/nats-link.ts";
+import { createClientCodec } from "../../../../src/lib/wire/client-codec.ts";
+import { MemoryLink, MemoryNats } from "../../../support/memory-nats.ts";
+import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
+
+const PROPOSE = "graft.zy.propose";
+const READ = "graft.zy.read";
+
+/** To a server that does not let us do all, until it is told otherwise. */
+class GuardedLink extends MemoryLink {
+  /** How the subjects begin. */
+  refused = "";
+  readonly #nats: MemoryNats;
+  readonly #reported: LinkWatcher[] = [];
+
+  constructor(nats: MemoryNats) {
+    super(nats);
+    this.#nats = nats;
+  }
+
+  override watch(watcher: LinkWatcher): void {
+    super.watch(watcher);
+    this.#reported.push(watcher);
+  }
+
+  override publish(subject: string, bytes: Uint8Array, reply?: string): boolean {
+    if (!this.#refuses(subject)) return super.publish(subject, bytes, reply);
+    this.#nats.later(() => {
+      for (const { onPublicationRefused } of this.#reported) onPublicationRefused?.(subject, "Permissions Violation");
+    });
+    return true;
+  }
+
+  override subscribe(...requested: Parameters<MemoryLink["subscribe"]>) {
+    const [subject, , onRefused] = requested;
+    if (!this.#refuses(subject)) return super.subscribe(...requested);
+    this.#nats.later(() => onRefused("Permissions Violation"));
+    return { drain: () => undefined };
+  }
+
+  #refuses(subject: string): boolean {
+    return this.refused !== "" && subject.startsWith(this.refused);
+  }
+}
+
+test.each<[string, string, RequestOutcome]>([
+  ["publish requests", PROPOSE, { kind: "timedOut" }],
+  // Known before it was sent.
+  ["subscribe to answers", "_INBOX.", { kind: "disconnected", wasSent: false }],
+])(
+  "a client without permission to %s gets NATS_REFUSED, and is served once the permission is granted",
+  async (_, refused, first) => {
+    const clock = new VirtualClock();
+    const link = new GuardedLink(new MemoryNats(clock));
+    link.refused = refused;
+    const requester = createRequester({ link, clusterName: "zy", clock });
+    const request = (subject: string): Promise<RequestOutcome> => {
+      const outcome = requester.request(subject, new Uint8Array([1]), 60_000);
+      clock.settle();
+      return outcome;
+    };
+    expect(await request(PROPOSE)).toEqual(first);
+    await expect(request(PROPOSE)).rejects.toMatchObject({
+      code: "NATS_REFUSED",
+      values: { reason: "Permissions Violation" },
+    });
+    if (refused === PROPOSE) expect(await request(READ)).toEqual({ kind: "noResponders" });
+    link.refused = "";
+    clock.pass(RETRY_WAIT_MS);
+    expect(await request(PROPOSE)).toEqual({ kind: "noResponders" });
+  },
+);
+
+test("the requests of one turn are batched only up to the server's max_payload", () => {
+  class NarrowLink extends MemoryLink {
+    override readonly payloadBytesMax = 4096;
+    readonly sizes: number[] = [];
+
+    override publish(subject: string, bytes: Uint8Array, reply?: string): boolean {
+      if (subject === PROPOSE) this.sizes.push(bytes.length);
+      return super.publish(subject, bytes, reply);
+    }
+  }
+  const clock = new VirtualClock();
+  const link = new NarrowLink(new MemoryNats(clock));
+  const requester = createRequester({ link, clusterName: "zy", clock });
+  const outcomes: string[] = [];
+  for (const size of [1500, 1500, 1500, 4096, 1500])
+    requester.submit(PROPOSE, new Uint8Array(size), 1000, ({ kind }) => outcomes.push(kind));
+  clock.settle();
+  expect(outcomes).toHaveLength(5);
+  expect(link.sizes).toHaveLength(4);
+  expect(Math.max(...link.sizes)).toBe(4096);
+});
+
+describe("a leader that has announced itself", () => {
+  const clock = new VirtualClock();
+
+  /** An old leader that hangs is subscribed first, so this server gives it all that is for any leader. */
+  function scene() {
+    const nats = new MemoryNats(clock);
+    const received: string[] = [];
+    const hanging = new Set(["n1"]);
+    const listen = (link: MemoryLink, id: string, subject: string, queue?: string) =>
+      link.subscribe(
+        subject,
+        ({ reply }) => {
+          received.push(id);
+          if (!hanging.has(id)) link.publish(reply, new Uint8Array([7]));
+        },
+        () => undefined,
+        queue,
+      );
+    listen(nats.connect(), "n1", PROPOSE, LEADERS);
+    const [leader, link] = [nats.connect(), new GuardedLink(nats)];
+    const clientListener = listen(leader, "n2", directSubject("n2", PROPOSE));
+    const requester = createRequester({ link, clusterName: "zy", clock });
+    const request = async (): Promise<string> => {
+      const outcome = requester.request(PROPOSE, new Uint8Array([1]), 100);
+      clock.settle();
+      clock.pass(101);
+      return (await outcome).kind;
+    };
+    const announce = (): void => {
+      leader.publish(events("zy", "n2"), new TextEncoder().encode('{"type":"listens","node":"n2"}'));
+      clock.settle();
+    };
+    return { received, hanging, link, clientListener, request, announce };
+  }
+
+  test("gets the requests directly, so that a hung former leader does not", async () => {
+    const { received, request, announce } = scene();
+    expect(await request()).toBe("timedOut");
+    announce();
+    expect([await request(), await request(), received]).toEqual(["reply", "reply", ["n1", "n2", "n2"]]);
+  });
+
+  test("and has since closed its listener is skipped, and the same request goes to any leader", async () => {
+    const { received, clientListener, request, announce } = scene();
+    announce();
+    clientListener.drain();
+    expect([await request(), received]).toEqual(["timedOut", ["n1"]]);
+  });
+
+  test("is addressed through the shared subject if its direct subject is not permitted", async () => {
+    const { received, link, request, announce } = scene();
+    link.refused = directSubject("n2", PROPOSE);
+    announce();
+    expect([await request(), received]).toEqual(["timedOut", []]);
+    announce();
+    expect([await request(), received]).toEqual(["timedOut", ["n1"]]);
+    link.refused = "";
+    link.flap();
+    clock.settle();
+    announce();
+    expect([await request(), received]).toEqual(["reply", ["n1", "n2"]]);
+  });
+
+  test("and then does not answer is forgotten, and the next request goes to any leader", async () => {
+    const { received, hanging, request, announce } = scene();
+    announce();
+    hanging.add("n2");
+    expect([await request(), await request(), received]).toEqual(["timedOut", "timedOut", ["n2", "n1"]]);
+  });
+});
+
+describe("a client that knows no leader", () => {
+  /** n1 has led and hangs: this server gives it all that is for any leader. n2 leads once its listener is open. */
+  function scene() {
+    const clock = new VirtualClock();
+    const nats = new MemoryNats(clock);
+    const received: string[] = [];
+    const hung = nats.connect();
+    for (const [subject, queue] of [[PROPOSE, LEADERS], [whoListens("zy")]] as const)
+      hung.subscribe(
+        subject,
+        ({ bytes }) => received.push(`n1: ${bytes.join()}`),
+        () => undefined,
+        queue,
+      );
+    const clientListener = createNatsClientListener({ link: nats.connect(), clusterName: "zy", nodeId: "n2" });
+    let isSlow = false;
+    const open = (): void => {
+      clientListener.open((_, respond) => {
+        received.push("n2");
+        if (!isSlow) respond({ type: "ok", index: 1, result: new Uint8Array() });
+      });
+      clock.settle();
+    };
+    const slow = (is: boolean): void => {
+      isSlow = is;
+    };
+    const connect = () => {
+      const link = nats.connect();
+      const requester = createRequester({ link, clusterName: "zy", clock });
+      const outcomes: string[] = [];
+      const request = (bytes = REGISTER, timeoutMs = 1000): void => {
+        requester.submit(PROPOSE, bytes, timeoutMs, ({ kind }) => outcomes.push(kind));
+        clock.settle();
+      };
+      return { link, requester, outcomes, request };
+    };
+    return { clock, received, open, slow, connect };
+  }
+
+  const REGISTER = createClientCodec().encodeRequest({ type: "register" });
+  const QUESTION = "n1: ";
+
+  test("asks which node listens and is served by it at once, although a former leader hangs", () => {
+    const { open, connect, received } = scene();
+    open();
+    const { outcomes, request } = connect();
+    request();
+    request();
+    expect([outcomes, received]).toEqual([
+      ["reply", "reply"],
+      [QUESTION, "n2", "n2"],
+    ]);
+  });
+
+  test("asks again after a reconnect and after a request has timed out", () => {
+    const { clock, open, slow, connect, received } = scene();
+    open();
+    const { link, outcomes, request } = connect();
+    link.flap();
+    clock.settle();
+    request();
+    slow(true);
+    request();
+    clock.pass(1000);
+    slow(false);
+    request();
+    expect(outcomes).toEqual(["reply", "timedOut", "reply"]);
+    expect(received).toEqual([QUESTION, QUESTION, "n2", "n2", QUESTION, "n2"]);
+  });
+
+  test("sends its requests in order to any leader after 500 ms without an answer, except those that have timed out", () => {
+    const { clock, connect, received } = scene();
+    const { requester, outcomes, request } = connect();
+    request(new Uint8Array([1]), 100);
+    request(new Uint8Array([2]));
+    request(new Uint8Array([3]));
+    expect(requester.waiting).toBe(3);
+    clock.pass(499);
+    expect([received, outcomes]).toEqual([[QUESTION], ["timedOut"]]);
+    clock.pass(1);
+    expect(received).toEqual([QUESTION, "n1: 2", "n1: 3"]);
+    clock.pass(500);
+    expect([outcomes, requester.waiting]).toEqual([["timedOut", "timedOut", "timedOut"], 0]);
+  });
+
+  test("sends its waiting requests to a leader that announces itself meanwhile", () => {
+    const { open, connect, received } = scene();
+    const { outcomes, request } = connect();
+    request();
+    open();
+    expect([outcomes, received]).toEqual([["reply"], [QUESTION, "n2"]]);
+  });
+
+  test("reports its waiting requests as not sent when it is closed or loses NATS", () => {
+    const { clock, connect, received } = scene();
+    const outcomes: RequestOutcome[] = [];
+    for (const end of ["close", "flap"] as const) {
+      const { link, requester } = connect();
+      requester.submit(PROPOSE, REGISTER, 1000, (outcome) => outcomes.push(outcome));
+      clock.settle();
+      if (end === "close") requester.close();
+      else link.flap();
+      clock.settle();
+    }
+    expect(outcomes).toEqual([
+      { kind: "closed", wasSent: false },
+      { kind: "disconnected", wasSent: false },
+    ]);
+    expect(received).toEqual([QUESTION, QUESTION, QUESTION]);
+  });
+});
