@@ -11,7 +11,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Cluster, startCluster } from "../src/lab/cluster/cluster.ts";
-import { decodeRecording, type RecordedStep } from "../src/lib/diagnostics/recorder/recording.ts";
+import { decodeRecording, type RecordedStep } from "../src/lib/operations/diagnostics/recorder/recording.ts";
 import { DEFAULT_TIMING } from "../src/lib/raft/core/types.ts";
 import { sizeOf } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";

@@ -3,13 +3,13 @@
  * process that only runs a node never loads it. The functions that read or write data folders and backups are loaded in the same way.
  */
 import type { ChaosOptions, ChaosReport, Cluster, ClusterOptions } from "./lab/index.ts";
-import type { ProgressOptions } from "./lib/backup/arguments.ts";
-import type { BackupOptions } from "./lib/backup/backup.ts";
-import type { BackupInfo } from "./lib/backup/backup-info.ts";
-import type { FolderInfo } from "./lib/backup/verify.ts";
 import type { RescueOptions, RescueOutcome } from "./lib/node/restore/rescue.ts";
 import type { RestoreOptions } from "./lib/node/restore/restore.ts";
 import type { RestoredCluster } from "./lib/node/restore/successor-folder.ts";
+import type { ProgressOptions } from "./lib/operations/backup/arguments.ts";
+import type { BackupOptions } from "./lib/operations/backup/backup.ts";
+import type { BackupInfo } from "./lib/operations/backup/backup-info.ts";
+import type { FolderInfo } from "./lib/operations/backup/verify.ts";
 
 export type { ChaosReport, ChaosViolation, TimelineEntry } from "./lab/chaos/report.ts";
 export type { ChaosLevel, ChaosOptions } from "./lab/chaos/run-chaos.ts";
@@ -21,10 +21,6 @@ export type { BrokerFaults, Duration, FaultOptions, LinkFaults } from "./lab/clu
 export type { ClusterOptions, RestartOptions } from "./lab/cluster/options.ts";
 export type { ClockTrouble, DiskTrouble, Link, LinkWeather } from "./lab/deprecated.ts";
 export type { DiskFault, Fault, FaultLink, Filter, LinkCondition } from "./lab/scenario/language/syntax.ts";
-export type { BackupProgress, ProgressOptions } from "./lib/backup/arguments.ts";
-export type { BackupOptions } from "./lib/backup/backup.ts";
-export type { BackupInfo } from "./lib/backup/backup-info.ts";
-export type { FolderInfo } from "./lib/backup/verify.ts";
 export {
   type ClientConnection,
   type ClientConnectionOptions,
@@ -50,8 +46,6 @@ export type {
 } from "./lib/coordination/transactions.ts";
 export type { KvChange, WatchBatch, WatchOptions } from "./lib/coordination/watch.ts";
 export type { Grant } from "./lib/coordination/work.ts";
-export type { Why, WhyCause, WhyEvidence } from "./lib/diagnostics/leader-change/explain.ts";
-export type { ThreadLoad } from "./lib/diagnostics/leader-change/observation.ts";
 export { type ErrorCode, type ErrorValues, GraftError, isGraftError } from "./lib/errors.ts";
 export {
   type CasOutcome,
@@ -87,12 +81,18 @@ export type { RestoredCluster } from "./lib/node/restore/successor-folder.ts";
 export { type ElectedNode, type InThread, startNode } from "./lib/node/start-node.ts";
 export type { NodeHandle } from "./lib/node/worker/node-handle.ts";
 export type { LogLevel } from "./lib/node/worker/protocol.ts";
-export type { OperatorOptions } from "./lib/operator/channel.ts";
-export type { ClusterState, ClusterStatus, MemberStatus } from "./lib/operator/cluster-status.ts";
-export type { Alarm, NodeStatus, NotReadyReason, StoreUsage } from "./lib/operator/node-status.ts";
-export { clusterStatus } from "./lib/operator/status.ts";
-export { createProbes, type ProbeRequest, type ProbeResponse, type Probes } from "./lib/probes/probes.ts";
-export type { Health } from "./lib/probes/sample.ts";
+export type { BackupProgress, ProgressOptions } from "./lib/operations/backup/arguments.ts";
+export type { BackupOptions } from "./lib/operations/backup/backup.ts";
+export type { BackupInfo } from "./lib/operations/backup/backup-info.ts";
+export type { FolderInfo } from "./lib/operations/backup/verify.ts";
+export type { Why, WhyCause, WhyEvidence } from "./lib/operations/diagnostics/leader-change/explain.ts";
+export type { ThreadLoad } from "./lib/operations/diagnostics/leader-change/observation.ts";
+export type { OperatorOptions } from "./lib/operations/operator/channel.ts";
+export type { ClusterState, ClusterStatus, MemberStatus } from "./lib/operations/operator/cluster-status.ts";
+export type { Alarm, NodeStatus, NotReadyReason, StoreUsage } from "./lib/operations/operator/node-status.ts";
+export { clusterStatus } from "./lib/operations/operator/status.ts";
+export { createProbes, type ProbeRequest, type ProbeResponse, type Probes } from "./lib/operations/probes/probes.ts";
+export type { Health } from "./lib/operations/probes/sample.ts";
 export type { Cause, RoleName } from "./lib/raft/core/effect.ts";
 export type { MemberChange } from "./lib/raft/core/event.ts";
 export { DEFAULT_TIMING, type Member, type NodeId, type Term, type Timing } from "./lib/raft/core/types.ts";
@@ -144,7 +144,7 @@ export async function runChaos(cluster: Cluster, options: ChaosOptions): Promise
  * const { index, keys } = await backup("orders.backup", { cluster: "orders", servers: "nats://localhost:4222" });
  */
 export async function backup(file: string, options: BackupOptions): Promise<BackupInfo> {
-  const loaded = await import("./lib/backup/backup.ts");
+  const loaded = await import("./lib/operations/backup/backup.ts");
   return loaded.backup(file, options);
 }
 
@@ -156,7 +156,7 @@ export async function backup(file: string, options: BackupOptions): Promise<Back
  * if (found.type === "backup") console.log(found.cluster, found.index, found.keys);
  */
 export async function verify(path: string, options?: ProgressOptions): Promise<BackupInfo | FolderInfo> {
-  const loaded = await import("./lib/backup/verify.ts");
+  const loaded = await import("./lib/operations/backup/verify.ts");
   return loaded.verify(path, options);
 }
 

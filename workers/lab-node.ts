@@ -4,9 +4,9 @@ import { FreezeCell } from "../src/lab/cluster/freeze-cell.ts";
 import type { FaultApi, LabEvent, LabWorkerData, TraceApi } from "../src/lab/cluster/lab-protocol.ts";
 import { sharedClockMs } from "../src/lab/dashboard/shared-clock.ts";
 import { FaultPorts } from "../src/lab/faults/fault-ports.ts";
-import type { TraceObserver, Tracing } from "../src/lib/diagnostics/trace/tracing.ts";
 import { type NodeEnvironment, realEnvironment } from "../src/lib/node/environment.ts";
 import { serveNode } from "../src/lib/node/worker/serve-node.ts";
+import type { TraceObserver, Tracing } from "../src/lib/operations/diagnostics/trace/tracing.ts";
 
 const data: LabWorkerData = workerData;
 const { clusterName, nodeId } = data;

@@ -3,7 +3,7 @@
  * contains, and says so if the record may still change.
  */
 
-import type { Why } from "../lib/diagnostics/leader-change/explain.ts";
+import type { Why } from "../lib/operations/diagnostics/leader-change/explain.ts";
 import { formatSpan } from "./format.ts";
 import type { Translate } from "./messages.ts";
 

@@ -135,11 +135,11 @@ const FUNCTIONS: Methods = {
     }),
   ],
   verify: [
-    text(join(import.meta.dirname, "../lib/backup/fixtures/version-1.backup")),
+    text(join(import.meta.dirname, "../lib/operations/backup/fixtures/version-1.backup")),
     absent(record({ onProgress: handler, signal })),
   ],
   restore: ({ folder }) => [
-    text(join(import.meta.dirname, "../lib/backup/fixtures/version-1.backup")),
+    text(join(import.meta.dirname, "../lib/operations/backup/fixtures/version-1.backup")),
     record({
       dataDir: text(join(folder, "restored")),
       cluster: absent(text()),

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import * as graft from "../../src/index.ts";
 import { testFolder } from "../support/live-cluster.ts";
 
-const BACKUP = join(import.meta.dirname, "../lib/backup/fixtures/version-1.backup");
+const BACKUP = join(import.meta.dirname, "../lib/operations/backup/fixtures/version-1.backup");
 
 /** Calls a method with arguments that the compiler would refuse. */
 const call = async (target: object, method: string, ...args: unknown[]): Promise<unknown> =>

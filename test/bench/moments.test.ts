@@ -5,8 +5,8 @@ import { ProcessCluster } from "../../bench/process-cluster.ts";
 import { untilTaken } from "../../bench/transfer.ts";
 import { WorkerCluster } from "../../bench/worker-cluster.ts";
 import { longestGap, type WritingClient } from "../../bench/writing-client.ts";
-import type { RecordedStep } from "../../src/lib/diagnostics/recorder/recording.ts";
 import { type ErrorCode, GraftError } from "../../src/lib/errors.ts";
+import type { RecordedStep } from "../../src/lib/operations/diagnostics/recorder/recording.ts";
 import type { Message } from "../../src/lib/raft/core/message.ts";
 
 describe("the longest wait of a client", () => {

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { backup, rescue, restore, startNode } from "../../src/index.ts";
 import { startBroker } from "../../src/lab/broker/server.ts";
-import { saveInFolder } from "../../src/lib/diagnostics/recorder/recording-file.ts";
+import { saveInFolder } from "../../src/lib/operations/diagnostics/recorder/recording-file.ts";
 import { DiskFileSystem } from "../../src/lib/storage/file-system.ts";
 import { poolIo } from "../../src/lib/storage/io-pool.ts";
 import { releasedFiles } from "../lib/node/restore/old-cluster.ts";

@@ -1,7 +1,7 @@
 /** Backups of a cluster whose nodes run the released version. */
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { backup } from "../../src/lib/backup/backup.ts";
+import { backup } from "../../src/lib/operations/backup/backup.ts";
 import { testFolder } from "../support/live-cluster.ts";
 import { releasedMissing, releasedSkipNote } from "./released.ts";
 import { CLUSTER, MixedCluster } from "./upgrade-cluster.ts";

@@ -4,8 +4,8 @@
  */
 import { expect, test } from "vitest";
 import type { Cluster } from "../../src/lab/cluster/cluster.ts";
-import type { WhyCause } from "../../src/lib/diagnostics/leader-change/explain.ts";
-import { leaderOf, Sabotage } from "../lib/diagnostics/leader-change/saboteur.ts";
+import type { WhyCause } from "../../src/lib/operations/diagnostics/leader-change/explain.ts";
+import { leaderOf, Sabotage } from "../lib/operations/diagnostics/leader-change/saboteur.ts";
 
 /** A few trials may have more bad luck than 5%. */
 const MISSES_MIN = 2;

@@ -9,7 +9,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { connectKv, type Member, startNode } from "../../src/index.ts";
 import { startBroker } from "../../src/lab/broker/server.ts";
 import { replay } from "../../src/lab/simulator/replay.ts";
-import { decodeRecording } from "../../src/lib/diagnostics/recorder/recording.ts";
+import { decodeRecording } from "../../src/lib/operations/diagnostics/recorder/recording.ts";
 import { realFileSystem } from "../../src/lib/storage/file-system.ts";
 import { openFormationFile } from "../../src/lib/storage/formation-file.ts";
 import { answersFrom, batchFrom } from "../../src/lib/wire/client-batches.ts";

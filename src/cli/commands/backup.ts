@@ -1,5 +1,5 @@
 /** `graft backup`: writes a backup of a running cluster to a file, or to the standard output. */
-import { BACKUP_TIMEOUT_MS, backup } from "../../lib/backup/backup.ts";
+import { BACKUP_TIMEOUT_MS, backup } from "../../lib/operations/backup/backup.ts";
 import { clientFlags, targetOf } from "../args/client-flags.ts";
 import { destinationOf, isStandardOutput } from "../args/standard-streams.ts";
 import { defineCommand } from "../define-command.ts";

@@ -4,7 +4,7 @@ import type { AddressInfo } from "node:net";
 import type { Language } from "../../i18n/language.ts";
 import { translatorFor } from "../../i18n/messages.ts";
 import { codeOf, invalidOption, isGraftError } from "../../lib/errors.ts";
-import { createProbes, type Probes } from "../../lib/probes/probes.ts";
+import { createProbes, type Probes } from "../../lib/operations/probes/probes.ts";
 import { formatListenAddress, type ListenAddress } from "../args/listen-address.ts";
 import type { StoppableEnvironment } from "../environment.ts";
 

@@ -1,5 +1,5 @@
 /** `graft verify`: checks a backup or a data folder without changing it. */
-import { verify } from "../../lib/backup/verify.ts";
+import { verify } from "../../lib/operations/backup/verify.ts";
 import { sourceOf } from "../args/standard-streams.ts";
 import { defineCommand } from "../define-command.ts";
 import type { StoppableEnvironment } from "../environment.ts";

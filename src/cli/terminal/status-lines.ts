@@ -6,8 +6,8 @@ import { createTranslator, translatorFor } from "../../i18n/messages.ts";
 import { padEndTo, printable, textWidth } from "../../i18n/text-width.ts";
 import { whySentence } from "../../i18n/why-sentence.ts";
 import { STATUS_ZH } from "../../i18n/zh/status.ts";
-import type { ClusterStatus, MemberStatus } from "../../lib/operator/cluster-status.ts";
-import type { Alarm } from "../../lib/operator/node-status.ts";
+import type { ClusterStatus, MemberStatus } from "../../lib/operations/operator/cluster-status.ts";
+import type { Alarm } from "../../lib/operations/operator/node-status.ts";
 import { MEMORY_ALARM_LEVEL, MEMORY_WARNING_PERCENT } from "../../lib/raft/ports/memory.ts";
 
 export const statusTranslator = createTranslator({ en: STATUS_EN, zh: STATUS_ZH });

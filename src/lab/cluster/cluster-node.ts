@@ -5,10 +5,10 @@
  * milliseconds, or strings such as "500ms", "3s" and "2m".
  */
 
-import type { NodeTrace, TraceRequest } from "../../lib/diagnostics/trace/node-tracer.ts";
 import { GraftError, invalidOption, isGraftError, isRecord, optionalOptions } from "../../lib/errors.ts";
 import { NodeHandle, type NodeHooks } from "../../lib/node/worker/node-handle.ts";
 import type { NodeWorkerOptions } from "../../lib/node/worker/node-worker.ts";
+import type { NodeTrace, TraceRequest } from "../../lib/operations/diagnostics/trace/node-tracer.ts";
 import { within } from "../../lib/platform/deadline.ts";
 import type { NodeId } from "../../lib/raft/core/types.ts";
 import type { ClientResponse } from "../../lib/raft/ports/client-listener.ts";

@@ -8,8 +8,6 @@
 import { join } from "node:path";
 import { type ConnectOptions, connect } from "../../lib/coordination/connect.ts";
 import type { Graft } from "../../lib/coordination/graft.ts";
-import { isFirstPreVote } from "../../lib/diagnostics/first-pre-vote.ts";
-import type { Why } from "../../lib/diagnostics/leader-change/explain.ts";
 import { GraftError, invalidOption, isRecord, optionalOptions } from "../../lib/errors.ts";
 import { checkOptionNames, warnOfIgnored } from "../../lib/input/unknown-options.ts";
 import { checkFunction } from "../../lib/node/arguments.ts";
@@ -17,6 +15,8 @@ import { toStderr } from "../../lib/node/json-log.ts";
 import { preferencesOf } from "../../lib/node/options.ts";
 import type { WorkerExit } from "../../lib/node/worker/node-worker.ts";
 import type { NodeEvent, PlainError } from "../../lib/node/worker/protocol.ts";
+import { isFirstPreVote } from "../../lib/operations/diagnostics/first-pre-vote.ts";
+import type { Why } from "../../lib/operations/diagnostics/leader-change/explain.ts";
 import { within } from "../../lib/platform/deadline.ts";
 import { callIsolated } from "../../lib/platform/isolated-callback.ts";
 import { namingCluster } from "../../lib/platform/timeouts.ts";

@@ -1,7 +1,7 @@
 /** The events of a cluster. They are plain values, emitted in the order in which the supervisor learns of them. */
 
-import type { Why } from "../../lib/diagnostics/leader-change/explain.ts";
 import type { ErrorCode, ErrorValues } from "../../lib/errors.ts";
+import type { Why } from "../../lib/operations/diagnostics/leader-change/explain.ts";
 import type { Cause, RoleName } from "../../lib/raft/core/effect.ts";
 import type { NodeId, Term } from "../../lib/raft/core/types.ts";
 import type { ActiveFault } from "./faults/active-fault.ts";

@@ -1,7 +1,7 @@
 /** What the lab adds to the protocol of a node worker (`lib/node/worker/protocol.ts`) in order to inject faults and to trace. */
 
-import type { NodeTrace, TraceRequest } from "../../lib/diagnostics/trace/node-tracer.ts";
 import type { NodeEvent, NodeWorkerData } from "../../lib/node/worker/protocol.ts";
+import type { NodeTrace, TraceRequest } from "../../lib/operations/diagnostics/trace/node-tracer.ts";
 import type { NodeFaults } from "../faults/node-faults.ts";
 
 export interface LabWorkerData extends NodeWorkerData {

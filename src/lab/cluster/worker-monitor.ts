@@ -6,13 +6,13 @@
  * `close`.
  */
 import { setTimeout as pause } from "node:timers/promises";
-import type { Why } from "../../lib/diagnostics/leader-change/explain.ts";
-import { WhyHistory } from "../../lib/diagnostics/leader-change/history.ts";
-import type { Observation } from "../../lib/diagnostics/leader-change/observation.ts";
 import { type GraftError, isGraftError } from "../../lib/errors.ts";
 import { plainError } from "../../lib/node/worker/error-transfer.ts";
 import type { WorkerExit } from "../../lib/node/worker/node-worker.ts";
 import type { PlainError } from "../../lib/node/worker/protocol.ts";
+import type { Why } from "../../lib/operations/diagnostics/leader-change/explain.ts";
+import { WhyHistory } from "../../lib/operations/diagnostics/leader-change/history.ts";
+import type { Observation } from "../../lib/operations/diagnostics/leader-change/observation.ts";
 import type { NodeId } from "../../lib/raft/core/types.ts";
 import type { ClusterEvent } from "./events.ts";
 import { HangWatch, type WatchedNode } from "./hang-watch.ts";

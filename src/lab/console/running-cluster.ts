@@ -1,6 +1,6 @@
 /** The cluster and the timers as the console uses them. Tests substitute fakes for both. */
 
-import type { Why } from "../../lib/diagnostics/leader-change/explain.ts";
+import type { Why } from "../../lib/operations/diagnostics/leader-change/explain.ts";
 import type { NodeReport } from "../../lib/raft/driver/report.ts";
 import type { ChaosOptions } from "../chaos/options.ts";
 import type { ChaosReport } from "../chaos/report.ts";

@@ -5,13 +5,13 @@
 import type { Language } from "../../i18n/language.ts";
 import { translatorFor } from "../../i18n/messages.ts";
 import { whyCause } from "../../i18n/why-sentence.ts";
-import type { Why } from "../../lib/diagnostics/leader-change/explain.ts";
+import type { Why } from "../../lib/operations/diagnostics/leader-change/explain.ts";
 import {
   addDuration,
   type Durations,
   type Measurements,
   noMeasurements,
-} from "../../lib/diagnostics/trace/sampling.ts";
+} from "../../lib/operations/diagnostics/trace/sampling.ts";
 import type { EntryView, TraceRecord } from "../../lib/raft/ports/trace.ts";
 import { electionIntervals, History } from "./history.ts";
 import {

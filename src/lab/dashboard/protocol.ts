@@ -4,7 +4,7 @@
  * server's process.
  */
 import type { Language } from "../../i18n/language.ts";
-import type { Why } from "../../lib/diagnostics/leader-change/explain.ts";
+import type { Why } from "../../lib/operations/diagnostics/leader-change/explain.ts";
 import type { EntryView, StoreView, TraceRecord } from "../../lib/raft/ports/trace.ts";
 
 /** Something that the connection to a running cluster does not let the page see. */

@@ -17,7 +17,7 @@
  * - Leases are disabled (`leaseMs` is 0).
  */
 
-import { ValueWriter } from "../../lib/diagnostics/recorder/value-writer.ts";
+import { ValueWriter } from "../../lib/operations/diagnostics/recorder/value-writer.ts";
 import type { Effect } from "../../lib/raft/core/effect.ts";
 import type { Entry } from "../../lib/raft/core/entry.ts";
 import type { Event } from "../../lib/raft/core/event.ts";

@@ -6,9 +6,9 @@
  * replay stops at the first difference, because later ones could merely result from it.
  */
 
-import { checksum } from "../../lib/diagnostics/recorder/flight-recorder.ts";
-import { hashOfState, type RecordedStep, type Recording } from "../../lib/diagnostics/recorder/recording.ts";
-import { ValueWriter } from "../../lib/diagnostics/recorder/value-writer.ts";
+import { checksum } from "../../lib/operations/diagnostics/recorder/flight-recorder.ts";
+import { hashOfState, type RecordedStep, type Recording } from "../../lib/operations/diagnostics/recorder/recording.ts";
+import { ValueWriter } from "../../lib/operations/diagnostics/recorder/value-writer.ts";
 import type { Effect } from "../../lib/raft/core/effect.ts";
 import { captureBeforeStep, checkState, checkStep } from "../../lib/raft/core/invariants.ts";
 import type { ServerState } from "../../lib/raft/core/state.ts";

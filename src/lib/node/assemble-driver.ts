@@ -1,18 +1,18 @@
 /** Builds the driver of a formed node, and connects it to the transport, the listeners and the diagnostics. */
 
-import { divergenceAlarm } from "../diagnostics/divergence/alarm.ts";
-import { comparedState } from "../diagnostics/divergence/compared-state.ts";
-import { DivergenceMonitor } from "../diagnostics/divergence/monitor.ts";
-import { createEventBus } from "../diagnostics/leader-change/event-bus.ts";
-import { type LeaderChangeDeps, LeaderChangeRecorder } from "../diagnostics/leader-change/recorder.ts";
-import { createAppliedPublisher } from "../diagnostics/metrics/applied-publisher.ts";
-import { MeteredListener } from "../diagnostics/metrics/metered-listener.ts";
-import { startNatsService } from "../diagnostics/metrics/micro-service.ts";
-import { FlightRecorder } from "../diagnostics/recorder/flight-recorder.ts";
-import { saveAs, saveInFolder } from "../diagnostics/recorder/recording-file.ts";
-import { Tracing } from "../diagnostics/trace/tracing.ts";
-import { createViewer } from "../diagnostics/trace/viewer.ts";
 import { isRejection } from "../machine/format.ts";
+import { divergenceAlarm } from "../operations/diagnostics/divergence/alarm.ts";
+import { comparedState } from "../operations/diagnostics/divergence/compared-state.ts";
+import { DivergenceMonitor } from "../operations/diagnostics/divergence/monitor.ts";
+import { createEventBus } from "../operations/diagnostics/leader-change/event-bus.ts";
+import { type LeaderChangeDeps, LeaderChangeRecorder } from "../operations/diagnostics/leader-change/recorder.ts";
+import { createAppliedPublisher } from "../operations/diagnostics/metrics/applied-publisher.ts";
+import { MeteredListener } from "../operations/diagnostics/metrics/metered-listener.ts";
+import { startNatsService } from "../operations/diagnostics/metrics/micro-service.ts";
+import { FlightRecorder } from "../operations/diagnostics/recorder/flight-recorder.ts";
+import { saveAs, saveInFolder } from "../operations/diagnostics/recorder/recording-file.ts";
+import { Tracing } from "../operations/diagnostics/trace/tracing.ts";
+import { createViewer } from "../operations/diagnostics/trace/viewer.ts";
 import { BATCH_BYTES_MAX } from "../raft/core/replication.ts";
 import { configurationIn, initialState, type ServerState } from "../raft/core/state.ts";
 import type { Configuration, Member } from "../raft/core/types.ts";

@@ -5,11 +5,11 @@
  * replace them all.
  */
 import { randomBytes, randomInt } from "node:crypto";
-import type { WhyUpdate } from "../diagnostics/leader-change/history.ts";
-import type { Observation } from "../diagnostics/leader-change/observation.ts";
-import type { Tracing } from "../diagnostics/trace/tracing.ts";
 import { connectNats } from "../nats/connection.ts";
 import type { NatsOptions } from "../nats/options.ts";
+import type { WhyUpdate } from "../operations/diagnostics/leader-change/history.ts";
+import type { Observation } from "../operations/diagnostics/leader-change/observation.ts";
+import type { Tracing } from "../operations/diagnostics/trace/tracing.ts";
 import { openMemoryMeter } from "../platform/memory-meter.ts";
 import { realClock } from "../platform/real-clock.ts";
 import { openThreadMeter } from "../platform/thread-meter.ts";

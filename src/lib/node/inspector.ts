@@ -3,11 +3,11 @@
  * node's probes both rest on it. It changes nothing.
  */
 
-import type { Why } from "../diagnostics/leader-change/explain.ts";
-import type { WhyUpdate } from "../diagnostics/leader-change/history.ts";
-import { NodeMetrics } from "../diagnostics/metrics/node-metrics.ts";
-import type { Alarm, NodeStatus, NotReadyReason, StoreUsage } from "../operator/node-status.ts";
-import type { NodeSample } from "../probes/sample.ts";
+import type { Why } from "../operations/diagnostics/leader-change/explain.ts";
+import type { WhyUpdate } from "../operations/diagnostics/leader-change/history.ts";
+import { NodeMetrics } from "../operations/diagnostics/metrics/node-metrics.ts";
+import type { Alarm, NodeStatus, NotReadyReason, StoreUsage } from "../operations/operator/node-status.ts";
+import type { NodeSample } from "../operations/probes/sample.ts";
 import { termAt } from "../raft/core/log.ts";
 import { allMembers, isVoter } from "../raft/core/quorum.ts";
 import { configurationIn, type ServerState } from "../raft/core/state.ts";

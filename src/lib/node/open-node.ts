@@ -4,13 +4,13 @@
  * A node is first opened (`resources.ts`), then formed if its folder is new, and then started (`assemble-driver.ts`).
  */
 
-import { BackupSource } from "../backup/backup-source.ts";
-import type { Tracing } from "../diagnostics/trace/tracing.ts";
 import { GraftError, invalidOption } from "../errors.ts";
 import type { TransportLog } from "../nats/log.ts";
-import { listenToOperator } from "../operator/listener.ts";
-import { encodeStatus } from "../operator/node-status.ts";
-import { traceHandler } from "../operator/trace.ts";
+import { BackupSource } from "../operations/backup/backup-source.ts";
+import type { Tracing } from "../operations/diagnostics/trace/tracing.ts";
+import { listenToOperator } from "../operations/operator/listener.ts";
+import { encodeStatus } from "../operations/operator/node-status.ts";
+import { traceHandler } from "../operations/operator/trace.ts";
 import {
   type Configuration,
   configurationOfVoters,

@@ -9,7 +9,7 @@ import { invalidOption, isRecord, shownValue } from "../errors.ts";
 import { warnOfIgnored, warnOfUnknown } from "../input/unknown-options.ts";
 import { isMachineDefinition, type MachineDefinition } from "../machine/definition.ts";
 import { hasEcho } from "../nats/clients.ts";
-import { NodeProbes, type Probes } from "../probes/probes.ts";
+import { NodeProbes, type Probes } from "../operations/probes/probes.ts";
 import {
   DEFAULT_TIMING,
   FEATURE_LEVEL_MAX,

@@ -3,8 +3,8 @@
  * Anything that blocks this thread also blocks the node's heartbeats.
  */
 
+import type { NodeSample } from "../operations/probes/sample.ts";
 import { within } from "../platform/deadline.ts";
-import type { NodeSample } from "../probes/sample.ts";
 import type { MemberChange } from "../raft/core/event.ts";
 import type { StateHash } from "../raft/driver/apply/state-hash.ts";
 import type { NodeReport } from "../raft/driver/report.ts";

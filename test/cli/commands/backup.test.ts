@@ -12,7 +12,7 @@ import { testFolder } from "../../support/live-cluster.ts";
 import { FakeStream } from "../fake-environment.ts";
 import { FakeTerminal } from "../fake-terminal.ts";
 
-const FIXTURE = join(import.meta.dirname, "../../lib/backup/fixtures/version-1.backup");
+const FIXTURE = join(import.meta.dirname, "../../lib/operations/backup/fixtures/version-1.backup");
 
 async function run(command: Command, args: string[], { isTerminal = false, isInterrupted = false } = {}) {
   const [stdout, stderr] = [new FakeStream(), new FakeStream(isTerminal ? { columns: 80, rows: 24 } : null)];

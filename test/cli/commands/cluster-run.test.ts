@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import type { Why } from "../../../src/lib/diagnostics/leader-change/explain.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
+import type { Why } from "../../../src/lib/operations/diagnostics/leader-change/explain.ts";
 import { DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
 import { runClusterCommand } from "../commands.ts";
 import { FakeEnvironment, type FakeEnvironmentOptions, jsonLines } from "../fake-environment.ts";

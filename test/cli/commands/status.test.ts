@@ -4,8 +4,8 @@ import { parseListenAddress } from "../../../src/cli/args/listen-address.ts";
 import { runCommand } from "../../../src/cli/command.ts";
 import { STATUS_COMMAND } from "../../../src/cli/commands/status.ts";
 import { natsRefused, natsUnreachable } from "../../../src/lib/nats/errors.ts";
-import type { ClusterStatus } from "../../../src/lib/operator/cluster-status.ts";
-import { judged, statusOf } from "../../lib/operator/statuses.ts";
+import type { ClusterStatus } from "../../../src/lib/operations/operator/cluster-status.ts";
+import { judged, statusOf } from "../../lib/operations/operator/statuses.ts";
 import { FakeEnvironment, type FakeEnvironmentOptions, jsonLines } from "../fake-environment.ts";
 
 const healthyAt = (appliedIndex: number) => judged(["n1", "n2", "n3"].map((id) => statusOf(id, { appliedIndex })));

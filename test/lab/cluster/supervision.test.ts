@@ -6,7 +6,7 @@
 import { describe, expect, test } from "vitest";
 import type { ClusterEvent } from "../../../src/lab/cluster/events.ts";
 import { Restarts } from "../../../src/lab/cluster/restarts.ts";
-import { leaderOf, Sabotage } from "../../lib/diagnostics/leader-change/saboteur.ts";
+import { leaderOf, Sabotage } from "../../lib/operations/diagnostics/leader-change/saboteur.ts";
 
 type Of<Type extends ClusterEvent["type"]> = Extract<ClusterEvent, { type: Type }>;
 

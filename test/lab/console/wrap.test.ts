@@ -5,7 +5,7 @@ import { Screen } from "../../../src/cli/terminal/screen.ts";
 import { eventLine } from "../../../src/lab/console/event-line.ts";
 import { span, spansText, spansWidth } from "../../../src/lab/console/span.ts";
 import { wrapSpans } from "../../../src/lab/console/wrap.ts";
-import { isFirstPreVote } from "../../../src/lib/diagnostics/first-pre-vote.ts";
+import { isFirstPreVote } from "../../../src/lib/operations/diagnostics/first-pre-vote.ts";
 
 const rowsOf = (text: string, columns: number): string[] =>
   wrapSpans([span("   1.250  ", "dim"), span(text)], columns).map((row) => spansText(row, false));

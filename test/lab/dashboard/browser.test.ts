@@ -13,8 +13,8 @@ import { startDashboardCluster } from "../../../.ci/dashboard-cluster.mjs";
 import { openDashboard } from "../../../src/lab/dashboard/server.ts";
 import { connect } from "../../../src/lib/coordination/connect.ts";
 import type { Graft } from "../../../src/lib/coordination/graft.ts";
-import { type OperatorChannel, openOperatorChannel } from "../../../src/lib/operator/channel.ts";
-import { requestStatus } from "../../../src/lib/operator/status.ts";
+import { type OperatorChannel, openOperatorChannel } from "../../../src/lib/operations/operator/channel.ts";
+import { requestStatus } from "../../../src/lib/operations/operator/status.ts";
 import { Running } from "../../e2e/run-cluster.ts";
 
 const SOON = { timeout: 30_000, interval: 100 };

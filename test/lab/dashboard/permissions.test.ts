@@ -6,9 +6,9 @@
 import { expect, onTestFinished, test } from "vitest";
 import { thisProcess } from "../../../src/cli/this-process.ts";
 import { attachDashboard } from "../../../src/lab/dashboard/attached.ts";
-import { type OperatorOptions, openOperatorChannel } from "../../../src/lib/operator/channel.ts";
+import { type OperatorOptions, openOperatorChannel } from "../../../src/lib/operations/operator/channel.ts";
 import { REAL_SERVERS } from "../../conformance/servers.ts";
-import { clusterUnder, EXAMPLE, RELEASED } from "../../lib/operator/cluster-under.ts";
+import { clusterUnder, EXAMPLE, RELEASED } from "../../lib/operations/operator/cluster-under.ts";
 import { followDashboard } from "./stream.ts";
 
 const SOON = { timeout: 30_000 };

@@ -10,8 +10,8 @@ import { Player } from "../../../src/lab/dashboard/page/player.ts";
 import { Schedule } from "../../../src/lab/dashboard/page/schedule.ts";
 import { KEPT, type PageMessage, STORY_STEPS } from "../../../src/lab/dashboard/protocol.ts";
 import { RemoteNodes } from "../../../src/lab/dashboard/remote-nodes.ts";
-import { noMeasurements } from "../../../src/lib/diagnostics/trace/sampling.ts";
-import type { TraceReply } from "../../../src/lib/operator/trace.ts";
+import { noMeasurements } from "../../../src/lib/operations/diagnostics/trace/sampling.ts";
+import type { TraceReply } from "../../../src/lib/operations/operator/trace.ts";
 import type { NodeView, TraceRecord } from "../../../src/lib/raft/ports/trace.ts";
 
 const view = (given: Partial<NodeView> = {}): NodeView => ({

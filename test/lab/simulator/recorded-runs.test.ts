@@ -6,8 +6,8 @@
  */
 import { afterEach, expect, test, vi } from "vitest";
 import { replay } from "../../../src/lab/simulator/replay.ts";
-import { FlightRecorder } from "../../../src/lib/diagnostics/recorder/flight-recorder.ts";
-import { decodeRecording } from "../../../src/lib/diagnostics/recorder/recording.ts";
+import { FlightRecorder } from "../../../src/lib/operations/diagnostics/recorder/flight-recorder.ts";
+import { decodeRecording } from "../../../src/lib/operations/diagnostics/recorder/recording.ts";
 import type { ServerState } from "../../../src/lib/raft/core/state.ts";
 import type * as StepModule from "../../../src/lib/raft/core/step.ts";
 

@@ -1,8 +1,8 @@
 /** The storage on a disk that enforces the rules of Windows: an open file is neither renamed, replaced nor removed, and no folder is synced. */
 import { readdirSync, statSync } from "node:fs";
 import { expect, test } from "vitest";
-import { saveInFolder } from "../../../src/lib/diagnostics/recorder/recording-file.ts";
 import { openElectionFolder } from "../../../src/lib/node/compat/data-folder.ts";
+import { saveInFolder } from "../../../src/lib/operations/diagnostics/recorder/recording-file.ts";
 import { DiskFileSystem, realFileSystem } from "../../../src/lib/storage/file-system.ts";
 import { openFormationFile } from "../../../src/lib/storage/formation-file.ts";
 import { io } from "../../../src/lib/storage/io.ts";

@@ -10,13 +10,13 @@ import type { Language } from "../../../i18n/language.ts";
 import { translatorFor } from "../../../i18n/messages.ts";
 import { CoreText } from "../../../lab/simulator/core-text.ts";
 import { type Replayed, type ReplayedStep, replay } from "../../../lab/simulator/replay.ts";
+import { GraftError, isGraftError, reasonOf } from "../../../lib/errors.ts";
 import {
   decodeRecording,
   RECORDING_BYTES_MAX,
   type Recording,
   type RecordingHeader,
-} from "../../../lib/diagnostics/recorder/recording.ts";
-import { GraftError, isGraftError, reasonOf } from "../../../lib/errors.ts";
+} from "../../../lib/operations/diagnostics/recorder/recording.ts";
 import {
   describeSimulatorMisuse,
   optionError,

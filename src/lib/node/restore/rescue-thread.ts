@@ -5,9 +5,9 @@
 import { Worker } from "node:worker_threads";
 import { proxy, wrap } from "comlink";
 import nodeEndpoint from "comlink/dist/esm/node-adapter.mjs";
-import type { BackupProgress } from "../../backup/arguments.ts";
 import { GraftError, reasonOf } from "../../errors.ts";
 import { isMachineDefinition } from "../../machine/definition.ts";
+import type { BackupProgress } from "../../operations/backup/arguments.ts";
 import { machineUrl } from "../state-machine-module.ts";
 import { installErrorTransfer } from "../worker/error-transfer.ts";
 import { WORKER_LIMITS, workerFile } from "../worker/worker-file.ts";

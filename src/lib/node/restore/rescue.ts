@@ -9,11 +9,16 @@
  */
 
 import { join, resolve } from "node:path";
-import { checkPath, checkProgressOptions, type ProgressOptions, withProgress } from "../../backup/arguments.ts";
-import { type FolderInfo, folderInfo } from "../../backup/verify.ts";
 import { GraftError, isGraftError, optionalOptions, reasonOf } from "../../errors.ts";
 import { checkOptionNames } from "../../input/unknown-options.ts";
 import { isMachineDefinition, type MachineDefinition } from "../../machine/definition.ts";
+import {
+  checkPath,
+  checkProgressOptions,
+  type ProgressOptions,
+  withProgress,
+} from "../../operations/backup/arguments.ts";
+import { type FolderInfo, folderInfo } from "../../operations/backup/verify.ts";
 import { CheckedStateMachine } from "../../raft/driver/apply/checked-state-machine.ts";
 import { Sessions } from "../../raft/driver/apply/sessions.ts";
 import { latestChunks } from "../../raft/driver/snapshots/snapshot-manager.ts";

@@ -4,10 +4,10 @@
  * Calls go through Comlink. Events go through a port of their own, which keeps them in order.
  */
 import type { MessagePort } from "node:worker_threads";
-import type { WhyUpdate } from "../../diagnostics/leader-change/history.ts";
-import type { Observation, TransferBy } from "../../diagnostics/leader-change/observation.ts";
 import type { ErrorCode, ErrorValues } from "../../errors.ts";
-import type { NodeSample } from "../../probes/sample.ts";
+import type { WhyUpdate } from "../../operations/diagnostics/leader-change/history.ts";
+import type { Observation, TransferBy } from "../../operations/diagnostics/leader-change/observation.ts";
+import type { NodeSample } from "../../operations/probes/sample.ts";
 import type { MemberChange } from "../../raft/core/event.ts";
 import type { Configuration, LogPosition, Preferences, Timing } from "../../raft/core/types.ts";
 import type { StateHash } from "../../raft/driver/apply/state-hash.ts";

@@ -4,9 +4,9 @@ import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { crc32, gunzipSync } from "node:zlib";
 import { MemoryFileSystem } from "../../../../src/lab/memory/memory-file-system.ts";
-import { createBackup } from "../../../../src/lib/backup/backup-file.ts";
 import { textOf } from "../../../../src/lib/kv/bytes.ts";
 import type { RestoreEnvironment } from "../../../../src/lib/node/restore/successor-folder.ts";
+import { createBackup } from "../../../../src/lib/operations/backup/backup-file.ts";
 import { configurationOfVoters, type LogPosition } from "../../../../src/lib/raft/core/types.ts";
 import {
   encodeEnvelope,

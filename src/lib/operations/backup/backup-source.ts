@@ -1,0 +1,121 @@
+/**
+ * The node's side of a backup. The node writes an ordinary snapshot to its disk and pins it, and the client then reads that file at
+ * its own pace. A slow client therefore holds no state of the state machine in memory, and the node may compact its log meanwhile.
+ *
+ * Invariant: every pin is released, when the client closes the transfer or has been silent for IDLE_MS.
+ */
+
+import { GraftError, reasonOf } from "../../errors.ts";
+import { within } from "../../platform/deadline.ts";
+import type { NodeId } from "../../raft/core/types.ts";
+import type { WallClock } from "../../raft/ports/clock.ts";
+import type { Logger } from "../../raft/ports/log.ts";
+import type { NatsLink } from "../../raft/ports/nats-link.ts";
+import type { PinnedSnapshot, SnapshotSupplier } from "../../raft/ports/snapshots.ts";
+import type { OperatorHandler } from "../operator/listener.ts";
+import {
+  CHUNK_BYTES_MAX,
+  DATA_OVERHEAD_BYTES,
+  decodeRequest,
+  encodeReply,
+  OPEN_HOLD_MS,
+  type TransferReply,
+} from "./transfer-messages.ts";
+
+/** Each transfer may keep a replaced snapshot on the disk. */
+export const TRANSFERS_MAX = 2;
+export const IDLE_MS = 30_000;
+/** This limits the memory that a transfer can take, whatever its client sends. */
+export const READS_MAX = 16;
+
+export interface BackupSourceDeps {
+  readonly clusterName: string;
+  readonly nodeId: NodeId;
+  readonly hasStateMachine: boolean;
+  readonly link: Pick<NatsLink, "payloadBytesMax">;
+  readonly clock: WallClock;
+  readonly log: Logger;
+  /** Returns null until the node runs as a member of a cluster. */
+  running(): { readonly clusterId: string; readonly snapshots: SnapshotSupplier } | null;
+}
+
+interface Transfer {
+  readonly pinned: Promise<PinnedSnapshot>;
+  readonly createdAtMs: number;
+  readonly idleTimer: NodeJS.Timeout;
+  reads: number;
+}
+
+export class BackupSource {
+  readonly #deps: BackupSourceDeps;
+  readonly #transfers = new Map<string, Transfer>();
+
+  constructor(deps: BackupSourceDeps) {
+    this.#deps = deps;
+  }
+
+  readonly handle: OperatorHandler = async (bytes, reply) => {
+    const request = decodeRequest(bytes);
+    const running = this.#deps.running();
+    // After a restore, a node of the old cluster may have this node's id and receive the same requests.
+    if (running?.clusterId !== request.clusterId) return;
+    const name = request.transfer;
+    this.#transfers.get(name)?.idleTimer.refresh();
+    if (request.type === "read") reply(encodeReply(await this.#read(name, request.offset, request.length)));
+    else if (request.type === "open") reply(encodeReply(await this.#open(name, running.clusterId, running.snapshots)));
+    else this.#end(name);
+  };
+
+  async #open(name: string, clusterId: string, snapshots: SnapshotSupplier): Promise<TransferReply> {
+    const { clusterName, nodeId, hasStateMachine, link } = this.#deps;
+    const { pinned, createdAtMs } = this.#transfers.get(name) ?? this.#begin(name, snapshots);
+    const snapshot = await within(pinned, OPEN_HOLD_MS);
+    if (snapshot === "late") return { type: "preparing", bytes: snapshots.writtenBytes };
+    const header = { ...snapshot.meta, clusterName, clusterId, nodeId, createdAtMs, hasStateMachine };
+    const chunkBytesMax = Math.min(CHUNK_BYTES_MAX, Math.max(1, link.payloadBytesMax - DATA_OVERHEAD_BYTES));
+    return { type: "ready", header, dataCrc: snapshot.dataCrc, chunkBytesMax };
+  }
+
+  #begin(name: string, snapshots: SnapshotSupplier): Transfer {
+    const { nodeId, clock, log } = this.#deps;
+    if (this.#transfers.size >= TRANSFERS_MAX) throw overloaded(`${nodeId} already serves ${TRANSFERS_MAX} backups`);
+    log.info({ transfer: name }, "preparing a backup");
+    const onIdle = (): void => {
+      log.warn({ transfer: name }, "the client of a backup has gone silent, so its transfer was ended");
+      this.#end(name);
+    };
+    const idleTimer = setTimeout(onIdle, IDLE_MS).unref();
+    const transfer = { pinned: snapshots.pinCurrent(), createdAtMs: Math.floor(clock.wallMs()), idleTimer, reads: 0 };
+    transfer.pinned.catch(() => undefined); // The client gets the error with its next `open`.
+    this.#transfers.set(name, transfer);
+    return transfer;
+  }
+
+  async #read(name: string, offset: number, length: number): Promise<TransferReply> {
+    const { nodeId: node } = this.#deps;
+    const transfer = this.#transfers.get(name);
+    if (transfer === undefined) {
+      const reason = `${node} has restarted, or has ended the transfer after ${IDLE_MS} ms without a request`;
+      throw new GraftError("INVALID_REQUEST", reason, { reason });
+    }
+    if (transfer.reads >= READS_MAX) throw overloaded(`a transfer may have ${READS_MAX} reads in progress`);
+    transfer.reads += 1;
+    try {
+      return { type: "data", data: await (await transfer.pinned).read(offset, length) };
+    } catch (cause) {
+      const reason = reasonOf(cause);
+      throw new GraftError("SNAPSHOT_UNREADABLE", `the snapshot cannot be read: ${reason}`, { reason }, { cause });
+    } finally {
+      transfer.reads -= 1;
+    }
+  }
+
+  #end(name: string): void {
+    const transfer = this.#transfers.get(name);
+    this.#transfers.delete(name);
+    clearTimeout(transfer?.idleTimer);
+    transfer?.pinned.then((snapshot) => snapshot.release()).catch(() => undefined);
+  }
+}
+
+const overloaded = (reason: string): GraftError => new GraftError("OVERLOADED", reason, { reason });

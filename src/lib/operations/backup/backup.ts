@@ -1,0 +1,155 @@
+/**
+ * Backs up a running cluster to a file. Any member can supply the backup, because it first confirms with the leader that its state
+ * is current. Followers are asked first, which leaves the leader to its clients. If a node fails, the next one starts over: the
+ * snapshots of two nodes are never combined. A backup to a pipe therefore fails with its node, once it has begun.
+ */
+
+import { stat } from "node:fs/promises";
+import type { Writable } from "node:stream";
+import { setTimeout as sleep } from "node:timers/promises";
+import { type ErrorCode, type GraftError, isGraftError } from "../../errors.ts";
+import { NamedStream, nameOf } from "../../input/named-stream.ts";
+import { explainTimeout } from "../../platform/timeouts.ts";
+import type { NodeId } from "../../raft/core/types.ts";
+import { type OperatorChannel, type OperatorOptions, openOperatorChannel } from "../operator/channel.ts";
+import type { ClusterStatus, MemberStatus } from "../operator/cluster-status.ts";
+import { requestStatus } from "../operator/status.ts";
+import { checkPath, checkProgressOptions, type ProgressOptions, withProgress } from "./arguments.ts";
+import { backupFailed, nodesFailed } from "./backup-errors.ts";
+import { createBackup } from "./backup-file.ts";
+import type { BackupSummary, BackupWriter } from "./backup-format.ts";
+import { type BackupInfo, backupInfo } from "./backup-info.ts";
+import { openNamedPipe, streamWriter } from "./backup-pipe.ts";
+import { Download, type DownloadOptions, RETRY_PAUSE_MS } from "./download.ts";
+import { countingKeys } from "./key-count.ts";
+
+type Destination = string | NamedStream<Writable>;
+
+interface Copied {
+  readonly summary: BackupSummary;
+  readonly keys: Promise<number>;
+}
+
+export interface BackupOptions extends OperatorOptions, ProgressOptions {
+  /** How long to wait for a leader, and for a node that has gone silent. It does not limit the transfer. The default is 10,000. */
+  readonly callTimeoutMs?: number;
+}
+
+export const BACKUP_TIMEOUT_MS = 10_000;
+/** A member that is down delays the start of a backup by this long. */
+const STATUS_MS = 1000;
+/** Another node would not avoid these errors. */
+const NOT_THE_NODES: readonly ErrorCode[] = ["BACKUP_NOT_WRITTEN", "NATS_REFUSED", "NATS_UNREACHABLE", "CLIENT_CLOSED"];
+
+/** Writes a backup. The package entry documents it, and loads this file on first use. */
+export async function backup(file: Destination, options: BackupOptions): Promise<BackupInfo> {
+  checkPath("file", file, "the path of the backup file");
+  checkProgressOptions(options ?? {});
+  const channel = await openOperatorChannel(options, { onProgress: true, signal: true });
+  try {
+    return await backupOver(channel, file, options);
+  } finally {
+    await channel.close();
+  }
+}
+
+type Settings = Pick<BackupOptions, "callTimeoutMs" | "onProgress" | "signal">;
+
+/** Works like `backup`, on a channel that stays open. */
+export async function backupOver(channel: OperatorChannel, file: Destination, settings: Settings): Promise<BackupInfo> {
+  const writer = await writerFor(file, settings.signal);
+  let step = "no node has answered";
+  try {
+    const { summary, keys } = await copyFromAnyNode(channel, writer, settings, (next) => {
+      step = next;
+    });
+    return await backupInfo(nameOf(file), summary, keys);
+  } catch (error) {
+    explainTimeout(settings.signal?.reason, settings.signal, `a backup of the cluster ${channel.cluster}`, step);
+    settings.signal?.throwIfAborted();
+    const isRefused = isGraftError(error) && error.code === "NATS_REFUSED";
+    throw isRefused ? backupFailed(channel.cluster, "notPermitted", error) : error;
+  } finally {
+    await writer.close();
+  }
+}
+
+async function writerFor(file: Destination, signal: AbortSignal | undefined): Promise<BackupWriter> {
+  if (typeof file !== "string") return streamWriter(file, signal);
+  if ((await stat(file).catch(() => null))?.isFIFO() !== true) return createBackup(file);
+  const pipe = await openNamedPipe(file, signal);
+  return Object.assign(streamWriter(new NamedStream(file, pipe), signal), { close: async () => void pipe.destroy() });
+}
+
+/** Each node gets one attempt, but waiting for a leader is not an attempt. */
+async function copyFromAnyNode(
+  channel: OperatorChannel,
+  writer: BackupWriter,
+  settings: Settings,
+  onStep: (step: string) => void,
+): Promise<Copied> {
+  const { callTimeoutMs: timeoutMs = BACKUP_TIMEOUT_MS, signal } = settings;
+  const failures = new Map<NodeId, GraftError>();
+  const isUntried = ({ id }: MemberStatus): boolean => !failures.has(id);
+  for (let endsAtMs = performance.now() + timeoutMs; ; await sleep(RETRY_PAUSE_MS)) {
+    signal?.throwIfAborted();
+    const status = await requestStatus(channel, STATUS_MS);
+    onStep(`its state is ${status.state}`);
+    for (const { id: node } of sourcesIn(status).filter(isUntried)) {
+      onStep(`${node} has not sent all of it`);
+      try {
+        return await copy(writer, { ...settings, channel, clusterId: status.clusterId ?? "", node, timeoutMs });
+      } catch (error) {
+        if (!isGraftError(error) || NOT_THE_NODES.includes(error.code) || signal?.aborted) throw error;
+        if (!writer.canStartOver) throw nodesFailed(channel.cluster, failures.set(node, error));
+        if (error.code === "NOT_LEADER") continue;
+        failures.set(node, error);
+        endsAtMs = performance.now() + timeoutMs;
+      }
+    }
+    const isWorthWaiting =
+      status.state === "noAnswer" || status.nodes.some((node) => isUntried(node) && mayServe(node));
+    if (!isWorthWaiting || performance.now() >= endsAtMs) throw failureOf(status, failures);
+  }
+}
+
+async function copy(writer: BackupWriter, options: DownloadOptions): Promise<Copied> {
+  const download = new Download(options);
+  try {
+    const ready = await download.open();
+    const { header } = ready;
+    const { chunks, keys } = countingKeys(download.chunks(ready), header.hasStateMachine);
+    return { summary: await writer.write(header, withProgress(chunks, header.bytes, options)), keys };
+  } finally {
+    download.close();
+  }
+}
+
+/** Returns the nodes to ask, best first. A node whose state differs from that of the majority is left out. */
+export function sourcesIn({ nodes, alarms }: ClusterStatus): MemberStatus[] {
+  const costOf = ({ id, role, problem }: MemberStatus): number => {
+    if (alarms.some(({ node }) => node === id)) return 3;
+    if (problem !== null) return 2;
+    return role === "leader" ? 1 : 0;
+  };
+  const outvoted = alarms.filter(({ type, values }) => type === "diverged" && values.side === "minority");
+  const members = nodes.filter(
+    ({ id, detail, problem }) =>
+      detail?.report && !NOT_MEMBERS.includes(problem) && !outvoted.some(({ node }) => node === id),
+  );
+  return members.sort((a, b) => costOf(a) - costOf(b) || (a.lag ?? 0) - (b.lag ?? 0));
+}
+
+const NOT_MEMBERS: readonly MemberStatus["problem"][] = ["otherCluster", "notMember"];
+
+/** A node that answers only the older requests runs version 0.1, or may not receive the operator's requests. */
+const isOlder = ({ detail, problem }: MemberStatus): boolean => detail === null && problem !== "down";
+
+const mayServe = (node: MemberStatus): boolean => !isOlder(node) && !NOT_MEMBERS.includes(node.problem);
+
+function failureOf(status: ClusterStatus, failures: ReadonlyMap<NodeId, GraftError>): GraftError {
+  const { cluster, state, nodes } = status;
+  if (failures.size > 0) return nodesFailed(cluster, failures);
+  if (state === "noCluster" || state === "noAnswer") return backupFailed(cluster, "noAnswer");
+  return backupFailed(cluster, sourcesIn(status).length === 0 && nodes.some(isOlder) ? "notSupported" : "noLeader");
+}

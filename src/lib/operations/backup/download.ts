@@ -1,0 +1,139 @@
+/**
+ * The client's side of one transfer from one node.
+ *
+ * Invariant: the data ends without an error only if it has the checksum that the node computed when it wrote the snapshot. Damage
+ * on the node's disk therefore never gets a valid checksum in the backup.
+ */
+import { randomBytes } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
+import { crc32 } from "node:zlib";
+import { type ErrorCode, GraftError, isGraftError } from "../../errors.ts";
+import type { NodeId } from "../../raft/core/types.ts";
+import type { OperatorChannel } from "../operator/channel.ts";
+import type { ProgressOptions } from "./arguments.ts";
+import { READS_IN_FLIGHT, ReadSize } from "./read-size.ts";
+import {
+  BACKUP_VERB,
+  DATA_OVERHEAD_BYTES,
+  decodeReply,
+  encodeRequest,
+  type ReadyReply,
+  type TransferReply,
+  type TransferStep,
+} from "./transfer-messages.ts";
+
+/** A request without a reply is repeated after this time. */
+const REPLY_MS = 2000;
+export const RETRY_PAUSE_MS = 100;
+/** A node that does not listen may only be reconnecting, so it is asked this many times. */
+const UNHEARD_MAX = 15;
+/** A snapshot that does not grow for this long is given up. */
+const PREPARATION_STALL_MS = 60_000;
+/** While the chunks are not consumed, as in a full pipe, the node is told this often that the transfer goes on. */
+const KEEP_ALIVE_MS = 5000;
+const WORTH_REPEATING: readonly ErrorCode[] = ["TIMED_OUT", "NATS_UNREACHABLE", "NODE_STOPPED"];
+
+export interface DownloadOptions extends ProgressOptions {
+  readonly channel: Pick<OperatorChannel, "request" | "send" | "link">;
+  readonly clusterId: string;
+  readonly node: NodeId;
+  /** How long one request is repeated. */
+  readonly timeoutMs: number;
+}
+
+/** Its methods throw the node's own errors, and those of `OperatorChannel.request`. */
+export class Download {
+  readonly #options: DownloadOptions;
+  readonly #transfer = randomBytes(16).toString("hex");
+  readonly #readSize = new ReadSize();
+  #isClosed = false;
+  #keepAlive: NodeJS.Timeout | undefined;
+
+  constructor(options: DownloadOptions) {
+    this.#options = options;
+  }
+
+  /** Resolves when the node has a snapshot that holds every write that was acknowledged before this call. */
+  async open(): Promise<ReadyReply> {
+    const timeoutMs = Math.max(PREPARATION_STALL_MS, this.#options.timeoutMs);
+    let grown = { bytes: 0, atMs: performance.now() };
+    for (;;) {
+      const reply = await this.#request({ type: "open" });
+      if (reply?.type === "ready") return reply;
+      if (reply?.type !== "preparing") throw unusable("the reply is malformed, or comes from a newer version");
+      this.#options.onProgress?.({ bytes: reply.bytes, totalBytes: null });
+      if (reply.bytes !== grown.bytes) grown = { bytes: reply.bytes, atMs: performance.now() };
+      if (performance.now() - grown.atMs > timeoutMs)
+        throw new GraftError("TIMED_OUT", `the snapshot has not grown for ${timeoutMs} ms`, { timeoutMs });
+    }
+  }
+
+  /** Yields the snapshot's data. Further reads are sent only as the chunks are consumed. */
+  async *chunks({ header, dataCrc, chunkBytesMax }: ReadyReply): AsyncGenerator<Uint8Array> {
+    const { payloadBytesMax } = this.#options.channel.link;
+    const limit = Math.min(chunkBytesMax, Math.max(1, payloadBytesMax - DATA_OVERHEAD_BYTES));
+    const reads: Promise<Uint8Array>[] = [];
+    let [offset, crc] = [0, 0];
+    for (;;) {
+      while (reads.length < READS_IN_FLIGHT && offset < header.bytes) {
+        const length = Math.min(this.#readSize.bytes, limit, header.bytes - offset);
+        const read = this.#read(offset, length);
+        read.catch(() => undefined); // The read is awaited in its turn, unless an earlier one fails.
+        reads.push(read);
+        offset += length;
+      }
+      const chunk = await reads.shift();
+      if (chunk === undefined) break;
+      crc = crc32(chunk, crc);
+      this.#keepAlive = setInterval(() => this.#notify({ type: "read", offset: 0, length: 0 }), KEEP_ALIVE_MS);
+      yield chunk;
+      clearInterval(this.#keepAlive);
+    }
+    if (crc !== dataCrc) throw unusable("the snapshot is damaged on the node's disk");
+  }
+
+  /** Lets the node release its snapshot. If the message is lost, the node does so after a while. */
+  close(): void {
+    this.#isClosed = true;
+    clearInterval(this.#keepAlive);
+    this.#notify({ type: "close" });
+  }
+
+  /** Sends a request whose reply does not matter. */
+  #notify(step: TransferStep): void {
+    const { channel, node } = this.#options;
+    const ignore = (): void => undefined;
+    channel.send(BACKUP_VERB, node, this.#encode(step), { onReply: ignore, onError: ignore })();
+  }
+
+  async #read(offset: number, length: number): Promise<Uint8Array> {
+    const sentAtMs = performance.now();
+    const reply = await this.#request({ type: "read", offset, length });
+    if (reply?.type !== "data" || reply.data.length !== length)
+      throw unusable("the node sent other data than was requested");
+    this.#readSize.replied(length, performance.now() - sentAtMs);
+    return reply.data;
+  }
+
+  async #request(step: TransferStep): Promise<TransferReply | null> {
+    const { channel, node, timeoutMs, signal } = this.#options;
+    const endsAtMs = performance.now() + timeoutMs;
+    for (let unheard = 0; ; await sleep(RETRY_PAUSE_MS)) {
+      signal?.throwIfAborted();
+      if (this.#isClosed) return null;
+      try {
+        return decodeReply(await channel.request(BACKUP_VERB, node, this.#encode(step), REPLY_MS));
+      } catch (error) {
+        if (!isGraftError(error) || !WORTH_REPEATING.includes(error.code)) throw error;
+        if (error.code === "NODE_STOPPED") unheard += 1;
+        if (unheard >= UNHEARD_MAX || performance.now() >= endsAtMs) throw error;
+      }
+    }
+  }
+
+  #encode(step: TransferStep): Uint8Array {
+    return encodeRequest({ ...step, clusterId: this.#options.clusterId, transfer: this.#transfer });
+  }
+}
+
+const unusable = (reason: string): GraftError => new GraftError("SNAPSHOT_UNREADABLE", reason, { reason });

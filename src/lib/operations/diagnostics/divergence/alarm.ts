@@ -1,0 +1,18 @@
+/** Describes a divergence for the log and for the list of alarms. */
+
+import type { Divergence } from "../../../raft/ports/divergence.ts";
+import type { Alarm } from "../../operator/node-status.ts";
+
+export function divergenceAlarm(divergence: Divergence): Alarm {
+  const { node, kind, index, differsFrom, isOutvoted } = divergence;
+  const values = { index, kind, differsFrom: differsFrom.join(", "), side: isOutvoted ? "minority" : "tie" };
+  return { type: "diverged", node, message: describeDivergence(divergence), values };
+}
+
+export function describeDivergence({ node, kind, index, differsFrom, isOutvoted }: Divergence): string {
+  const finding = kind === "results" ? `its result of entry ${index}` : `its state at entry ${index}`;
+  const advice = isOutvoted
+    ? "make the state machine deterministic, and then replace this member"
+    : "the members are evenly divided, so either side may be right";
+  return `the replica of ${node} has diverged: ${finding} differs from that of ${differsFrom.join(", ")}; ${advice}`;
+}

@@ -1,0 +1,443 @@
+/**
+ * Derives one named cause for a leader change from the nodes' observations.
+ *
+ * Invariants:
+ * - A node is blamed only on the evidence of its own report, its supervisor's report, or a quick restart. A late
+ *   restart proves nothing, because the node may have been cut off until then, and the same holds for a leader whose
+ *   connection did not end.
+ * - A silent node may be paused, cut off or dead. So silence alone yields only `unknown` or `gone`, and neither is
+ *   final.
+ * - A root cause outranks its consequences. For example, a paused leader also loses its quorum, and perhaps its
+ *   connection.
+ * - The order in which observations arrive does not matter, and an unrelated observation changes nothing.
+ *
+ * A record is final once the old leader, its next instance or its supervisor has reported what happened. Until then a
+ * later observation may refine the record.
+ */
+import type { Cause } from "../../../raft/core/effect.ts";
+import type { NodeId, Term } from "../../../raft/core/types.ts";
+import type { TransferBy } from "../../../raft/ports/leader-change.ts";
+import { MEMORY_WARNING_PERCENT } from "../../../raft/ports/memory.ts";
+import type { Hint, NodeHealth, Observation, Stall, ThreadLoad } from "./observation.ts";
+import { clipped, type Interval, SLACK_MS, worstStall } from "./stalls.ts";
+
+/** All causes of a leader change. */
+export const WHY_CAUSES = [
+  "firstElection",
+  "crash",
+  "disconnected",
+  "brokerDown",
+  "partition",
+  "eventLoopBlocked",
+  "paused",
+  "diskStalled",
+  "diskFailed",
+  "diskFull",
+  "transferByRequest",
+  "priority",
+  "shutdown",
+  "removed",
+  "gone",
+  "unknown",
+  "overloaded",
+  "lowMemory",
+] as const;
+
+/**
+ * The cause of a leader change. `gone` means that the old leader's connection ended, and it is not yet known whether
+ * the node died or was cut off.
+ */
+export type WhyCause = (typeof WHY_CAUSES)[number];
+
+/** The measurements that support a cause. A field is null if the node that measures it has not reported it. */
+export interface WhyEvidence {
+  /**
+   * How long the new leader had been without a message from the old leader when it began to campaign. Null if it never
+   * had one.
+   */
+  readonly silenceMs: number | null;
+  readonly hint: Hint | null;
+  /** Why the new leader campaigned. */
+  readonly campaign: Cause;
+  /** The time from the start of the new leader's campaign to its election. */
+  readonly askedMs: number;
+  /** Why the old leader stepped down, according to its own report. Null if it has not reported. */
+  readonly steppedDown: Cause | null;
+  /** How long the old leader had been without an answer from a majority. */
+  readonly quorumSilenceMs: number | null;
+  /** The stalls of the old leader's thread around that time. */
+  readonly stops: readonly Stall[];
+  readonly diskOwesMs: number | null;
+  readonly syncMaxMs: number | null;
+  readonly reconnects: number | null;
+  /** How long NATS took to answer the old leader. */
+  readonly natsEchoMs: number | null;
+  readonly errorCode: string | null;
+  /** The nodes that reported losing the old leader. */
+  readonly missedBy: readonly NodeId[];
+  /** What the old leader's thread was busy with. Absent unless the old leader has reported it. */
+  readonly load?: ThreadLoad;
+}
+
+/** The record of one leader change, with its cause. */
+export interface Why {
+  /** The new leader. `term` and `atMs` are the term and the wall-clock time of its election. */
+  readonly leader: NodeId;
+  readonly term: Term;
+  readonly atMs: number;
+  /** The previous leader, or null if none is known. */
+  readonly previous: NodeId | null;
+  readonly cause: WhyCause;
+  /** The nodes that the cause affected. The list is empty if the cause concerns no particular node. */
+  readonly blamed: readonly NodeId[];
+  /** How long the cause lasted, if it has a duration. */
+  readonly forMs: number | null;
+  /** False if a later observation may still refine this record. */
+  readonly final: boolean;
+  readonly evidence: WhyEvidence;
+}
+
+type Leads = Extract<Observation, { type: "leads" }>;
+type Lost = Extract<Observation, { type: "lost" }>;
+type Ended = Extract<Observation, { type: "ended" }>;
+type Missed = Extract<Observation, { type: "missed" }>;
+
+type Verdict = Pick<Why, "cause" | "blamed" | "forMs" | "final">;
+
+/** A supervisor may notice the end of a worker this long after the other nodes have elected a new leader. */
+const EXIT_REPORT_DELAY_MS = 1_000;
+/** A process manager restarts a crashed process within this time. A person takes longer. */
+const QUICK_RESTART_MS = 10_000;
+/** A stall is the cause of a silence only if it covers this share of the silence. */
+const STALL_SHARE = 0.5;
+/**
+ * A stall outranks a slow disk if it lasts this share of the wait for the disk, because the thread could not have seen
+ * the write finish.
+ */
+const DISK_SHARE = 0.8;
+/** A NATS server does not drop a connection that has been unresponsive for less than this. */
+const CUT_OFF_MS = 3_000;
+/**
+ * Like STALL_SHARE, for followers whose stalls cost a leader its quorum. It is higher, because followers that were
+ * merely busy are not the cause.
+ */
+const OTHERS_SHARE = 0.8;
+/**
+ * Clients' work or garbage collection is the cause if it took this share of the old leader's time. Neither is measured in full: the
+ * NATS client's parsing and the collector's incremental steps are missing.
+ */
+const LOAD_SHARE = 0.4;
+/**
+ * A leader that is busy in short turns still sends heartbeats and sees its writes finish. So load is the cause only if the event loop
+ * was also late for this share of the time.
+ */
+const LOAD_STALL_SHARE = 0.2;
+/** When a NATS server fails, all nodes lose their connections within this time. */
+const TOGETHER_MS = 1_500;
+/** A healthy NATS server answers faster than this. */
+const ECHO_SLOW_MS = 250;
+
+export interface LeaderTerm {
+  readonly node: NodeId;
+  readonly term: Term;
+}
+
+export function explain(leads: Leads, previous: LeaderTerm | null, all: readonly Observation[]): Why {
+  const lost = previous === null ? null : lostBy(previous, all);
+  const ended = previous === null ? null : endOf(previous, leads, lost, all);
+  const missed = all.filter(
+    (one): one is Missed => one.type === "missed" && one.leader === previous?.node && one.term === previous.term,
+  );
+  const { node: leader, term, atMs } = leads;
+  const verdict = verdictOn({ leads, previous, lost, ended, missed, all });
+  const evidence = evidenceOf(leads, lost, ended, missed);
+  return { leader, term, atMs, previous: previous?.node ?? null, ...verdict, evidence };
+}
+
+interface Facts {
+  readonly leads: Leads;
+  readonly previous: LeaderTerm | null;
+  readonly lost: Lost | null;
+  readonly ended: Ended | null;
+  readonly missed: readonly Missed[];
+  readonly all: readonly Observation[];
+}
+
+const lostBy = ({ node, term }: LeaderTerm, all: readonly Observation[]): Lost | null =>
+  all.findLast((one): one is Lost => one.type === "lost" && one.node === node && one.term === term) ?? null;
+
+/** Returns the observation that the leader made when it won this term. */
+const beginningOf = ({ node, term }: LeaderTerm, all: readonly Observation[]): Leads | undefined =>
+  all.find((one): one is Leads => one.type === "leads" && one.node === node && one.term === term);
+
+/**
+ * Returns the end of the instance that was the leader, if it came before the next election. The ends of earlier and
+ * later instances do not count, nor does the end of an instance that had already stepped down. A leader that dies right
+ * after winning never reports its win, and then its latest instance is taken as the leader.
+ */
+function endOf(lead: LeaderTerm, leads: Leads, lost: Lost | null, all: readonly Observation[]): Ended | null {
+  if (lost !== null && lost.cause !== "closed") return null;
+  const won = beginningOf(lead, all);
+  const isStart = (one: Observation): boolean =>
+    one.type === "started" &&
+    one.node === lead.node &&
+    (won === undefined ? one.atMs <= leads.atMs : one.boot === won.boot);
+  const startTimes = all.filter(isStart).map(({ atMs }) => atMs);
+  if (startTimes.length === 0 && won === undefined) return null;
+  const sinceMs = startTimes.length > 0 || won === undefined ? Math.max(...startTimes) : won.atMs - SLACK_MS;
+  return (
+    all.find(
+      (one): one is Ended =>
+        one.type === "ended" &&
+        one.node === lead.node &&
+        one.atMs >= sinceMs &&
+        one.atMs <= leads.atMs + EXIT_REPORT_DELAY_MS,
+    ) ?? null
+  );
+}
+
+const blame = (cause: WhyCause, node: NodeId | null, forMs: number | null = null): Verdict => ({
+  cause,
+  blamed: node === null ? [] : [node],
+  forMs,
+  final: true,
+});
+
+const provisional = (cause: WhyCause, node: NodeId | null): Verdict => ({ ...blame(cause, node), final: false });
+
+function verdictOn(known: Facts): Verdict {
+  const { previous, lost, ended } = known;
+  if (previous === null) return blame("firstElection", null);
+  if (ended?.how === "crashed") return endedVerdict(ended);
+  if (lost !== null) return fromOwnReport(known, lost);
+  if (ended !== null) return endedVerdict(ended);
+  return fromSilence(known, previous);
+}
+
+const isDiskError = (code: string | null): boolean => code === "STORAGE_FAILED" || code === "DATA_FOLDER_LOST";
+
+const endedVerdict = ({ node, how, code }: Ended): Verdict =>
+  isDiskError(code) ? blame("diskFailed", node) : blame(how === "closed" && code === null ? "shutdown" : "crash", node);
+
+function fromOwnReport(known: Facts, lost: Lost): Verdict {
+  const { node, cause, errorCode, health } = lost;
+  if (cause === "diskFailed" || isDiskError(errorCode)) return blame("diskFailed", node);
+  if (cause === "removed") return blame("removed", node);
+  if (cause === "closed") return blame(errorCode === null ? "shutdown" : "crash", node);
+  const handed = handOver(known, lost);
+  if (handed !== null) return handed;
+  const wasCutOff = cause === "disconnected" || known.leads.hint !== null;
+  const owedMs = cause === "diskStalled" ? DISK_SHARE * (health.diskOwesMs ?? 0) : 0;
+  const lengthMs = Math.max(wasCutOff ? CUT_OFF_MS : 0, owedMs);
+  const leastMs = STALL_SHARE * silenceOf(known, lost);
+  const stalled = stallVerdict(node, health.stops, timeMissed(known, lost), leastMs, lengthMs);
+  const mayBeLoad = stalled === null ? !wasCutOff : stalled.cause !== "paused";
+  const verdict = (mayBeLoad ? loadVerdict(lost) : null) ?? stalled;
+  if (verdict !== null) return verdict;
+  if (cause === "diskStalled")
+    return blame(health.diskFull ? "diskFull" : "diskStalled", node, health.diskOwesMs ?? health.syncMaxMs);
+  return byTheNetwork(known, lost);
+}
+
+/** Collections also lengthen the work that they interrupt, so a lack of memory outranks overload. */
+function loadVerdict({ node, atMs, load, health }: Lost): Verdict | null {
+  if (load === undefined) return null;
+  const { overMs, clientsMs, collectingMs, memoryPercent } = load;
+  const stalls = health.stops.filter(({ kind }) => kind !== "paused");
+  if (worstStall(stalls, { fromMs: atMs - overMs, untilMs: atMs }, LOAD_STALL_SHARE * overMs, 0) === null) return null;
+  if (memoryPercent >= MEMORY_WARNING_PERCENT && collectingMs >= LOAD_SHARE * overMs)
+    return blame("lowMemory", node, collectingMs);
+  return clientsMs >= LOAD_SHARE * overMs ? blame("overloaded", node, clientsMs) : null;
+}
+
+const BY: Readonly<Record<TransferBy, WhyCause>> = {
+  request: "transferByRequest",
+  priority: "priority",
+  shutdown: "shutdown",
+  diskFull: "diskFull",
+};
+
+/**
+ * Detects a transfer: the old leader sent TimeoutNow to the new leader, and the new leader campaigned for that reason.
+ */
+function handOver({ leads }: Facts, { node, transfer }: Lost): Verdict | null {
+  if (transfer === null || leads.campaign !== "timeoutNow" || transfer.to !== leads.node) return null;
+  return blame(BY[transfer.by], node);
+}
+
+const silenceOf = ({ leads, missed }: Facts, { quorumSilenceMs }: Lost): number =>
+  Math.max(quorumSilenceMs ?? 0, leads.silenceMs ?? Math.max(0, ...missed.map(({ silenceMs }) => silenceMs ?? 0)));
+
+/**
+ * Returns the interval from the old leader's last contact with the followers, or with a majority, until it had stepped
+ * down and been replaced.
+ */
+function timeMissed({ leads, missed }: Facts, { atMs, quorumSilenceMs }: Lost): Interval {
+  const { silenceMs } = leads;
+  const since =
+    silenceMs === null
+      ? missed.map((one) => one.atMs - (one.silenceMs ?? 0))
+      : [leads.atMs - leads.askedMs - silenceMs];
+  return { fromMs: Math.min(atMs - (quorumSilenceMs ?? 0), ...since), untilMs: Math.max(leads.atMs, atMs) };
+}
+
+/** See `worstStall` for `leastMs` and `lengthMs`. */
+function stallVerdict(
+  node: NodeId,
+  stops: readonly Stall[],
+  time: Interval,
+  leastMs: number,
+  lengthMs = 0,
+): Verdict | null {
+  const worst = worstStall(stops, time, leastMs, lengthMs);
+  return worst && blame(worst.kind === "paused" ? "paused" : "eventLoopBlocked", node, worst.forMs);
+}
+
+/** The old leader's thread and disk worked, so its messages or the replies to them were lost. */
+function byTheNetwork(known: Facts, lost: Lost): Verdict {
+  const { node, atMs, cause, health, natsEchoMs, quorumSilenceMs } = lost;
+  const { natsLostAtMs } = health;
+  const silenceMs = silenceOf(known, lost);
+  const fromMs = Math.max(atMs - silenceMs - SLACK_MS, beganAtMsOf(known));
+  const wasAway = cause === "disconnected" || (natsLostAtMs !== null && natsLostAtMs >= fromMs);
+  if (wasAway) return lostNats(known, natsLostAtMs ?? atMs, node);
+  if (natsEchoMs !== null && natsEchoMs >= ECHO_SLOW_MS) {
+    // Votes travel over NATS, so an election during the slow echo shows that NATS worked for the other nodes.
+    const wonMeanwhile = known.leads.atMs + SLACK_MS < atMs + natsEchoMs;
+    return wonMeanwhile ? lostNats(known, atMs, node) : blame("brokerDown", null, natsEchoMs);
+  }
+  const others = othersThatFailed(known, lost);
+  if (others !== null) return others;
+  if (cause === "lostQuorum") return blame("partition", node, quorumSilenceMs);
+  // The leader was deposed. Except in a transfer, no node campaigns against a leader whose heartbeats it receives.
+  if (known.leads.campaign === "electionTimeout" || known.missed.length > 0) return deposed(known, node);
+  return blame("unknown", null);
+}
+
+const deposed = ({ leads }: Facts, node: NodeId): Verdict =>
+  leads.silenceMs === null ? blame("unknown", null) : blame("partition", node, leads.silenceMs);
+
+/**
+ * Decides whether only this node lost NATS, or other nodes did at the same time. Disconnects from before the old
+ * leader's election are ignored.
+ */
+function lostNats(known: Facts, lostAtMs: number, node: NodeId): Verdict {
+  const { leads, missed, all } = known;
+  const others = [leads, ...missed, ...all.filter((one): one is Lost => one.type === "lost")];
+  const beganAtMs = beganAtMsOf(known);
+  const together = others.some(({ node: other, health: { natsLostAtMs: atMs } }) => {
+    if (other === node || atMs === null || atMs < beganAtMs) return false;
+    return Math.abs(atMs - lostAtMs) < TOGETHER_MS;
+  });
+  if (together) return blame("brokerDown", null);
+  // A node that regains leadership knows nothing about the other nodes until one of them has reported.
+  const isAlone = leads.node === node && missed.length === 0;
+  return isAlone ? provisional("disconnected", node) : blame("disconnected", node);
+}
+
+/** Returns the time of the old leader's election, or -Infinity if that was not reported. */
+const beganAtMsOf = ({ previous, all }: Facts): number =>
+  (previous === null ? undefined : beginningOf(previous, all)?.atMs) ?? Number.NEGATIVE_INFINITY;
+
+/**
+ * Checks whether a healthy leader lost its quorum because other nodes ended or stalled. A node that was running and
+ * received no heartbeats disproves that. An end outranks a stall, and only nodes with the same cause are blamed
+ * together.
+ */
+function othersThatFailed(known: Facts, { node, quorumSilenceMs, atMs }: Lost): Verdict | null {
+  if (quorumSilenceMs === null || quorumSilenceMs === 0) return null;
+  const { leads, missed, all } = known;
+  const time = { fromMs: atMs - quorumSilenceMs, untilMs: atMs };
+  const indicatesEnd = (one: Observation): boolean =>
+    one.atMs >= time.fromMs - SLACK_MS && (one.type === "started" || isEnd(one)) && one.node !== node;
+  const ended = new Set(all.filter(indicatesEnd).map((one) => one.node));
+  const ends = [...ended].sort().flatMap((id) => endWithin(id, time, known) ?? []);
+  const ran = [leads, ...missed].filter((one) => one.node !== node).sort((a, b) => (a.node < b.node ? -1 : 1));
+  const stops = ran.flatMap((one) => stallWithin(one, time) ?? []);
+  const failed = [...ends, ...stops];
+  const [first] = failed;
+  const newLeaderWasRunning = leads.node !== node && !failed.some(({ blamed }) => blamed.includes(leads.node));
+  if (first === undefined || (newLeaderWasRunning && ranWithoutContact(leads, time, all))) return null;
+  const alike = failed.filter(({ cause }) => cause === first.cause).flatMap(({ blamed }) => blamed);
+  return { ...first, blamed: [...new Set(alike)] };
+}
+
+/**
+ * Detects that a node ended in the interval, from its supervisor's report, its own report, or a restart. A restart does
+ * not count if the previous instance had ended earlier.
+ */
+function endWithin(id: NodeId, { fromMs, untilMs }: Interval, { leads, all }: Facts): Verdict | null {
+  const ofNode = all.filter(({ node, atMs }) => node === id && atMs <= leads.atMs).sort((a, b) => a.atMs - b.atMs);
+  const wasBack = (end: Observation): boolean =>
+    end.atMs < fromMs &&
+    ofNode.some(({ type, atMs }) => type === "started" && atMs > end.atMs && atMs <= fromMs + SLACK_MS);
+  const then = ofNode.filter((one) => one.atMs >= fromMs - SLACK_MS && one.atMs <= untilMs + SLACK_MS && !wasBack(one));
+  const ended = then.find((one) => one.type === "ended") ?? then.find(isEnd);
+  if (ended !== undefined) return ended.type === "ended" ? endedVerdict(ended) : blame("shutdown", id);
+  const start = ofNode.find(({ type, atMs }) => type === "started" && atMs > fromMs);
+  const before = ofNode.findLast(({ atMs }) => start !== undefined && atMs < start.atMs);
+  const wasDown = before !== undefined && isEnd(before);
+  if (start === undefined || wasDown) return null;
+  return start.atMs <= untilMs + QUICK_RESTART_MS ? blame("crash", id) : provisional("gone", id);
+}
+
+/** Returns whether a supervisor saw the node end, or the node reported its own shutdown. */
+const isEnd = (one: Observation): boolean =>
+  one.type === "ended" || ((one.type === "missed" || one.type === "lost") && one.cause === "closed");
+
+function stallWithin({ node, health }: Leads | Missed, time: Interval): Verdict | null {
+  const stops = health.stops.flatMap((stall) => clipped(stall, time));
+  return stallVerdict(node, stops, time, OTHERS_SHARE * (time.untilMs - time.fromMs));
+}
+
+/**
+ * Returns whether the new leader was running and yet received nothing from the old leader. That is not the case if it
+ * started during the interval, or still received heartbeats in the second half of the interval.
+ */
+function ranWithoutContact(
+  { boot, atMs, askedMs, silenceMs }: Leads,
+  time: Interval,
+  all: readonly Observation[],
+): boolean {
+  if (all.some((one) => one.type === "started" && one.boot === boot && one.atMs > time.fromMs)) return false;
+  return silenceMs === null || atMs - askedMs - silenceMs < (time.fromMs + time.untilMs) / 2;
+}
+
+function fromSilence({ leads, missed, all }: Facts, lead: LeaderTerm): Verdict {
+  const { node } = lead;
+  const won = beginningOf(lead, all);
+  const restarted = all.some(
+    (one) =>
+      one.type === "started" &&
+      one.node === node &&
+      won !== undefined &&
+      one.boot !== won.boot &&
+      one.atMs >= won.atMs &&
+      one.atMs <= leads.atMs + QUICK_RESTART_MS,
+  );
+  // The old instance may have ended much later, with a normal shutdown.
+  const outlived = [leads, ...all].some(({ boot, atMs }) => boot === won?.boot && atMs >= leads.atMs);
+  const hinted = leads.hint !== null || missed.some(({ hint }) => hint !== null);
+  if (!hinted) return provisional("unknown", null);
+  return restarted && !outlived ? blame("crash", node) : provisional("gone", node);
+}
+
+function evidenceOf(leads: Leads, lost: Lost | null, ended: Ended | null, missed: readonly Missed[]): WhyEvidence {
+  const health: NodeHealth | null = lost?.health ?? null;
+  return {
+    silenceMs: leads.silenceMs,
+    hint: leads.hint,
+    campaign: leads.campaign,
+    askedMs: leads.askedMs,
+    steppedDown: lost?.cause ?? null,
+    quorumSilenceMs: lost?.quorumSilenceMs ?? null,
+    stops: health?.stops ?? [],
+    diskOwesMs: health?.diskOwesMs ?? null,
+    syncMaxMs: health?.syncMaxMs ?? null,
+    reconnects: health?.reconnects ?? null,
+    natsEchoMs: lost?.natsEchoMs ?? null,
+    errorCode: lost?.errorCode ?? ended?.code ?? null,
+    missedBy: [...new Set(missed.map(({ node }) => node))].sort(),
+    ...(lost?.load && { load: lost.load }),
+  };
+}

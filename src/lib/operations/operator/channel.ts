@@ -1,0 +1,136 @@
+/** The operator's side of the operator's channel: a connection that sends requests to one node or to all, and receives the replies. */
+import { randomBytes } from "node:crypto";
+import { checkOptions, OPTIONS } from "../../client/connect.ts";
+import { GraftError, invalidOption } from "../../errors.ts";
+import { adoptNats, connectNats, type NatsOptions } from "../../nats/connection.ts";
+import { natsRefused, natsUnreachable } from "../../nats/errors.ts";
+import { operatorInbox, operatorRequest } from "../../nats/subjects.ts";
+import { within } from "../../platform/deadline.ts";
+import type { NatsClientConnection } from "../../raft/ports/nats-connection.ts";
+import type { LinkFrame, NatsLink } from "../../raft/ports/nats-link.ts";
+import { answerFrom, errorOf } from "../../wire/members-messages.ts";
+
+export interface OperatorOptions extends Omit<NatsOptions, "servers" | "name"> {
+  /** The name of the cluster. */
+  readonly cluster: string;
+  /** The NATS servers. The default is the environment variable NATS_URL, or else nats://127.0.0.1:4222. */
+  readonly servers?: string | readonly string[] | undefined;
+  /** A connection of `nats` 2.x or `@nats-io/transport-node` 3.x, instead of `servers`. It is left open. */
+  readonly connection?: NatsClientConnection;
+  /** The name under which NATS sees the connection. The default is "graft-operator". */
+  readonly name?: string;
+  /** How long to wait for the answer of a node. */
+  readonly callTimeoutMs?: number;
+}
+
+export interface ReplyHandlers {
+  /** Receives each reply, and the server's own reply if nobody subscribes. The bytes are valid only during the call. */
+  onReply(frame: LinkFrame): void;
+  /** Receives NATS_REFUSED, NATS_UNREACHABLE or CLIENT_CLOSED. */
+  onError(error: GraftError): void;
+}
+
+const { concurrency: _, ...CONNECTION_OPTIONS } = OPTIONS;
+
+/**
+ * Opens an operator's connection. `ownOptions` names the further options that the calling function accepts.
+ * @throws GraftError INVALID_OPTION, NATS_UNREACHABLE, NATS_REFUSED
+ */
+export async function openOperatorChannel(
+  options: OperatorOptions,
+  ownOptions: Readonly<Record<string, true>> = {},
+): Promise<OperatorChannel> {
+  checkOptions(options, { ...CONNECTION_OPTIONS, connection: true, ...ownOptions });
+  const { cluster, connection, callTimeoutMs: _timeout, name = "graft-operator", ...nats } = options;
+  if (connection !== undefined && nats.servers !== undefined)
+    throw invalidOption("servers", nats.servers, "either servers or connection");
+  if (connection !== undefined) return new OperatorChannel(adoptNats(connection), cluster);
+  const servers = nats.servers ?? (process.env.NATS_URL || "nats://127.0.0.1:4222");
+  return new OperatorChannel(await connectNats({ ...nats, servers, name }), cluster);
+}
+
+export class OperatorChannel {
+  readonly link: NatsLink;
+  readonly cluster: string;
+  readonly #open = new Set<{ readonly subject: string; readonly handlers: ReplyHandlers }>();
+
+  /** The channel closes `link` when it is closed. */
+  constructor(link: NatsLink, cluster: string) {
+    this.link = link;
+    this.cluster = cluster;
+    link.watch({
+      // A reply that is sent while the connection is down is lost.
+      onDown: () => {
+        for (const { handlers } of this.#open) handlers.onError(natsUnreachable(link.servers));
+      },
+      onPublicationRefused: (refused, reason) => {
+        for (const { subject, handlers } of this.#open)
+          if (subject === refused) handlers.onError(natsRefused(link.servers, "a request", reason));
+      },
+    });
+  }
+
+  /** Sends `verb` to the node `id`, or to all nodes if `id` is null. Replies arrive until the returned function is called. */
+  send(verb: string, id: string | null, bytes: Uint8Array, handlers: ReplyHandlers): () => void {
+    const inbox = operatorInbox(this.cluster, randomBytes(11).toString("hex"));
+    return this.sendTo(operatorRequest(this.cluster, verb, id), inbox, bytes, handlers);
+  }
+
+  /** Works like `send`, for any subject and inbox. */
+  sendTo(subject: string, inbox: string, bytes: Uint8Array, handlers: ReplyHandlers): () => void {
+    const { link } = this;
+    const request = { subject, handlers };
+    const replies = link.subscribe(
+      inbox,
+      (frame) => {
+        if (this.#open.has(request)) handlers.onReply(frame);
+      },
+      (reason) => handlers.onError(natsRefused(link.servers, "an inbox", reason)),
+    );
+    this.#open.add(request);
+    if (!link.publish(subject, bytes, inbox)) queueMicrotask(() => handlers.onError(natsUnreachable(link.servers)));
+    return () => {
+      if (this.#open.delete(request)) replies.drain();
+    };
+  }
+
+  /**
+   * Sends `verb` to the node `id`, and resolves to a copy of the first reply. The request is not repeated.
+   * @throws GraftError NODE_STOPPED if the node does not listen; TIMED_OUT; NATS_REFUSED, NATS_UNREACHABLE, CLIENT_CLOSED; the
+   * error that the node's handler threw
+   */
+  async request(verb: string, id: string, bytes: Uint8Array, timeoutMs: number): Promise<Uint8Array> {
+    let end = (): void => undefined;
+    const answered = new Promise<Uint8Array>((resolve, onError) => {
+      const onReply = (frame: LinkFrame): void => {
+        const error = frame.isNoResponders ? notListening(id) : errorIn(frame.bytes);
+        if (error === null) resolve(Uint8Array.from(frame.bytes));
+        else onError(error);
+      };
+      end = this.send(verb, id, bytes, { onReply, onError });
+    });
+    const answer = await within(answered, timeoutMs).finally(end);
+    if (answer !== "late") return answer;
+    const { cluster } = this;
+    const message = `${id} of the cluster ${cluster} did not answer ${verb} within ${timeoutMs} ms`;
+    throw new GraftError("TIMED_OUT", message, { node: id, timeoutMs, cluster });
+  }
+
+  /** Fails the open requests with CLIENT_CLOSED, and closes the link. */
+  async close(): Promise<void> {
+    const reason = "the client was closed";
+    for (const { handlers } of this.#open) handlers.onError(new GraftError("CLIENT_CLOSED", reason, { reason }));
+    await this.link.close();
+  }
+}
+
+const ERROR_START = Buffer.from('{"type":"error"');
+
+/** Returns the error in a reply, or null for any other reply. The binary reply of a verb must not begin like an error. */
+export function errorIn(bytes: Uint8Array): GraftError | null {
+  const answer = ERROR_START.equals(bytes.subarray(0, ERROR_START.length)) ? answerFrom(bytes) : null;
+  return answer?.type === "error" ? errorOf(answer) : null;
+}
+
+const notListening = (node: string): GraftError =>
+  new GraftError("NODE_STOPPED", `${node} is not running, or does not receive operator requests`, { node });

@@ -1,0 +1,159 @@
+/** Judges the health of a cluster from the answers of its nodes. This file does no I/O; `status.ts` collects the answers. */
+
+import type { RoleName } from "../../raft/core/effect.ts";
+import { majority } from "../../raft/core/quorum.ts";
+import type { Member, NodeId, Term } from "../../raft/core/types.ts";
+import type { NodeReport } from "../../raft/driver/report.ts";
+import type { MemberReport, MembersReport } from "../../raft/ports/members.ts";
+import type { Why } from "../diagnostics/leader-change/explain.ts";
+import { type Alarm, distinctAlarms, type NodeStatus, type NotReadyReason } from "./node-status.ts";
+
+/**
+ * - `healthy`: there is a leader, every member answers and is ready, and there is no alarm.
+ * - `degraded`: there is a leader and a majority, but a node has a problem or there is an alarm.
+ * - `noLeader`: a majority answers, but none of its nodes leads.
+ * - `noQuorum`: fewer than a majority of the voters answer.
+ * - `forming`: nodes answer, but none belongs to a cluster yet.
+ * - `noAnswer`: something subscribes to the cluster's subjects, but no node answered in time.
+ * - `noCluster`: nothing subscribes to the cluster's subjects.
+ */
+export type ClusterState = "healthy" | "degraded" | "noLeader" | "noQuorum" | "forming" | "noAnswer" | "noCluster";
+
+/** One node in the status of a cluster. A value is null if it is unknown. */
+export interface MemberStatus {
+  readonly id: NodeId;
+  /** Null if the node is ready. `down` means that it did not answer, and `otherCluster` that it is in another cluster of this name. */
+  readonly problem: NotReadyReason | "down" | "otherCluster" | null;
+  readonly role: RoleName | "learner" | null;
+  readonly term: Term | null;
+  readonly appliedIndex: number | null;
+  /** The number of committed entries that the node has not applied. */
+  readonly lag: number | null;
+  readonly version: string | null;
+  /** The node's own answer. Null if the node is down, runs version 0.1, or may not receive the operator's requests. */
+  readonly detail: NodeStatus | null;
+}
+
+export interface ClusterStatus {
+  readonly cluster: string;
+  readonly clusterId: string | null;
+  readonly state: ClusterState;
+  readonly leader: NodeId | null;
+  readonly term: Term | null;
+  /** The members and all other nodes that answered, sorted by id. */
+  readonly nodes: readonly MemberStatus[];
+  readonly alarms: readonly Alarm[];
+  readonly lastLeaderChange: Why | null;
+}
+
+export interface Answers {
+  readonly statuses: readonly NodeStatus[];
+  /** The versions of the nodes that answered as a NATS micro service, which version 0.1 does too. */
+  readonly versions: ReadonlyMap<NodeId, string>;
+  /** The leader's list of members, if it was requested and received. */
+  readonly members: MembersReport | null;
+  /** False if the server said that nobody subscribes to the operator's requests. */
+  readonly hasSubscribers: boolean;
+}
+
+/** A node without a status of its own is judged by the leader's list, in which it must have answered within this time. */
+const SILENT_MS_MAX = 2000;
+
+export function judgeCluster(cluster: string, answers: Answers): ClusterStatus {
+  const { statuses, versions } = answers;
+  const newest = newestReport(statuses);
+  // A deposed leader may not know yet that its term is over.
+  const members = (answers.members?.term ?? 0) >= (newest?.term ?? 0) ? answers.members : null;
+  const listed = members?.members ?? [];
+  const leader = listed.find(({ role }) => role === "leader")?.id ?? (newest?.role === "leader" ? newest.id : null);
+  const ids = new Set([...memberIds(newest), ...listed.map(({ id }) => id), ...versions.keys()]);
+  const answered = statuses.map((status) => answeredNode(status, newest));
+  const others = [...ids]
+    .filter((id) => !statuses.some((status) => status.id === id))
+    .map((id) => listedNode(id, versions.get(id) ?? null, members));
+  const nodes = [...answered, ...others].sort((a, b) => a.id.localeCompare(b.id, "en", { numeric: true }));
+  const own = statuses.filter(({ report }) => report?.clusterId === newest?.clusterId);
+  const alarms = distinctAlarms(own.flatMap((status) => status.alarms));
+  const changes = own.flatMap(({ lastLeaderChange }) => lastLeaderChange ?? []);
+  const [lastLeaderChange = null] = changes.sort((a, b) => b.term - a.term || Number(b.final) - Number(a.final));
+  const stateOf = (): ClusterState => {
+    if (nodes.length === 0) return answers.hasSubscribers ? "noAnswer" : "noCluster";
+    if (newest === null && others.length === 0) return "forming";
+    if (!hasQuorum(nodes, newest, listed)) return "noQuorum";
+    if (leader === null) return "noLeader";
+    return alarms.length === 0 && nodes.every(({ problem }) => problem === null) ? "healthy" : "degraded";
+  };
+  const term = members?.term ?? newest?.term ?? null;
+  return {
+    cluster,
+    clusterId: newest?.clusterId ?? null,
+    state: stateOf(),
+    leader,
+    term,
+    nodes,
+    alarms,
+    lastLeaderChange,
+  };
+}
+
+/** Returns true if the members are known and all of them have answered. */
+export function isComplete(statuses: readonly NodeStatus[]): boolean {
+  const ids = memberIds(newestReport(statuses));
+  return ids.length > 0 && ids.every((id) => statuses.some((status) => status.id === id));
+}
+
+/** Returns the report of the leader of the highest term, or else the report with the longest log in that term. */
+function newestReport(statuses: readonly NodeStatus[]): NodeReport | null {
+  const leads = ({ role }: NodeReport): number => Number(role === "leader");
+  const reports = statuses.flatMap(({ report }) => report ?? []);
+  return reports.sort((a, b) => b.term - a.term || leads(b) - leads(a) || b.lastIndex - a.lastIndex)[0] ?? null;
+}
+
+const idsOf = (members: readonly Pick<Member, "id">[]): NodeId[] => members.map(({ id }) => id);
+
+const memberIds = (report: NodeReport | null): NodeId[] =>
+  report === null ? [] : idsOf([...report.voters, ...report.outgoing, ...report.learners]);
+
+function answeredNode(detail: NodeStatus, newest: NodeReport | null): MemberStatus {
+  const { id, version, notReady, report } = detail;
+  if (report === null || newest === null)
+    return { id, problem: notReady, role: null, term: null, appliedIndex: null, lag: null, version, detail };
+  const { term, appliedIndex } = report;
+  if (report.clusterId !== newest.clusterId)
+    return { id, problem: "otherCluster", role: report.role, term, appliedIndex, lag: null, version, detail };
+  const role = idsOf(newest.learners).includes(id) ? "learner" : report.role;
+  // A node that was removed while it was cut off still finds itself in its own log.
+  const problem = memberIds(newest).includes(id) ? notReady : "notMember";
+  const lag = Math.max(newest.commitIndex, report.commitIndex) - appliedIndex;
+  return { id, problem, role, term, appliedIndex, lag: Math.max(0, lag), version, detail };
+}
+
+/** Describes a node that did not answer `status`. It runs if it answered as a service, or if it sent the list of members. */
+function listedNode(id: NodeId, version: string | null, members: MembersReport | null): MemberStatus {
+  const member = members?.members.find((each) => each.id === id);
+  const unknown = { id, role: null, term: null, appliedIndex: null, lag: null, version, detail: null };
+  if (version === null && member?.role !== "leader") return { ...unknown, problem: "down" };
+  if (members === null) return { ...unknown, problem: "noLeader" };
+  if (member === undefined) return { ...unknown, problem: "notMember" };
+  const { role, appliedIndex = null, behind: lag } = member;
+  return { ...unknown, problem: problemOf(member), role, term: members.term, appliedIndex, lag };
+}
+
+function problemOf({ role, silentMs, behind, replaying }: MemberReport): NotReadyReason | null {
+  if (behind === null || silentMs > SILENT_MS_MAX) return "noLeader";
+  return role === "learner" || replaying === true ? "catchingUp" : null;
+}
+
+/** During joint consensus both sets of voters need a majority. If no node has named the voters, there is no quorum to be seen. */
+function hasQuorum(
+  nodes: readonly MemberStatus[],
+  newest: NodeReport | null,
+  listed: readonly MemberReport[],
+): boolean {
+  const absent: readonly MemberStatus["problem"][] = ["down", "forming", "notMember", "otherCluster"];
+  const present = idsOf(nodes.filter(({ problem }) => !absent.includes(problem)));
+  const hasMajority = (voters: readonly NodeId[]): boolean =>
+    voters.filter((id) => present.includes(id)).length >= majority(voters.length);
+  if (newest === null) return hasMajority(idsOf(listed.filter(({ role }) => role !== "learner")));
+  return hasMajority(idsOf(newest.voters)) && (newest.outgoing.length === 0 || hasMajority(idsOf(newest.outgoing)));
+}

@@ -1,0 +1,59 @@
+/**
+ * The node's side of the operator's channel. Every node listens from the moment it is connected, so it answers while its
+ * cluster forms and while there is no leader.
+ *
+ * Invariant: a node replies only under the operator's reply prefix, so server permissions can keep the replies from clients.
+ * Requests are not signed with the cluster key. As for clients and for changes of members, the server decides who may send them.
+ *
+ * To add a verb, write an `OperatorHandler` in a file of its own and add it to the table in `node/open-node.ts`.
+ */
+import { GraftError } from "../../errors.ts";
+import { onceLog, type TransportLog } from "../../nats/log.ts";
+import { isOperatorInbox, operatorVerb, subscriptionsToOperator } from "../../nats/subjects.ts";
+import type { LinkFrame, NatsLink } from "../../raft/ports/nats-link.ts";
+import { encodeMembersMessage, errorAnswer } from "../../wire/members-messages.ts";
+
+/**
+ * Serves one verb. `request` is the handler's own copy. The handler may call `reply` any number of times, and `reply` returns
+ * false if the connection is down. An error that the handler throws is sent as `{"type":"error","code":...}`.
+ */
+export type OperatorHandler = (request: Uint8Array, reply: (bytes: Uint8Array) => boolean) => unknown;
+
+export interface OperatorListenerOptions {
+  readonly link: NatsLink;
+  readonly clusterName: string;
+  readonly nodeId: string;
+  readonly log: TransportLog;
+}
+
+const REQUEST_BYTES_MAX = 4096;
+
+const REFUSED = "NATS does not let this node receive operator requests, so it does not answer status or backup";
+
+/** Subscribes to the operator's requests. The subscriptions end when the link closes. */
+export function listenToOperator(
+  { link, clusterName, nodeId, log }: OperatorListenerOptions,
+  verbs: Readonly<Record<string, OperatorHandler>>,
+): void {
+  const logOnce = onceLog(log);
+  const serve = async ({ subject, bytes, reply }: LinkFrame): Promise<void> => {
+    if (!isOperatorInbox(clusterName, reply)) return;
+    try {
+      const verb = operatorVerb(subject);
+      const handler = Object.hasOwn(verbs, verb) ? verbs[verb] : undefined;
+      if (handler === undefined) throw invalidRequest(`${nodeId} knows the verbs ${Object.keys(verbs).join(", ")}`);
+      if (bytes.length > REQUEST_BYTES_MAX) throw invalidRequest(`a request has at most ${REQUEST_BYTES_MAX} bytes`);
+      await handler(Uint8Array.from(bytes), (answer) => link.publish(reply, answer));
+    } catch (error) {
+      link.publish(reply, encodeMembersMessage(errorAnswer(error)));
+    }
+  };
+  for (const subject of subscriptionsToOperator(clusterName, nodeId))
+    link.subscribe(
+      subject,
+      (frame) => void serve(frame),
+      (reason) => logOnce(REFUSED, "", { subject, reason }),
+    );
+}
+
+const invalidRequest = (reason: string): GraftError => new GraftError("INVALID_REQUEST", reason, { reason });

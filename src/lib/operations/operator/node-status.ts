@@ -1,0 +1,132 @@
+/** What one node says about itself, and the JSON message in which it answers the operator's verb `status`. */
+
+import type { ErrorValues } from "../../errors.ts";
+import type { NodeId } from "../../raft/core/types.ts";
+import type { NodeReport } from "../../raft/driver/report.ts";
+import type { FormationWait } from "../../raft/ports/formation.ts";
+import type { MemoryUsage } from "../../raft/ports/memory.ts";
+import { isCount } from "../../wire/counts.ts";
+import { objectIn } from "../../wire/json.ts";
+import {
+  isKnownOrLater,
+  isNumber,
+  isText,
+  isValues,
+  listOf,
+  optional,
+  orNull,
+  shaped,
+} from "../../wire/json-checks.ts";
+import { isName } from "../../wire/names.ts";
+import type { Why, WhyCause } from "../diagnostics/leader-change/explain.ts";
+import { isFormationWait, isMemoryUsage, isReport, isWhy } from "./status-checks.ts";
+
+/** All types of alarms. */
+export const ALARM_TYPES = ["diskFull", "quota", "diverged", "memory"] as const;
+
+/** A condition that needs an operator. Any alarm makes the cluster unhealthy. */
+export interface Alarm {
+  /**
+   * `diskFull`: the disk of `node` is full. `quota`: the built-in store has reached 95% of its limit `storeBytes`. `diverged`: the
+   * replica of `node` differs from those of other members, and `values.index` is the first index at which that was seen. `memory`:
+   * `node` has used up its memory budget, so the built-in store refuses to grow.
+   */
+  readonly type: (typeof ALARM_TYPES)[number];
+  /** The node that the alarm is about, which need not be the node that raised it. Null if it is about the whole cluster. */
+  readonly node: NodeId | null;
+  /** A description in English. */
+  readonly message: string;
+  readonly values: ErrorValues;
+}
+
+/** Keeps one alarm for each type and node. Of those that name an index, it keeps the one with the lowest. */
+export function distinctAlarms(alarms: readonly Alarm[]): Alarm[] {
+  const lowestLast = alarms.toSorted((a, b) => Number(b.values.index ?? 0) - Number(a.values.index ?? 0));
+  return [...new Map(lowestLast.map((alarm) => [`${alarm.type} ${alarm.node}`, alarm])).values()];
+}
+
+/** Why a node is not ready. docs/monitoring.md explains each reason. */
+export type NotReadyReason =
+  | "starting"
+  | "disconnected"
+  | "forming"
+  | "notMember"
+  | "noLeader"
+  | "catchingUp"
+  | "stopping"
+  | "stopped"
+  | "unresponsive";
+
+/** The size of the built-in store, as of the entries that a node has applied. */
+export interface StoreUsage {
+  readonly keys: number;
+  /** The size that counts towards the quota. */
+  readonly bytes: number;
+  /** The limit `storeBytes`. 0 means no limit. */
+  readonly quotaBytes: number;
+  readonly leases: number;
+  /** The claims that hold a lock, an election or a `once`, and the claims that wait for one. */
+  readonly holders: number;
+  readonly waiters: number;
+}
+
+export interface NodeStatus {
+  readonly id: NodeId;
+  /** The version of graft-ts. */
+  readonly version: string;
+  /** Null if the node is ready. */
+  readonly notReady: NotReadyReason | null;
+  /** Null until the node belongs to a cluster. */
+  readonly report: NodeReport | null;
+  /** What the node waits for, until it belongs to a cluster. */
+  readonly waitingFor: FormationWait | null;
+  readonly store: StoreUsage;
+  /** Absent until the node belongs to a cluster, and if it runs version 0.2. */
+  readonly memory?: MemoryUsage;
+  readonly alarms: readonly Alarm[];
+  /** The latest leader change that the node has seen since its start. */
+  readonly lastLeaderChange: Why | null;
+}
+
+/**
+ * `graft status` of version 0.2 fails on a cause that it does not know. So these causes travel in `exactCause`, and `cause` holds
+ * the one that covers them in that version.
+ */
+const LATER_CAUSES: readonly WhyCause[] = ["overloaded", "lowMemory"];
+
+export function encodeStatus(status: NodeStatus): Uint8Array {
+  const why = status.lastLeaderChange;
+  const isLater = why !== null && LATER_CAUSES.includes(why.cause);
+  const lastLeaderChange = isLater ? { ...why, cause: "eventLoopBlocked", exactCause: why.cause } : why;
+  return Buffer.from(JSON.stringify({ type: "status", ...status, lastLeaderChange }));
+}
+
+function withExactCause({ exactCause, ...why }: Why & { readonly exactCause?: unknown }): Why {
+  return { ...why, cause: LATER_CAUSES.find((cause) => cause === exactCause) ?? why.cause };
+}
+
+const isStatus = shaped<NodeStatus>({
+  id: isName,
+  version: isText,
+  notReady: orNull(isKnownOrLater<NotReadyReason>),
+  report: orNull(isReport),
+  waitingFor: orNull(isFormationWait),
+  store: shaped<StoreUsage>({
+    keys: isCount,
+    bytes: isNumber,
+    quotaBytes: isNumber,
+    leases: isCount,
+    holders: isCount,
+    waiters: isCount,
+  }),
+  memory: optional(isMemoryUsage),
+  alarms: listOf(shaped<Alarm>({ type: isKnownOrLater, node: orNull(isName), message: isText, values: isValues })),
+  lastLeaderChange: orNull(isWhy),
+});
+
+/** Returns null for any other message. */
+export function statusFrom(bytes: Uint8Array): NodeStatus | null {
+  const { type, ...status } = objectIn(bytes) ?? {};
+  if (type !== "status" || !isStatus(status)) return null;
+  return { ...status, lastLeaderChange: status.lastLeaderChange && withExactCause(status.lastLeaderChange) };
+}

@@ -1,0 +1,137 @@
+/**
+ * Asks every node of a cluster for its status. No leader is needed.
+ *
+ * Nodes of version 0.1 do not answer `status`, and neither do nodes under a server configuration of that version. So if a member
+ * stays silent, two older requests follow: the ping of the NATS micro service shows which nodes run, and the leader's list of
+ * members shows how far they are.
+ */
+
+import type { GraftError } from "../../errors.ts";
+import { members as membersSubject } from "../../nats/subjects.ts";
+import { within } from "../../platform/deadline.ts";
+import type { NodeId } from "../../raft/core/types.ts";
+import type { MembersReport } from "../../raft/ports/members.ts";
+import type { LinkFrame } from "../../raft/ports/nats-link.ts";
+import { objectIn } from "../../wire/json.ts";
+import { answerFrom } from "../../wire/members-messages.ts";
+import { isName } from "../../wire/names.ts";
+import { type OperatorChannel, type OperatorOptions, openOperatorChannel } from "./channel.ts";
+import { type Answers, type ClusterStatus, isComplete, judgeCluster } from "./cluster-status.ts";
+import { type NodeStatus, statusFrom } from "./node-status.ts";
+
+export const STATUS_TIMEOUT_MS = 2000;
+/** A call must end, even if a node never answers. */
+const TIMEOUT_MS_MAX = 60_000;
+/** After all members have answered, nodes that are not members have this long to answer. */
+const GRACE_MS = 25;
+/** This is more than the nodes of the largest cluster. Further answers are ignored. */
+const ANSWERS_MAX = 256;
+
+const EMPTY = new Uint8Array();
+
+/**
+ * Asks every node of a cluster for its status, and judges the cluster's health. It waits up to `callTimeoutMs` (default 2000, at most
+ * 60,000) for nodes that do not answer. A cluster that is down or does not exist is a result, not an error.
+ * @throws GraftError INVALID_OPTION, NATS_UNREACHABLE; NATS_REFUSED if this user may not send the operator's requests
+ * @example
+ * const { state, nodes } = await clusterStatus({ cluster: "billing", servers: "nats://localhost:4222" });
+ * if (state !== "healthy") console.table(nodes, ["id", "role", "problem"]);
+ */
+export async function clusterStatus(options: OperatorOptions): Promise<ClusterStatus> {
+  const channel = await openOperatorChannel(options);
+  try {
+    return await requestStatus(channel, options.callTimeoutMs);
+  } finally {
+    await channel.close();
+  }
+}
+
+/** Works like `clusterStatus`, on a channel that stays open. */
+export async function requestStatus(channel: OperatorChannel, timeoutMs = STATUS_TIMEOUT_MS): Promise<ClusterStatus> {
+  const halfMs = Math.min(timeoutMs, TIMEOUT_MS_MAX) / 2;
+  const round = new StatusRound(channel);
+  try {
+    await round.wait(() => isComplete(round.statuses) || !round.hasSubscribers, halfMs);
+    if (!isComplete(round.statuses)) {
+      round.askOlderNodes();
+      await round.wait(() => isComplete(round.statuses) || round.isUnheard, halfMs);
+    }
+    await round.wait(() => false, GRACE_MS);
+    return judgeCluster(channel.cluster, round);
+  } finally {
+    round.end();
+  }
+}
+
+/** The requests of one call, and the answers so far. */
+class StatusRound implements Answers {
+  readonly statuses: NodeStatus[] = [];
+  readonly versions = new Map<NodeId, string>();
+  members: MembersReport | null = null;
+  hasSubscribers = true;
+  readonly #channel: OperatorChannel;
+  readonly #ends: (() => void)[] = [];
+  /** The older requests that a node may still answer. */
+  readonly #olderRequests = new Set<string>();
+  #error: GraftError | null = null;
+  #onChange = (): void => undefined;
+
+  constructor(channel: OperatorChannel) {
+    this.#channel = channel;
+    const onReply = ({ bytes, isNoResponders }: LinkFrame): void => {
+      if (isNoResponders) this.hasSubscribers = false;
+      const status = statusFrom(bytes);
+      if (status !== null && this.statuses.length < ANSWERS_MAX) this.statuses.push(status);
+      this.#onChange();
+    };
+    const onError = (error: GraftError): void => {
+      this.#error ??= error;
+      this.#onChange();
+    };
+    this.#ends.push(channel.send("status", null, EMPTY, { onReply, onError }));
+  }
+
+  /** True if no request has reached anybody. */
+  get isUnheard(): boolean {
+    return !this.hasSubscribers && this.#olderRequests.size === 0;
+  }
+
+  askOlderNodes(): void {
+    const { cluster } = this.#channel;
+    this.#askOlder(`$SRV.PING.graft-${cluster}`, (bytes) => {
+      const { id, version } = objectIn(bytes) ?? {};
+      if (isName(id) && typeof version === "string" && this.versions.size < ANSWERS_MAX) this.versions.set(id, version);
+    });
+    this.#askOlder(membersSubject(cluster), (bytes) => {
+      const answer = answerFrom(bytes);
+      if (answer?.type === "members" && answer.term >= (this.members?.term ?? 0)) this.members = answer;
+    });
+  }
+
+  /** Waits until `isDone` returns true or `waitMs` have passed. Throws if the status request has failed. */
+  async wait(isDone: () => boolean, waitMs: number): Promise<void> {
+    const done = new Promise<void>((resolve) => {
+      this.#onChange = () => {
+        if (this.#error !== null || isDone()) resolve();
+      };
+    });
+    this.#onChange();
+    await within(done, waitMs);
+    if (this.#error !== null) throw this.#error;
+  }
+
+  end(): void {
+    for (const end of this.#ends) end();
+  }
+
+  /** These requests are optional, so a refusal only ends the wait for them. */
+  #askOlder(subject: string, onAnswer: (bytes: Uint8Array) => void): void {
+    const giveUp = (): void => {
+      this.#olderRequests.delete(subject);
+      this.#onChange();
+    };
+    const onReply = (frame: LinkFrame): void => (frame.isNoResponders ? giveUp() : onAnswer(frame.bytes));
+    this.#olderRequests.add(subject);
+    this.#ends.push(this.#channel.sendTo(subject, this.#channel.link.newInbox(), EMPTY, { onReply, onError: giveUp }));
+  }
+}

@@ -1,0 +1,192 @@
+/**
+ * The table of a node's metrics, and their text format for Prometheus. docs/monitoring.md lists them too.
+ *
+ * This file is loaded on the first request for metrics. Each request fills a new registry, so the application's own metrics in
+ * prom-client's global registry are never touched.
+ */
+import Registry from "prom-client/lib/registry.js";
+import type { NodeReport } from "../../raft/driver/report.ts";
+import type { ClientLoad, ClientUse } from "../../raft/ports/client-load.ts";
+import type { MemoryUsage } from "../../raft/ports/memory.ts";
+import { BUCKET_BOUNDS_MS, type HistogramCounts } from "../diagnostics/metrics/histogram.ts";
+import { ALARM_TYPES, type Alarm, distinctAlarms, type StoreUsage } from "../operator/node-status.ts";
+import type { Health, NodeSample } from "./sample.ts";
+
+interface Series {
+  readonly metricName?: string;
+  readonly labels: Readonly<Record<string, string | number>>;
+  readonly value: number;
+}
+
+interface Metric {
+  readonly name: string;
+  readonly help: string;
+  readonly type: "gauge" | "counter" | "histogram";
+  readonly values: readonly Series[];
+}
+
+export function formatMetrics(health: Health, sample: NodeSample | null): Promise<string> {
+  const report = sample?.status.report ?? null;
+  const metrics = [
+    ...healthMetrics(health, report),
+    ...(sample === null ? [] : nodeMetrics(sample)),
+    ...(sample === null || report === null
+      ? []
+      : [...raftMetrics(report, sample), ...storeMetrics(sample.status.store, sample)]),
+    ...(sample?.clientLoad ? clientMetrics(sample.clientLoad) : []),
+    ...(sample?.status.memory === undefined ? [] : memoryMetrics(sample.status.memory)),
+  ];
+  const registry = new Registry();
+  for (const metric of metrics) registry.registerMetric({ name: metric.name, get: () => metric });
+  return registry.metrics();
+}
+
+/** These metrics are present even if the Raft thread does not answer. */
+function healthMetrics({ live, ready }: Health, report: NodeReport | null): Metric[] {
+  return [
+    gauge("live", "Whether the Raft thread answers and has not stopped, as /livez reports.", live),
+    gauge("ready", "Whether the node is ready, as /readyz reports.", ready),
+    gauge("has_leader", "Whether the node knows of a leader.", report !== null && report.leader !== null),
+    gauge("is_leader", "Whether the node is the leader.", report?.role === "leader"),
+  ];
+}
+
+function nodeMetrics({ status, ...sample }: NodeSample): Metric[] {
+  const info = { labels: { id: status.id, version: status.version }, value: 1 };
+  const committed = sample.commitTime.counts.reduce((sum, count) => sum + count, 0);
+  return [
+    gauge("node_info", "The id of the node and the version of graft-ts.", [info]),
+    gauge(
+      "alarm",
+      "Whether an alarm is raised, by its type and the member that it is about.",
+      alarmSeries(status.alarms),
+    ),
+    gauge(
+      "diverged_index",
+      "The first index at which a member was seen to differ from others.",
+      divergedSeries(status.alarms),
+    ),
+    counter("leader_changes_seen_total", "Leader changes that the node has seen.", sample.leaderChangesSeen),
+    counter(
+      "leader_changes_total",
+      "Leader changes by cause, once the cause is known.",
+      by("cause", sample.leaderChanges),
+    ),
+    counter(
+      "proposals_committed_total",
+      "Proposals that the node has committed and answered as the leader.",
+      committed,
+    ),
+    gauge("proposals_pending", "Proposals that the node has received and not answered yet.", sample.proposalsPending),
+    counter(
+      "proposals_failed_total",
+      "Proposals that the node answered with an error.",
+      by("code", sample.proposalsFailed),
+    ),
+    histogram("commit_duration_seconds", "Time from the arrival of a proposal to its result.", sample.commitTime),
+    histogram("wal_fsync_duration_seconds", "Time of one write to the log, with its sync.", sample.syncTime),
+    histogram("event_loop_delay_seconds", "Lateness of a timer in the Raft thread.", sample.eventLoopDelay),
+  ];
+}
+
+function raftMetrics(report: NodeReport, { applyLag }: NodeSample): Metric[] {
+  return [
+    gauge("term", "The current term.", report.term),
+    gauge("voters", "The number of voters in the cluster.", report.voters.length),
+    gauge("commit_index", "The index of the last entry that the node knows to be committed.", report.commitIndex),
+    gauge("applied_index", "The index of the last entry that the node has applied.", report.appliedIndex),
+    gauge("apply_lag_entries", "Entries that the leader has committed and the node has not applied.", applyLag),
+    gauge("disk_bytes", "The size of the log and the snapshots on disk.", report.logBytes),
+    gauge("nats_connected", "Whether the node is connected to NATS.", report.connected),
+    counter("nats_reconnects_total", "Times that the node has reconnected to NATS.", report.traffic.reconnects),
+  ];
+}
+
+function storeMetrics(store: StoreUsage, { watchers }: NodeSample): Metric[] {
+  return [
+    gauge("keys", "Keys in the built-in store.", store.keys),
+    gauge("store_bytes", "The size of the built-in store that counts towards its quota.", store.bytes),
+    gauge("store_quota_bytes", "The limit storeBytes, or 0 if there is none.", store.quotaBytes),
+    gauge("leases", "Clients that have a lease.", store.leases),
+    gauge("locks_held", "Claims that hold a lock, an election or a once.", store.holders),
+    gauge("lock_waiters", "Claims that wait for a lock, an election or a once.", store.waiters),
+    gauge("watchers", "Watches and election observers that wait on this node.", watchers),
+  ];
+}
+
+function clientMetrics({ queued, refused, busiest }: ClientLoad): Metric[] {
+  const ofBusiest = (field: Exclude<keyof ClientUse, "client">): Series[] =>
+    busiest.map((use) => ({ labels: { client: use.client }, value: use[field] }));
+  return [
+    gauge("requests_queued", "Requests that wait for their client's turn.", by("kind", queued)),
+    counter("requests_shed_total", "Requests that were refused because too many waited, or waited too long.", refused),
+    gauge("client_requests_per_second", "Requests of the busiest clients.", ofBusiest("requestsPerSecond")),
+    gauge("client_bytes_per_second", "Bytes to and from the busiest clients.", ofBusiest("bytesPerSecond")),
+    gauge("client_cpu_ratio", "The share of time spent on the reads of the busiest clients.", ofBusiest("cpuRatio")),
+  ];
+}
+
+function memoryMetrics(memory: MemoryUsage): Metric[] {
+  return [
+    gauge("memory_heap_bytes", "The JavaScript heap of the Raft thread, with uncollected garbage.", memory.heapBytes),
+    gauge("memory_heap_limit_bytes", "The size of the heap at which V8 ends the Raft thread.", memory.heapLimitBytes),
+    gauge("memory_resident_bytes", "The resident size of the process.", memory.residentBytes),
+    gauge(
+      "memory_resident_limit_bytes",
+      "The memory limit of the container, or else the memory of the host.",
+      memory.residentLimitBytes,
+    ),
+    gauge(
+      "memory_budget_ratio",
+      "The share of its memory budget that the node uses. The memory alarm is raised at 1.",
+      memory.budgetPercent / 100,
+    ),
+  ];
+}
+
+/** A type without an alarm has one series with the value 0, so that a dashboard can tell "no alarm" from "no data". */
+const alarmSeries = (alarms: readonly Alarm[]): Series[] =>
+  ALARM_TYPES.flatMap((type): Series[] => {
+    const members = new Set(alarms.filter((alarm) => alarm.type === type).map(({ node }) => node ?? ""));
+    if (members.size === 0) return [{ labels: { type, member: "" }, value: 0 }];
+    return [...members].map((member) => ({ labels: { type, member }, value: 1 }));
+  });
+
+/** A member may have several alarms, but Prometheus accepts only one series for it. */
+const divergedSeries = (alarms: readonly Alarm[]): Series[] =>
+  distinctAlarms(alarms)
+    .filter(({ type }) => type === "diverged")
+    .map(({ node, values }) => ({ labels: { member: node ?? "" }, value: Number(values.index) }));
+
+const by = (label: string, counts: Readonly<Record<string, number>>): Series[] =>
+  Object.entries(counts).map(([key, value]) => ({ labels: { [label]: key }, value }));
+
+const metricOf =
+  (type: Metric["type"]) =>
+  (name: string, help: string, value: number | boolean | readonly Series[]): Metric => ({
+    name: `graft_${name}`,
+    help,
+    type,
+    values: typeof value === "object" ? value : [{ labels: {}, value: Number(value) }],
+  });
+
+const gauge = metricOf("gauge");
+const counter = metricOf("counter");
+
+function histogram(name: string, help: string, { counts, sumMs }: HistogramCounts): Metric {
+  let total = 0;
+  const buckets = counts.map((count, at): Series => {
+    total += count;
+    const boundMs = BUCKET_BOUNDS_MS[at];
+    return {
+      metricName: `graft_${name}_bucket`,
+      labels: { le: boundMs === undefined ? "+Inf" : boundMs / 1000 },
+      value: total,
+    };
+  });
+  return metricOf("histogram")(name, help, [
+    ...buckets,
+    { metricName: `graft_${name}_sum`, labels: {}, value: sumMs / 1000 },
+    { metricName: `graft_${name}_count`, labels: {}, value: total },
+  ]);
+}

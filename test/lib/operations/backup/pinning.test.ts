@@ -1,0 +1,123 @@
+/** How a node pins a snapshot: in its storage, and as a member of a cluster on a virtual clock. */
+import { crc32 } from "node:zlib";
+import { describe, expect, test } from "vitest";
+import { MemoryFileSystem } from "../../../../src/lab/memory/memory-file-system.ts";
+import type { PinnedSnapshot } from "../../../../src/lib/raft/ports/snapshots.ts";
+import type { Storage } from "../../../../src/lib/raft/ports/storage.ts";
+import { newDisk } from "../../raft/driver/fake-storage.ts";
+import { type Instance, NetworkRig } from "../../raft/driver/network-rig.ts";
+import { append, commands, formation, open, write } from "../../storage/support.ts";
+
+describe("the storage", () => {
+  async function take(storage: Storage, index: number, data: string): Promise<void> {
+    const sink = await storage.snapshots.begin({ index, term: 1 }, formation.configuration);
+    await sink.write(Buffer.from(data));
+    await sink.commit();
+  }
+
+  async function withSnapshot(disk = new MemoryFileSystem()): Promise<Storage> {
+    const storage = await open(disk);
+    await append(storage, write(...commands(1, 1, 5)));
+    await take(storage, 2, "old");
+    return storage;
+  }
+
+  const textOf = async (pinned: PinnedSnapshot): Promise<string> => Buffer.from(await pinned.read(0, 99)).toString();
+
+  test("keeps a replaced snapshot readable until its last pin is released", async () => {
+    const storage = await withSnapshot();
+    const [first, second] = [storage.snapshots.pin(), storage.snapshots.pin()];
+    await take(storage, 4, "newer");
+    await first.release();
+    await first.release();
+    expect(await textOf(second)).toBe("old");
+    await second.release();
+    await expect(textOf(second)).rejects.toThrow();
+    await storage.snapshots.pin().release();
+    expect(await textOf(storage.snapshots.pin())).toBe("newer");
+  });
+
+  test("releases all pins when it closes, and knows the checksum after a restart", async () => {
+    const disk = new MemoryFileSystem();
+    const storage = await withSnapshot(disk);
+    const pinned = storage.snapshots.pin();
+    await take(storage, 4, "newer");
+    await storage.close();
+    await expect(textOf(pinned)).rejects.toThrow();
+    expect([pinned.dataCrc, (await open(disk)).snapshots.pin().dataCrc]).toEqual([crc32("old"), crc32("newer")]);
+  });
+});
+
+describe("a member", () => {
+  /** Frames to and from the node in `cut` are lost. */
+  async function started() {
+    const cut = new Set<string>();
+    const rig = new NetworkRig({ size: 3, delayMs: ({ from, to }) => (cut.has(from) || cut.has(to) ? Infinity : 1) });
+    const nodes = await Promise.all(["n1", "n2", "n3"].map((id) => rig.start(id, newDisk(), true)));
+    await rig.pass(300);
+    const [leader, follower] = [true, false].map((leads) =>
+      nodes.find(({ state }) => (state.role.name === "leader") === leads),
+    );
+    if (leader === undefined || follower === undefined) throw new Error("there is no leader");
+    /** Resolves to the index of an acknowledged write. */
+    const commit = async (): Promise<number> => {
+      let index = 0;
+      const request = { type: "propose", clientId: 0, sequence: 0, command: Uint8Array.of(1) } as const;
+      leader.driver.request(request, (response) => (index = response.type === "ok" ? response.index : 0));
+      await rig.pass(10);
+      expect(index).toBeGreaterThan(0);
+      return index;
+    };
+    /** Resolves to the index of the pinned snapshot, or to the code of the error. */
+    const pin = ({ driver }: Instance): Promise<number | string> =>
+      driver.snapshotSupplier.pinCurrent().then(
+        ({ meta }) => meta.last.index,
+        ({ code }) => code,
+      );
+    return { rig, cut, leader, follower, commit, pin };
+  }
+
+  test("that has missed a write supplies a snapshot with that write", async () => {
+    const { rig, cut, follower, commit, pin } = await started();
+    cut.add(follower.id);
+    const index = await commit();
+    cut.clear();
+    const pinned = pin(follower);
+    await rig.pass(200);
+    expect(await pinned).toBe(index);
+  });
+
+  test("that leads without a majority refuses to supply a snapshot", async () => {
+    const { rig, cut, leader, pin } = await started();
+    cut.add(leader.id);
+    const pinned = pin(leader);
+    await rig.pass(600);
+    expect(await pinned).toBe("NOT_LEADER");
+  });
+
+  test("does not supply an older snapshot that it was just writing, and reuses a current one", async () => {
+    const { rig, leader, commit, pin } = await started();
+    const { snapshots } = leader.storage;
+    let resume = (): void => undefined;
+    snapshots.writeGate = new Promise((resolve) => (resume = resolve));
+    leader.driver.takeSnapshot();
+    const index = await commit();
+    const first = pin(leader);
+    await rig.pass(10);
+    resume();
+    expect(await first).toBe(index);
+    const second = pin(leader);
+    await rig.pass(10);
+    expect(await second).toBe(index);
+    expect(snapshots.journal.filter((step) => step.startsWith("commit"))).toHaveLength(2);
+  });
+
+  test("with a full disk fails with DISK_FULL, and keeps running", async () => {
+    const { rig, follower, pin } = await started();
+    follower.storage.snapshots.full = true;
+    const pinned = pin(follower);
+    await rig.pass(10);
+    expect(await pinned).toBe("DISK_FULL");
+    expect(follower.stopped).toEqual([]);
+  });
+});

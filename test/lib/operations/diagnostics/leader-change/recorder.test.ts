@@ -1,0 +1,128 @@
+/** The observations that nodes exchange about a leader change, over a NATS connection that the test can cut. */
+import { expect, test } from "vitest";
+import type { Why } from "../../../../../src/lib/operations/diagnostics/leader-change/explain.ts";
+import { LeaderChangeRecorder } from "../../../../../src/lib/operations/diagnostics/leader-change/recorder.ts";
+import type { Effect, RoleStatus } from "../../../../../src/lib/raft/core/effect.ts";
+import type { Event } from "../../../../../src/lib/raft/core/event.ts";
+import { initialState } from "../../../../../src/lib/raft/core/state.ts";
+import { configurationOfVoters, DEFAULT_TIMING, type NodeId } from "../../../../../src/lib/raft/core/types.ts";
+import { VirtualClock } from "../../../raft/driver/virtual-clock.ts";
+
+type Cause = Extract<Effect, { type: "announce" }>["cause"];
+
+/** Longer than a node waits with its word. */
+const REPORTED_MS = 100;
+
+class Environment {
+  readonly clock = new VirtualClock();
+  readonly latest = new Map<NodeId, Why>();
+  isNatsThere = true;
+  readonly #listeners: ((from: string, event: unknown) => void)[] = [];
+  readonly nodes = ["n1", "n2", "n3"].map((id) => ({ id, recorder: this.#recorder(id), status: FRESH }));
+
+  /** All of them at once; `leader` null: they know of none. */
+  handle(leader: NodeId | null, term: number, cause: Cause, event: Event): void {
+    for (const node of this.nodes) {
+      const to: RoleStatus = { role: node.id === leader ? "leader" : "follower", term, leader };
+      node.recorder.observe({ type: "announce", from: node.status, to, cause }, event, this.clock.nowMs())();
+      node.status = to;
+    }
+    this.clock.pass(REPORTED_MS);
+  }
+
+  /** All share one clock here, so the others elect `leader` as the sleep begins. */
+  sleep(asleep: NodeId, leader: NodeId, forMs: number): void {
+    const handleOn = (node: (typeof this.nodes)[number], cause: Cause): void => {
+      const to: RoleStatus = { role: node.id === leader ? "leader" : "follower", term: 2, leader };
+      node.recorder.observe({ type: "announce", from: node.status, to, cause }, { type: "wake" }, this.clock.nowMs())();
+    };
+    for (const node of this.nodes.filter(({ id }) => id !== asleep))
+      handleOn(node, node.id === leader ? "electionWon" : "heardLeader");
+    this.clock.pass(REPORTED_MS);
+    this.clock.sleep(forMs);
+    for (const node of this.nodes.filter(({ id }) => id === asleep)) {
+      node.recorder.afterStep({ type: "suspended" }, this.clock.nowMs());
+      handleOn(node, "heardHigherTerm");
+    }
+    this.clock.pass(REPORTED_MS);
+  }
+
+  #recorder(id: NodeId): LeaderChangeRecorder {
+    const bus = {
+      listen: (listener: (from: string, event: unknown) => void) => void this.#listeners.push(listener),
+      emit: (event: object) => {
+        if (this.isNatsThere) for (const listener of this.#listeners) listener(id, event);
+        return this.isNatsThere;
+      },
+      echo: () => Promise.resolve(),
+    };
+    const self = { id, incarnation: `i-${id}` };
+    const hardState = { term: 0, votedFor: null };
+    const configuration = configurationOfVoters([self]);
+    const state = initialState({ self, configuration, hardState, timing: DEFAULT_TIMING, seed: 1 });
+    const deps = {
+      bus,
+      meter: { read: () => null, close: () => undefined },
+      boot: `b-${id}`,
+      onObservation: () => undefined,
+      onWhy: ({ why }: { readonly why: Why }) => void this.latest.set(id, why),
+    };
+    const recorder = new LeaderChangeRecorder(deps, state, this.clock, () => ({
+      diskFull: false,
+      reconnects: 0,
+      memoryPercent: 95,
+    }));
+    recorder.start();
+    return recorder;
+  }
+}
+
+const FRESH: RoleStatus = { role: "follower", term: 0, leader: null };
+
+test("when all nodes lose NATS and the same leader is elected again, all report brokerDown", () => {
+  const environment = new Environment();
+  environment.handle("n1", 1, "electionWon", { type: "wake" });
+  environment.isNatsThere = false;
+  environment.handle(null, 1, "disconnected", { type: "disconnected" });
+  environment.isNatsThere = true;
+  environment.handle("n1", 2, "electionWon", { type: "wake" });
+  const reported = [...environment.latest.values()].map(({ term, cause, final }) => ({ term, cause, final }));
+  expect(reported).toEqual(Array(3).fill({ term: 2, cause: "brokerDown", final: true }));
+});
+
+test("a leader whose host was suspended is reported as paused, although its monotonic clock stood still", () => {
+  const environment = new Environment();
+  environment.handle("n1", 1, "electionWon", { type: "wake" });
+  environment.sleep("n1", "n2", 30_000);
+  const reported = [...environment.latest.values()].map(({ term, cause, blamed, forMs }) => ({
+    term,
+    cause,
+    blamed,
+    forMs,
+  }));
+  expect(reported).toEqual(Array(3).fill({ term: 2, cause: "paused", blamed: ["n1"], forMs: 30_000 }));
+});
+
+test("a deposed leader reports its last work for clients, and collections that it learns of only afterwards", () => {
+  const environment = new Environment();
+  const { clock } = environment;
+  const recorder = environment.nodes[0]?.recorder;
+  const work = (forMs: number): void => {
+    recorder?.beginWork();
+    recorder?.beginWork();
+    recorder?.endWork();
+    clock.freeze(forMs);
+    recorder?.endWork();
+  };
+  environment.handle("n1", 1, "electionWon", { type: "wake" });
+  work(2000);
+  clock.pass(1000);
+  work(400);
+  clock.afterInput(() => recorder?.collected({ agoMs: 300, forMs: 120, liveBytes: null }));
+  environment.handle("n2", 2, "electionWon", { type: "wake" });
+  expect(environment.latest.get("n3")).toMatchObject({
+    cause: "overloaded",
+    blamed: ["n1"],
+    evidence: { load: { overMs: 500, clientsMs: 400, collectingMs: 120, memoryPercent: 95 } },
+  });
+});

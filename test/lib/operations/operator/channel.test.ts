@@ -1,0 +1,66 @@
+/** Both ends of the operator's channel, over an in-memory NATS server. */
+import { expect, test } from "vitest";
+import { GraftError } from "../../../../src/lib/errors.ts";
+import { noLog } from "../../../../src/lib/nats/log.ts";
+import { OperatorChannel } from "../../../../src/lib/operations/operator/channel.ts";
+import { listenToOperator, type OperatorHandler } from "../../../../src/lib/operations/operator/listener.ts";
+import { encodeStatus } from "../../../../src/lib/operations/operator/node-status.ts";
+import { requestStatus } from "../../../../src/lib/operations/operator/status.ts";
+import { realClock } from "../../../../src/lib/platform/real-clock.ts";
+import { MemoryNats } from "../../../support/memory-nats.ts";
+import { statusOf } from "./statuses.ts";
+
+const PATIENCE_MS = 60_000;
+const EMPTY = new Uint8Array();
+
+function channelTo(ids: readonly string[], verbs: Record<string, OperatorHandler> = {}) {
+  const nats = new MemoryNats(realClock);
+  for (const nodeId of ids) {
+    const status: OperatorHandler = (_, reply) => reply(encodeStatus(statusOf(nodeId)));
+    listenToOperator({ link: nats.connect(), clusterName: "graft", nodeId, log: noLog }, { status, ...verbs });
+  }
+  const link = nats.connect();
+  return { link, channel: new OperatorChannel(link, "graft") };
+}
+
+test("a request reaches the node that it names, and errors come back typed", async () => {
+  const { channel } = channelTo(["n1", "n2"], {
+    echo: (request, reply) => reply(request),
+    fail: () => Promise.reject(new GraftError("OVERLOADED", "busy")),
+    wait: () => undefined,
+  });
+  const ask = (verb: string, id = "n2", bytes = EMPTY, ms = PATIENCE_MS) => channel.request(verb, id, bytes, ms);
+  expect(JSON.parse(Buffer.from(await ask("status")).toString())).toMatchObject({ id: "n2" });
+  expect(await ask("echo", "n1", Uint8Array.of(7))).toEqual(Uint8Array.of(7));
+  await expect(ask("fail")).rejects.toMatchObject({ code: "OVERLOADED" });
+  await expect(ask("constructor")).rejects.toMatchObject({ code: "INVALID_REQUEST" });
+  await expect(ask("echo", "n1", new Uint8Array(4097))).rejects.toMatchObject({ code: "INVALID_REQUEST" });
+  await expect(ask("status", "n9")).rejects.toMatchObject({ code: "NODE_STOPPED" });
+  await expect(ask("wait", "n1", EMPTY, 1)).rejects.toMatchObject({ code: "TIMED_OUT" });
+  const open = expect(ask("wait")).rejects.toMatchObject({ code: "CLIENT_CLOSED" });
+  await channel.close();
+  await open;
+});
+
+test("a node does not reply outside the operator's prefix", async () => {
+  const { link, channel } = channelTo(["n1"]);
+  const replies: string[] = [];
+  for (const inbox of ["_INBOX.a", "graft-operator.other.a", "graft-operator.grafter.a", "graft.graft.propose"]) {
+    link.subscribe(inbox, ({ subject }) => replies.push(subject), noLog as never);
+    link.publish("graft.graft.operator.status", EMPTY, inbox);
+  }
+  await channel.request("status", "n1", EMPTY, PATIENCE_MS);
+  expect(replies).toEqual([]);
+});
+
+test("status does not wait for its timeout if all members have answered, or if nobody subscribes", async () => {
+  expect((await requestStatus(channelTo(["n1", "n2", "n3"]).channel, PATIENCE_MS)).state).toBe("healthy");
+  expect((await requestStatus(channelTo([]).channel, PATIENCE_MS)).state).toBe("noCluster");
+});
+
+test("status does not blame the nodes for its own lost connection", async () => {
+  const { link, channel } = channelTo(["n1", "n2", "n3"]);
+  const status = requestStatus(channel, PATIENCE_MS);
+  link.flap();
+  await expect(status).rejects.toMatchObject({ code: "NATS_UNREACHABLE" });
+});

@@ -1,0 +1,97 @@
+/** The verdict on a cluster, for each combination of answers. */
+import { describe, expect, test } from "vitest";
+import type { ClusterStatus } from "../../../../src/lib/operations/operator/cluster-status.ts";
+import { type Alarm, encodeStatus, statusFrom } from "../../../../src/lib/operations/operator/node-status.ts";
+import type { MemberReport } from "../../../../src/lib/raft/ports/members.ts";
+import { judged, membersOf, statusOf } from "./statuses.ts";
+
+const [n1, n2, n3] = [statusOf("n1"), statusOf("n2"), statusOf("n3")];
+const leaderless = (id: string, term = 2) =>
+  statusOf(id, { role: "follower", leader: null, term }, { notReady: "noLeader" });
+const forming = (id: string) => statusOf(id, {}, { report: null, notReady: "forming" });
+const summary = ({ state, nodes }: ClusterStatus) => [state, ...nodes.map(({ problem }) => problem)];
+
+test("a cluster is healthy if it has a leader and every member is ready", () => {
+  const status = judged([statusOf("n3", { commitIndex: 8, appliedIndex: 7 }), n2, n1]);
+  expect(status).toMatchObject({ state: "healthy", leader: "n1", term: 2, clusterId: "11" });
+  expect(status.nodes.map(({ id, lag }) => `${id} ${lag}`)).toEqual(["n1 0", "n2 0", "n3 3"]);
+});
+
+test.each([
+  ["a member is down", [n1, n2], ["degraded", null, null, "down"]],
+  ["a member lags", [n1, n2, statusOf("n3", {}, { notReady: "catchingUp" })], ["degraded", null, null, "catchingUp"]],
+  ["a member has lost its data", [n1, n2, forming("n3")], ["degraded", null, null, "forming"]],
+  ["a removed node still runs", [n1, n2, n3, statusOf("n4")], ["degraded", null, null, null, "notMember"]],
+  ["the leader is alone", [n1], ["noQuorum", null, "down", "down"]],
+  ["the only other node has lost its data", [n1, forming("n2")], ["noQuorum", null, "forming", "down"]],
+  [
+    "a node is in another cluster",
+    [n1, statusOf("n2", { clusterId: "22" })],
+    ["noQuorum", null, "otherCluster", "down"],
+  ],
+  ["a majority has no leader", [leaderless("n2"), leaderless("n3")], ["noLeader", "down", "noLeader", "noLeader"]],
+  ["the leader's term is over", [n1, leaderless("n2", 3)], ["noLeader", null, "noLeader", "down"]],
+  ["no node is in a cluster", [forming("n1"), forming("n2")], ["forming", "forming", "forming"]],
+])("a cluster is not healthy if %s", (_, statuses, expected) => {
+  expect(summary(judged(statuses))).toEqual(expected);
+});
+
+test("a quorum needs a majority of the outgoing voters too, and learners do not count", () => {
+  expect(judged([statusOf("n1", { outgoing: membersOf("n1", "n4", "n5") }), n2, n3]).state).toBe("noQuorum");
+  expect(judged([statusOf("n1", { learners: membersOf("n4") }), statusOf("n4")]).state).toBe("noQuorum");
+});
+
+test("silence means that there is no cluster only if nobody subscribes", () => {
+  expect(judged([], { hasSubscribers: false }).state).toBe("noCluster");
+  expect(judged([]).state).toBe("noAnswer");
+});
+
+test("an alarm makes the cluster unhealthy, and is listed once with its lowest index", () => {
+  const alarm = (index: number): Alarm => ({ type: "diverged", node: "n3", message: "", values: { index } });
+  const status = judged([statusOf("n1", {}, { alarms: [alarm(5)] }), statusOf("n2", {}, { alarms: [alarm(9)] }), n3]);
+  expect(status).toMatchObject({ state: "degraded", alarms: [alarm(5)] });
+});
+
+describe("nodes of version 0.1", () => {
+  const versions = (...ids: string[]) => new Map(ids.map((id) => [id, "0.1.0"]));
+  const list = (third: Partial<MemberReport> = {}) => ({
+    cluster: "graft",
+    term: 2,
+    members: [
+      { id: "n1", role: "leader", silentMs: 0, behind: 0 },
+      { id: "n2", role: "follower", silentMs: 20, behind: 0 },
+      { id: "n3", role: "follower", silentMs: 20, behind: 0, ...third },
+    ] as const,
+  });
+
+  test("are judged by their leader's list", () => {
+    const all = { hasSubscribers: false, versions: versions("n1", "n2", "n3") };
+    expect(judged([], { ...all, members: list() })).toMatchObject({ state: "healthy", leader: "n1", term: 2 });
+    expect(summary(judged([], { ...all, members: list({ silentMs: 9000 }) }))).toEqual([
+      "degraded",
+      null,
+      null,
+      "noLeader",
+    ]);
+  });
+
+  test("are down if they do not answer, even if the leader has heard from them a moment ago", () => {
+    expect(summary(judged([n2], { versions: versions("n1", "n2"), members: list() }))).toEqual([
+      "degraded",
+      null,
+      null,
+      "down",
+    ]);
+  });
+
+  test("are a cluster without a quorum if no leader answers", () => {
+    expect(judged([], { hasSubscribers: false, versions: versions("n1") }).state).toBe("noQuorum");
+  });
+});
+
+test("a reply that is not a status is ignored", () => {
+  expect(statusFrom(encodeStatus(n1))).toEqual(n1);
+  const broken = [{ id: "a b" }, { report: {} }, { store: null }, { alarms: [null] }, { lastLeaderChange: 1 }];
+  for (const change of broken) expect(statusFrom(encodeStatus({ ...n1, ...change } as never))).toBeNull();
+  expect(statusFrom(Buffer.from("null"))).toBeNull();
+});

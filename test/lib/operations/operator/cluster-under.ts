@@ -1,0 +1,36 @@
+/** Starts three nodes on a real NATS server with the permissions of a configuration file. */
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { onTestFinished } from "vitest";
+import { startNatsServer } from "../../../../src/lab/broker/nats-server.ts";
+import { newNkeyUser } from "../../../conformance/accounts.ts";
+import { ownCluster } from "../../../e2e/own-cluster.ts";
+import { testFolder } from "../../../support/live-cluster.ts";
+
+export const EXAMPLE = new URL("../../../../examples/nats-server.conf", import.meta.url);
+export const RELEASED = new URL("../../../released/fixtures/nats-server-2ca22b8.conf", import.meta.url);
+
+export async function clusterUnder(file: URL, executable: string | null) {
+  const folder = await testFolder();
+  let configuration = await readFile(file, "utf8");
+  for (const name of ["N1", "N2", "N3", "CLIENT", "ADMIN"]) {
+    const { publicKey, seed } = newNkeyUser();
+    configuration = configuration.replace(new RegExp(`^${name} = .*$`, "m"), `${name} = ${publicKey}`);
+    await writeFile(join(folder, `${name.toLowerCase()}.nk`), seed, { mode: 0o600 });
+  }
+  const clusterKeyFile = join(folder, "cluster.keys");
+  await writeFile(clusterKeyFile, "ab".repeat(32));
+  const server = await startNatsServer({ executable: executable ?? "", configuration });
+  onTestFinished(() => server.close());
+  const login = (user: string) => ({ servers: server.url, nkeyFile: join(folder, `${user}.nk`) });
+  const log: { node: string; msg: string }[] = [];
+  await ownCluster(3, {
+    thread: "same",
+    cluster: { name: "graft", size: 3 },
+    nats: login("{node}"),
+    clusterKeyFile,
+    logLevel: "warn",
+    onLog: (line) => log.push(JSON.parse(line)),
+  });
+  return { log, as: (user: string) => ({ ...login(user), cluster: "graft", name: user }) };
+}

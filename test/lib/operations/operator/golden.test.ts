@@ -1,0 +1,43 @@
+/** The messages of the operator's channel as version 0.2.0 sends them. Later versions must still read these bytes. */
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { decodeReply, decodeRequest } from "../../../../src/lib/operations/backup/transfer-messages.ts";
+import { explain } from "../../../../src/lib/operations/diagnostics/leader-change/explain.ts";
+import { HEALTHY } from "../../../../src/lib/operations/diagnostics/leader-change/observation.ts";
+import { encodeStatus, statusFrom } from "../../../../src/lib/operations/operator/node-status.ts";
+import { judged, statusOf } from "./statuses.ts";
+
+const fixture = (path: string): Buffer => readFileSync(new URL(path, import.meta.url));
+
+test("the answers to `status` show a healthy cluster", () => {
+  const answers = JSON.parse(fixture("fixtures/status-1.json").toString());
+  const statuses = answers.map((answer) => statusFrom(Buffer.from(JSON.stringify(answer))));
+  expect(judged(statuses)).toMatchObject({ state: "healthy", leader: "n1", term: 2 });
+});
+
+test.each(["overloaded", "lowMemory"] as const)("the cause %s reaches version 0.2.0 as one that it knows", (cause) => {
+  const won = { node: "n1", boot: "b", atMs: 1, term: 2, previous: null, silenceMs: null, hint: null, askedMs: 1 };
+  const why = explain({ ...won, type: "leads", campaign: "electionTimeout", health: HEALTHY }, null, []);
+  const status = statusOf("n1", {}, { lastLeaderChange: { ...why, cause } });
+  const bytes = encodeStatus(status);
+  expect(JSON.parse(Buffer.from(bytes).toString()).lastLeaderChange.cause).toBe("eventLoopBlocked");
+  expect(statusFrom(bytes)).toEqual(status);
+});
+
+test.each([
+  '{"type":"open","clusterId":"c","transfer":"t"}',
+  '{"type":"read","clusterId":"c","transfer":"t","offset":7,"length":262144}',
+  '{"type":"close","clusterId":"c","transfer":"t"}',
+])("the backup request %s is understood", (text) => {
+  expect(decodeRequest(Buffer.from(text))).toEqual(JSON.parse(text));
+});
+
+test("the replies to `backup` are understood", () => {
+  expect(decodeReply(Buffer.from("00abcd", "hex"))).toEqual({ type: "data", data: Buffer.from("abcd", "hex") });
+  expect(decodeReply(Buffer.from("010201000000000000", "hex"))).toEqual({ type: "preparing", bytes: 258 });
+  const ready = Buffer.concat([
+    Buffer.from("020700000000000400", "hex"),
+    fixture("../backup/fixtures/version-1.backup"),
+  ]);
+  expect(decodeReply(ready)).toMatchObject({ type: "ready", dataCrc: 7, chunkBytesMax: 262_144 });
+});
