@@ -22,7 +22,8 @@ const declarationOf = (source) => source.replace(/\.ts$/, ".d.ts");
 function hideConstructors(folder) {
   const constructors = /\/\*\* [^\n]*@internal \*\/\s*constructor\([^;]*\);/g;
   for (const path of readdirSync(folder).map((name) => join(folder, name)))
-    writeFileSync(path, readFileSync(path, "utf8").replace(constructors, "private constructor();"));
+    if (path.endsWith(".d.ts"))
+      writeFileSync(path, readFileSync(path, "utf8").replace(constructors, "private constructor();"));
 }
 
 /** Calls `work` with a temporary folder that holds one declaration file for each source file of the package entries. */
@@ -36,7 +37,7 @@ const withDeclarationTree = (work) =>
     };
     writeFileSync(join(folder, "tsconfig.json"), JSON.stringify(config));
     runTool("typescript", "tsc", ["-p", folder]);
-    hideConstructors(join(folder, "src/lib/coordination"));
+    hideConstructors(join(folder, "src/lib/client"));
     return work(folder);
   });
 

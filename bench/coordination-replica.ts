@@ -4,7 +4,7 @@
  */
 import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
-import { connect } from "../src/lib/coordination/connect.ts";
+import { connect } from "../src/lib/client/connect.ts";
 import { CLUSTER, pause } from "./harness.ts";
 import { sharedMs } from "./own-node.ts";
 import { BENCH_PROGRAM } from "./program.ts";

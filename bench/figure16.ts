@@ -20,7 +20,7 @@
  */
 
 import type { Cluster } from "../src/lab/cluster/cluster.ts";
-import { connectKv } from "../src/lib/client/connect.ts";
+import { connectKv } from "../src/lib/client/session/connect.ts";
 import { sizeOf } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
 import { CLUSTER, type KnownLeader, pause, withDeadline } from "./harness.ts";

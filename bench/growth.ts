@@ -4,8 +4,8 @@
  */
 import { randomBytes, randomInt } from "node:crypto";
 import { EventEmitter, once } from "node:events";
-import { connect } from "../src/lib/coordination/connect.ts";
-import type { Graft } from "../src/lib/coordination/graft.ts";
+import { connect } from "../src/lib/client/connect.ts";
+import type { Graft } from "../src/lib/client/graft.ts";
 import { type Calls, measureCalls } from "./deployed/calls.ts";
 import { CLUSTER, pause } from "./harness.ts";
 import { serveJob } from "./job-process.ts";

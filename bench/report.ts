@@ -4,7 +4,7 @@
 import { mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { codeOf, reasonOf } from "../src/lib/errors.ts";
-import { RESULT_FILE_BYTES_MAX, readTextFile, unreadableReason } from "../src/lib/input/text-file.ts";
+import { RESULT_FILE_BYTES_MAX, readTextFile, unreadableReason } from "../src/lib/platform/text-file.ts";
 import type { Bench } from "./bench.ts";
 import { draw } from "./chart.ts";
 import { type Comparison, compare, type FigureChange } from "./compare.ts";

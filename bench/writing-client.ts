@@ -3,9 +3,9 @@
  * unknown outcome, the client moves on to the next one.
  */
 
-import { connectKv } from "../src/lib/client/connect.ts";
+import type { KvClient } from "../src/lib/client/kv-client.ts";
+import { connectKv } from "../src/lib/client/session/connect.ts";
 import { isGraftError } from "../src/lib/errors.ts";
-import type { KvClient } from "../src/lib/kv/client.ts";
 import { CLUSTER, pause } from "./harness.ts";
 import { atShare } from "./summary.ts";
 

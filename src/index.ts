@@ -21,32 +21,10 @@ export type { BrokerFaults, Duration, FaultOptions, LinkFaults } from "./lab/clu
 export type { ClusterOptions, RestartOptions } from "./lab/cluster/options.ts";
 export type { ClockTrouble, DiskTrouble, Link, LinkWeather } from "./lab/deprecated.ts";
 export type { DiskFault, Fault, FaultLink, Filter, LinkCondition } from "./lab/scenario/language/syntax.ts";
-export {
-  type ClientConnection,
-  type ClientConnectionOptions,
-  connectClient,
-  connectKv,
-  connectMembers,
-} from "./lib/client/connect.ts";
-export type { MembersClient } from "./lib/client/members-client.ts";
-export type { CommandClient, Outcome } from "./lib/client/session-client.ts";
-export { type ConnectOptions, connect } from "./lib/coordination/connect.ts";
-export type { Election, ElectionLeader, ElectionOptions } from "./lib/coordination/election.ts";
-export type { ClientCloseOptions, Graft } from "./lib/coordination/graft.ts";
-export type { Kv } from "./lib/coordination/kv.ts";
-export type { Limits } from "./lib/coordination/limits.ts";
-export type { LockOptions, LockState, Locks } from "./lib/coordination/locks.ts";
-export type { OnceOptions } from "./lib/coordination/once.ts";
-export type {
-  KvCondition,
-  KvTransaction,
-  KvWrite,
-  PutOptions,
-  TransactOutcome,
-} from "./lib/coordination/transactions.ts";
-export type { KvChange, WatchBatch, WatchOptions } from "./lib/coordination/watch.ts";
-export type { Grant } from "./lib/coordination/work.ts";
-export { type ErrorCode, type ErrorValues, GraftError, isGraftError } from "./lib/errors.ts";
+export { type ConnectOptions, connect } from "./lib/client/connect.ts";
+export type { Election, ElectionLeader, ElectionOptions } from "./lib/client/election.ts";
+export type { ClientCloseOptions, Graft } from "./lib/client/graft.ts";
+export type { Kv } from "./lib/client/kv.ts";
 export {
   type CasOutcome,
   type DeleteOptions,
@@ -55,12 +33,31 @@ export {
   type ListOptions,
   type ListPage,
   type Page,
-} from "./lib/kv/client.ts";
-export type { KvEntry, StoredEntry } from "./lib/kv/entry.ts";
-export type { Expectation } from "./lib/kv/format.ts";
-export { checkDeterminism, type DeterminismReport, type LoggedCommand } from "./lib/machine/check-determinism.ts";
-export type { MachineClient, QueryOptions } from "./lib/machine/client.ts";
-export { defineMachine, type InputSchema, type MachineDefinition } from "./lib/machine/definition.ts";
+} from "./lib/client/kv-client.ts";
+export type { KvEntry, StoredEntry } from "./lib/client/kv-entry.ts";
+export type { Limits } from "./lib/client/limits.ts";
+export type { LockOptions, LockState, Locks } from "./lib/client/locks.ts";
+export type { MachineClient, QueryOptions } from "./lib/client/machine.ts";
+export type { OnceOptions } from "./lib/client/once.ts";
+export {
+  type ClientConnection,
+  type ClientConnectionOptions,
+  connectClient,
+  connectKv,
+  connectMembers,
+} from "./lib/client/session/connect.ts";
+export type { MembersClient } from "./lib/client/session/members-client.ts";
+export type { CommandClient, Outcome } from "./lib/client/session/session-client.ts";
+export type {
+  KvCondition,
+  KvTransaction,
+  KvWrite,
+  PutOptions,
+  TransactOutcome,
+} from "./lib/client/transactions.ts";
+export type { KvChange, WatchBatch, WatchOptions } from "./lib/client/watch.ts";
+export type { Grant } from "./lib/client/work.ts";
+export { type ErrorCode, type ErrorValues, GraftError, isGraftError } from "./lib/errors.ts";
 export type { PositionHooks } from "./lib/node/compat/election-driver.ts";
 export type { GraftReport, Guard } from "./lib/node/compat/election-report.ts";
 export type {
@@ -105,7 +102,10 @@ export type { MemoryReading, MemoryUsage } from "./lib/raft/ports/memory.ts";
 export type { NatsAccess, NatsSecurity, NatsTls } from "./lib/raft/ports/nats.ts";
 export type { NatsClientConnection } from "./lib/raft/ports/nats-connection.ts";
 export type { StateMachine, StateMachineFactory } from "./lib/raft/ports/state-machine.ts";
+export type { Expectation } from "./lib/store/keys/format.ts";
 export type { StoreLimits } from "./lib/store/limits.ts";
+export { checkDeterminism, type DeterminismReport, type LoggedCommand } from "./lib/store/machine/check-determinism.ts";
+export { defineMachine, type InputSchema, type MachineDefinition } from "./lib/store/machine/definition.ts";
 
 /**
  * Starts a cluster of `size` nodes in this process, and resolves once all nodes are connected. `waitForLeader` waits for the

@@ -21,17 +21,17 @@ const UNITS = [
   "cli",
   "i18n",
   "lab/{checkers,console,memory,scenario}",
-  "lib/{bootstrap,client,core,driver,kv,machine,storage,store,wire}",
+  "lib/{client/session,node/bootstrap,raft,storage,store,wire}",
   "style",
 ].map((folder) => `test/${folder}/**/*.test.ts`);
 
 /** These tests use sockets and threads, but no cluster. They share their modules with each other only. */
-const SOCKETS = ["lab/{broker,chaos}", "lib/{server,transport}", "mutants", "released"].map(
+const SOCKETS = ["lab/{broker,chaos}", "lib/node/{server,transport}", "mutants", "released"].map(
   (folder) => `test/${folder}/**/*.test.ts`,
 );
 
 /** A simulation forbids real timers and randomness in its process, so nothing that other tests leave behind may run there. */
-const SIMULATOR = "test/{lab/simulator,lib/coordination}/*.test.ts";
+const SIMULATOR = "test/{lab/simulator,lib/client}/*.test.ts";
 
 /** These tests replace modules, so they cannot share them. */
 const MOCKING = ["model-check", "recorded-runs"].map((name) => `test/lab/simulator/${name}.test.ts`);

@@ -3,7 +3,7 @@ import { dirname, join } from "node:path";
 import { VERSION } from "../../src/cli/version.ts";
 import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { loadClientOf } from "../../src/lab/greedy/load-client.ts";
-import { connect } from "../../src/lib/coordination/connect.ts";
+import { connect } from "../../src/lib/client/connect.ts";
 import { CLUSTER } from "../harness.ts";
 import { natsServerProgram } from "../peers/jetstream.ts";
 import { until } from "../peers/scratch.ts";

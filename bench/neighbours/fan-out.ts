@@ -1,6 +1,6 @@
 /** Measures how long one small change takes to reach many watches, from the call of the put until the last watch has shown it. */
 import { prepareGreedy } from "../../src/lab/greedy/greedy-client.ts";
-import { sharedController } from "../../src/lib/coordination/signals.ts";
+import { sharedController } from "../../src/lib/client/signals.ts";
 import { SYSTEMS, type SystemName } from "../deployed/turn.ts";
 import { pause, withDeadline } from "../harness.ts";
 import { serveJob } from "../job-process.ts";

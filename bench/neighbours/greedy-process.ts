@@ -2,8 +2,8 @@
 import { pathToFileURL } from "node:url";
 import { type GreedyKind, type GreedySizes, prepareGreedy } from "../../src/lab/greedy/greedy-client.ts";
 import { type LoadClient, loadClientOf } from "../../src/lab/greedy/load-client.ts";
-import type { connect } from "../../src/lib/coordination/connect.ts";
-import { sharedController } from "../../src/lib/coordination/signals.ts";
+import type { connect } from "../../src/lib/client/connect.ts";
+import { sharedController } from "../../src/lib/client/signals.ts";
 import { reasonOf } from "../../src/lib/errors.ts";
 import { SYSTEMS, type SystemName } from "../deployed/turn.ts";
 import { CLUSTER, pause } from "../harness.ts";

@@ -8,7 +8,7 @@
 import { Worker } from "node:worker_threads";
 import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { openBroker } from "../../src/lab/cluster/broker-handle.ts";
-import { createRequester, type Requester } from "../../src/lib/client/requester.ts";
+import { createRequester, type Requester } from "../../src/lib/client/session/requester.ts";
 import { WORKER_LIMITS } from "../../src/lib/node/worker/worker-file.ts";
 import type { NatsLink } from "../../src/lib/raft/ports/nats-link.ts";
 import { createClientCodec } from "../../src/lib/wire/client-codec.ts";

@@ -6,11 +6,11 @@
  */
 import { type NatsServer, startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
-import { createRequester, type Requester } from "../../src/lib/client/requester.ts";
-import { encodeQuery } from "../../src/lib/kv/format.ts";
+import { createRequester, type Requester } from "../../src/lib/client/session/requester.ts";
 import { proposals, reads } from "../../src/lib/nats/subjects.ts";
 import type { Consistency } from "../../src/lib/raft/ports/client-listener.ts";
 import type { NatsLink } from "../../src/lib/raft/ports/nats-link.ts";
+import { encodeQuery } from "../../src/lib/store/keys/format.ts";
 import { createClientCodec } from "../../src/lib/wire/client-codec.ts";
 import { openLinks, preparedPuts } from "./over-nats.ts";
 import {

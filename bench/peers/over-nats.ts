@@ -1,7 +1,8 @@
 /** Helpers for the peers that are accessed over NATS. */
-import { encodeCommand } from "../../src/lib/kv/format.ts";
+
 import { connectNats } from "../../src/lib/nats/connection.ts";
 import type { NatsLink } from "../../src/lib/raft/ports/nats-link.ts";
+import { encodeCommand } from "../../src/lib/store/keys/format.ts";
 import { createClientCodec } from "../../src/lib/wire/client-codec.ts";
 import { filledValue, keyName, prepared } from "./peer.ts";
 

@@ -1,6 +1,6 @@
 /** The entry points that the files in bin/ call: `graft`, and the aliases of its subcommands, such as `graft-kv`. */
 
-import { FULL_WIDTH_SPACE, toHalfWidth } from "../lib/input/full-width.ts";
+import { FULL_WIDTH_SPACE, toHalfWidth } from "../lib/platform/full-width.ts";
 import { firstPositional } from "./args/arguments.ts";
 import { clientFlags } from "./args/client-flags.ts";
 import { COMMON_FLAGS } from "./args/flags.ts";

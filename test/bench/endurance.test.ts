@@ -9,7 +9,7 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { BenchRun } from "../../bench/bench.ts";
 import { catchUp } from "../../bench/endurance.ts";
 import { Recorder } from "../../bench/record.ts";
-import type { Requester } from "../../src/lib/client/requester.ts";
+import type { Requester } from "../../src/lib/client/session/requester.ts";
 import { createClientCodec } from "../../src/lib/wire/client-codec.ts";
 
 const OK = createClientCodec().encodeResponse({ type: "ok", index: 1, result: new Uint8Array() });

@@ -2,9 +2,9 @@
 import { expect, onTestFinished, test } from "vitest";
 import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { startCluster } from "../../src/lab/cluster/cluster.ts";
-import { connectKv } from "../../src/lib/client/connect.ts";
-import { encodeCommand } from "../../src/lib/kv/format.ts";
+import { connectKv } from "../../src/lib/client/session/connect.ts";
 import { startNode } from "../../src/lib/node/start-node.ts";
+import { encodeCommand } from "../../src/lib/store/keys/format.ts";
 import { QUICK, testFolder } from "../support/live-cluster.ts";
 import { natsServerMissing, skipNote } from "./servers.ts";
 

@@ -8,7 +8,7 @@ import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
-import { connectClient } from "../../src/lib/client/connect.ts";
+import { connectClient } from "../../src/lib/client/session/connect.ts";
 import { GraftCluster, type GraftProcess } from "../support/graft-cluster.ts";
 import { nobodysAddress } from "../support/live-cluster.ts";
 import { missingTools, skipNoteFor } from "../support/tools.ts";

@@ -17,7 +17,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { findNatsServer, startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { startBroker } from "../../src/lab/broker/server.ts";
-import { connect } from "../../src/lib/coordination/connect.ts";
+import { connect } from "../../src/lib/client/connect.ts";
 import { codeBlocksOf, isChinese, ROOT, read } from "./pages.ts";
 
 const PACKAGE = JSON.parse(read("package.json"));

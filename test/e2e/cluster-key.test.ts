@@ -10,7 +10,7 @@ import { connect } from "nats";
 import { expect, onTestFinished, test } from "vitest";
 import { startBroker } from "../../src/lab/broker/server.ts";
 import { type Cluster, type ClusterOptions, startCluster } from "../../src/lab/cluster/cluster.ts";
-import { connectKv } from "../../src/lib/client/connect.ts";
+import { connectKv } from "../../src/lib/client/session/connect.ts";
 import { createCodec } from "../../src/lib/wire/codec.ts";
 import { STEADY, testFolder } from "../support/live-cluster.ts";
 import { Running } from "./run-cluster.ts";

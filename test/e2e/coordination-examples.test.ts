@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
-import type { Graft } from "../../src/lib/coordination/graft.ts";
+import type { Graft } from "../../src/lib/client/graft.ts";
 import { STEADY } from "../support/live-cluster.ts";
 import { Program } from "../support/program.ts";
 

@@ -6,7 +6,7 @@
 import { once } from "node:events";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
-import { connectKv, connectMembers } from "../../src/lib/client/connect.ts";
+import { connectKv, connectMembers } from "../../src/lib/client/session/connect.ts";
 import type { Lead } from "../../src/lib/node/lease-guard.ts";
 import type { RaftNode } from "../../src/lib/node/raft-node.ts";
 import { STEADY } from "../support/live-cluster.ts";

@@ -6,9 +6,9 @@
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, type TestContext, test } from "vitest";
 import { signalGroup } from "../../src/cli/commands/lock/watchdog.ts";
-import { connect } from "../../src/lib/coordination/connect.ts";
-import type { Graft } from "../../src/lib/coordination/graft.ts";
-import type { Grant } from "../../src/lib/coordination/work.ts";
+import { connect } from "../../src/lib/client/connect.ts";
+import type { Graft } from "../../src/lib/client/graft.ts";
+import type { Grant } from "../../src/lib/client/work.ts";
 import { GRAFT, GraftCluster } from "../support/graft-cluster.ts";
 import { isRunning } from "../support/is-running.ts";
 

@@ -11,9 +11,9 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
 import { type Cluster, type ClusterOptions, startCluster } from "../../src/lab/cluster/cluster.ts";
-import { connectKv } from "../../src/lib/client/connect.ts";
+import type { KvClient } from "../../src/lib/client/kv-client.ts";
+import { connectKv } from "../../src/lib/client/session/connect.ts";
 import { isGraftError } from "../../src/lib/errors.ts";
-import type { KvClient } from "../../src/lib/kv/client.ts";
 import { STEADY } from "../support/live-cluster.ts";
 import { Running } from "./run-cluster.ts";
 

@@ -8,7 +8,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
-import { KvClient } from "../../src/lib/kv/client.ts";
+import { KvClient } from "../../src/lib/client/kv-client.ts";
 import type { RaftNode } from "../../src/lib/node/raft-node.ts";
 import { newNkeyUser } from "../conformance/accounts.ts";
 import { REAL_SERVERS } from "../conformance/servers.ts";

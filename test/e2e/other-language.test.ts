@@ -9,7 +9,7 @@ import { connect as connectNats } from "nats";
 import protobuf from "protobufjs";
 import textformat from "protobufjs/ext/textformat.js";
 import { expect, onTestFinished, test } from "vitest";
-import { connect } from "../../src/lib/coordination/connect.ts";
+import { connect } from "../../src/lib/client/connect.ts";
 import { ownCluster } from "./own-cluster.ts";
 
 const pathOf = (file: string): string => fileURLToPath(new URL(`../../${file}`, import.meta.url));

@@ -10,15 +10,15 @@ import { connect } from "nats";
 import { describe, expect, expectTypeOf, onTestFinished, test } from "vitest";
 import { startBroker } from "../../src/lab/broker/server.ts";
 import { startCluster } from "../../src/lab/cluster/cluster.ts";
+import { KvClient } from "../../src/lib/client/kv-client.ts";
 import { GraftError } from "../../src/lib/errors.ts";
-import { KvClient } from "../../src/lib/kv/client.ts";
-import { decodeResult, encodeCommand, encodeQuery } from "../../src/lib/kv/format.ts";
 import type { GraftNode } from "../../src/lib/node/compat/graft-node.ts";
 import { type NodeEngine, RaftNode } from "../../src/lib/node/raft-node.ts";
 import { type ElectedNode, startNode } from "../../src/lib/node/start-node.ts";
 import type { RaftNodeOptions } from "../../src/lib/node/start-raft-node.ts";
 import type { FormationWait } from "../../src/lib/raft/ports/formation.ts";
 import { UNFINISHED_SNAPSHOT_NAME } from "../../src/lib/storage/snapshots.ts";
+import { decodeResult, encodeCommand, encodeQuery } from "../../src/lib/store/keys/format.ts";
 import { QUICK, STEADY, testFolder } from "../support/live-cluster.ts";
 
 const COUNTER = new URL("../../examples/counter-machine.js", import.meta.url);

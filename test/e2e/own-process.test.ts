@@ -8,8 +8,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { startBroker } from "../../src/lab/broker/server.ts";
-import { connectKv } from "../../src/lib/client/connect.ts";
-import type { KvClient } from "../../src/lib/kv/client.ts";
+import type { KvClient } from "../../src/lib/client/kv-client.ts";
+import { connectKv } from "../../src/lib/client/session/connect.ts";
 import { type Finished, type Line, Running } from "./run-cluster.ts";
 
 const QUICK = ["--election-timeout", "150-300", "--heartbeat", "30", "--log-level", "silent"];

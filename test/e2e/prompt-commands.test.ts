@@ -17,7 +17,7 @@ import type { PromptCommand } from "../../src/lab/console/prompt-command.ts";
 import { type PromptAnswer, PromptExecutor } from "../../src/lab/console/prompt-executor.ts";
 import { parsePromptLine } from "../../src/lab/console/prompt-grammar.ts";
 import type { RunningCluster } from "../../src/lab/console/running-cluster.ts";
-import { connectKv } from "../../src/lib/client/connect.ts";
+import { connectKv } from "../../src/lib/client/session/connect.ts";
 
 /** Of a put or get: shorter than a person waits. */
 const CALL_MS = 1_500;

@@ -12,7 +12,7 @@ import { connect, type NatsConnection, nkeyAuthenticator } from "nats";
 import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { type NatsServer, startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { startCluster } from "../../src/lab/cluster/cluster.ts";
-import { connectKv, connectMembers } from "../../src/lib/client/connect.ts";
+import { connectKv, connectMembers } from "../../src/lib/client/session/connect.ts";
 import { type NkeyUser, newNkeyUser, Operator } from "../conformance/accounts.ts";
 import { Authority, opensslMissing } from "../conformance/certificates.ts";
 import { REAL_SERVERS } from "../conformance/servers.ts";

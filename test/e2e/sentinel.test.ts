@@ -15,7 +15,7 @@ import type { SentinelViolation } from "../../src/lab/checkers/sentinel/invarian
 import { type WatchOptions, watchCluster } from "../../src/lab/checkers/sentinel/watch.ts";
 import { type ClusterOptions, startCluster } from "../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
-import { connectKv } from "../../src/lib/client/connect.ts";
+import { connectKv } from "../../src/lib/client/session/connect.ts";
 import { fromAll } from "../../src/lib/nats/subjects.ts";
 import { encodeElection } from "../../src/lib/node/compat/election-codec.ts";
 import { BLOCK_ENTRIES } from "../../src/lib/raft/ports/applied.ts";

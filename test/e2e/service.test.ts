@@ -2,7 +2,7 @@
 import { connect, type NatsConnection, RequestStrategy } from "nats";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
-import { connectKv } from "../../src/lib/client/connect.ts";
+import { connectKv } from "../../src/lib/client/session/connect.ts";
 import { SERVER_KINDS } from "../conformance/servers.ts";
 
 const TIMING = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 300, heartbeatMs: 30 };

@@ -7,8 +7,8 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { type Cluster, type ClusterOptions, startCluster } from "../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
-import { connectClient } from "../../src/lib/client/connect.ts";
-import type { CommandClient } from "../../src/lib/client/session-client.ts";
+import { connectClient } from "../../src/lib/client/session/connect.ts";
+import type { CommandClient } from "../../src/lib/client/session/session-client.ts";
 import { loadMachine, machineUrl } from "../../src/lib/node/state-machine-module.ts";
 import { QUICK, testFolder } from "../support/live-cluster.ts";
 

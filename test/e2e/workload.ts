@@ -5,8 +5,9 @@
  * until a later write of the same key is acknowledged: that one has overtaken it, since a session's commands are executed in
  * their order. A key belongs to one writer.
  */
+
+import type { KvClient } from "../../src/lib/client/kv-client.ts";
 import { isGraftError } from "../../src/lib/errors.ts";
-import type { KvClient } from "../../src/lib/kv/client.ts";
 
 interface Known {
   /** The last that was acknowledged; null: none. */

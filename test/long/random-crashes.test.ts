@@ -8,7 +8,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
 import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
-import { connectKv } from "../../src/lib/client/connect.ts";
+import { connectKv } from "../../src/lib/client/session/connect.ts";
 import { isGraftError } from "../../src/lib/errors.ts";
 import type { NodeId, Term } from "../../src/lib/raft/core/types.ts";
 import { random, Writer } from "../e2e/workload.ts";

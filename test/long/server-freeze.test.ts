@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { connect, nkeyAuthenticator } from "nats";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { newFormation } from "../../src/lab/cluster/formation.ts";
-import { connectKv, connectMembers } from "../../src/lib/client/connect.ts";
+import { connectKv, connectMembers } from "../../src/lib/client/session/connect.ts";
 import { openNode } from "../../src/lib/node/open-node.ts";
 import { DEFAULT_TIMING } from "../../src/lib/raft/core/types.ts";
 import { createClientCodec } from "../../src/lib/wire/client-codec.ts";

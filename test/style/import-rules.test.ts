@@ -6,6 +6,11 @@ const within = (path: string, ...places: string[]) => places.some((place) => pat
 
 const lib = (...names: string[]) => names.map((name) => `src/lib/${name}`);
 
+/** From the top down. */
+const LAYERS = ["node", "operations", "client", "storage", "store", "nats", "wire", "platform", "raft", "errors.ts"];
+
+const layerOf = (path: string) => LAYERS.indexOf(path.split("/")[2] ?? "");
+
 /** Each rule returns true if `from` must not import the file `to`. */
 const FILE_RULES: Record<string, (from: string, to: string) => boolean> = {
   "the library imports only the library": (from, to) =>
@@ -14,18 +19,15 @@ const FILE_RULES: Record<string, (from: string, to: string) => boolean> = {
     within(from, "src/lab/", "workers/", "src/index.ts") && within(to, "src/cli/"),
   "messages import neither the lab nor the commands": (from, to) =>
     within(from, "src/i18n/") && !within(to, "src/i18n/", "src/lib/"),
-  "the core imports nothing": (from, to) => within(from, ...lib("core/")) && !within(to, ...lib("core/")),
+  "a folder of the library imports only the folders below it": (from, to) =>
+    within(from, "src/lib/") && within(to, "src/lib/") && layerOf(to) < layerOf(from),
+  "the core imports nothing": (from, to) => within(from, ...lib("raft/core/")) && !within(to, ...lib("raft/core/")),
   "ports import only the core": (from, to) =>
-    within(from, ...lib("ports/")) && !within(to, ...lib("ports/", "core/", "errors.ts")),
-  "the driver imports only the core and ports": (from, to) =>
-    within(from, ...lib("driver/")) && !within(to, ...lib("driver/", "core/", "ports/", "errors.ts")),
+    within(from, ...lib("raft/ports/")) && !within(to, ...lib("raft/ports/", "raft/core/", "errors.ts")),
   "a client loads nothing of a node": (from, to) =>
-    within(from, ...lib("client/", "coordination/", "kv/", "machine/")) &&
-    within(to, ...lib("driver/", "storage/", "server/")),
-  "only node/ and compat/ assemble a node": (from, to) =>
-    within(from, "src/lib/") &&
-    !within(from, ...lib("node/", "compat/", "driver/")) &&
-    within(to, ...lib("node/", "compat/", "driver/driver.ts")),
+    within(from, ...lib("client/", "store/keys/", "store/machine/")) && within(to, ...lib("raft/driver/", "storage/")),
+  "only node/ assembles a node": (from, to) =>
+    within(from, "src/lib/") && !within(from, ...lib("node/")) && within(to, ...lib("raft/driver/driver.ts")),
 };
 
 /** Each package has one place, so that it can be replaced there. */
@@ -33,8 +35,8 @@ const PACKAGES: Record<string, string[]> = {
   nats: lib("nats/"),
   protobufjs: lib("wire/"),
   long: lib("wire/generated/"),
-  immer: lib("machine/calls.ts"),
-  "prom-client": lib("probes/prometheus.ts"),
+  immer: lib("store/machine/calls.ts"),
+  "prom-client": lib("operations/probes/prometheus.ts"),
   piscina: ["src/lab/simulator/"],
   comlink: [...lib("node/"), "src/lab/cluster/", "workers/"],
   pino: [...lib("node/"), "workers/"],
@@ -43,7 +45,8 @@ const PACKAGES: Record<string, string[]> = {
 };
 
 function packageProblem(from: string, specifier: string): string | null {
-  if (specifier.startsWith("node:")) return within(from, ...lib("core/", "ports/")) ? "no platform here" : null;
+  if (specifier.startsWith("node:"))
+    return within(from, ...lib("raft/core/", "raft/ports/")) ? "no platform here" : null;
   const [name = ""] = specifier.split("/");
   return within(from, ...(PACKAGES[name] ?? [])) ? null : `${name} belongs elsewhere`;
 }
@@ -81,6 +84,10 @@ describe("the source", () => {
     expect(violations(sources)).toEqual([]);
   });
 
+  test("has only the known folders in the library", () => {
+    expect(sources.filter(({ path }) => within(path, "src/lib/") && layerOf(path) < 0)).toEqual([]);
+  });
+
   test("has no import cycle", () => {
     expect(cycles(sources)).toEqual([]);
   });
@@ -109,10 +116,11 @@ describe("the checks", () => {
     ["src/i18n/x.ts", 'import "../lab/y.ts";', "messages import neither"],
     ["src/lib/raft/core/x.ts", 'import type { X } from "../ports/clock.ts";', "imports nothing"],
     ["src/lib/raft/core/x.ts", 'import { randomInt } from "node:crypto";', "no platform"],
-    ["src/lib/raft/ports/x.ts", 'export * from "../wire/codec.ts";', "ports import only"],
-    ["src/lib/raft/driver/x.ts", 'import {\n  x,\n} from "../wire/codec.ts";', "the driver imports only"],
+    ["src/lib/raft/ports/x.ts", 'export * from "../driver/inbox.ts";', "ports import only"],
+    ["src/lib/raft/driver/x.ts", 'import {\n  x,\n} from "../../wire/codec.ts";', "only the folders below"],
+    ["src/lib/store/x.ts", 'import "../client/graft.ts";', "only the folders below"],
     ["src/lib/client/x.ts", 'import "../storage/wal.ts";', "a client loads nothing"],
-    ["src/lib/node/server/x.ts", 'import "../driver/driver.ts";', "assemble"],
+    ["src/lib/operations/x.ts", 'import "../raft/driver/driver.ts";', "assemble"],
     ["src/cli/x.ts", 'import { connect } from "nats";', "nats belongs elsewhere"],
     ["src/cli/x.ts", 'import x from "left-pad";', "left-pad belongs elsewhere"],
   ])("refuse in %s: %s", (path, text, problem) => {

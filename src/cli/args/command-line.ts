@@ -4,7 +4,7 @@
  * A shell does not split words at a full-width space, so `--size　3` arrives as one argument. Option names, commands and the values
  * that are syntax are split there and converted to ASCII. Keys, values, file names and passwords are never converted.
  */
-import { FULL_WIDTH_SPACE, toHalfWidth } from "../../lib/input/full-width.ts";
+import { FULL_WIDTH_SPACE, toHalfWidth } from "../../lib/platform/full-width.ts";
 
 /** "switch" takes no value, "syntax" takes a number, a duration or a keyword, and "text" takes the user's own text. */
 export type OptionKind = "switch" | "syntax" | "text";

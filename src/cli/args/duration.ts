@@ -1,6 +1,6 @@
 /** The numbers and durations that flags take, with their limits. Each parser returns null for a value that is not allowed. */
 
-import { type DurationRange, parseDurationMs, parseDurationRange } from "../../lib/input/duration.ts";
+import { type DurationRange, parseDurationMs, parseDurationRange } from "../../lib/platform/duration.ts";
 import { WAIT_MS_MAX } from "../../lib/raft/core/types.ts";
 
 export { DURATION_MS_MAX, parseDuration } from "../../lib/platform/timer-duration.ts";

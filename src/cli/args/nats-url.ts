@@ -2,7 +2,7 @@
  * Parses NATS server addresses. An address is rejected only if no NATS client could use it. Reachability is checked
  * later.
  */
-import { toHalfWidth } from "../../lib/input/full-width.ts";
+import { toHalfWidth } from "../../lib/platform/full-width.ts";
 
 const SCHEMES: readonly string[] = ["nats:", "tls:"];
 

@@ -8,7 +8,7 @@ import { environmentLanguage, LANGUAGES, type Language } from "../../i18n/langua
 import { parseLanguageTag } from "../../i18n/language-tag.ts";
 import type { Translate } from "../../i18n/messages.ts";
 import { reasonOf } from "../../lib/errors.ts";
-import { parseDurationMs } from "../../lib/input/duration.ts";
+import { parseDurationMs } from "../../lib/platform/duration.ts";
 import { type Invocation, plainArguments } from "./arguments.ts";
 import { isShortVersionOption } from "./command-line.ts";
 import type { EnvVars } from "./env-vars.ts";

@@ -1,6 +1,6 @@
 /** The operand `-`, which stands for the standard input or output. */
 import type { Readable, Writable } from "node:stream";
-import { NamedStream } from "../../lib/input/named-stream.ts";
+import { NamedStream } from "../../lib/platform/named-stream.ts";
 
 /** The paths under /dev are not opened, because that fails if the stream is a socket, as it is under Node's `spawn`. */
 export const isStandardInput = (path: string): boolean => path === "-" || path === "/dev/stdin";

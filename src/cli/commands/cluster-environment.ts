@@ -26,7 +26,7 @@ export const clusterEnvironment = (): ClusterCommandEnvironment => ({
         return runChaos(cluster, chaosOptions);
       },
       async keyValue(callTimeoutMs: number) {
-        const { connectKv } = await import("../../lib/client/connect.ts");
+        const { connectKv } = await import("../../lib/client/session/connect.ts");
         const { nats } = await cluster.access();
         return connectKv({ ...nats, name: "graft-prompt", cluster: cluster.name, callTimeoutMs });
       },

@@ -1,7 +1,7 @@
 /** What `graft-kv` needs of its process and of the cluster. Tests substitute a fake store. */
-import type { WatchBatch, WatchOptions } from "../../lib/coordination/watch.ts";
-import type { InputSource } from "../../lib/input/input.ts";
+import type { WatchBatch, WatchOptions } from "../../lib/client/watch.ts";
 import type { NatsSecurity } from "../../lib/node/options.ts";
+import type { InputSource } from "../../lib/platform/input.ts";
 import type { KvConsistency } from "../args/kv-arguments.ts";
 import type { OutputStream, StoppableEnvironment } from "../environment.ts";
 

@@ -4,11 +4,11 @@
  * The writes are not one transaction. If the cluster fails or the user stops the command, the command says how many
  * keys were written, and running it again completes the import.
  */
-import { hasCode } from "../../lib/coordination/store-access.ts";
+import { hasCode } from "../../lib/client/store-access.ts";
 import { limitExceeded } from "../../lib/errors.ts";
-import type { Input } from "../../lib/input/input.ts";
-import { byteStringOf } from "../../lib/kv/bytes.ts";
-import { storedBytes } from "../../lib/kv/state-machine.ts";
+import type { Input } from "../../lib/platform/input.ts";
+import { byteStringOf } from "../../lib/store/keys/bytes.ts";
+import { storedBytes } from "../../lib/store/keys/state-machine.ts";
 import { type ImportRequest, kvText } from "../args/kv-arguments.ts";
 import type { ExitCode } from "../command.ts";
 import type { CommandRun } from "../define-command.ts";

@@ -9,7 +9,7 @@
  */
 
 import { printable } from "../../i18n/text-width.ts";
-import { connect } from "../../lib/coordination/connect.ts";
+import { connect } from "../../lib/client/connect.ts";
 import { connectionOptions } from "../args/client-flags.ts";
 import { KV_SYNTAX, type KvCommandRequest, type KvSettings, type ValueSource } from "../args/kv-arguments.ts";
 import { sourceOf } from "../args/standard-streams.ts";

@@ -3,7 +3,7 @@
 import { formatSpan } from "../../i18n/format.ts";
 import type { Translate } from "../../i18n/messages.ts";
 import { columns, printable } from "../../i18n/text-width.ts";
-import { connectMembers } from "../../lib/client/connect.ts";
+import { connectMembers } from "../../lib/client/session/connect.ts";
 import type { NatsSecurity } from "../../lib/node/options.ts";
 import type { MemberReport, MembersReport } from "../../lib/raft/driver/members-report.ts";
 import { connectionOptions } from "../args/client-flags.ts";

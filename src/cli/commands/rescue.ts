@@ -4,9 +4,9 @@
  */
 import { createInterface } from "node:readline";
 import { columns, printable } from "../../i18n/text-width.ts";
-import { toHalfWidth } from "../../lib/input/full-width.ts";
 import type { RescuePlan } from "../../lib/node/restore/rescue.ts";
 import { runRescue } from "../../lib/node/restore/rescue-thread.ts";
+import { toHalfWidth } from "../../lib/platform/full-width.ts";
 import { fileName, optional } from "../args/arguments.ts";
 import { switchFlag, valueFlag } from "../args/flags.ts";
 import type { Command } from "../command.ts";

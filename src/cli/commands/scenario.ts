@@ -17,7 +17,7 @@ import { parseScenario } from "../../lab/scenario/language/parse.ts";
 import type { Scenario, Statement } from "../../lab/scenario/language/syntax.ts";
 import { type Failure, unfitFor } from "../../lab/scenario/play.ts";
 import { type ErrorCode, isGraftError } from "../../lib/errors.ts";
-import { readTextFile, unreadableReason } from "../../lib/input/text-file.ts";
+import { readTextFile, unreadableReason } from "../../lib/platform/text-file.ts";
 import { fileName, type GivenValues, optional, parseCommandLine, wholeNumber } from "../args/arguments.ts";
 import { type NatsSource, natsSourceOf } from "../args/cluster-arguments.ts";
 import type { EnvVars } from "../args/env-vars.ts";

@@ -3,8 +3,8 @@
  * is unique. An unexpected exception is reported to `onBug` and does not stop the client.
  */
 import { setTimeout as pause } from "node:timers/promises";
-import type { ClientConnection } from "../../lib/client/connect.ts";
-import type { KvClient } from "../../lib/kv/client.ts";
+import type { KvClient } from "../../lib/client/kv-client.ts";
+import type { ClientConnection } from "../../lib/client/session/connect.ts";
 import type { Call } from "../checkers/history.ts";
 import { callKv, outcomeOfError } from "../scenario/client-call.ts";
 import type { Rng } from "../scenario/rng.ts";

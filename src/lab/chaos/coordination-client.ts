@@ -2,8 +2,8 @@
  * What one client of the coordination load does. It competes for a lock, a semaphore and an election, writes under its
  * claims, puts keys that expire, runs transactions and may watch all of that. Now and then a fault hits it as a holder.
  */
-import { pause } from "../../lib/coordination/signals.ts";
-import { hasCode, isTemporary } from "../../lib/coordination/store-access.ts";
+import { pause } from "../../lib/client/signals.ts";
+import { hasCode, isTemporary } from "../../lib/client/store-access.ts";
 import type { ErrorCode } from "../../lib/errors.ts";
 import type { HeldClaim, RecordedClient } from "../scenario/clients/recorded-client.ts";
 import type { Rng } from "../scenario/rng.ts";

@@ -5,7 +5,7 @@
  * run needs no more memory than a short one, and reports a violation soon. Below feature level 2, the clients end at
  * their first refusal, and the next round tries again.
  */
-import { linkSignals, onAbort, pause, sharedController } from "../../lib/coordination/signals.ts";
+import { linkSignals, onAbort, pause, sharedController } from "../../lib/client/signals.ts";
 import { within } from "../../lib/platform/deadline.ts";
 import { realClock } from "../../lib/platform/real-clock.ts";
 import type { NatsAccess } from "../../lib/raft/ports/nats.ts";

@@ -3,8 +3,8 @@
  * is read back to check that acknowledged writes survived.
  */
 import { setTimeout as pause } from "node:timers/promises";
-import { type ClientConnection, connectKv } from "../../lib/client/connect.ts";
-import type { KvClient } from "../../lib/kv/client.ts";
+import type { KvClient } from "../../lib/client/kv-client.ts";
+import { type ClientConnection, connectKv } from "../../lib/client/session/connect.ts";
 import type { KvOperation } from "../checkers/history.ts";
 import { callKv } from "../scenario/client-call.ts";
 import { ChaosClient } from "./client.ts";

@@ -1,8 +1,8 @@
 /** The options of `runChaos`. They are checked before a client connects or a fault begins. */
 
 import { invalidOption, isRecord, numberIfNumeric } from "../../lib/errors.ts";
-import { checkOptionNames } from "../../lib/input/unknown-options.ts";
 import { parseDuration } from "../../lib/platform/timer-duration.ts";
+import { checkOptionNames } from "../../lib/platform/unknown-options.ts";
 import { CHAOS_LEVELS, type ChaosLevel } from "./plan.ts";
 import type { TimelineEntry } from "./report.ts";
 

@@ -6,10 +6,9 @@
  */
 
 import { join } from "node:path";
-import { type ConnectOptions, connect } from "../../lib/coordination/connect.ts";
-import type { Graft } from "../../lib/coordination/graft.ts";
+import { type ConnectOptions, connect } from "../../lib/client/connect.ts";
+import type { Graft } from "../../lib/client/graft.ts";
 import { GraftError, invalidOption, isRecord, optionalOptions } from "../../lib/errors.ts";
-import { checkOptionNames, warnOfIgnored } from "../../lib/input/unknown-options.ts";
 import { checkFunction } from "../../lib/node/arguments.ts";
 import { toStderr } from "../../lib/node/json-log.ts";
 import { preferencesOf } from "../../lib/node/options.ts";
@@ -20,6 +19,7 @@ import type { Why } from "../../lib/operations/diagnostics/leader-change/explain
 import { within } from "../../lib/platform/deadline.ts";
 import { callIsolated } from "../../lib/platform/isolated-callback.ts";
 import { namingCluster } from "../../lib/platform/timeouts.ts";
+import { checkOptionNames, warnOfIgnored } from "../../lib/platform/unknown-options.ts";
 import type { Cause } from "../../lib/raft/core/effect.ts";
 import type { NodeId, Timing } from "../../lib/raft/core/types.ts";
 import type { NatsAccess } from "../../lib/raft/ports/nats.ts";

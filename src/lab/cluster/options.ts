@@ -1,7 +1,6 @@
 /** The options of `startCluster` and their checks. The options that a single node has too are checked by the library. */
-import { warnOfUnknownNats } from "../../lib/client/connect.ts";
+import { warnOfUnknownNats } from "../../lib/client/session/connect.ts";
 import { isRecord } from "../../lib/errors.ts";
-import { warnOfUnknown } from "../../lib/input/unknown-options.ts";
 import { checkFunction } from "../../lib/node/arguments.ts";
 import type { NodeSizes } from "../../lib/node/environment.ts";
 import { absolutePaths, checkObjectOption, checkWhole, isFolder, isWhole, must } from "../../lib/node/option-checks.ts";
@@ -13,6 +12,7 @@ import {
 } from "../../lib/node/options.ts";
 import type { LogLevel } from "../../lib/node/worker/protocol.ts";
 import { DURATION_MS_MAX } from "../../lib/platform/timer-duration.ts";
+import { warnOfUnknown } from "../../lib/platform/unknown-options.ts";
 import type { Timing } from "../../lib/raft/core/types.ts";
 import type { NatsAccess } from "../../lib/raft/ports/nats.ts";
 import type { HintSources } from "../../lib/raft/ports/transport.ts";

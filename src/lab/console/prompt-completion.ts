@@ -2,7 +2,7 @@
  * Tab completion for the prompt. The candidates come from the grammar (`expectedAfter`), so each is valid at its
  * position.
  */
-import { toHalfWidth } from "../../lib/input/full-width.ts";
+import { toHalfWidth } from "../../lib/platform/full-width.ts";
 import type { ExpectedToken } from "../scenario/language/cursor.ts";
 import { MESSAGE_KINDS } from "../scenario/language/kinds.ts";
 import { expectedAfter } from "./prompt-grammar.ts";

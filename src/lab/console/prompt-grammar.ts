@@ -8,7 +8,7 @@
  * Unlike in a scenario, keys and values are free text. A value is either quoted or the rest of the line.
  */
 
-import { toHalfWidth } from "../../lib/input/full-width.ts";
+import { toHalfWidth } from "../../lib/platform/full-width.ts";
 import { CHAOS_LEVELS } from "../chaos/plan.ts";
 import { isDoneOnce } from "../cluster/faults/kinds-of-fault.ts";
 import {

@@ -2,7 +2,7 @@
  * Everything that the dashboard adds to a cluster in this process: the trace, the stories and the steady writes. All of
  * it ends when the last page disconnects.
  */
-import type { Graft } from "../../lib/coordination/graft.ts";
+import type { Graft } from "../../lib/client/graft.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { ClusterEvent } from "../cluster/events.ts";
 import { Feed } from "./feed.ts";

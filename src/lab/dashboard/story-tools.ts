@@ -1,6 +1,6 @@
 /** What a story does to the cluster, and how it waits for the result. */
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Graft } from "../../lib/coordination/graft.ts";
+import type { Graft } from "../../lib/client/graft.ts";
 import type { NodeView } from "../../lib/raft/ports/trace.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { Fault } from "../scenario/language/syntax.ts";

@@ -1,5 +1,5 @@
 /** The calls that greedy clients and bystanders make. The benchmarks also implement them for other systems. */
-import type { Graft } from "../../lib/coordination/graft.ts";
+import type { Graft } from "../../lib/client/graft.ts";
 
 export interface LoadBatch {
   /** The values that were put. The first batch of a watch without a cursor holds all values of the prefix. */

@@ -3,10 +3,11 @@
  * Only a GraftError can prove that a call was not executed. Any other exception is a bug, and leaves the outcome
  * unknown.
  */
+
+import type { KvClient } from "../../lib/client/kv-client.ts";
 import { type ErrorCode, isGraftError } from "../../lib/errors.ts";
-import type { KvClient } from "../../lib/kv/client.ts";
-import { decodeResult } from "../../lib/kv/format.ts";
 import type { ClientResponse, Consistency } from "../../lib/raft/ports/client-listener.ts";
+import { decodeResult } from "../../lib/store/keys/format.ts";
 import type { Call, KvOutcome } from "../checkers/history.ts";
 
 /** These errors leave open whether the call was executed. NODE_STOPPED comes from a call made directly to a node. */

@@ -2,9 +2,10 @@
  * Performs one key-value call directly on a node, as a program on the same host would, and converts the result for a
  * scenario. A call that was not certainly refused may have been executed, and is reported as unknown.
  */
-import { byteStringOf } from "../../lib/kv/bytes.ts";
-import { decodeResult, encodeCommand, encodeQuery } from "../../lib/kv/format.ts";
+
 import type { ClientRequest, ClientResponse } from "../../lib/raft/ports/client-listener.ts";
+import { byteStringOf } from "../../lib/store/keys/bytes.ts";
+import { decodeResult, encodeCommand, encodeQuery } from "../../lib/store/keys/format.ts";
 import type { Call, KvOutcome } from "../checkers/history.ts";
 import type { ScenarioAnswer } from "./backend.ts";
 import { readOutcome } from "./client-call.ts";

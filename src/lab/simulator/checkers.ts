@@ -3,12 +3,12 @@
  * because later ones may merely result from it.
  */
 
-import { textOf } from "../../lib/kv/bytes.ts";
-import { decodeCommand, decodeResult } from "../../lib/kv/format.ts";
 import type { Message } from "../../lib/raft/core/message.ts";
 import type { ServerState } from "../../lib/raft/core/state.ts";
 import type { Index, LogPosition, Member, Timing } from "../../lib/raft/core/types.ts";
 import type { Recovered } from "../../lib/raft/ports/storage.ts";
+import { textOf } from "../../lib/store/keys/bytes.ts";
+import { decodeCommand, decodeResult } from "../../lib/store/keys/format.ts";
 import { ClientOutcomes, type ExecutedWrite } from "../checkers/client-outcomes.ts";
 import { Commitment } from "../checkers/commitment.ts";
 import { DurableState } from "../checkers/durable-state.ts";

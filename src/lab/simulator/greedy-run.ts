@@ -3,8 +3,8 @@
  * bandwidth. No fault is injected, so the leader must keep its term and its lease, the bystander must come to no harm, and the greedy
  * client must finish. Computing takes no virtual time, so the run shows how bytes are shared, but not CPU time.
  */
-import { graftOver } from "../../lib/coordination/graft.ts";
-import { pause, sharedController } from "../../lib/coordination/signals.ts";
+import { graftOver } from "../../lib/client/graft.ts";
+import { pause, sharedController } from "../../lib/client/signals.ts";
 import { reasonOf } from "../../lib/errors.ts";
 import { TRAILING_ENTRIES } from "../../lib/raft/core/state.ts";
 import { DEFAULT_TIMING, FEATURE_LEVEL_MAX } from "../../lib/raft/core/types.ts";

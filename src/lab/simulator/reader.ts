@@ -3,8 +3,8 @@
  * The checkers examine only the index at which each read is served. Reads go to any node, with a bias towards nodes
  * that believe that they lead, of which there may be several.
  */
-import { byteStringOf } from "../../lib/kv/bytes.ts";
-import { encodeQuery } from "../../lib/kv/format.ts";
+import { byteStringOf } from "../../lib/store/keys/bytes.ts";
+import { encodeQuery } from "../../lib/store/keys/format.ts";
 import type { Rng } from "../scenario/rng.ts";
 import type { EventLoop } from "./event-loop.ts";
 import type { SimulatedNode } from "./node.ts";

@@ -3,12 +3,12 @@
  * them in the history for the checkers. A request to a node that dies meanwhile is never answered.
  */
 
-import { type ClientConnection, kvOver } from "../../lib/client/connect.ts";
+import type { KvClient } from "../../lib/client/kv-client.ts";
+import { type ClientConnection, kvOver } from "../../lib/client/session/connect.ts";
 import { isGraftError } from "../../lib/errors.ts";
-import { byteStringOf } from "../../lib/kv/bytes.ts";
-import type { KvClient } from "../../lib/kv/client.ts";
-import { encodeCommand, encodeQuery } from "../../lib/kv/format.ts";
 import type { MemberChange } from "../../lib/raft/core/event.ts";
+import { byteStringOf } from "../../lib/store/keys/bytes.ts";
+import { encodeCommand, encodeQuery } from "../../lib/store/keys/format.ts";
 import type { Call, KvOutcome } from "../checkers/history.ts";
 import type { ScenarioAnswer, ScenarioRequest } from "../scenario/backend.ts";
 import { callKv, outcomeOfError, readOutcome } from "../scenario/client-call.ts";

@@ -4,10 +4,10 @@
  * requires.
  */
 
-import { type ClientConnection, kvOver } from "../../lib/client/connect.ts";
-import { byteStringOf } from "../../lib/kv/bytes.ts";
-import type { KvClient } from "../../lib/kv/client.ts";
-import { encodeQuery } from "../../lib/kv/format.ts";
+import type { KvClient } from "../../lib/client/kv-client.ts";
+import { type ClientConnection, kvOver } from "../../lib/client/session/connect.ts";
+import { byteStringOf } from "../../lib/store/keys/bytes.ts";
+import { encodeQuery } from "../../lib/store/keys/format.ts";
 import type { Call, History, KvOutcome } from "../checkers/history.ts";
 import { operationText } from "../checkers/history.ts";
 import { callKv, outcomeOfError, readOutcome } from "../scenario/client-call.ts";

@@ -1,225 +1,107 @@
-/**
- * Connects clients to a cluster over NATS. Each connection has one `close` method that releases everything it opened.
- * Clients use the real clock and `Math.random`, unless the simulator passes its own.
- */
+/** Connects a coordination client to a cluster. */
 
+import { randomInt } from "node:crypto";
+import { hostname } from "node:os";
 import { invalidOption } from "../errors.ts";
-import { warnOfIgnored, warnOfUnknown } from "../input/unknown-options.ts";
-import { KvClient } from "../kv/client.ts";
-import { connectNats, type NatsOptions } from "../nats/connection.ts";
-import { proposals, reads } from "../nats/subjects.ts";
+import { adoptNats, connectNats, type NatsLink, type NatsOptions } from "../nats/connection.ts";
 import { realClock } from "../platform/real-clock.ts";
-import type { Clock } from "../raft/ports/clock.ts";
-import type { NatsLink } from "../raft/ports/nats-link.ts";
-import { createClientCodec } from "../wire/client-codec.ts";
-import { isName } from "../wire/names.ts";
-import { MembersClient } from "./members-client.ts";
-import { createRequester } from "./requester.ts";
-import {
-  type CommandClient,
-  type ProposalClient,
-  SessionClient,
-  type SessionClientDeps,
-  storeClientOf,
-} from "./session-client.ts";
-import { SessionPool } from "./session-pool.ts";
+import { explainTimeout } from "../platform/timeouts.ts";
+import type { NatsClientConnection } from "../raft/ports/nats-connection.ts";
+import { CLIENT_NAME_BYTES_MAX, LEASE_TTL_MS_MAX, LEASE_TTL_MS_MIN } from "../store/limits.ts";
+import { checkedFlag, checkedSignal, checkedWhole } from "./arguments.ts";
+import { type Graft, graftOver, LEASE_TTL_MS } from "./graft.ts";
+import { checkedText } from "./kv-arguments.ts";
+import { checkOptions, OPTIONS } from "./session/connect.ts";
+import { persist } from "./store-access.ts";
 
-const CONCURRENCY_MAX = 1024;
-
-/** The options of `connectClient`, `connectKv` and `connectMembers`. */
-export interface ClientConnectionOptions extends NatsOptions {
+/** The options of `connect`. */
+export interface ConnectOptions extends Omit<NatsOptions, "servers" | "name"> {
   /** The name of the cluster. */
   readonly cluster: string;
+  /** The NATS servers. The default is the environment variable NATS_URL, or else nats://127.0.0.1:4222. */
+  readonly servers?: string | readonly string[] | undefined;
+  /** A connection of `nats` 2.x or `@nats-io/transport-node` 3.x, instead of `servers`. The client leaves it open. */
+  readonly connection?: NatsClientConnection;
+  /** The name under which NATS and other clients see this client. The default is the host's name and the process id. */
+  readonly name?: string;
+  /** For how long the client's claims and ephemeral keys outlive its process. From 200 ms; the default is 5000. */
+  readonly ttlMs?: number;
   /**
-   * The time limit of each call. A command that exceeds the limit may fail with UNCERTAIN. The default is 5000. With
-   * Infinity, a request is retried until it is answered.
+   * Ends the client's claims as soon as its connection is gone, if somebody waits for them. A client that is merely cut off may learn of
+   * that late, so use this only for work that is fenced. The default is false.
    */
+  readonly releaseOnDisconnect?: boolean;
+  /** The time limit of each call. The default is 5000. A command that exceeds it may fail with UNCERTAIN. */
   readonly callTimeoutMs?: number;
-  /**
-   * How many commands may be in flight at once, from 1 to 1024. With a value above 1, concurrent calls may be executed in any order.
-   * @deprecated Leave it out. From feature level 2 on, up to 1024 commands are then in flight, and they keep the order of the calls.
-   */
-  readonly concurrency?: number;
+  /** Makes `connect` wait until NATS and the cluster are up, or until the signal aborts. */
+  readonly signal?: AbortSignal | undefined;
 }
 
-export const OPTIONS: Readonly<Record<keyof ClientConnectionOptions, true>> = {
-  servers: true,
-  cluster: true,
-  name: true,
-  callTimeoutMs: true,
-  concurrency: true,
-  timeoutMs: true,
-  pingIntervalMs: true,
-  user: true,
-  pass: true,
-  token: true,
-  nkeyFile: true,
-  credsFile: true,
-  tls: true,
-  inboxPrefix: true,
-};
+const { concurrency: _, ...CONNECTION_OPTIONS } = OPTIONS;
+const KNOWN = {
+  ...CONNECTION_OPTIONS,
+  connection: true,
+  ttlMs: true,
+  releaseOnDisconnect: true,
+  signal: true,
+} as const;
 
-const {
-  cluster: _cluster,
-  name: _name,
-  callTimeoutMs: _timeout,
-  concurrency: _concurrency,
-  ...ACCESS_OPTIONS
-} = OPTIONS;
+const RANDOM_RANGE = 2 ** 47;
 
-/** Warns of the unknown fields of a node's option `nats`. Beside `connection`, no field has an effect. */
-export function warnOfUnknownNats(nats: object): void {
-  warnOfUnknown("nats.", nats, "connection" in nats ? { connection: true } : ACCESS_OPTIONS);
-}
-
-/** A client, and the function that closes its connection. */
-export interface ClientConnection<Client> {
-  readonly client: Client;
-  /**
-   * Closes the connection. Pending and later calls reject with CLIENT_CLOSED, or with UNCERTAIN if the command was
-   * already sent.
-   */
-  close(): Promise<void>;
-}
-
-export interface ClientDeps extends Pick<ClientConnectionOptions, "cluster" | "callTimeoutMs" | "concurrency"> {
-  /** The link is closed together with the client. */
-  readonly link: NatsLink;
-  readonly clock: Clock;
-  /** Returns a number in [0, 1). */
-  readonly random: () => number;
-}
+/** Returns an unpredictable number in [0, 1). */
+export const secureRandom = (): number => randomInt(RANDOM_RANGE) / RANDOM_RANGE;
 
 /**
- * Connects a client to the built-in key-value store of a cluster.
- * @throws GraftError NATS_UNREACHABLE, NATS_REFUSED, INVALID_OPTION
+ * Connects to a cluster, for its key-value store, locks and elections. Without `signal`, NATS must be up, but the cluster need not be.
+ * @throws GraftError INVALID_OPTION, NATS_REFUSED; NATS_UNREACHABLE, or with `signal` the reason of that signal
  * @example
- * const { client: kv, close } = await connectKv({ servers: "nats://localhost:4222", cluster: "app", name: "web" });
- * await kv.put("greeting", Buffer.from("hello"));
- * await close();
+ * const graft = await connect({ cluster: "billing", servers: "nats://localhost:4222" });
+ * await graft.locks.request("invoice/42", () => pay(42));
+ * await graft.close();
  */
-export const connectKv = async (options: ClientConnectionOptions): Promise<ClientConnection<KvClient>> =>
-  kvOver(await openLink(options));
-
-/**
- * Connects a client to a cluster that runs any state machine. The client executes commands exactly once, and runs
- * queries.
- * @throws GraftError NATS_UNREACHABLE, NATS_REFUSED, INVALID_OPTION
- * @example
- * const { client, close } = await connectClient({ servers: "nats://localhost:4222", cluster: "app", name: "web" });
- * const { index, result } = await client.execute(Buffer.from("increment"));
- * await close();
- */
-export const connectClient = async (options: ClientConnectionOptions): Promise<ClientConnection<CommandClient>> =>
-  clientOver(await openLink(options), (commands) => commands);
-
-/** Creates a key-value client over an existing link. */
-export const kvOver = (deps: ClientDeps): ClientConnection<KvClient> =>
-  clientOver(deps, (commands) => new KvClient(storeClientOf(commands)));
-
-/** A membership change takes two commits, and may have to wait for an election. */
-const MEMBERS_TIMEOUT_MS = 10_000;
-
-/**
- * Connects an administration client, which lists and changes the members of a cluster. `callTimeoutMs` defaults to
- * 10,000.
- * @throws GraftError NATS_UNREACHABLE, NATS_REFUSED, INVALID_OPTION
- * @example
- * const { client, close } = await connectMembers({ servers: "nats://localhost:4222", cluster: "app", name: "admin" });
- * console.table((await client.list()).members);
- * await close();
- */
-export async function connectMembers(
-  options: Omit<ClientConnectionOptions, "concurrency">,
-): Promise<ClientConnection<MembersClient>> {
-  const { link, cluster, callTimeoutMs: timeoutMs = MEMBERS_TIMEOUT_MS } = await openLink(options);
-  const client = new MembersClient({ link, cluster, timeoutMs });
-  return {
-    client,
-    async close() {
-      client.close();
-      await link.close();
-    },
-  };
-}
-
-async function openLink(options: ClientConnectionOptions): Promise<ClientDeps> {
-  checkOptions(options);
-  const { cluster, callTimeoutMs, concurrency, ...nats } = options;
-  const own = { cluster, link: await connectNats(nats), clock: realClock, random: Math.random };
-  return {
-    ...own,
+export async function connect(options: ConnectOptions): Promise<Graft> {
+  checkOptions(options, KNOWN);
+  const { cluster, connection, ttlMs = LEASE_TTL_MS, releaseOnDisconnect, callTimeoutMs, signal, ...nats } = options;
+  const { name = `${hostname()}:${process.pid}` } = nats;
+  checkedText("name", name, 0, CLIENT_NAME_BYTES_MAX);
+  checkedSignal(signal);
+  if (connection !== undefined && nats.servers !== undefined)
+    throw invalidOption("servers", nats.servers, "either servers or connection");
+  const settings = {
+    cluster,
+    name,
+    ttlMs: checkedWhole("ttlMs", ttlMs, LEASE_TTL_MS_MIN, LEASE_TTL_MS_MAX),
+    releaseOnDisconnect: checkedFlag("releaseOnDisconnect", releaseOnDisconnect),
     ...(callTimeoutMs === undefined ? {} : { callTimeoutMs }),
-    ...(concurrency === undefined ? {} : { concurrency }),
   };
+  const servers = nats.servers ?? (process.env.NATS_URL || "nats://127.0.0.1:4222");
+  const link =
+    connection === undefined ? await openLink(cluster, { ...nats, servers, name }, signal) : adoptNats(connection);
+  const graft = graftOver({ ...settings, link, clock: realClock, random: secureRandom });
+  try {
+    if (signal !== undefined) await graft.reachCluster(signal);
+    return graft;
+  } catch (error) {
+    await graft.close();
+    throw error;
+  }
 }
 
-/** Checks types at run time too, for JavaScript callers. `connectNats` checks the options of the connection. */
-export function checkOptions(
-  options: Pick<ClientConnectionOptions, "cluster" | "callTimeoutMs" | "concurrency">,
-  known: Readonly<Record<string, true>> = OPTIONS,
-): void {
-  if (typeof options !== "object" || options === null || Array.isArray(options))
-    throw invalidOption(
-      "options",
-      options === null ? "null" : `of type ${typeof options}`,
-      "an object with servers and cluster",
-    );
-  const { cluster, callTimeoutMs = 1, concurrency = 1 } = options;
-  if (!isName(cluster)) throw invalidOption("cluster", cluster, "1 to 64 letters, digits, _ or -");
-  if (typeof callTimeoutMs !== "number" || !(callTimeoutMs > 0))
-    throw invalidOption("callTimeoutMs", callTimeoutMs, "ms, above 0");
-  if (!Number.isInteger(concurrency) || concurrency < 1 || concurrency > CONCURRENCY_MAX)
-    throw invalidOption("concurrency", concurrency, `1 to ${CONCURRENCY_MAX}`);
-  if ("connection" in known && Reflect.get(options, "connection") !== undefined)
-    for (const option of Object.keys(ACCESS_OPTIONS))
-      if (option !== "servers" && Reflect.get(options, option) !== undefined)
-        warnOfIgnored(option, "the given connection has its own settings");
-  // This is a warning instead of an error, because a program may pass a larger configuration object.
-  const unknown = Object.keys(options).filter((option) => !Object.hasOwn(known, option));
-  if (unknown.length > 0)
-    process.emitWarning(`graft-ts ignores unknown client options: ${unknown.join(", ")}`, {
-      code: "GRAFT_UNKNOWN_OPTION",
-      detail: `The options are ${Object.keys(known).join(", ")}.`,
+async function openLink(cluster: string, options: NatsOptions, signal: AbortSignal | undefined): Promise<NatsLink> {
+  if (signal === undefined) return connectNats(options);
+  let cause: unknown = "NATS has not answered";
+  const attempt = async (): Promise<NatsLink> => {
+    const link = await connectNats(options).catch((error: unknown) => {
+      cause = error;
+      throw error;
     });
-}
-
-/** Creates a client for any state machine over an existing link. */
-export const commandsOver = (deps: ClientDeps): ClientConnection<ProposalClient> =>
-  clientOver(deps, (commands) => commands);
-
-function clientOver<Client>(
-  { cluster, link, clock, random, callTimeoutMs, concurrency }: ClientDeps,
-  make: (commands: ProposalClient) => Client,
-): ClientConnection<Client> {
-  const subjects = { propose: proposals(cluster), read: reads(cluster) };
-  const requester = createRequester({ link, clusterName: cluster, clock });
-  const deps: SessionClientDeps = {
-    transport: {
-      cluster,
-      propose: (bytes, timeoutMs, options) => requester.request(subjects.propose, bytes, timeoutMs, options),
-      read: (bytes, timeoutMs, options) => requester.request(subjects.read, bytes, timeoutMs, options),
-      onLeader: (callback) => requester.onLeader(callback),
-      get leaderAnnouncements() {
-        return requester.leaderAnnouncements;
-      },
-      get listener() {
-        return requester.listener;
-      },
-    },
-    codec: createClientCodec(),
-    clock,
-    random,
-    ...(callTimeoutMs === undefined ? {} : { timeoutMs: callTimeoutMs }),
+    if (signal.aborted) await link.close(); // Nobody waits for the link any more.
+    return link;
   };
-  const client = make(
-    concurrency === undefined ? new SessionClient(deps) : new SessionPool({ ...deps, window: 1 }, concurrency),
-  );
-  return {
-    client,
-    async close() {
-      requester.close();
-      await link.close();
-    },
-  };
+  try {
+    return await persist(attempt, realClock, signal);
+  } catch (error) {
+    explainTimeout(error, signal, `a connection to the cluster ${cluster}`, cause);
+    throw error;
+  }
 }

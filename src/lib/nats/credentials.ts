@@ -9,7 +9,7 @@ import { X509Certificate } from "node:crypto";
 import { createSecureContext } from "node:tls";
 import { isDeepStrictEqual } from "node:util";
 import { invalidOption, isRecord, reasonOf } from "../errors.ts";
-import { readSecretFile } from "../input/secret-file.ts";
+import { readSecretFile } from "../platform/secret-file.ts";
 import type { NatsSecurity, NatsTls } from "../raft/ports/nats.ts";
 
 /** The content of the TLS files, as `tls.connect` takes it. */

@@ -6,7 +6,7 @@
  */
 
 import { invalidOption, isRecord } from "../errors.ts";
-import { checkOptionNames } from "../input/unknown-options.ts";
+import { checkOptionNames } from "../platform/unknown-options.ts";
 import type { MemberChange } from "../raft/core/event.ts";
 import type { ClientRequest } from "../raft/ports/client-listener.ts";
 import { isName } from "../wire/names.ts";

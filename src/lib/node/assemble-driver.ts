@@ -1,6 +1,5 @@
 /** Builds the driver of a formed node, and connects it to the transport, the listeners and the diagnostics. */
 
-import { isRejection } from "../machine/format.ts";
 import { divergenceAlarm } from "../operations/diagnostics/divergence/alarm.ts";
 import { comparedState } from "../operations/diagnostics/divergence/compared-state.ts";
 import { DivergenceMonitor } from "../operations/diagnostics/divergence/monitor.ts";
@@ -25,6 +24,7 @@ import type { EventBus } from "../raft/ports/event-bus.ts";
 import type { MembersHost } from "../raft/ports/members.ts";
 import type { Formation } from "../raft/ports/storage.ts";
 import { ALL_HINTS } from "../raft/ports/transport.ts";
+import { isRejection } from "../store/machine/format.ts";
 import type { NodeEnvironment, NodeOptions, NodeSizes } from "./environment.ts";
 import type { NodeInspector } from "./inspector.ts";
 import { type NodeResources, warningsOf } from "./resources.ts";

@@ -2,7 +2,7 @@
 
 import { resolve } from "node:path";
 import { invalidOption, shownValue } from "../errors.ts";
-import { warnOfIgnored } from "../input/unknown-options.ts";
+import { warnOfIgnored } from "../platform/unknown-options.ts";
 
 /** Throws INVALID_OPTION unless the condition holds. The error's `values.value` is a string, even for a number. */
 export function must(condition: boolean, option: string, value: unknown, allowed: string): asserts condition {

@@ -4,12 +4,11 @@
  */
 
 import { basename, resolve } from "node:path";
-import { warnOfUnknownNats } from "../client/connect.ts";
+import { warnOfUnknownNats } from "../client/session/connect.ts";
 import { invalidOption, isRecord, shownValue } from "../errors.ts";
-import { warnOfIgnored, warnOfUnknown } from "../input/unknown-options.ts";
-import { isMachineDefinition, type MachineDefinition } from "../machine/definition.ts";
 import { hasEcho } from "../nats/clients.ts";
 import { NodeProbes, type Probes } from "../operations/probes/probes.ts";
+import { warnOfIgnored, warnOfUnknown } from "../platform/unknown-options.ts";
 import {
   DEFAULT_TIMING,
   FEATURE_LEVEL_MAX,
@@ -22,6 +21,7 @@ import {
 } from "../raft/core/types.ts";
 import type { FormationWait } from "../raft/ports/formation.ts";
 import type { NatsAccess, NatsSecurity } from "../raft/ports/nats.ts";
+import { isMachineDefinition, type MachineDefinition } from "../store/machine/definition.ts";
 import { isName } from "../wire/names.ts";
 import { checkFunction, checkSignal } from "./arguments.ts";
 import type { RecordingSettings } from "./environment.ts";

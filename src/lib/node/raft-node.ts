@@ -7,12 +7,11 @@
  */
 
 import { resolve } from "node:path";
-import { type ClientConnection, commandsOver } from "../client/connect.ts";
-import type { Outcome, ProposalClient } from "../client/session-client.ts";
-import { secureRandom } from "../coordination/connect.ts";
-import { Graft, LEASE_TTL_MS } from "../coordination/graft.ts";
+import { secureRandom } from "../client/connect.ts";
+import { Graft, LEASE_TTL_MS } from "../client/graft.ts";
+import { type ClientConnection, commandsOver } from "../client/session/connect.ts";
+import type { Outcome, ProposalClient } from "../client/session/session-client.ts";
 import { GraftError, invalidOption } from "../errors.ts";
-import { checkOptionNames } from "../input/unknown-options.ts";
 import { adoptNats, connectNats, type NatsLink } from "../nats/connection.ts";
 import { securityFor } from "../nats/credentials.ts";
 import type { Why } from "../operations/diagnostics/leader-change/explain.ts";
@@ -22,6 +21,7 @@ import type { Health, NodeSample } from "../operations/probes/sample.ts";
 import { type Listener, Listeners, type ListenersOf } from "../platform/listeners.ts";
 import { realClock } from "../platform/real-clock.ts";
 import { explainTimeout, namingCluster } from "../platform/timeouts.ts";
+import { checkOptionNames } from "../platform/unknown-options.ts";
 import type { Cause, RoleName, RoleStatus } from "../raft/core/effect.ts";
 import type { MemberChange } from "../raft/core/event.ts";
 import { type Configuration, type NodeId, type Term, WAIT_MS_MAX } from "../raft/core/types.ts";

@@ -6,7 +6,6 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { GraftError } from "../errors.ts";
-import type { MachineDefinition } from "../machine/definition.ts";
 import type { TransferBy } from "../operations/diagnostics/leader-change/observation.ts";
 import type { NodeSample } from "../operations/probes/sample.ts";
 import type { MemberChange } from "../raft/core/event.ts";
@@ -17,6 +16,7 @@ import type { ClientRequest, ClientResponse } from "../raft/ports/client-listene
 import type { FormationRequest, FormationWait } from "../raft/ports/formation.ts";
 import type { Logger } from "../raft/ports/log.ts";
 import type { Formation } from "../raft/ports/storage.ts";
+import type { MachineDefinition } from "../store/machine/definition.ts";
 import type { FormationDriver } from "./bootstrap/formation-driver.ts";
 import { isRestored } from "./bootstrap/lineage.ts";
 import type { SuccessionGuard } from "./bootstrap/succession-guard.ts";

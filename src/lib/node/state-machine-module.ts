@@ -9,10 +9,10 @@ import { existsSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { codeOf, GraftError, invalidOption, isRecord, reasonOf } from "../errors.ts";
-import { isMachineDefinition, type MachineDefinition } from "../machine/definition.ts";
-import { MARKERS, type MachineKind, markedKind } from "../machine/folder-marker.ts";
 import { PRIVATE_FILE } from "../platform/permissions.ts";
 import type { StateMachine, StateMachineFactory } from "../raft/ports/state-machine.ts";
+import { isMachineDefinition, type MachineDefinition } from "../store/machine/definition.ts";
+import { MARKERS, type MachineKind, markedKind } from "../store/machine/folder-marker.ts";
 import { isTypeScript, registerTsx, TYPESCRIPT_ADVICE } from "./typescript-module.ts";
 
 export const MODULE_ALLOWED =
@@ -64,7 +64,7 @@ async function importModule(url: string): Promise<Readonly<Record<string, unknow
 }
 
 async function typedFactory(file: string, definition: MachineDefinition): Promise<LoadedMachine> {
-  const { TypedMachine } = await import("../machine/typed-machine.ts");
+  const { TypedMachine } = await import("../store/machine/typed-machine.ts");
   const create = (): StateMachine => {
     try {
       return new TypedMachine(definition);

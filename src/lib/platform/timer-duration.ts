@@ -1,5 +1,5 @@
 /** Parses durations for timers. `setTimeout` overflows above 2^31 - 1 ms, so longer durations are refused. */
-import { parseDurationMs } from "../input/duration.ts";
+import { parseDurationMs } from "./duration.ts";
 
 export const DURATION_MS_MAX = 500 * 3_600_000;
 

@@ -1,6 +1,5 @@
 /** Executes the commands and queries about claims on locks, elections and `once`. `lock-queues.ts` keeps the queues. */
-import { textOf } from "../kv/bytes.ts";
-import { storedBytes } from "../kv/state-machine.ts";
+
 import {
   type Acquire,
   ClaimState,
@@ -12,6 +11,8 @@ import {
   type Release,
   type StoreResult,
 } from "../wire/store-codec.ts";
+import { textOf } from "./keys/bytes.ts";
+import { storedBytes } from "./keys/state-machine.ts";
 import { CLAIM_VALUE_BYTES_MAX, KEY_TTL_MS_MAX, SEMAPHORE_LIMIT_MAX } from "./limits.ts";
 import type { Claim, ClaimRequest, Lock } from "./lock-queues.ts";
 import { checkedName, checkLimit, checkRange, checkSize, invalid, lockLost } from "./refusal.ts";

@@ -7,8 +7,8 @@
  *
  * Invariant: the store's clock never advances by more than the real time between two entries, so a TTL is a lower bound.
  */
-import type { ByteString } from "../kv/bytes.ts";
-import { Tree } from "../kv/tree.ts";
+import type { ByteString } from "./keys/bytes.ts";
+import { Tree } from "./keys/tree.ts";
 
 export interface Expiry {
   readonly ttlMs: number;

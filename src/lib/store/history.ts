@@ -11,8 +11,8 @@
  * before a restore is refused even when the position has been reached again.
  */
 import { crc32 } from "node:zlib";
-import type { ByteString } from "../kv/bytes.ts";
 import type { ChangeKind, Cursor, Decoded } from "../wire/store-codec.ts";
+import type { ByteString } from "./keys/bytes.ts";
 import { firstNotBelow, type PrefixSet } from "./prefix-set.ts";
 
 export interface Change {

@@ -4,9 +4,10 @@
  * A lease has no deadline here. The leader keeps deadlines in memory, and logs the end of a lease
  * (`server/coordinator/lease-deadlines.ts`).
  */
-import type { ByteString } from "../kv/bytes.ts";
+
 import { isInbox } from "../nats/subjects.ts";
 import type { Decoded, GrantLease, LeaseRef } from "../wire/store-codec.ts";
+import type { ByteString } from "./keys/bytes.ts";
 import { CLIENT_NAME_BYTES_MAX, LEASE_TTL_MS_MAX, LEASE_TTL_MS_MIN, type StoreLimits } from "./limits.ts";
 import { checkLimit, checkRange, checkSize, invalid, leaseExpired } from "./refusal.ts";
 

@@ -6,9 +6,10 @@
  * - Claims are granted in the order in which they were added.
  * - A claim's token is the index of the entry that granted it.
  */
-import type { ByteString } from "../kv/bytes.ts";
-import { Tree } from "../kv/tree.ts";
+
 import type { LockKind } from "../wire/store-codec.ts";
+import type { ByteString } from "./keys/bytes.ts";
+import { Tree } from "./keys/tree.ts";
 import type { Lease } from "./leases.ts";
 
 export interface Lock {

@@ -1,5 +1,5 @@
 /** A set of prefixes, against which a key is matched by one binary search. */
-import type { ByteString } from "../kv/bytes.ts";
+import type { ByteString } from "./keys/bytes.ts";
 
 /** Returns the index of the first item of `sorted` that is not below `text`, or its length if there is none. */
 export function firstNotBelow(sorted: readonly ByteString[], text: ByteString): number {

@@ -2,8 +2,9 @@
  * Refuses commands and queries of the built-in store. A command makes all its checks before its first change, so a refused command
  * changes nothing.
  */
-import { type ByteString, byteStringOf } from "../kv/bytes.ts";
+
 import { type Refusal, RefusalCode, type StoreResult } from "../wire/store-codec.ts";
+import { type ByteString, byteStringOf } from "./keys/bytes.ts";
 import { type LimitName, NAME_BYTES_MAX, type StoreLimits } from "./limits.ts";
 
 const SHOWN_CHARACTERS_MAX = 100;

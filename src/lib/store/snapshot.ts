@@ -4,11 +4,12 @@
  *     snapshot = any number of record(StoreRecord of proto/store.proto) | an empty record | the keys, as in `kv/snapshot.ts`
  *     record   = length u32 | bytes
  */
-import { type ByteString, ByteWriter, byteStringOf, textOf } from "../kv/bytes.ts";
-import { RecordReader, unreadable } from "../kv/snapshot.ts";
+
 import { type Decoded, LockKind, type StoreRecord, storeRecords } from "../wire/store-codec.ts";
 import type { Expiry } from "./expiries.ts";
 import { History } from "./history.ts";
+import { type ByteString, ByteWriter, byteStringOf, textOf } from "./keys/bytes.ts";
+import { RecordReader, unreadable } from "./keys/snapshot.ts";
 import type { Lease } from "./leases.ts";
 import { DEFAULT_LIMITS, limitList, withLimits } from "./limits.ts";
 import type { Claim } from "./lock-queues.ts";

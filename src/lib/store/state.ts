@@ -3,12 +3,12 @@
  * leases end only through the leader's commands.
  */
 
-import type { ByteString } from "../kv/bytes.ts";
-import { KvMachine, storedBytes } from "../kv/state-machine.ts";
 import type { NodeId } from "../raft/core/types.ts";
 import { ChangeKind, type Decoded, type LeaderCommand } from "../wire/store-codec.ts";
 import { Expiries, type Expiry } from "./expiries.ts";
 import { type Change, History } from "./history.ts";
+import type { ByteString } from "./keys/bytes.ts";
+import { KvMachine, storedBytes } from "./keys/state-machine.ts";
 import { type Lease, Leases } from "./leases.ts";
 import { DEFAULT_LIMITS, type StoreLimits } from "./limits.ts";
 import { type Claim, LockQueues } from "./lock-queues.ts";

@@ -6,8 +6,6 @@
  * stop a node.
  */
 
-import { textOf } from "../kv/bytes.ts";
-import { encodeResult, isFullResult } from "../kv/format.ts";
 import type { NodeId } from "../raft/core/types.ts";
 import type { Footprint, GuardedStore } from "../raft/ports/memory.ts";
 import type { StateMachine } from "../raft/ports/state-machine.ts";
@@ -25,6 +23,8 @@ import {
   storeResults,
 } from "../wire/store-codec.ts";
 import { acquire, listLocks, release } from "./claims.ts";
+import { textOf } from "./keys/bytes.ts";
+import { encodeResult, isFullResult } from "./keys/format.ts";
 import { isLimitName, LIMIT_RANGES, limitList, type NamedLimit, withLimits } from "./limits.ts";
 import { checkedName, checkRange, invalid, resultOrRefusal } from "./refusal.ts";
 import { decodeStoreSnapshot, encodeStoreSnapshot } from "./snapshot.ts";

@@ -1,7 +1,5 @@
 /** Executes transactions: conditions and writes on several keys, in one step. Puts with a TTL, a lease or a fence are transactions too. */
-import type { ByteString } from "../kv/bytes.ts";
-import { type Expectation, VALUE_BYTES_MAX } from "../kv/format.ts";
-import { isMet, storedBytes } from "../kv/state-machine.ts";
+
 import {
   type Condition,
   ConditionKind,
@@ -11,6 +9,9 @@ import {
   type Transaction,
   type Write,
 } from "../wire/store-codec.ts";
+import type { ByteString } from "./keys/bytes.ts";
+import { type Expectation, VALUE_BYTES_MAX } from "./keys/format.ts";
+import { isMet, storedBytes } from "./keys/state-machine.ts";
 import type { Lease } from "./leases.ts";
 import { KEY_TTL_MS_MAX } from "./limits.ts";
 import { checkedName, checkLimit, checkRange, checkSize, invalid, lockLost } from "./refusal.ts";

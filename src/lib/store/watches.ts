@@ -4,11 +4,12 @@
  * Invariant: a result holds every change of its prefixes between the query's cursor and its own, or is a reset. Only while a reset
  * is being listed may a change be left out, in favour of a later change of the same key.
  */
-import { type ByteString, textOf } from "../kv/bytes.ts";
-import { PAGE_KEYS_MAX } from "../kv/format.ts";
-import type { KvMachine } from "../kv/state-machine.ts";
+
 import type { WatchResult } from "../wire/store-codec.ts";
 import type { Change, History } from "./history.ts";
+import { type ByteString, textOf } from "./keys/bytes.ts";
+import { PAGE_KEYS_MAX } from "./keys/format.ts";
+import type { KvMachine } from "./keys/state-machine.ts";
 import { PrefixSet } from "./prefix-set.ts";
 
 /**

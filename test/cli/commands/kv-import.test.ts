@@ -7,7 +7,7 @@ import { describe, expect, test } from "vitest";
 import type { KvStore } from "../../../src/cli/commands/kv-environment.ts";
 import { jsonItem } from "../../../src/cli/commands/kv-items.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
-import { NamedStream } from "../../../src/lib/input/named-stream.ts";
+import { NamedStream } from "../../../src/lib/platform/named-stream.ts";
 import { testFolder } from "../../support/live-cluster.ts";
 import { runKvCommand } from "../commands.ts";
 import { FakeEnvironment, jsonLines } from "../fake-environment.ts";

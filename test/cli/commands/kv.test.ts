@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { KV_COMMAND } from "../../../src/cli/commands/kv.ts";
 import type { KvCommandEnvironment, KvStore, KvTarget } from "../../../src/cli/commands/kv-environment.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
-import { NamedStream } from "../../../src/lib/input/named-stream.ts";
+import { NamedStream } from "../../../src/lib/platform/named-stream.ts";
 import { runKvCommand } from "../commands.ts";
 import { FakeStream, jsonLines } from "../fake-environment.ts";
 

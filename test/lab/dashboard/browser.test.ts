@@ -11,8 +11,8 @@ import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test 
 import { CHROMIUM, launchChromium } from "../../../.ci/chromium.mjs";
 import { startDashboardCluster } from "../../../.ci/dashboard-cluster.mjs";
 import { openDashboard } from "../../../src/lab/dashboard/server.ts";
-import { connect } from "../../../src/lib/coordination/connect.ts";
-import type { Graft } from "../../../src/lib/coordination/graft.ts";
+import { connect } from "../../../src/lib/client/connect.ts";
+import type { Graft } from "../../../src/lib/client/graft.ts";
 import { type OperatorChannel, openOperatorChannel } from "../../../src/lib/operations/operator/channel.ts";
 import { requestStatus } from "../../../src/lib/operations/operator/status.ts";
 import { Running } from "../../e2e/run-cluster.ts";

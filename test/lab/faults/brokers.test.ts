@@ -5,7 +5,7 @@
  */
 import { spawnSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
-import { connectKv } from "../../../src/lib/client/connect.ts";
+import { connectKv } from "../../../src/lib/client/session/connect.ts";
 import { becomes, ended, faultBench, leads, nobody } from "./bench.ts";
 
 const noServer = spawnSync("nats-server", ["--version"]).error !== undefined;

@@ -1,8 +1,8 @@
 /** The built-in store as a state machine, driven by commands as another language would send them. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { encodeCommand } from "../../../src/lib/kv/format.ts";
 import { RING_BYTES_MAX } from "../../../src/lib/store/history.ts";
+import { encodeCommand } from "../../../src/lib/store/keys/format.ts";
 import { PrefixSet } from "../../../src/lib/store/prefix-set.ts";
 import { Store } from "../../../src/lib/store/store.ts";
 import { changesAfter, firstPage } from "../../../src/lib/store/watches.ts";

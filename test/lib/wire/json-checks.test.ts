@@ -1,8 +1,8 @@
 /** The decoders of JSON from the network check every field. The samples are the replies of a real node. */
 import { expect, test } from "vitest";
-import { decodeResult } from "../../../src/lib/machine/format.ts";
 import { statusFrom } from "../../../src/lib/operations/operator/node-status.ts";
 import { traceFrom } from "../../../src/lib/operations/operator/trace.ts";
+import { decodeResult } from "../../../src/lib/store/machine/format.ts";
 import { answerFrom } from "../../../src/lib/wire/members-messages.ts";
 import { type Exchange, fixturesOf } from "../../released/fixture-files.ts";
 

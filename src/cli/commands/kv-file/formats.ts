@@ -6,7 +6,7 @@
  *     Consul     {"key": "a", "flags": 0, "value": "MQ=="}                            consul kv export
  */
 import { isUtf8 } from "node:buffer";
-import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from "../../../lib/kv/format.ts";
+import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from "../../../lib/store/keys/format.ts";
 import { KEY_TTL_MS_MAX } from "../../../lib/store/limits.ts";
 import { kvText } from "../../args/kv-arguments.ts";
 import { ImportFileError, shown } from "./file-error.ts";

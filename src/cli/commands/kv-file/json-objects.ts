@@ -2,8 +2,8 @@
  * Splits a stream of JSON text into objects, so that only one of them is in memory at a time. The objects may follow one another, as
  * in JSON Lines, or be in an array at the top level, or in the array `kvs` of an object, which is how etcd answers.
  */
-import { GzipError } from "../../../lib/input/input.ts";
-import { textChunks, UndecodableText } from "../../../lib/input/text-chunks.ts";
+import { GzipError } from "../../../lib/platform/input.ts";
+import { textChunks, UndecodableText } from "../../../lib/platform/text-chunks.ts";
 import { kvText } from "../../args/kv-arguments.ts";
 import { ImportFileError, shown } from "./file-error.ts";
 

@@ -6,11 +6,11 @@
  */
 import { constants } from "node:os";
 import { printable } from "../../../i18n/text-width.ts";
-import { connect } from "../../../lib/coordination/connect.ts";
-import type { Graft } from "../../../lib/coordination/graft.ts";
-import { abortable, linkSignals } from "../../../lib/coordination/signals.ts";
-import { hasCode, lockLost } from "../../../lib/coordination/store-access.ts";
-import type { Grant } from "../../../lib/coordination/work.ts";
+import { connect } from "../../../lib/client/connect.ts";
+import type { Graft } from "../../../lib/client/graft.ts";
+import { abortable, linkSignals } from "../../../lib/client/signals.ts";
+import { hasCode, lockLost } from "../../../lib/client/store-access.ts";
+import type { Grant } from "../../../lib/client/work.ts";
 import { connectionOptions } from "../../args/client-flags.ts";
 import type { ExitCode } from "../../command.ts";
 import { type CommandRun, defineCommand } from "../../define-command.ts";

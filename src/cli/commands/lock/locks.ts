@@ -1,8 +1,8 @@
 /** `graft locks`: shows who holds and who waits for each lock, election and `once` that is in use. */
 import { formatSpan } from "../../../i18n/format.ts";
 import { columns, printable } from "../../../i18n/text-width.ts";
-import { connect } from "../../../lib/coordination/connect.ts";
-import type { LockState } from "../../../lib/coordination/locks.ts";
+import { connect } from "../../../lib/client/connect.ts";
+import type { LockState } from "../../../lib/client/locks.ts";
 import { clientFlags, connectionOptions, targetOf } from "../../args/client-flags.ts";
 import { defineCommand } from "../../define-command.ts";
 import { thisProcess } from "../../this-process.ts";

@@ -6,7 +6,7 @@
 
 import type { Translate } from "../../../i18n/messages.ts";
 import { reasonOf } from "../../../lib/errors.ts";
-import { RESULT_FILE_BYTES_MAX, readTextFile } from "../../../lib/input/text-file.ts";
+import { RESULT_FILE_BYTES_MAX, readTextFile } from "../../../lib/platform/text-file.ts";
 import { describeSimulatorMisuse, SIMULATE_PROGRAM, simulatorParser } from "../../args/simulate-arguments.ts";
 import type { Command } from "../../command.ts";
 import type { CommandEnvironment } from "../../environment.ts";

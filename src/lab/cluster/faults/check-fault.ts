@@ -1,9 +1,9 @@
 /** Validates a fault before it is injected, so that a refused fault changes nothing. */
 
 import { type GraftError, invalidOption, isRecord, optionalOptions } from "../../../lib/errors.ts";
-import { checkOptionNames } from "../../../lib/input/unknown-options.ts";
 import { unknownNode } from "../../../lib/node/worker/node-handle.ts";
 import { DURATION_MS_MAX } from "../../../lib/platform/timer-duration.ts";
+import { checkOptionNames } from "../../../lib/platform/unknown-options.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
 import { MESSAGE_KINDS } from "../../scenario/language/kinds.ts";
 import type { Fault, LinkCondition } from "../../scenario/language/syntax.ts";

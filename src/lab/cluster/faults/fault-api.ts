@@ -1,7 +1,7 @@
 /** Convenience methods for injecting faults. Each one is a shorthand for `Cluster.inject`. */
 
 import { invalidOption } from "../../../lib/errors.ts";
-import { type DurationRange, parseDurationRange } from "../../../lib/input/duration.ts";
+import { type DurationRange, parseDurationRange } from "../../../lib/platform/duration.ts";
 import { parseDuration } from "../../../lib/platform/timer-duration.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { Fault, LinkCondition } from "../../scenario/language/syntax.ts";

@@ -1,6 +1,6 @@
 /** The named clients of one scenario: starts them, injects their faults, and evaluates conditions about them. */
-import type { LockState } from "../../../lib/coordination/locks.ts";
-import { pause } from "../../../lib/coordination/signals.ts";
+import type { LockState } from "../../../lib/client/locks.ts";
+import { pause } from "../../../lib/client/signals.ts";
 import { type Backend, type Finding, type ScenarioAnswer, UnsupportedAction } from "../backend.ts";
 import { outcomeOfError } from "../client-call.ts";
 import type { ClientCondition, ClientFault, ClientOperation, ClientStart } from "../language/client-syntax.ts";

@@ -5,9 +5,9 @@
  * grant. To notice that, the client holds one more lock, of its own, on the same lease. As long as it has not lost that
  * lock, it has lost no place.
  */
-import type { Graft } from "../../../lib/coordination/graft.ts";
-import { onAbort } from "../../../lib/coordination/signals.ts";
-import { hasCode, isTemporary } from "../../../lib/coordination/store-access.ts";
+import type { Graft } from "../../../lib/client/graft.ts";
+import { onAbort } from "../../../lib/client/signals.ts";
+import { hasCode, isTemporary } from "../../../lib/client/store-access.ts";
 
 export class QueuePlaces {
   readonly #graft: Graft;

@@ -2,13 +2,13 @@
  * A coordination client in a process that can be paused and killed. It reports everything that it asks and is told to
  * the checkers. Scenarios on both backends and chaos runs use it.
  */
-import { type Graft, graftOver } from "../../../lib/coordination/graft.ts";
-import type { LockOptions, LockState } from "../../../lib/coordination/locks.ts";
-import { onAbort } from "../../../lib/coordination/signals.ts";
-import { hasCode } from "../../../lib/coordination/store-access.ts";
-import type { KvCondition, KvWrite, PutOptions } from "../../../lib/coordination/transactions.ts";
-import type { KvChange, WatchBatch } from "../../../lib/coordination/watch.ts";
-import type { Grant } from "../../../lib/coordination/work.ts";
+import { type Graft, graftOver } from "../../../lib/client/graft.ts";
+import type { LockOptions, LockState } from "../../../lib/client/locks.ts";
+import { onAbort } from "../../../lib/client/signals.ts";
+import { hasCode } from "../../../lib/client/store-access.ts";
+import type { KvCondition, KvWrite, PutOptions } from "../../../lib/client/transactions.ts";
+import type { KvChange, WatchBatch } from "../../../lib/client/watch.ts";
+import type { Grant } from "../../../lib/client/work.ts";
 import type { Timer } from "../../../lib/raft/ports/clock.ts";
 import type { SeenChange } from "../../checkers/coordination/events.ts";
 import type { KeyValue } from "../language/client-syntax.ts";

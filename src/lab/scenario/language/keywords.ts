@@ -2,7 +2,7 @@
  * Parsers for the elements of statements and conditions: nodes, times, values, filters and links. A node is named by
  * its id, by its role (`leader`, `follower`), or by a name that an earlier line defined.
  */
-import { parseDurationRange } from "../../../lib/input/duration.ts";
+import { parseDurationRange } from "../../../lib/platform/duration.ts";
 import type { Cursor } from "./cursor.ts";
 import { MESSAGE_KINDS } from "./kinds.ts";
 import type { RangeName } from "./limits.ts";

@@ -4,9 +4,9 @@
  * saw.
  */
 
-import { type ClientConnection, connectKv } from "../../../lib/client/connect.ts";
+import type { KvClient } from "../../../lib/client/kv-client.ts";
+import { type ClientConnection, connectKv } from "../../../lib/client/session/connect.ts";
 import { isGraftError } from "../../../lib/errors.ts";
-import type { KvClient } from "../../../lib/kv/client.ts";
 import { realClock } from "../../../lib/platform/real-clock.ts";
 import type { NatsSecurity } from "../../../lib/raft/ports/nats.ts";
 import type { Call, History, KvOutcome } from "../../checkers/history.ts";

@@ -2,7 +2,7 @@
  * The activities that hold claims: a lock, a semaphore and an election. A process has one claim on each at a
  * time. The work writes through its fenced `kv`, and sometimes goes on although its signal has aborted.
  */
-import type { Grant } from "../../../lib/coordination/work.ts";
+import type { Grant } from "../../../lib/client/work.ts";
 import { type ActivityDeps, type CreateActivity, failed, GIVEN_UP, recordedPut } from "./activity.ts";
 
 export const ELECTION = "election";

@@ -1,5 +1,5 @@
 /** The activities that write and watch keys: TTLs, ephemeral keys, pipelined puts, transfers and watches. */
-import type { WatchBatch } from "../../../lib/coordination/watch.ts";
+import type { WatchBatch } from "../../../lib/client/watch.ts";
 import type { SeenChange } from "../../checkers/coordination/events.ts";
 import { type ActivityDeps, type CreateActivity, failed, GIVEN_UP, recordedPut } from "./activity.ts";
 import { applyChanges } from "./store-record.ts";

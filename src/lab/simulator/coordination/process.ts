@@ -2,7 +2,7 @@
  * One client process of the coordination workload: the production client on a simulated host, from its start to its
  * death. It reports its pauses and its death to the checkers.
  */
-import { type Graft, graftOver } from "../../../lib/coordination/graft.ts";
+import { type Graft, graftOver } from "../../../lib/client/graft.ts";
 import { DRIFT_MAX } from "../../../lib/raft/core/types.ts";
 import type { CoordinationEvent } from "../../checkers/coordination/events.ts";
 import type { Rng } from "../../scenario/rng.ts";

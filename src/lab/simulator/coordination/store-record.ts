@@ -2,8 +2,9 @@
  * What really happened in the built-in store. Each command is applied to a store of its own when the first node
  * executes it, so the checkers also learn of changes and grants that no client heard of.
  */
-import { textOf } from "../../../lib/kv/bytes.ts";
+
 import { History } from "../../../lib/store/history.ts";
+import { textOf } from "../../../lib/store/keys/bytes.ts";
 import type { Claim } from "../../../lib/store/lock-queues.ts";
 import { Store } from "../../../lib/store/store.ts";
 import { ChangeKind, storeCommands } from "../../../lib/wire/store-codec.ts";

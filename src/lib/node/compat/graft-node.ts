@@ -7,15 +7,15 @@
 
 import { randomBytes, randomInt } from "node:crypto";
 import { resolve } from "node:path";
-import { warnOfUnknownNats } from "../../client/connect.ts";
+import { warnOfUnknownNats } from "../../client/session/connect.ts";
 import { type GraftError, invalidOption, numberIfNumeric, optionalOptions } from "../../errors.ts";
-import { warnOfUnknown } from "../../input/unknown-options.ts";
 import { adoptNats, connectNats } from "../../nats/connection.ts";
 import { securityFor } from "../../nats/credentials.ts";
 import { checkNatsOption } from "../../nats/option-checks.ts";
 import type { NatsOptions } from "../../nats/options.ts";
 import { type Listener, Listeners, type ListenersOf, listenersFor } from "../../platform/listeners.ts";
 import { realClock } from "../../platform/real-clock.ts";
+import { warnOfUnknown } from "../../platform/unknown-options.ts";
 import type { Cause, RoleName, RoleStatus } from "../../raft/core/effect.ts";
 import {
   DEFAULT_TIMING,

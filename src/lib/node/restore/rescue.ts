@@ -10,8 +10,6 @@
 
 import { join, resolve } from "node:path";
 import { GraftError, isGraftError, optionalOptions, reasonOf } from "../../errors.ts";
-import { checkOptionNames } from "../../input/unknown-options.ts";
-import { isMachineDefinition, type MachineDefinition } from "../../machine/definition.ts";
 import {
   checkPath,
   checkProgressOptions,
@@ -19,6 +17,7 @@ import {
   withProgress,
 } from "../../operations/backup/arguments.ts";
 import { type FolderInfo, folderInfo } from "../../operations/backup/verify.ts";
+import { checkOptionNames } from "../../platform/unknown-options.ts";
 import { CheckedStateMachine } from "../../raft/driver/apply/checked-state-machine.ts";
 import { Sessions } from "../../raft/driver/apply/sessions.ts";
 import { latestChunks } from "../../raft/driver/snapshots/snapshot-manager.ts";
@@ -33,6 +32,7 @@ import {
   unfinishedRescueName,
 } from "../../storage/restore-marker.ts";
 import { folderUnreadable, needingSpace, onDisk } from "../../storage/storage-errors.ts";
+import { isMachineDefinition, type MachineDefinition } from "../../store/machine/definition.ts";
 import { Store } from "../../store/store.ts";
 import { must } from "../option-checks.ts";
 import { type LoadedMachine, loadMachine, machineUrl, wrongKind } from "../state-machine-module.ts";

@@ -3,8 +3,6 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, resolve } from "node:path";
 import { GraftError, isRecord } from "../../errors.ts";
-import type { InputSource } from "../../input/input.ts";
-import { checkOptionNames } from "../../input/unknown-options.ts";
 import {
   type BackupProgress,
   checkPath,
@@ -13,6 +11,8 @@ import {
   withProgress,
 } from "../../operations/backup/arguments.ts";
 import { type BackupReader, openBackup } from "../../operations/backup/backup-reader.ts";
+import type { InputSource } from "../../platform/input.ts";
+import { checkOptionNames } from "../../platform/unknown-options.ts";
 import type { FileLock, FileSystem } from "../../raft/ports/file-system.ts";
 import { takeLock } from "../../storage/open-storage.ts";
 import { readFolder } from "../../storage/read-folder.ts";

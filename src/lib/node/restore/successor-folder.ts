@@ -6,7 +6,6 @@
  */
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
-import { MARKERS, type MachineKind } from "../../machine/folder-marker.ts";
 import { realClock } from "../../platform/real-clock.ts";
 import { type Configuration, configurationOfVoters, type LogPosition, type NodeId } from "../../raft/core/types.ts";
 import type { FileSystem } from "../../raft/ports/file-system.ts";
@@ -19,6 +18,7 @@ import { isSegmentName } from "../../storage/segment-file.ts";
 import { SNAPSHOT_NAME, SnapshotFiles } from "../../storage/snapshots.ts";
 import { onDisk } from "../../storage/storage-errors.ts";
 import { LEASE_TTL_MS_MAX } from "../../store/limits.ts";
+import { MARKERS, type MachineKind } from "../../store/machine/folder-marker.ts";
 import { successorId } from "../bootstrap/lineage.ts";
 import { isWhole, must } from "../option-checks.ts";
 import { firstPosition, type LeaseSummary, leaseSummary, type OldState, successorData } from "./successor-state.ts";

@@ -8,8 +8,8 @@
  */
 import { statSync } from "node:fs";
 import { type GraftError, invalidOption, reasonOf } from "../../errors.ts";
-import { readSecretFile } from "../../input/secret-file.ts";
 import type { TransportLog } from "../../nats/log.ts";
+import { readSecretFile } from "../../platform/secret-file.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { KeySource } from "../../wire/signature.ts";
 

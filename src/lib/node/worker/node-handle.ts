@@ -6,10 +6,10 @@
  */
 
 import { GraftError, shownValue } from "../../errors.ts";
-import { checkOptionNames } from "../../input/unknown-options.ts";
 import type { NodeSample } from "../../operations/probes/sample.ts";
 import { within } from "../../platform/deadline.ts";
 import { namingCluster } from "../../platform/timeouts.ts";
+import { checkOptionNames } from "../../platform/unknown-options.ts";
 import type { MemberChange } from "../../raft/core/event.ts";
 import type { Member, NodeId } from "../../raft/core/types.ts";
 import type { StateHash } from "../../raft/driver/apply/state-hash.ts";

@@ -1,6 +1,6 @@
 /** Checks the arguments that `backup` and `verify` share, and reports the progress of both. */
 import { invalidOption } from "../../errors.ts";
-import { NamedStream } from "../../input/named-stream.ts";
+import { NamedStream } from "../../platform/named-stream.ts";
 
 export interface BackupProgress {
   readonly bytes: number;

@@ -8,7 +8,7 @@ import { randomBytes } from "node:crypto";
 import { open, realpath, rename, rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { codeOf } from "../../errors.ts";
-import { READ_ONLY } from "../../input/input.ts";
+import { READ_ONLY } from "../../platform/input.ts";
 import { PRIVATE_FILE } from "../../platform/permissions.ts";
 import { realFileSystem } from "../../storage/file-system.ts";
 import { backupNotWritten, notReplaced } from "./backup-errors.ts";

@@ -5,9 +5,9 @@
  */
 import { createHash } from "node:crypto";
 import { codeOf } from "../../errors.ts";
-import { ChunkReader } from "../../input/chunk-reader.ts";
-import { GzipError, Input, type InputOptions, type InputSource } from "../../input/input.ts";
-import { nameOf } from "../../input/named-stream.ts";
+import { ChunkReader } from "../../platform/chunk-reader.ts";
+import { GzipError, Input, type InputOptions, type InputSource } from "../../platform/input.ts";
+import { nameOf } from "../../platform/named-stream.ts";
 import { backupRefused, backupUnreadable } from "./backup-errors.ts";
 import { type BackupSummary, summaryOf, TRAILER_BYTES, trailerOf } from "./backup-format.ts";
 import { type BackupHeader, decodeHead, HEAD_BYTES_MAX, type Head } from "./backup-header.ts";

@@ -8,7 +8,7 @@ import { stat } from "node:fs/promises";
 import type { Writable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type ErrorCode, type GraftError, isGraftError } from "../../errors.ts";
-import { NamedStream, nameOf } from "../../input/named-stream.ts";
+import { NamedStream, nameOf } from "../../platform/named-stream.ts";
 import { explainTimeout } from "../../platform/timeouts.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import { type OperatorChannel, type OperatorOptions, openOperatorChannel } from "../operator/channel.ts";

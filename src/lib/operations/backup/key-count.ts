@@ -1,7 +1,7 @@
 /** Finds the number of keys of the built-in store while a snapshot's data passes by. Only the beginning of the data is decoded. */
 import { PassThrough } from "node:stream";
-import { countOf, RecordReader } from "../../kv/snapshot.ts";
 import { SectionReader } from "../../raft/driver/apply/snapshot-sections.ts";
+import { countOf, RecordReader } from "../../store/keys/snapshot.ts";
 
 export interface CountedData {
   /** The same data. It ends normally even if it is no snapshot, so that a wrong checksum is reported first. */

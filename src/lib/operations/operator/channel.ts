@@ -1,6 +1,6 @@
 /** The operator's side of the operator's channel: a connection that sends requests to one node or to all, and receives the replies. */
 import { randomBytes } from "node:crypto";
-import { checkOptions, OPTIONS } from "../../client/connect.ts";
+import { checkOptions, OPTIONS } from "../../client/session/connect.ts";
 import { GraftError, invalidOption } from "../../errors.ts";
 import { adoptNats, connectNats, type NatsOptions } from "../../nats/connection.ts";
 import { natsRefused, natsUnreachable } from "../../nats/errors.ts";

@@ -4,7 +4,6 @@ import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { crc32, gunzipSync } from "node:zlib";
 import { MemoryFileSystem } from "../../../../src/lab/memory/memory-file-system.ts";
-import { textOf } from "../../../../src/lib/kv/bytes.ts";
 import type { RestoreEnvironment } from "../../../../src/lib/node/restore/successor-folder.ts";
 import { createBackup } from "../../../../src/lib/operations/backup/backup-file.ts";
 import { configurationOfVoters, type LogPosition } from "../../../../src/lib/raft/core/types.ts";
@@ -17,6 +16,7 @@ import { Sessions } from "../../../../src/lib/raft/driver/apply/sessions.ts";
 import { latestChunks } from "../../../../src/lib/raft/driver/snapshots/snapshot-manager.ts";
 import type { StateMachine } from "../../../../src/lib/raft/ports/state-machine.ts";
 import { openStorage } from "../../../../src/lib/storage/open-storage.ts";
+import { textOf } from "../../../../src/lib/store/keys/bytes.ts";
 import { Store } from "../../../../src/lib/store/store.ts";
 import {
   leaderCommands,

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { type Broker, startBroker } from "../../../../src/lab/broker/server.ts";
-import { createRequester, type RequestOutcome } from "../../../../src/lib/client/requester.ts";
+import { createRequester, type RequestOutcome } from "../../../../src/lib/client/session/requester.ts";
 import { connectNats, type NatsLink } from "../../../../src/lib/nats/connection.ts";
 import { createNatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
 import type { ClientRequest, ClientResponse, Respond } from "../../../../src/lib/raft/ports/client-listener.ts";

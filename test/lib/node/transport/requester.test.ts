@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { createRequester, type RequestOutcome } from "../../../../src/lib/client/requester.ts";
+import { createRequester, type RequestOutcome } from "../../../../src/lib/client/session/requester.ts";
 import { directSubject, events, LEADERS, whoListens } from "../../../../src/lib/nats/subjects.ts";
 import { createNatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
 import type { LinkWatcher } from "../../../../src/lib/raft/ports/nats-link.ts";

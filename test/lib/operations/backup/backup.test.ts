@@ -10,7 +10,6 @@ import { PassThrough, Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { type Cluster, type Graft, startCluster } from "../../../../src/index.ts";
-import { NamedStream } from "../../../../src/lib/input/named-stream.ts";
 import { backup, backupOver, sourcesIn } from "../../../../src/lib/operations/backup/backup.ts";
 import { TRANSFERS_MAX } from "../../../../src/lib/operations/backup/backup-source.ts";
 import { Download } from "../../../../src/lib/operations/backup/download.ts";
@@ -19,6 +18,7 @@ import { verify } from "../../../../src/lib/operations/backup/verify.ts";
 import { openOperatorChannel } from "../../../../src/lib/operations/operator/channel.ts";
 import type { Alarm } from "../../../../src/lib/operations/operator/node-status.ts";
 import { clusterStatus } from "../../../../src/lib/operations/operator/status.ts";
+import { NamedStream } from "../../../../src/lib/platform/named-stream.ts";
 import { STEADY, testFolder } from "../../../support/live-cluster.ts";
 
 let dataDir: string;

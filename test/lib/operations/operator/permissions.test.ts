@@ -5,7 +5,7 @@
  */
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { connectKv } from "../../../../src/lib/client/connect.ts";
+import { connectKv } from "../../../../src/lib/client/session/connect.ts";
 import { connectNats } from "../../../../src/lib/nats/connection.ts";
 import { backup } from "../../../../src/lib/operations/backup/backup.ts";
 import { clusterStatus } from "../../../../src/lib/operations/operator/status.ts";

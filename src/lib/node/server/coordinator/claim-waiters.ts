@@ -1,6 +1,7 @@
 /** Holds the queries of clients that wait for a claim or observe an election. A grant wakes only the clients that it concerns. */
-import { textOf } from "../../../kv/bytes.ts";
+
 import { leaderOf, statusOf } from "../../../store/claims.ts";
+import { textOf } from "../../../store/keys/bytes.ts";
 import type { Claim } from "../../../store/lock-queues.ts";
 import type { StoreState } from "../../../store/state.ts";
 import { LockKind, type StoreResult } from "../../../wire/store-codec.ts";

@@ -1,7 +1,5 @@
 /** Builds the views of a node's state, log and store that the dashboard shows. It runs only on request. */
 import { isUtf8 } from "node:buffer";
-import { byteStringOf, textOf } from "../../../kv/bytes.ts";
-import { decodeCommand } from "../../../kv/format.ts";
 import type { Entry } from "../../../raft/core/entry.ts";
 import { type Log, lastPosition, termAt } from "../../../raft/core/log.ts";
 import { isVoter } from "../../../raft/core/quorum.ts";
@@ -10,6 +8,8 @@ import { decodeEnvelope } from "../../../raft/driver/apply/envelope.ts";
 import type { Clock } from "../../../raft/ports/clock.ts";
 import { isKvFormat } from "../../../raft/ports/store.ts";
 import type { EntryView, LockView, NodeView, StoreView, Viewer } from "../../../raft/ports/trace.ts";
+import { byteStringOf, textOf } from "../../../store/keys/bytes.ts";
+import { decodeCommand } from "../../../store/keys/format.ts";
 import type { Lease } from "../../../store/leases.ts";
 import type { Lock } from "../../../store/lock-queues.ts";
 import type { Store } from "../../../store/store.ts";

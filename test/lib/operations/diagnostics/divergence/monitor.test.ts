@@ -1,15 +1,15 @@
 /** Members name a replica that has diverged, and no other. */
 import { beforeEach, describe, expect, test } from "vitest";
-import { byteStringOf } from "../../../../../src/lib/kv/bytes.ts";
-import { encodeCommand } from "../../../../../src/lib/kv/format.ts";
-import { defineMachine } from "../../../../../src/lib/machine/definition.ts";
-import { TypedMachine } from "../../../../../src/lib/machine/typed-machine.ts";
 import {
   ResultDigests,
   RING_ENTRIES,
 } from "../../../../../src/lib/operations/diagnostics/divergence/result-digests.ts";
 import type { DigestReport } from "../../../../../src/lib/raft/ports/divergence.ts";
 import type { StateMachine } from "../../../../../src/lib/raft/ports/state-machine.ts";
+import { byteStringOf } from "../../../../../src/lib/store/keys/bytes.ts";
+import { encodeCommand } from "../../../../../src/lib/store/keys/format.ts";
+import { defineMachine } from "../../../../../src/lib/store/machine/definition.ts";
+import { TypedMachine } from "../../../../../src/lib/store/machine/typed-machine.ts";
 import { decodeDigestReport, encodeDigestReport } from "../../../../../src/lib/wire/digest-report.ts";
 import { Replicas } from "./replicas.ts";
 

@@ -1,6 +1,5 @@
 /** Replicas that apply one log and compare their digests over an in-memory NATS, in virtual time. */
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { isRejection } from "../../../../../src/lib/machine/format.ts";
 import { comparedState } from "../../../../../src/lib/operations/diagnostics/divergence/compared-state.ts";
 import { DivergenceMonitor, INTERVAL_MS } from "../../../../../src/lib/operations/diagnostics/divergence/monitor.ts";
 import { createEventBus } from "../../../../../src/lib/operations/diagnostics/leader-change/event-bus.ts";
@@ -12,6 +11,7 @@ import { StateMachineHost } from "../../../../../src/lib/raft/driver/apply/state
 import { PendingProposals } from "../../../../../src/lib/raft/driver/requests/pending-proposals.ts";
 import type { NamedStateMachine } from "../../../../../src/lib/raft/ports/command-names.ts";
 import type { Divergence } from "../../../../../src/lib/raft/ports/divergence.ts";
+import { isRejection } from "../../../../../src/lib/store/machine/format.ts";
 import { Store } from "../../../../../src/lib/store/store.ts";
 import { MemoryNats } from "../../../../support/memory-nats.ts";
 import { VirtualClock } from "../../../raft/driver/virtual-clock.ts";

@@ -3,8 +3,8 @@ import { fileURLToPath } from "node:url";
 import { onTestFinished } from "vitest";
 import { type Cluster, type ClusterOptions, startCluster } from "../../../../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../../../../src/lab/cluster/events.ts";
-import { connectClient } from "../../../../../src/lib/client/connect.ts";
-import type { CommandClient } from "../../../../../src/lib/client/session-client.ts";
+import { connectClient } from "../../../../../src/lib/client/session/connect.ts";
+import type { CommandClient } from "../../../../../src/lib/client/session/session-client.ts";
 import type { Why } from "../../../../../src/lib/operations/diagnostics/leader-change/explain.ts";
 
 export const TIMING = { electionTimeoutMinMs: 300, electionTimeoutMaxMs: 600, heartbeatMs: 60 };

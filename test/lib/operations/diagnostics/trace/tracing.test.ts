@@ -1,6 +1,5 @@
 /** A node is traced only for an observer that keeps collecting, and at a cost that does not grow with the load. */
 import { expect, test } from "vitest";
-import { byteStringOf } from "../../../../../src/lib/kv/bytes.ts";
 import { OBSERVERS_MAX, Tracing } from "../../../../../src/lib/operations/diagnostics/trace/tracing.ts";
 import { createViewer } from "../../../../../src/lib/operations/diagnostics/trace/viewer.ts";
 import { traceFrom, traceHandler } from "../../../../../src/lib/operations/operator/trace.ts";
@@ -8,6 +7,7 @@ import { append } from "../../../../../src/lib/raft/core/log.ts";
 import type { Message } from "../../../../../src/lib/raft/core/message.ts";
 import { initialState } from "../../../../../src/lib/raft/core/state.ts";
 import { configurationOfVoters, DEFAULT_TIMING } from "../../../../../src/lib/raft/core/types.ts";
+import { byteStringOf } from "../../../../../src/lib/store/keys/bytes.ts";
 import { Store } from "../../../../../src/lib/store/store.ts";
 
 const REQUEST = { originMs: 0, storePrefix: null };

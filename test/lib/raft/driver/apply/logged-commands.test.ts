@@ -2,13 +2,13 @@
 import { readFileSync } from "node:fs";
 import { Readable } from "node:stream";
 import { expect, test } from "vitest";
-import { decodeResult, encodeCommand } from "../../../../../src/lib/kv/format.ts";
 import {
   encodeEnvelope,
   encodeLeaderCommand,
   encodeLoggedCommand,
   encodeRegistration,
 } from "../../../../../src/lib/raft/driver/apply/envelope.ts";
+import { decodeResult, encodeCommand } from "../../../../../src/lib/store/keys/format.ts";
 import { Store } from "../../../../../src/lib/store/store.ts";
 import { Replica } from "../../../node/restore/old-cluster.ts";
 

@@ -1,10 +1,10 @@
 /** Sessions with many commands in flight, the store beside a state machine, and the formats of both. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { encodeCommand } from "../../../../../src/lib/kv/format.ts";
 import { encodeEnvelope, encodeRegistration } from "../../../../../src/lib/raft/driver/apply/envelope.ts";
 import { Sessions } from "../../../../../src/lib/raft/driver/apply/sessions.ts";
 import type { Target } from "../../../../../src/lib/raft/ports/client-listener.ts";
+import { encodeCommand } from "../../../../../src/lib/store/keys/format.ts";
 import { Store } from "../../../../../src/lib/store/store.ts";
 
 /** Keeps its commands as text, and answers each with `resultBytes` zeros. */

@@ -1,8 +1,8 @@
 /** A real driver with a typed state machine. The test plays the other members, which announce the commands that it chooses. */
 import { describe, expect, test } from "vitest";
-import { announcementOf } from "../../../../../src/lib/machine/announcement.ts";
-import { defineMachine } from "../../../../../src/lib/machine/definition.ts";
-import { TypedMachine } from "../../../../../src/lib/machine/typed-machine.ts";
+import { announcementOf } from "../../../../../src/lib/store/machine/announcement.ts";
+import { defineMachine } from "../../../../../src/lib/store/machine/definition.ts";
+import { TypedMachine } from "../../../../../src/lib/store/machine/typed-machine.ts";
 import { createClientCodec } from "../../../../../src/lib/wire/client-codec.ts";
 import {
   candidate,

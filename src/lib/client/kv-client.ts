@@ -1,0 +1,236 @@
+/** The client of the built-in key-value store. It validates arguments and encodes them for a `CommandClient`. */
+
+import { GraftError, invalidOption, isRecord, limitExceeded } from "../errors.ts";
+import { checkedStoreOptions } from "../platform/unknown-options.ts";
+import type { Consistency } from "../raft/ports/client-listener.ts";
+import { textOf } from "../store/keys/bytes.ts";
+import {
+  decodeResult,
+  type Expectation,
+  encodeCommand,
+  encodeQuery,
+  type KvCommand,
+  type KvQuery,
+  type KvResult,
+  PAGE_KEYS_MAX,
+} from "../store/keys/format.ts";
+import { checkedExpectation, checkedKey, checkedText, checkedValue, type Value } from "./kv-arguments.ts";
+import { entryOf, type StoredEntry } from "./kv-entry.ts";
+import { checkedConsistency } from "./session/arguments.ts";
+import type { CommandClient } from "./session/session-client.ts";
+
+/** A key and its revision, without the value. */
+export interface KvKey {
+  readonly key: string;
+  readonly revision: number;
+}
+
+/** The result of a conditional write. */
+export type CasOutcome =
+  | { readonly done: true; readonly revision: number }
+  /** Nothing was changed. `revision` is the current revision of the key, or null if the key is absent. */
+  | { readonly done: false; readonly revision: number | null };
+
+/** The options of `delete`. */
+export interface DeleteOptions {
+  /** Deletes the key only if it has this revision. `compareAndDelete` also reports the current revision. */
+  readonly revision?: number;
+}
+
+/** The options of `list` and `listKeys`. */
+export interface ListOptions {
+  readonly prefix?: string;
+  /** Lists only keys after this one. Pass the `next` of the previous page. */
+  readonly after?: string;
+  /** The most keys in the page. The default and the maximum are 1000. */
+  readonly limit?: number;
+  readonly consistency?: Consistency;
+}
+
+/** One page of a list. */
+export interface Page<Item> {
+  readonly items: readonly Item[];
+  /** The `after` option for the next page, or null if this is the last page. */
+  readonly next: string | null;
+}
+
+/** A page, with the revision at which it was read. */
+export interface ListPage<Item> extends Page<Item> {
+  /** The revision at which the page was read. It shows every change up to that revision, and no later one. */
+  readonly revision: number;
+}
+
+/**
+ * A client of the built-in key-value store. `connectKv` creates it.
+ *
+ * Keys are strings of 1 to 1024 bytes in UTF-8, and values are bytes or strings, which are stored as UTF-8. The revision of a key is the index of the log
+ * entry that last wrote it. Revisions grow with every write, even if the key is deleted in between.
+ *
+ * A change is applied at most once, however often it has to be sent. If a change fails with UNCERTAIN, it may have been
+ * applied or may still be. Any other error means that it was not applied.
+ * @example
+ * const revision = await kv.put("mode", "on");
+ * const { done } = await kv.compareAndSet("mode", { type: "revision", revision }, "off");
+ * const entry = await kv.get("mode");
+ */
+export class KvClient {
+  readonly #client: CommandClient;
+
+  /**
+   * Wraps the `client` of `connectClient`. Most programs call `connectKv` instead.
+   * @throws GraftError INVALID_OPTION
+   */
+  constructor(client: CommandClient) {
+    if (typeof client?.execute !== "function" && typeof client?.query !== "function")
+      throw invalidOption("client", client, "a CommandClient, such as the client that connectClient returns");
+    this.#client = client;
+  }
+
+  /** Writes a value and returns the new revision. */
+  put(key: string, value: Value): Promise<number>;
+  async put(key: string, value: Value, options?: object): Promise<number> {
+    checkedStoreOptions("KvClient.put", options, []);
+    const result = await this.#change({ type: "put", key: checkedKey(key), value: checkedValue(value) });
+    return result.type === "written" ? result.revision : unexpected(result);
+  }
+
+  /** Deletes a key. Returns the deleted revision, or null if the key was absent or did not have the given `revision`. */
+  async delete(key: string, options?: DeleteOptions): Promise<number | null> {
+    const { revision } = checkedStoreOptions("delete", options, ["revision"]);
+    if (revision !== undefined) {
+      const outcome = await this.compareAndDelete(key, { type: "revision", revision });
+      return (outcome.done && outcome.revision) || null;
+    }
+    const result = await this.#change({ type: "delete", key: checkedKey(key) });
+    return result.type === "written" ? result.revision || null : unexpected(result);
+  }
+
+  /** Atomically writes the value if the key meets the expectation. */
+  compareAndSet(key: string, expectation: Expectation<Value>, value: Value): Promise<CasOutcome>;
+  async compareAndSet(
+    key: string,
+    expectation: Expectation<Value>,
+    value: Value,
+    options?: object,
+  ): Promise<CasOutcome> {
+    checkedStoreOptions("KvClient.compareAndSet", options, []);
+    const expected = checkedExpectation(expectation);
+    return this.#compared({
+      type: "cas",
+      key: checkedKey(key),
+      expectation: expected,
+      value: checkedValue(value),
+    });
+  }
+
+  /** Atomically deletes the key if it meets the expectation. On success, `revision` is the deleted revision. */
+  compareAndDelete(key: string, expectation: Exclude<Expectation<Value>, { type: "absent" }>): Promise<CasOutcome>;
+  async compareAndDelete(
+    key: string,
+    expectation: Exclude<Expectation<Value>, { type: "absent" }>,
+    options?: object,
+  ): Promise<CasOutcome> {
+    checkedStoreOptions("compareAndDelete", options, []);
+    const expected = checkedExpectation(expectation);
+    if (expected.type === "absent") throw invalidOption("expectation.type", expected.type, "revision, value");
+    return this.#compared({ type: "cad", key: checkedKey(key), expectation: expected });
+  }
+
+  async #compared(command: Extract<KvCommand, { readonly expectation: Expectation }>): Promise<CasOutcome> {
+    const result = await this.#change(command);
+    if (result.type === "written") return { done: true, revision: result.revision };
+    return result.type === "conflict" ? { done: false, revision: result.revision || null } : unexpected(result);
+  }
+
+  /** Returns the entry, or null if the key is absent. */
+  async get(key: string, consistency: Consistency = "linearizable"): Promise<StoredEntry | null> {
+    const { result } = await this.#query({ type: "get", key: checkedKey(key) }, consistency);
+    if (result.type === "absent") return null;
+    if (result.type !== "found") return unexpected(result, refused);
+    return entryOf(key, result.revision, result.value);
+  }
+
+  /**
+   * Returns one page of entries, ordered by the bytes of their keys. Each page is a separate read, so the store may change between
+   * two pages. A string as the first argument is the prefix.
+   * @throws GraftError INVALID_OPTION, and the errors of `CommandClient.query`
+   * @example
+   * const { items, next } = await kv.list("config/", { limit: 100 });
+   * if (next !== null) await kv.list({ prefix: "config/", limit: 100, after: next });
+   */
+  async list(
+    prefixOrOptions?: string | ListOptions,
+    options?: Omit<ListOptions, "prefix">,
+  ): Promise<ListPage<StoredEntry>> {
+    return this.#page(listOptions(prefixOrOptions, options), true);
+  }
+
+  /** Works like `list`, but leaves out the values. */
+  async listKeys(
+    prefixOrOptions?: string | ListOptions,
+    options?: Omit<ListOptions, "prefix">,
+  ): Promise<ListPage<KvKey>> {
+    const page = await this.#page(listOptions(prefixOrOptions, options), false);
+    return { ...page, items: page.items.map(({ key, revision }) => ({ key, revision })) };
+  }
+
+  async #page(options: ListOptions, withValues: boolean): Promise<ListPage<StoredEntry>> {
+    const { prefix = "", after = "", limit = PAGE_KEYS_MAX, consistency = "linearizable" } = options;
+    if (!Number.isInteger(limit) || limit < 1 || limit > PAGE_KEYS_MAX)
+      throw invalidOption("limit", limit, `1 to ${PAGE_KEYS_MAX}`);
+    const range = { prefix: checkedText("prefix", prefix), after: checkedText("after", after) };
+    const query = { type: "list", ...range, limit, withValues } as const;
+    const { result, revision } = await this.#query(query, consistency);
+    if (result.type !== "page") return unexpected(result, refused);
+    const items = result.items.map((item) => entryOf(textOf(item.key), item.revision, item.value));
+    return { items, next: result.more ? (items.at(-1)?.key ?? null) : null, revision };
+  }
+
+  async #change(command: KvCommand): Promise<KvResult> {
+    return checkedResult(await this.#client.execute(encodeCommand(command)), uncertain);
+  }
+
+  async #query(query: KvQuery, consistency: Consistency): Promise<{ result: KvResult; revision: number }> {
+    const outcome = await this.#client.query(encodeQuery(query), checkedConsistency(consistency));
+    return { result: checkedResult(outcome, refused), revision: outcome.index };
+  }
+}
+
+/**
+ * Builds the error for a result in another format, which means that the cluster runs another state machine. A command
+ * then fails with UNCERTAIN, and a read never does.
+ */
+type ErrorFactory = (reason: string) => GraftError;
+
+function checkedResult({ result }: { readonly result: Uint8Array }, toError: ErrorFactory): KvResult {
+  const decoded = decodeResult(result);
+  if (decoded === null) throw toError("the answer is not of the key-value format");
+  if (decoded.type === "invalid") throw refused("the state machine does not know this command");
+  if (decoded.type === "full")
+    throw limitExceeded(decoded.allowed === 0 ? "memory" : "storeBytes", decoded.bytes, decoded.allowed);
+  return decoded;
+}
+
+function unexpected(result: KvResult, toError: ErrorFactory = uncertain): never {
+  throw toError(`the answer "${result.type}" does not fit the request`);
+}
+
+const uncertain: ErrorFactory = (reason) => new GraftError("UNCERTAIN", reason, { reason });
+const refused: ErrorFactory = (reason) => new GraftError("INVALID_REQUEST", reason, { reason });
+
+const LIST_OPTIONS = ["prefix", "after", "limit", "consistency"] as const;
+
+/** Anything but a prefix or an options object is refused, because reading it as "no options" would list every key. */
+function listOptions(first: string | ListOptions = {}, second: ListOptions = {}): ListOptions {
+  const options = typeof first === "string" ? second : first;
+  if (!isRecord(options) || options instanceof RegExp)
+    throw invalidOption("options", options, "a prefix, or an object with prefix, after, limit and consistency");
+  checkedStoreOptions("list", options, LIST_OPTIONS);
+  if (typeof first !== "string") {
+    const more = checkedStoreOptions("list", second, LIST_OPTIONS);
+    return Object.keys(more).length === 0 ? options : { ...options, ...more };
+  }
+  if (options.prefix !== undefined)
+    throw invalidOption("prefix", options.prefix, "one prefix, as an argument or as an option");
+  return { ...options, prefix: first };
+}

@@ -1,0 +1,225 @@
+/**
+ * Sends single attempts of a request, classifies their failures, and repeats a request until its deadline.
+ *
+ * Invariant: errors are truthful (docs/architecture.md, rule 10). Only UNCERTAIN means that a command may have been
+ * executed or may still be. After one attempt with an unknown outcome, the call can fail only with UNCERTAIN, whatever
+ * later attempts are refused for.
+ */
+import { type ErrorCode, GraftError } from "../../errors.ts";
+import type { ClientResponse } from "../../raft/ports/client-listener.ts";
+import type { Clock } from "../../raft/ports/clock.ts";
+import type { ClientTransport, Reply, SessionCodec } from "./transport.ts";
+
+export interface AttemptDeps {
+  readonly transport: ClientTransport;
+  readonly codec: SessionCodec;
+  readonly clock: Clock;
+  /** Returns a number in [0, 1). It spreads the retries of many clients over time. */
+  readonly random: () => number;
+}
+
+/** The result of a command or query. */
+export interface Outcome {
+  readonly index: number;
+  readonly result: Uint8Array;
+}
+
+/** Describes an attempt that did not succeed. */
+export interface Failure {
+  readonly code: ErrorCode;
+  readonly reason: string;
+  /** The command may have been executed. */
+  readonly inDoubt: boolean;
+  /** Another attempt cannot succeed. */
+  readonly final: boolean;
+  /** For FEATURE_NOT_ENABLED: the nodes that lack the feature. */
+  readonly nodes?: string;
+  /** For FEATURE_NOT_ENABLED: the named command that those nodes lack. Absent if they lack the feature level. */
+  readonly command?: string;
+  /** The size of a result that was larger than the read accepted. */
+  readonly resultBytes?: number;
+}
+
+/** The retry state of one call. */
+export interface Attempts {
+  deadlineMs: number;
+  /** The number of failed attempts. */
+  count: number;
+}
+
+export interface RetryOptions {
+  readonly subject: "propose" | "read";
+  /** How long the leader may hold the request. Each attempt waits this much longer. */
+  readonly holdMs?: number;
+  /** How long such requests have recently taken. */
+  readonly delayMs?: number;
+  readonly isUrgent?: boolean;
+  /** No further attempt is made once this has aborted. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** The first attempt times out after this time. The timeout doubles with each attempt, up to `ATTEMPT_MS_MAX`. */
+const ATTEMPT_MS_MIN = 1_000;
+const ATTEMPT_MS_MAX = 4_000;
+const BACKOFF_MS_MIN = 20;
+const BACKOFF_MS_MAX = 500;
+
+/** `delayMs` is how long such requests have recently taken, and `holdMs` how long the leader may hold this one. */
+export const attemptTimeoutMs = ({ count, deadlineMs }: Attempts, nowMs: number, delayMs = 0, holdMs = 0): number =>
+  Math.min(deadlineMs - nowMs, holdMs + 2 * delayMs + doubled(ATTEMPT_MS_MIN, count, ATTEMPT_MS_MAX));
+
+export function classify({ codec, transport }: AttemptDeps, reply: Reply): Outcome | Failure {
+  if (reply.kind !== "reply") return unanswered(reply);
+  const decoded = codec.decodeResponse(reply.bytes);
+  if (!decoded.ok) return GARBLED;
+  const { response } = decoded;
+  if (response.type === "ok") return response;
+  const isUnknown =
+    response.code === "INVALID_REQUEST" && !response.mayHaveExecuted && response.message.endsWith(UNKNOWN_KIND);
+  return isUnknown ? leaderTooOld(transport.listener) : refusal(response);
+}
+
+/** Sends a request that is harmless to repeat until it succeeds, fails permanently, or runs out of time. */
+export async function retry(
+  deps: AttemptDeps,
+  bytes: Uint8Array,
+  options: RetryOptions & { readonly deadlineMs: number },
+): Promise<Outcome> {
+  const answer = await repeat(deps, bytes, { deadlineMs: options.deadlineMs, count: 0 }, options);
+  if ("result" in answer) return answer;
+  throw errorOf(deps, answer, false);
+}
+
+/** Works like `retry`, but returns the last failure instead of throwing it. */
+export async function repeat(
+  deps: AttemptDeps,
+  bytes: Uint8Array,
+  attempts: Attempts,
+  { subject, holdMs, delayMs, isUrgent = false, signal }: RetryOptions,
+): Promise<Outcome | Failure> {
+  const { clock, transport } = deps;
+  const { deadlineMs } = attempts;
+  let failure: Failure = NOT_SENT;
+  for (let nowMs = clock.nowMs(); nowMs < deadlineMs && signal?.aborted !== true; nowMs = clock.nowMs()) {
+    const { leaderAnnouncements } = transport;
+    const timeoutMs = attemptTimeoutMs(attempts, nowMs, delayMs, holdMs);
+    const answer = classify(deps, await transport[subject](bytes, timeoutMs, { deadlineMs, isUrgent }));
+    if ("result" in answer) return answer;
+    failure = answer;
+    attempts.count += 1;
+    if (failure.final) break;
+    await backOff(deps, attempts, leaderAnnouncements);
+  }
+  return failure;
+}
+
+/**
+ * Waits for a random time between half and all of the backoff. The deadline or a new leader ends the wait early. There is no wait if
+ * a leader has announced itself since the failed attempt began, when the count of announcements was `announcements`.
+ */
+export async function backOff(
+  deps: AttemptDeps,
+  { count, deadlineMs }: Attempts,
+  announcements: number,
+): Promise<void> {
+  const { clock, random, transport } = deps;
+  if (transport.leaderAnnouncements !== announcements) return;
+  const fullMs = doubled(BACKOFF_MS_MIN, count - 1, BACKOFF_MS_MAX);
+  const untilMs = Math.min(deadlineMs, clock.nowMs() + fullMs * (0.5 + random() / 2));
+  await new Promise<void>((resolve) => {
+    const timer = clock.at(untilMs, () => {
+      forget();
+      resolve();
+    });
+    const forget = transport.onLeader(() => {
+      timer.cancel();
+      resolve();
+    });
+  });
+}
+
+const doubled = (first: number, times: number, max: number): number => Math.min(max, first * 2 ** Math.min(times, 20));
+
+const failing = (code: ErrorCode, reason: string, inDoubt: boolean, final = false): Failure => ({
+  code,
+  reason,
+  inDoubt,
+  final,
+});
+
+export const NOT_SENT = failing("TIMED_OUT", "the time was up before it could be sent", false);
+const GARBLED = failing("TIMED_OUT", "the answer was not understood", true);
+
+const NO_RESPONDERS = failing("NO_LEADER", "nobody leads the cluster", false);
+const NO_ANSWER = failing("TIMED_OUT", "no answer in time", true);
+/** The new leader already listens, so the retry does not wait. */
+const LEADER_CHANGED = failing("TIMED_OUT", "the leader changed before it answered", true);
+
+/** The command is sent again as soon as those before it are done. */
+export const OUT_OF_ORDER = failing("TIMED_OUT", "an earlier command was not done in time", false);
+
+/** A node of version 0.1 refuses a kind of request that it does not know with this word in its message. */
+const UNKNOWN_KIND = "(unknownBody)";
+
+function leaderTooOld(leader: string | null | undefined): Failure {
+  const nodes = leader ?? "the leader";
+  const reason = `the request needs feature level 2, and ${nodes} runs version 0.1`;
+  return { ...failing("FEATURE_NOT_ENABLED", reason, false, true), nodes };
+}
+
+function unanswered(reply: Exclude<Reply, { kind: "reply" }>): Failure {
+  switch (reply.kind) {
+    case "noResponders":
+      return NO_RESPONDERS;
+    case "timedOut":
+      return NO_ANSWER;
+    case "leaderChanged":
+      return LEADER_CHANGED;
+    case "disconnected":
+      return failing("TIMED_OUT", "the connection to NATS was lost", reply.wasSent);
+    case "closed":
+      return failing("CLIENT_CLOSED", "the client was closed", reply.wasSent, true);
+  }
+}
+
+/**
+ * Converts an error response. SESSION_EXPIRED means that this attempt was not executed. Its `mayHaveExecuted` flag
+ * refers to earlier attempts, and is ignored because the client knows more about those than the cluster does.
+ */
+function refusal(response: Extract<ClientResponse, { type: "error" }>): Failure {
+  const { code, message, mayHaveExecuted } = response;
+  switch (code) {
+    case "SESSION_EXPIRED":
+      return failing(code, message, false, true);
+    case "TOO_LARGE":
+    case "INVALID_REQUEST":
+      return failing(code, message, mayHaveExecuted, true);
+    case "FEATURE_NOT_ENABLED": {
+      const { nodes = "", command } = response;
+      return { ...failing(code, message, mayHaveExecuted, true), nodes, ...(command === undefined ? {} : { command }) };
+    }
+    case "OUT_OF_ORDER":
+      return OUT_OF_ORDER;
+    case "OVERLOADED":
+      if (response.resultBytes === undefined) return failing(code, message, mayHaveExecuted);
+      return { ...failing(code, message, mayHaveExecuted, true), resultBytes: response.resultBytes };
+    case "UNCERTAIN":
+      return failing("TIMED_OUT", message, true);
+    case "NOT_LEADER":
+    case "NODE_STOPPED":
+      return failing("NO_LEADER", message, mayHaveExecuted);
+  }
+}
+
+/** A failure that is not final ends a call only when its time is over. The error then names the cluster, whose name may be wrong. */
+export function errorOf({ transport: { cluster } }: AttemptDeps, failure: Failure, inDoubt: boolean): GraftError {
+  const { code, nodes, command } = failure;
+  const named: Record<string, string> = failure.final || cluster === undefined ? {} : { cluster };
+  const reason = "cluster" in named ? `${failure.reason} (cluster ${cluster})` : failure.reason;
+  if (inDoubt) return uncertain(reason, named);
+  const lacking = { ...(nodes === undefined ? {} : { nodes }), ...(command === undefined ? {} : { command }) };
+  return new GraftError(code, reason, { reason, ...named, ...lacking });
+}
+
+export const uncertain = (reason: string, values: Readonly<Record<string, string>> = {}): GraftError =>
+  new GraftError("UNCERTAIN", `the outcome is not known: ${reason}`, { reason, ...values });

@@ -1,0 +1,247 @@
+/**
+ * The administration client. It sends requests to the leader on `graft.<cluster>.members` to list and change the
+ * members.
+ *
+ * A request that was certainly not executed is retried until the deadline. A change that got no answer is never sent
+ * again, and may still commit. An error says that nothing was changed only if that is certain.
+ */
+
+import { GraftError, invalidOption } from "../../errors.ts";
+import { natsRefused } from "../../nats/errors.ts";
+import { members } from "../../nats/subjects.ts";
+import { within } from "../../platform/deadline.ts";
+import { namingCluster } from "../../platform/timeouts.ts";
+import type { NodeId } from "../../raft/core/types.ts";
+import type { MembersReport, MembersRequest } from "../../raft/ports/members.ts";
+import type { LinkFrame, NatsLink } from "../../raft/ports/nats-link.ts";
+import { answerFrom, encodeMembersMessage, errorOf, type MembersAnswer } from "../../wire/members-messages.ts";
+import { isName } from "../../wire/names.ts";
+
+/** A frozen leader never answers, so `list` is retried after this time and can reach the next leader. */
+const LIST_WAIT_MS = 1000;
+/**
+ * The wait before a retry. After a NOT_LEADER answer, the real leader also has this long to answer the same request.
+ */
+const RETRY_MS = 250;
+/** How often a call that gets no answer asks whether the leader is draining. */
+const DRAIN_POLL_MS = 500;
+
+type Done = Exclude<MembersAnswer, { type: "error" }>;
+
+export interface MembersClientOptions {
+  readonly link: NatsLink;
+  readonly cluster: string;
+  /** The time limit of each call. The time that the leader spends draining its `lead()` work does not count. */
+  readonly timeoutMs: number;
+}
+
+/**
+ * Lists and changes the members of a cluster. `connectMembers` creates it.
+ * @example
+ * const { members } = await client.list();
+ * await client.lead("n2");
+ * await client.remove("n1");
+ */
+export class MembersClient {
+  readonly #options: MembersClientOptions;
+  readonly #calls = new Set<Call>();
+  #isClosed = false;
+
+  /** Use `connectMembers` instead. */
+  constructor(options: MembersClientOptions) {
+    this.#options = options;
+    const { link, cluster } = options;
+    link.watch({
+      onPublicationRefused: (subject, reason) => {
+        if (subject === members(cluster))
+          for (const call of this.#calls) call.fail(natsRefused(link.servers, "a request", reason));
+      },
+    });
+  }
+
+  /**
+   * Returns the members and their status.
+   * @throws GraftError NO_LEADER, NATS_REFUSED, CLIENT_CLOSED
+   */
+  async list(): Promise<MembersReport> {
+    const answer = await this.#request({ type: "list" });
+    if (answer.type !== "members")
+      throw new GraftError("INVALID_REQUEST", "the answer to a list request was not understood", { reason: "list" });
+    const { cluster, term, members: all } = answer;
+    return { cluster, term, members: all };
+  }
+
+  /**
+   * Removes the node `id` permanently, and resolves when the change is committed. The node needs an empty data folder
+   * to rejoin.
+   * @throws GraftError NO_LEADER, NATS_REFUSED, UNKNOWN_NODE, LAST_VOTER, TOO_FEW_VOTERS, CHANGE_UNDER_WAY,
+   * CLUSTER_SUPERVISED, INVALID_OPTION or CLIENT_CLOSED if nothing was changed; UNCERTAIN if the change may still
+   * commit
+   */
+  async remove(id: NodeId): Promise<void> {
+    if (!isName(id)) throw invalidOption("id", id, "1 to 64 letters, digits, _ or -");
+    await this.#request({ type: "remove", id });
+  }
+
+  /**
+   * Transfers leadership to `id`, or by default to the caught-up voter that answered the leader most recently. Resolves
+   * when the old leader has stepped down. The leader first drains its `lead()` work, and the timeout is extended by
+   * that time.
+   * @throws GraftError NO_LEADER, NATS_REFUSED, UNKNOWN_NODE, NOT_A_VOTER, INVALID_OPTION or CLIENT_CLOSED if nothing
+   * was changed; TIMED_OUT or UNCERTAIN if leadership may have been transferred
+   */
+  async lead(id: NodeId | null = null): Promise<void> {
+    if (id !== null && !isName(id)) throw invalidOption("id", id, "1 to 64 letters, digits, _ or -");
+    await this.#request({ type: "lead", id });
+  }
+
+  /** Rejects pending and later calls. The owner of the link calls this before closing the link. @internal */
+  close(): void {
+    this.#isClosed = true;
+    for (const call of this.#calls) call.fail(call.mayBeDone ? uncertain(CLOSED) : closed());
+  }
+
+  async #request(request: MembersRequest): Promise<Done> {
+    if (this.#isClosed) throw closed();
+    const { link, cluster, timeoutMs } = this.#options;
+    const call = new Call(performance.now() + timeoutMs);
+    const inbox = link.newInbox();
+    const answers = link.subscribe(
+      inbox,
+      (frame) => call.handleFrame(frame),
+      (reason) => call.fail(natsRefused(link.servers, "an inbox", reason)),
+    );
+    this.#calls.add(call);
+    try {
+      for (;;) {
+        const isSent = link.publish(members(cluster), encodeMembersMessage(request), inbox);
+        call.mayBeDone = request.type !== "list" && (isSent || call.isInDoubt);
+        const answer = isSent ? await this.#answerTo(request, call) : "retry";
+        if (typeof answer === "object") return answer;
+        // A retry needs enough time left to receive its answer.
+        const isOver = call.leftMs <= 2 * RETRY_MS;
+        if (request.type !== "list" && (answer === "late" || (isOver && call.isInDoubt)))
+          throw uncertain(`no answer within ${timeoutMs} ms`);
+        if (isOver) throw noLeader(cluster, isSent ? answer : "unsent");
+        if (answer === "retry") call.mayBeDone &&= call.isInDoubt;
+        const meanwhile = answer === "retry" ? await within(call.answered, RETRY_MS) : answer;
+        if (meanwhile !== "late") return meanwhile;
+      }
+    } catch (error) {
+      return namingCluster(cluster)(error);
+    } finally {
+      this.#calls.delete(call);
+      answers.drain();
+    }
+  }
+
+  /** While a change goes unanswered, asks whether the leader is draining, and extends the call's deadline once if it is. */
+  async #answerTo(request: MembersRequest, call: Call): Promise<Done | "retry" | "late"> {
+    const next = call.next();
+    if (request.type === "list") return within(next, Math.min(call.leftMs, LIST_WAIT_MS));
+    const { link, cluster, timeoutMs } = this.#options;
+    const inbox = link.newInbox();
+    const onReport = (frame: LinkFrame): void => {
+      const report = frame.isNoResponders ? null : answerFrom(frame.bytes);
+      if (report?.type === "members" && typeof report.drainLeftMs === "number")
+        call.extend(report.drainLeftMs + timeoutMs);
+    };
+    const reports = link.subscribe(inbox, onReport, () => undefined);
+    try {
+      for (;;) {
+        const answer = await within(next, Math.min(call.leftMs, timeoutMs / 2, DRAIN_POLL_MS));
+        if (answer !== "late" || call.leftMs <= 0) return answer;
+        if (!call.isExtended) link.publish(members(cluster), encodeMembersMessage({ type: "list" }), inbox);
+      }
+    } finally {
+      reports.drain();
+    }
+  }
+}
+
+/**
+ * The state of one request across all its attempts. A former leader answers NOT_LEADER at once, while the real leader
+ * may take longer and therefore receive the retry too. The real leader rejects that retry with CHANGE_UNDER_WAY, which
+ * then refers to this same change.
+ */
+class Call {
+  /** The request was sent again although a leader may be executing an earlier attempt. */
+  isInDoubt = false;
+  /** The request is a change, and a node may have received it. */
+  mayBeDone = false;
+  /** The deadline was moved because of a drain. */
+  isExtended = false;
+  #endsAtMs: number;
+  #retry: () => void = () => undefined;
+  #settle: (done: Done) => void = () => undefined;
+  #fail: (error: GraftError) => void = () => undefined;
+  /** Resolves with the answer, or rejects with the leader's GraftError. */
+  readonly answered = new Promise<Done>((resolve, reject) => {
+    this.#settle = resolve;
+    this.#fail = reject;
+  });
+
+  constructor(endsAtMs: number) {
+    this.#endsAtMs = endsAtMs;
+    this.answered.catch(() => undefined); // The promise may be rejected after the caller has stopped waiting.
+  }
+
+  readonly fail = (error: GraftError): void => this.#fail(error);
+
+  get leftMs(): number {
+    return this.#endsAtMs - performance.now();
+  }
+
+  /** Moves the deadline to `ms` from now. Only the first call has an effect. */
+  extend(ms: number): void {
+    if (!this.isExtended) this.#endsAtMs = performance.now() + ms;
+    this.isExtended = true;
+  }
+
+  /** Resolves with the answer, or with "retry" when the request may be sent again. */
+  next(): Promise<Done | "retry"> {
+    const retry = new Promise<"retry">((resolve) => {
+      this.#retry = () => resolve("retry");
+    });
+    return Promise.race([this.answered, retry]);
+  }
+
+  handleFrame(frame: LinkFrame): void {
+    const answer = frame.isNoResponders ? null : answerFrom(frame.bytes);
+    if (frame.isNoResponders) this.#retry();
+    else if (answer === null) return;
+    else if (answer.type !== "error") this.#settle(answer);
+    else if (answer.code === "NOT_LEADER") setTimeout(() => this.#retryInDoubt(), RETRY_MS);
+    else if (answer.code === "CHANGE_UNDER_WAY" && this.isInDoubt) this.#retry();
+    else this.#fail(errorOf(answer));
+  }
+
+  /** Another node may be the leader and may still answer, but the wait for that answer is over. */
+  #retryInDoubt(): void {
+    this.isInDoubt = true;
+    this.#retry();
+  }
+}
+
+const LAST_ATTEMPT = {
+  unsent: "the connection to NATS is down",
+  retry: "no node takes the request",
+  late: "no answer in time",
+} as const;
+
+const noLeader = (cluster: string, attempt: keyof typeof LAST_ATTEMPT): GraftError =>
+  new GraftError(
+    "NO_LEADER",
+    `the cluster ${cluster} has no leader, or its leader does not accept administration requests: ${LAST_ATTEMPT[attempt]}`,
+    {
+      reason: "no answer",
+      cluster,
+    },
+  );
+
+const uncertain = (reason: string): GraftError =>
+  new GraftError("UNCERTAIN", `the change may still be committed: ${reason}`, { reason });
+
+const CLOSED = "the client was closed";
+
+const closed = (): GraftError => new GraftError("CLIENT_CLOSED", CLOSED, { reason: CLOSED });

@@ -1,0 +1,290 @@
+/**
+ * Sends the commands of one session, many at a time, so that each is executed exactly once and in the order of the calls (thesis 6.3).
+ * `driver/apply/session.ts` is the cluster's side.
+ *
+ * Commands are sent in rounds. A round sends the unsettled commands in order, and new ones as they come. After a failure it sends
+ * nothing more. When all its attempts have ended, the next round begins again with the oldest unsettled command.
+ *
+ * Only as many commands are in flight as the line and the cluster carry in a short time, and the others wait here. A command's time
+ * limit counts from its call or from the last answer, whichever is later, so waiting behind the client's own commands costs nothing.
+ *
+ * Invariants:
+ * - A command keeps its sequence number through all attempts in one session.
+ * - The floor that a command carries is the sequence of the oldest unsettled command. An abandoned command that is still in transit
+ *   is therefore executed before its successors or never.
+ * - A command with an unanswered copy is never sent in a new session, and never reported as not executed.
+ */
+import { reasonOf } from "../../errors.ts";
+import { FlowWindow } from "../../platform/flow-window.ts";
+import type { Target } from "../../raft/ports/client-listener.ts";
+import { isKvFormat } from "../../raft/ports/store.ts";
+import type { ClientProposal } from "../../wire/proposal.ts";
+import {
+  type AttemptDeps,
+  type Attempts,
+  attemptTimeoutMs,
+  backOff,
+  classify,
+  errorOf,
+  type Failure,
+  NOT_SENT,
+  OUT_OF_ORDER,
+  type Outcome,
+  retry,
+  uncertain,
+} from "./attempts.ts";
+import type { Fallback } from "./fallback.ts";
+import { CLIENT_WINDOW, nextExpectedBytes, QueueBudget, REQUEST_OVERHEAD_BYTES } from "./send-limits.ts";
+
+/** On a line that takes longer than this, a second large command would keep a renewal waiting too long. */
+const SECOND_COMMAND_DELAY_MS_MAX = 500;
+
+export interface PipelineOptions {
+  /** The most commands in flight. */
+  readonly commandsMax: number;
+  readonly timeoutMs: number;
+}
+
+interface Call extends Attempts {
+  readonly proposal: ClientProposal;
+  readonly target: Target;
+  readonly resolve: (outcome: Outcome) => void;
+  readonly reject: (error: unknown) => void;
+  /** 0 until the command is sent in the current session. */
+  sequence: number;
+  /** A copy of the command may have been executed. */
+  inDoubt: boolean;
+  /** Why the last attempt failed. */
+  failure: Failure;
+  /** The count of leader announcements when the last attempt was sent. */
+  announcements: number;
+  isSettled: boolean;
+  next: Call | null;
+}
+
+interface Session {
+  readonly clientId: number;
+  lastSequence: number;
+  /** The cluster's refusal, once it has said that the session has expired. */
+  expiry: Failure | null;
+}
+
+interface Round {
+  readonly session: Session;
+  readonly end: () => void;
+  /** The next call to send, or null if all have been sent. */
+  unsent: Call | null;
+  inFlight: number;
+  hasFailed: boolean;
+}
+
+/** Whether a cluster below feature level 2 understands the command. */
+const hasOldForm = ({ target, proposal }: Call): boolean => target === "machine" || isKvFormat(proposal.command);
+
+const isLevelRefusal = ({ code, command }: Failure): boolean => code === "FEATURE_NOT_ENABLED" && command === undefined;
+
+export class Pipeline {
+  readonly #deps: AttemptDeps;
+  readonly #fallback: Fallback;
+  readonly #options: PipelineOptions;
+  readonly #window = new FlowWindow(CLIENT_WINDOW);
+  readonly #budget = new QueueBudget();
+  #expectedResultBytes = 0;
+  /** When the cluster last answered a command with a result. */
+  #answeredAtMs: number;
+  /** The calls form a list from the oldest unsettled one to the newest. */
+  #oldest: Call | null = null;
+  #newest: Call | null = null;
+  #session: Session | null = null;
+  #round: Round | null = null;
+  #isRunning = false;
+
+  constructor(deps: AttemptDeps, fallback: Fallback, options: PipelineOptions) {
+    this.#deps = deps;
+    this.#fallback = fallback;
+    this.#options = options;
+    this.#answeredAtMs = deps.clock.nowMs();
+  }
+
+  submit(proposal: ClientProposal, target: Target): Promise<Outcome> {
+    return new Promise((resolve, reject) => {
+      const refusal = this.#budget.take(proposal.command.length);
+      if (refusal !== null) return reject(refusal);
+      const call: Call = {
+        proposal,
+        target,
+        resolve,
+        reject,
+        deadlineMs: this.#deps.clock.nowMs() + this.#options.timeoutMs,
+        count: 0,
+        sequence: 0,
+        inDoubt: false,
+        failure: NOT_SENT,
+        announcements: 0,
+        isSettled: false,
+        next: null,
+      };
+      if (this.#newest !== null) this.#newest.next = call;
+      this.#newest = call;
+      this.#oldest ??= call;
+      if (!this.#isRunning) return void this.#run();
+      if (this.#round === null) return;
+      this.#round.unsent ??= call;
+      this.#sendMore(this.#round);
+    });
+  }
+
+  async #run(): Promise<void> {
+    this.#isRunning = true;
+    for (let call = this.#oldest; call !== null; call = this.#oldest) {
+      if (this.#isOverdue(call)) this.#fail(call, call.failure);
+      else if (this.#session === null || this.#needsStoreCheck(call)) await this.#prepare(call);
+      else await this.#sendRound(this.#session);
+    }
+    this.#isRunning = false;
+  }
+
+  /** Brings the call's deadline up to date. Deadlines never decrease from one call to the next. */
+  #isOverdue(call: Call): boolean {
+    call.deadlineMs = Math.max(call.deadlineMs, this.#answeredAtMs + this.#options.timeoutMs);
+    return this.#deps.clock.nowMs() >= call.deadlineMs;
+  }
+
+  #needsStoreCheck(call: Call): boolean {
+    return call.target === "store" && this.#usesOldForm(call) && !this.#fallback.isStoreConfirmed;
+  }
+
+  #usesOldForm(call: Call): boolean {
+    return this.#fallback.isActive && hasOldForm(call);
+  }
+
+  /** Makes the request that must precede `call`. If that fails, the call fails. */
+  async #prepare(call: Call): Promise<void> {
+    try {
+      if (this.#session === null) this.#session = await this.#register(call.deadlineMs);
+      else if (!(await this.#fallback.reachesStore(call.deadlineMs))) this.#handleMissingStore(call);
+    } catch (error) {
+      this.#reject(call, error);
+    }
+  }
+
+  /** The old form does not reach the store. The cluster may have been upgraded since it refused an earlier call, so each call asks. */
+  #handleMissingStore(call: Call): void {
+    if (isLevelRefusal(call.failure)) this.#fail(call, call.failure);
+    else this.#fallback.deactivate();
+  }
+
+  /** A registration with an unknown outcome is harmless. It is repeated, and the unused session expires. */
+  async #register(deadlineMs: number): Promise<Session> {
+    const request = this.#deps.codec.encodeRequest({ type: "register" });
+    const { index } = await retry(this.#deps, request, { subject: "propose", deadlineMs });
+    return { clientId: index, lastSequence: 0, expiry: null };
+  }
+
+  async #sendRound(session: Session): Promise<void> {
+    await new Promise<void>((end) => {
+      this.#round = { session, end, unsent: this.#oldest, inFlight: 0, hasFailed: false };
+      this.#sendMore(this.#round);
+    });
+    if (session.expiry !== null) return this.#leaveSession(session.expiry);
+    const call = this.#oldest;
+    if (call !== null && !call.failure.final && call.failure !== NOT_SENT && call.failure !== OUT_OF_ORDER)
+      await backOff(this.#deps, call, call.announcements);
+  }
+
+  #leaveSession(expiry: Failure): void {
+    this.#session = null;
+    const inDoubt: Call[] = [];
+    for (let call = this.#oldest; call !== null; call = call.next) {
+      call.sequence = 0;
+      if (call.inDoubt && !call.isSettled) inDoubt.push(call);
+    }
+    for (const call of inDoubt) this.#fail(call, expiry);
+  }
+
+  #sendMore(round: Round): void {
+    for (let call = round.unsent; call !== null && !round.hasFailed; call = round.unsent) {
+      if (!call.isSettled && !this.#maySend(call, round)) break;
+      round.unsent = call.next;
+      if (!call.isSettled) void this.#attempt(call, round);
+    }
+    if (round.inFlight > 0) return;
+    this.#round = null;
+    round.end();
+  }
+
+  #maySend(call: Call, { session, inFlight }: Round): boolean {
+    if (this.#isOverdue(call) || this.#needsStoreCheck(call)) return false;
+    if (call === this.#oldest) return true;
+    const sequence = call.sequence || session.lastSequence + 1;
+    const commandsMax = this.#fallback.isActive ? 1 : this.#options.commandsMax;
+    // A large command fills the window alone. Without a second one on its way, the leader's line would idle between the two.
+    const hasRoom = this.#window.roomBytes > 0 || (inFlight < 2 && this.#window.delayMs < SECOND_COMMAND_DELAY_MS_MAX);
+    return sequence - (this.#oldest?.sequence ?? 0) < commandsMax && hasRoom;
+  }
+
+  async #attempt(call: Call, round: Round): Promise<void> {
+    const { transport, clock } = this.#deps;
+    const { session } = round;
+    call.sequence ||= ++session.lastSequence;
+    const isOldForm = this.#usesOldForm(call); // Only the oldest call is sent in that form, because it is its own floor.
+    const pipelining = { floor: this.#oldest?.sequence ?? call.sequence, target: call.target };
+    const bytes = call.proposal.inSession(session.clientId, call.sequence, isOldForm ? undefined : pipelining);
+    call.announcements = transport.leaderAnnouncements;
+    round.inFlight += 1;
+    const sentBytes = bytes.length + REQUEST_OVERHEAD_BYTES;
+    const flight = this.#window.send(sentBytes + this.#expectedResultBytes, clock.nowMs());
+    const timeoutMs = attemptTimeoutMs(call, flight.sentAtMs, this.#window.delayMs);
+    const answer = await transport.propose(bytes, timeoutMs, { deadlineMs: call.deadlineMs }).then(
+      (reply) => classify(this.#deps, reply),
+      (error: unknown) => this.#reject(call, error),
+    );
+    if (answer !== undefined && "result" in answer) {
+      this.#answeredAtMs = clock.nowMs();
+      this.#window.acknowledge(flight, this.#answeredAtMs, sentBytes + answer.result.length);
+      this.#expectedResultBytes = nextExpectedBytes(this.#expectedResultBytes, answer.result.length);
+      this.#settle(call).resolve(answer);
+    } else {
+      this.#window.abandon(flight);
+      if (transport.leaderAnnouncements !== call.announcements) this.#window.forgetDelay();
+      if (answer !== undefined) this.#handleFailure(call, answer, round, isOldForm);
+    }
+    round.inFlight -= 1;
+    this.#sendMore(round);
+  }
+
+  #handleFailure(call: Call, failure: Failure, round: Round, isOldForm: boolean): void {
+    call.failure = failure;
+    call.inDoubt ||= failure.inDoubt;
+    if (failure.code === "SESSION_EXPIRED") round.session.expiry = failure;
+    else if (isLevelRefusal(failure) && !isOldForm && hasOldForm(call)) this.#fallback.activate();
+    else if (failure.final) return this.#fail(call, failure);
+    else if (failure !== OUT_OF_ORDER) call.count += 1;
+    round.hasFailed = true;
+  }
+
+  #fail(call: Call, failure: Failure): void {
+    this.#settle(call).reject(errorOf(this.#deps, failure, call.inDoubt));
+  }
+
+  /** `error` says that no further copy of the command was sent. */
+  #reject(call: Call, error: unknown): undefined {
+    this.#settle(call).reject(call.inDoubt ? uncertain(reasonOf(error)) : error);
+  }
+
+  /**
+   * A call that leaves the list is unlinked. Otherwise one dead call in V8's old generation would keep all later calls and their bytes
+   * alive until the next full garbage collection.
+   */
+  #settle(call: Call): Call {
+    call.isSettled = true;
+    this.#budget.release(call.proposal.command.length);
+    for (let done = this.#oldest; done?.isSettled; done = this.#oldest) {
+      this.#oldest = done.next;
+      if (this.#round?.unsent === done) this.#round.unsent = done.next;
+      done.next = null;
+    }
+    if (this.#oldest === null) this.#newest = null;
+    return call;
+  }
+}

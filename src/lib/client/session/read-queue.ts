@@ -1,0 +1,123 @@
+/**
+ * Sends a client's reads, as many at a time as the line can bring the results of. The other reads wait here, in the order of the
+ * calls, so that results never pile up in front of the answer to a renewal.
+ *
+ * The size of a result is not known in advance. Each read reserves the size of recent results in the window, and names the largest
+ * result that it accepts. For a larger one the leader sends only the size, and the read is sent again when there is room for that.
+ *
+ * A read's time limit counts from its call, or from the last answer that arrived while it waited here.
+ */
+import { Fifo } from "../../platform/fifo.ts";
+import { FlowWindow } from "../../platform/flow-window.ts";
+import type { ClientRequest } from "../../raft/ports/client-listener.ts";
+import { type AttemptDeps, errorOf, type Failure, NOT_SENT, type Outcome, repeat } from "./attempts.ts";
+import { CLIENT_WINDOW, nextExpectedBytes, QueueBudget, REQUEST_OVERHEAD_BYTES } from "./send-limits.ts";
+
+/** Half of what a leader lets one client have waiting. */
+const READS_IN_FLIGHT_MAX = 1024;
+
+/** A result of this size is always accepted, because a refusal would save little. */
+const ACCEPTED_BYTES_MIN = 512;
+
+export type ReadRequest = Extract<ClientRequest, { type: "read" }>;
+
+interface Read {
+  readonly request: ReadRequest;
+  readonly calledAtMs: number;
+  readonly timeoutMs: number;
+  readonly signal: AbortSignal | undefined;
+  readonly resolve: (outcome: Outcome) => void;
+  readonly reject: (error: unknown) => void;
+  /** The size of the result, once the leader has reported it. */
+  resultBytes: number | null;
+}
+
+export class ReadQueue {
+  readonly #deps: AttemptDeps;
+  readonly #window = new FlowWindow(CLIENT_WINDOW);
+  readonly #budget = new QueueBudget();
+  readonly #unsent = new Fifo<Read>();
+  /** The reads whose results were too large. They are older than the unsent ones. */
+  readonly #deferred = new Fifo<Read>();
+  #inFlight = 0;
+  #expectedBytes = 0;
+  #answeredAtMs = Number.NEGATIVE_INFINITY;
+  /** Why the last read failed, unless one has been answered since. The reads behind it time out for the same reason. */
+  #failure: Failure = NOT_SENT;
+
+  constructor(deps: AttemptDeps) {
+    this.#deps = deps;
+  }
+
+  /** The bytes of the query must not change afterwards. */
+  read(request: ReadRequest, timeoutMs: number, signal?: AbortSignal): Promise<Outcome> {
+    return new Promise((resolve, reject) => {
+      const refusal = this.#budget.take(request.query.length);
+      if (refusal !== null) return reject(refusal);
+      const calledAtMs = this.#deps.clock.nowMs();
+      this.#unsent.push({ request, calledAtMs, timeoutMs, signal, resolve, reject, resultBytes: null });
+      this.#sendMore();
+    });
+  }
+
+  #sendMore(): void {
+    while (this.#inFlight < READS_IN_FLIGHT_MAX && this.#window.roomBytes > 0) {
+      const read = this.#deferred.shift() ?? this.#unsent.shift();
+      if (read === undefined) return;
+      void this.#send(read);
+    }
+  }
+
+  async #send(read: Read): Promise<void> {
+    const { clock, transport } = this.#deps;
+    const requestBytes = read.request.query.length + REQUEST_OVERHEAD_BYTES;
+    const flight = this.#window.send(requestBytes + (read.resultBytes ?? this.#expectedBytes), clock.nowMs());
+    const attempts = { deadlineMs: Math.max(read.calledAtMs, this.#answeredAtMs) + read.timeoutMs, count: 0 };
+    const { leaderAnnouncements } = transport;
+    this.#inFlight += 1;
+    let answer: Outcome | Failure | { readonly error: unknown };
+    try {
+      const options = { subject: "read", signal: read.signal, delayMs: this.#window.delayMs } as const;
+      answer = await repeat(this.#deps, this.#encoded(read), attempts, options);
+    } catch (error) {
+      answer = await { error }; // Like every answer, it is handled after `#sendMore` has returned.
+    }
+    this.#inFlight -= 1;
+    if (transport.leaderAnnouncements !== leaderAnnouncements) this.#window.forgetDelay();
+    if ("result" in answer && attempts.count === 0)
+      this.#window.acknowledge(flight, clock.nowMs(), requestBytes + answer.result.length);
+    else this.#window.abandon(flight);
+    this.#handle(read, answer);
+    this.#sendMore();
+  }
+
+  /** A read that is alone accepts any result. Otherwise it accepts twice what it has reserved, or its share of the window. */
+  #encoded({ request, resultBytes }: Read): Uint8Array {
+    const { codec } = this.#deps;
+    if (this.#inFlight === 1 || resultBytes !== null) return codec.encodeRequest(request);
+    const shareBytes = Math.floor(this.#window.limitBytes / this.#inFlight);
+    return codec.encodeRequest(request, Math.max(ACCEPTED_BYTES_MIN, 2 * this.#expectedBytes, shareBytes));
+  }
+
+  #handle(read: Read, answer: Outcome | Failure | { readonly error: unknown }): void {
+    if ("code" in answer && answer.resultBytes !== undefined && read.resultBytes === null) {
+      read.resultBytes = answer.resultBytes;
+      this.#answered(answer.resultBytes);
+      return this.#deferred.push(read);
+    }
+    this.#budget.release(read.request.query.length);
+    if ("error" in answer) return read.reject(answer.error);
+    if ("result" in answer) {
+      this.#answered(answer.result.length);
+      return read.resolve(answer);
+    }
+    if (answer !== NOT_SENT && !answer.final) this.#failure = answer;
+    read.reject(errorOf(this.#deps, answer === NOT_SENT ? this.#failure : answer, false));
+  }
+
+  #answered(resultBytes: number): void {
+    this.#expectedBytes = nextExpectedBytes(this.#expectedBytes, resultBytes);
+    this.#answeredAtMs = this.#deps.clock.nowMs();
+    this.#failure = NOT_SENT;
+  }
+}

@@ -1,0 +1,42 @@
+/**
+ * Collects the requests of one event-loop turn for one NATS message. A batch never exceeds the server's payload limit.
+ * A request that fills a message is sent alone.
+ */
+import { BATCH_REQUESTS_MAX } from "../../wire/client-batches.ts";
+
+/**
+ * This is well below a server's usual limit of 1 MiB, so that several messages are in flight instead of a single large
+ * one.
+ */
+const MESSAGE_BYTES_MAX = 64 * 1024;
+
+/**
+ * A full batch is sent at once, so the leader serves these reads while the client prepares the next ones. With one batch for all,
+ * the two would take turns. Commands gain more from large batches, because each batch costs a sync.
+ */
+const MESSAGE_READS_MAX = 64;
+
+/** An upper bound for the tags and lengths that a batch adds to one request. */
+const REQUEST_OVERHEAD_BYTES = 16;
+
+export class RequestBatch<QueuedRequest extends { readonly bytes: Uint8Array }> {
+  readonly all: QueuedRequest[] = [];
+  readonly #bytesMax: number;
+  readonly #requestsMax: number;
+  #bytes = 0;
+
+  /** `payloadBytesMax` is the limit of the NATS server. */
+  constructor(payloadBytesMax: number, holdsReads: boolean) {
+    this.#requestsMax = holdsReads ? MESSAGE_READS_MAX : BATCH_REQUESTS_MAX;
+    this.#bytesMax = Math.min(MESSAGE_BYTES_MAX, payloadBytesMax);
+  }
+
+  hasSpaceFor({ bytes }: QueuedRequest): boolean {
+    return this.all.length < this.#requestsMax && this.#bytes + bytes.length + REQUEST_OVERHEAD_BYTES <= this.#bytesMax;
+  }
+
+  add(request: QueuedRequest): void {
+    this.all.push(request);
+    this.#bytes += request.bytes.length + REQUEST_OVERHEAD_BYTES;
+  }
+}

@@ -1,0 +1,468 @@
+/**
+ * Sends requests to the leader of a cluster over NATS, and matches the replies to them.
+ *
+ * Invariant: each request settles once, with a truthful outcome. `noResponders` and `wasSent: false` mean that no node
+ * received the request. Every other outcome except a reply leaves its fate unknown. Nothing is sent while the link is
+ * down, and a request that a node may have received is never sent twice. Requests on one subject are sent in order,
+ * except those that are resent after a 503.
+ *
+ * Routing: requests go directly to the node that last announced that it listens, because a frozen former leader stays
+ * in the leaders' queue group and would receive its share of them. If that node is unknown or in doubt, the requester
+ * asks on `graft.<cluster>.who` and holds requests briefly. Without an answer, requests go to the queue group.
+ *
+ * Timeouts: on a slow line, a request or its reply may still be on its way when its time is over, and a second copy would only
+ * add to the queue. The server answers a ping after both, so a request that can wait longer times out only after a ping.
+ *
+ * Cost: a NATS message, a subscription and a timer each cost more than a request. So all requests share one inbox
+ * subscription and one timer, and the requests of one event-loop turn share a message. If nothing is in flight, a
+ * request is sent at once, and so is an urgent one.
+ */
+import type { GraftError } from "../../errors.ts";
+import { natsRefused } from "../../nats/errors.ts";
+import { directSubject, eventSender, reads, subscriptionToEvents, whoListens } from "../../nats/subjects.ts";
+import { realClock } from "../../platform/real-clock.ts";
+import type { Clock, Timer } from "../../raft/ports/clock.ts";
+import type { LinkFrame, LinkSubscription, NatsLink } from "../../raft/ports/nats-link.ts";
+import { answersFrom, encodeBatch } from "../../wire/client-batches.ts";
+import { tooLarge } from "../../wire/client-codec.ts";
+import { listenerIn } from "../../wire/listener-events.ts";
+import { copyOf } from "../../wire/schema.ts";
+import { PermissionRefusals } from "./permission-refusals.ts";
+import { RequestBatch } from "./request-batch.ts";
+import type { RequestOptions, RequestOutcome } from "./transport.ts";
+
+export type { RequestOutcome };
+
+export interface Requester {
+  /**
+   * Sends one encoded ClientRequest, which must not be a batch. `bytes` must not change until the promise settles. The
+   * caller may keep the bytes of the reply. Rejects with NATS_REFUSED if the server forbids the subject or the inbox,
+   * with TOO_LARGE if `bytes` exceed the server's limit, and with NATS_CLOSED if the connection will never return. In
+   * these cases nothing was sent.
+   */
+  request(subject: string, bytes: Uint8Array, timeoutMs: number, options?: RequestOptions): Promise<RequestOutcome>;
+  /**
+   * The callback form of `request`. It throws where `request` rejects. The bytes of a reply are valid only until
+   * `settle` returns.
+   */
+  submit(subject: string, bytes: Uint8Array, timeoutMs: number, settle: Settle, options?: RequestOptions): void;
+  /**
+   * Calls `callback` once, when a node next announces that it listens or when the requester closes. Returns a cancel
+   * function.
+   */
+  onLeader(callback: () => void): () => void;
+  /** How many such announcements have arrived. */
+  readonly leaderAnnouncements: number;
+  /** The node that last announced that it listens, or null. */
+  readonly listener: string | null;
+  /** The number of unsettled requests. */
+  readonly waiting: number;
+  /** Settles pending and later requests as "closed". The link stays open. */
+  close(): void;
+}
+
+/** Called exactly once, possibly before `submit` returns. */
+export type Settle = (outcome: RequestOutcome) => void;
+
+interface QueuedRequest {
+  readonly bytes: Uint8Array;
+  /** When the request is next looked at, if it has not settled. */
+  deadlineMs: number;
+  /** When the request times out, however busy the line is. */
+  readonly finalDeadlineMs: number;
+  /** How many more pings may put the timeout off. */
+  pingsLeft: number;
+  readonly settle: Settle;
+}
+
+/** The requests that were sent in one NATS message. */
+interface SentMessage {
+  /** The subject that the caller gave, which all leaders share. */
+  readonly subject: string;
+  /** The node that the message was addressed to, or null for the queue group. */
+  readonly to: string | null;
+  /** A settled request is replaced by null. */
+  readonly all: (QueuedRequest | null)[];
+  left: number;
+}
+
+/** Requests that wait for the discovery of the listener. */
+interface HeldMessage {
+  readonly subject: string;
+  /** A settled request is replaced by null. */
+  readonly all: (QueuedRequest | null)[];
+}
+
+/**
+ * How long requests are held during discovery. An answer takes far less, and a request to a frozen node costs far more.
+ */
+const DISCOVERY_TIMEOUT_MS = 500;
+
+/** A ping that takes longer than this has waited in a queue. The requests before it get `AFTER_QUEUE_MS` more for their replies. */
+const PROMPT_PING_MS = 100;
+const AFTER_QUEUE_MS = 500;
+
+export interface RequesterOptions {
+  readonly link: NatsLink;
+  readonly clusterName: string;
+  /** The default is the real clock. */
+  readonly clock?: Clock;
+}
+
+export const createRequester = ({ link, clusterName, clock = realClock }: RequesterOptions): Requester =>
+  new LinkRequester(link, clusterName, clock);
+
+class LinkRequester implements Requester {
+  readonly #link: NatsLink;
+  readonly #clusterName: string;
+  readonly #clock: Clock;
+  readonly #inbox: string;
+  #answers: LinkSubscription;
+  readonly #events: LinkSubscription;
+  readonly #leaderWaiters = new Set<() => void>();
+  /** Keyed by the last token of the reply subject. */
+  readonly #sent = new Map<string, SentMessage>();
+  /** The batches of the current event-loop turn, by subject. */
+  readonly #batches = new Map<string, RequestBatch<QueuedRequest>>();
+  /** The requests that wait for discovery, in order. null while no discovery is running. */
+  #held: HeldMessage[] | null = null;
+  /** The number of unsettled requests, including the discovery request. */
+  #waiting = 0;
+  #leaderAnnouncements = 0;
+  /** The node that last announced that it listens. null if there is none, or if that node is in doubt. */
+  #listener: string | null = null;
+  /** False once the server has refused, on this connection, a publication to a single node's subject. */
+  #mayRequestDirectly = true;
+  #tokens = 0;
+  #timer: Timer | null = null;
+  #timerAtMs = Number.POSITIVE_INFINITY;
+  /** Keyed by subject, which may be the inbox pattern. */
+  readonly #refusals: PermissionRefusals;
+  /** Set when the connection is closed for good. */
+  #endedBy: GraftError | null = null;
+  #isClosed = false;
+
+  constructor(link: NatsLink, clusterName: string, clock: Clock) {
+    this.#link = link;
+    this.#clusterName = clusterName;
+    this.#clock = clock;
+    this.#refusals = new PermissionRefusals(clock);
+    this.#inbox = `${link.newInbox()}.`;
+    this.#answers = this.#listen();
+    // If the server forbids this subscription, requests rely on their timeouts to notice a new leader.
+    this.#events = link.subscribe(
+      subscriptionToEvents(clusterName),
+      (frame) => this.#onEvent(frame),
+      () => {},
+    );
+    link.watch({
+      onDown: () => {
+        this.#listener = null;
+        this.#mayRequestDirectly = true;
+        this.#settleAll({ kind: "disconnected", wasSent: true });
+      },
+      onEnded: (error) => {
+        this.#endedBy = error;
+        this.#notifyLeaderWaiters();
+      },
+      onUp: () => this.#discoverListener(),
+      onPublicationRefused: (subject, reason) => this.#onPublicationRefused(subject, reason),
+    });
+    this.#discoverListener();
+  }
+
+  get #inboxPattern(): string {
+    return `${this.#inbox}*`;
+  }
+
+  #listen(): LinkSubscription {
+    return this.#link.subscribe(
+      this.#inboxPattern,
+      (frame) => this.#receive(frame),
+      (reason) => this.#onInboxRefused(reason),
+    );
+  }
+
+  get waiting(): number {
+    return this.#held === null ? this.#waiting : this.#waiting - 1;
+  }
+
+  get listener(): string | null {
+    return this.#listener;
+  }
+
+  get leaderAnnouncements(): number {
+    return this.#leaderAnnouncements;
+  }
+
+  request(subject: string, bytes: Uint8Array, timeoutMs: number, options?: RequestOptions): Promise<RequestOutcome> {
+    return new Promise((resolve) => {
+      this.submit(subject, bytes, timeoutMs, (outcome) => resolve(withCopiedBytes(outcome)), options);
+    });
+  }
+
+  submit(subject: string, bytes: Uint8Array, timeoutMs: number, settle: Settle, options?: RequestOptions): void {
+    if (this.#isClosed) return settle(CLOSED);
+    if (this.#endedBy !== null) throw this.#endedBy;
+    if (!this.#link.isUp) return settle(NOT_SENT);
+    if (!this.#refusals.isEmpty) this.#checkRefusals(subject);
+    if (bytes.length > this.#link.payloadBytesMax) throw tooLarge(bytes.length, this.#link.payloadBytesMax);
+    const deadlineMs = this.#clock.nowMs() + timeoutMs;
+    const request = { bytes, deadlineMs, finalDeadlineMs: options?.deadlineMs ?? deadlineMs, pingsLeft: 2, settle };
+    const isAlone = this.#waiting === 0;
+    this.#waiting += 1;
+    this.#wakeAt(request.deadlineMs);
+    if (isAlone || options?.isUrgent) this.#send(subject, [request]);
+    else this.#addToBatch(subject, request);
+  }
+
+  onLeader(callback: () => void): () => void {
+    if (this.#isClosed) callback();
+    else this.#leaderWaiters.add(callback);
+    return () => this.#leaderWaiters.delete(callback);
+  }
+
+  close(): void {
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    this.#answers.drain();
+    this.#events.drain();
+    this.#settleAll({ kind: "closed", wasSent: true }, CLOSED);
+    this.#notifyLeaderWaiters();
+  }
+
+  #addToBatch(subject: string, request: QueuedRequest): void {
+    let batch = this.#batches.get(subject);
+    if (batch?.hasSpaceFor(request) === false) this.#flush(subject);
+    batch = this.#batches.get(subject);
+    if (batch === undefined) {
+      batch = new RequestBatch(this.#link.payloadBytesMax, subject === reads(this.#clusterName));
+      this.#batches.set(subject, batch);
+      if (this.#batches.size === 1) this.#clock.afterInput(() => this.#flushAll());
+    }
+    batch.add(request);
+  }
+
+  #flushAll(): void {
+    for (const subject of [...this.#batches.keys()]) this.#flush(subject);
+  }
+
+  #flush(subject: string): void {
+    const batch = this.#batches.get(subject);
+    this.#batches.delete(subject);
+    if (batch !== undefined) this.#send(subject, batch.all);
+  }
+
+  #send(subject: string, all: readonly QueuedRequest[]): void {
+    if (this.#held === null) this.#sendTo(this.#listener, subject, all);
+    else this.#held.push({ subject, all: [...all] });
+  }
+
+  #discoverListener(): void {
+    if (this.#held !== null || this.#isClosed || !this.#link.isUp || !this.#mayRequestDirectly) return;
+    this.#held = [];
+    this.#waiting += 1;
+    const deadlineMs = this.#clock.nowMs() + DISCOVERY_TIMEOUT_MS;
+    this.#wakeAt(deadlineMs);
+    const settle: Settle = (outcome) => this.#onListener(outcome.kind === "reply" ? listenerIn(outcome.bytes) : null);
+    const request = { bytes: NOTHING, deadlineMs, finalDeadlineMs: deadlineMs, pingsLeft: 0, settle };
+    this.#sendTo(null, whoListens(this.#clusterName), [request]);
+  }
+
+  /** `node` is null if discovery got no answer, or was ended by an announcement. */
+  #onListener(node: string | null): void {
+    this.#listener ??= node;
+    const held = this.#held ?? [];
+    this.#held = null;
+    for (const { subject, all } of held) this.#send(subject, unsettled(all));
+  }
+
+  #sendTo(to: string | null, subject: string, all: readonly QueuedRequest[]): void {
+    const [first] = all;
+    if (first === undefined) return;
+    const bytes = all.length === 1 ? first.bytes : encodeBatch(all.map((request) => request.bytes));
+    this.#tokens += 1;
+    const token = this.#tokens.toString(36);
+    const sent = { subject, to, all: [...all], left: all.length };
+    // The message is registered before it is published, so no reply can arrive first.
+    this.#sent.set(token, sent);
+    if (!this.#link.publish(addressOf(sent), bytes, this.#inbox + token)) this.#settleMessage(token, sent, NOT_SENT);
+  }
+
+  /**
+   * Handles a 503 from a direct subject. No node received the message, so it is safe to send it to the next listener.
+   */
+  #resend(token: string, { subject, to, all }: SentMessage): void {
+    this.#forgetListener(to);
+    this.#sent.delete(token);
+    this.#send(subject, unsettled(all));
+  }
+
+  #receive({ subject, bytes, isNoResponders }: LinkFrame): void {
+    const token = subject.slice(this.#inbox.length);
+    const sent = this.#sent.get(token);
+    if (sent === undefined) return;
+    if (isNoResponders && sent.to !== null) return this.#resend(token, sent);
+    if (isNoResponders) return this.#settleMessage(token, sent, { kind: "noResponders" });
+    const answers = sent.all.length === 1 ? null : answersFrom(bytes);
+    // Any other reply applies to the whole batch. A node that does not support batches answers this way.
+    if (answers === null) return this.#settleMessage(token, sent, { kind: "reply", bytes });
+    for (const { position, response } of answers)
+      this.#settleOne(token, sent, position, { kind: "reply", bytes: response });
+  }
+
+  #settleMessage(token: string, sent: SentMessage, outcome: RequestOutcome): void {
+    for (let position = 0; position < sent.all.length; position += 1) this.#settleOne(token, sent, position, outcome);
+  }
+
+  /** The message is forgotten when its last request settles. */
+  #settleOne(token: string, sent: SentMessage, position: number, outcome: RequestOutcome): void {
+    const request = sent.all[position];
+    if (request === null || request === undefined) return;
+    sent.all[position] = null;
+    sent.left -= 1;
+    if (sent.left === 0) this.#sent.delete(token);
+    this.#settle(request, outcome);
+  }
+
+  #settle(request: QueuedRequest, outcome: RequestOutcome): void {
+    this.#waiting -= 1;
+    if (this.#waiting === 0) this.#cancelTimer();
+    request.settle(outcome);
+  }
+
+  #settleAll(outcome: RequestOutcome, unsent = NOT_SENT): void {
+    const held = this.#held?.splice(0) ?? [];
+    const waiting = [...held, ...this.#batches.values()].flatMap(({ all }) => unsettled(all));
+    this.#batches.clear();
+    for (const [token, sent] of [...this.#sent]) this.#settleMessage(token, sent, outcome);
+    for (const request of waiting) this.#settle(request, unsent);
+  }
+
+  /**
+   * Handles the announcement of a listener. Each sent request went to the previous listener, was lost, or is about to
+   * be answered.
+   */
+  #onEvent({ subject, bytes }: LinkFrame): void {
+    if (listenerIn(bytes) === null) return;
+    this.#leaderAnnouncements += 1;
+    if (this.#mayRequestDirectly) this.#listener = eventSender(subject);
+    for (const [token, sent] of [...this.#sent]) this.#settleMessage(token, sent, { kind: "leaderChanged" });
+    this.#notifyLeaderWaiters();
+  }
+
+  #notifyLeaderWaiters(): void {
+    const waiting = [...this.#leaderWaiters];
+    this.#leaderWaiters.clear();
+    for (const callback of waiting) callback();
+  }
+
+  #wakeAt(atMs: number): void {
+    if (atMs >= this.#timerAtMs) return;
+    this.#timer?.cancel();
+    this.#timerAtMs = atMs;
+    // After a pause of the process, the timer fires before the replies that arrived meanwhile are read. Read those
+    // first.
+    this.#timer = this.#clock.at(atMs, () => this.#clock.afterInput(() => this.#expire(atMs)));
+  }
+
+  #cancelTimer(): void {
+    this.#timer?.cancel();
+    this.#timer = null;
+    this.#timerAtMs = Number.POSITIVE_INFINITY;
+  }
+
+  #expire(untilMs: number): void {
+    if (untilMs !== this.#timerAtMs) return;
+    this.#cancelTimer();
+    const overdue: QueuedRequest[] = [];
+    for (const [token, sent] of [...this.#sent])
+      for (const [position, request] of sent.all.entries()) {
+        if (request === null || request.deadlineMs > untilMs) continue;
+        if (request.pingsLeft > 0 && request.finalDeadlineMs > untilMs) overdue.push(request);
+        else this.#timeOut(token, sent, position);
+      }
+    if (overdue.length > 0) this.#timeOutAfterPing(overdue);
+    for (const { all } of this.#held ?? []) this.#expireHeld(all, untilMs);
+    // Requests that were submitted since the timer fired may still be in a batch.
+    for (const { all } of [...this.#sent.values(), ...(this.#held ?? []), ...this.#batches.values()])
+      for (const request of all) if (request !== null) this.#wakeAt(request.deadlineMs);
+  }
+
+  #timeOutAfterPing(overdue: readonly QueuedRequest[]): void {
+    const sentAtMs = this.#clock.nowMs();
+    for (const request of overdue) request.deadlineMs = request.finalDeadlineMs;
+    const onPong = (): void => {
+      const nowMs = this.#clock.nowMs();
+      for (const request of overdue) {
+        request.pingsLeft = nowMs - sentAtMs > PROMPT_PING_MS ? request.pingsLeft - 1 : 0;
+        request.deadlineMs = Math.min(request.finalDeadlineMs, request.pingsLeft > 0 ? nowMs + AFTER_QUEUE_MS : nowMs);
+        if (this.#waiting > 0) this.#wakeAt(request.deadlineMs);
+      }
+    };
+    this.#link.flush().then(onPong, onPong);
+  }
+
+  #expireHeld(all: (QueuedRequest | null)[], untilMs: number): void {
+    for (const [position, request] of all.entries()) {
+      if (request === null || request.deadlineMs > untilMs) continue;
+      all[position] = null;
+      this.#settle(request, { kind: "timedOut" });
+    }
+  }
+
+  /** The addressed node may be frozen, and the announcement of its successor may have been missed. */
+  #timeOut(token: string, sent: SentMessage, position: number): void {
+    this.#forgetListener(sent.to);
+    this.#settleOne(token, sent, position, { kind: "timedOut" });
+  }
+
+  #forgetListener(node: string | null): void {
+    if (this.#listener !== node) return;
+    this.#listener = null;
+    this.#discoverListener();
+  }
+
+  #onInboxRefused(reason: string): void {
+    this.#refuse(this.#inboxPattern, "an inbox", reason);
+    this.#settleAll({ kind: "timedOut" });
+  }
+
+  /** The refusal may concern another user of the connection. Earlier messages on the subject may have been accepted. */
+  #onPublicationRefused(subject: string, reason: string): void {
+    const refused = [...this.#sent].filter(([, sent]) => addressOf(sent) === subject);
+    if (refused.some(([, { to }]) => to === null)) this.#refuse(subject, "a request", reason);
+    else if (refused.length > 0) this.#disableDirectRequests();
+    for (const [token, sent] of refused) this.#settleMessage(token, sent, { kind: "timedOut" });
+  }
+
+  /** Uses the queue group for the rest of this connection. */
+  #disableDirectRequests(): void {
+    this.#mayRequestDirectly = false;
+    this.#listener = null;
+  }
+
+  #refuse(subject: string, what: string, reason: string): void {
+    this.#refusals.add(subject, natsRefused(this.#link.servers, what, reason));
+  }
+
+  /** @throws GraftError NATS_REFUSED if the server has recently refused the subject or the inbox */
+  #checkRefusals(subject: string): void {
+    this.#refusals.check(subject);
+    if (!this.#refusals.check(this.#inboxPattern)) return;
+    this.#answers.drain();
+    this.#answers = this.#listen();
+  }
+}
+
+const addressOf = ({ subject, to }: SentMessage): string => (to === null ? subject : directSubject(to, subject));
+
+const unsettled = (all: readonly (QueuedRequest | null)[]): QueuedRequest[] =>
+  all.filter((request) => request !== null);
+
+const NOTHING = new Uint8Array();
+const NOT_SENT: RequestOutcome = { kind: "disconnected", wasSent: false };
+const CLOSED: RequestOutcome = { kind: "closed", wasSent: false };
+
+const withCopiedBytes = (outcome: RequestOutcome): RequestOutcome =>
+  outcome.kind === "reply" ? { kind: "reply", bytes: copyOf(outcome.bytes) } : outcome;

@@ -1,0 +1,121 @@
+/**
+ * A client of a cluster's state machine and of its built-in store. Commands for both share one session, and are executed exactly
+ * once and in the order of the calls (`pipeline.ts`). Reads have a queue of their own (`read-queue.ts`), which renewals and
+ * held reads bypass. All are retried until their deadline.
+ */
+import { isGraftError } from "../../errors.ts";
+import { type Consistency, type Target, WINDOW_MAX } from "../../raft/ports/client-listener.ts";
+import { isKvFormat } from "../../raft/ports/store.ts";
+import { copiedQuery, ownProposalOf, proposalOf } from "../../wire/client-codec.ts";
+import { priorityOf } from "../../wire/priority.ts";
+import type { ClientProposal } from "../../wire/proposal.ts";
+import { checkedConsistency } from "./arguments.ts";
+import { type AttemptDeps, type Outcome, retry } from "./attempts.ts";
+import { Fallback } from "./fallback.ts";
+import { Pipeline } from "./pipeline.ts";
+import { ReadQueue, type ReadRequest } from "./read-queue.ts";
+
+export type { Outcome };
+
+export interface SessionClientDeps extends AttemptDeps {
+  /** The time limit of each call. Waiting behind the client's own calls does not count while those are answered. The default is 5000. */
+  readonly timeoutMs?: number;
+  /** The most commands in flight. The default is 1024. */
+  readonly window?: number;
+}
+
+/**
+ * A client for any state machine, as returned by `connectClient`. A method copies its bytes, so the caller may change
+ * them as soon as the call returns.
+ * @example
+ * const { index } = await client.execute(Buffer.from("increment"));
+ * const { result } = await client.query(Buffer.from("count"), "linearizable");
+ */
+export interface CommandClient {
+  /**
+   * Executes a command exactly once, and resolves with its log index and the state machine's result.
+   * @throws GraftError UNCERTAIN if the command may have been executed. Any other code means that it was not executed.
+   */
+  execute(command: Uint8Array): Promise<Outcome>;
+  /**
+   * Runs a read-only query on the state machine.
+   * @throws GraftError NO_LEADER, OVERLOADED, TIMED_OUT, TOO_LARGE, INVALID_REQUEST, INVALID_OPTION, CLIENT_CLOSED
+   */
+  query(query: Uint8Array, consistency: Consistency): Promise<Outcome>;
+}
+
+export interface StoreQueryOptions {
+  readonly consistency?: Consistency;
+  /** How long the leader may hold a query that waits for a change. The call's time limit is extended by this much. */
+  readonly waitMs?: number;
+  /** Replaces the client's time limit. */
+  readonly timeoutMs?: number;
+  /** Ends the retries. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** Reaches both the state machine and the built-in store. */
+export interface ProposalClient extends CommandClient {
+  /** Works like `execute`, for a command that is already copied. The default target is the state machine. */
+  submit(proposal: ClientProposal, target?: Target): Promise<Outcome>;
+  /** The bytes of `query` must not change afterwards. */
+  queryStore(query: Uint8Array, options?: StoreQueryOptions): Promise<Outcome>;
+}
+
+/** Returns the client through which a `KvClient` reaches the built-in store. It does not copy commands. */
+export const storeClientOf = (client: ProposalClient): CommandClient => ({
+  execute: async (command) => await client.submit(ownProposalOf(command), "store"),
+  query: (query, consistency) => client.queryStore(query, { consistency }),
+});
+
+export const CALL_TIMEOUT_MS = 5_000;
+
+export class SessionClient implements ProposalClient {
+  readonly #deps: SessionClientDeps;
+  readonly #timeoutMs: number;
+  readonly #fallback: Fallback;
+  readonly #pipeline: Pipeline;
+  readonly #reads: ReadQueue;
+
+  constructor(deps: SessionClientDeps) {
+    this.#deps = deps;
+    this.#timeoutMs = deps.timeoutMs ?? CALL_TIMEOUT_MS;
+    this.#fallback = new Fallback(deps);
+    this.#pipeline = new Pipeline(deps, this.#fallback, {
+      commandsMax: deps.window ?? WINDOW_MAX,
+      timeoutMs: this.#timeoutMs,
+    });
+    this.#reads = new ReadQueue(deps);
+  }
+
+  async execute(command: Uint8Array): Promise<Outcome> {
+    return this.submit(proposalOf(command));
+  }
+
+  submit(proposal: ClientProposal, target: Target = "machine"): Promise<Outcome> {
+    return this.#pipeline.submit(proposal, target);
+  }
+
+  async query(query: Uint8Array, consistency: Consistency): Promise<Outcome> {
+    const request = { type: "read", consistency: checkedConsistency(consistency), query: copiedQuery(query) } as const;
+    return await this.#reads.read(request, this.#timeoutMs);
+  }
+
+  async queryStore(query: Uint8Array, options: StoreQueryOptions = {}): Promise<Outcome> {
+    const { consistency = "linearizable", waitMs = 0, timeoutMs = this.#timeoutMs, signal } = options;
+    const request: ReadRequest = { type: "read", consistency, query, store: { waitMs } };
+    const isUrgent = priorityOf(query) === "renewal";
+    if (isUrgent || waitMs > 0) {
+      const deadlineMs = this.#deps.clock.nowMs() + waitMs + timeoutMs;
+      const retries = { subject: "read", deadlineMs, holdMs: waitMs, isUrgent, signal } as const;
+      return await retry(this.#deps, this.#deps.codec.encodeRequest(request), retries);
+    }
+    try {
+      return await this.#reads.read(request, timeoutMs, signal);
+    } catch (error) {
+      if (!isGraftError(error) || error.code !== "FEATURE_NOT_ENABLED" || !isKvFormat(query)) throw error;
+      if (!(await this.#fallback.reachesStore(this.#deps.clock.nowMs() + timeoutMs))) throw error;
+      return await this.#reads.read({ type: "read", consistency, query }, timeoutMs, signal);
+    }
+  }
+}

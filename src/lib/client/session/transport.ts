@@ -1,0 +1,53 @@
+/**
+ * The transport that a session client needs. It sends bytes to the leader, and returns the reply or the reason why
+ * there is none.
+ *
+ * An outcome says that no node received a request only if that is certain: the server answered 503, or nothing was
+ * sent.
+ */
+
+import type { ClientCodec as WholeCodec } from "../../wire/client-codec.ts";
+
+export type RequestOutcome =
+  /** `bytes` is an encoded ClientResponse. */
+  | { readonly kind: "reply"; readonly bytes: Uint8Array }
+  /** The subject has no subscriber, so no node received the request. */
+  | { readonly kind: "noResponders" }
+  /** A node may have received the request. */
+  | { readonly kind: "timedOut" }
+  /** Another node listens now. The previous listener may have received the request. */
+  | { readonly kind: "leaderChanged" }
+  /** If `wasSent` is false, no node received the request. */
+  | { readonly kind: "disconnected"; readonly wasSent: boolean }
+  /** The caller closed the requester. If `wasSent` is false, no node received the request. */
+  | { readonly kind: "closed"; readonly wasSent: boolean };
+
+export interface RequestOptions {
+  /** The request may wait until this time instead of its timeout, while the line is too busy to have carried it and its reply. */
+  readonly deadlineMs?: number;
+  /** The request does not wait for others to share its message. */
+  readonly isUrgent?: boolean;
+}
+
+export type Reply = RequestOutcome;
+
+/** If a method rejects, nothing was sent, and a retry would fail too. */
+export interface ClientTransport {
+  /** Sends a request to `graft.<cluster>.propose`. */
+  propose(bytes: Uint8Array, timeoutMs: number, options?: RequestOptions): Promise<Reply>;
+  /** Sends a request to `graft.<cluster>.read`. */
+  read(bytes: Uint8Array, timeoutMs: number, options?: RequestOptions): Promise<Reply>;
+  /**
+   * Calls `callback` once, when a node next announces that it listens or when the transport closes. Returns a cancel
+   * function.
+   */
+  onLeader(callback: () => void): () => void;
+  /** How many such announcements have arrived. */
+  readonly leaderAnnouncements: number;
+  /** The node that requests go to, if it is known. */
+  readonly listener?: string | null;
+  /** The name of the cluster, for error messages. */
+  readonly cluster?: string;
+}
+
+export type SessionCodec = Pick<WholeCodec, "encodeRequest" | "decodeResponse">;

@@ -1,0 +1,140 @@
+/** Sends protobuf commands and queries to the built-in store, and turns its refusals into errors. */
+
+import { type ErrorCode, GraftError, invalidOption, isGraftError, limitExceeded, numberIfNumeric } from "../errors.ts";
+import type { Clock } from "../raft/ports/clock.ts";
+import { ownProposalOf } from "../wire/client-codec.ts";
+import {
+  type Decoded,
+  type Refusal,
+  RefusalCode,
+  type StoreCommand,
+  type StoreQuery,
+  type StoreResult,
+  storeCommands,
+  storeQueries,
+  storeResults,
+} from "../wire/store-codec.ts";
+import type { ProposalClient, StoreQueryOptions } from "./session/session-client.ts";
+import { abortable, pause } from "./signals.ts";
+
+export type Result = Decoded<StoreResult>;
+
+/** How long the leader holds a query that waits. If the leader's link is dead, the client notices a second after this. */
+export const HOLD_MS = 3000;
+/** The pause between two calls that failed, each after retries of its own. */
+const RETRY_MS = 100;
+
+const TEMPORARY: readonly ErrorCode[] = [
+  "NO_LEADER",
+  "TIMED_OUT",
+  "OVERLOADED",
+  "UNCERTAIN",
+  "SESSION_EXPIRED",
+  "NATS_UNREACHABLE",
+];
+
+/** Whether the error says that the cluster cannot be reached now. */
+export const isTemporary = (error: unknown): boolean => isGraftError(error) && TEMPORARY.includes(error.code);
+
+export const hasCode = (error: unknown, code: ErrorCode): boolean => isGraftError(error) && error.code === code;
+
+export const lockLost = (name: string): GraftError =>
+  new GraftError("LOCK_LOST", `the claim on ${name} is over, and another client may hold it`, { name });
+
+/** Repeats `call` for as long as the cluster cannot be reached. Rejects with the reason of `signal` when that aborts. */
+export async function persist<T>(call: () => Promise<T>, clock: Clock, signal: AbortSignal): Promise<T> {
+  for (;;) {
+    signal.throwIfAborted();
+    try {
+      return await abortable(call(), signal);
+    } catch (error) {
+      if (!isTemporary(error)) throw error;
+    }
+    await pause(clock, RETRY_MS, signal);
+  }
+}
+
+export class StoreAccess {
+  readonly #client: ProposalClient;
+  readonly #clock: Clock;
+  #outage: unknown = null;
+
+  constructor(client: ProposalClient, clock: Clock) {
+    this.#client = client;
+    this.#clock = clock;
+  }
+
+  /** The error with which the last query failed to reach the cluster, or null if it was answered. */
+  get outage(): unknown {
+    return this.#outage;
+  }
+
+  /** The command takes its place in the order of the client's commands before this returns. `name` is the lock that it concerns. */
+  async execute(command: StoreCommand, name = ""): Promise<Result> {
+    const { result } = await this.#client.submit(ownProposalOf(storeCommands.encode(command)), "store");
+    return checkedResult(result, "UNCERTAIN", name);
+  }
+
+  async query(query: StoreQuery, options?: StoreQueryOptions): Promise<Result> {
+    try {
+      const { result } = await this.#client.queryStore(storeQueries.encode(query), options);
+      this.#outage = null;
+      return checkedResult(result, "INVALID_REQUEST", "");
+    } catch (error) {
+      if (isTemporary(error) && options?.signal?.aborted !== true) this.#outage = error;
+      throw error;
+    }
+  }
+
+  /** Sends a query that is answered at once, and repeats it through any outage. Rejects with the reason of `signal` when that aborts. */
+  read(query: StoreQuery, signal: AbortSignal): Promise<Result> {
+    return this.persist(() => this.query(query, { signal }), signal);
+  }
+
+  /**
+   * Sends a query that the leader may hold, and repeats it through any outage. Rejects with the reason of `signal` when that aborts.
+   * A watcher gives up its place at each answer, so one that `hadPlace` waits for a free place instead of failing.
+   */
+  async wait(query: StoreQuery, signal: AbortSignal, hadPlace = false): Promise<Result> {
+    for (;;) {
+      try {
+        return await this.persist(() => this.query(query, { waitMs: HOLD_MS, signal }), signal);
+      } catch (error) {
+        if (!hadPlace || !hasCode(error, "LIMIT_EXCEEDED")) throw error;
+      }
+      await this.pauseBeforeRetry(signal);
+    }
+  }
+
+  persist<T>(call: () => Promise<T>, signal: AbortSignal): Promise<T> {
+    return persist(call, this.#clock, signal);
+  }
+
+  pauseBeforeRetry(signal: AbortSignal): Promise<void> {
+    return pause(this.#clock, RETRY_MS, signal);
+  }
+}
+
+function checkedResult(bytes: Uint8Array, ifGarbled: ErrorCode, name: string): Result {
+  const result = storeResults.decode(bytes);
+  const reason = "the answer is not a result of the built-in store";
+  if (result === null) throw new GraftError(ifGarbled, reason, { reason });
+  if (result.refusal !== null) throw errorOf(result.refusal, name);
+  return result;
+}
+
+function errorOf({ code, name, value, allowed }: Decoded<Refusal>, lock: string): GraftError {
+  switch (code) {
+    case RefusalCode.LEASE_EXPIRED:
+      return new GraftError("LEASE_EXPIRED", "the client's lease has ended");
+    case RefusalCode.LOCK_LOST:
+      return lockLost(lock);
+    case RefusalCode.LIMIT_EXCEEDED:
+      return limitExceeded(name, Number(value), Number(allowed));
+    default: {
+      // The store reports numbers as text too, and they must not be shown as strings.
+      const given = numberIfNumeric(value);
+      return invalidOption(name, given, allowed, given === value ? {} : { value });
+    }
+  }
+}

@@ -1,0 +1,96 @@
+/**
+ * Encodes and decodes snapshots of the key-value store as streams. Equal states always produce equal bytes.
+ *
+ *     snapshot = record(version u8 = 1 | count u64) | count x record(key | revision u64 | value), by key bytes
+ *     record   = length u32 | bytes
+ *
+ * A stream may be split into chunks anywhere. The storage layer verifies checksums. The decoder rejects a stream that
+ * ends early or that a newer version wrote.
+ */
+import { GraftError } from "../../errors.ts";
+import { ByteReader, ByteWriter } from "./bytes.ts";
+import { KEY_BYTES_MAX, type KvItem, putItem, VALUE_BYTES_MAX } from "./format.ts";
+
+const VERSION = 1;
+const CHUNK_BYTES = 64 * 1024;
+/** A chunk ends with the first record that fills it, so its buffer has some space to spare. */
+const CHUNK_SLACK_BYTES = 4096;
+/** The length of the key, the revision, and the length of the value. */
+const ITEM_HEADER_BYTES = 2 + 8 + 4;
+const RECORD_BYTES_MAX = KEY_BYTES_MAX + VALUE_BYTES_MAX + 64;
+
+export function* encodeSnapshot(count: number, items: Iterable<KvItem>): IterableIterator<Uint8Array> {
+  let chunk = new ByteWriter().value(new ByteWriter().u8(VERSION).u64(count).bytes());
+  for (const item of items) {
+    putItem(chunk.u32(ITEM_HEADER_BYTES + item.key.length + item.value.length), item);
+    if (chunk.length < CHUNK_BYTES) continue;
+    yield chunk.bytes();
+    chunk = new ByteWriter(CHUNK_BYTES + CHUNK_SLACK_BYTES);
+  }
+  if (chunk.length > 0) yield chunk.bytes();
+}
+
+/**
+ * Reads a snapshot to its end. The value of an item is a view, which `onItem` must copy.
+ * @throws GraftError SNAPSHOT_UNREADABLE
+ */
+export async function readItems(records: RecordReader, onItem: (item: KvItem) => void): Promise<void> {
+  const header = await records.next();
+  const expected = header === null ? null : countOf(header);
+  let read = 0;
+  for (let record = await records.next(); record !== null; record = records.take() ?? (await records.next())) {
+    const reader = new ByteReader(record);
+    const item = { key: reader.key(KEY_BYTES_MAX), revision: reader.u64(), value: reader.view(VALUE_BYTES_MAX) };
+    if (!reader.finished) throw unreadable(`record ${read + 1} is malformed`);
+    read += 1;
+    onItem(item);
+  }
+  if (read !== expected) throw unreadable(`it holds ${read} keys of ${expected ?? "an unknown number"}`);
+}
+
+export function countOf(header: Uint8Array): number {
+  const reader = new ByteReader(header);
+  const version = reader.u8();
+  const count = reader.u64();
+  if (version !== VERSION || !reader.finished) throw unreadable(`its version ${version} is unknown here`);
+  return count;
+}
+
+/** Splits a stream into its records. Its methods throw GraftError SNAPSHOT_UNREADABLE. */
+export class RecordReader {
+  readonly #chunks: AsyncIterator<Uint8Array>;
+  #buffered: Buffer = Buffer.alloc(0);
+  #at = 0;
+
+  constructor(chunks: AsyncIterable<Uint8Array>) {
+    this.#chunks = chunks[Symbol.asyncIterator]();
+  }
+
+  /** Resolves to the next record, or to null at the end of the stream. */
+  async next(): Promise<Uint8Array | null> {
+    for (;;) {
+      const record = this.take();
+      if (record !== null) return record;
+      const chunk = await this.#chunks.next();
+      const rest = this.#buffered.subarray(this.#at);
+      if (chunk.done === true && rest.length > 0) throw unreadable("it ends within a record");
+      if (chunk.done === true) return null;
+      this.#buffered = Buffer.concat([rest, chunk.value]);
+      this.#at = 0;
+    }
+  }
+
+  /** Returns the next record if it has already arrived, and otherwise null. A promise for each record would cost more than the record. */
+  take(): Uint8Array | null {
+    const start = this.#at + 4;
+    if (start > this.#buffered.length) return null;
+    const length = this.#buffered.readUInt32BE(this.#at);
+    if (length > RECORD_BYTES_MAX) throw unreadable(`a record claims ${length} bytes`);
+    if (start + length > this.#buffered.length) return null;
+    this.#at = start + length;
+    return this.#buffered.subarray(start, this.#at);
+  }
+}
+
+export const unreadable = (reason: string): GraftError =>
+  new GraftError("SNAPSHOT_UNREADABLE", `the snapshot of the key-value store is unreadable: ${reason}`, { reason });

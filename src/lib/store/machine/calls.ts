@@ -1,0 +1,104 @@
+/**
+ * Runs the handlers of a typed state machine. A command runs on an Immer draft of the state.
+ *
+ * Invariants:
+ * - Whatever a handler or a validator throws or returns, the outcome is a result, and a rejected call leaves the state as it was.
+ * - The exception is a command's error that depends on the host (`host-error.ts`). Another node may have executed that command, so
+ *   the error is thrown, and stops the node.
+ */
+import { Immer } from "immer";
+import { reasonOf } from "../../errors.ts";
+import type { InputSchema, SchemaIssue } from "./definition.ts";
+import { encodeResult, RESULT_BYTES_MAX, type Rejection, type RejectionCause } from "./format.ts";
+import { hostErrorIn } from "./host-error.ts";
+import { canonical, canonicalOrAbsent, type Json, NotJson } from "./json.ts";
+
+export type Handler = (state: unknown, input: unknown) => unknown;
+
+/** Sessions store results, so the text of a rejection is limited. */
+const REASON_CHARACTERS_MAX = 1024;
+
+/** `canonical` freezes its own copy. Immer would also freeze the application's objects that a handler puts into the state. */
+const immer = new Immer({ autoFreeze: false });
+
+class Rejected extends Error {
+  readonly why: RejectionCause;
+
+  constructor(why: RejectionCause, reason: string) {
+    super(reason);
+    this.why = why;
+  }
+}
+
+/**
+ * Returns the next state and the encoded result.
+ * @throws Error if the command fails for a reason that depends on the host
+ */
+export function runCommand(
+  handler: Handler,
+  schema: InputSchema | undefined,
+  state: Json,
+  input: unknown,
+): { readonly state: Json; readonly result: Uint8Array } {
+  try {
+    const validInput = schema === undefined ? input : validated(schema, input);
+    let returned: Json | undefined;
+    const changed: unknown = immer.produce<unknown>(state, (draft) => {
+      // The result may refer to drafts, which end with this function.
+      returned = canonicalOrAbsent("result", synchronous("handler", handler(draft, validInput)));
+    });
+    return { state: canonical("state", changed, state), result: accepted(returned) };
+  } catch (error) {
+    const cause = hostErrorIn(error);
+    if (cause !== null)
+      throw new Error(`the command failed for a reason that depends on the host: ${cause.message}`, { cause });
+    return { state, result: encodeResult(rejectionOf(error)) };
+  }
+}
+
+/** Returns the encoded result. The state is frozen, so the handler cannot change it. */
+export function runQuery(handler: Handler, state: Json, input: unknown): Uint8Array {
+  try {
+    return accepted(canonicalOrAbsent("result", synchronous("handler", handler(state, input))));
+  } catch (error) {
+    return encodeResult(rejectionOf(error));
+  }
+}
+
+function accepted(value: Json | undefined): Uint8Array {
+  const bytes = encodeResult({ ok: true, value });
+  if (bytes.length <= RESULT_BYTES_MAX) return bytes;
+  throw new Rejected("tooLarge", `the result has ${bytes.length} bytes, but the limit is ${RESULT_BYTES_MAX}`);
+}
+
+function synchronous<T>(source: "handler" | "validator", value: T | Promise<T>): T {
+  if (typeof (value as Partial<Promise<T>> | null | undefined)?.then !== "function") return value as T;
+  // Nothing awaits the promise, and its rejection must not end the process.
+  Promise.resolve(value).catch(() => undefined);
+  throw new Rejected("async", `the ${source} returned a promise, but it must be synchronous`);
+}
+
+function validated(schema: InputSchema, input: unknown): unknown {
+  const result = synchronous("validator", schema["~standard"].validate(input));
+  if (result.issues === undefined) return result.value;
+  throw new Rejected("invalidInput", result.issues.map(issueText).join("; "));
+}
+
+function issueText({ message, path = [] }: SchemaIssue): string {
+  const keys = Array.from(path, (step) => String(typeof step === "object" ? step.key : step));
+  return `${["input", ...keys].join(".")}: ${message}`;
+}
+
+function rejectionOf(error: unknown): Rejection {
+  try {
+    const reason = String(reasonOf(error)).slice(0, REASON_CHARACTERS_MAX);
+    if (error instanceof Rejected) return { ok: false, cause: error.why, reason };
+    if (error instanceof NotJson) return { ok: false, cause: "notJson", reason };
+    const code = (error as { readonly code?: unknown } | null | undefined)?.code;
+    const errorCode = typeof code === "string" ? { errorCode: code.slice(0, REASON_CHARACTERS_MAX) } : {};
+    return { ok: false, cause: "threw", reason, ...errorCode };
+  } catch {
+    // For example a draft, which cannot be read once its handler has ended.
+    return { ok: false, cause: "threw", reason: "the handler threw a value that cannot be read" };
+  }
+}

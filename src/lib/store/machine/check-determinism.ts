@@ -1,0 +1,120 @@
+/** `checkDeterminism`, a helper for an application's tests. It needs no cluster. */
+import { GraftError, invalidOption, isRecord, reasonOf } from "../../errors.ts";
+import { type CommandInput, isMachineDefinition, type MachineDefinition } from "./definition.ts";
+import { decodeResult, encodeCall, valueIn } from "./format.ts";
+import { JSON_ALLOWED, NotJson } from "./json.ts";
+import type { TypedMachine as Machine } from "./typed-machine.ts";
+
+/** One command of a log: its name, followed by its input if it has one. */
+export type LoggedCommand<Definition extends MachineDefinition> = {
+  [Name in keyof Definition["commands"]]: readonly [name: Name, ...input: CommandInput<Definition, Name>];
+}[keyof Definition["commands"]];
+
+/** The result of `checkDeterminism`. */
+export interface DeterminismReport<State> {
+  /** The state after the last command. */
+  readonly state: State;
+  /** What each command returned. A command that was rejected has the error that its caller would get. */
+  readonly results: readonly unknown[];
+}
+
+/** The second run waits this long, so that a handler that reads the clock gets another time. */
+const CLOCK_STEP_MS = 2;
+
+/**
+ * Applies `log` twice and compares the states and the results after each command. The second run restores a snapshot before each
+ * command, as a node does that restarts there. This reveals handlers that use the clock, random numbers or variables outside the
+ * state, if `log` reaches that code.
+ * @throws GraftError NOT_DETERMINISTIC, which names the first command and the first place that differ; INVALID_OPTION
+ * @example
+ * const { state } = await checkDeterminism(definition, [
+ *   ["add", { item: "tea", n: 5 }],
+ *   ["take", { item: "tea", n: 2 }],
+ * ]);
+ */
+export async function checkDeterminism<Definition extends MachineDefinition>(
+  definition: Definition,
+  log: readonly LoggedCommand<NoInfer<Definition>>[],
+): Promise<DeterminismReport<ReturnType<Definition["initial"]>>> {
+  if (!isMachineDefinition(definition)) throw invalidOption("definition", definition, "the result of defineMachine");
+  const commands = encodeLog(definition, log);
+  const { TypedMachine } = await import("./typed-machine.ts");
+
+  const replayed = new TypedMachine(definition);
+  const initial = replayed.state;
+  const steps = commands.map((command, index) => ({
+    ...command,
+    result: applied(replayed, command.bytes, index),
+    state: replayed.state,
+  }));
+  await new Promise((resolve) => setTimeout(resolve, CLOCK_STEP_MS));
+
+  const restored = new TypedMachine(definition);
+  compare("initial", "state", initial, restored.state);
+  for (const [index, { name, bytes, result, state }] of steps.entries()) {
+    await restored.restore(restored.snapshot());
+    const secondResult = applied(restored, bytes, index);
+    compare(`log[${index}] (${name})`, "state", state, restored.state);
+    compare(`log[${index}] (${name})`, "result", comparable(result), comparable(secondResult));
+  }
+  return { state: structuredClone(replayed.state) as never, results: steps.map(outcomeOf) };
+}
+
+/** Fails with the code with which a node would stop. */
+function applied(machine: Machine, command: Uint8Array, index: number): Uint8Array {
+  try {
+    return machine.apply(command);
+  } catch (cause) {
+    const reason = reasonOf(cause);
+    throw new GraftError("APPLY_FAILED", `log[${index}]: ${reason}`, { index, reason }, { cause });
+  }
+}
+
+function outcomeOf({ name, result }: { readonly name: string; readonly result: Uint8Array }): unknown {
+  try {
+    return valueIn("command", name, result);
+  } catch (error) {
+    return error;
+  }
+}
+
+/** Returns the value of an accepted command, or else the whole rejection. */
+function comparable(bytes: Uint8Array): unknown {
+  const result = decodeResult(bytes);
+  return result?.ok === true ? result.value : result;
+}
+
+function encodeLog({ commands }: MachineDefinition, log: unknown): { name: string; bytes: Uint8Array }[] {
+  if (!Array.isArray(log)) throw invalidOption("log", log, "an array of [name, input]");
+  return Array.from(log, (entry: unknown, index) => {
+    if (!Array.isArray(entry)) throw invalidOption(`log[${index}]`, entry, "[name, input]");
+    const [name, input] = entry;
+    if (typeof name !== "string" || !Object.hasOwn(commands, name))
+      throw invalidOption(`log[${index}]`, name, `the name of a command: ${Object.keys(commands).join(", ")}`);
+    try {
+      return { name, bytes: encodeCall("command", name, input) };
+    } catch (error) {
+      throw error instanceof NotJson ? invalidOption(`log[${index}] ${error.path}`, error.found, JSON_ALLOWED) : error;
+    }
+  });
+}
+
+function compare(step: string, name: string, first: unknown, second: unknown): void {
+  const path = firstDifference(name, first, second);
+  if (path === null) return;
+  throw new GraftError("NOT_DETERMINISTIC", `two runs of one log differ in ${path} after ${step}`, { step, path });
+}
+
+/** The order of an object's keys counts too, because a handler can read it. */
+function firstDifference(path: string, first: unknown, second: unknown): string | null {
+  if (first === second) return null;
+  const areArrays = Array.isArray(first) && Array.isArray(second);
+  if (!areArrays && !(isRecord(first) && isRecord(second))) return path;
+  const [entries, others] = [Object.entries(first as object), Object.entries(second as object)];
+  if (entries.length !== others.length || entries.some(([key], at) => key !== others[at]?.[0])) return path;
+  for (const [at, [key, value]] of entries.entries()) {
+    const inner = firstDifference(areArrays ? `${path}[${key}]` : `${path}.${key}`, value, others[at]?.[1]);
+    if (inner !== null) return inner;
+  }
+  return null;
+}

@@ -1,0 +1,114 @@
+/**
+ * Adapts a definition to the `StateMachine` of bytes. This file loads Immer, so other files import it with `import()`.
+ *
+ * Invariant: `apply` throws, and so stops the node, only for a well-formed command whose name this node does not know, or which
+ * fails for a reason that depends on the host. Other nodes may execute that command, so skipping it would make the states differ.
+ */
+import { invalidOption } from "../../errors.ts";
+import type { CommandNames, NamedStateMachine } from "../../raft/ports/command-names.ts";
+import { announcementOf, hashOfName } from "./announcement.ts";
+import { type Handler, runCommand, runQuery } from "./calls.ts";
+import type { InputSchema, MachineDefinition } from "./definition.ts";
+import { decodeCall, decodeInUse, encodeInUse, encodeResult } from "./format.ts";
+import { canonical, type Json } from "./json.ts";
+import { readSnapshot, writeSnapshot } from "./snapshot.ts";
+
+export class TypedMachine implements NamedStateMachine, CommandNames {
+  readonly announcement: string;
+  readonly hasCanonicalSnapshots = true;
+  readonly #commands: ReadonlyMap<string, Handler>;
+  readonly #queries: ReadonlyMap<string, Handler>;
+  readonly #schemas: ReadonlyMap<string, InputSchema>;
+  readonly #hashes: ReadonlyMap<string, string>;
+  #state: Json;
+  /** Part of the replicated state. It may hold names that this version of the definition no longer has. */
+  #inUse: ReadonlySet<string> = new Set();
+  #unused: readonly string[];
+
+  /** @throws whatever `initial` throws, and an Error if it does not return a JSON object or array */
+  constructor({ initial, commands, queries, schemas }: MachineDefinition) {
+    this.#commands = new Map(Object.entries(commands));
+    this.#queries = new Map(Object.entries(queries));
+    this.#schemas = new Map(Object.entries(schemas));
+    this.#unused = [...this.#commands.keys()];
+    this.#hashes = new Map(this.#unused.map((name) => [name, hashOfName(name)]));
+    this.announcement = announcementOf(this.#unused);
+    const state = initial();
+    if (typeof state !== "object" || state === null) throw invalidOption("state", state, "an object or an array");
+    this.#state = canonical("state", state);
+  }
+
+  get commandNames(): CommandNames {
+    return this;
+  }
+
+  get state(): Json {
+    return this.#state;
+  }
+
+  get unused(): readonly string[] {
+    return this.#unused;
+  }
+
+  apply(command: Uint8Array): Uint8Array {
+    const call = decodeCall("command", command);
+    if ("problem" in call) return this.#applyOther(command, call.problem);
+    const handler = this.#commands.get(call.name);
+    if (handler === undefined)
+      throw new Error(
+        `this node's state machine has no command ${JSON.stringify(call.name)}: deploy a version that has it`,
+      );
+    if (!this.#inUse.has(call.name)) this.#setInUse([...this.#inUse, call.name]);
+    const { state, result } = runCommand(handler, this.#schemas.get(call.name), this.#state, call.input);
+    this.#state = state;
+    return result;
+  }
+
+  query(query: Uint8Array): Uint8Array {
+    const call = decodeCall("query", query);
+    if ("problem" in call) throw new Error(call.problem);
+    const handler = this.#queries.get(call.name);
+    if (handler === undefined) throw new Error(`the state machine has no query ${JSON.stringify(call.name)}`);
+    return runQuery(handler, this.#state, call.input);
+  }
+
+  snapshot(): Iterable<Uint8Array> {
+    return writeSnapshot({ state: this.#state, inUse: [...this.#inUse] });
+  }
+
+  async restore(chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<void> {
+    const { state, inUse } = await readSnapshot(chunks);
+    this.#state = state;
+    this.#setInUse(inUse);
+  }
+
+  nameOf(command: Uint8Array): ReturnType<CommandNames["nameOf"]> {
+    return decodeCall("command", command);
+  }
+
+  matcher(name: string): (announcement: string) => boolean {
+    const hash = this.#hashes.get(name) ?? hashOfName(name);
+    return (announcement) => announcement.includes(hash);
+  }
+
+  isInUse(name: string): boolean {
+    return this.#inUse.has(name);
+  }
+
+  encodeInUse(names: readonly string[]): Uint8Array {
+    return encodeInUse(names);
+  }
+
+  /** Applies bytes that are not a call: the leader's list of names, or something malformed. */
+  #applyOther(command: Uint8Array, problem: string): Uint8Array {
+    const names = decodeInUse(command);
+    if (names === null) return encodeResult({ ok: false, cause: "malformed", reason: problem });
+    this.#setInUse([...this.#inUse, ...names]);
+    return encodeResult({ ok: true });
+  }
+
+  #setInUse(names: readonly string[]): void {
+    this.#inUse = new Set(names);
+    this.#unused = [...this.#commands.keys()].filter((name) => !this.#inUse.has(name));
+  }
+}

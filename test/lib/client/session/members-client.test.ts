@@ -1,0 +1,182 @@
+/** The members client and the leader's members listener, over the embedded broker. */
+import { setTimeout as pause } from "node:timers/promises";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { type Broker, startBroker } from "../../../../src/lab/broker/server.ts";
+import { connectMembers } from "../../../../src/lib/client/session/connect.ts";
+import { MembersClient } from "../../../../src/lib/client/session/members-client.ts";
+import { GraftError } from "../../../../src/lib/errors.ts";
+import { connectNats, type NatsLink } from "../../../../src/lib/nats/connection.ts";
+import { MembersListener } from "../../../../src/lib/node/server/members-listener.ts";
+import type { MembersHost, MembersReport } from "../../../../src/lib/raft/ports/members.ts";
+import { FakeListener } from "../../raft/driver/fake-listener.ts";
+
+const cleanups: (() => Promise<void>)[] = [];
+let broker: Broker;
+
+beforeEach(async () => {
+  broker = await startBroker();
+  cleanups.push(() => broker.close());
+});
+
+afterEach(async () => {
+  for (const clean of cleanups.splice(0).reverse()) await clean();
+});
+
+async function linkTo(name: string): Promise<NatsLink> {
+  const link = await connectNats({ servers: [broker.url], name });
+  cleanups.push(() => link.close());
+  return link;
+}
+
+const REPORT: MembersReport = {
+  cluster: "zy",
+  term: 7,
+  members: [{ id: "n1", role: "leader", silentMs: 0, behind: 0 }],
+};
+const notLeader = (): Promise<never> => Promise.reject(new GraftError("NOT_LEADER", "n1 does not lead"));
+const never = (): Promise<never> => new Promise(() => undefined);
+
+/** A node that is asked; its door is open. */
+async function node(name: string, host: Partial<MembersHost> = {}) {
+  const link = await linkTo(name);
+  const asked: string[] = [];
+  const all: MembersHost = {
+    list: async () => REPORT,
+    remove: async (id) => void asked.push(`remove ${id}`),
+    lead: async (id) => void asked.push(`lead ${id}`),
+    ...host,
+  };
+  const clients = new FakeListener();
+  const clientListener = new MembersListener({
+    listener: clients,
+    link,
+    clusterName: "zy",
+    host: all,
+    log: () => undefined,
+  });
+  clientListener.open(() => undefined);
+  await link.flush();
+  return { link, clientListener, clients, asked };
+}
+
+const client = async (timeoutMs = 5000): Promise<MembersClient> =>
+  new MembersClient({ link: await linkTo("admin"), cluster: "zy", timeoutMs });
+
+const codeOf = (promise: Promise<unknown>): Promise<unknown> =>
+  promise.then(
+    () => "done",
+    (error: unknown) => (error instanceof GraftError ? error.code : error),
+  );
+
+test("requests are answered while the client listener is open, and fail with NO_LEADER after it closes", async () => {
+  const { clientListener, clients, link, asked } = await node("n1");
+  const admin = await client(300);
+  expect(await admin.list()).toEqual(REPORT);
+  await admin.remove("n3");
+  await admin.lead("n2");
+  await admin.lead();
+  expect(asked).toEqual(["remove n3", "lead n2", "lead null"]);
+  clientListener.close();
+  await link.flush();
+  expect(clients.journal).toEqual(["open", "shut"]);
+  expect(await codeOf(admin.list())).toBe("NO_LEADER");
+  expect(await codeOf(admin.remove("n3"))).toBe("NO_LEADER");
+});
+
+test("the current leader answers even if a hung leader and a former leader also listen", async () => {
+  await node("hangs", { list: never, remove: never });
+  await node("before", { list: notLeader, remove: notLeader });
+  const { asked } = await node("n1");
+  const admin = await client();
+  for (let times = 0; times < 10; times += 1) expect(await admin.list()).toEqual(REPORT);
+  await admin.remove("n3");
+  expect(asked).toEqual(["remove n3"]);
+});
+
+test("a removal succeeds when the leader is slow and another node answers NOT_LEADER first", async () => {
+  await node("before", { remove: notLeader });
+  let asked = 0;
+  let finish = (): void => undefined;
+  await node("n1", {
+    // It is asked again, as somebody has to be where nobody but the other has heard.
+    remove: () => {
+      asked += 1;
+      if (asked === 1)
+        return new Promise((resolve) => {
+          finish = resolve;
+        });
+      setTimeout(finish, 50);
+      return Promise.reject(new GraftError("CHANGE_UNDER_WAY", "another change is under way"));
+    },
+  });
+  expect(await codeOf((await client(20_000)).remove("n3"))).toBe("done");
+});
+
+test("the leader's error reaches the client with its code, message and values", async () => {
+  const refused = new GraftError("TOO_FEW_VOTERS", "without n3, too few", { node: "n3" });
+  await node("n1", { remove: () => Promise.reject(refused) });
+  const error = await (await client()).remove("n3").catch((caught: unknown) => caught);
+  expect(error).toBeInstanceOf(GraftError);
+  expect(error).toMatchObject({ code: "TOO_FEW_VOTERS", message: refused.message, values: { node: "n3" } });
+});
+
+test("an unanswered change is sent once and fails with UNCERTAIN", async () => {
+  const removals: string[] = [];
+  await node("n1", {
+    remove: (id) => {
+      removals.push(id);
+      return never();
+    },
+  });
+  expect(await codeOf((await client(1500)).remove("n3"))).toBe("UNCERTAIN");
+  expect(removals).toEqual(["n3"]);
+});
+
+test("a change succeeds with an infinite timeout", async () => {
+  await node("n1", { remove: () => pause(50) });
+  expect(await codeOf((await client(Number.POSITIVE_INFINITY)).remove("n3"))).toBe("done");
+});
+
+test("closing the client rejects a pending list with CLIENT_CLOSED and a pending removal with UNCERTAIN", async () => {
+  await node("n1", { list: never, remove: never });
+  const { client: admin, close } = await connectMembers({
+    servers: broker.url,
+    name: "admin",
+    cluster: "zy",
+    callTimeoutMs: Number.POSITIVE_INFINITY,
+  });
+  const codes = Promise.all([codeOf(admin.list()), codeOf(admin.remove("n3"))]);
+  await pause(50);
+  await close();
+  expect(await codes).toEqual(["CLIENT_CLOSED", "UNCERTAIN"]);
+  expect(await codeOf(admin.list())).toBe("CLIENT_CLOSED");
+});
+
+test("an invalid node name is refused with INVALID_OPTION", async () => {
+  const admin = await client();
+  expect(await codeOf(admin.remove("n.3"))).toBe("INVALID_OPTION");
+  expect(await codeOf(admin.lead(""))).toBe("INVALID_OPTION");
+});
+
+test("a plain NATS request in JSON gets a JSON answer, and a malformed one gets INVALID_REQUEST", async () => {
+  const { asked } = await node("n1");
+  const link = await linkTo("tool");
+  const request = (text: string, reply = link.newInbox()): Promise<unknown> =>
+    new Promise((resolve) => {
+      link.subscribe(
+        reply,
+        ({ bytes }) => resolve(JSON.parse(Buffer.from(bytes).toString())),
+        () => undefined,
+      );
+      link.publish("graft.zy.members", Buffer.from(text), reply);
+    });
+  expect(await request("")).toEqual({ type: "members", ...REPORT });
+  expect(await request('{"type":"remove","id":"n3"}')).toEqual({ type: "done" });
+  for (const text of ["remove n3", '{"type":"remove"}', '{"type":"remove","id":"n.3"}', "null", "[]", "7"])
+    expect(await request(text)).toMatchObject({ type: "error", code: "INVALID_REQUEST" });
+  // Nobody wants to know, or the answer would land among the cluster's own subjects.
+  link.publish("graft.zy.members", Buffer.from('{"type":"remove","id":"n1"}'));
+  link.publish("graft.zy.members", Buffer.from('{"type":"remove","id":"n1"}'), "graft.zy.from.n1.all");
+  expect(await request("")).toMatchObject({ type: "members" });
+  expect(asked).toEqual(["remove n3"]);
+});

@@ -1,0 +1,163 @@
+/** The client's side of a pipelined session, against a cluster whose answers the test decides. */
+import { expect, test } from "vitest";
+import { SessionClient, storeClientOf } from "../../../../src/lib/client/session/session-client.ts";
+import type { Reply } from "../../../../src/lib/client/session/transport.ts";
+import type { ClientErrorCode, ClientRequest } from "../../../../src/lib/raft/ports/client-listener.ts";
+import { encodeCommand, encodeQuery, encodeResult } from "../../../../src/lib/store/keys/format.ts";
+import { createClientCodec } from "../../../../src/lib/wire/client-codec.ts";
+import { storeCommands } from "../../../../src/lib/wire/store-codec.ts";
+import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
+
+const codec = createClientCodec();
+const ok = (index = 1, result: Uint8Array = new Uint8Array()): Reply => ({
+  kind: "reply",
+  bytes: codec.encodeResponse({ type: "ok", index, result }),
+});
+const refusal = (code: ClientErrorCode, message = ""): Reply => ({
+  kind: "reply",
+  bytes: codec.encodeResponse({ type: "error", code, message, mayHaveExecuted: false, leader: null }),
+});
+const UNKNOWN = refusal("INVALID_REQUEST", "not a ClientRequest that this node understands (unknownBody)");
+const PUT = encodeCommand({ type: "put", key: "a", value: new Uint8Array() });
+
+/** `answer` gets each request except registrations, and its line. It returns null to leave the request unanswered. */
+function rig(answer: (line: string, request: ClientRequest) => Reply | null) {
+  const clock = new VirtualClock();
+  const sent: string[] = [];
+  let clients = 0;
+  const send = async (bytes: Uint8Array, timeoutMs: number): Promise<Reply> => {
+    const decoded = codec.decodeRequest(bytes);
+    if (!decoded.ok) throw new Error(decoded.problem);
+    const { request } = decoded;
+    if (request.type === "register") return ok(++clients);
+    const line =
+      request.type === "read"
+        ? `${request.store ? "store " : ""}read`
+        : `${request.clientId}/${request.sequence}${request.pipelining ? ` from ${request.pipelining.floor}` : ""}`;
+    sent.push(line);
+    return (
+      answer(line, request) ??
+      new Promise((resolve) => clock.at(clock.nowMs() + timeoutMs, () => resolve({ kind: "timedOut" })))
+    );
+  };
+  const transport = { propose: send, read: send, onLeader: () => () => {}, leaderAnnouncements: 0, listener: "n2" };
+  const client = new SessionClient({ transport, codec, clock, random: () => 0.5 });
+  const pass = async (ms: number) => {
+    for (let passed = 0; passed <= ms; passed += 100) {
+      await new Promise(setImmediate);
+      clock.pass(100);
+    }
+  };
+  /** Returns "ok" or the error code of each call. */
+  const outcomes = async (calls: Promise<unknown>[], ms = 6000) => {
+    const all = Promise.all(
+      calls.map((call) =>
+        call.then(
+          () => "ok",
+          (error) => error.code,
+        ),
+      ),
+    );
+    await pass(ms);
+    return all;
+  };
+  const execute = (count: number, bytes = 1) =>
+    Array.from({ length: count }, () => client.execute(new Uint8Array(bytes)));
+  return { client, store: storeClientOf(client), sent, pass, outcomes, execute };
+}
+
+test("a new client has about 8 KiB or two commands in flight, and the commands that it never sent are not uncertain", async () => {
+  for (const [bytes, inFlight] of [
+    [1000, 8],
+    [250_000, 2],
+  ] as const) {
+    const { sent, pass, outcomes, execute } = rig(() => null);
+    const all = outcomes(execute(inFlight + 5, bytes), 0);
+    await pass(100);
+    expect(sent).toHaveLength(inFlight);
+    await pass(6000);
+    expect((await all).slice(inFlight - 1)).toEqual(["UNCERTAIN", ...Array(5).fill("TIMED_OUT")]);
+  }
+});
+
+test("at most 1024 commands follow the oldest unanswered one, however fast the others are answered", async () => {
+  const { sent, pass, outcomes, execute } = rig((line) => (line.startsWith("1/1 ") ? null : ok()));
+  const all = outcomes(execute(1100, 1), 0);
+  await pass(100);
+  expect(sent).toHaveLength(1024);
+  await pass(6000);
+  await all;
+});
+
+test("after a lost command, it and those that came too early are sent again in order", async () => {
+  const { sent, outcomes, execute } = rig((line) =>
+    sent.length > 3 || line.startsWith("1/1") ? ok() : sent.length === 2 ? null : refusal("OUT_OF_ORDER"),
+  );
+  expect(await outcomes(execute(3))).toEqual(["ok", "ok", "ok"]);
+  expect(sent).toEqual(["1/1 from 1", "1/2 from 1", "1/3 from 1", "1/2 from 2", "1/3 from 2"]);
+});
+
+test("a permanently refused command does not block the next one", async () => {
+  const answers = [refusal("TOO_LARGE"), refusal("OUT_OF_ORDER"), ok()];
+  const { sent, outcomes, execute } = rig(() => answers.shift() ?? null);
+  expect(await outcomes(execute(2), 0)).toEqual(["TOO_LARGE", "ok"]);
+  expect(sent.at(-1)).toBe("1/2 from 2");
+});
+
+test("when the session expires, a command with an unanswered copy is uncertain, and only the others go to a new session", async () => {
+  const { sent, outcomes, execute } = rig((line) =>
+    line.startsWith("2/") ? ok() : sent.length === 2 ? null : refusal("SESSION_EXPIRED"),
+  );
+  expect(await outcomes(execute(3))).toEqual(["ok", "UNCERTAIN", "ok"]);
+  expect(sent.slice(3)).toEqual(["2/1 from 1", "2/2 from 1"]);
+});
+
+test("a leader of version 0.1 gets one command at a time, and the pipeline returns after the upgrade", async () => {
+  let isOld = true;
+  const { sent, outcomes, execute } = rig((line) => (isOld && line.includes("from") ? UNKNOWN : ok()));
+  expect(await outcomes(execute(2), 1100)).toEqual(["ok", "ok"]);
+  isOld = false;
+  expect(await outcomes(execute(2), 0)).toEqual(["ok", "ok"]);
+  expect(sent).toEqual(["1/1 from 1", "1/2 from 1", "1/1", "1/2", "1/3 from 3", "1/4 from 3"]);
+});
+
+test("a leader of version 0.1 serves plain keys, and a new feature is refused with its name", async () => {
+  const page = ok(1, encodeResult({ type: "page", more: false, items: [] }));
+  const { store, outcomes } = rig((line) => (/from|store/.test(line) ? UNKNOWN : page));
+  const revoke = store.execute(storeCommands.encode({ revokeLease: { id: "x" } }));
+  const get = store.query(encodeQuery({ type: "get", key: "a" }), "linearizable");
+  expect(await outcomes([store.execute(PUT), revoke, store.execute(PUT), get], 0)).toEqual([
+    "ok",
+    "FEATURE_NOT_ENABLED",
+    "ok",
+    "ok",
+  ]);
+  await expect(revoke).rejects.toMatchObject({ values: { nodes: "n2" } });
+});
+
+test("a put succeeds right after an upgrade, although earlier puts were refused", async () => {
+  let isOld = true;
+  const { store, outcomes } = rig((line) => (isOld && line !== "read" ? UNKNOWN : ok(1, Buffer.from("{}"))));
+  expect(await outcomes([store.execute(PUT), store.execute(PUT)], 0)).toEqual(Array(2).fill("FEATURE_NOT_ENABLED"));
+  expect(await outcomes([store.execute(PUT)], 0)).toEqual(["FEATURE_NOT_ENABLED"]);
+  isOld = false;
+  expect(await outcomes([store.execute(PUT)], 0)).toEqual(["ok"]);
+});
+
+test.each([ok(1, Buffer.from("{}")), refusal("INVALID_REQUEST")])(
+  "a put is never sent to an old cluster that runs a custom state machine",
+  async (toQuery) => {
+    const { store, sent, outcomes } = rig((line) => (line === "read" ? toQuery : UNKNOWN));
+    expect(await outcomes([store.execute(PUT)], 0)).toEqual(["FEATURE_NOT_ENABLED"]);
+    expect(sent).toEqual(["1/1 from 1", "read"]);
+  },
+);
+
+test("FEATURE_NOT_ENABLED for one custom command does not turn pipelining off", async () => {
+  const lacking = { code: "FEATURE_NOT_ENABLED", nodes: "n3", command: "double" } as const;
+  const bytes = codec.encodeResponse({ type: "error", ...lacking, message: "", mayHaveExecuted: false, leader: null });
+  const { sent, outcomes, execute } = rig((line) => (line.startsWith("1/1") ? { kind: "reply", bytes } : ok()));
+  expect(await outcomes(execute(1), 0)).toEqual(["FEATURE_NOT_ENABLED"]);
+  expect(await outcomes(execute(2), 0)).toEqual(["ok", "ok"]);
+  expect(sent).toEqual(["1/1 from 1", "1/2 from 2", "1/3 from 2"]);
+});

@@ -1,0 +1,131 @@
+/** Every text file that the program reads gives the same result, however it was saved. */
+import { execFile } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { createServer } from "node:tls";
+import { fileURLToPath } from "node:url";
+import { promisify } from "node:util";
+import { credsAuthenticator } from "nats";
+import { afterAll, describe, expect, onTestFinished, test } from "vitest";
+import { connectNats } from "../../../src/lib/nats/connection.ts";
+import { readSecrets } from "../../../src/lib/nats/credentials.ts";
+import { openClusterKeys } from "../../../src/lib/node/transport/cluster-keys.ts";
+import { realClock } from "../../../src/lib/platform/real-clock.ts";
+import { readTextFile, TEXT_FILE_BYTES_MAX } from "../../../src/lib/platform/text-file.ts";
+import { newNkeyUser } from "../../conformance/accounts.ts";
+import { Authority, opensslMissing } from "../../conformance/certificates.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "graft-text-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+let count = 0;
+function saved(content: string | Buffer): string {
+  const file = join(folder, `file-${count++}`);
+  writeFileSync(file, content);
+  return file;
+}
+
+const crlf = (text: string): string => text.replaceAll("\n", "\r\n");
+const utf16 = (text: string): Buffer => Buffer.from(text, "utf16le");
+const asWindowsSaves = (text: string): Buffer => utf16(`\uFEFF${crlf(text)}`);
+
+const FORMS: readonly (readonly [string, (text: string) => string | Buffer])[] = [
+  ["CRLF", crlf],
+  ["CR", (text) => text.replaceAll("\n", "\r")],
+  ["a UTF-8 byte order mark", (text) => `\uFEFF${text}`],
+  ["UTF-16LE, a mark and CRLF", asWindowsSaves],
+  ["UTF-16BE and a mark", (text) => utf16(`\uFEFF${text}`).swap16()],
+  ["UTF-16LE and no mark", utf16],
+  ["UTF-16BE and no mark", (text) => utf16(text).swap16()],
+];
+
+const { seed } = newNkeyUser();
+const CREDS = `-----BEGIN NATS USER JWT-----\na.b.c\n------END NATS USER JWT------\n\n-----BEGIN USER NKEY SEED-----\n${seed}\n------END USER NKEY SEED------\n`;
+
+const jwtSentFor = (credsFile: string): unknown =>
+  credsAuthenticator(readSecrets({ credsFile }, () => true).creds ?? new Uint8Array())("nonce");
+
+describe.each(FORMS)("a file with %s", (_, form) => {
+  test("gives the same text", () => {
+    const text = "# 一个\u3000集群 🙂\ncluster of 3\n\nwait leader\n";
+    expect(readTextFile("file", saved(form(text)))).toBe(text);
+  });
+
+  test("gives the same creds, seed and cluster keys", () => {
+    expect(jwtSentFor(saved(form(CREDS)))).toMatchObject({ jwt: "a.b.c" });
+    const { nkeySeed } = readSecrets({ nkeyFile: saved(form(`${seed}\n`)) }, () => true);
+    expect(Buffer.from(nkeySeed?.() ?? []).toString()).toBe(seed);
+    const keys = ["ab", "cd"].map((byte) => byte.repeat(32));
+    const read = openClusterKeys(saved(form(`# keys\n${keys.join("\n")}\n`)), realClock, () => undefined);
+    expect(read().map((key) => Buffer.from(key).toString("hex"))).toEqual(keys);
+  });
+});
+
+test("creds may be indented and have trailing spaces", () =>
+  expect(jwtSentFor(saved(CREDS.replaceAll("\n", " \n  ")))).toMatchObject({ jwt: "a.b.c" }));
+
+test("concatenated files lose each byte order mark, and a stray zero byte does not make UTF-16", () => {
+  expect(readTextFile("file", saved("\uFEFFa\n\uFEFFb\n"))).toBe("a\nb\n");
+  expect(readTextFile("file", saved(`${seed}\n\0`))).toBe(`${seed}\n\0`);
+});
+
+test.each([
+  ["is missing", () => join(folder, "missing"), "ENOENT"],
+  ["is a folder", () => folder, "EISDIR"],
+  ["is too large", () => saved(Buffer.alloc(TEXT_FILE_BYTES_MAX + 1, "a")), "at most 16 MiB"],
+  ["is in UTF-32", () => saved(Buffer.from("fffe000061000000", "hex")), "UTF-32"],
+])("a file that %s is refused by its name", (_, make, detail) => {
+  const credsFile = make();
+  const read = () => readSecrets({ credsFile }, () => true);
+  expect(read).toThrow(expect.objectContaining({ code: "INVALID_OPTION" }));
+  for (const part of ["credsFile", credsFile, detail]) expect(read).toThrow(part);
+});
+
+test("a damaged CA file is refused by its name", () => {
+  const caFile = saved("-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n");
+  expect(() => readSecrets({ tls: { caFile } }, () => true)).toThrow(caFile);
+});
+
+test("a scenario in UTF-16 is played", async () => {
+  const program = fileURLToPath(new URL("../../../dist/simulate.js", import.meta.url));
+  const args = [program, `--scenario＝${saved(asWindowsSaves("cluster of 1\nwait leader\n"))}`];
+  await expect(promisify(execFile)(process.execPath, args)).resolves.toMatchObject({ stderr: "" });
+});
+
+describe.skipIf(opensslMissing)(`TLS files${opensslMissing ? " (skipped: no openssl on PATH)" : ""}`, () => {
+  test("in UTF-16 are used for the connection", async () => {
+    const authority = new Authority(folder, "ca");
+    const own = authority.sign("node", "IP:127.0.0.1");
+    const pem = { ca: readFileSync(authority.cert), cert: readFileSync(own.cert), key: readFileSync(own.key) };
+    const server = createServer({ ...pem, requestCert: true }, (socket) => {
+      socket.on("error", () => undefined);
+      socket.on("data", (data) => data.includes("PING") && socket.write("PONG\r\n"));
+      socket.write('INFO {"server_id":"s","version":"2.10.0","proto":1,"max_payload":1048576,"tls_required":true}\r\n');
+    });
+    await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+    onTestFinished(() => void server.close());
+    const { port } = server.address() as { port: number };
+    const resaved = (text: Buffer): string => saved(asWindowsSaves(text.toString()));
+    const tls = {
+      caFile: resaved(pem.ca),
+      certFile: resaved(pem.cert),
+      keyFile: resaved(pem.key),
+      handshakeFirst: true,
+    };
+    const link = await connectNats({ servers: `tls://127.0.0.1:${port}`, name: "test", tls, timeoutMs: 20_000 });
+    onTestFinished(() => link.close());
+    expect(link.isUp).toBe(true);
+  });
+
+  test("are read again for each attempt, and a new certificate is used only once its key is there too", () => {
+    const authority = new Authority(folder, "rotating");
+    const [old, next] = [authority.sign("old", "DNS:a"), authority.sign("next", "DNS:a")];
+    const { tlsPem } = readSecrets({ tls: { certFile: old.cert, keyFile: old.key } }, () => true);
+    const before = tlsPem();
+    writeFileSync(old.cert, readFileSync(next.cert));
+    expect(tlsPem()).toEqual(before);
+    writeFileSync(old.key, readFileSync(next.key));
+    expect(tlsPem()).toEqual({ cert: readFileSync(next.cert), key: readFileSync(next.key) });
+  });
+});

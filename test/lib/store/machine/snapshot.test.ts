@@ -1,0 +1,84 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { defineMachine } from "../../../../src/lib/store/machine/definition.ts";
+import { canonical } from "../../../../src/lib/store/machine/json.ts";
+import { readSnapshot, writeSnapshot } from "../../../../src/lib/store/machine/snapshot.ts";
+import { local } from "./local-machine.ts";
+
+const FIXTURE = '{"typedMachine":1,"inUse":["take"]}\n[0,null,{},1,"left",{},2,"tea",3,1,"log",[],2,null,"é"]\nnull\n';
+
+function* cut(bytes: Uint8Array, size: number): Generator<Uint8Array> {
+  for (let at = 0; at < bytes.length; at += size) yield bytes.subarray(at, at + size);
+}
+
+/** Describes everything that a handler can find out about a value. */
+function described(value: unknown): unknown {
+  if (typeof value !== "object" || value === null) return value;
+  const entries = Object.entries(value).map(([key, child]) => [key, described(child)]);
+  return { isFrozen: Object.isFrozen(value), prototype: Object.getPrototypeOf(value)?.constructor.name, entries };
+}
+
+test("version 1 keeps its format", async () => {
+  const snapshot = { state: { left: { tea: 3 }, log: ["é"] }, inUse: ["take"] };
+  expect(Buffer.concat([...writeSnapshot(snapshot)]).toString()).toBe(FIXTURE);
+  expect(await readSnapshot([Buffer.from(FIXTURE)])).toEqual(snapshot);
+});
+
+test("any state is restored as it was, however the chunks are cut", async () => {
+  const values = fc.array(fc.oneof(fc.jsonValue({ stringUnit: "binary" }), fc.constantFrom(-0, "\ud800", "\n")));
+  const property = fc.asyncProperty(values, fc.integer({ min: 1, max: 200 }), async (value, size) => {
+    const state = canonical("state", value);
+    const restored = await readSnapshot(cut(Buffer.concat([...writeSnapshot({ state, inUse: [] })]), size));
+    expect(described(restored.state)).toEqual(described(state));
+  });
+  await fc.assert(property, { numRuns: 50 });
+});
+
+test("a handler cannot tell a replayed state from a restored one", async () => {
+  const { commands, queries, machine } = local(
+    defineMachine({
+      initial: (): Record<string, unknown> => ({ a: { n: 1 } }),
+      commands: { change: (state) => void Object.assign(state, { b: state.a, gone: undefined, zero: -0, fresh: {} }) },
+      queries: {
+        inspect: (state) => [
+          state.a === state.b,
+          "gone" in state,
+          Object.is(state.zero, -0),
+          "toString" in Object(state.fresh),
+        ],
+      },
+    }),
+  );
+  await commands.change();
+  const replayed = await queries.inspect();
+  await machine.restore(machine.snapshot());
+  expect(replayed).toEqual(await queries.inspect());
+});
+
+test("a large state comes in bounded chunks, which later commands do not affect", async () => {
+  const initial = () => ({ list: Array.from({ length: 20_000 }, (_, n) => `item ${n}`) });
+  const { commands, machine } = local(defineMachine({ initial, commands: { clear: (state) => (state.list = []) } }));
+  const snapshot = machine.snapshot();
+  await commands.clear();
+  const chunks = [...snapshot];
+  expect(chunks.length).toBeGreaterThan(5);
+  expect(Math.max(...chunks.map(({ length }) => length))).toBeLessThan(66_000);
+  expect(await readSnapshot(chunks)).toEqual({ state: initial(), inUse: [] });
+});
+
+test.each([
+  ["is empty", "", /another kind/],
+  ["comes from a counter", "11300", /another kind/],
+  ["comes from another JSON state machine", '{"left":{}}\n', /another kind/],
+  ["has a later version", FIXTURE.replace(":1,", ":2,"), /version 2/],
+  ["lacks its end", FIXTURE.replace("null\n", ""), /ends early/],
+  ["goes on after its end", `${FIXTURE}[]`, /after its end/],
+  ["skips a level", FIXTURE.replace('2,"tea"', '3,"tea"'), /malformed/],
+  ["lacks a key", FIXTURE.replace('"tea"', "null"), /malformed/],
+  ["has two roots", FIXTURE.replace('1,"log"', "0,null"), /malformed/],
+])("a snapshot that %s is refused, and the state stays", async (_, text, reason) => {
+  const { machine } = local(defineMachine({ initial: () => ({ n: 1 }), commands: {} }));
+  const error = { code: "SNAPSHOT_UNREADABLE", values: { reason: expect.stringMatching(reason) } };
+  await expect(machine.restore([Buffer.from(text)])).rejects.toMatchObject(error);
+  expect(machine.state).toEqual({ n: 1 });
+});
