@@ -3,9 +3,9 @@
 // First the page stays open for SECONDS (default 120), and its memory and the server's are sampled. Then short windows
 // with and without the page alternate for as long again, so that both see the same mix of faults.
 import { setTimeout as sleep } from "node:timers/promises";
-import { launchChromium } from "../.ci/chromium.mjs";
-import { startDashboardCluster } from "../.ci/dashboard-cluster.mjs";
 import { connect } from "../dist/index.js";
+import { launchChromium } from "../scripts/chromium.mjs";
+import { startDashboardCluster } from "../scripts/dashboard-cluster.mjs";
 
 const PHASE_MS = 1000 * Number(process.argv[2] ?? 120);
 const MEMORY_SAMPLES = 6;

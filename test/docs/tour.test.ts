@@ -8,7 +8,7 @@ import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { withScratchFolder } from "../../.ci/project.mjs";
+import { withScratchFolder } from "../../scripts/project.mjs";
 import { applyEdits, readCatalogue } from "../mutants/catalogue.mjs";
 import { Catchers } from "../mutants/catchers.mjs";
 import { chineseOf, codeBlocksOf, ROOT, read } from "./pages.ts";

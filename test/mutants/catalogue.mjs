@@ -1,7 +1,7 @@
 // Reads the mutants in catalogue/*.txt and applies their edits in memory. docs/mutants.md describes the format.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { ROOT } from "../../.ci/project.mjs";
+import { ROOT } from "../../scripts/project.mjs";
 
 export const KINDS = ["unit", "seeds", "scenario", "chaos"];
 

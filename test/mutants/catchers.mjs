@@ -5,8 +5,8 @@
 import { mkdtempSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "esbuild";
-import { bundleModules, moduleOptions } from "../../.ci/bundles.mjs";
-import { ROOT } from "../../.ci/project.mjs";
+import { bundleModules, moduleOptions } from "../../scripts/bundles.mjs";
+import { ROOT } from "../../scripts/project.mjs";
 import { applyEdits } from "./catalogue.mjs";
 import { lastJsonLine, runNode } from "./processes.mjs";
 

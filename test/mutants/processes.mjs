@@ -1,7 +1,7 @@
 // Runs the child processes of the mutant runner, and ends them together with everything that they have started.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { ROOT } from "../../.ci/project.mjs";
+import { ROOT } from "../../scripts/project.mjs";
 
 const HAS_PROCESS_GROUPS = process.platform !== "win32";
 

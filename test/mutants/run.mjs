@@ -2,7 +2,7 @@
 // catches it. Exits with code 1 if a mutant survives or does not fit the code. See docs/mutants.md.
 import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
-import { withScratchFolder } from "../../.ci/project.mjs";
+import { withScratchFolder } from "../../scripts/project.mjs";
 import { misfits, readCatalogue, writeSeed } from "./catalogue.mjs";
 import { Catchers } from "./catchers.mjs";
 import { parseOptions, requireOneOf, USAGE, UsageError } from "./options.mjs";

@@ -29,7 +29,7 @@ test("every released function, class and constant is still exported", () => {
 });
 
 test("every released type is still exported", () => {
-  const report = readFileSync(new URL("../../.ci/api/graft-ts.api.md", import.meta.url), "utf8");
+  const report = readFileSync(new URL("../../scripts/api/graft-ts.api.md", import.meta.url), "utf8");
   const exports = report.matchAll(/^export (?:(?:abstract )?class |interface |type |\{ (?:\w+ as )?)(\w+)/gm);
   const exported = new Set([...exports].map(([, name]) => name));
   expect(TYPES.filter((name) => !exported.has(name))).toEqual([]);

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 
 export default function buildFirst(): void {
-  execFileSync(process.execPath, [fileURLToPath(new URL("../../.ci/build.mjs", import.meta.url)), "--bundles"], {
+  execFileSync(process.execPath, [fileURLToPath(new URL("../../scripts/build.mjs", import.meta.url)), "--bundles"], {
     stdio: ["ignore", "inherit", "inherit"],
   });
 }

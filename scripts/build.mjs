@@ -1,8 +1,8 @@
 // Builds dist/.
-//   node .ci/build.mjs                 the whole package
-//   node .ci/build.mjs --bundles       only the ES modules and workers, which is all that tests and commands need
-//   node .ci/build.mjs --proto         generates src/lib/wire/generated from proto/
-//   node .ci/build.mjs --check-proto   fails if the generated code is out of date
+//   node scripts/build.mjs                 the whole package
+//   node scripts/build.mjs --bundles       only the ES modules and workers, which is all that tests and commands need
+//   node scripts/build.mjs --proto         generates src/lib/wire/generated from proto/
+//   node scripts/build.mjs --check-proto   fails if the generated code is out of date
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { bundleViolations } from "./bundle-rules.mjs";

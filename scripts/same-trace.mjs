@@ -1,5 +1,5 @@
 // Runs the same seeds in this version of Node and in others, and fails if the traces differ.
-//   node .ci/same-trace.mjs 22 24
+//   node scripts/same-trace.mjs 22 24
 import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 

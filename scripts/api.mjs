@@ -1,14 +1,14 @@
-// Keeps the reports in .ci/api/ and the API reference in docs/ equal to the public API, so that every change of the API is visible
+// Keeps the reports in scripts/api/ and the API reference in docs/ equal to the public API, so that every change of the API is visible
 // in a diff.
-//   node .ci/api.mjs           rewrites the files
-//   node .ci/api.mjs --check   fails if a file differs from the code
+//   node scripts/api.mjs           rewrites the files
+//   node scripts/api.mjs --check   fails if a file differs from the code
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { referencePages } from "./api-reference.mjs";
 import { apiReports, rolledUpDeclarations } from "./declarations.mjs";
 import { ROOT } from "./project.mjs";
 
-const reports = (await apiReports()).map(([name, text]) => [`.ci/api/${name}`, text]);
+const reports = (await apiReports()).map(([name, text]) => [`scripts/api/${name}`, text]);
 
 for (const [name, text] of [...reports, ...referencePages(await rolledUpDeclarations())]) {
   const path = join(ROOT, name);

@@ -3,7 +3,7 @@
 import { join } from "node:path";
 import { ROOT, readJson } from "./project.mjs";
 
-const FILE = ".ci/api-translations.zh.json";
+const FILE = "scripts/api-translations.zh.json";
 
 export class Translations {
   #known = readJson(join(ROOT, FILE));
