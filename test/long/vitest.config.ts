@@ -1,7 +1,7 @@
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
+import { settings } from "../../vitest.config.ts";
 import { FILES_WITH_LONG_TESTS } from "../support/tags.ts";
-import { settings } from "../vitest.config.ts";
 
 /** These tests measure, or keep all cores busy, so they run one at a time. */
 const ALONE = ["broker-load", "live-scenarios", "steady"];

@@ -1,7 +1,7 @@
 import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
-import { filesWhere, TAGS } from "./support/tags.ts";
+import { filesWhere, TAGS } from "./test/support/tags.ts";
 
 /** The settings that all test runs share. */
 export const settings = {
@@ -47,7 +47,7 @@ const WHOLE_PROCESS = filesWhere((text) =>
 
 /** All tests outside test/long and test/interop. `npm test` filters them by the tags of support/tags.ts. */
 export default defineConfig({
-  root: fileURLToPath(new URL("..", import.meta.url)),
+  root: fileURLToPath(new URL(".", import.meta.url)),
   test: {
     ...settings,
     globalSetup: ["test/support/build-first.ts"],
