@@ -20,7 +20,7 @@ const { version } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"))
 /** The languages, in the order of the texts in `doc-tables.mjs`. */
 const LANGUAGES = [
   { file: "benchmarks.md", conditions: (host, load) => ` (graft-ts ${version}, ${host.join(", ")}, load ${load})` },
-  { file: "benchmarks.zh.md", conditions: (host, load) => `（graft-ts ${version}，${host.join("，")}，负载 ${load}）` },
+  { file: "zh/benchmarks.md", conditions: (host, load) => `（graft-ts ${version}，${host.join("，")}，负载 ${load}）` },
 ];
 
 /** @type {(value: number) => string} */
@@ -91,5 +91,5 @@ if (values.measure) for (const run of runs) measure(folder, run);
 for (const [language, { file }] of LANGUAGES.entries()) writePage(folder, file, language);
 for (const [name, run] of Object.entries(CHARTS)) {
   const chart = resultPath(folder, run, "svg");
-  if (existsSync(chart)) copyFileSync(chart, join(ROOT, "docs", name));
+  if (existsSync(chart)) copyFileSync(chart, join(ROOT, "docs/images", name));
 }

@@ -137,10 +137,10 @@ export function referencePages(source) {
   const renamed = (text) => text.replace(/\b\w+_\d\b/g, (local) => exportedNames.get(local) ?? local);
   const chinese = new Translations();
   const pages = PAGES.flatMap((page) => {
-    const [english, translated] = [`${page.file}.md`, `${page.file}.zh.md`];
+    const [english, translated] = [`${page.file}.md`, `zh/${page.file}.md`];
     return [
       { file: english, otherLanguage: `[简体中文](${translated})`, translate: (text) => text },
-      { file: translated, otherLanguage: `[English](${english})`, translate: (text) => chinese.translate(text) },
+      { file: translated, otherLanguage: `[English](../${english})`, translate: (text) => chinese.translate(text) },
     ].map((language) => [`docs/${language.file}`, renamed(`${renderPage(model, page, language)}\n`)]);
   });
   chinese.check();

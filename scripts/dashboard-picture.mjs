@@ -1,4 +1,4 @@
-// Makes docs/dashboard.webp: the dashboard of a real cluster, in the replay of an election during a partition.
+// Makes docs/images/dashboard.webp: the dashboard of a real cluster, in the replay of an election during a partition.
 //   npm run picture
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -48,8 +48,8 @@ try {
   await page.goto(cluster.url);
   await stage(page);
   const bytes = await capture(page);
-  writeFileSync(join(ROOT, "docs/dashboard.webp"), bytes);
-  process.stdout.write(`Wrote docs/dashboard.webp (${bytes.length} bytes).\n`);
+  writeFileSync(join(ROOT, "docs/images/dashboard.webp"), bytes);
+  process.stdout.write(`Wrote docs/images/dashboard.webp (${bytes.length} bytes).\n`);
 } finally {
   await Promise.all([browser.close(), cluster.stop()]);
 }

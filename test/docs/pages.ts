@@ -14,11 +14,12 @@ const pagesIn = (folder: string): string[] =>
     .map((name) => (folder === "." ? name : `${folder}/${name}`));
 
 /** The paths of all pages, in both languages. */
-export const PAGES = [...pagesIn("."), ...pagesIn("docs")];
+export const PAGES = [...pagesIn("."), ...pagesIn("docs"), ...pagesIn("docs/zh")];
 
-export const isChinese = (page: string): boolean => /\.zh(-CN)?\.md$/.test(page);
+export const isChinese = (page: string): boolean => /^docs\/zh\/|\.zh-CN\.md$/.test(page);
 
-export const chineseOf = (page: string): string => page.replace(/\.md$/, page.includes("/") ? ".zh.md" : ".zh-CN.md");
+export const chineseOf = (page: string): string =>
+  page.includes("/") ? page.replace("docs/", "docs/zh/") : page.replace(/\.md$/, ".zh-CN.md");
 
 export const ENGLISH_PAGES = PAGES.filter((page) => !isChinese(page));
 

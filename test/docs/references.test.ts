@@ -12,7 +12,7 @@ const matchesOf = (text: string, pattern: RegExp): string[][] =>
 const commandCodes = (): string[] =>
   sourcesUnder("src/cli").flatMap(({ text }) => matchesOf(text, /(?:\.fail\(\s*|\bcode: )"([A-Z_]+)"/g).flat());
 
-test.each(["docs/errors.md", "docs/errors.zh.md"])("%s gives every error code a cause and a remedy", (page) => {
+test.each(["docs/errors.md", "docs/zh/errors.md"])("%s gives every error code a cause and a remedy", (page) => {
   const codes = [...matchesOf(read("src/lib/errors.ts"), /^ {2}\| "([A-Z_]+)";?$/gm).flat(), ...commandCodes()];
   const documented = matchesOf(read(page), /^\| `([A-Z_]+)` \| [^|]+ \| [^|]+ \|$/gm).flat();
   expect(codes).toEqual(expect.arrayContaining(["UNCERTAIN", "INVALID_FILE", "UNEXPECTED"]));
@@ -42,7 +42,7 @@ describe("docs/raft-explained.md", () => {
 
   test("names the same functions and tests in Chinese", () => {
     for (const pattern of [FUNCTION_LINK, TEST_LINK])
-      expect(matchesOf(read("docs/raft-explained.zh.md"), pattern)).toEqual(matchesOf(text, pattern));
+      expect(matchesOf(read("docs/zh/raft-explained.md"), pattern)).toEqual(matchesOf(text, pattern));
   });
 });
 
@@ -56,7 +56,7 @@ test("every path of the repository that a page names exists", () => {
   expect(missing).toEqual([]);
 });
 
-test.each(["docs/architecture.md", "docs/architecture.zh.md"])("%s describes every folder of src/lib", (page) => {
+test.each(["docs/architecture.md", "docs/zh/architecture.md"])("%s describes every folder of src/lib", (page) => {
   const folders = readdirSync(join(ROOT, "src/lib"), { withFileTypes: true }).filter((entry) => entry.isDirectory());
   const rows = matchesOf(read(page), /^\| (`[^|]+`) \|/gm).join();
   expect(folders.map(({ name }) => name).filter((name) => !rows.includes(`\`${name}\``))).toEqual([]);

@@ -134,7 +134,7 @@ test.each(["README.md", "README.zh-CN.md"])("%s works as it is written", async (
   expect(await follow(page)).toEqual({ commands: 4, outputs: 1 });
 });
 
-test.each(["docs/getting-started.md", "docs/getting-started.zh.md"])("%s works as it is written", async (page) => {
+test.each(["docs/getting-started.md", "docs/zh/getting-started.md"])("%s works as it is written", async (page) => {
   expect(await follow(page)).toEqual({ commands: 10, outputs: 3 });
 });
 

@@ -44,7 +44,7 @@ test("one process works at a time, and after it is killed another continues with
   expect(works.map(({ token }) => holders.get(token))).toEqual(works.map(({ id }) => id));
 });
 
-test.each(["docs/node.md", "docs/node.zh.md"])("%s shows the example's current source", async (name) => {
+test.each(["docs/node.md", "docs/zh/node.md"])("%s shows the example's current source", async (name) => {
   const [, program = "missing"] = (await readFile(EXAMPLE, "utf8")).split("*/\n");
   expect(await readFile(join(root, name), "utf8")).toContain(program);
 });

@@ -86,7 +86,7 @@ async function setUp() {
 
 test("both languages of the page show the same ten messages", () => {
   expect(MESSAGES).toHaveLength(10);
-  expect(messagesOf("docs/clients.zh.md")).toEqual(MESSAGES);
+  expect(messagesOf("docs/zh/clients.md")).toEqual(MESSAGES);
 });
 
 test("a client waits for a lock, writes under it, and releases it", async () => {
@@ -130,7 +130,7 @@ test("a new lease is refused with the version of an earlier one, as both languag
   await submit(grant);
   expect(await read(RENEW)).toEqual({});
   expect(readFileSync(pathOf("docs/clients.md"), "utf8")).toContain("A version belongs to one lease");
-  expect(readFileSync(pathOf("docs/clients.zh.md"), "utf8")).toContain("版本只属于一个租约");
+  expect(readFileSync(pathOf("docs/zh/clients.md"), "utf8")).toContain("版本只属于一个租约");
 });
 
 test("a client reads a prefix in pages, and then follows its changes", async () => {

@@ -210,7 +210,7 @@ describe("the example", () => {
     expect(stdout).toBe("after taking 2: 3\nthe command take was rejected: only 3 left\nleft: 3\n");
   });
 
-  test.each(["state-machines.md", "state-machines.zh.md"])(
+  test.each(["state-machines.md", "zh/state-machines.md"])(
     "is shown in %s with its current source",
     { tags: ["sample"] },
     async (name) => {

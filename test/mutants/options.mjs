@@ -9,7 +9,7 @@ const VALUES = ["only", "kind", "seed", "seeds", "faults", "jobs", "duration", "
 export const USAGE = `npm run test:mutants -- [WORDS] [--only NAME,NAME] [--kind ${KINDS.join(",")}] [--jobs N] [--json]
   [--seed S] [--seeds N] [--faults PROFILE] [--duration TIME] [--write-seeds] [--check]
 npm run test:mutants -- --model --only NAME [--depth D]
-docs/mutants.md (简体中文: docs/mutants.zh.md)`;
+docs/mutants.md (简体中文: docs/zh/mutants.md)`;
 
 /** An error in the command line. The runner prints the message and exits with code 2. */
 export class UsageError extends Error {}

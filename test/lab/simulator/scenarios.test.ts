@@ -60,7 +60,7 @@ describe("a scenario with its faults removed", () => {
   });
 });
 
-describe.each(["docs/scenarios.md", "docs/scenarios.zh.md"])("%s", (path) => {
+describe.each(["docs/scenarios.md", "docs/zh/scenarios.md"])("%s", (path) => {
   const text = readFileSync(`${root}${path}`, "utf8");
 
   test("has an example scenario that passes", async () => {

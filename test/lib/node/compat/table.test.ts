@@ -29,9 +29,9 @@ describe("the table of the original's tests", () => {
     expect([...new Set(present)].sort()).toEqual([...rows].sort());
   });
 
-  test("is the same in Chinese", () => expect(rowsOf("graft-protocol.zh.md")).toEqual(rows));
+  test("is the same in Chinese", () => expect(rowsOf("zh/graft-protocol.md")).toEqual(rows));
 
-  test.each(["graft-protocol.md", "graft-protocol.zh.md"])("%s lists the error codes of protocol graft", (document) => {
+  test.each(["graft-protocol.md", "zh/graft-protocol.md"])("%s lists the error codes of protocol graft", (document) => {
     const codes: ErrorCode[] = [
       "STATE_MISSING",
       "STATE_EMPTY",

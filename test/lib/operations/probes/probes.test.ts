@@ -118,7 +118,7 @@ test("a leader change is counted once, under its final cause or under the one th
   expect(metrics.read()).toMatchObject({ leaderChangesSeen: 2, leaderChanges: { crash: 1, gone: 1 } });
 });
 
-test.each(["monitoring.md", "monitoring.zh.md"])("docs/%s lists every metric", async (page) => {
+test.each(["monitoring.md", "zh/monitoring.md"])("docs/%s lists every metric", async (page) => {
   const text = await probesOver(async () => sampleOf()).metrics();
   const names = [...text.matchAll(/^# TYPE (\w+)/gm)].map(([, name]) => name);
   const docs = readFileSync(new URL(`../../../../docs/${page}`, import.meta.url), "utf8");
