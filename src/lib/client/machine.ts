@@ -1,6 +1,6 @@
 /** The client of a typed state machine. It needs only the type of the definition, so a client loads none of the handlers. */
 
-import { GraftError, invalidOption } from "../errors.ts";
+import { invalidOption } from "../errors.ts";
 import { checkOptionNames } from "../platform/unknown-options.ts";
 import type { Consistency } from "../raft/ports/client-listener.ts";
 import {

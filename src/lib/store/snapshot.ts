@@ -1,7 +1,7 @@
 /**
  * Encodes and decodes snapshots of the built-in store. Equal states always produce equal bytes.
  *
- *     snapshot = any number of record(StoreRecord of proto/store.proto) | an empty record | the keys, as in `kv/snapshot.ts`
+ *     snapshot = any number of record(StoreRecord of proto/store.proto) | an empty record | the keys, as in `keys/snapshot.ts`
  *     record   = length u32 | bytes
  */
 
