@@ -73,7 +73,7 @@ async function buildRelease(release: Release): Promise<void> {
     await run("git", ["archive", "--output", join(sources, "sources.tar"), commit], { cwd: ROOT });
     await run("tar", ["-xf", "sources.tar"], { cwd: sources });
     await install(sources, bundledWith);
-    await run(process.execPath, ["scripts/build.mjs", "--bundles"], { cwd: sources });
+    await run(process.execPath, [".ci/build.mjs", "--bundles"], { cwd: sources });
     await addToCache(sources, packageOf(release));
   } finally {
     await rm(sources, { recursive: true, force: true });
