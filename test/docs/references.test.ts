@@ -20,8 +20,8 @@ test.each(["docs/errors.md", "docs/zh/errors.md"])("%s gives every error code a 
 });
 
 describe("docs/raft-explained.md", () => {
-  const FUNCTION_LINK = /\[`(\w+)`\]\(\.\.\/(src\/\S+?\.ts)\)/g;
-  const TEST_LINK = /\[([^\]]+)\]\(\.\.\/(test\/\S+?\.test\.ts)\)/g;
+  const FUNCTION_LINK = /\[`(\w+)`\]\((?:\.\.\/)+(src\/\S+?\.ts)\)/g;
+  const TEST_LINK = /\[([^\]]+)\]\((?:\.\.\/)+(test\/\S+?\.test\.ts)\)/g;
   const text = read("docs/raft-explained.md");
 
   test("names functions that their files declare", () => {

@@ -51,8 +51,8 @@ describe("with a running cluster", () => {
     const outcomes = ["fulfilled", "fulfilled", "fulfilled", "fulfilled", "CLIENT_CLOSED"];
     expect(report).toEqual({ waiterCount: 1, outcomes, workers: 0 });
     const sources = sourcesOf(scripts);
-    expect(sources).toContain("../src/lib/coordination/graft.ts");
-    expect(sources.filter((path) => /src\/(lab|lib\/(storage|driver|server))\//.test(path))).toEqual([]);
+    expect(sources).toContain("../src/lib/client/graft.ts");
+    expect(sources.filter((path) => /src\/(lab|lib\/(storage|raft\/driver|node\/server))\//.test(path))).toEqual([]);
   });
 
   test.each([

@@ -64,9 +64,16 @@ describe("the determinism check of the source", () => {
 
   test("finds no operation in simulated code whose result may differ between versions of Node", () => {
     const folders = [
-      ...["bootstrap", "client", "core", "driver", "kv", "ports", "server", "storage", "transport", "wire"].map(
-        (name) => `lib/${name}`,
-      ),
+      ...[
+        "client/session",
+        "node/bootstrap",
+        "node/server",
+        "node/transport",
+        "raft",
+        "storage",
+        "store/keys",
+        "wire",
+      ].map((name) => `lib/${name}`),
       ...["checkers", "memory", "scenario", "simulator"].map((name) => `lab/${name}`),
     ];
     const sources = folders.flatMap((folder) => sourcesUnder(`src/${folder}`));
