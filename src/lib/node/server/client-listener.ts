@@ -136,7 +136,8 @@ class LinkClientListener implements NatsClientListener {
     this.#clock = clock;
     this.#accounts = new ClientAccounts(clock.nowMs());
     this.#uplink = new Uplink(link, clock, () => this.#reads.requestTurn());
-    const admit: OnRequest = (request, respond, inTurn) => this.#onRequest?.(request, respond, inTurn);
+    const admit: OnRequest = (request, respond, inTurn) =>
+      this.#onRequest === null ? respond(NOT_LEADER) : this.#onRequest(request, respond, inTurn);
     this.#commands = new CommandScheduler(clock, admit);
     this.#reads = new ReadScheduler({ clock, admit, uplink: this.#uplink });
     this.#group = new QueueGroup({

@@ -331,6 +331,8 @@ export class Driver {
     this.#leaderChanges?.beginWork();
     try {
       work();
+    } catch (error) {
+      this.#fail(withErrorCode(error, "INVARIANT_BROKEN"));
     } finally {
       this.#leaderChanges?.endWork();
     }

@@ -238,6 +238,21 @@ describe("reads", () => {
     expect(answers).toMatchObject([{ code: "OVERLOADED", resultBytes: 1000 }, { type: "ok" }]);
   });
 
+  test("a node that stops while it serves a read refuses the other reads, also those of the same client", () => {
+    const { uplink, answers, scheduler, read, makeRoom, a, b } = rig();
+    uplink.hasRoom = false;
+    scheduler.sendInTurn(
+      a,
+      () => scheduler.close(),
+      () => {},
+      0,
+    );
+    read(a);
+    read(b);
+    makeRoom();
+    expect(answers).toEqual(["b get NOT_LEADER", "a get NOT_LEADER"]);
+  });
+
   test("the reads that wait when the node stops listening are refused", () => {
     const { uplink, answers, scheduler, read, a } = rig();
     uplink.hasRoom = false;

@@ -77,11 +77,11 @@ export class CommandScheduler {
   /** Refuses the commands that wait, because this node no longer listens. */
   refuseAll(): void {
     this.#window.forgetDelay();
-    while (this.#queue.size > 0) this.#takeNext(({ respond }) => respond(NOT_LEADER));
+    while (this.#takeNext(({ respond }) => respond(NOT_LEADER)));
   }
 
-  #takeNext(handle: (waiting: Waiting) => void): void {
-    this.#queue.runNext((waiting) => {
+  #takeNext(handle: (waiting: Waiting) => void): boolean {
+    return this.#queue.runNext((waiting) => {
       waiting.client.queuedCommandCost -= waiting.expectedCost;
       this.#queuedCost -= waiting.expectedCost;
       handle(waiting);

@@ -50,11 +50,14 @@ export class FairQueue<Queued extends Job> {
     if (flow.jobs.size === 1) this.#enter(flow);
   }
 
-  /** Removes the next job, if there is one, and gives it to `run`. `run` returns what the job has cost, and may push jobs. */
-  runNext(run: (job: Queued) => number): void {
+  /**
+   * Removes the next job and gives it to `run`, which returns what the job has cost. Returns false if there is none. `run` may use the
+   * queue, but does not get the jobs of its own client from it.
+   */
+  runNext(run: (job: Queued) => number): boolean {
     const flow = this.#takeFirstFlow();
     const job = flow?.jobs.first;
-    if (flow === undefined || job === undefined) return;
+    if (flow === undefined || job === undefined) return false;
     this.#now = Math.max(this.#now, flow.start);
     try {
       flow.start += run(job);
@@ -64,6 +67,7 @@ export class FairQueue<Queued extends Job> {
       if (flow.jobs.size > 0) this.#enter(flow);
       else if (this.#size === 0) this.#flows.clear();
     }
+    return true;
   }
 
   /** Forgets the idle flows that are not ahead of the present, whenever their number has doubled. */

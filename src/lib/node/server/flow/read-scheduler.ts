@@ -83,8 +83,7 @@ export class ReadScheduler {
   /** Refuses the reads that wait, and those that ask for a turn later. */
   close(): void {
     this.#isOpen = false;
-    for (const queue of [this.#claims, this.#bulk])
-      while (queue.size > 0) queue.runNext(({ respond }) => refuse(respond, NOT_LEADER));
+    for (const queue of [this.#claims, this.#bulk]) while (queue.runNext(({ respond }) => refuse(respond, NOT_LEADER)));
   }
 
   submit(client: ClientAccount, read: Read, respond: Respond): void {
@@ -163,6 +162,7 @@ export class ReadScheduler {
   }
 
   #runUnlessLate(waiting: Waiting): number {
+    if (!this.#isOpen) return refuse(waiting.respond, NOT_LEADER);
     if (this.#deps.clock.nowMs() < waiting.deadlineMs) return this.#run(waiting);
     this.refused += 1;
     return refuse(waiting.respond, TOO_LATE);
