@@ -100,7 +100,7 @@ export class Claim {
    * @throws GraftError LOCK_LOST
    */
   fence(): Fence {
-    if (!this.#lease.isValid) this.lose();
+    this.#lease.checkValidity(); // A lapse makes this claim lost.
     this.lost.throwIfAborted();
     return { leaseId: this.#lease.id, claim: this.#id, token: this.token };
   }

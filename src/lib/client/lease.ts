@@ -136,7 +136,7 @@ export class Lease {
   #renewAt(atMs: number): void {
     if (this.#hasEnded) return;
     this.#renewalTimer = this.#clock.at(atMs, () => {
-      this.#checkValidity();
+      this.checkValidity();
       const sent = this.#now();
       this.#requested = sent;
       this.#renewAt(sent.nowMs + this.#ttlMs / RENEWALS_PER_TTL);
@@ -152,15 +152,16 @@ export class Lease {
 
   #acknowledged(sent: Moment): void {
     // The validity may have lapsed without the timer having fired, if the event loop was blocked.
-    this.#checkValidity();
+    this.checkValidity();
     if (this.#hasEnded || sent.nowMs <= this.#renewed.nowMs || sent.nowMs < this.#disconnectedMs) return;
     this.#renewed = sent;
     this.#validityTimer?.cancel();
-    this.#validityTimer = this.#clock.at(sent.nowMs + this.#validMs + 1, () => this.#checkValidity());
-    this.#checkValidity();
+    this.#validityTimer = this.#clock.at(sent.nowMs + this.#validMs + 1, () => this.checkValidity());
+    this.checkValidity();
   }
 
-  #checkValidity(): void {
+  /** Notifies the listeners of a lapse: at once, or after the socket has been read if an answer there could still undo it. */
+  checkValidity(): void {
     const mayBeRenewed = this.#wasValid && !this.isValid && this.#remainingMsAfter(this.#requested) > 0;
     if (!mayBeRenewed) return this.#notifyOfValidity();
     if (this.#postponed !== null) return;

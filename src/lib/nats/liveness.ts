@@ -56,10 +56,12 @@ export class LivenessMonitor {
 
   #schedule(): Timer {
     const { clock, intervalMs } = this.#options;
-    return clock.at(clock.nowMs() + intervalMs, () => this.#check());
+    // Timers can fire several times before a blocked event loop reads its sockets, so the input is read first.
+    return clock.at(clock.nowMs() + intervalMs, () => clock.afterInput(() => this.#check()));
   }
 
   #check(): void {
+    if (this.#stopped.signal.aborted) return;
     const received = this.#options.bytesReceived();
     const isWaiting = this.#bytesBeforePings.length > 0;
     this.#silentIntervals = isWaiting && received === this.#bytesReceived ? this.#silentIntervals + 1 : 0;

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { LivenessMonitor } from "../../../src/lib/nats/liveness.ts";
 import { VirtualClock } from "../node/transport/virtual-clock.ts";
+import { VirtualClock as BlockedClock } from "../raft/driver/virtual-clock.ts";
 
 const KIB = 1024;
 
@@ -91,4 +92,27 @@ test.each([
   send(1024 * KIB);
   await run(70);
   expect(state.deadAfterMs).toBe(afterMs);
+});
+
+test("a server is not dead if its answer is still unread because timers kept the event loop from its sockets", () => {
+  const clock = new BlockedClock();
+  const state = { received: 0, isDead: false };
+  new LivenessMonitor({
+    clock,
+    intervalMs: 1000,
+    bytesReceived: () => state.received,
+    ping: () => new Promise(() => {}),
+    probe: noGreeting,
+    onDead: () => {
+      state.isDead = true;
+    },
+  });
+  clock.pass(1000);
+  for (let chunks = 0; chunks < 2; chunks++) {
+    clock.freeze(2000);
+    clock.fireDue();
+  }
+  state.received = 6;
+  clock.settle();
+  expect(state.isDead).toBe(false);
 });
