@@ -5,10 +5,11 @@
  * started here are killed. All folders are in the system's temporary folder, so every peer uses the same file system.
  */
 import { type ChildProcess, spawn } from "node:child_process";
+import { randomInt } from "node:crypto";
 import { once } from "node:events";
 import { accessSync, constants, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
-import { createServer } from "node:net";
+import { createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 
@@ -120,12 +121,15 @@ export function isInstalled(packageName: string): boolean {
 
 /** Returns distinct loopback ports that are free at this moment. */
 export async function freePorts(count: number): Promise<number[]> {
-  const servers = Array.from({ length: count }, () => createServer().listen(0, "127.0.0.1"));
+  const servers: Server[] = [];
   const ports: number[] = [];
-  for (const server of servers) {
-    if (!server.listening) await once(server, "listening");
-    const address = server.address();
-    if (typeof address === "object" && address !== null) ports.push(address.port);
+  while (ports.length < count) {
+    // The kernel draws its own ports from 32768 up, so no proxy or connection takes one of these before its server starts.
+    const port = randomInt(10_000, 32_768);
+    const server = createServer().listen(port, "127.0.0.1");
+    if ((await once(server, "listening").catch(() => null)) === null) continue;
+    servers.push(server);
+    ports.push(port);
   }
   await Promise.all(servers.map((server) => new Promise((resolve) => server.close(resolve))));
   return ports;
