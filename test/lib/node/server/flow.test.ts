@@ -68,31 +68,31 @@ describe("commands", () => {
 
   test("a small command of another client passes the large ones that wait for the log", () => {
     const { log, submit, executeAll, a, b } = rig();
-    for (const name of [1, 2, 3]) submit(a, name, 100_000);
+    for (const name of [1, 2, 3, 4]) submit(a, name, 100_000);
     submit(b, 9, 100);
-    expect(log.map(({ name }) => name)).toEqual([1, 9]);
-    expect(executeAll()).toEqual([1, 9, 2, 3]);
+    expect(log.map(({ name }) => name)).toEqual([1, 2, 9]);
+    expect(executeAll()).toEqual([1, 2, 9, 3, 4]);
   });
 
   test("a small command never passes an earlier one of its own client", () => {
     const { submit, executeAll, a, b } = rig();
-    submit(a, 1, 100_000);
+    for (const name of [0, 1]) submit(a, name, 100_000);
     submit(b, 2, 100_000);
     submit(b, 3, 100);
-    expect(executeAll()).toEqual([1, 2, 3]);
+    expect(executeAll()).toEqual([0, 1, 2, 3]);
   });
 
   test("two clients with large commands take turns", () => {
     const { submit, executeAll, a, b } = rig();
-    for (const name of [1, 2, 3, 4]) submit(a, name, 100_000);
+    for (const name of [0, 1, 2, 3, 4]) submit(a, name, 100_000);
     for (const name of [11, 12]) submit(b, name, 100_000);
-    expect(executeAll()).toEqual([1, 2, 11, 3, 12, 4]);
+    expect(executeAll()).toEqual([0, 1, 2, 11, 3, 12, 4]);
   });
 
   test("a client whose queue is full is refused, and another client is not", () => {
     const { answers, submit, a, b } = rig();
     for (let bytes = 0; bytes <= QUEUED_COST_MAX.client; bytes += 200_000) submit(a, 1, 200_000);
-    submit(a, 1, 200_000);
+    for (const name of [1, 1]) submit(a, name, 200_000);
     submit(a, 2, 200_000);
     submit(b, 3, 200_000);
     expect(answers).toEqual(["2 OVERLOADED"]);
@@ -100,10 +100,10 @@ describe("commands", () => {
 
   test("the commands that wait when the node stops listening are refused, and never admitted", () => {
     const { scheduler, answers, submit, executeAll, a } = rig();
-    for (const name of [1, 2]) submit(a, name, 100_000);
+    for (const name of [1, 2, 3]) submit(a, name, 100_000);
     scheduler.refuseAll();
-    expect(executeAll()).toEqual([1]);
-    expect(answers).toEqual(["2 NOT_LEADER", "1 ok"]);
+    expect(executeAll()).toEqual([1, 2]);
+    expect(answers).toEqual(["3 NOT_LEADER", "1 ok", "2 ok"]);
   });
 });
 

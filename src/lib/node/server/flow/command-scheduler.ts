@@ -44,6 +44,8 @@ export class CommandScheduler {
   readonly #window = new FlowWindow(WINDOW);
   readonly #queue = new FairQueue<Waiting>();
   #queuedCost = 0;
+  /** A command that is larger than the window. The next one may follow it, so that the line is busy while the disks sync. */
+  #oversized: Flight | null = null;
   #isTurnRequested = false;
   /** The total of commands that were refused because too many were waiting. */
   refused = 0;
@@ -60,7 +62,7 @@ export class CommandScheduler {
   /** The bytes of `command` need to be valid only during this call. */
   submit(client: ClientAccount, command: Command, respond: Respond): void {
     const cost = REQUEST_COST + (command.type === "propose" ? command.command.length : 0);
-    const isFree = this.#queue.size === 0 && this.#window.roomBytes > 0;
+    const isFree = this.#queue.size === 0 && this.#hasRoom;
     const isModest = client.queuedCommandCost === 0 && client.admittedCommandCost + cost <= ALLOWANCE_COST;
     if (isFree || isModest) return this.#run({ client, command, respond, expectedCost: cost });
     if (client.queuedCommandCost >= QUEUED_COST_MAX.client || this.#queuedCost >= QUEUED_COST_MAX.all) {
@@ -80,6 +82,10 @@ export class CommandScheduler {
     while (this.#takeNext(({ respond }) => respond(NOT_LEADER)));
   }
 
+  get #hasRoom(): boolean {
+    return this.#window.roomBytes + (this.#oversized?.bytes ?? 0) > 0;
+  }
+
   #takeNext(handle: (waiting: Waiting) => void): boolean {
     return this.#queue.runNext((waiting) => {
       waiting.client.queuedCommandCost -= waiting.expectedCost;
@@ -91,6 +97,7 @@ export class CommandScheduler {
 
   #run({ client, command, respond, expectedCost: cost }: Waiting): void {
     const flight = this.#window.send(cost, this.#clock.nowMs());
+    if (cost >= this.#window.limitBytes) this.#oversized ??= flight;
     client.admittedCommandCost += cost;
     let isInLog = false;
     const answer: Respond = (response) => {
@@ -104,6 +111,7 @@ export class CommandScheduler {
 
   /** A refusal, or a result that a session has kept, says nothing about the log. */
   #finish(flight: Flight, wasExecuted: boolean): void {
+    if (this.#oversized === flight) this.#oversized = null;
     if (wasExecuted) this.#window.acknowledge(flight, this.#clock.nowMs());
     else this.#window.abandon(flight);
     this.#requestTurn();
@@ -111,10 +119,10 @@ export class CommandScheduler {
 
   /** Commands are admitted in a turn of their own, because an answer comes in the middle of the driver's work. */
   #requestTurn(): void {
-    if (this.#isTurnRequested || this.#queue.size === 0 || this.#window.roomBytes <= 0) return;
+    if (this.#isTurnRequested || this.#queue.size === 0 || !this.#hasRoom) return;
     this.#isTurnRequested = true;
     this.#clock.afterInput(() => {
-      for (let count = 0; count < TURN_COMMANDS_MAX && this.#queue.size > 0 && this.#window.roomBytes > 0; count += 1)
+      for (let count = 0; count < TURN_COMMANDS_MAX && this.#queue.size > 0 && this.#hasRoom; count += 1)
         this.#takeNext((waiting) => this.#run(waiting));
       this.#isTurnRequested = false;
       this.#requestTurn();
