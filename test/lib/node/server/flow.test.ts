@@ -4,6 +4,7 @@ import { ClientAccount, ClientAccounts } from "../../../../src/lib/node/server/f
 import { CommandScheduler, QUEUED_COST_MAX } from "../../../../src/lib/node/server/flow/command-scheduler.ts";
 import { FairQueue } from "../../../../src/lib/node/server/flow/fair-queue.ts";
 import {
+  CLAIMS_WITHOUT_ROOM_MAX,
   ReadScheduler,
   SERVED_WITHIN_MS,
   TURN_MS,
@@ -160,6 +161,16 @@ describe("reads", () => {
     expect([counts.built, ...answers]).toEqual([2, "a renewal ok", "a claim ok"]);
     makeRoom();
     expect(answers.at(-1)).toBe("a get ok");
+  });
+
+  test("of a flood of answers about claims, only a few pass a full uplink", () => {
+    const { clock, uplink, answers, read, makeRoom, a } = rig();
+    uplink.hasRoom = false;
+    for (let at = 0; at < 100; at++) read(a, "claim");
+    clock.settle();
+    expect(answers).toHaveLength(CLAIMS_WITHOUT_ROOM_MAX);
+    makeRoom();
+    expect(answers).toHaveLength(100);
   });
 
   test("the read of another client passes the reads that one client has waiting", () => {

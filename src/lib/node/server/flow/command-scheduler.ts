@@ -13,14 +13,20 @@ import { type Flight, FlowWindow } from "../../../platform/flow-window.ts";
 import { atOnce, type ClientRequest, type OnRequest, type Respond } from "../../../raft/ports/client-listener.ts";
 import type { Clock } from "../../../raft/ports/clock.ts";
 import { copyOf } from "../../../wire/schema.ts";
-import { type ClientAccount, REQUEST_COST } from "./client-accounts.ts";
+import type { ClientAccount } from "./client-accounts.ts";
 import { FairQueue, type Job } from "./fair-queue.ts";
 import { failure, NOT_LEADER } from "./refusals.ts";
 
 const WINDOW = { targetMs: 20, bytesMin: 8 * 1024, bytesMax: 4 * 1024 * 1024 };
 
 /** A client may always have this much in the log, so the small commands of a modest client never wait for a turn. */
-const ALLOWANCE_COST = 4 * 1024;
+const ALLOWANCE_COST = 2 * 1024;
+
+/** Commands that arrive one by one each take a frame to every follower, which is larger than a small command. */
+const FRAME_COST = 256;
+
+/** While commands take longer than this, a second large one would keep heartbeats waiting for too much of the leader's lease. */
+const SECOND_COMMAND_DELAY_MS_MAX = 60;
 
 /** The limits of the commands that wait. A client of version 0.2 has up to 2 MiB in flight. */
 export const QUEUED_COST_MAX = { client: 4 * 1024 * 1024, all: 64 * 1024 * 1024 };
@@ -61,7 +67,7 @@ export class CommandScheduler {
 
   /** The bytes of `command` need to be valid only during this call. */
   submit(client: ClientAccount, command: Command, respond: Respond): void {
-    const cost = REQUEST_COST + (command.type === "propose" ? command.command.length : 0);
+    const cost = FRAME_COST + (command.type === "propose" ? command.command.length : 0);
     const isFree = this.#queue.size === 0 && this.#hasRoom;
     const isModest = client.queuedCommandCost === 0 && client.admittedCommandCost + cost <= ALLOWANCE_COST;
     if (isFree || isModest) return this.#run({ client, command, respond, expectedCost: cost });
@@ -83,7 +89,8 @@ export class CommandScheduler {
   }
 
   get #hasRoom(): boolean {
-    return this.#window.roomBytes + (this.#oversized?.bytes ?? 0) > 0;
+    const excusedBytes = this.#window.delayMs < SECOND_COMMAND_DELAY_MS_MAX ? (this.#oversized?.bytes ?? 0) : 0;
+    return this.#window.roomBytes + excusedBytes > 0;
   }
 
   #takeNext(handle: (waiting: Waiting) => void): boolean {

@@ -6,8 +6,8 @@
  * that clients still wait for.
  *
  * Invariants:
- * - Renewals never wait. Answers about claims wait only for CPU time, and go before all other reads.
- * - Other reads are served only while the uplink has room, so a heartbeat waits behind few answers.
+ * - Renewals never wait. Answers about claims go before all other reads, and a few of them do not wait for the uplink either.
+ * - Otherwise reads are served only while the uplink has room, so a heartbeat waits behind few answers.
  * - After `TURN_MS` of serving, the event loop gets a turn.
  */
 import {
@@ -38,6 +38,9 @@ const RESULT_SENT_WITHIN_MS = 4000;
  */
 export const WAITING_READS_MAX = { client: 2048, all: 16_384, modest: 8 };
 
+/** This many answers about claims may pass a full uplink. Thousands of them are bulk traffic too, and would delay heartbeats. */
+export const CLAIMS_WITHOUT_ROOM_MAX = 16;
+
 const TOO_MANY = failure("OVERLOADED", "too many reads are waiting: try again later");
 const TOO_LATE = failure("OVERLOADED", "the leader cannot keep up with the reads: try again later");
 
@@ -63,6 +66,8 @@ export class ReadScheduler {
   #waitingReads = 0;
   /** The time spent on serving since this scheduler last gave the event loop a turn. */
   #spentMs = 0;
+  /** The reads that were served since the uplink last had room. */
+  #servedWithoutRoom = 0;
   #isTurnRequested = false;
   #isOpen = false;
   /** The total of reads that were refused because too many were waiting, or because they had waited too long. */
@@ -149,14 +154,17 @@ export class ReadScheduler {
   }
 
   get #nextQueue(): FairQueue<Waiting> | null {
-    if (this.#claims.size > 0) return this.#claims;
-    return this.#bulk.size > 0 && this.#deps.uplink.hasRoom ? this.#bulk : null;
+    const queue = this.#claims.size > 0 ? this.#claims : this.#bulk;
+    return queue.size > 0 && this.#hasRoomFor(queue) ? queue : null;
+  }
+
+  #hasRoomFor(queue: FairQueue<Waiting>): boolean {
+    return this.#deps.uplink.hasRoom || (queue === this.#claims && this.#servedWithoutRoom < CLAIMS_WITHOUT_ROOM_MAX);
   }
 
   #schedule(queue: FairQueue<Waiting>, waiting: Waiting): void {
     if (!this.#isOpen) return waiting.respond(NOT_LEADER);
-    const hasRoom = queue === this.#claims || this.#deps.uplink.hasRoom;
-    if (hasRoom && queue.size === 0 && this.#spentMs < TURN_MS) return void this.#run(waiting);
+    if (this.#hasRoomFor(queue) && queue.size === 0 && this.#spentMs < TURN_MS) return void this.#run(waiting);
     queue.push(waiting.client.id, waiting);
     this.requestTurn();
   }
@@ -170,7 +178,8 @@ export class ReadScheduler {
 
   /** Returns the cost. */
   #run({ client, serve }: Waiting): number {
-    const { clock } = this.#deps;
+    const { clock, uplink } = this.#deps;
+    this.#servedWithoutRoom = uplink.hasRoom ? 0 : this.#servedWithoutRoom + 1;
     const [startMs, bytesBefore] = [clock.nowMs(), client.bytes];
     serve();
     const tookMs = clock.nowMs() - startMs;
