@@ -100,6 +100,7 @@ describe("the simulate command", () => {
 
   test("starts no more runs after --minutes, and prints no progress into a pipe", {
     tags: ["long"],
+    timeout: 180_000,
   }, async () => {
     const requested = setup("--minutes", "1", "--json", "--threads", "1");
     expect(await runSimulateCommand(requested)).toBe(0);
@@ -110,6 +111,7 @@ describe("the simulate command", () => {
 
   test("shows its progress, its rate and the simulated time on a terminal", {
     tags: ["long"],
+    timeout: 180_000,
   }, async () => {
     const requested = setup("--seeds", "20", "--threads", "1");
     expect(await runSimulateCommand({ ...requested, stderr: { ...requested.stderr, isTTY: true } })).toBe(0);
