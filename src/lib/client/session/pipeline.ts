@@ -39,6 +39,10 @@ import { CLIENT_WINDOW, nextExpectedBytes, QueueBudget, REQUEST_OVERHEAD_BYTES }
 /** On a line that takes longer than this, a second large command would keep a renewal waiting too long. */
 const SECOND_COMMAND_DELAY_MS_MAX = 500;
 
+/** A loop that makes calls for this long without yielding is a burst. It is looked for once in `BURST_CHECK_CALLS` calls. */
+const BURST_MS_MIN = 250;
+const BURST_CHECK_CALLS = 1024;
+
 export interface PipelineOptions {
   /** The most commands in flight. */
   readonly commandsMax: number;
@@ -90,7 +94,10 @@ export class Pipeline {
   readonly #window = new FlowWindow(CLIENT_WINDOW);
   readonly #budget = new QueueBudget();
   #expectedResultBytes = 0;
-  /** When the cluster last answered a command with a result. */
+  #calls = 0;
+  /** When the code that is now making calls was first seen. Null once it has yielded. */
+  #burstSinceMs: number | null = null;
+  /** When the cluster last answered a command with a result, or a burst last kept it from doing so. */
   #answeredAtMs: number;
   /** The calls form a list from the oldest unsettled one to the newest. */
   #oldest: Call | null = null;
@@ -110,6 +117,7 @@ export class Pipeline {
     return new Promise((resolve, reject) => {
       const refusal = this.#budget.take(proposal.command.length);
       if (refusal !== null) return reject(refusal);
+      if (++this.#calls % BURST_CHECK_CALLS === 0) this.#checkForBurst();
       const call: Call = {
         proposal,
         target,
@@ -132,6 +140,17 @@ export class Pipeline {
       this.#round.unsent ??= call;
       this.#sendMore(this.#round);
     });
+  }
+
+  /** No answer can be read during a burst, so its first calls would otherwise use up their time before its last ones are made. */
+  #checkForBurst(): void {
+    const nowMs = this.#deps.clock.nowMs();
+    if (this.#burstSinceMs === null) {
+      this.#burstSinceMs = nowMs;
+      queueMicrotask(() => {
+        this.#burstSinceMs = null;
+      });
+    } else if (nowMs - this.#burstSinceMs >= BURST_MS_MIN) this.#answeredAtMs = nowMs;
   }
 
   async #run(): Promise<void> {
@@ -160,11 +179,13 @@ export class Pipeline {
 
   /** Makes the request that must precede `call`. If that fails, the call fails. */
   async #prepare(call: Call): Promise<void> {
+    const { deadlineMs } = call;
     try {
       if (this.#session === null) this.#session = await this.#register(call.deadlineMs);
       else if (!(await this.#fallback.reachesStore(call.deadlineMs))) this.#handleMissingStore(call);
     } catch (error) {
-      this.#reject(call, error);
+      // If a burst has moved the deadline meanwhile, the request is made again.
+      if (this.#isOverdue(call) || call.deadlineMs === deadlineMs) this.#reject(call, error);
     }
   }
 

@@ -63,7 +63,7 @@ function rig(answer: (line: string, request: ClientRequest) => Reply | null) {
   };
   const execute = (count: number, bytes = 1) =>
     Array.from({ length: count }, () => client.execute(new Uint8Array(bytes)));
-  return { client, store: storeClientOf(client), sent, pass, outcomes, execute };
+  return { clock, client, store: storeClientOf(client), sent, pass, outcomes, execute };
 }
 
 test("a new client has about 8 KiB or two commands in flight, and the commands that it never sent are not uncertain", async () => {
@@ -160,4 +160,13 @@ test("FEATURE_NOT_ENABLED for one custom command does not turn pipelining off", 
   expect(await outcomes(execute(1), 0)).toEqual(["FEATURE_NOT_ENABLED"]);
   expect(await outcomes(execute(2), 0)).toEqual(["ok", "ok"]);
   expect(sent).toEqual(["1/1 from 1", "1/2 from 2", "1/3 from 2"]);
+});
+
+test("the time that a loop takes to make thousands of calls does not count against the first of them", async () => {
+  const { clock, client, outcomes } = rig(() => ok());
+  const calls = Array.from({ length: 8192 }, () => {
+    clock.freeze(1);
+    return client.execute(new Uint8Array(1));
+  });
+  expect(new Set(await outcomes(calls, 0))).toEqual(new Set(["ok"]));
 });
