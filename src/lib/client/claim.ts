@@ -14,12 +14,12 @@ import { type Acquire, ClaimState, type Fence, LockKind } from "../wire/store-co
 import type { ClientContext } from "./context.ts";
 import type { Lease } from "./lease.ts";
 import { abortable, sharedController } from "./signals.ts";
-import { hasCode, isTemporary, lockLost } from "./store-access.ts";
+import { hasCode, isTemporary, lockLost, type Result } from "./store-access.ts";
 
 export type ClaimRequest = Pick<Acquire, "kind" | "limit" | "ifAvailable" | "value"> & { readonly name: string };
 
-/** A claim ends up as "refused" if the lock is busy and `ifAvailable` is set, or if the `once` is complete. */
-type Attempt = "held" | "refused" | "gone";
+/** "refused": the lock is busy and `ifAvailable` is set, or the `once` is complete. "gone": the lease ended, so ask again. */
+type Outcome = "held" | "refused" | "gone";
 
 /**
  * Waits for a claim, through any outage once it is queued. Returns null if it is refused.
@@ -30,39 +30,24 @@ export async function acquire(
   request: ClaimRequest,
   signal: AbortSignal,
 ): Promise<Claim | null> {
-  const wait = `a claim on ${request.name} in the cluster ${context.cluster}`;
-  const throwIfAborted = (isQueued: boolean): void => {
-    if (!signal.aborted) return;
-    const state = isQueued ? "it is queued behind another claim" : "the cluster has not answered the request";
-    explainTimeout(signal.reason, signal, wait, context.store.outage ?? state);
-    throw signal.reason;
-  };
   signal.throwIfAborted();
-  for (let wasQueued = false; ; throwIfAborted(false)) {
+  for (let wasQueued = false; !signal.aborted; ) {
     const claim = new Claim(context, request.name);
     try {
-      const attempt = await claim.request(request, signal);
-      if (attempt === "held") return claim;
-      if (attempt === "refused") return null;
+      const outcome = await claim.request(request, signal);
+      if (outcome === "held") return claim;
+      if (outcome === "refused") return null;
       wasQueued = true;
     } catch (error) {
       void claim.release();
-      throwIfAborted(claim.isQueued);
+      if (signal.aborted) throw abortReason(context, claim.name, claim.isQueued, signal);
       if (wasQueued && isTemporary(error)) await context.store.pauseBeforeRetry(signal);
-      else if (hasCode(error, "UNCERTAIN")) throw notAcquired(context.cluster, error);
+      else if (isUncertain(error)) throw notAcquired(context.cluster, error);
       else if (!hasCode(error, "LEASE_EXPIRED")) throw error;
     }
   }
+  throw abortReason(context, request.name, false, signal);
 }
-
-/** The claim is released in any case, so its outcome is not uncertain to the caller. */
-const notAcquired = (cluster: string, cause: unknown): GraftError =>
-  new GraftError(
-    "TIMED_OUT",
-    `the cluster did not answer the request for a claim: ${reasonOf(cause)}`,
-    { reason: reasonOf(cause), cluster },
-    { cause },
-  );
 
 export class Claim {
   readonly name: string;
@@ -85,6 +70,30 @@ export class Claim {
     this.#id = context.nextClaimId();
   }
 
+  async request(request: ClaimRequest, signal: AbortSignal): Promise<Outcome> {
+    const [lease, claim] = [this.#lease, this.#id];
+    // Join the queue.
+    const requested = lease.execute((ref) => ({ acquire: { lease: ref, claim, ...request } }));
+    this.#mayExist = requested.then(() => true, isUncertain);
+    const queued = await abortable(requested, signal);
+    this.isQueued = queued.claim?.state === ClaimState.WAITING;
+    // Wait for the claim's turn.
+    let latest = queued;
+    while (latest.claim?.state === ClaimState.WAITING && !lease.hasEnded)
+      latest = lease.noted(await this.#context.store.wait({ awaitClaim: { leaseId: lease.id, claim } }, signal));
+    const { claim: status } = latest;
+    if (status?.state === ClaimState.BUSY || status?.state === ClaimState.COMPLETE) return "refused";
+    if (request.kind === LockKind.ONCE && wasSentAway(queued, latest) && !lease.hasEnded) return "refused";
+    if (status?.state !== ClaimState.HELD) return "gone";
+    // The grant may be old news, for example after a pause of this process. Only a valid lease proves that it still stands.
+    while (!lease.isValid && !lease.hasEnded) await nextChange(lease, signal);
+    if (lease.hasEnded) return "gone";
+    signal.throwIfAborted();
+    this.token = status.token;
+    this.#stopWatchingLease = lease.onChange(() => this.lose());
+    return "held";
+  }
+
   /** Aborts, with LOCK_LOST, before the claim can pass to another client. */
   get lost(): AbortSignal {
     return this.#lost.signal;
@@ -105,39 +114,6 @@ export class Claim {
     return { leaseId: this.#lease.id, claim: this.#id, token: this.token };
   }
 
-  lose(): void {
-    this.#stopWatchingLease();
-    if (!this.lost.aborted) this.#lost.abort(lockLost(this.name));
-  }
-
-  async request(request: ClaimRequest, signal: AbortSignal): Promise<Attempt> {
-    const [lease, claim] = [this.#lease, this.#id];
-    const requested = lease.execute((ref) => ({ acquire: { lease: ref, claim, ...request } }));
-    this.#mayExist = requested.then(
-      () => true,
-      (error: unknown) => hasCode(error, "UNCERTAIN"),
-    );
-    const queued = await abortable(requested, signal);
-    this.isQueued = queued.claim?.state === ClaimState.WAITING;
-    let latest = queued;
-    while (latest.claim?.state === ClaimState.WAITING && !lease.hasEnded)
-      latest = lease.noted(await this.#context.store.wait({ awaitClaim: { leaseId: lease.id, claim } }, signal));
-    const { claim: status } = latest;
-    if (status?.state === ClaimState.BUSY || status?.state === ClaimState.COMPLETE) return "refused";
-    // Only a completion removes a waiter and leaves its lease, whose version it raises. To ask again could run the work again,
-    // because `keepMs` may be over by now. An ended lease has version 0, and a rollback lowers the version.
-    const wasSentAway = status?.state === ClaimState.GONE && latest.leaseVersion > queued.leaseVersion;
-    if (request.kind === LockKind.ONCE && wasSentAway && !lease.hasEnded) return "refused";
-    if (status?.state !== ClaimState.HELD) return "gone";
-    // The grant may be old news, for example after a pause of this process. Only a valid lease proves that it still stands.
-    while (!lease.isValid && !lease.hasEnded) await this.#leaseChange(signal);
-    if (lease.hasEnded) return "gone";
-    signal.throwIfAborted();
-    this.token = status.token;
-    this.#stopWatchingLease = lease.onChange(() => this.lose());
-    return "held";
-  }
-
   /**
    * Gives the claim up, and never rejects. If the first try fails, the release is repeated in the background for as long as the lease
    * lasts. The caller waits for the first try, unless the claim was lost, which may mean that the cluster cannot be reached.
@@ -146,8 +122,7 @@ export class Claim {
     const wasLost = this.lost.aborted;
     this.lose();
     const firstTry = this.#context.releases.run(async () => {
-      if ((await this.#mayExist) && !this.#lease.hasEnded)
-        await this.#lease.execute((lease) => ({ release: { lease, claim: this.#id } }));
+      if ((await this.#mayExist) && !this.#lease.hasEnded) await this.#sendRelease();
     });
     if (!wasLost) await firstTry;
   }
@@ -162,12 +137,10 @@ export class Claim {
     this.lose();
     let doubt: unknown = null;
     const attempt = (): Promise<unknown> =>
-      this.#lease
-        .execute((lease) => ({ release: { lease, claim: this.#id, keepMs } }), this.name)
-        .catch((error: unknown) => {
-          if (hasCode(error, "UNCERTAIN")) doubt = error;
-          throw error;
-        });
+      this.#sendRelease({ keepMs }).catch((error: unknown) => {
+        if (isUncertain(error)) doubt = error;
+        throw error;
+      });
     try {
       // No signal ends this. A closing client waits for the answer, and a closed one fails the next attempt.
       await this.#context.store.persist(attempt, new AbortController().signal);
@@ -178,11 +151,38 @@ export class Claim {
     }
   }
 
-  #leaseChange(signal: AbortSignal): Promise<void> {
-    let cancel = (): void => {};
-    const changed = new Promise<void>((resolve) => {
-      cancel = this.#lease.onChange(resolve);
-    });
-    return abortable(changed, signal).finally(() => cancel());
+  #sendRelease(completion?: { readonly keepMs: number }): Promise<Result> {
+    return this.#lease.execute((lease) => ({ release: { lease, claim: this.#id, ...completion } }), this.name);
   }
+
+  lose(): void {
+    this.#stopWatchingLease();
+    if (!this.lost.aborted) this.#lost.abort(lockLost(this.name));
+  }
+}
+
+const isUncertain = (error: unknown): boolean => hasCode(error, "UNCERTAIN");
+
+// Only the completion of a `once` removes a waiter and raises its lease's version: an ended lease has version 0, and a rollback
+// lowers it. Asking again could run the work again, because `keepMs` may be over by now.
+const wasSentAway = (queued: Result, latest: Result): boolean =>
+  latest.claim?.state === ClaimState.GONE && latest.leaseVersion > queued.leaseVersion;
+
+function nextChange(lease: Lease, signal: AbortSignal): Promise<void> {
+  let cancel = (): void => {};
+  return abortable(new Promise<void>((resolve) => (cancel = lease.onChange(resolve))), signal).finally(cancel);
+}
+
+/** Returns the reason of `signal`. If that is a timeout, its message then says what the caller waited for. */
+function abortReason({ cluster, store }: ClientContext, name: string, isQueued: boolean, signal: AbortSignal): unknown {
+  const state = isQueued ? "it is queued behind another claim" : "the cluster has not answered the request";
+  explainTimeout(signal.reason, signal, `a claim on ${name} in the cluster ${cluster}`, store.outage ?? state);
+  return signal.reason;
+}
+
+/** The claim is released in any case, so its outcome is not uncertain to the caller. */
+function notAcquired(cluster: string, cause: unknown): GraftError {
+  const reason = reasonOf(cause);
+  const message = `the cluster did not answer the request for a claim: ${reason}`;
+  return new GraftError("TIMED_OUT", message, { reason, cluster }, { cause });
 }
