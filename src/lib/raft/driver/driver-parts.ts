@@ -1,0 +1,137 @@
+/** Creates the parts to which the driver hands its work, and connects them to each other. */
+
+import type { GraftError } from "../../errors.ts";
+import type { Event } from "../core/event.ts";
+import type { Message } from "../core/message.ts";
+import type { NodeId } from "../core/types.ts";
+import type { LeaderChangeObserver } from "../ports/leader-change.ts";
+import type { Coordinator } from "../ports/store.ts";
+import { AppliedBlocks } from "./apply/applied-blocks.ts";
+import { StateMachineHost } from "./apply/state-machine-host.ts";
+import { DiskSpace } from "./disk-space.ts";
+import type { DriverDeps } from "./driver-deps.ts";
+import { withErrorCode } from "./driver-errors.ts";
+import { Handovers } from "./handovers.ts";
+import { LeadershipOffers } from "./leadership-offers.ts";
+import { MemoryGuard } from "./memory/memory-guard.ts";
+import { Persister } from "./persist.ts";
+import { Admission } from "./requests/admission.ts";
+import { ClientIds } from "./requests/client-ids.ts";
+import { CommandGate } from "./requests/command-gate.ts";
+import { PendingProposals } from "./requests/pending-proposals.ts";
+import { SnapshotManager } from "./snapshots/snapshot-manager.ts";
+
+const NO_SPACE_FOR_SNAPSHOT =
+  "the disk has no space for a local or incoming snapshot: the log will grow, or the node will lag, until space is freed";
+
+const LEADERSHIP_NOT_TAKEN = "the disk is full, and the node that was offered leadership did not take over";
+
+/** The calls that the parts make to the driver. */
+export interface DriverHooks {
+  /** Queues an event for the core. */
+  push(event: Event): void;
+  send(message: Message): void;
+  /** Stops the node. */
+  fail(error: GraftError): void;
+  requestDrain(): void;
+  announcedLeader(): NodeId | null;
+  transferLeadership(to: NodeId, by: "diskFull"): Promise<void>;
+}
+
+interface DiskParts {
+  readonly persister: Persister;
+  readonly snapshots: SnapshotManager;
+  readonly diskSpace: DiskSpace;
+}
+
+export interface DriverParts extends DiskParts {
+  readonly admission: Admission;
+  readonly requests: PendingProposals;
+  readonly host: StateMachineHost;
+  readonly coordinator: Coordinator;
+  readonly handovers: Handovers;
+  readonly memory: MemoryGuard | null;
+  readonly leaderChanges: LeaderChangeObserver | null;
+  nextRequestId(): number;
+}
+
+export function createDriverParts(deps: DriverDeps, hooks: DriverHooks): DriverParts {
+  const { state, clock, log } = deps;
+  // Request ids start at a different value in each run. Otherwise the leader's late answer to a read from before a
+  // restart could confirm a new read.
+  let lastRequestId = (state.random.seed >>> 0) * 2 ** 20;
+  const nextRequestId = (): number => ++lastRequestId;
+  const handovers = new Handovers(deps, {
+    nextRequestId,
+    push: hooks.push,
+    onTransfer: (by) => leaderChanges?.transferRequested(by),
+  });
+
+  const requests = new PendingProposals(state.appliedIndex, nextRequestId);
+  const blocks = deps.onBlock === undefined ? null : new AppliedBlocks(state.appliedIndex, deps.onBlock);
+  const host = new StateMachineHost(deps.stateMachine, requests, state.appliedIndex, clock, blocks, deps.applyObserver);
+  const { persister, snapshots, diskSpace } = createDiskParts(deps, hooks, host);
+  const memory: MemoryGuard | null =
+    deps.memory === undefined
+      ? null
+      : new MemoryGuard({ ...deps.memory, state, snapshots, log, onCollection: (gc) => leaderChanges?.collected(gc) });
+
+  const coordinator = deps.coordinator({
+    leadingTerm: () => (state.role.name === "leader" && host.appliedIndex >= state.role.firstIndex ? state.term : null),
+    appliedIndex: () => host.appliedIndex,
+    requestPoll: hooks.requestDrain,
+  });
+  const parts = { requests, host, coordinator, snapshots, diskSpace, memory };
+  const admission = new Admission({
+    ...parts,
+    state,
+    clock,
+    gate: deps.commandNames === undefined ? null : new CommandGate(state, deps.commandNames),
+    clientIds: new ClientIds(deps.identity.clusterId, deps.randomHex),
+    leader: hooks.announcedLeader,
+    onWaiting: hooks.requestDrain,
+  });
+
+  const leaderChanges: LeaderChangeObserver | null =
+    deps.leaderChanges?.(() => ({
+      diskFull: diskSpace.full,
+      reconnects: deps.transport.counters.reconnects,
+      memoryPercent: memory?.usage.budgetPercent ?? 0,
+    })) ?? null;
+  return { ...parts, admission, persister, handovers, leaderChanges, nextRequestId };
+}
+
+function createDiskParts(deps: DriverDeps, hooks: DriverHooks, host: StateMachineHost): DiskParts {
+  const { state, storage, clock, log } = deps;
+  const { push, send } = hooks;
+  const failed = (error: unknown): void => hooks.fail(withErrorCode(error, "STORAGE_FAILED"));
+  const handlers = {
+    push,
+    send,
+    failed,
+    missed: (error: GraftError) => log.error({ code: error.code, err: error }, error.message),
+    noSpace: (error: GraftError) => log.warn({ code: error.code, err: error }, NO_SPACE_FOR_SNAPSHOT),
+    afterInput: (callback: () => void) => clock.afterInput(callback),
+  };
+  const snapshots = new SnapshotManager(
+    state,
+    storage.snapshots,
+    host,
+    deps.snapshotEvery,
+    handlers,
+    deps.chunkBytesMax,
+  );
+  const hardState = { term: state.term, votedFor: state.votedFor };
+  const persister = new Persister(deps.timedStorage ?? storage, hardState, {
+    release: send,
+    persisted: (writeId) => push({ type: "persisted", writeId }),
+    failed,
+    broken: (error) => hooks.fail(withErrorCode(error, "INVARIANT_BROKEN")),
+    withheld: () => diskSpace.watch(),
+  });
+  const offers = new LeadershipOffers(state, (to) => {
+    hooks.transferLeadership(to, "diskFull").catch((err: unknown) => log.info({ err, to }, LEADERSHIP_NOT_TAKEN));
+  });
+  const diskSpace: DiskSpace = new DiskSpace(deps, persister, snapshots, offers);
+  return { persister, snapshots, diskSpace };
+}
