@@ -2,7 +2,7 @@
 import { invalidOption, optionalOptions } from "../errors.ts";
 import { checkedKey } from "./kv-arguments.ts";
 
-export function checkedName(name: string): string {
+export function checkedClaimName(name: string): string {
   checkedKey(name, "name");
   return name;
 }

@@ -11,7 +11,7 @@ import { CLIENT_NAME_BYTES_MAX, LEASE_TTL_MS_MAX, LEASE_TTL_MS_MIN } from "../st
 import { checkedFlag, checkedSignal, checkedWhole } from "./arguments.ts";
 import { type Graft, graftOver, LEASE_TTL_MS } from "./graft.ts";
 import { checkedText } from "./kv-arguments.ts";
-import { checkOptions, OPTIONS } from "./session/connect.ts";
+import { checkClientOptions, OPTIONS } from "./session/connect.ts";
 import { persist } from "./store-access.ts";
 
 /** The options of `connect`. */
@@ -60,7 +60,7 @@ export const secureRandom = (): number => randomInt(RANDOM_RANGE) / RANDOM_RANGE
  * await graft.close();
  */
 export async function connect(options: ConnectOptions): Promise<Graft> {
-  checkOptions(options, KNOWN);
+  checkClientOptions(options, KNOWN);
   const { cluster, connection, ttlMs = LEASE_TTL_MS, releaseOnDisconnect, callTimeoutMs, signal, ...nats } = options;
   const { name = `${hostname()}:${process.pid}` } = nats;
   checkedText("name", name, 0, CLIENT_NAME_BYTES_MAX);

@@ -2,14 +2,14 @@
 
 import { CLAIM_VALUE_BYTES_MAX } from "../store/limits.ts";
 import { LockKind } from "../wire/store-codec.ts";
-import { checkedName, checkedOptions, checkedSignal, checkFunction } from "./arguments.ts";
+import { checkedClaimName, checkedOptions, checkedSignal, checkFunction } from "./arguments.ts";
 import { acquire, type Claim } from "./claim.ts";
 import type { ClientContext } from "./context.ts";
 import { interruptible } from "./interruptible.ts";
 import { checkedValue } from "./kv-arguments.ts";
 import { linkSignals, pause } from "./signals.ts";
 import { isTemporary } from "./store-access.ts";
-import { checkedDrainMs, type Work, type WorkOptions, type WorkRunner } from "./work.ts";
+import { checkedDrainMs, type GrantedWork, type WorkOptions, type WorkRunner } from "./work.ts";
 
 /** The options of `Election.run`. */
 export interface ElectionOptions {
@@ -47,7 +47,7 @@ export class Election {
 
   /** Use `graft.election`. @internal */
   constructor(name: string, context: ClientContext, runner: WorkRunner) {
-    this.name = checkedName(name);
+    this.name = checkedClaimName(name);
     this.#context = context;
     this.#runner = runner;
   }
@@ -59,7 +59,7 @@ export class Election {
    * @example
    * await graft.election("mailer").run(({ signal }) => serve(signal), { signal: shutdown, value: "10.0.0.7:8080" });
    */
-  async run(work: Work<unknown>, options?: ElectionOptions): Promise<void> {
+  async run(work: GrantedWork<unknown>, options?: ElectionOptions): Promise<void> {
     checkFunction("work", work);
     const given = checkedOptions("options", options, ["signal", "value", "drainMs"]);
     const value = new Uint8Array(checkedValue(given.value ?? "", CLAIM_VALUE_BYTES_MAX));
@@ -125,7 +125,7 @@ export class Election {
   }
 
   /** After a loss the client does not campaign before the work has returned, so it never runs the work twice at once. */
-  async #lead(claim: Claim, work: Work<unknown>, options: WorkOptions): Promise<void> {
+  async #lead(claim: Claim, work: GrantedWork<unknown>, options: WorkOptions): Promise<void> {
     const { signal, result, drained } = this.#runner.start(claim, work, options);
     // Work that passes its signal on ends with an error when that aborts, which is no failure.
     const failure = result.catch((error: unknown) => (signal.aborted ? undefined : Promise.reject(error)));

@@ -20,7 +20,7 @@ import { type OnceOptions, once } from "./once.ts";
 import { type ClientDeps, commandsOver } from "./session/connect.ts";
 import { CALL_TIMEOUT_MS, type ProposalClient, storeClientOf } from "./session/session-client.ts";
 import { hasCode, StoreAccess } from "./store-access.ts";
-import { checkedDrainMs, type Work, WorkRunner } from "./work.ts";
+import { checkedDrainMs, type GrantedWork, WorkRunner } from "./work.ts";
 
 export const LEASE_TTL_MS = 5000;
 /** The first reads of `reachCluster` give up early, so that a signal with a short timeout already has a cause to report. */
@@ -105,7 +105,7 @@ export class Graft {
    * @example
    * const { ran } = await graft.once("report/2026-12-26", sendReport, { keepMs: 86_400_000 });
    */
-  once(name: string, work: Work<unknown>, options?: OnceOptions): Promise<{ readonly ran: boolean }> {
+  once(name: string, work: GrantedWork<unknown>, options?: OnceOptions): Promise<{ readonly ran: boolean }> {
     return once({ context: this.#context, runner: this.#runner }, name, work, options);
   }
 

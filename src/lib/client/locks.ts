@@ -2,7 +2,14 @@
 import { invalidOption } from "../errors.ts";
 import { SEMAPHORE_LIMIT_MAX } from "../store/limits.ts";
 import { type Decoded, type LockInfo, LockKind } from "../wire/store-codec.ts";
-import { checkedFlag, checkedName, checkedOptions, checkedSignal, checkedWhole, checkFunction } from "./arguments.ts";
+import {
+  checkedClaimName,
+  checkedFlag,
+  checkedOptions,
+  checkedSignal,
+  checkedWhole,
+  checkFunction,
+} from "./arguments.ts";
 import { acquire } from "./claim.ts";
 import type { ClientContext } from "./context.ts";
 import { checkedText } from "./kv-arguments.ts";
@@ -74,7 +81,7 @@ export class Locks {
     const drainMs = checkedDrainMs(options.drainMs);
     const request = {
       kind: LockKind.LOCK,
-      name: checkedName(name),
+      name: checkedClaimName(name),
       limit: checkedWhole("limit", options.limit ?? 1, 1, SEMAPHORE_LIMIT_MAX),
       ifAvailable: checkedFlag("ifAvailable", options.ifAvailable),
     };

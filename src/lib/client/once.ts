@@ -1,11 +1,11 @@
 /** Lets one of all replicas run the work for a name. It is a lock whose holder records that the work is complete. */
 import { KEY_TTL_MS_MAX } from "../store/limits.ts";
 import { LockKind } from "../wire/store-codec.ts";
-import { checkedName, checkedOptions, checkedSignal, checkedWhole, checkFunction } from "./arguments.ts";
+import { checkedClaimName, checkedOptions, checkedSignal, checkedWhole, checkFunction } from "./arguments.ts";
 import { acquire } from "./claim.ts";
 import type { ClientContext } from "./context.ts";
 import { linkSignals } from "./signals.ts";
-import { checkedDrainMs, type Work, type WorkRunner } from "./work.ts";
+import { checkedDrainMs, type GrantedWork, type WorkRunner } from "./work.ts";
 
 /** The options of `Graft.once`. */
 export interface OnceOptions {
@@ -22,10 +22,10 @@ const KEEP_MS = 86_400_000;
 export async function once(
   { context, runner }: { readonly context: ClientContext; readonly runner: WorkRunner },
   name: string,
-  work: Work<unknown>,
+  work: GrantedWork<unknown>,
   options?: OnceOptions,
 ): Promise<{ readonly ran: boolean }> {
-  const request = { kind: LockKind.ONCE, name: checkedName(name) };
+  const request = { kind: LockKind.ONCE, name: checkedClaimName(name) };
   checkFunction("work", work);
   const given = checkedOptions("options", options, ["keepMs", "signal", "drainMs"]);
   const drainMs = checkedDrainMs(given.drainMs);

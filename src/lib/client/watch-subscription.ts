@@ -13,7 +13,7 @@ const BUSY_MS_MAX = 60_000;
 /** A consumer that has waited about as long as a read is held gets a batch without changes, which keeps its cursor fresh. */
 const QUIET_MS = 0.8 * HOLD_MS;
 
-export interface Progress {
+export interface WatchProgress {
   /** Each value is a copy that only this watch has. */
   readonly changes: readonly Decoded<Change>[];
   readonly cursor: Decoded<Cursor>;
@@ -84,7 +84,7 @@ export class WatchSubscription {
   }
 
   /** Waits for the next changes. Returns null once the subscription has ended, and the watch must continue from `cursor`. */
-  async next(): Promise<Progress | null> {
+  async next(): Promise<WatchProgress | null> {
     if (this.#buffered.length === 0 && this.#ended === null) {
       this.#sinceMs = this.#clock.nowMs();
       await new Promise<void>((wake) => {

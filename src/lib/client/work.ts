@@ -38,7 +38,7 @@ export interface Grant {
   readonly kv: Kv;
 }
 
-export type Work<T> = (grant: Grant) => T | Promise<T>;
+export type GrantedWork<T> = (grant: Grant) => T | Promise<T>;
 
 export interface WorkOptions {
   /** Begins a drain. */
@@ -89,7 +89,7 @@ export class WorkRunner {
   }
 
   /** The caller releases the claim. */
-  start<T>(claim: Claim, work: Work<T>, options: WorkOptions): RunningWork<T> {
+  start<T>(claim: Claim, work: GrantedWork<T>, options: WorkOptions): RunningWork<T> {
     const { name, lost, token: fencingToken } = claim;
     const { signal, unlink } = linkSignals(lost, options.letFinish ? undefined : options.stop);
     const grant: Grant = { name, signal, lost, fencingToken, kv: this.#fencedKv(claim) };

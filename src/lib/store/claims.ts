@@ -14,8 +14,8 @@ import {
 import { textOf } from "./keys/bytes.ts";
 import { storedBytes } from "./keys/state-machine.ts";
 import { CLAIM_VALUE_BYTES_MAX, KEY_TTL_MS_MAX, SEMAPHORE_LIMIT_MAX } from "./limits.ts";
-import type { Claim, ClaimRequest, Lock } from "./lock-queues.ts";
-import { checkedName, checkLimit, checkRange, checkSize, invalid, lockLost } from "./refusal.ts";
+import type { Claim, Lock, NewClaim } from "./lock-queues.ts";
+import { checkedName, checkLimit, checkRange, checkSize, invalid, lockLostRefusal } from "./refusal.ts";
 import type { StoreState } from "./state.ts";
 
 const LISTED_CLAIMS_MAX = 100;
@@ -49,7 +49,7 @@ export function acquire(state: StoreState, command: Decoded<Acquire>, revision: 
   return { claim: statusOf(queues.add(request, revision)), leaseVersion: lease.version };
 }
 
-function checkedRequest(state: StoreState, { lease, claim, kind, name, limit, value }: Decoded<Acquire>): ClaimRequest {
+function checkedRequest(state: StoreState, { lease, claim, kind, name, limit, value }: Decoded<Acquire>): NewClaim {
   checkRange("claim", claim, 1, Number.MAX_SAFE_INTEGER);
   checkRange("kind", kind, LockKind.LOCK, LockKind.ONCE);
   checkRange("limit", limit, 0, kind === LockKind.LOCK ? SEMAPHORE_LIMIT_MAX : 1);
@@ -73,7 +73,7 @@ export function release(
   const lease = state.leases.require(ref);
   const claim = state.queues.claim(lease.id, id);
   const completes = keepMs > 0;
-  if (completes && (claim === null || claim.token === 0 || claim.lock.kind !== LockKind.ONCE)) throw lockLost();
+  if (completes && (claim === null || claim.token === 0 || claim.lock.kind !== LockKind.ONCE)) throw lockLostRefusal();
   if (claim === null) return { leaseVersion: lease.version };
   if (completes) state.complete(claim.lock.name, { ttlMs: keepMs, expiresAtMs: 0 });
   // Those who wait for a `once` that completes are sent away, and learn of the completion when they ask again.
@@ -84,7 +84,7 @@ export function release(
   return { leaseVersion: lease.version };
 }
 
-export function leaderOf({ queues }: StoreState, name: string): Claim | null {
+export function leadingClaim({ queues }: StoreState, name: string): Claim | null {
   const [holder] = queues.lock(LockKind.ELECTION, checkedName("name", name))?.holders ?? [];
   return holder ?? null;
 }

@@ -15,24 +15,24 @@ import type { ChangeKind, Cursor, Decoded } from "../wire/store-codec.ts";
 import type { ByteString } from "./keys/bytes.ts";
 import { firstNotBelow, type PrefixSet } from "./prefix-set.ts";
 
-export interface Change {
+export interface StoredChange {
   readonly kind: ChangeKind;
   readonly key: ByteString;
   /** Empty unless the change is a put. */
   readonly value: Uint8Array;
 }
 
-export interface Step {
+export interface HistoryStep {
   readonly revision: number;
-  readonly changes: readonly Change[];
+  readonly changes: readonly StoredChange[];
   readonly digest: number;
 }
 
 /** The changes of one step that match a watch. */
-export interface Match {
+export interface WatchMatch {
   readonly position: number;
   readonly revision: number;
-  readonly changes: readonly Change[];
+  readonly changes: readonly StoredChange[];
 }
 
 /** The keys of a block's changes in order, and beside each the position of its step. */
@@ -51,13 +51,13 @@ export const RING_BYTES_MAX = 16 * 1024 * 1024;
 /** What a change is taken to cost in memory, besides its key and value. */
 const CHANGE_OVERHEAD_BYTES = 256;
 
-const sizeOf = ({ changes }: Step): number =>
+const sizeOf = ({ changes }: HistoryStep): number =>
   changes.reduce((sum, { key, value }) => sum + key.length + value.length + CHANGE_OVERHEAD_BYTES, 0);
 
 export class History {
   readonly #id: number;
   /** The steps by position. The first step has position 1. */
-  readonly #ring = new Map<number, Step>();
+  readonly #ring = new Map<number, HistoryStep>();
   #ringBytes = 0;
   /** By the position of the block's last step. */
   readonly #indexes = new Map<number, BlockIndex>();
@@ -89,12 +89,12 @@ export class History {
   }
 
   /** Iterates over the steps after `position`, which must be covered. */
-  *after(position: number): IterableIterator<Step> {
+  *after(position: number): IterableIterator<HistoryStep> {
     for (let step = this.#ring.get(++position); step !== undefined; step = this.#ring.get(++position)) yield step;
   }
 
   /** Iterates over the steps after `position`, which must be covered, that change a key under one of the prefixes. */
-  *matching(position: number, prefixes: PrefixSet): IterableIterator<Match> {
+  *matching(position: number, prefixes: PrefixSet): IterableIterator<WatchMatch> {
     for (let first = position + 1; first <= this.position; ) {
       const last = Math.ceil(first / BLOCK_STEPS) * BLOCK_STEPS;
       for (const candidate of this.#candidates(first, last, prefixes)) {
@@ -130,7 +130,7 @@ export class History {
   }
 
   /** Copies the values. */
-  add(revision: number, changes: readonly Change[]): void {
+  add(revision: number, changes: readonly StoredChange[]): void {
     let { digest } = this.cursorAt(this.position);
     for (const { kind, key, value } of changes) {
       digest = crc32(`${revision} ${kind} ${value.length} ${key}`, digest);

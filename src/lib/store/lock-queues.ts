@@ -30,7 +30,7 @@ export interface Claim {
   token: number;
 }
 
-export type ClaimRequest = Pick<Claim, "lease" | "id" | "value"> & Pick<Lock, "kind" | "name" | "limit">;
+export type NewClaim = Pick<Claim, "lease" | "id" | "value"> & Pick<Lock, "kind" | "name" | "limit">;
 
 const keyOf = (kind: LockKind, name: ByteString): string => `${kind}${name}`;
 
@@ -97,7 +97,7 @@ export class LockQueues {
   }
 
   /** Adds a claim to the end of its queue, and grants it with `token` if the lock has room. */
-  add({ lease, id, value, kind, name, limit }: ClaimRequest, token: number): Claim {
+  add({ lease, id, value, kind, name, limit }: NewClaim, token: number): Claim {
     const lock: Lock = this.lock(kind, name) ?? { kind, name, limit, holders: new Set(), waiters: new Set() };
     const claim: Claim = { lease, id, lock, value: new Uint8Array(value), token: 0 };
     this.#locks.set(keyOf(kind, name), lock);

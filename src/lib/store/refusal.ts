@@ -39,13 +39,13 @@ export const invalid = (name: string, value: string | number, allowed: string): 
 
 export const leaseExpired = (): Refused => new Refused({ code: RefusalCode.LEASE_EXPIRED });
 
-export const lockLost = (): Refused => new Refused({ code: RefusalCode.LOCK_LOST });
+export const lockLostRefusal = (): Refused => new Refused({ code: RefusalCode.LOCK_LOST });
 
-export const limitExceeded = (name: LimitName | "memory", value: number, allowed: number): Refused =>
+export const limitRefusal = (name: LimitName | "memory", value: number, allowed: number): Refused =>
   new Refused({ code: RefusalCode.LIMIT_EXCEEDED, name, value: String(value), allowed: String(allowed) });
 
 export function checkLimit(limits: StoreLimits, name: LimitName, value: number): void {
-  if (value > limits[name]) throw limitExceeded(name, value, limits[name]);
+  if (value > limits[name]) throw limitRefusal(name, value, limits[name]);
 }
 
 export function checkRange(name: string, value: number, min: number, max: number): void {

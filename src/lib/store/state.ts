@@ -6,13 +6,13 @@
 import type { NodeId } from "../raft/core/types.ts";
 import { ChangeKind, type Decoded, type LeaderCommand } from "../wire/store-codec.ts";
 import { Expiries, type Expiry } from "./expiries.ts";
-import { type Change, History } from "./history.ts";
+import { History, type StoredChange } from "./history.ts";
 import type { ByteString } from "./keys/bytes.ts";
 import { KvMachine, storedBytes } from "./keys/state-machine.ts";
 import { type Lease, Leases } from "./leases.ts";
 import { DEFAULT_LIMITS, type StoreLimits } from "./limits.ts";
 import { type Claim, LockQueues } from "./lock-queues.ts";
-import { limitExceeded } from "./refusal.ts";
+import { limitRefusal } from "./refusal.ts";
 
 /** Lets the leader react to changes. The methods are called in the middle of a command, so they must not read the state. */
 export interface StoreObserver {
@@ -77,7 +77,7 @@ export class StoreState {
   /** @throws Refused if the store may not grow by `growth` bytes */
   checkGrowth(growth: number): void {
     const excess = this.#excessOf(growth);
-    if (excess !== null) throw limitExceeded(excess.limit, excess.bytes, excess.allowed);
+    if (excess !== null) throw limitRefusal(excess.limit, excess.bytes, excess.allowed);
   }
 
   /** A change that does not make the store larger is always allowed. */
@@ -142,5 +142,5 @@ export class StoreState {
   }
 }
 
-const changeOf = ({ key, value }: KeyWrite): Change =>
+const changeOf = ({ key, value }: KeyWrite): StoredChange =>
   value === null ? { kind: ChangeKind.DELETED, key, value: NOTHING } : { kind: ChangeKind.PUT, key, value };

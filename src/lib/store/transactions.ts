@@ -14,7 +14,7 @@ import { type Expectation, VALUE_BYTES_MAX } from "./keys/format.ts";
 import { isMet, storedBytes } from "./keys/state-machine.ts";
 import type { Lease } from "./leases.ts";
 import { KEY_TTL_MS_MAX } from "./limits.ts";
-import { checkedName, checkLimit, checkRange, checkSize, invalid, lockLost } from "./refusal.ts";
+import { checkedName, checkLimit, checkRange, checkSize, invalid, lockLostRefusal } from "./refusal.ts";
 import type { KeyWrite, StoreState } from "./state.ts";
 
 export function transact(state: StoreState, transaction: Decoded<Transaction>, revision: number): StoreResult {
@@ -36,7 +36,7 @@ export function transact(state: StoreState, transaction: Decoded<Transaction>, r
 
 /** The token is compared too, because after a rollback the same claim can be granted again at another revision. */
 function checkFence({ queues }: StoreState, { leaseId, claim, token }: Decoded<Fence>): void {
-  if (token === 0 || queues.claim(leaseId, claim)?.token !== token) throw lockLost();
+  if (token === 0 || queues.claim(leaseId, claim)?.token !== token) throw lockLostRefusal();
 }
 
 function checkedWrites(writes: readonly Decoded<Write>[], lease: Lease | null): KeyWrite[] {

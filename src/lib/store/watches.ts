@@ -6,7 +6,7 @@
  */
 
 import type { WatchResult } from "../wire/store-codec.ts";
-import type { Change, History } from "./history.ts";
+import type { History, StoredChange } from "./history.ts";
 import { type ByteString, textOf } from "./keys/bytes.ts";
 import { PAGE_KEYS_MAX } from "./keys/format.ts";
 import type { KvMachine } from "./keys/state-machine.ts";
@@ -19,7 +19,7 @@ import { PrefixSet } from "./prefix-set.ts";
 const RESULT_BYTES_MAX = 256 * 1024;
 const ITEM_OVERHEAD_BYTES = 40;
 
-const sizeOf = ({ key, value }: Pick<Change, "key" | "value">): number =>
+const sizeOf = ({ key, value }: Pick<StoredChange, "key" | "value">): number =>
   key.length + value.length + ITEM_OVERHEAD_BYTES;
 
 type WireChanges = NonNullable<WatchResult["changes"]>;
@@ -80,7 +80,7 @@ export function nextPage(keys: KvMachine, history: History, listing: Listing): W
 }
 
 function lastChanges(history: History, { prefix, position, listed, messageBytesMax }: Listing) {
-  const last = new Map<ByteString, Change & { readonly revision: number }>();
+  const last = new Map<ByteString, StoredChange & { readonly revision: number }>();
   let bytes = 0;
   let end = history.position;
   for (const { position: at, revision, changes } of history.matching(position, new PrefixSet([prefix]))) {

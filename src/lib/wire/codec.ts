@@ -14,7 +14,7 @@
  */
 import type { AppendEntries, Message } from "../raft/core/message.ts";
 import { type Member, sameMember } from "../raft/core/types.ts";
-import type { Codec, Decoded, DecodeProblem, Frame } from "../raft/ports/codec.ts";
+import type { Codec, DecodedFrame, DecodeProblem, Frame } from "../raft/ports/codec.ts";
 import { bodyFromWire, putBody } from "./bodies.ts";
 import { isKnownVersion, PROTOCOL_VERSION, signsOf } from "./bounds.ts";
 import { checkedCount, isCount } from "./counts.ts";
@@ -106,7 +106,7 @@ function putMessage(wire: WireEnvelope, message: Message): void {
   putBody(wire, message.body);
 }
 
-function decode(bytes: Uint8Array, { heads, hot }: Decoder): Decoded {
+function decode(bytes: Uint8Array, { heads, hot }: Decoder): DecodedFrame {
   const head = heads.find(bytes);
   if (head === null) return decodeWhole(bytes, heads);
   const { version, clusterId, from, boot } = head;
@@ -119,7 +119,7 @@ function decode(bytes: Uint8Array, { heads, hot }: Decoder): Decoded {
  * Decodes the fields after a known head. Returns null if they repeat a field of the head; the frame must then be
  * decoded whole.
  */
-function decodeBehind(head: Head, bytes: Uint8Array): Decoded | null {
+function decodeBehind(head: Head, bytes: Uint8Array): DecodedFrame | null {
   const rest = bytes.subarray(head.start.length);
   const { problem, hasHead, holdsBytes } = signsOf(rest);
   if (hasHead) return null;
@@ -128,7 +128,7 @@ function decodeBehind(head: Head, bytes: Uint8Array): Decoded | null {
   return wire === null ? refused("malformed") : frameFrom(wire, head);
 }
 
-function decodeWhole(bytes: Uint8Array, heads: KnownHeads): Decoded {
+function decodeWhole(bytes: Uint8Array, heads: KnownHeads): DecodedFrame {
   const envelope = envelopeOf(bytes);
   const { problem, holdsBytes } = signsOf(envelope);
   if (problem !== null) return refused(problem);
@@ -149,7 +149,7 @@ function ofVersion(message: Message, featureLevel: number): Message {
   return { from, to, term, body, featureLevel };
 }
 
-const refused = (problem: DecodeProblem): Decoded => ({ ok: false, problem });
+const refused = (problem: DecodeProblem): DecodedFrame => ({ ok: false, problem });
 
 /**
  * Returns null if protobufjs throws. A frame with commands or snapshot data is copied first, because those bytes
@@ -160,7 +160,7 @@ function wireFrom(fields: Uint8Array, holdsBytes: boolean): WireEnvelope | null 
 }
 
 /** `wire` holds either the whole envelope or only the fields after the head. */
-function frameFrom(wire: WireEnvelope, { version, clusterId, from, boot }: Omit<Head, "start">): Decoded {
+function frameFrom(wire: WireEnvelope, { version, clusterId, from, boot }: Omit<Head, "start">): DecodedFrame {
   const decoded = messageFrom(wire, from);
   if (typeof decoded === "string") return refused(decoded);
   const message = decoded === null ? null : ofVersion(decoded, version);

@@ -10,7 +10,7 @@ import { isName } from "./names.ts";
 
 export type Check<T> = (value: unknown) => value is T;
 
-export type Shape<T> = { readonly [Key in keyof T]-?: Check<T[Key]> };
+export type JsonShape<T> = { readonly [Key in keyof T]-?: Check<T[Key]> };
 
 export const isText = (value: unknown): value is string => typeof value === "string";
 export const isNumber = (value: unknown): value is number => Number.isFinite(value);
@@ -44,17 +44,17 @@ export const recordOf =
   (value): value is Readonly<Record<string, T>> =>
     isRecord(value) && Object.values(value).every((item) => check(item));
 
-export function shaped<T>(shape: Shape<T>): Check<T> {
+export function shaped<T>(shape: JsonShape<T>): Check<T> {
   const fields: [string, Check<unknown>][] = Object.entries(shape);
   return (value): value is T => isRecord(value) && fields.every(([key, check]) => check(value[key]));
 }
 
 /** A union whose members differ in `type`. `shapes` has the other fields of each member. */
 export function tagged<T extends { readonly type: string }>(
-  shapes: { readonly [Type in T["type"]]: Shape<Omit<Extract<T, { readonly type: Type }>, "type">> },
+  shapes: { readonly [Type in T["type"]]: JsonShape<Omit<Extract<T, { readonly type: Type }>, "type">> },
 ): Check<T> {
   const checks = new Map<unknown, Check<unknown>>(
-    Object.entries<Shape<object>>(shapes).map(([type, shape]) => [type, shaped(shape)]),
+    Object.entries<JsonShape<object>>(shapes).map(([type, shape]) => [type, shaped(shape)]),
   );
   return (value): value is T => isRecord(value) && checks.get(value.type)?.(value) === true;
 }

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { statusFrom } from "../../../src/lib/operations/operator/node-status.ts";
 import { traceFrom } from "../../../src/lib/operations/operator/trace.ts";
-import { decodeResult } from "../../../src/lib/store/machine/format.ts";
+import { decodeMachineResult } from "../../../src/lib/store/machine/format.ts";
 import { answerFrom } from "../../../src/lib/wire/members-messages.ts";
 import { type Exchange, fixturesOf } from "../../released/fixture-files.ts";
 
@@ -19,7 +19,7 @@ const SAMPLES: [string, Decoder, Json][] = [
   ["a trace", traceFrom, JSON.parse(operator.trace.response)],
   ["a list of members", answerFrom, JSON.parse(operator.members.response)],
   ["an error", answerFrom, { type: "error", code: "NOT_LEADER", message: "no", values: { leader: "a" } }],
-  ["a rejection", decodeResult, { ok: false, cause: "threw", reason: "sold out", errorCode: "SOLD_OUT" }],
+  ["a rejection", decodeMachineResult, { ok: false, cause: "threw", reason: "sold out", errorCode: "SOLD_OUT" }],
 ];
 
 /** Yields copies of `value` in each of which one field has a value that no field may have. Of a list it changes the first and last. */

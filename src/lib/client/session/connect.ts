@@ -144,7 +144,7 @@ export async function connectMembers(
 }
 
 async function openLink(options: ClientConnectionOptions): Promise<ClientDeps> {
-  checkOptions(options);
+  checkClientOptions(options);
   const { cluster, callTimeoutMs, concurrency, ...nats } = options;
   const own = { cluster, link: await connectNats(nats), clock: realClock, random: Math.random };
   return {
@@ -155,7 +155,7 @@ async function openLink(options: ClientConnectionOptions): Promise<ClientDeps> {
 }
 
 /** Checks types at run time too, for JavaScript callers. `connectNats` checks the options of the connection. */
-export function checkOptions(
+export function checkClientOptions(
   options: Pick<ClientConnectionOptions, "cluster" | "callTimeoutMs" | "concurrency">,
   known: Readonly<Record<string, true>> = OPTIONS,
 ): void {

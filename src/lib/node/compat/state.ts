@@ -26,7 +26,7 @@ export interface ElectionCandidate extends Votes {
   ownVoteWriteId: number;
 }
 
-export interface ElectionLeader extends Votes {
+export interface CompatLeader extends Votes {
   readonly name: "leader";
   heartbeatAtMs: number;
   heartbeatSentAtMs: number;
@@ -36,7 +36,7 @@ export interface ElectionStopped {
   readonly name: "stopped";
 }
 
-export type ElectionRole = ElectionFollower | ElectionCandidate | ElectionLeader | ElectionStopped;
+export type ElectionRole = ElectionFollower | ElectionCandidate | CompatLeader | ElectionStopped;
 
 export interface ElectionState {
   readonly self: NodeId;
@@ -72,7 +72,7 @@ export interface ElectionState {
   wakeAtMs: number;
 }
 
-export interface ElectionOptions {
+export interface CompatElectionOptions {
   readonly self: NodeId;
   readonly size: number;
   readonly ballot: Ballot;
@@ -91,7 +91,7 @@ export function initialElection({
   seed,
   timing = DEFAULT_TIMING,
   echoes = false,
-}: ElectionOptions): ElectionState {
+}: CompatElectionOptions): ElectionState {
   if (!Number.isSafeInteger(size) || size < 1) throw new RangeError(`the cluster size ${size} is invalid`);
   if (timingProblem(timing) !== null) throw new RangeError(`the timing is invalid: ${timingProblem(timing)}`);
   return {

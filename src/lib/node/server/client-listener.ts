@@ -46,7 +46,7 @@ import { encodeListensEvent } from "../../wire/listener-events.ts";
 import { type ClientAccount, ClientAccounts } from "./flow/client-accounts.ts";
 import { CommandScheduler } from "./flow/command-scheduler.ts";
 import { ReadScheduler } from "./flow/read-scheduler.ts";
-import { failure, NOT_LEADER } from "./flow/refusals.ts";
+import { failureResponse, NOT_LEADER } from "./flow/refusals.ts";
 import { Uplink } from "./flow/uplink.ts";
 import { QueueGroup } from "./queue-group.ts";
 import { ResponseBatch, type SendAnswers } from "./response-batch.ts";
@@ -317,16 +317,16 @@ class LinkClientListener implements NatsClientListener {
 /** An upper bound for the tags, the lengths and the index in a response. */
 const RESPONSE_OVERHEAD_BYTES = 64;
 
-const RESULT_NOT_SENT = failure("UNCERTAIN", "the result of the command could not be sent in time", true);
+const RESULT_NOT_SENT = failureResponse("UNCERTAIN", "the result of the command could not be sent in time", true);
 
-const MISSED = failure("UNCERTAIN", "NATS gave the request to a subscriber that does not answer", true);
+const MISSED = failureResponse("UNCERTAIN", "NATS gave the request to a subscriber that does not answer", true);
 
-const invalid = (message: string): ClientResponse => failure("INVALID_REQUEST", message);
+const invalid = (message: string): ClientResponse => failureResponse("INVALID_REQUEST", message);
 
 const decodeFailure = (problem: DecodeProblem): ClientResponse =>
   problem === "tooLarge"
-    ? failure("TOO_LARGE", `more than ${COMMAND_BYTES_MAX} bytes`, false)
+    ? failureResponse("TOO_LARGE", `more than ${COMMAND_BYTES_MAX} bytes`, false)
     : invalid(`not a ClientRequest that this node understands (${problem})`);
 
 const tooLarge = (bytes: number, changes: boolean): ClientResponse =>
-  failure("TOO_LARGE", `the result has ${bytes} bytes, more than are allowed`, changes);
+  failureResponse("TOO_LARGE", `the result has ${bytes} bytes, more than are allowed`, changes);

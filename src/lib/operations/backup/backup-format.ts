@@ -39,7 +39,7 @@ export interface BackupWriter {
 export const trailerOf = (head: Buffer, stateHash: Buffer): Buffer =>
   Buffer.concat([stateHash, createHash("sha256").update(head).update(stateHash).digest()]);
 
-export const summaryOf = (header: BackupHeader, head: Buffer, stateHash: Buffer): BackupSummary => ({
+export const backupSummaryOf = (header: BackupHeader, head: Buffer, stateHash: Buffer): BackupSummary => ({
   header,
   stateHash: stateHash.toString("hex"),
   fileBytes: head.length + header.bytes + TRAILER_BYTES,
@@ -64,5 +64,5 @@ export async function encodeBackup(
   if (bytes !== header.bytes) throw backupNotWritten(file, `its data has ${bytes} bytes instead of ${header.bytes}`);
   const stateHash = hash.digest();
   await append(trailerOf(head, stateHash));
-  return summaryOf(header, head, stateHash);
+  return backupSummaryOf(header, head, stateHash);
 }

@@ -49,13 +49,13 @@ export function encodeHead(header: BackupHeader): Buffer {
   return writer.bytes();
 }
 
-export interface Head {
+export interface BackupHead {
   readonly header: BackupHeader;
   readonly bytes: Buffer;
 }
 
 /** Decodes the head at the start of `start`, which holds the first HEAD_BYTES_MAX bytes of a file, or all of a shorter one. */
-export function decodeHead(start: Buffer): Head | BackupDefect {
+export function decodeHead(start: Buffer): BackupHead | BackupDefect {
   const magic = start.subarray(0, BACKUP_MAGIC.length);
   if (!magic.equals(BACKUP_MAGIC.subarray(0, magic.length))) return "foreign";
   if (start.length < PREFIX_BYTES) return "truncated";

@@ -9,8 +9,8 @@ import { ChunkReader } from "../../platform/chunk-reader.ts";
 import { GzipError, Input, type InputOptions, type InputSource } from "../../platform/input.ts";
 import { nameOf } from "../../platform/named-stream.ts";
 import { backupRefused, backupUnreadable } from "./backup-errors.ts";
-import { type BackupSummary, summaryOf, TRAILER_BYTES, trailerOf } from "./backup-format.ts";
-import { type BackupHeader, decodeHead, HEAD_BYTES_MAX, type Head } from "./backup-header.ts";
+import { type BackupSummary, backupSummaryOf, TRAILER_BYTES, trailerOf } from "./backup-format.ts";
+import { type BackupHead, type BackupHeader, decodeHead, HEAD_BYTES_MAX } from "./backup-header.ts";
 
 const READ_BYTES = 256 * 1024;
 
@@ -54,7 +54,7 @@ function readerOf(
   file: string,
   input: Input,
   start: ChunkReader,
-  head: Head,
+  head: BackupHead,
   refuse: (error: unknown) => never,
 ): BackupReader {
   const { header } = head;
@@ -81,7 +81,7 @@ function readerOf(
     const stateHash = hash.update(last).digest();
     const isIntact = trailerOf(head.bytes, stateHash).equals(await read(TRAILER_BYTES));
     if (!isIntact || (await reader.peek(1).catch(refuse)).length > 0) throw backupRefused(file, "altered");
-    verified = summaryOf(header, head.bytes, stateHash);
+    verified = backupSummaryOf(header, head.bytes, stateHash);
     yield last;
   }
 

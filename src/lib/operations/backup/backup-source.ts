@@ -26,7 +26,7 @@ import {
 export const TRANSFERS_MAX = 2;
 export const IDLE_MS = 30_000;
 /** This limits the memory that a transfer can take, whatever its client sends. */
-export const READS_MAX = 16;
+export const BACKUP_READS_MAX = 16;
 
 export interface BackupSourceDeps {
   readonly clusterName: string;
@@ -98,7 +98,8 @@ export class BackupSource {
       const reason = `${node} has restarted, or has ended the transfer after ${IDLE_MS} ms without a request`;
       throw new GraftError("INVALID_REQUEST", reason, { reason });
     }
-    if (transfer.reads >= READS_MAX) throw overloaded(`a transfer may have ${READS_MAX} reads in progress`);
+    if (transfer.reads >= BACKUP_READS_MAX)
+      throw overloaded(`a transfer may have ${BACKUP_READS_MAX} reads in progress`);
     transfer.reads += 1;
     try {
       return { type: "data", data: await (await transfer.pinned).read(offset, length) };

@@ -1,7 +1,7 @@
 /** Finds the number of keys of the built-in store while a snapshot's data passes by. Only the beginning of the data is decoded. */
 import { PassThrough } from "node:stream";
 import { SectionReader } from "../../raft/driver/apply/snapshot-sections.ts";
-import { countOf, RecordReader } from "../../store/keys/snapshot.ts";
+import { RecordReader, recordCountOf } from "../../store/keys/snapshot.ts";
 
 export interface CountedData {
   /** The same data. It ends normally even if it is no snapshot, so that a wrong checksum is reported first. */
@@ -35,7 +35,7 @@ async function keyCountOf(data: AsyncIterable<Uint8Array>, hasStateMachine: bool
   let isAtKeys = version === 1;
   const records = new RecordReader(version === 1 ? reader.rest() : reader.store());
   for (let record = await records.next(); record !== null; record = await records.next()) {
-    if (isAtKeys) return countOf(record);
+    if (isAtKeys) return recordCountOf(record);
     isAtKeys = record.length === 0;
   }
   return 0;

@@ -1,6 +1,6 @@
 /** The operator's side of the operator's channel: a connection that sends requests to one node or to all, and receives the replies. */
 import { randomBytes } from "node:crypto";
-import { checkOptions, OPTIONS } from "../../client/session/connect.ts";
+import { checkClientOptions, OPTIONS } from "../../client/session/connect.ts";
 import { GraftError, invalidOption } from "../../errors.ts";
 import { adoptNats, connectNats, type NatsOptions } from "../../nats/connection.ts";
 import { natsRefused, natsUnreachable } from "../../nats/errors.ts";
@@ -40,7 +40,7 @@ export async function openOperatorChannel(
   options: OperatorOptions,
   ownOptions: Readonly<Record<string, true>> = {},
 ): Promise<OperatorChannel> {
-  checkOptions(options, { ...CONNECTION_OPTIONS, connection: true, ...ownOptions });
+  checkClientOptions(options, { ...CONNECTION_OPTIONS, connection: true, ...ownOptions });
   const { cluster, connection, callTimeoutMs: _timeout, name = "graft-operator", ...nats } = options;
   if (connection !== undefined && nats.servers !== undefined)
     throw invalidOption("servers", nats.servers, "either servers or connection");

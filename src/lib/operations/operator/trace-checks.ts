@@ -17,11 +17,11 @@ import {
   isKnownOrLater,
   isNumber,
   isText,
+  type JsonShape,
   listOf,
   oneOf,
   optional,
   orNull,
-  type Shape,
   shaped,
 } from "../../wire/json-checks.ts";
 import { isName } from "../../wire/names.ts";
@@ -89,7 +89,7 @@ const isStoreView = shaped<StoreView>({
 
 const isDurations = shaped<Durations>({ count: isCount, sumMs: isNumber, maxMs: isNumber });
 
-export const NODE_TRACE: Shape<NodeTrace> = {
+export const NODE_TRACE: JsonShape<NodeTrace> = {
   records: listOf(isTraceRecord),
   entries: listOf(shaped<EntryView>({ index: isCount, term: isCount, kind: isKnownOrLater, name: isText })),
   measurements: shaped<Measurements>({ commit: isDurations, sync: isDurations, heartbeatGap: isDurations }),

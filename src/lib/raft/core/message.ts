@@ -82,11 +82,11 @@ export interface HeartbeatAck {
   /** How strongly this server is preferred as the leader: a whole number from 0. */
   readonly priority: number;
   /** Servers of version 0.1 send no status. */
-  readonly status?: MemberStatus;
+  readonly status?: FollowerStatus;
 }
 
 /** What a follower reports about itself with each heartbeat acknowledgement. */
-export interface MemberStatus extends Preferences {
+export interface FollowerStatus extends Preferences {
   readonly appliedIndex: Index;
   /** The follower's state machine is so far behind that it could not serve clients soon (`apply-lag.ts`). */
   readonly isReplaying: boolean;

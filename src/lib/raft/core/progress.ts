@@ -17,7 +17,7 @@
  * - `inFlight` is bounded in messages and in bytes, so a slow follower costs neither memory nor the other followers'
  *   time. Learners are rate-limited as well.
  */
-import type { MemberStatus } from "./message.ts";
+import type { FollowerStatus } from "./message.ts";
 import { restartWindow, type SendWindow, timeData, windowBytes } from "./send-window.ts";
 import type { Index, LogPosition, Member } from "./types.ts";
 
@@ -52,7 +52,7 @@ export interface Progress {
   /** The priority that the follower last reported. */
   priority: number;
   /** From the latest heartbeat acknowledgement. Absent if the follower has not responded yet, or runs version 0.1. */
-  status?: MemberStatus;
+  status?: FollowerStatus;
   /** A learner gets no entries before this time. */
   paceUntilMs: number;
   /** `pace` has accounted for the growth of the log up to this index, which may be fractional. */

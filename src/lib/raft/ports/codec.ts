@@ -28,11 +28,11 @@ export type DecodeProblem =
   /** The cluster has a key, and the frame was not signed with a known key or was altered afterwards. */
   | "unauthenticated";
 
-export type Decoded =
+export type DecodedFrame =
   | { readonly ok: true; readonly frame: Frame }
   | { readonly ok: false; readonly problem: DecodeProblem };
 
 export interface Codec {
   encode(frame: Frame): Uint8Array;
-  decode(bytes: Uint8Array): Decoded;
+  decode(bytes: Uint8Array): DecodedFrame;
 }

@@ -36,7 +36,7 @@ export function* encodeSnapshot(count: number, items: Iterable<KvItem>): Iterabl
  */
 export async function readItems(records: RecordReader, onItem: (item: KvItem) => void): Promise<void> {
   const header = await records.next();
-  const expected = header === null ? null : countOf(header);
+  const expected = header === null ? null : recordCountOf(header);
   let read = 0;
   for (let record = await records.next(); record !== null; record = records.take() ?? (await records.next())) {
     const reader = new ByteReader(record);
@@ -48,7 +48,7 @@ export async function readItems(records: RecordReader, onItem: (item: KvItem) =>
   if (read !== expected) throw unreadable(`it holds ${read} keys of ${expected ?? "an unknown number"}`);
 }
 
-export function countOf(header: Uint8Array): number {
+export function recordCountOf(header: Uint8Array): number {
   const reader = new ByteReader(header);
   const version = reader.u8();
   const count = reader.u64();

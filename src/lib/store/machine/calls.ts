@@ -9,9 +9,9 @@
 import { Immer } from "immer";
 import { reasonOf } from "../../errors.ts";
 import type { InputSchema, SchemaIssue } from "./definition.ts";
-import { encodeResult, RESULT_BYTES_MAX, type Rejection, type RejectionCause } from "./format.ts";
+import { encodeMachineResult, RESULT_BYTES_MAX, type Rejection, type RejectionCause } from "./format.ts";
 import { hostErrorIn } from "./host-error.ts";
-import { canonical, canonicalOrAbsent, type Json, NotJson } from "./json.ts";
+import { canonicalJson, canonicalOrAbsent, type Json, NotJson } from "./json.ts";
 
 export type Handler = (state: unknown, input: unknown) => unknown;
 
@@ -34,7 +34,7 @@ class Rejected extends Error {
  * Returns the next state and the encoded result.
  * @throws Error if the command fails for a reason that depends on the host
  */
-export function runCommand(
+export function runMachineCommand(
   handler: Handler,
   schema: InputSchema | undefined,
   state: Json,
@@ -47,12 +47,12 @@ export function runCommand(
       // The result may refer to drafts, which end with this function.
       returned = canonicalOrAbsent("result", synchronous("handler", handler(draft, validInput)));
     });
-    return { state: canonical("state", changed, state), result: accepted(returned) };
+    return { state: canonicalJson("state", changed, state), result: accepted(returned) };
   } catch (error) {
     const cause = hostErrorIn(error);
     if (cause !== null)
       throw new Error(`the command failed for a reason that depends on the host: ${cause.message}`, { cause });
-    return { state, result: encodeResult(rejectionOf(error)) };
+    return { state, result: encodeMachineResult(rejectionOf(error)) };
   }
 }
 
@@ -61,12 +61,12 @@ export function runQuery(handler: Handler, state: Json, input: unknown): Uint8Ar
   try {
     return accepted(canonicalOrAbsent("result", synchronous("handler", handler(state, input))));
   } catch (error) {
-    return encodeResult(rejectionOf(error));
+    return encodeMachineResult(rejectionOf(error));
   }
 }
 
 function accepted(value: Json | undefined): Uint8Array {
-  const bytes = encodeResult({ ok: true, value });
+  const bytes = encodeMachineResult({ ok: true, value });
   if (bytes.length <= RESULT_BYTES_MAX) return bytes;
   throw new Rejected("tooLarge", `the result has ${bytes.length} bytes, but the limit is ${RESULT_BYTES_MAX}`);
 }

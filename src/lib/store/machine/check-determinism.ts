@@ -1,7 +1,7 @@
 /** `checkDeterminism`, a helper for an application's tests. It needs no cluster. */
 import { GraftError, invalidOption, isRecord, reasonOf } from "../../errors.ts";
 import { type CommandInput, isMachineDefinition, type MachineDefinition } from "./definition.ts";
-import { decodeResult, encodeCall, valueIn } from "./format.ts";
+import { decodeMachineResult, encodeCall, valueIn } from "./format.ts";
 import { JSON_ALLOWED, NotJson } from "./json.ts";
 import type { TypedMachine as Machine } from "./typed-machine.ts";
 
@@ -80,7 +80,7 @@ function outcomeOf({ name, result }: { readonly name: string; readonly result: U
 
 /** Returns the value of an accepted command, or else the whole rejection. */
 function comparable(bytes: Uint8Array): unknown {
-  const result = decodeResult(bytes);
+  const result = decodeMachineResult(bytes);
   return result?.ok === true ? result.value : result;
 }
 

@@ -16,7 +16,7 @@ import { canonicalOrAbsent, type Json, NotJson } from "./json.ts";
 
 export type CallKind = "command" | "query";
 
-export interface Call {
+export interface MachineCall {
   readonly name: string;
   readonly input: unknown;
 }
@@ -36,7 +36,7 @@ export interface Rejection {
   readonly errorCode?: string;
 }
 
-export type Result = { readonly ok: true; readonly value?: Json | undefined } | Rejection;
+export type MachineResult = { readonly ok: true; readonly value?: Json | undefined } | Rejection;
 
 export const RESULT_BYTES_MAX = 256 * 1024;
 
@@ -59,7 +59,7 @@ function decode(bytes: Uint8Array): Readonly<Record<string, unknown>> | null {
 export const encodeCall = (kind: CallKind, name: string, input: unknown): Uint8Array =>
   encode({ [kind]: name, input: canonicalOrAbsent("input", input) });
 
-export function decodeCall(kind: CallKind, bytes: Uint8Array): Call | Problem {
+export function decodeCall(kind: CallKind, bytes: Uint8Array): MachineCall | Problem {
   const { [kind]: name, input, ...others } = decode(bytes) ?? {};
   if (!isHandlerName(name) || Object.keys(others).length > 0) {
     const form = `{"${kind}": NAME, "input": VALUE}, with a name of 1 to ${NAME_CHARACTERS_MAX} characters`;
@@ -83,7 +83,7 @@ export function decodeInUse(bytes: Uint8Array): readonly string[] | null {
   return Array.isArray(names) && names.every(isHandlerName) ? names : null;
 }
 
-export const encodeResult = (result: Result): Uint8Array => encode(result);
+export const encodeMachineResult = (result: MachineResult): Uint8Array => encode(result);
 
 const REJECTION_START = new TextEncoder().encode('{"ok":false');
 
@@ -100,7 +100,7 @@ const isRejected = shaped<Rejection>({
 });
 
 /** Returns null if the bytes come from another kind of state machine. */
-export function decodeResult(bytes: Uint8Array): Result | null {
+export function decodeMachineResult(bytes: Uint8Array): MachineResult | null {
   const result = decode(bytes);
   return isAccepted(result) || isRejected(result) ? result : null;
 }
@@ -110,7 +110,7 @@ export function decodeResult(bytes: Uint8Array): Result | null {
  * @throws GraftError MACHINE_REJECTED
  */
 export function valueIn(kind: CallKind, handler: string, bytes: Uint8Array): unknown {
-  const result = decodeResult(bytes);
+  const result = decodeMachineResult(bytes);
   if (result === null) {
     const reason = "the cluster's state machine was not made with defineMachine";
     // That state machine has executed the command's bytes, with unknown effect.

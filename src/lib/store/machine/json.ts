@@ -38,11 +38,11 @@ export const JSON_ALLOWED = `a JSON value (null, a boolean, a finite number, a s
  * so `previous` must be canonical. `name` begins the path in an error.
  * @throws NotJson
  */
-export const canonical = (name: string, value: unknown, previous?: Json): Json => copy(value, previous, [name]);
+export const canonicalJson = (name: string, value: unknown, previous?: Json): Json => copy(value, previous, [name]);
 
 /** Works like `canonical`, for an input or a result, which may be absent. */
 export const canonicalOrAbsent = (name: string, value: unknown): Json | undefined =>
-  value === undefined ? undefined : canonical(name, value);
+  value === undefined ? undefined : canonicalJson(name, value);
 
 function copy(value: unknown, previous: Json | undefined, path: (string | number)[]): Json {
   if (typeof value !== "object" || value === null) return scalar(value, path);

@@ -7,10 +7,10 @@
 import { invalidOption } from "../../errors.ts";
 import type { CommandNames, NamedStateMachine } from "../../raft/ports/command-names.ts";
 import { announcementOf, hashOfName } from "./announcement.ts";
-import { type Handler, runCommand, runQuery } from "./calls.ts";
+import { type Handler, runMachineCommand, runQuery } from "./calls.ts";
 import type { InputSchema, MachineDefinition } from "./definition.ts";
-import { decodeCall, decodeInUse, encodeInUse, encodeResult } from "./format.ts";
-import { canonical, type Json } from "./json.ts";
+import { decodeCall, decodeInUse, encodeInUse, encodeMachineResult } from "./format.ts";
+import { canonicalJson, type Json } from "./json.ts";
 import { readSnapshot, writeSnapshot } from "./snapshot.ts";
 
 export class TypedMachine implements NamedStateMachine, CommandNames {
@@ -35,7 +35,7 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
     this.announcement = announcementOf(this.#unused);
     const state = initial();
     if (typeof state !== "object" || state === null) throw invalidOption("state", state, "an object or an array");
-    this.#state = canonical("state", state);
+    this.#state = canonicalJson("state", state);
   }
 
   get commandNames(): CommandNames {
@@ -59,7 +59,7 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
         `this node's state machine has no command ${JSON.stringify(call.name)}: deploy a version that has it`,
       );
     if (!this.#inUse.has(call.name)) this.#setInUse([...this.#inUse, call.name]);
-    const { state, result } = runCommand(handler, this.#schemas.get(call.name), this.#state, call.input);
+    const { state, result } = runMachineCommand(handler, this.#schemas.get(call.name), this.#state, call.input);
     this.#state = state;
     return result;
   }
@@ -102,9 +102,9 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
   /** Applies bytes that are not a call: the leader's list of names, or something malformed. */
   #applyOther(command: Uint8Array, problem: string): Uint8Array {
     const names = decodeInUse(command);
-    if (names === null) return encodeResult({ ok: false, cause: "malformed", reason: problem });
+    if (names === null) return encodeMachineResult({ ok: false, cause: "malformed", reason: problem });
     this.#setInUse([...this.#inUse, ...names]);
-    return encodeResult({ ok: true });
+    return encodeMachineResult({ ok: true });
   }
 
   #setInUse(names: readonly string[]): void {

@@ -3,9 +3,9 @@ import { randomBytes } from "node:crypto";
 import { crc32 } from "node:zlib";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import {
+  BACKUP_READS_MAX,
   BackupSource,
   IDLE_MS,
-  READS_MAX,
   TRANSFERS_MAX,
 } from "../../../../src/lib/operations/backup/backup-source.ts";
 import { Download, type DownloadOptions } from "../../../../src/lib/operations/backup/download.ts";
@@ -205,7 +205,7 @@ describe("the node", () => {
       await expect(ask(wrong)).rejects.toMatchObject({ code: "INVALID_REQUEST" });
     let answer = (): void => undefined;
     node.diskReady = new Promise((resolve) => (answer = resolve));
-    const admitted = Array.from({ length: READS_MAX }, () => ask(read));
+    const admitted = Array.from({ length: BACKUP_READS_MAX }, () => ask(read));
     await expect(ask(read)).rejects.toMatchObject({ code: "OVERLOADED" });
     answer();
     await Promise.all(admitted);

@@ -8,7 +8,7 @@
 import { createHash } from "node:crypto";
 import type { GraftError } from "../../../../src/lib/errors.ts";
 import type { Lease } from "../../../../src/lib/raft/core/effect.ts";
-import type { Body, Heartbeat, HeartbeatAck, MemberStatus, Message } from "../../../../src/lib/raft/core/message.ts";
+import type { Body, FollowerStatus, Heartbeat, HeartbeatAck, Message } from "../../../../src/lib/raft/core/message.ts";
 import { initialState, type ServerState } from "../../../../src/lib/raft/core/state.ts";
 import {
   configurationOfVoters,
@@ -92,7 +92,7 @@ export const heartbeatAck = (round: number, matchIndex = 0): HeartbeatAck => ({
 export const levelOneClientId = (index: number): number =>
   createHash("sha256").update("c-id").digest().readUIntBE(0, 6) + index;
 
-export const statusOf = (given: Partial<MemberStatus> = {}): MemberStatus => ({
+export const statusOf = (given: Partial<FollowerStatus> = {}): FollowerStatus => ({
   featureLevel: 2,
   leaseMs: 0,
   appliedIndex: 0,

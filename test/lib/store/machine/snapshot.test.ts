@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { defineMachine } from "../../../../src/lib/store/machine/definition.ts";
-import { canonical } from "../../../../src/lib/store/machine/json.ts";
+import { canonicalJson } from "../../../../src/lib/store/machine/json.ts";
 import { readSnapshot, writeSnapshot } from "../../../../src/lib/store/machine/snapshot.ts";
 import { local } from "./local-machine.ts";
 
@@ -27,7 +27,7 @@ test("version 1 keeps its format", async () => {
 test("any state is restored as it was, however the chunks are cut", async () => {
   const values = fc.array(fc.oneof(fc.jsonValue({ stringUnit: "binary" }), fc.constantFrom(-0, "\ud800", "\n")));
   const property = fc.asyncProperty(values, fc.integer({ min: 1, max: 200 }), async (value, size) => {
-    const state = canonical("state", value);
+    const state = canonicalJson("state", value);
     const restored = await readSnapshot(cut(Buffer.concat([...writeSnapshot({ state, inUse: [] })]), size));
     expect(described(restored.state)).toEqual(described(state));
   });

@@ -1,15 +1,15 @@
 /** Holds the queries of clients that wait for a claim or observe an election. A grant wakes only the clients that it concerns. */
 
-import { leaderOf, statusOf } from "../../../store/claims.ts";
+import { leadingClaim, statusOf } from "../../../store/claims.ts";
 import { textOf } from "../../../store/keys/bytes.ts";
 import type { Claim } from "../../../store/lock-queues.ts";
 import type { StoreState } from "../../../store/state.ts";
 import { LockKind, type StoreResult } from "../../../wire/store-codec.ts";
 import { HeldQueries, type HeldQuery } from "./held-queries.ts";
-import type { Reply } from "./reply.ts";
+import type { StoreReply } from "./reply.ts";
 
 interface Waiter extends HeldQuery {
-  readonly reply: Reply;
+  readonly reply: StoreReply;
   readonly result: () => StoreResult;
 }
 
@@ -34,7 +34,7 @@ export class ClaimWaiters {
     return Math.min(this.#claims.wakeAtMs, this.#observers.wakeAtMs);
   }
 
-  awaitClaim(leaseId: string, id: number, reply: Reply): void {
+  awaitClaim(leaseId: string, id: number, reply: StoreReply): void {
     const { queues, leases } = this.#state;
     const result = (): StoreResult => ({
       claim: statusOf(queues.claim(leaseId, id)),
@@ -47,12 +47,12 @@ export class ClaimWaiters {
   }
 
   /** `beforeHold` may refuse the query by throwing. */
-  observe(name: string, knownToken: number, reply: Reply, beforeHold: () => void): void {
+  observe(name: string, knownToken: number, reply: StoreReply, beforeHold: () => void): void {
     const result = (): StoreResult => {
-      const claim = leaderOf(this.#state, name);
+      const claim = leadingClaim(this.#state, name);
       return { leader: claim && { client: claim.lease.client, token: claim.token, value: claim.value } };
     };
-    if ((leaderOf(this.#state, name)?.token ?? 0) !== knownToken) return reply.send(result());
+    if ((leadingClaim(this.#state, name)?.token ?? 0) !== knownToken) return reply.send(result());
     beforeHold();
     this.#observers.hold({ topics: [name], untilMs: reply.untilMs, reply, result });
   }

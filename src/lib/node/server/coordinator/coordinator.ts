@@ -17,8 +17,8 @@ import type { Lease } from "../../../store/leases.ts";
 import { invalid, Refused } from "../../../store/refusal.ts";
 import type { Store } from "../../../store/store.ts";
 import { type Decoded, type StoreQuery, storeQueries, storeResults } from "../../../wire/store-codec.ts";
-import { failure, NOT_LEADER } from "../flow/refusals.ts";
-import type { Reply } from "./reply.ts";
+import { failureResponse, NOT_LEADER } from "../flow/refusals.ts";
+import type { StoreReply } from "./reply.ts";
 import { TermDuties, type TermDutiesDeps } from "./term-duties.ts";
 
 export interface CoordinatorDeps extends Omit<TermDutiesDeps, "requestPoll"> {
@@ -49,7 +49,7 @@ export class StoreCoordinator implements Coordinator {
     if (!(query?.renewLease ?? query?.watch ?? query?.watchMany ?? query?.awaitClaim ?? query?.observeElection))
       return { needsQuorum: true, serve: () => respond(this.#answer(bytes)) };
     const { host, clock } = this.#deps;
-    const reply: Reply = {
+    const reply: StoreReply = {
       untilMs: clock.nowMs() + options.waitMs,
       send: (result) => respond({ type: "ok", index: host.appliedIndex(), result: storeResults.encode(result) }),
       sendInTurn: (result, expectedBytes) => {
@@ -102,11 +102,11 @@ export class StoreCoordinator implements Coordinator {
     try {
       return { type: "ok", index: host.appliedIndex(), result: store.query(query) };
     } catch (error) {
-      return failure("INVALID_REQUEST", reasonOf(error));
+      return failureResponse("INVALID_REQUEST", reasonOf(error));
     }
   }
 
-  #serve(query: Decoded<StoreQuery>, isLinearizable: boolean, reply: Reply): void {
+  #serve(query: Decoded<StoreQuery>, isLinearizable: boolean, reply: StoreReply): void {
     const duties = this.#duties();
     if (duties === null) return reply.retry();
     try {

@@ -1,7 +1,7 @@
 /** The way back to a client whose query the coordinator serves. */
 import type { StoreResult } from "../../../wire/store-codec.ts";
 
-export interface Reply {
+export interface StoreReply {
   /** The query may be held until this time. */
   readonly untilMs: number;
   /** Answers a query that is being served. */

@@ -15,7 +15,7 @@ import { type Decoded, type LeaseRef, leaderCommands, type StoreQuery } from "..
 import { ClaimWaiters } from "./claim-waiters.ts";
 import { LeaseDeadlines } from "./lease-deadlines.ts";
 import { PresenceProbes } from "./presence.ts";
-import type { Reply } from "./reply.ts";
+import type { StoreReply } from "./reply.ts";
 import { StoreClock } from "./store-clock.ts";
 import { Watchers } from "./watchers.ts";
 
@@ -88,7 +88,7 @@ export class TermDuties {
   }
 
   /** Serves a query that a quorum has confirmed, or that needs no confirmation. */
-  serve({ renewLease, watch, watchMany, awaitClaim, observeElection }: Decoded<StoreQuery>, reply: Reply): void {
+  serve({ renewLease, watch, watchMany, awaitClaim, observeElection }: Decoded<StoreQuery>, reply: StoreReply): void {
     const checkWatchers = (count = 1): void => checkLimit(this.#state.limits, "watchers", this.watcherCount + count);
     if (watch) this.#watchers.serve(watch, reply, this.#deps.clock.nowMs(), checkWatchers);
     else if (watchMany) this.#watchers.serveMany(watchMany, reply, this.#deps.clock.nowMs(), checkWatchers);

@@ -12,7 +12,7 @@ import type { StoreState } from "../../../store/state.ts";
 import { changesAfter, firstPage, nextPage } from "../../../store/watches.ts";
 import type { Decoded, Watch, WatchMany, WatchResult } from "../../../wire/store-codec.ts";
 import { HeldQueries, type HeldQuery } from "./held-queries.ts";
-import type { Reply } from "./reply.ts";
+import type { StoreReply } from "./reply.ts";
 
 /** A read for one watch or for several. */
 interface Watcher extends HeldQuery {
@@ -22,7 +22,7 @@ interface Watcher extends HeldQuery {
   position: number;
   /** Returns the result from a position on, which the history may no longer cover. */
   readonly resultFrom: (position: number) => WatchResult;
-  readonly reply: Reply;
+  readonly reply: StoreReply;
 }
 
 /** Refuses a query by throwing, if `count` more watches may not wait. */
@@ -45,7 +45,7 @@ export class Watchers {
   /** The lengths of the prefixes that have been held since none was. */
   readonly #prefixLengths = new Set<number>();
   /** The queries that arrived before the history had begun. They have no usable cursor. */
-  #early: { readonly prefix: string; readonly reply: Reply }[] = [];
+  #early: { readonly prefix: string; readonly reply: StoreReply }[] = [];
   #scanned = 0;
 
   /** `messageBytesMax` returns the size of the largest result that can be sent. */
@@ -66,7 +66,7 @@ export class Watchers {
     return this.#held.wakeAtMs;
   }
 
-  serve(query: Decoded<Watch>, reply: Reply, nowMs: number, checkRoom: CheckRoom): void {
+  serve(query: Decoded<Watch>, reply: StoreReply, nowMs: number, checkRoom: CheckRoom): void {
     const { after } = query;
     const { keys, history } = this.#state;
     const prefix = checkedName("prefix", query.prefix, 0);
@@ -88,7 +88,7 @@ export class Watchers {
     this.#answerOrHold(history, watcher, prefixes, nowMs, checkRoom);
   }
 
-  serveMany(query: Decoded<WatchMany>, reply: Reply, nowMs: number, checkRoom: CheckRoom): void {
+  serveMany(query: Decoded<WatchMany>, reply: StoreReply, nowMs: number, checkRoom: CheckRoom): void {
     const { after, id } = query;
     const { history } = this.#state;
     const count = query.prefixes.length;

@@ -15,7 +15,7 @@ import type { Clock } from "../../../raft/ports/clock.ts";
 import { copyOf } from "../../../wire/schema.ts";
 import type { ClientAccount } from "./client-accounts.ts";
 import { FairQueue, type Job } from "./fair-queue.ts";
-import { failure, NOT_LEADER } from "./refusals.ts";
+import { failureResponse, NOT_LEADER } from "./refusals.ts";
 
 const WINDOW = { targetMs: 20, bytesMin: 8 * 1024, bytesMax: 4 * 1024 * 1024 };
 
@@ -34,13 +34,13 @@ export const QUEUED_COST_MAX = { client: 4 * 1024 * 1024, all: 64 * 1024 * 1024 
 /** The most commands that are admitted from the queue in one turn of the event loop. */
 const TURN_COMMANDS_MAX = 2048;
 
-const TOO_MANY = failure("OVERLOADED", "too many commands are waiting for the log: try again later");
+const TOO_MANY = failureResponse("OVERLOADED", "too many commands are waiting for the log: try again later");
 
-export type Command = Exclude<ClientRequest, { type: "read" }>;
+export type ClientCommand = Exclude<ClientRequest, { type: "read" }>;
 
 interface Waiting extends Job {
   readonly client: ClientAccount;
-  readonly command: Command;
+  readonly command: ClientCommand;
   readonly respond: Respond;
 }
 
@@ -66,7 +66,7 @@ export class CommandScheduler {
   }
 
   /** The bytes of `command` need to be valid only during this call. */
-  submit(client: ClientAccount, command: Command, respond: Respond): void {
+  submit(client: ClientAccount, command: ClientCommand, respond: Respond): void {
     const cost = FRAME_COST + (command.type === "propose" ? command.command.length : 0);
     const isFree = this.#queue.size === 0 && this.#hasRoom;
     const isModest = client.queuedCommandCost === 0 && client.admittedCommandCost + cost <= ALLOWANCE_COST;

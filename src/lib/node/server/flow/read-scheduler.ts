@@ -22,7 +22,7 @@ import type { Clock } from "../../../raft/ports/clock.ts";
 import { priorityOf } from "../../../wire/priority.ts";
 import { type ClientAccount, COST_PER_MS, REQUEST_COST } from "./client-accounts.ts";
 import { FairQueue, type Job } from "./fair-queue.ts";
-import { failure, NOT_LEADER } from "./refusals.ts";
+import { failureResponse, NOT_LEADER } from "./refusals.ts";
 
 export const TURN_MS = 2;
 
@@ -41,10 +41,10 @@ export const WAITING_READS_MAX = { client: 2048, all: 16_384, modest: 8 };
 /** This many answers about claims may pass a full uplink. Thousands of them are bulk traffic too, and would delay heartbeats. */
 export const CLAIMS_WITHOUT_ROOM_MAX = 16;
 
-const TOO_MANY = failure("OVERLOADED", "too many reads are waiting: try again later");
-const TOO_LATE = failure("OVERLOADED", "the leader cannot keep up with the reads: try again later");
+const TOO_MANY = failureResponse("OVERLOADED", "too many reads are waiting: try again later");
+const TOO_LATE = failureResponse("OVERLOADED", "the leader cannot keep up with the reads: try again later");
 
-export type Read = Extract<ClientRequest, { type: "read" }>;
+export type ClientRead = Extract<ClientRequest, { type: "read" }>;
 
 interface Waiting extends Job {
   readonly client: ClientAccount;
@@ -91,7 +91,7 @@ export class ReadScheduler {
     for (const queue of [this.#claims, this.#bulk]) while (queue.runNext(({ respond }) => refuse(respond, NOT_LEADER)));
   }
 
-  submit(client: ClientAccount, read: Read, respond: Respond): void {
+  submit(client: ClientAccount, read: ClientRead, respond: Respond): void {
     const { clock, admit } = this.#deps;
     const priority = read.store === undefined ? "bulk" : priorityOf(read.query);
     if (priority === "renewal") return admit(read, respond, atOnce);
@@ -197,7 +197,10 @@ function refuse(respond: Respond, refusal: ClientResponse): number {
 }
 
 /** Replaces a result for which the client has no room by its size. */
-function fitted(response: ClientResponse, { resultBytesMax = Number.POSITIVE_INFINITY }: Read): ClientResponse {
+function fitted(response: ClientResponse, { resultBytesMax = Number.POSITIVE_INFINITY }: ClientRead): ClientResponse {
   if (response.type !== "ok" || response.result.length <= resultBytesMax) return response;
-  return { ...failure("OVERLOADED", "the result is larger than the read allows"), resultBytes: response.result.length };
+  return {
+    ...failureResponse("OVERLOADED", "the result is larger than the read allows"),
+    resultBytes: response.result.length,
+  };
 }

@@ -9,7 +9,7 @@
  * - `results` holds the results of consecutive sequences, ending with `sequence`.
  */
 
-export interface Result {
+export interface SessionResult {
   /** The index of the entry that executed the command. */
   readonly index: number;
   readonly bytes: Uint8Array;
@@ -29,17 +29,17 @@ export class Session {
    * before all later uses.
    */
   usedAt: number;
-  readonly #results: Result[];
+  readonly #results: SessionResult[];
   #resultsBytes: number;
 
-  constructor(sequence: number, results: Result[], usedAt: number) {
+  constructor(sequence: number, results: SessionResult[], usedAt: number) {
     this.sequence = sequence;
     this.usedAt = usedAt;
     this.#results = results;
     this.#resultsBytes = sizeOf(results);
   }
 
-  get results(): readonly Result[] {
+  get results(): readonly SessionResult[] {
     return this.#results;
   }
 
@@ -49,7 +49,7 @@ export class Session {
   }
 
   /** Returns the result of a sequence that is not above the highest, or null if it was skipped or has been forgotten. */
-  resultOf(sequence: number): Result | null {
+  resultOf(sequence: number): SessionResult | null {
     return this.#results[sequence - this.#firstKept] ?? null;
   }
 
@@ -62,7 +62,7 @@ export class Session {
     return sequence === Math.max(this.sequence + 1, floor) && this.#resultsBytes < KEPT_BYTES_MAX;
   }
 
-  executed(sequence: number, result: Result): void {
+  executed(sequence: number, result: SessionResult): void {
     this.sequence = sequence;
     this.#results.push(result);
     this.#resultsBytes += result.bytes.length;
@@ -73,4 +73,4 @@ export class Session {
   }
 }
 
-const sizeOf = (results: readonly Result[]): number => results.reduce((sum, { bytes }) => sum + bytes.length, 0);
+const sizeOf = (results: readonly SessionResult[]): number => results.reduce((sum, { bytes }) => sum + bytes.length, 0);

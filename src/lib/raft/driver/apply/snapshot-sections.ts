@@ -14,7 +14,7 @@
  */
 import { GraftError } from "../../../errors.ts";
 import { readU64, writeU64 } from "./big-endian.ts";
-import { type Result, Session } from "./session.ts";
+import { Session, type SessionResult } from "./session.ts";
 
 export type SnapshotVersion = 1 | 2;
 
@@ -22,7 +22,7 @@ export type SnapshotVersion = 1 | 2;
 export interface SessionCopy {
   readonly clientId: number;
   readonly sequence: number;
-  readonly results: readonly Result[];
+  readonly results: readonly SessionResult[];
 }
 
 const HEADER_BYTES = 5;
@@ -139,7 +139,7 @@ function decodeSessions(version: SnapshotVersion, section: Buffer): Map<number, 
   const count = take(LENGTH_BYTES).readUInt32BE();
   for (let place = 0; place < count; place += 1) {
     const header = take(sessionHeaderBytes(version));
-    const results: Result[] = [];
+    const results: SessionResult[] = [];
     for (let left = version === 1 ? 1 : header.readUInt32BE(16); left > 0; left -= 1) {
       const result = take(RESULT_HEADER_BYTES);
       results.push({ index: readU64(result, 0), bytes: new Uint8Array(take(result.readUInt32BE(8))) });

@@ -1,6 +1,6 @@
 /** The memory guard of one driver, whose meter and followers the test controls. */
 import { expect, test } from "vitest";
-import type { MemberStatus } from "../../../../../src/lib/raft/core/message.ts";
+import type { FollowerStatus } from "../../../../../src/lib/raft/core/message.ts";
 import { UNCOMMITTED_ENTRIES_MAX } from "../../../../../src/lib/raft/core/propose.ts";
 import { configurationIn } from "../../../../../src/lib/raft/core/state.ts";
 import { decodeEnvelope } from "../../../../../src/lib/raft/driver/apply/envelope.ts";
@@ -23,7 +23,7 @@ async function guarded(options: RigOptions = {}) {
 }
 
 /** Lets time pass, in which the followers store all entries and answer each heartbeat with their status. */
-function pass(rig: Rig, forMs: number, statuses: Record<string, Partial<MemberStatus>> = { n2: {}, n3: {} }): void {
+function pass(rig: Rig, forMs: number, statuses: Record<string, Partial<FollowerStatus>> = { n2: {}, n3: {} }): void {
   for (let ms = 0; ms < forMs; ms += TIMING.heartbeatMs) {
     rig.clock.pass(TIMING.heartbeatMs);
     rig.storage.sync();
