@@ -49,34 +49,32 @@ export class EphemeralKeys {
     const send = (): Promise<Result> => this.transact({ writes: [write] });
     const sendAgain = (error: unknown): Promise<Result> =>
       hasCode(error, "LEASE_EXPIRED") && this.#kept(write.key) === write ? send() : Promise.reject(error);
-    return this.#withIntent([write.key], write, () => send().catch(sendAgain));
+    const sent = send().catch(sendAgain);
+    this.#noteIntent([write.key], write, sent, () => true);
+    return sent;
   }
 
-  /** Makes any other write. The keys are no longer kept alive, unless the write surely changes nothing. */
-  replace<T>(keys: readonly string[], send: () => Promise<T>, hasChanged?: (result: T) => boolean): Promise<T> {
-    const kept = this.#intents.size === 0 ? [] : keys.filter((key) => this.#intents.has(key));
-    return kept.length === 0 ? send() : this.#withIntent(kept, null, send, hasChanged);
+  /** Notes any other write that has just been sent. Its keys are no longer kept alive, unless it surely changes nothing. */
+  noteWrite<T>(keys: readonly string[], sent: Promise<T>, hasChanged: (result: T) => boolean): void {
+    const kept = keys.filter((key) => this.#intents.has(key));
+    if (kept.length > 0) this.#noteIntent(kept, null, sent, hasChanged);
   }
 
-  async #withIntent<T>(
+  #noteIntent<T>(
     keys: readonly string[],
     write: CheckedWrite | null,
-    send: () => Promise<T>,
-    hasChanged: (result: T) => boolean = () => true,
-  ): Promise<T> {
+    sent: Promise<T>,
+    hasChanged: (result: T) => boolean,
+  ): void {
     const intents = keys.map((key) => [key, { write, earlier: this.#intents.get(key), hasFailed: false }] as const);
     for (const [key, intent] of intents) this.#intents.set(key, intent);
-    let mayHaveChanged = false;
-    try {
-      const result = await send();
-      mayHaveChanged = hasChanged(result);
-      return result;
-    } catch (error) {
-      mayHaveChanged = hasCode(error, "UNCERTAIN");
-      throw error;
-    } finally {
+    const settle = (mayHaveChanged: boolean): void => {
       for (const [key, intent] of intents) this.#settle(key, intent, mayHaveChanged);
-    }
+    };
+    sent.then(
+      (result) => settle(hasChanged(result)),
+      (error: unknown) => settle(hasCode(error, "UNCERTAIN")),
+    );
   }
 
   #settle(key: string, intent: Intent, mayHaveChanged: boolean): void {

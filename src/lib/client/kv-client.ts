@@ -90,7 +90,7 @@ export class KvClient {
   put(key: string, value: Value): Promise<number>;
   async put(key: string, value: Value, options?: object): Promise<number> {
     checkedStoreOptions("KvClient.put", options, []);
-    const result = await this.#change({ type: "put", key: checkedKey(key), value: checkedValue(value) });
+    const result = await this.sendWrite({ type: "put", key: checkedKey(key), value: checkedValue(value) });
     return result.type === "written" ? result.revision : unexpected(result);
   }
 
@@ -101,7 +101,7 @@ export class KvClient {
       const outcome = await this.compareAndDelete(key, { type: "revision", revision });
       return (outcome.done && outcome.revision) || null;
     }
-    const result = await this.#change({ type: "delete", key: checkedKey(key) });
+    const result = await this.sendWrite({ type: "delete", key: checkedKey(key) });
     return result.type === "written" ? result.revision || null : unexpected(result);
   }
 
@@ -137,7 +137,7 @@ export class KvClient {
   }
 
   async #compared(command: Extract<KvCommand, { readonly expectation: Expectation }>): Promise<CasOutcome> {
-    const result = await this.#change(command);
+    const result = await this.sendWrite(command);
     if (result.type === "written") return { done: true, revision: result.revision };
     return result.type === "conflict" ? { done: false, revision: result.revision || null } : unexpected(result);
   }
@@ -186,7 +186,8 @@ export class KvClient {
     return { items, next: result.more ? (items.at(-1)?.key ?? null) : null, revision };
   }
 
-  async #change(command: KvCommand): Promise<KvResult> {
+  /** Every write goes through this method, which `Kv` overrides. @internal */
+  protected async sendWrite(command: KvCommand): Promise<KvResult> {
     return checkedResult(await this.#client.execute(encodeCommand(command)), uncertain);
   }
 

@@ -1,15 +1,16 @@
 /** The key-value store of the coordination client. It adds TTLs, ephemeral keys, transactions, fencing and watches to `KvClient`. */
 
-import { invalidOption, optionalOptions } from "../errors.ts";
+import { optionalOptions } from "../errors.ts";
 import { checkedStoreOptions } from "../platform/unknown-options.ts";
-import type { Expectation } from "../store/keys/format.ts";
+import { textOf } from "../store/keys/bytes.ts";
+import type { Expectation, KvCommand, KvResult } from "../store/keys/format.ts";
 import { checkedOptions, checkedSignal } from "./arguments.ts";
 import type { Claim } from "./claim.ts";
 import type { ClientContext } from "./context.ts";
 import type { EphemeralKeys } from "./ephemeral-keys.ts";
 import { interruptible } from "./interruptible.ts";
 import { checkedExpectation, type Value } from "./kv-arguments.ts";
-import { type CasOutcome, type DeleteOptions, KvClient } from "./kv-client.ts";
+import { type CasOutcome, KvClient } from "./kv-client.ts";
 import type { CommandClient } from "./session/session-client.ts";
 import { linkSignals } from "./signals.ts";
 import { hasCode, type Result } from "./store-access.ts";
@@ -18,7 +19,6 @@ import {
   checkedTransaction,
   type KvCondition,
   type KvTransaction,
-  type KvWrite,
   type PutOptions,
   type TransactOutcome,
 } from "./transactions.ts";
@@ -41,7 +41,7 @@ export interface KvDeps {
  */
 export class Kv extends KvClient {
   readonly #deps: KvDeps;
-  /** The claim that fences all writes. Without one, plain writes are `KvClient`'s, which also work below feature level 2. */
+  /** The claim that fences all writes. */
   readonly #claim: Claim | null;
 
   /** Use `graft.kv`. @internal */
@@ -59,20 +59,11 @@ export class Kv extends KvClient {
    */
   override async put(key: string, value: Value, options?: PutOptions): Promise<number> {
     const { ttlMs, ephemeral = false } = checkedOptions("options", options, ["ttlMs", "ephemeral"]);
-    const { ephemeralKeys } = this.#deps;
-    if (ttlMs === undefined && ephemeral === false && this.#claim === null)
-      return await ephemeralKeys.replace([key], () => super.put(key, value));
+    if (ttlMs === undefined && ephemeral === false) return await super.put(key, value);
     const transaction = checkedTransaction({ write: [{ ...options, put: key, value }] });
     const [write] = transaction.writes;
     const isKept = write?.ephemeral === true && ttlMs === undefined && this.#claim === null;
-    return outcomeOf(await (isKept ? ephemeralKeys.put(write) : this.#execute(transaction))).revision;
-  }
-
-  /** Deletes a key. Returns the deleted revision, or null if the key was absent or did not have the given `revision`. */
-  override async delete(key: string, options?: DeleteOptions): Promise<number | null> {
-    if (checkedStoreOptions("delete", options, ["revision"]).revision !== undefined) return super.delete(key, options);
-    if (this.#claim === null) return this.#deps.ephemeralKeys.replace([key], () => super.delete(key));
-    return previousOf(await this.#execute(checkedTransaction({ write: [{ delete: key }] })));
+    return outcomeOf(await (isKept ? this.#deps.ephemeralKeys.put(write) : this.#execute(transaction))).revision;
   }
 
   /**
@@ -87,36 +78,12 @@ export class Kv extends KvClient {
     options?: PutOptions,
   ): Promise<CasOutcome> {
     const { ttlMs, ephemeral = false } = checkedStoreOptions("compareAndSet", options, ["ttlMs", "ephemeral"]);
-    if (ttlMs === undefined && ephemeral === false && this.#claim === null)
-      return this.#deps.ephemeralKeys.replace([key], () => super.compareAndSet(key, expectation, value), isDone);
-    const result = await this.#compare(key, expectation, {
-      put: key,
-      value,
-      ephemeral,
-      ...(ttlMs === undefined ? {} : { ttlMs }),
-    });
+    if (ttlMs === undefined && ephemeral === false) return super.compareAndSet(key, expectation, value);
+    const expect = [conditionOf(key, checkedExpectation(expectation))];
+    const write = [{ put: key, value, ephemeral, ...(ttlMs === undefined ? {} : { ttlMs }) }];
+    const result = await this.#execute(checkedTransaction({ expect, write }));
     const { done, revision } = outcomeOf(result);
     return done ? { done, revision } : { done, revision: previousOf(result) };
-  }
-
-  /** Atomically deletes the key if it meets the expectation. On success, `revision` is the deleted revision. */
-  override compareAndDelete(
-    key: string,
-    expectation: Exclude<Expectation<Value>, { type: "absent" }>,
-  ): Promise<CasOutcome>;
-  override async compareAndDelete(
-    key: string,
-    expectation: Exclude<Expectation<Value>, { type: "absent" }>,
-    options?: object,
-  ): Promise<CasOutcome> {
-    checkedStoreOptions("compareAndDelete", options, []);
-    if (this.#claim === null)
-      return this.#deps.ephemeralKeys.replace([key], () => super.compareAndDelete(key, expectation), isDone);
-    if (checkedExpectation(expectation).type === "absent")
-      throw invalidOption("expectation.type", "absent", "revision, value");
-    const result = await this.#compare(key, expectation, { delete: key });
-    const revision = previousOf(result);
-    return outcomeOf(result).done ? { done: true, revision: revision ?? 0 } : { done: false, revision };
   }
 
   /**
@@ -158,34 +125,41 @@ export class Kv extends KvClient {
     }
   }
 
-  #compare(key: string, expectation: Expectation<Value>, write: KvWrite): Promise<Result> {
-    return this.#execute(
-      checkedTransaction({ expect: [conditionOf(key, checkedExpectation(expectation))], write: [write] }),
-    );
+  /** Sends a plain write in the format of version 0.1, which works below feature level 2. That format has no fence. @internal */
+  protected override sendWrite(command: KvCommand): Promise<KvResult> {
+    const key = textOf(command.key);
+    if (this.#claim !== null) return this.#sendAsTransaction(key, command);
+    const sent = super.sendWrite(command);
+    this.#deps.ephemeralKeys.noteWrite([key], sent, ({ type }) => type === "written");
+    return sent;
+  }
+
+  async #sendAsTransaction(key: string, command: KvCommand): Promise<KvResult> {
+    const expect = "expectation" in command ? [conditionOf(key, command.expectation)] : [];
+    const write = ["value" in command ? { put: key, value: command.value } : { delete: key }];
+    const result = await this.#execute(checkedTransaction({ expect, write }));
+    const { done, revision } = outcomeOf(result);
+    if (done && "value" in command) return { type: "written", revision };
+    return { type: done ? "written" : "conflict", revision: previousOf(result) ?? 0 };
   }
 
   async #execute({ conditions, writes }: CheckedTransaction): Promise<Result> {
     const { context, ephemeralKeys } = this.#deps;
     const claim = this.#claim;
     const transaction = { conditions, writes, fence: claim?.fence() ?? null };
-    const send = (): Promise<Result> =>
-      writes.some(({ ephemeral }) => ephemeral)
-        ? ephemeralKeys.transact(transaction, claim?.name)
-        : context.store.execute({ transaction }, claim?.name);
+    const sent = writes.some(({ ephemeral }) => ephemeral)
+      ? ephemeralKeys.transact(transaction, claim?.name)
+      : context.store.execute({ transaction }, claim?.name);
+    const keys = writes.map(({ key }) => key);
+    ephemeralKeys.noteWrite(keys, sent, (result) => outcomeOf(result).done);
     try {
-      return await ephemeralKeys.replace(
-        writes.map(({ key }) => key),
-        send,
-        (result) => outcomeOf(result).done,
-      );
+      return await sent;
     } catch (error) {
       if (hasCode(error, "LOCK_LOST")) claim?.lose();
       throw error;
     }
   }
 }
-
-const isDone = ({ done }: CasOutcome): boolean => done;
 
 function conditionOf(key: string, expectation: Expectation): KvCondition {
   if (expectation.type === "absent") return { key, absent: true };
