@@ -17,6 +17,14 @@ const labFilesIn = (outputs, entry, importKinds) =>
     .filter((source) => source.startsWith("src/lab/"))
     .map((source) => `${entry} loads the lab file ${source}.`);
 
+/** A program that bundles the client gets every file that the client may load. */
+const nodeFilesInClient = (outputs) =>
+  sourcesLoadedBy(outputs, "dist/client.js", ["import-statement", "dynamic-import"])
+    .filter((source) =>
+      /^src\/(lab|cli|lib\/(node|operations|storage|raft\/driver))\/|node_modules\/pino\//.test(source),
+    )
+    .map((source) => `dist/client.js loads ${source}, which only a node needs.`);
+
 /** Only a typed state machine needs Immer. */
 const eagerImmer = (outputs) =>
   sourcesLoadedBy(outputs, "dist/index.js", ["import-statement"])
@@ -46,6 +54,7 @@ const misplacedFiles = (outputs) =>
 export const bundleViolations = (outputs) => [
   ...labFilesIn(outputs, "dist/workers/raft-node.cjs", ["import-statement", "dynamic-import"]),
   ...labFilesIn(outputs, "dist/index.js", ["import-statement"]),
+  ...nodeFilesInClient(outputs),
   ...eagerImmer(outputs),
   ...eagerPromClient(outputs, "dist/index.js", ["import-statement"]),
   ...eagerPromClient(outputs, "dist/workers/raft-node.cjs", ["import-statement", "dynamic-import"]),

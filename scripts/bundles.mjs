@@ -5,7 +5,7 @@ import { build } from "esbuild";
 import { ROOT } from "./project.mjs";
 
 /** The entries of the package: the file name in dist/, without its extension, and the source file. */
-export const PACKAGE_ENTRIES = { index: "src/index.ts", lab: "src/lab/index.ts" };
+export const PACKAGE_ENTRIES = { index: "src/index.ts", client: "src/client.ts", lab: "src/lab/index.ts" };
 
 const COMMANDS = ["graft", "cluster", "node", "kv", "members", "simulate"];
 
@@ -20,11 +20,17 @@ const workerEntries = () =>
     .filter((file) => file.endsWith(".ts") && `workers/${file}` !== NODE_WORKER)
     .map((file) => [`workers/${basename(file, ".ts")}`, `workers/${file}`]);
 
-/** JetStream is a third of the NATS client. The package does not use it, and every thread would load it. */
-const withoutJetStream = {
-  name: "without-jetstream",
-  setup: (bundler) =>
-    bundler.onLoad({ filter: /[\\/]nats[\\/]lib[\\/]jetstream[\\/]\w+\.js$/ }, () => ({ contents: "" })),
+/**
+ * Leaves out what the package does not use, and every thread would load: JetStream, services and the benchmark, which are half of the
+ * NATS client, and `long`, which plain-numbers.ts turns off.
+ */
+const withoutUnusedModules = {
+  name: "without-unused-modules",
+  setup(bundler) {
+    const filter = /[\\/]nats[\\/]lib[\\/](jetstream[\\/]\w+|nats-base-client[\\/](bench|service|serviceclient))\.js$/;
+    bundler.onLoad({ filter }, () => ({ contents: "" }));
+    bundler.onLoad({ filter: /node_modules[\\/]long[\\/]/ }, () => ({ contents: "module.exports = null;" }));
+  },
 };
 
 /** Keeps the package on real time under a test's fake timers, together with the option `inject` below. */
@@ -76,12 +82,13 @@ export const moduleOptions = (version, plugins = []) => ({
     // Immer omits some checks in production. Nodes whose environments differ would then apply one command differently.
     "process.env.NODE_ENV": '"development"',
   },
-  // Some dependencies are CommonJS modules and load Node's modules with require().
+  // Some dependencies are CommonJS modules and load Node's modules with require(). Any absolute path serves for those, whereas
+  // import.meta.url is undefined in a program that bundles the package to CommonJS.
   banner: {
-    js: 'import { createRequire as __createRequire } from "node:module"; const require = __createRequire(import.meta.url);',
+    js: 'import { createRequire as __createRequire } from "node:module"; const require = __createRequire(process.execPath);',
   },
   inject: [join(PLATFORM, "bundled-globals.ts")],
-  plugins: [...plugins, withoutJetStream, realTimerPromises],
+  plugins: [...plugins, withoutUnusedModules, realTimerPromises],
   logLevel: "warning",
 });
 
@@ -147,7 +154,7 @@ export const bundlePage = (options) =>
 
 /**
  * Bundles the package entries for require(), which cannot load an ES module before Node 20.19. esbuild cannot split CommonJS, so
- * both entries are in one file. That file exports one function for each entry, which evaluates the entry's code and returns it.
+ * all entries are in one file. That file exports one function for each entry, which evaluates the entry's code and returns it.
  */
 export function bundleCommonJs(version, options) {
   const shared = moduleOptions(version);
@@ -158,6 +165,9 @@ export function bundleCommonJs(version, options) {
     ...shared,
     stdin: { contents: entries.join("\n"), resolveDir: ROOT },
     format: "cjs",
+    // This file repeats the code of the ES modules, so it is kept small. All names stay, for stack traces.
+    minifyWhitespace: true,
+    lineLimit: 200,
     define: { ...shared.define, "import.meta.url": "__url" },
     banner: { js: '"use strict"; const __url = require("node:url").pathToFileURL(__filename).href;' },
     metafile: true,

@@ -5,6 +5,7 @@ import { Extractor, ExtractorConfig } from "@microsoft/api-extractor";
 import { PACKAGE_ENTRIES } from "./bundles.mjs";
 import { ROOT, runTool, withScratchFolder } from "./project.mjs";
 
+/** The main entry exports all names of the client's entry, which therefore has no report. */
 const REPORTS = { index: "graft-ts", lab: "graft-ts-lab" };
 
 /**
@@ -83,7 +84,7 @@ function rollUp(folder) {
 }
 
 /**
- * Returns the declaration files as [name in dist/, text], for ES modules and for CommonJS. Both entries re-export from one shared
+ * Returns the declaration files as [name in dist/, text], for ES modules and for CommonJS. All entries re-export from one shared
  * file, because two declarations of a class with private members would be incompatible types.
  * `valueNames` gives the names that each entry exports at run time. All other names are exported as types only.
  */
@@ -105,10 +106,10 @@ export const declarationFiles = (valueNames) =>
       return [name, specifiers.join("")];
     });
     shared = `${PRELUDE}${shared}\nexport { ${[...localNames].join(", ")} };\n`;
-    return ["", "c"].flatMap((c) => [
-      [`types.d.${c}ts`, shared],
-      ...entries.map(([name, specifiers]) => [`${name}.d.${c}ts`, `export {\n${specifiers}} from "./types.${c}js";\n`]),
-    ]);
+    const entryFiles = entries.flatMap(([name, specifiers]) =>
+      ["ts", "cts"].map((extension) => [`${name}.d.${extension}`, `export {\n${specifiers}} from "./types.cjs";\n`]),
+    );
+    return [["types.d.cts", shared], ...entryFiles];
   });
 
 /** Returns all public declarations as one text, in which a namespace lists the names of each entry, such as `indexEntry`. */
@@ -117,11 +118,11 @@ export const rolledUpDeclarations = () => withDeclarationTree(rollUp);
 /** Returns the API reports as [file name, text]. They include the types that the API uses without exporting them. */
 export const apiReports = () =>
   withDeclarationTree((folder) =>
-    Object.entries(PACKAGE_ENTRIES).map(([name, source]) => {
-      const reportFileName = `${REPORTS[name]}.api.md`;
+    Object.entries(REPORTS).map(([name, report]) => {
+      const reportFileName = `${report}.api.md`;
       const folders = { reportFolder: folder, reportTempFolder: join(folder, "temp") };
       const apiReport = { enabled: true, reportFileName, includeForgottenExports: true, ...folders };
-      extract(join(folder, declarationOf(source)), { apiReport });
+      extract(join(folder, declarationOf(PACKAGE_ENTRIES[name])), { apiReport });
       return [reportFileName, readFileSync(join(folder, reportFileName), "utf8")];
     }),
   );

@@ -11,6 +11,7 @@ import type { BackupOptions } from "./lib/operations/backup/backup.ts";
 import type { BackupInfo } from "./lib/operations/backup/backup-info.ts";
 import type { FolderInfo } from "./lib/operations/backup/verify.ts";
 
+export * from "./client.ts";
 export type { ChaosReport, ChaosViolation, TimelineEntry } from "./lab/chaos/report.ts";
 export type { ChaosLevel, ChaosOptions } from "./lab/chaos/run-chaos.ts";
 export type { Cluster } from "./lab/cluster/cluster.ts";
@@ -21,43 +22,6 @@ export type { BrokerFaults, Duration, FaultOptions, LinkFaults } from "./lab/clu
 export type { ClusterOptions, RestartOptions } from "./lab/cluster/options.ts";
 export type { ClockTrouble, DiskTrouble, Link, LinkWeather } from "./lab/deprecated.ts";
 export type { DiskFault, Fault, FaultLink, Filter, LinkCondition } from "./lab/scenario/language/syntax.ts";
-export { type ConnectOptions, connect } from "./lib/client/connect.ts";
-export type { Election, ElectionLeader, ElectionOptions } from "./lib/client/election.ts";
-export type { ClientCloseOptions, Graft } from "./lib/client/graft.ts";
-export type { Kv } from "./lib/client/kv.ts";
-export {
-  type CasOutcome,
-  type DeleteOptions,
-  KvClient,
-  type KvKey,
-  type ListOptions,
-  type ListPage,
-  type Page,
-} from "./lib/client/kv-client.ts";
-export type { KvEntry, StoredEntry } from "./lib/client/kv-entry.ts";
-export type { Limits } from "./lib/client/limits.ts";
-export type { LockOptions, LockState, Locks } from "./lib/client/locks.ts";
-export type { MachineClient, QueryOptions } from "./lib/client/machine.ts";
-export type { OnceOptions } from "./lib/client/once.ts";
-export {
-  type ClientConnection,
-  type ClientConnectionOptions,
-  connectClient,
-  connectKv,
-  connectMembers,
-} from "./lib/client/session/connect.ts";
-export type { MembersClient } from "./lib/client/session/members-client.ts";
-export type { CommandClient, Outcome } from "./lib/client/session/session-client.ts";
-export type {
-  KvCondition,
-  KvTransaction,
-  KvWrite,
-  PutOptions,
-  TransactOutcome,
-} from "./lib/client/transactions.ts";
-export type { KvChange, WatchBatch, WatchOptions } from "./lib/client/watch.ts";
-export type { Grant } from "./lib/client/work.ts";
-export { type ErrorCode, type ErrorValues, GraftError, isGraftError } from "./lib/errors.ts";
 export type { PositionHooks } from "./lib/node/compat/election-driver.ts";
 export type { GraftReport, Guard } from "./lib/node/compat/election-report.ts";
 export type {
@@ -95,15 +59,9 @@ export type { MemberChange } from "./lib/raft/core/event.ts";
 export { DEFAULT_TIMING, type Member, type NodeId, type Term, type Timing } from "./lib/raft/core/types.ts";
 export type { StateHash } from "./lib/raft/driver/apply/state-hash.ts";
 export type { NodeReport } from "./lib/raft/driver/report.ts";
-export type { Consistency } from "./lib/raft/ports/client-listener.ts";
 export type { FormationWait } from "./lib/raft/ports/formation.ts";
-export type { MemberReport, MembersReport } from "./lib/raft/ports/members.ts";
 export type { MemoryReading, MemoryUsage } from "./lib/raft/ports/memory.ts";
-export type { NatsAccess, NatsSecurity, NatsTls } from "./lib/raft/ports/nats.ts";
-export type { NatsClientConnection } from "./lib/raft/ports/nats-connection.ts";
 export type { StateMachine, StateMachineFactory } from "./lib/raft/ports/state-machine.ts";
-export type { Expectation } from "./lib/store/keys/format.ts";
-export type { StoreLimits } from "./lib/store/limits.ts";
 export { checkDeterminism, type DeterminismReport, type LoggedCommand } from "./lib/store/machine/check-determinism.ts";
 export { defineMachine, type InputSchema, type MachineDefinition } from "./lib/store/machine/definition.ts";
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { importsOf, isGenerated, type Source, sourcesUnder } from "./sources.ts";
 
 const isEntry = (path: string): boolean =>
-  /^(workers\/|bench\/main\.ts$|src\/lab\/dashboard\/page\/main\.ts$|src\/cli\/bin\/|src\/(lab\/)?index\.ts$)/.test(
+  /^(workers\/|bench\/main\.ts$|src\/lab\/dashboard\/page\/main\.ts$|src\/cli\/bin\/|src\/(index|client|lab\/index)\.ts$)/.test(
     path,
   );
 

@@ -1,0 +1,48 @@
+/**
+ * The entry `graft-ts/client`: the client and nothing else. It starts no thread and loads no file of its own, so a program can bundle it.
+ * `graft-ts` exports these names too.
+ */
+
+export { type ConnectOptions, connect } from "./lib/client/connect.ts";
+export type { Election, ElectionLeader, ElectionOptions } from "./lib/client/election.ts";
+export type { ClientCloseOptions, Graft } from "./lib/client/graft.ts";
+export type { Kv } from "./lib/client/kv.ts";
+export {
+  type CasOutcome,
+  type DeleteOptions,
+  KvClient,
+  type KvKey,
+  type ListOptions,
+  type ListPage,
+  type Page,
+} from "./lib/client/kv-client.ts";
+export type { KvEntry, StoredEntry } from "./lib/client/kv-entry.ts";
+export type { Limits } from "./lib/client/limits.ts";
+export type { LockOptions, LockState, Locks } from "./lib/client/locks.ts";
+export type { MachineClient, QueryOptions } from "./lib/client/machine.ts";
+export type { OnceOptions } from "./lib/client/once.ts";
+export {
+  type ClientConnection,
+  type ClientConnectionOptions,
+  connectClient,
+  connectKv,
+  connectMembers,
+} from "./lib/client/session/connect.ts";
+export type { MembersClient } from "./lib/client/session/members-client.ts";
+export type { CommandClient, Outcome } from "./lib/client/session/session-client.ts";
+export type {
+  KvCondition,
+  KvTransaction,
+  KvWrite,
+  PutOptions,
+  TransactOutcome,
+} from "./lib/client/transactions.ts";
+export type { KvChange, WatchBatch, WatchOptions } from "./lib/client/watch.ts";
+export type { Grant } from "./lib/client/work.ts";
+export { type ErrorCode, type ErrorValues, GraftError, isGraftError } from "./lib/errors.ts";
+export type { Consistency } from "./lib/raft/ports/client-listener.ts";
+export type { MemberReport, MembersReport } from "./lib/raft/ports/members.ts";
+export type { NatsAccess, NatsSecurity, NatsTls } from "./lib/raft/ports/nats.ts";
+export type { NatsClientConnection } from "./lib/raft/ports/nats-connection.ts";
+export type { Expectation } from "./lib/store/keys/format.ts";
+export type { StoreLimits } from "./lib/store/limits.ts";
