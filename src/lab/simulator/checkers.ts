@@ -45,7 +45,8 @@ export class Checkers {
   readonly ledger = new Ledger();
   readonly durable = new DurableState();
   /** Called for each command that any node executes. */
-  onExecuted: (index: Index, command: Uint8Array, kind: "client" | "leader" | "logged") => void = () => undefined;
+  onExecuted: (index: Index, command: Uint8Array, kind: "client" | "extended" | "leader" | "logged") => void = () =>
+    undefined;
   readonly #lastChecked = new LastChecked();
   readonly #nowMs: () => number;
   readonly #quorumContact: QuorumContact;
@@ -129,9 +130,15 @@ export class Checkers {
     this.#leases.held(instance, fromMs, untilMs);
   }
 
-  executes(instance: string, index: number, command: Uint8Array, result: Uint8Array): void {
+  executes(
+    instance: string,
+    index: number,
+    command: Uint8Array,
+    result: Uint8Array,
+    kind: "client" | "extended" = "client",
+  ): void {
     this.#machines.executes(instance, index, command, result);
-    this.onExecuted(index, command, "client");
+    this.onExecuted(index, command, kind);
   }
 
   /** A leader's own command for the store has no result. */

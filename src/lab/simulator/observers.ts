@@ -75,6 +75,11 @@ export const observedCodec = (codec: Codec, onSend: (message: Message) => void):
 export const observedStore = (store: ReplicatedStore, instance: string, checkers: Checkers): ReplicatedStore => ({
   ...observedStateMachine(store, instance, checkers),
   kv: observedStateMachine(store.kv, instance, checkers),
+  applyExtendedCommand: (command, index) => {
+    const result = store.applyExtendedCommand(command, index);
+    checkers.executes(instance, index, command, result, "extended");
+    return result;
+  },
   applyLeaderCommand: (command, index) => {
     store.applyLeaderCommand(command, index);
     checkers.executesLeaderCommand(instance, index, command, "leader");

@@ -12,7 +12,7 @@
  */
 import { leaseMarginMs } from "../raft/core/types.ts";
 import type { Clock, Timer, WallClock } from "../raft/ports/clock.ts";
-import type { GrantLease, LeaseRef, StoreCommand } from "../wire/store-codec.ts";
+import type { ExtendedCommand, GrantLease, LeaseRef } from "../wire/store-codec.ts";
 import { hasCode, isTemporary, type Result, type StoreAccess } from "./store-access.ts";
 
 const RENEWALS_PER_TTL = 4;
@@ -96,7 +96,7 @@ export class Lease {
    * Executes a command that names this lease.
    * @throws GraftError LEASE_EXPIRED; the error with which the request for the lease failed
    */
-  async execute(command: (lease: LeaseRef) => StoreCommand, name?: string): Promise<Result> {
+  async execute(command: (lease: LeaseRef) => ExtendedCommand, name?: string): Promise<Result> {
     try {
       return this.noted(await this.#store.execute(command({ id: this.id, version: this.#version }), name));
     } catch (error) {

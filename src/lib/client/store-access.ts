@@ -2,15 +2,16 @@
 
 import { type ErrorCode, GraftError, invalidOption, isGraftError, limitExceeded, numberIfNumeric } from "../errors.ts";
 import type { Clock } from "../raft/ports/clock.ts";
+import { EXTENDED_LEVEL, hasExtendedBody } from "../raft/ports/store.ts";
 import { ownProposalOf } from "../wire/client-codec.ts";
 import {
   type Decoded,
+  type ExtendedCommand,
+  extendedCommands,
   type Refusal,
   RefusalCode,
-  type StoreCommand,
   type StoreQuery,
   type StoreResult,
-  storeCommands,
   storeQueries,
   storeResults,
 } from "../wire/store-codec.ts";
@@ -54,6 +55,25 @@ export async function persist<T>(call: () => Promise<T>, clock: Clock, signal: A
   }
 }
 
+/**
+ * Waits for a command or query of feature level 3. If the cluster refuses it for its level or its version, rejects with
+ * FEATURE_NOT_ENABLED that names `call`, such as "kv.increment".
+ */
+export async function extendedCall<T>(call: string, outcome: Promise<T>): Promise<T> {
+  try {
+    return await outcome;
+  } catch (error) {
+    if (!isGraftError(error) || !(error.code === "FEATURE_NOT_ENABLED" || isUnknownQuery(error))) throw error;
+    const nodes = String(error.values.nodes ?? "the leader");
+    const reason = `${call} needs feature level ${EXTENDED_LEVEL}, which these nodes have not announced: ${nodes}`;
+    throw new GraftError("FEATURE_NOT_ENABLED", reason, { call, nodes, reason }, { cause: error });
+  }
+}
+
+/** A node of version 0.2 refuses a StoreQuery in this way if it does not know the body. */
+const isUnknownQuery = ({ code, values }: GraftError): boolean =>
+  code === "INVALID_OPTION" && values.option === "query";
+
 export class StoreAccess {
   readonly #client: ProposalClient;
   readonly #clock: Clock;
@@ -69,9 +89,13 @@ export class StoreAccess {
     return this.#outage;
   }
 
-  /** The command takes its place in the order of the client's commands before this returns. `name` is the lock that it concerns. */
-  async execute(command: StoreCommand, name = ""): Promise<Result> {
-    const { result } = await this.#client.submit(ownProposalOf(storeCommands.encode(command)), "store");
+  /**
+   * The command takes its place in the order of the client's commands before this returns. `name` is the lock that it concerns.
+   * A body of StoreCommand is sent as one, so that it also reaches a cluster at feature level 2.
+   */
+  async execute(command: ExtendedCommand, name = ""): Promise<Result> {
+    const bytes = extendedCommands.encode(command);
+    const { result } = await this.#client.submit(ownProposalOf(bytes), hasExtendedBody(bytes) ? "extended" : "store");
     return checkedResult(result, "UNCERTAIN", name);
   }
 

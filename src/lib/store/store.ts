@@ -13,6 +13,8 @@ import { isKvFormat, type ReplicatedStore } from "../raft/ports/store.ts";
 import {
   ChangeKind,
   type Decoded,
+  type ExtendedCommand,
+  extendedCommands,
   leaderCommands,
   loggedCommands,
   type StoreCommand,
@@ -54,6 +56,13 @@ export class Store implements ReplicatedStore, GuardedStore {
     state.chosenLimits = state.limits;
     if (isKvFormat(command)) return state.keys.apply(command, index);
     return storeResults.encode(resultOrRefusal(() => execute(state, storeCommands.decode(command), index)));
+  }
+
+  applyExtendedCommand(command: Uint8Array, index: number): Uint8Array {
+    if (isKvFormat(command)) return this.apply(command, index);
+    const { state } = this;
+    state.chosenLimits ??= state.limits;
+    return storeResults.encode(resultOrRefusal(() => executeExtended(state, extendedCommands.decode(command), index)));
   }
 
   applyLeaderCommand(command: Uint8Array, index: number): void {
@@ -98,6 +107,11 @@ export class Store implements ReplicatedStore, GuardedStore {
   }
 }
 
+function executeExtended(state: StoreState, command: Decoded<ExtendedCommand> | null, revision: number): StoreResult {
+  return execute(state, command, revision);
+}
+
+/** Executes the bodies of feature level 2. Their results must stay as released. */
 function execute(state: StoreState, command: Decoded<StoreCommand> | null, revision: number): StoreResult {
   if (command?.transaction) return transact(state, command.transaction, revision);
   if (command?.acquire) return acquire(state, command.acquire, revision);

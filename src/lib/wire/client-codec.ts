@@ -14,6 +14,7 @@ import {
   type ClientRequest,
   type ClientResponse,
   HOLD_MS_MAX,
+  type Target,
   WINDOW_MAX,
 } from "../raft/ports/client-listener.ts";
 import type { DecodeProblem } from "../raft/ports/codec.ts";
@@ -160,14 +161,17 @@ function parseRequest(bytes: Uint8Array): ClientRequest | DecodeProblem {
   return wire === null ? "malformed" : requestFrom(wire);
 }
 
-function requestFrom({ body, propose, read, submit, storeRead }: WireRequest): ClientRequest | DecodeProblem {
+function requestFrom(wire: WireRequest): ClientRequest | DecodeProblem {
+  const { body, propose, read, submit, submitExtended, storeRead } = wire;
   switch (body) {
     case "register":
       return { type: "register" };
     case "propose":
       return proposeFrom(propose);
     case "submit":
-      return submitFrom(submit);
+      return submitFrom(submit, submit?.store ? "store" : "machine");
+    case "submitExtended":
+      return submitFrom(submitExtended, "extended");
     case "read":
       return readFrom(read);
     case "storeRead": {
@@ -192,19 +196,13 @@ function proposeFrom(wire: WireRequest["propose"]): Extract<ClientRequest, { typ
   return { type: "propose", clientId, sequence, command: bytesFrom(wire?.command) };
 }
 
-function submitFrom(wire: WireRequest["submit"]): ClientRequest | DecodeProblem {
+function submitFrom(wire: WireRequest["submitExtended"], target: Target): ClientRequest | DecodeProblem {
   const request = proposeFrom(wire);
   if (typeof request === "string") return request;
   const { clientId, sequence, command } = request;
   const floor = wire?.floor ?? 0;
   if ((floor === 0) !== (sequence === 0) || floor > sequence || sequence - floor >= WINDOW_MAX) return "outOfRange";
-  return {
-    type: "propose",
-    clientId,
-    sequence,
-    command,
-    pipelining: { floor, target: wire?.store ? "store" : "machine" },
-  };
+  return { type: "propose", clientId, sequence, command, pipelining: { floor, target } };
 }
 
 /** Optional fields are assigned, because V8 is slow at spreading an object and adding a field. */

@@ -19,6 +19,8 @@ export class ClientProposal {
     if (pipelining === undefined)
       return ClientRequest.encode({ propose: { clientId, sequence, command } }).finish(true);
     const floor = checkedCount(pipelining.floor, "floor");
+    if (pipelining.target === "extended")
+      return ClientRequest.encode({ submitExtended: { clientId, sequence, floor, command } }).finish(true);
     const store = pipelining.target === "store";
     return ClientRequest.encode({ submit: { clientId, sequence, floor, store, command } }).finish(true);
   }

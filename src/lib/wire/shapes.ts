@@ -103,7 +103,7 @@ export const ENVELOPE: Shape = shapeOf({
   38: PLAIN,
 });
 
-export const CLIENT_REQUEST: Shape = shapeOf({ 1: PLAIN, 2: PLAIN, 3: PLAIN, 5: PLAIN, 6: PLAIN });
+export const CLIENT_REQUEST: Shape = shapeOf({ 1: PLAIN, 2: PLAIN, 3: PLAIN, 5: PLAIN, 6: PLAIN, 7: PLAIN });
 
 export const CLIENT_RESPONSE: Shape = shapeOf({
   8: PLAIN,

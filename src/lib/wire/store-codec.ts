@@ -18,6 +18,7 @@ type DecodedField<Value> = Value extends string | number | boolean | Uint8Array
     : Decoded<Value> | null;
 
 export type StoreCommand = graft.store.v1.StoreCommand.$Properties;
+export type ExtendedCommand = graft.store.v1.ExtendedCommand.$Properties;
 export type StoreQuery = graft.store.v1.StoreQuery.$Properties;
 export type StoreResult = graft.store.v1.StoreResult.$Properties;
 export type LeaderCommand = graft.store.v1.LeaderCommand.$Properties;
@@ -67,6 +68,7 @@ const codecOf = <Message>(schema: Schema<Message>): MessageCodec<Message> => ({
 });
 
 export const storeCommands: MessageCodec<StoreCommand> = codecOf(storeSchema.StoreCommand);
+export const extendedCommands: MessageCodec<ExtendedCommand> = codecOf(storeSchema.ExtendedCommand);
 export const storeQueries: MessageCodec<StoreQuery> = codecOf(storeSchema.StoreQuery);
 export const storeResults: MessageCodec<StoreResult> = codecOf(storeSchema.StoreResult);
 export const leaderCommands: MessageCodec<LeaderCommand> = codecOf(storeSchema.LeaderCommand);

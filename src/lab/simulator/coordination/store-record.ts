@@ -7,7 +7,7 @@ import { History } from "../../../lib/store/history.ts";
 import { textOf } from "../../../lib/store/keys/bytes.ts";
 import type { Claim } from "../../../lib/store/lock-queues.ts";
 import { Store } from "../../../lib/store/store.ts";
-import { ChangeKind, storeCommands } from "../../../lib/wire/store-codec.ts";
+import { ChangeKind, extendedCommands } from "../../../lib/wire/store-codec.ts";
 import type { SeenChange } from "../../checkers/coordination/events.ts";
 
 export interface RecordedClaim {
@@ -68,14 +68,15 @@ export class StoreRecord {
   }
 
   /** Called for each command that any node executes. */
-  executes(index: number, command: Uint8Array, kind: "client" | "leader" | "logged"): void {
+  executes(index: number, command: Uint8Array, kind: "client" | "extended" | "leader" | "logged"): void {
     if (index <= this.#index) return;
     this.#index = index;
     const { position } = this.#history;
     if (kind === "leader") this.#store.applyLeaderCommand(command, index);
     else if (kind === "logged") this.#store.applyLoggedCommand(command);
+    else if (kind === "extended") this.#store.applyExtendedCommand(command, index);
     else this.#store.apply(command, index);
-    const acquire = kind === "client" ? storeCommands.decode(command)?.acquire : null;
+    const acquire = kind === "client" || kind === "extended" ? extendedCommands.decode(command)?.acquire : null;
     const added = acquire?.lease && this.#store.state.queues.claim(acquire.lease.id, acquire.claim);
     for (const claim of [...this.#changedClaims.splice(0), ...(added ? [added] : [])]) this.#update(claim);
     const changes = [...this.#history.after(position)].flatMap((step) =>

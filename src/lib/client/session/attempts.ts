@@ -158,12 +158,12 @@ const LEADER_CHANGED = failing("TIMED_OUT", "the leader changed before it answer
 /** The command is sent again as soon as those before it are done. */
 export const OUT_OF_ORDER = failing("TIMED_OUT", "an earlier command was not done in time", false);
 
-/** A node of version 0.1 refuses a kind of request that it does not know with this word in its message. */
+/** An older node refuses a kind of request that it does not know with this word in its message. */
 const UNKNOWN_KIND = "(unknownBody)";
 
 function leaderTooOld(leader: string | null | undefined): Failure {
   const nodes = leader ?? "the leader";
-  const reason = `the request needs feature level 2, and ${nodes} runs version 0.1`;
+  const reason = `${nodes} runs an older version, which does not know this kind of request`;
   return { ...failing("FEATURE_NOT_ENABLED", reason, false, true), nodes };
 }
 

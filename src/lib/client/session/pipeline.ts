@@ -83,7 +83,8 @@ interface Round {
 }
 
 /** Whether a cluster below feature level 2 understands the command. */
-const hasOldForm = ({ target, proposal }: Call): boolean => target === "machine" || isKvFormat(proposal.command);
+const hasOldForm = ({ target, proposal }: Call): boolean =>
+  target === "machine" || (target === "store" && isKvFormat(proposal.command));
 
 const isLevelRefusal = ({ code, command }: Failure): boolean => code === "FEATURE_NOT_ENABLED" && command === undefined;
 

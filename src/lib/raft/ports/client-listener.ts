@@ -12,8 +12,11 @@
  */
 export type Consistency = "linearizable" | "stale";
 
-/** A request is for the application's state machine, or for the built-in store. Without a state machine, both reach the store. */
-export type Target = "machine" | "store";
+/**
+ * A command is for the application's state machine, or for the built-in store. Without a state machine, both reach the store. An
+ * "extended" command is for the store too, and needs feature level 3.
+ */
+export type Target = "machine" | "store" | "extended";
 
 /** The most commands that a session may have in flight. */
 export const WINDOW_MAX = 1024;

@@ -8,6 +8,12 @@ import type { StateMachine } from "./state-machine.ts";
 /** The feature level that pipelined sessions, leases, locks and watches need. */
 export const STORE_LEVEL = 2;
 
+/** The feature level that extended commands, their queries and namespaces need. */
+export const EXTENDED_LEVEL = 3;
+
+/** Whether a command or query for the store begins with a field from 10 up, and so needs `EXTENDED_LEVEL`. */
+export const hasExtendedBody = (bytes: Uint8Array): boolean => (bytes[0] ?? 0) >= 10 << 3;
+
 /** Whether a command or query for the store is in the key-value format of version 0.1. No protobuf message begins with this byte. */
 export const isKvFormat = (bytes: Uint8Array): boolean => bytes[0] === 1;
 
@@ -17,9 +23,11 @@ export interface ReplicatedStore extends StateMachine {
    * a cluster that has none of its own.
    */
   readonly kv: StateMachine;
+  /** Works like `apply`, for a client's ExtendedCommand. */
+  applyExtendedCommand(command: Uint8Array, index: number): Uint8Array;
   /** Applies a command that the coordinator of a leader has issued. */
   applyLeaderCommand(command: Uint8Array, index: number): void;
-  /** Applies a LoggedCommand, the content of the envelope of feature level 3. */
+  /** Applies a LoggedCommand that the leader has issued. */
   applyLoggedCommand(command: Uint8Array, index: number): void;
   /** Empties the store. */
   clear(): void;

@@ -2595,8 +2595,11 @@ export namespace graft {
                 /** ClientRequest storeRead. */
                 storeRead?: (graft.raft.v1.StoreRead.$Properties|null);
 
+                /** ClientRequest submitExtended. */
+                submitExtended?: (graft.raft.v1.SubmitExtended.$Properties|null);
+
                 /** ClientRequest body. */
-                body?: ("register"|"propose"|"read"|"batch"|"submit"|"storeRead");
+                body?: ("register"|"propose"|"read"|"batch"|"submit"|"storeRead"|"submitExtended");
 
                 /**
                  * Creates a new ClientRequest instance using the specified properties.
@@ -2648,8 +2651,11 @@ export namespace graft {
                     /** ClientRequest storeRead */
                     storeRead?: (graft.raft.v1.StoreRead.$Properties|null);
 
+                    /** ClientRequest submitExtended */
+                    submitExtended?: (graft.raft.v1.SubmitExtended.$Properties|null);
+
                     /** ClientRequest body */
-                    body?: ("register"|"propose"|"read"|"batch"|"submit"|"storeRead");
+                    body?: ("register"|"propose"|"read"|"batch"|"submit"|"storeRead"|"submitExtended");
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -2663,9 +2669,10 @@ export namespace graft {
                   batch?: graft.raft.v1.Batch.$Shape|null;
                   submit?: graft.raft.v1.Submit.$Shape|null;
                   storeRead?: graft.raft.v1.StoreRead.$Shape|null;
+                  submitExtended?: graft.raft.v1.SubmitExtended.$Shape|null;
                   $unknowns?: Uint8Array[];
                 } & (
-                  ({ body?: undefined; register?: null; propose?: null; read?: null; batch?: null; submit?: null; storeRead?: null }|{ body?: "register"; register: graft.raft.v1.Register.$Shape; propose?: null; read?: null; batch?: null; submit?: null; storeRead?: null }|{ body?: "propose"; register?: null; propose: graft.raft.v1.Propose.$Shape; read?: null; batch?: null; submit?: null; storeRead?: null }|{ body?: "read"; register?: null; propose?: null; read: graft.raft.v1.Read.$Shape; batch?: null; submit?: null; storeRead?: null }|{ body?: "batch"; register?: null; propose?: null; read?: null; batch: graft.raft.v1.Batch.$Shape; submit?: null; storeRead?: null }|{ body?: "submit"; register?: null; propose?: null; read?: null; batch?: null; submit: graft.raft.v1.Submit.$Shape; storeRead?: null }|{ body?: "storeRead"; register?: null; propose?: null; read?: null; batch?: null; submit?: null; storeRead: graft.raft.v1.StoreRead.$Shape })
+                  ({ body?: undefined; register?: null; propose?: null; read?: null; batch?: null; submit?: null; storeRead?: null; submitExtended?: null }|{ body?: "register"; register: graft.raft.v1.Register.$Shape; propose?: null; read?: null; batch?: null; submit?: null; storeRead?: null; submitExtended?: null }|{ body?: "propose"; register?: null; propose: graft.raft.v1.Propose.$Shape; read?: null; batch?: null; submit?: null; storeRead?: null; submitExtended?: null }|{ body?: "read"; register?: null; propose?: null; read: graft.raft.v1.Read.$Shape; batch?: null; submit?: null; storeRead?: null; submitExtended?: null }|{ body?: "batch"; register?: null; propose?: null; read?: null; batch: graft.raft.v1.Batch.$Shape; submit?: null; storeRead?: null; submitExtended?: null }|{ body?: "submit"; register?: null; propose?: null; read?: null; batch?: null; submit: graft.raft.v1.Submit.$Shape; storeRead?: null; submitExtended?: null }|{ body?: "storeRead"; register?: null; propose?: null; read?: null; batch?: null; submit?: null; storeRead: graft.raft.v1.StoreRead.$Shape; submitExtended?: null }|{ body?: "submitExtended"; register?: null; propose?: null; read?: null; batch?: null; submit?: null; storeRead?: null; submitExtended: graft.raft.v1.SubmitExtended.$Shape })
                 );
             }
 
@@ -2957,6 +2964,89 @@ export namespace graft {
 
                 /** Shape of a Submit. */
                 type $Shape = graft.raft.v1.Submit.$Properties;
+            }
+
+            /**
+             * Properties of a SubmitExtended.
+             * @deprecated Use graft.raft.v1.SubmitExtended.$Properties instead.
+             */
+            interface ISubmitExtended extends graft.raft.v1.SubmitExtended.$Properties {
+            }
+
+            /** Represents a SubmitExtended. */
+            class SubmitExtended {
+
+                /**
+                 * Constructs a new SubmitExtended.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.raft.v1.SubmitExtended.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** SubmitExtended clientId. */
+                clientId: number;
+
+                /** SubmitExtended sequence. */
+                sequence: number;
+
+                /** SubmitExtended floor. */
+                floor: number;
+
+                /** SubmitExtended command. */
+                command: Uint8Array;
+
+                /**
+                 * Creates a new SubmitExtended instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns SubmitExtended instance
+                 */
+                static create(properties: graft.raft.v1.SubmitExtended.$Shape): graft.raft.v1.SubmitExtended & graft.raft.v1.SubmitExtended.$Shape;
+                static create(properties?: graft.raft.v1.SubmitExtended.$Properties): graft.raft.v1.SubmitExtended;
+
+                /**
+                 * Encodes the specified SubmitExtended message. Does not implicitly {@link graft.raft.v1.SubmitExtended.verify|verify} messages.
+                 * @param message SubmitExtended message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.raft.v1.SubmitExtended.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a SubmitExtended message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.raft.v1.SubmitExtended & graft.raft.v1.SubmitExtended.$Shape} SubmitExtended
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.raft.v1.SubmitExtended & graft.raft.v1.SubmitExtended.$Shape;
+            }
+
+            namespace SubmitExtended {
+
+                /** Properties of a SubmitExtended. */
+                interface $Properties {
+
+                    /** SubmitExtended clientId */
+                    clientId?: (number|null);
+
+                    /** SubmitExtended sequence */
+                    sequence?: (number|null);
+
+                    /** SubmitExtended floor */
+                    floor?: (number|null);
+
+                    /** SubmitExtended command */
+                    command?: (Uint8Array|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a SubmitExtended. */
+                type $Shape = graft.raft.v1.SubmitExtended.$Properties;
             }
 
             /**
@@ -3657,6 +3747,117 @@ export namespace graft {
                 }
 
                 /** Narrowed shape of a StoreCommand. */
+                type $Shape = {
+                  transaction?: graft.store.v1.Transaction.$Shape|null;
+                  grantLease?: graft.store.v1.GrantLease.$Shape|null;
+                  revokeLease?: graft.store.v1.RevokeLease.$Shape|null;
+                  acquire?: graft.store.v1.Acquire.$Shape|null;
+                  release?: graft.store.v1.Release.$Shape|null;
+                  setLimits?: graft.store.v1.SetLimits.$Shape|null;
+                  $unknowns?: Uint8Array[];
+                } & (
+                  ({ body?: undefined; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null }|{ body?: "transaction"; transaction: graft.store.v1.Transaction.$Shape; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null }|{ body?: "grantLease"; transaction?: null; grantLease: graft.store.v1.GrantLease.$Shape; revokeLease?: null; acquire?: null; release?: null; setLimits?: null }|{ body?: "revokeLease"; transaction?: null; grantLease?: null; revokeLease: graft.store.v1.RevokeLease.$Shape; acquire?: null; release?: null; setLimits?: null }|{ body?: "acquire"; transaction?: null; grantLease?: null; revokeLease?: null; acquire: graft.store.v1.Acquire.$Shape; release?: null; setLimits?: null }|{ body?: "release"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release: graft.store.v1.Release.$Shape; setLimits?: null }|{ body?: "setLimits"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits: graft.store.v1.SetLimits.$Shape })
+                );
+            }
+
+            /**
+             * Properties of an ExtendedCommand.
+             * @deprecated Use graft.store.v1.ExtendedCommand.$Properties instead.
+             */
+            interface IExtendedCommand extends graft.store.v1.ExtendedCommand.$Properties {
+            }
+
+            /** Represents an ExtendedCommand. */
+            class ExtendedCommand {
+
+                /**
+                 * Constructs a new ExtendedCommand.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.ExtendedCommand.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ExtendedCommand transaction. */
+                transaction?: (graft.store.v1.Transaction.$Properties|null);
+
+                /** ExtendedCommand grantLease. */
+                grantLease?: (graft.store.v1.GrantLease.$Properties|null);
+
+                /** ExtendedCommand revokeLease. */
+                revokeLease?: (graft.store.v1.RevokeLease.$Properties|null);
+
+                /** ExtendedCommand acquire. */
+                acquire?: (graft.store.v1.Acquire.$Properties|null);
+
+                /** ExtendedCommand release. */
+                release?: (graft.store.v1.Release.$Properties|null);
+
+                /** ExtendedCommand setLimits. */
+                setLimits?: (graft.store.v1.SetLimits.$Properties|null);
+
+                /** ExtendedCommand body. */
+                body?: ("transaction"|"grantLease"|"revokeLease"|"acquire"|"release"|"setLimits");
+
+                /**
+                 * Creates a new ExtendedCommand instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ExtendedCommand instance
+                 */
+                static create(properties: graft.store.v1.ExtendedCommand.$Shape): graft.store.v1.ExtendedCommand & graft.store.v1.ExtendedCommand.$Shape;
+                static create(properties?: graft.store.v1.ExtendedCommand.$Properties): graft.store.v1.ExtendedCommand;
+
+                /**
+                 * Encodes the specified ExtendedCommand message. Does not implicitly {@link graft.store.v1.ExtendedCommand.verify|verify} messages.
+                 * @param message ExtendedCommand message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.ExtendedCommand.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an ExtendedCommand message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.ExtendedCommand & graft.store.v1.ExtendedCommand.$Shape} ExtendedCommand
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.ExtendedCommand & graft.store.v1.ExtendedCommand.$Shape;
+            }
+
+            namespace ExtendedCommand {
+
+                /** Properties of an ExtendedCommand. */
+                interface $Properties {
+
+                    /** ExtendedCommand transaction */
+                    transaction?: (graft.store.v1.Transaction.$Properties|null);
+
+                    /** ExtendedCommand grantLease */
+                    grantLease?: (graft.store.v1.GrantLease.$Properties|null);
+
+                    /** ExtendedCommand revokeLease */
+                    revokeLease?: (graft.store.v1.RevokeLease.$Properties|null);
+
+                    /** ExtendedCommand acquire */
+                    acquire?: (graft.store.v1.Acquire.$Properties|null);
+
+                    /** ExtendedCommand release */
+                    release?: (graft.store.v1.Release.$Properties|null);
+
+                    /** ExtendedCommand setLimits */
+                    setLimits?: (graft.store.v1.SetLimits.$Properties|null);
+
+                    /** ExtendedCommand body */
+                    body?: ("transaction"|"grantLease"|"revokeLease"|"acquire"|"release"|"setLimits");
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Narrowed shape of an ExtendedCommand. */
                 type $Shape = {
                   transaction?: graft.store.v1.Transaction.$Shape|null;
                   grantLease?: graft.store.v1.GrantLease.$Shape|null;
@@ -6415,8 +6616,14 @@ export namespace graft {
                 /** LoggedCommand endMemoryAlarm. */
                 endMemoryAlarm?: (graft.store.v1.EndMemoryAlarm.$Properties|null);
 
+                /** LoggedCommand clientCommand. */
+                clientCommand?: (Uint8Array|null);
+
+                /** LoggedCommand registerClient. */
+                registerClient?: (graft.store.v1.RegisterClient.$Properties|null);
+
                 /** LoggedCommand body. */
-                body?: ("raiseMemoryAlarm"|"endMemoryAlarm");
+                body?: ("raiseMemoryAlarm"|"endMemoryAlarm"|"clientCommand"|"registerClient");
 
                 /**
                  * Creates a new LoggedCommand instance using the specified properties.
@@ -6456,8 +6663,14 @@ export namespace graft {
                     /** LoggedCommand endMemoryAlarm */
                     endMemoryAlarm?: (graft.store.v1.EndMemoryAlarm.$Properties|null);
 
+                    /** LoggedCommand clientCommand */
+                    clientCommand?: (Uint8Array|null);
+
+                    /** LoggedCommand registerClient */
+                    registerClient?: (graft.store.v1.RegisterClient.$Properties|null);
+
                     /** LoggedCommand body */
-                    body?: ("raiseMemoryAlarm"|"endMemoryAlarm");
+                    body?: ("raiseMemoryAlarm"|"endMemoryAlarm"|"clientCommand"|"registerClient");
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -6467,10 +6680,71 @@ export namespace graft {
                 type $Shape = {
                   raiseMemoryAlarm?: graft.store.v1.MemoryAlarm.$Shape|null;
                   endMemoryAlarm?: graft.store.v1.EndMemoryAlarm.$Shape|null;
+                  clientCommand?: Uint8Array|null;
+                  registerClient?: graft.store.v1.RegisterClient.$Shape|null;
                   $unknowns?: Uint8Array[];
                 } & (
-                  ({ body?: undefined; raiseMemoryAlarm?: null; endMemoryAlarm?: null }|{ body?: "raiseMemoryAlarm"; raiseMemoryAlarm: graft.store.v1.MemoryAlarm.$Shape; endMemoryAlarm?: null }|{ body?: "endMemoryAlarm"; raiseMemoryAlarm?: null; endMemoryAlarm: graft.store.v1.EndMemoryAlarm.$Shape })
+                  ({ body?: undefined; raiseMemoryAlarm?: null; endMemoryAlarm?: null; clientCommand?: null; registerClient?: null }|{ body?: "raiseMemoryAlarm"; raiseMemoryAlarm: graft.store.v1.MemoryAlarm.$Shape; endMemoryAlarm?: null; clientCommand?: null; registerClient?: null }|{ body?: "endMemoryAlarm"; raiseMemoryAlarm?: null; endMemoryAlarm: graft.store.v1.EndMemoryAlarm.$Shape; clientCommand?: null; registerClient?: null }|{ body?: "clientCommand"; raiseMemoryAlarm?: null; endMemoryAlarm?: null; clientCommand: Uint8Array; registerClient?: null }|{ body?: "registerClient"; raiseMemoryAlarm?: null; endMemoryAlarm?: null; clientCommand?: null; registerClient: graft.store.v1.RegisterClient.$Shape })
                 );
+            }
+
+            /**
+             * Properties of a RegisterClient.
+             * @deprecated Use graft.store.v1.RegisterClient.$Properties instead.
+             */
+            interface IRegisterClient extends graft.store.v1.RegisterClient.$Properties {
+            }
+
+            /** Represents a RegisterClient. */
+            class RegisterClient {
+
+                /**
+                 * Constructs a new RegisterClient.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.RegisterClient.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /**
+                 * Creates a new RegisterClient instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns RegisterClient instance
+                 */
+                static create(properties: graft.store.v1.RegisterClient.$Shape): graft.store.v1.RegisterClient & graft.store.v1.RegisterClient.$Shape;
+                static create(properties?: graft.store.v1.RegisterClient.$Properties): graft.store.v1.RegisterClient;
+
+                /**
+                 * Encodes the specified RegisterClient message. Does not implicitly {@link graft.store.v1.RegisterClient.verify|verify} messages.
+                 * @param message RegisterClient message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.RegisterClient.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a RegisterClient message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.RegisterClient & graft.store.v1.RegisterClient.$Shape} RegisterClient
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.RegisterClient & graft.store.v1.RegisterClient.$Shape;
+            }
+
+            namespace RegisterClient {
+
+                /** Properties of a RegisterClient. */
+                interface $Properties {
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a RegisterClient. */
+                type $Shape = graft.store.v1.RegisterClient.$Properties;
             }
 
             /**

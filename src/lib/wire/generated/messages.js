@@ -6402,7 +6402,8 @@ export const graft = $root.graft = (() => {
                  * @property {graft.raft.v1.Batch.$Properties|null} [batch] ClientRequest batch
                  * @property {graft.raft.v1.Submit.$Properties|null} [submit] ClientRequest submit
                  * @property {graft.raft.v1.StoreRead.$Properties|null} [storeRead] ClientRequest storeRead
-                 * @property {"register"|"propose"|"read"|"batch"|"submit"|"storeRead"} [body] ClientRequest body
+                 * @property {graft.raft.v1.SubmitExtended.$Properties|null} [submitExtended] ClientRequest submitExtended
+                 * @property {"register"|"propose"|"read"|"batch"|"submit"|"storeRead"|"submitExtended"} [body] ClientRequest body
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -6423,9 +6424,10 @@ export const graft = $root.graft = (() => {
                  *   batch?: graft.raft.v1.Batch.$Shape|null;
                  *   submit?: graft.raft.v1.Submit.$Shape|null;
                  *   storeRead?: graft.raft.v1.StoreRead.$Shape|null;
+                 *   submitExtended?: graft.raft.v1.SubmitExtended.$Shape|null;
                  *   $unknowns?: Array.<Uint8Array>;
                  * } & (
-                 *   ({ body?: undefined; register?: null; propose?: null; read?: null; batch?: null; submit?: null; storeRead?: null }|{ body?: "register"; register: graft.raft.v1.Register.$Shape; propose?: null; read?: null; batch?: null; submit?: null; storeRead?: null }|{ body?: "propose"; register?: null; propose: graft.raft.v1.Propose.$Shape; read?: null; batch?: null; submit?: null; storeRead?: null }|{ body?: "read"; register?: null; propose?: null; read: graft.raft.v1.Read.$Shape; batch?: null; submit?: null; storeRead?: null }|{ body?: "batch"; register?: null; propose?: null; read?: null; batch: graft.raft.v1.Batch.$Shape; submit?: null; storeRead?: null }|{ body?: "submit"; register?: null; propose?: null; read?: null; batch?: null; submit: graft.raft.v1.Submit.$Shape; storeRead?: null }|{ body?: "storeRead"; register?: null; propose?: null; read?: null; batch?: null; submit?: null; storeRead: graft.raft.v1.StoreRead.$Shape })
+                 *   ({ body?: undefined; register?: null; propose?: null; read?: null; batch?: null; submit?: null; storeRead?: null; submitExtended?: null }|{ body?: "register"; register: graft.raft.v1.Register.$Shape; propose?: null; read?: null; batch?: null; submit?: null; storeRead?: null; submitExtended?: null }|{ body?: "propose"; register?: null; propose: graft.raft.v1.Propose.$Shape; read?: null; batch?: null; submit?: null; storeRead?: null; submitExtended?: null }|{ body?: "read"; register?: null; propose?: null; read: graft.raft.v1.Read.$Shape; batch?: null; submit?: null; storeRead?: null; submitExtended?: null }|{ body?: "batch"; register?: null; propose?: null; read?: null; batch: graft.raft.v1.Batch.$Shape; submit?: null; storeRead?: null; submitExtended?: null }|{ body?: "submit"; register?: null; propose?: null; read?: null; batch?: null; submit: graft.raft.v1.Submit.$Shape; storeRead?: null; submitExtended?: null }|{ body?: "storeRead"; register?: null; propose?: null; read?: null; batch?: null; submit?: null; storeRead: graft.raft.v1.StoreRead.$Shape; submitExtended?: null }|{ body?: "submitExtended"; register?: null; propose?: null; read?: null; batch?: null; submit?: null; storeRead?: null; submitExtended: graft.raft.v1.SubmitExtended.$Shape })
                  * )} graft.raft.v1.ClientRequest.$Shape
                  */
 
@@ -6492,17 +6494,25 @@ export const graft = $root.graft = (() => {
                  */
                 ClientRequest.prototype.storeRead = null;
 
+                /**
+                 * ClientRequest submitExtended.
+                 * @member {graft.raft.v1.SubmitExtended.$Properties|null|undefined} submitExtended
+                 * @memberof graft.raft.v1.ClientRequest
+                 * @instance
+                 */
+                ClientRequest.prototype.submitExtended = null;
+
                 // OneOf field names bound to virtual getters and setters
                 let $oneOfFields;
 
                 /**
                  * ClientRequest body.
-                 * @member {"register"|"propose"|"read"|"batch"|"submit"|"storeRead"|undefined} body
+                 * @member {"register"|"propose"|"read"|"batch"|"submit"|"storeRead"|"submitExtended"|undefined} body
                  * @memberof graft.raft.v1.ClientRequest
                  * @instance
                  */
                 $Object.defineProperty(ClientRequest.prototype, "body", {
-                    get: $util.oneOfGetter($oneOfFields = ["register", "propose", "read", "batch", "submit", "storeRead"]),
+                    get: $util.oneOfGetter($oneOfFields = ["register", "propose", "read", "batch", "submit", "storeRead", "submitExtended"]),
                     set: $util.oneOfSetter($oneOfFields)
                 });
 
@@ -6550,6 +6560,8 @@ export const graft = $root.graft = (() => {
                         $root.graft.raft.v1.Submit.encode(message.submit, writer.uint32(/* id 5, wireType 2 =*/42).fork(), _depth + 1).ldelim();
                     if (message.storeRead != null && $Object.hasOwnProperty.call(message, "storeRead"))
                         $root.graft.raft.v1.StoreRead.encode(message.storeRead, writer.uint32(/* id 6, wireType 2 =*/50).fork(), _depth + 1).ldelim();
+                    if (message.submitExtended != null && $Object.hasOwnProperty.call(message, "submitExtended"))
+                        $root.graft.raft.v1.SubmitExtended.encode(message.submitExtended, writer.uint32(/* id 7, wireType 2 =*/58).fork(), _depth + 1).ldelim();
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -6634,6 +6646,13 @@ export const graft = $root.graft = (() => {
                                     break;
                                 message.storeRead = $root.graft.raft.v1.StoreRead.decode(reader, reader.size(), $undefined, _depth + 1, message.storeRead);
                                 message.body = "storeRead";
+                                continue;
+                            }
+                        case 7: {
+                                if (wireType !== 2)
+                                    break;
+                                message.submitExtended = $root.graft.raft.v1.SubmitExtended.decode(reader, reader.size(), $undefined, _depth + 1, message.submitExtended);
+                                message.body = "submitExtended";
                                 continue;
                             }
                         }
@@ -7360,6 +7379,218 @@ export const graft = $root.graft = (() => {
                 };
 
                 return Submit;
+            })();
+
+            v1.SubmitExtended = (function() {
+
+                /**
+                 * Properties of a SubmitExtended.
+                 * @typedef {Object} graft.raft.v1.SubmitExtended.$Properties
+                 * @property {number|null} [clientId] SubmitExtended clientId
+                 * @property {number|null} [sequence] SubmitExtended sequence
+                 * @property {number|null} [floor] SubmitExtended floor
+                 * @property {Uint8Array|null} [command] SubmitExtended command
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a SubmitExtended.
+                 * @memberof graft.raft.v1
+                 * @interface ISubmitExtended
+                 * @augments graft.raft.v1.SubmitExtended.$Properties
+                 * @deprecated Use graft.raft.v1.SubmitExtended.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a SubmitExtended.
+                 * @typedef {graft.raft.v1.SubmitExtended.$Properties} graft.raft.v1.SubmitExtended.$Shape
+                 */
+
+                /**
+                 * Constructs a new SubmitExtended.
+                 * @memberof graft.raft.v1
+                 * @classdesc Represents a SubmitExtended.
+                 * @constructor
+                 * @param {graft.raft.v1.SubmitExtended.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const SubmitExtended = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * SubmitExtended clientId.
+                 * @member {number} clientId
+                 * @memberof graft.raft.v1.SubmitExtended
+                 * @instance
+                 */
+                SubmitExtended.prototype.clientId = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * SubmitExtended sequence.
+                 * @member {number} sequence
+                 * @memberof graft.raft.v1.SubmitExtended
+                 * @instance
+                 */
+                SubmitExtended.prototype.sequence = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * SubmitExtended floor.
+                 * @member {number} floor
+                 * @memberof graft.raft.v1.SubmitExtended
+                 * @instance
+                 */
+                SubmitExtended.prototype.floor = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * SubmitExtended command.
+                 * @member {Uint8Array} command
+                 * @memberof graft.raft.v1.SubmitExtended
+                 * @instance
+                 */
+                SubmitExtended.prototype.command = $util.newBuffer([]);
+
+                /**
+                 * Creates a new SubmitExtended instance using the specified properties.
+                 * @function create
+                 * @memberof graft.raft.v1.SubmitExtended
+                 * @static
+                 * @param {graft.raft.v1.SubmitExtended.$Properties=} [properties] Properties to set
+                 * @returns {graft.raft.v1.SubmitExtended} SubmitExtended instance
+                 * @type {{
+                 *   (properties: graft.raft.v1.SubmitExtended.$Shape): graft.raft.v1.SubmitExtended & graft.raft.v1.SubmitExtended.$Shape;
+                 *   (properties?: graft.raft.v1.SubmitExtended.$Properties): graft.raft.v1.SubmitExtended;
+                 * }}
+                 */
+                SubmitExtended.create = function(properties) {
+                    return new SubmitExtended(properties);
+                };
+
+                /**
+                 * Encodes the specified SubmitExtended message. Does not implicitly {@link graft.raft.v1.SubmitExtended.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.raft.v1.SubmitExtended
+                 * @static
+                 * @param {graft.raft.v1.SubmitExtended.$Properties} message SubmitExtended message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                SubmitExtended.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.clientId != null && $Object.hasOwnProperty.call(message, "clientId") && (typeof message.clientId === "object" ? message.clientId.low || message.clientId.high : message.clientId !== 0))
+                        writer.uint32(/* id 1, wireType 0 =*/8).uint64(message.clientId);
+                    if (message.sequence != null && $Object.hasOwnProperty.call(message, "sequence") && (typeof message.sequence === "object" ? message.sequence.low || message.sequence.high : message.sequence !== 0))
+                        writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.sequence);
+                    if (message.floor != null && $Object.hasOwnProperty.call(message, "floor") && (typeof message.floor === "object" ? message.floor.low || message.floor.high : message.floor !== 0))
+                        writer.uint32(/* id 3, wireType 0 =*/24).uint64(message.floor);
+                    if (message.command != null && $Object.hasOwnProperty.call(message, "command") && message.command.length)
+                        writer.uint32(/* id 5, wireType 2 =*/42).bytes(message.command);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a SubmitExtended message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.raft.v1.SubmitExtended
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.raft.v1.SubmitExtended & graft.raft.v1.SubmitExtended.$Shape} SubmitExtended
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                SubmitExtended.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.raft.v1.SubmitExtended();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.clientId = value;
+                                else
+                                    delete message.clientId;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.sequence = value;
+                                else
+                                    delete message.sequence;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.floor = value;
+                                else
+                                    delete message.floor;
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.bytes()).length)
+                                    message.command = value;
+                                else
+                                    delete message.command;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return SubmitExtended;
             })();
 
             v1.StoreRead = (function() {
@@ -9067,6 +9298,271 @@ export const graft = $root.graft = (() => {
                 };
 
                 return StoreCommand;
+            })();
+
+            v1.ExtendedCommand = (function() {
+
+                /**
+                 * Properties of an ExtendedCommand.
+                 * @typedef {Object} graft.store.v1.ExtendedCommand.$Properties
+                 * @property {graft.store.v1.Transaction.$Properties|null} [transaction] ExtendedCommand transaction
+                 * @property {graft.store.v1.GrantLease.$Properties|null} [grantLease] ExtendedCommand grantLease
+                 * @property {graft.store.v1.RevokeLease.$Properties|null} [revokeLease] ExtendedCommand revokeLease
+                 * @property {graft.store.v1.Acquire.$Properties|null} [acquire] ExtendedCommand acquire
+                 * @property {graft.store.v1.Release.$Properties|null} [release] ExtendedCommand release
+                 * @property {graft.store.v1.SetLimits.$Properties|null} [setLimits] ExtendedCommand setLimits
+                 * @property {"transaction"|"grantLease"|"revokeLease"|"acquire"|"release"|"setLimits"} [body] ExtendedCommand body
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of an ExtendedCommand.
+                 * @memberof graft.store.v1
+                 * @interface IExtendedCommand
+                 * @augments graft.store.v1.ExtendedCommand.$Properties
+                 * @deprecated Use graft.store.v1.ExtendedCommand.$Properties instead.
+                 */
+
+                /**
+                 * Narrowed shape of an ExtendedCommand.
+                 * @typedef {{
+                 *   transaction?: graft.store.v1.Transaction.$Shape|null;
+                 *   grantLease?: graft.store.v1.GrantLease.$Shape|null;
+                 *   revokeLease?: graft.store.v1.RevokeLease.$Shape|null;
+                 *   acquire?: graft.store.v1.Acquire.$Shape|null;
+                 *   release?: graft.store.v1.Release.$Shape|null;
+                 *   setLimits?: graft.store.v1.SetLimits.$Shape|null;
+                 *   $unknowns?: Array.<Uint8Array>;
+                 * } & (
+                 *   ({ body?: undefined; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null }|{ body?: "transaction"; transaction: graft.store.v1.Transaction.$Shape; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null }|{ body?: "grantLease"; transaction?: null; grantLease: graft.store.v1.GrantLease.$Shape; revokeLease?: null; acquire?: null; release?: null; setLimits?: null }|{ body?: "revokeLease"; transaction?: null; grantLease?: null; revokeLease: graft.store.v1.RevokeLease.$Shape; acquire?: null; release?: null; setLimits?: null }|{ body?: "acquire"; transaction?: null; grantLease?: null; revokeLease?: null; acquire: graft.store.v1.Acquire.$Shape; release?: null; setLimits?: null }|{ body?: "release"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release: graft.store.v1.Release.$Shape; setLimits?: null }|{ body?: "setLimits"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits: graft.store.v1.SetLimits.$Shape })
+                 * )} graft.store.v1.ExtendedCommand.$Shape
+                 */
+
+                /**
+                 * Constructs a new ExtendedCommand.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents an ExtendedCommand.
+                 * @constructor
+                 * @param {graft.store.v1.ExtendedCommand.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const ExtendedCommand = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * ExtendedCommand transaction.
+                 * @member {graft.store.v1.Transaction.$Properties|null|undefined} transaction
+                 * @memberof graft.store.v1.ExtendedCommand
+                 * @instance
+                 */
+                ExtendedCommand.prototype.transaction = null;
+
+                /**
+                 * ExtendedCommand grantLease.
+                 * @member {graft.store.v1.GrantLease.$Properties|null|undefined} grantLease
+                 * @memberof graft.store.v1.ExtendedCommand
+                 * @instance
+                 */
+                ExtendedCommand.prototype.grantLease = null;
+
+                /**
+                 * ExtendedCommand revokeLease.
+                 * @member {graft.store.v1.RevokeLease.$Properties|null|undefined} revokeLease
+                 * @memberof graft.store.v1.ExtendedCommand
+                 * @instance
+                 */
+                ExtendedCommand.prototype.revokeLease = null;
+
+                /**
+                 * ExtendedCommand acquire.
+                 * @member {graft.store.v1.Acquire.$Properties|null|undefined} acquire
+                 * @memberof graft.store.v1.ExtendedCommand
+                 * @instance
+                 */
+                ExtendedCommand.prototype.acquire = null;
+
+                /**
+                 * ExtendedCommand release.
+                 * @member {graft.store.v1.Release.$Properties|null|undefined} release
+                 * @memberof graft.store.v1.ExtendedCommand
+                 * @instance
+                 */
+                ExtendedCommand.prototype.release = null;
+
+                /**
+                 * ExtendedCommand setLimits.
+                 * @member {graft.store.v1.SetLimits.$Properties|null|undefined} setLimits
+                 * @memberof graft.store.v1.ExtendedCommand
+                 * @instance
+                 */
+                ExtendedCommand.prototype.setLimits = null;
+
+                // OneOf field names bound to virtual getters and setters
+                let $oneOfFields;
+
+                /**
+                 * ExtendedCommand body.
+                 * @member {"transaction"|"grantLease"|"revokeLease"|"acquire"|"release"|"setLimits"|undefined} body
+                 * @memberof graft.store.v1.ExtendedCommand
+                 * @instance
+                 */
+                $Object.defineProperty(ExtendedCommand.prototype, "body", {
+                    get: $util.oneOfGetter($oneOfFields = ["transaction", "grantLease", "revokeLease", "acquire", "release", "setLimits"]),
+                    set: $util.oneOfSetter($oneOfFields)
+                });
+
+                /**
+                 * Creates a new ExtendedCommand instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.ExtendedCommand
+                 * @static
+                 * @param {graft.store.v1.ExtendedCommand.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.ExtendedCommand} ExtendedCommand instance
+                 * @type {{
+                 *   (properties: graft.store.v1.ExtendedCommand.$Shape): graft.store.v1.ExtendedCommand & graft.store.v1.ExtendedCommand.$Shape;
+                 *   (properties?: graft.store.v1.ExtendedCommand.$Properties): graft.store.v1.ExtendedCommand;
+                 * }}
+                 */
+                ExtendedCommand.create = function(properties) {
+                    return new ExtendedCommand(properties);
+                };
+
+                /**
+                 * Encodes the specified ExtendedCommand message. Does not implicitly {@link graft.store.v1.ExtendedCommand.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.ExtendedCommand
+                 * @static
+                 * @param {graft.store.v1.ExtendedCommand.$Properties} message ExtendedCommand message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                ExtendedCommand.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.transaction != null && $Object.hasOwnProperty.call(message, "transaction"))
+                        $root.graft.store.v1.Transaction.encode(message.transaction, writer.uint32(/* id 2, wireType 2 =*/18).fork(), _depth + 1).ldelim();
+                    if (message.grantLease != null && $Object.hasOwnProperty.call(message, "grantLease"))
+                        $root.graft.store.v1.GrantLease.encode(message.grantLease, writer.uint32(/* id 3, wireType 2 =*/26).fork(), _depth + 1).ldelim();
+                    if (message.revokeLease != null && $Object.hasOwnProperty.call(message, "revokeLease"))
+                        $root.graft.store.v1.RevokeLease.encode(message.revokeLease, writer.uint32(/* id 4, wireType 2 =*/34).fork(), _depth + 1).ldelim();
+                    if (message.acquire != null && $Object.hasOwnProperty.call(message, "acquire"))
+                        $root.graft.store.v1.Acquire.encode(message.acquire, writer.uint32(/* id 5, wireType 2 =*/42).fork(), _depth + 1).ldelim();
+                    if (message.release != null && $Object.hasOwnProperty.call(message, "release"))
+                        $root.graft.store.v1.Release.encode(message.release, writer.uint32(/* id 6, wireType 2 =*/50).fork(), _depth + 1).ldelim();
+                    if (message.setLimits != null && $Object.hasOwnProperty.call(message, "setLimits"))
+                        $root.graft.store.v1.SetLimits.encode(message.setLimits, writer.uint32(/* id 7, wireType 2 =*/58).fork(), _depth + 1).ldelim();
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes an ExtendedCommand message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.ExtendedCommand
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.ExtendedCommand & graft.store.v1.ExtendedCommand.$Shape} ExtendedCommand
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                ExtendedCommand.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.ExtendedCommand();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                message.transaction = $root.graft.store.v1.Transaction.decode(reader, reader.size(), $undefined, _depth + 1, message.transaction);
+                                message.body = "transaction";
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 2)
+                                    break;
+                                message.grantLease = $root.graft.store.v1.GrantLease.decode(reader, reader.size(), $undefined, _depth + 1, message.grantLease);
+                                message.body = "grantLease";
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 2)
+                                    break;
+                                message.revokeLease = $root.graft.store.v1.RevokeLease.decode(reader, reader.size(), $undefined, _depth + 1, message.revokeLease);
+                                message.body = "revokeLease";
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 2)
+                                    break;
+                                message.acquire = $root.graft.store.v1.Acquire.decode(reader, reader.size(), $undefined, _depth + 1, message.acquire);
+                                message.body = "acquire";
+                                continue;
+                            }
+                        case 6: {
+                                if (wireType !== 2)
+                                    break;
+                                message.release = $root.graft.store.v1.Release.decode(reader, reader.size(), $undefined, _depth + 1, message.release);
+                                message.body = "release";
+                                continue;
+                            }
+                        case 7: {
+                                if (wireType !== 2)
+                                    break;
+                                message.setLimits = $root.graft.store.v1.SetLimits.decode(reader, reader.size(), $undefined, _depth + 1, message.setLimits);
+                                message.body = "setLimits";
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return ExtendedCommand;
             })();
 
             v1.StoreQuery = (function() {
@@ -15745,7 +16241,9 @@ export const graft = $root.graft = (() => {
                  * @typedef {Object} graft.store.v1.LoggedCommand.$Properties
                  * @property {graft.store.v1.MemoryAlarm.$Properties|null} [raiseMemoryAlarm] LoggedCommand raiseMemoryAlarm
                  * @property {graft.store.v1.EndMemoryAlarm.$Properties|null} [endMemoryAlarm] LoggedCommand endMemoryAlarm
-                 * @property {"raiseMemoryAlarm"|"endMemoryAlarm"} [body] LoggedCommand body
+                 * @property {Uint8Array|null} [clientCommand] LoggedCommand clientCommand
+                 * @property {graft.store.v1.RegisterClient.$Properties|null} [registerClient] LoggedCommand registerClient
+                 * @property {"raiseMemoryAlarm"|"endMemoryAlarm"|"clientCommand"|"registerClient"} [body] LoggedCommand body
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -15762,9 +16260,11 @@ export const graft = $root.graft = (() => {
                  * @typedef {{
                  *   raiseMemoryAlarm?: graft.store.v1.MemoryAlarm.$Shape|null;
                  *   endMemoryAlarm?: graft.store.v1.EndMemoryAlarm.$Shape|null;
+                 *   clientCommand?: Uint8Array|null;
+                 *   registerClient?: graft.store.v1.RegisterClient.$Shape|null;
                  *   $unknowns?: Array.<Uint8Array>;
                  * } & (
-                 *   ({ body?: undefined; raiseMemoryAlarm?: null; endMemoryAlarm?: null }|{ body?: "raiseMemoryAlarm"; raiseMemoryAlarm: graft.store.v1.MemoryAlarm.$Shape; endMemoryAlarm?: null }|{ body?: "endMemoryAlarm"; raiseMemoryAlarm?: null; endMemoryAlarm: graft.store.v1.EndMemoryAlarm.$Shape })
+                 *   ({ body?: undefined; raiseMemoryAlarm?: null; endMemoryAlarm?: null; clientCommand?: null; registerClient?: null }|{ body?: "raiseMemoryAlarm"; raiseMemoryAlarm: graft.store.v1.MemoryAlarm.$Shape; endMemoryAlarm?: null; clientCommand?: null; registerClient?: null }|{ body?: "endMemoryAlarm"; raiseMemoryAlarm?: null; endMemoryAlarm: graft.store.v1.EndMemoryAlarm.$Shape; clientCommand?: null; registerClient?: null }|{ body?: "clientCommand"; raiseMemoryAlarm?: null; endMemoryAlarm?: null; clientCommand: Uint8Array; registerClient?: null }|{ body?: "registerClient"; raiseMemoryAlarm?: null; endMemoryAlarm?: null; clientCommand?: null; registerClient: graft.store.v1.RegisterClient.$Shape })
                  * )} graft.store.v1.LoggedCommand.$Shape
                  */
 
@@ -15799,17 +16299,33 @@ export const graft = $root.graft = (() => {
                  */
                 LoggedCommand.prototype.endMemoryAlarm = null;
 
+                /**
+                 * LoggedCommand clientCommand.
+                 * @member {Uint8Array|null|undefined} clientCommand
+                 * @memberof graft.store.v1.LoggedCommand
+                 * @instance
+                 */
+                LoggedCommand.prototype.clientCommand = null;
+
+                /**
+                 * LoggedCommand registerClient.
+                 * @member {graft.store.v1.RegisterClient.$Properties|null|undefined} registerClient
+                 * @memberof graft.store.v1.LoggedCommand
+                 * @instance
+                 */
+                LoggedCommand.prototype.registerClient = null;
+
                 // OneOf field names bound to virtual getters and setters
                 let $oneOfFields;
 
                 /**
                  * LoggedCommand body.
-                 * @member {"raiseMemoryAlarm"|"endMemoryAlarm"|undefined} body
+                 * @member {"raiseMemoryAlarm"|"endMemoryAlarm"|"clientCommand"|"registerClient"|undefined} body
                  * @memberof graft.store.v1.LoggedCommand
                  * @instance
                  */
                 $Object.defineProperty(LoggedCommand.prototype, "body", {
-                    get: $util.oneOfGetter($oneOfFields = ["raiseMemoryAlarm", "endMemoryAlarm"]),
+                    get: $util.oneOfGetter($oneOfFields = ["raiseMemoryAlarm", "endMemoryAlarm", "clientCommand", "registerClient"]),
                     set: $util.oneOfSetter($oneOfFields)
                 });
 
@@ -15849,6 +16365,10 @@ export const graft = $root.graft = (() => {
                         $root.graft.store.v1.MemoryAlarm.encode(message.raiseMemoryAlarm, writer.uint32(/* id 1, wireType 2 =*/10).fork(), _depth + 1).ldelim();
                     if (message.endMemoryAlarm != null && $Object.hasOwnProperty.call(message, "endMemoryAlarm"))
                         $root.graft.store.v1.EndMemoryAlarm.encode(message.endMemoryAlarm, writer.uint32(/* id 2, wireType 2 =*/18).fork(), _depth + 1).ldelim();
+                    if (message.clientCommand != null && $Object.hasOwnProperty.call(message, "clientCommand"))
+                        writer.uint32(/* id 3, wireType 2 =*/26).bytes(message.clientCommand);
+                    if (message.registerClient != null && $Object.hasOwnProperty.call(message, "registerClient"))
+                        $root.graft.store.v1.RegisterClient.encode(message.registerClient, writer.uint32(/* id 4, wireType 2 =*/34).fork(), _depth + 1).ldelim();
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -15907,6 +16427,20 @@ export const graft = $root.graft = (() => {
                                 message.body = "endMemoryAlarm";
                                 continue;
                             }
+                        case 3: {
+                                if (wireType !== 2)
+                                    break;
+                                message.clientCommand = reader.bytes();
+                                message.body = "clientCommand";
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 2)
+                                    break;
+                                message.registerClient = $root.graft.store.v1.RegisterClient.decode(reader, reader.size(), $undefined, _depth + 1, message.registerClient);
+                                message.body = "registerClient";
+                                continue;
+                            }
                         }
                         reader.skipType(wireType, _depth, tag);
                         if (!reader.discardUnknown) {
@@ -15925,6 +16459,135 @@ export const graft = $root.graft = (() => {
                 };
 
                 return LoggedCommand;
+            })();
+
+            v1.RegisterClient = (function() {
+
+                /**
+                 * Properties of a RegisterClient.
+                 * @typedef {Object} graft.store.v1.RegisterClient.$Properties
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a RegisterClient.
+                 * @memberof graft.store.v1
+                 * @interface IRegisterClient
+                 * @augments graft.store.v1.RegisterClient.$Properties
+                 * @deprecated Use graft.store.v1.RegisterClient.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a RegisterClient.
+                 * @typedef {graft.store.v1.RegisterClient.$Properties} graft.store.v1.RegisterClient.$Shape
+                 */
+
+                /**
+                 * Constructs a new RegisterClient.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a RegisterClient.
+                 * @constructor
+                 * @param {graft.store.v1.RegisterClient.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const RegisterClient = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * Creates a new RegisterClient instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.RegisterClient
+                 * @static
+                 * @param {graft.store.v1.RegisterClient.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.RegisterClient} RegisterClient instance
+                 * @type {{
+                 *   (properties: graft.store.v1.RegisterClient.$Shape): graft.store.v1.RegisterClient & graft.store.v1.RegisterClient.$Shape;
+                 *   (properties?: graft.store.v1.RegisterClient.$Properties): graft.store.v1.RegisterClient;
+                 * }}
+                 */
+                RegisterClient.create = function(properties) {
+                    return new RegisterClient(properties);
+                };
+
+                /**
+                 * Encodes the specified RegisterClient message. Does not implicitly {@link graft.store.v1.RegisterClient.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.RegisterClient
+                 * @static
+                 * @param {graft.store.v1.RegisterClient.$Properties} message RegisterClient message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                RegisterClient.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a RegisterClient message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.RegisterClient
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.RegisterClient & graft.store.v1.RegisterClient.$Shape} RegisterClient
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                RegisterClient.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.RegisterClient();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        reader.skipType(tag & 7, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return RegisterClient;
             })();
 
             v1.MemoryAlarm = (function() {

@@ -4,7 +4,7 @@ import { SessionClient, storeClientOf } from "../../../../src/lib/client/session
 import type { Reply } from "../../../../src/lib/client/session/transport.ts";
 import type { ClientErrorCode, ClientRequest } from "../../../../src/lib/raft/ports/client-listener.ts";
 import { encodeCommand, encodeQuery, encodeResult } from "../../../../src/lib/store/keys/format.ts";
-import { createClientCodec } from "../../../../src/lib/wire/client-codec.ts";
+import { createClientCodec, ownProposalOf } from "../../../../src/lib/wire/client-codec.ts";
 import { storeCommands } from "../../../../src/lib/wire/store-codec.ts";
 import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
 
@@ -133,6 +133,21 @@ test("a leader of version 0.1 serves plain keys, and a new feature is refused wi
     "ok",
   ]);
   await expect(revoke).rejects.toMatchObject({ values: { nodes: "n2" } });
+});
+
+test("a leader of version 0.2 refuses extended commands at once, and the commands around them keep their order", async () => {
+  const executed: number[] = [];
+  const { client, store, outcomes } = rig((_, request) => {
+    if (request.type !== "propose" || request.pipelining?.target === "extended") return UNKNOWN;
+    if (request.sequence !== Math.max((executed.at(-1) ?? 0) + 1, request.pipelining?.floor ?? 0))
+      return refusal("OUT_OF_ORDER");
+    executed.push(request.sequence);
+    return ok();
+  });
+  const extended = () => client.submit(ownProposalOf(PUT), "extended");
+  const calls = [store.execute(PUT), extended(), store.execute(PUT), extended(), store.execute(PUT)];
+  expect(await outcomes(calls, 0)).toEqual(["ok", "FEATURE_NOT_ENABLED", "ok", "FEATURE_NOT_ENABLED", "ok"]);
+  expect(executed).toEqual([1, 3, 5]);
 });
 
 test("a put succeeds right after an upgrade, although earlier puts were refused", async () => {

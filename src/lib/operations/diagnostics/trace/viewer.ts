@@ -13,7 +13,7 @@ import { decodeCommand } from "../../../store/keys/format.ts";
 import type { Lease } from "../../../store/leases.ts";
 import type { Lock } from "../../../store/lock-queues.ts";
 import type { Store } from "../../../store/store.ts";
-import { LockKind, storeCommands } from "../../../wire/store-codec.ts";
+import { extendedCommands, LockKind } from "../../../wire/store-codec.ts";
 
 export interface ViewerDeps {
   readonly state: ServerState;
@@ -94,14 +94,15 @@ function describe(entry: Entry): Description {
   if (envelope === null || envelope.type === "logged") return ["command"];
   if (envelope.type !== "propose") return [envelope.type === "register" ? "session" : "expiry"];
   const { command, pipelining } = envelope;
-  if (!isKvFormat(command)) return pipelining?.target === "store" ? describeStoreCommand(command) : ["command"];
+  if (!isKvFormat(command))
+    return (pipelining?.target ?? "machine") === "machine" ? ["command"] : describeStoreCommand(command);
   const decoded = decodeCommand(command);
   if (decoded === null) return ["command"];
   return [decoded.type === "put" || decoded.type === "cas" ? "put" : "delete", textOf(decoded.key)];
 }
 
 function describeStoreCommand(bytes: Uint8Array): Description {
-  const command = storeCommands.decode(bytes);
+  const command = extendedCommands.decode(bytes);
   const write = command?.transaction?.writes[0];
   if (write) return [write.remove ? "delete" : "put", write.key];
   if (command?.grantLease) return ["lease", command.grantLease.client];

@@ -15,12 +15,13 @@
  *
  *     logged      7 | client id u64 | sequence u64 | floor u64 | namespace length u8 | namespace | LoggedCommand of proto/store.proto
  *
- * The commands of the leader have no session and no namespace, so their header is zero. No other header is in use.
+ * A client's ExtendedCommand is the field `client_command` of the LoggedCommand, so its bytes are never read as a command of the
+ * leader. The commands of the leader have no session and no namespace, so their header is zero.
  *
  * Invariant: the meaning of an envelope never changes once it is released. A leader of any version puts a client's bytes into envelope
  * 2, 3 or 5 without parsing them, so whatever a client must not do needs another envelope.
  */
-import type { ClientRequest, Pipelining } from "../../ports/client-listener.ts";
+import type { ClientRequest, Pipelining, Target } from "../../ports/client-listener.ts";
 import { readU64, writeU64 } from "./big-endian.ts";
 
 const REGISTER = 1;
@@ -34,6 +35,8 @@ const REGISTER_WITH_ID_BYTES = 9;
 const IN_SESSION_HEADER_BYTES = 17;
 const PIPELINED_HEADER_BYTES = 26;
 const LOGGED_HEADER_BYTES = 26;
+/** The protobuf tag of `LoggedCommand.client_command`. */
+const CLIENT_COMMAND_TAG = (3 << 3) | 2;
 
 export type Envelope =
   /** At feature level 1 a registration holds no id. */
@@ -72,13 +75,32 @@ export function encodeEnvelope(request: Exclude<ClientRequest, { type: "read" }>
   const envelope =
     pipelining === undefined
       ? wrapped(IN_SESSION, IN_SESSION_HEADER_BYTES, command)
-      : wrapped(PIPELINED, PIPELINED_HEADER_BYTES, command);
+      : wrappedFor(pipelining.target, command);
   writeU64(envelope, clientId, 1);
   writeU64(envelope, sequence, 9);
-  if (pipelining === undefined) return envelope;
-  writeU64(envelope, pipelining.floor, 17);
-  envelope[25] = pipelining.target === "store" ? 1 : 0;
+  if (pipelining !== undefined) writeU64(envelope, pipelining.floor, 17);
   return envelope;
+}
+
+function wrappedFor(target: Target, command: Uint8Array): Uint8Array {
+  if (target === "extended") {
+    const head = clientCommandHead(command.length);
+    const envelope = wrapped(LOGGED, LOGGED_HEADER_BYTES + head.length, command);
+    envelope.set(head, LOGGED_HEADER_BYTES);
+    return envelope;
+  }
+  const envelope = wrapped(PIPELINED, PIPELINED_HEADER_BYTES, command);
+  envelope[25] = target === "store" ? 1 : 0;
+  return envelope;
+}
+
+/** The tag and the length with which protobuf begins the field `client_command`. */
+function clientCommandHead(commandBytes: number): number[] {
+  const head = [CLIENT_COMMAND_TAG];
+  let rest = commandBytes;
+  for (; rest > 0x7f; rest >>>= 7) head.push((rest & 0x7f) | 0x80);
+  head.push(rest);
+  return head;
 }
 
 /** The entry that registers a client under `clientId`. */
@@ -139,7 +161,24 @@ function decodePipelined(envelope: Uint8Array): Envelope | null {
 }
 
 function decodeLogged(envelope: Uint8Array): Envelope | null {
-  if (envelope.length < LOGGED_HEADER_BYTES || envelope.subarray(1, LOGGED_HEADER_BYTES).some((byte) => byte !== 0))
-    return null;
-  return { type: "logged", command: envelope.subarray(LOGGED_HEADER_BYTES) };
+  if (envelope.length < LOGGED_HEADER_BYTES || envelope[25] !== 0) return null;
+  const clientId = readU64(envelope, 1);
+  const sequence = readU64(envelope, 9);
+  const floor = readU64(envelope, 17);
+  const logged = envelope.subarray(LOGGED_HEADER_BYTES);
+  if (logged[0] !== CLIENT_COMMAND_TAG)
+    return clientId === 0 && sequence === 0 && floor === 0 ? { type: "logged", command: logged } : null;
+  const command = clientCommandIn(logged);
+  return command && { type: "propose", clientId, sequence, command, pipelining: { floor, target: "extended" } };
+}
+
+/** Returns null unless the field `client_command` fills the whole LoggedCommand. */
+function clientCommandIn(logged: Uint8Array): Uint8Array | null {
+  let at = 1;
+  let length = 0;
+  for (let byte = 0x80; byte >= 0x80; at += 1) {
+    byte = logged[at] ?? 0;
+    length += (byte & 0x7f) * 0x80 ** (at - 1);
+  }
+  return length === logged.length - at ? logged.subarray(at) : null;
 }

@@ -155,6 +155,7 @@ export class Sessions {
   }
 
   #execute({ command, pipelining }: Command, index: number): Uint8Array {
+    if (pipelining?.target === "extended") return this.#store.applyExtendedCommand(command, index);
     return (pipelining?.target === "store" ? this.#store : this.#stateMachine).apply(command, index);
   }
 }

@@ -12,7 +12,14 @@ import { UNCOMMITTED_BYTES_MAX, UNCOMMITTED_ENTRIES_MAX } from "../../core/propo
 import type { ServerState } from "../../core/state.ts";
 import type { ClientRequest, InTurn, Respond } from "../../ports/client-listener.ts";
 import type { Clock } from "../../ports/clock.ts";
-import { type Coordinator, isKvFormat, STORE_LEVEL, type StoreRead } from "../../ports/store.ts";
+import {
+  type Coordinator,
+  EXTENDED_LEVEL,
+  hasExtendedBody,
+  isKvFormat,
+  STORE_LEVEL,
+  type StoreRead,
+} from "../../ports/store.ts";
 import { encodeEnvelope, encodeLeaderCommand, encodeLoggedCommand, encodeRegistration } from "../apply/envelope.ts";
 import { SESSION_EXPIRED } from "../apply/sessions.ts";
 import type { StateMachineHost } from "../apply/state-machine-host.ts";
@@ -51,9 +58,12 @@ const NOTHING: readonly Event[] = [];
 
 type ReadRequest = Extract<ClientRequest, { type: "read" }>;
 
-function needsStoreLevel(request: ClientRequest): boolean {
-  if (request.type === "propose") return request.pipelining !== undefined;
-  return request.type === "read" && request.store !== undefined && !isKvFormat(request.query);
+/** The feature level that a request needs. */
+function levelOf(request: ClientRequest): number {
+  if (request.type === "propose" && request.pipelining !== undefined)
+    return request.pipelining.target === "extended" ? EXTENDED_LEVEL : STORE_LEVEL;
+  if (request.type !== "read" || request.store === undefined || isKvFormat(request.query)) return 1;
+  return hasExtendedBody(request.query) ? EXTENDED_LEVEL : STORE_LEVEL;
 }
 
 export interface AdmissionDeps {
@@ -96,7 +106,8 @@ export class Admission {
   /** Handles a client request. `respond` is called exactly once, possibly synchronously. */
   request(request: ClientRequest, respond: Respond, inTurn: InTurn): void {
     const { clientIds, state, clock } = this.#deps;
-    const refusal = needsStoreLevel(request) ? levelRefusal(state, STORE_LEVEL, clock.nowMs()) : null;
+    const level = levelOf(request);
+    const refusal = level > 1 ? levelRefusal(state, level, clock.nowMs()) : null;
     if (refusal !== null) return respond(refusal);
     if (request.type === "read") return this.#admitRead(request, respond, inTurn);
     if (request.type === "register") return this.#register(request, respond);

@@ -27,7 +27,7 @@ export class CommandGate {
 
   /** Returns the response that refuses a client's command, or null if the command may be logged. */
   refusal(request: WriteRequest, nowMs: number, leaderId: string | null): ClientResponse | null {
-    if (request.type !== "propose" || request.pipelining?.target === "store") return null;
+    if (request.type !== "propose" || (request.pipelining?.target ?? "machine") !== "machine") return null;
     const call = this.#names.nameOf(request.command);
     if ("problem" in call) return failure("INVALID_REQUEST", call.problem, false, null);
     const { role, self, appliedIndex } = this.#state;

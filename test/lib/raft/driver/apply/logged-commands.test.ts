@@ -25,12 +25,14 @@ const clientEntries = (command: Uint8Array): Uint8Array[] =>
     { clientId: CLIENT, sequence: 2, pipelining: { floor: 2, target: "machine" } as const },
     { clientId: CLIENT, sequence: 3, pipelining: { floor: 3, target: "store" } as const },
     { clientId: 0, sequence: 0, pipelining: { floor: 0, target: "store" } as const },
+    { clientId: CLIENT, sequence: 4, pipelining: { floor: 4, target: "extended" } as const },
+    { clientId: 0, sequence: 0, pipelining: { floor: 0, target: "extended" } as const },
   ].map((session) => encodeEnvelope({ type: "propose", command, ...session }));
 
 test.each([
   [null, "n2"],
   ["n2", null],
-])("no envelope from 1 to 6 changes the alarm from %s to %s", (before, wanted) => {
+])("no envelope from 1 to 6 and no extended command changes the alarm from %s to %s", (before, wanted) => {
   for (const bytes of [alarmCommand(wanted), alarmEntry(wanted)]) {
     const replica = new Replica();
     apply(replica, encodeRegistration(CLIENT));
@@ -42,7 +44,7 @@ test.each([
   }
 });
 
-test("an envelope 7 that has a session or a namespace, or is truncated, gives INVALID_REQUEST", () => {
+test("a leader's command in an envelope 7 that has a session or a namespace, or is truncated, gives INVALID_REQUEST", () => {
   const replica = new Replica();
   for (const entry of [alarmEntry("n2").with(8, 1), alarmEntry("n2").with(25, 1), Uint8Array.of(7, 0)])
     expect(apply(replica, entry)).toMatchObject({ code: "INVALID_REQUEST" });

@@ -1,0 +1,54 @@
+/** The way of a command or query of feature level 3 from a client to the store, and its refusal by older clusters. */
+import { expect, test } from "vitest";
+import { CLUSTER_NAME } from "../../../src/lab/simulator/script-environment.ts";
+import { commandsOver } from "../../../src/lib/client/session/connect.ts";
+import { extendedCall, StoreAccess } from "../../../src/lib/client/store-access.ts";
+import { decodeEnvelope, encodeEnvelope } from "../../../src/lib/raft/driver/apply/envelope.ts";
+import { ownProposalOf } from "../../../src/lib/wire/client-codec.ts";
+import { extendedCommands, loggedCommands, storeResults } from "../../../src/lib/wire/store-codec.ts";
+import { type Simulation, simulated } from "./simulated.ts";
+
+function rawClient(sim: Simulation) {
+  const { link, host } = sim.client();
+  const { client } = commandsOver({ cluster: CLUSTER_NAME, link, clock: host.clock, random: () => 0.5 });
+  return { client, store: new StoreAccess(client, host.clock) };
+}
+
+const put = (key: string) => ({ transaction: { writes: [{ key, value: Uint8Array.of(1) }] } });
+
+test.each([0, 1, 127, 128, 16_384, 262_144])(
+  "an extended command of %d bytes is logged as the field client_command of a LoggedCommand",
+  (bytes) => {
+    const command = new Uint8Array(bytes).fill(7);
+    const pipelining = { floor: 2, target: "extended" } as const;
+    const request = { type: "propose", clientId: 9, sequence: 3, command, pipelining } as const;
+    const envelope = encodeEnvelope(request);
+    expect(Buffer.compare(envelope.subarray(26), loggedCommands.encode({ clientCommand: command }))).toBe(0);
+    expect(decodeEnvelope(envelope)).toEqual(request);
+    expect(decodeEnvelope(Buffer.concat([envelope, Uint8Array.of(0x12, 0)]))).toBeNull();
+  },
+);
+
+test(
+  "extended and released commands of one session are executed in the order of the calls",
+  simulated(async (sim) => {
+    const { client, store } = rawClient(sim);
+    const extended = async (key: string) =>
+      storeResults.decode((await client.submit(ownProposalOf(extendedCommands.encode(put(key))), "extended")).result);
+    const results = await Promise.all([extended("a"), store.execute(put("a")), extended("a")]);
+    const [first, second, third] = results.map((result) => result?.transaction);
+    expect([second?.previous, third?.previous]).toEqual([[first?.revision], [second?.revision]]);
+    await sim.expectEqualStates();
+  }),
+);
+
+test(
+  "a query that the leader does not know is refused with FEATURE_NOT_ENABLED and the name of the call",
+  simulated(async (sim) => {
+    await expect(extendedCall("kv.count", rawClient(sim).store.query({}))).rejects.toMatchObject({
+      code: "FEATURE_NOT_ENABLED",
+      message: expect.stringContaining("kv.count needs feature level 3"),
+      values: { call: "kv.count" },
+    });
+  }),
+);
