@@ -48,6 +48,14 @@ export type { BackupInfo } from "./lib/operations/backup/backup-info.ts";
 export type { FolderInfo } from "./lib/operations/backup/verify.ts";
 export type { Why, WhyCause, WhyEvidence } from "./lib/operations/diagnostics/leader-change/explain.ts";
 export type { ThreadLoad } from "./lib/operations/diagnostics/leader-change/observation.ts";
+export {
+  type NamespaceAccess,
+  type NatsConfig,
+  type NatsConfigOptions,
+  type NatsUser,
+  natsConfig,
+} from "./lib/operations/nats-config/nats-config.ts";
+export type { NatsPermissions } from "./lib/operations/nats-config/permissions.ts";
 export type { OperatorOptions } from "./lib/operations/operator/channel.ts";
 export type { ClusterState, ClusterStatus, MemberStatus } from "./lib/operations/operator/cluster-status.ts";
 export type { Alarm, NodeStatus, NotReadyReason, StoreUsage } from "./lib/operations/operator/node-status.ts";

@@ -31,6 +31,8 @@ export interface TypedCommand {
   /** `required` and `optional` of args/arguments.ts parse these values. */
   readonly given: GivenValues;
   readonly env: EnvVars;
+  /** Returns all values that were typed for an option, in order. */
+  every(option: string): readonly string[];
   /** Returns the error for too many or too few operands. */
   badArguments(): UsageError;
 }
@@ -72,8 +74,8 @@ export function defineCommand<Settings, Environment extends CommandEnvironment>(
     parse(args, env) {
       const positionals: string[] = [];
       const afterDashes = args.includes("--") ? args.slice(args.indexOf("--") + 1) : [];
-      const settingsOf = (given: GivenValues): Settings =>
-        page.settingsOf({ ...typedCommand(page, positionals, given), afterDashes, env });
+      const settingsOf = (given: GivenValues, _: EnvVars, every: TypedCommand["every"]): Settings =>
+        page.settingsOf({ ...typedCommand(page, positionals, given), afterDashes, env, every });
       const names = page.subcommands?.map(({ name }) => name);
       return parseCommandLine(args, env, page.flags, settingsOf, (token) => positionals.push(token), names);
     },
@@ -117,7 +119,7 @@ function typedCommand(
   syntax: Syntax,
   positionals: readonly string[],
   given: GivenValues,
-): Omit<TypedCommand, "afterDashes" | "env"> {
+): Omit<TypedCommand, "afterDashes" | "env" | "every"> {
   const { name, operands = "", subcommands, takenBy = {} } = syntax;
   const wrong = (command: string) => (): UsageError => new UsageError({ type: "badArguments", command });
   if (subcommands === undefined) {

@@ -38,6 +38,7 @@ const SUBCOMMANDS = {
   elect: { load: async () => (await import("./commands/lock/hold.ts")).ELECT_COMMAND },
   locks: { load: async () => (await import("./commands/lock/locks.ts")).LOCKS_COMMAND },
   members: { load: async () => (await import("./commands/members.ts")).MEMBERS_COMMAND },
+  "nats-config": { load: async () => (await import("./commands/nats-config.ts")).NATS_CONFIG_COMMAND },
   dashboard: { load: async () => (await import("./commands/dashboard.ts")).DASHBOARD_COMMAND },
   backup: { load: async () => (await import("./commands/backup.ts")).BACKUP_COMMAND },
   verify: { load: async () => (await import("./commands/verify.ts")).VERIFY_COMMAND },

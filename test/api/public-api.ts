@@ -122,6 +122,17 @@ const FUNCTIONS: Methods = {
   ],
   checkDeterminism: [only(defineMachine({ initial: () => ({}), commands: {} })), only([])],
   createProbes: [],
+  natsConfig: [
+    absent(
+      strict({
+        cluster: absent(text()),
+        nodes: absent(only(["n1"])),
+        clients: absent(only([])),
+        operator: absent(text()),
+        login: absent(only("nkey")),
+      }),
+    ),
+  ],
   KvClient: ({ commands }) => [only(commands)],
   backup: ({ servers, cluster, folder }) => [
     text(join(folder, "api.backup")),

@@ -4,15 +4,14 @@
  * @module-tag long
  */
 import { once } from "node:events";
-import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { KvClient } from "../../src/lib/client/kv-client.ts";
 import type { RaftNode } from "../../src/lib/node/raft-node.ts";
-import { newNkeyUser } from "../conformance/accounts.ts";
 import { REAL_SERVERS } from "../conformance/servers.ts";
 import { QUICK, testFolder } from "../support/live-cluster.ts";
+import { EXAMPLE, withNewKeys } from "../support/nats-keys.ts";
 import { ownCluster } from "./own-cluster.ts";
 
 const kvOf = (node: RaftNode): KvClient =>
@@ -75,12 +74,7 @@ test("a node that cannot leave stops, and says why", async () => {
 describe.each(REAL_SERVERS)("$name", ({ executable }) => {
   test.skipIf(executable === null)("a follower leaves under the permissions of examples/nats-server.conf", async () => {
     const folder = await testFolder();
-    let configuration = await readFile(new URL("../../examples/nats-server.conf", import.meta.url), "utf8");
-    for (const name of ["N1", "N2", "N3", "CLIENT", "ADMIN"]) {
-      const { publicKey, seed } = newNkeyUser();
-      configuration = configuration.replace(new RegExp(`^${name} = .*$`, "m"), `${name} = ${publicKey}`);
-      await writeFile(join(folder, `${name.toLowerCase()}.nk`), seed, { mode: 0o600 });
-    }
+    const configuration = withNewKeys(EXAMPLE, folder);
     const server = await startNatsServer({ executable: executable ?? "", configuration });
     onTestFinished(() => server.close());
     const nats = { servers: server.url, nkeyFile: join(folder, "{node}.nk") };

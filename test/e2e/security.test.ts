@@ -13,14 +13,14 @@ import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { type NatsServer, startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { startCluster } from "../../src/lab/cluster/cluster.ts";
 import { connectKv, connectMembers } from "../../src/lib/client/session/connect.ts";
-import { type NkeyUser, newNkeyUser, Operator } from "../conformance/accounts.ts";
+import { newNkeyUser, Operator } from "../conformance/accounts.ts";
 import { Authority, opensslMissing } from "../conformance/certificates.ts";
 import { REAL_SERVERS } from "../conformance/servers.ts";
 import { STEADY } from "../support/live-cluster.ts";
+import { EXAMPLE, withNewKeys } from "../support/nats-keys.ts";
 import { Running } from "./run-cluster.ts";
 
 const KV = fileURLToPath(new URL("../../dist/kv.js", import.meta.url));
-const EXAMPLE = fileURLToPath(new URL("../../examples/nats-server.conf", import.meta.url));
 
 const folder = mkdtempSync(join(tmpdir(), "graft-secure-cluster-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -149,23 +149,10 @@ for (const kind of REAL_SERVERS) {
     );
 
     describe("examples/nats-server.conf", () => {
-      const users = new Map(["n1", "n2", "n3", "client", "admin"].map((name) => [name, newNkeyUser()]));
-
-      const configured = (): string =>
-        [...users].reduce(
-          (text, [name, user]) =>
-            text.replace(new RegExp(`^${name.toUpperCase()} = .*$`, "m"), `${name.toUpperCase()} = ${user.publicKey}`),
-          readFileSync(EXAMPLE, "utf8"),
-        );
-
-      function userNamed(name: string): NkeyUser {
-        const user = users.get(name);
-        if (user === undefined) throw new Error("no such user");
-        return user;
-      }
+      const configured = (): string => withNewKeys(EXAMPLE, folder);
 
       async function connectedAs(name: string, url: string): Promise<NatsConnection> {
-        const authenticator = nkeyAuthenticator(Buffer.from(userNamed(name).seed));
+        const authenticator = nkeyAuthenticator(readFileSync(join(folder, `${name}.nk`)));
         const connection = await connect({ servers: url, authenticator });
         onTestFinished(() => connection.close());
         return connection;
@@ -191,7 +178,6 @@ for (const kind of REAL_SERVERS) {
           kind.executable,
           configured().replace(/"graft\.graft\.((propose|read)\.[^"]+|who)",?/g, ""),
         );
-        for (const [name, { seed }] of users) file(`${name}.nk`, seed);
         const complaints: string[] = [];
         const cluster = await startCluster({
           nats: { servers: url, nkeyFile: join(folder, "{node}.nk") },
@@ -214,7 +200,6 @@ for (const kind of REAL_SERVERS) {
 
       test("permits everything that a cluster and its clients need, and lets nobody publish as another node", async () => {
         const { url } = await serve(kind.executable, configured());
-        for (const [name, { seed }] of users) file(`${name}.nk`, seed);
         const complaints: string[] = [];
         const cluster = await startCluster({
           nats: { servers: url, nkeyFile: join(folder, "{node}.nk") },

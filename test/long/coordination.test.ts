@@ -1,12 +1,10 @@
-/** The promises of the coordination client, with a process for each node and a real nats-server. */
-import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { type Graft, type KvChange, startNode } from "../../src/index.ts";
-import { newNkeyUser } from "../conformance/accounts.ts";
 import { natsServerMissing, skipNote } from "../conformance/servers.ts";
 import { testFolder } from "../support/live-cluster.ts";
+import { EXAMPLE, withNewKeys } from "../support/nats-keys.ts";
 import { Program } from "../support/program.ts";
 import { repeats } from "../support/repeats.ts";
 import { CLUSTER, eventually, MixedCluster } from "./upgrade-cluster.ts";
@@ -25,15 +23,6 @@ interface Step {
   readonly replica: string;
   readonly fencingToken: number;
   readonly isDraining: boolean;
-}
-
-/** Returns examples/nats-server.conf with new keys, whose seeds are written to `folder`. */
-function exampleConfiguration(folder: string): string {
-  return readFileSync(example("nats-server.conf"), "utf8").replace(/^(\w+) = UREPLACE\w+$/gm, (_, name: string) => {
-    const { publicKey, seed } = newNkeyUser();
-    writeFileSync(join(folder, `${name.toLowerCase()}.nk`), seed, { mode: 0o600 });
-    return `${name} = ${publicKey}`;
-  });
 }
 
 /** Passes on each change of the store from now on. Returns a function that throws if the watch has failed or was reset. */
@@ -79,7 +68,7 @@ const upTo = (count: number): number[] => Array.from({ length: count }, (_, at) 
 describe.skipIf(natsServerMissing)(`coordination${skipNote}`, { timeout: repeats(180_000, 900_000) }, () => {
   test("ten replicas run one job through every fault, under examples/nats-server.conf", async () => {
     const keys = await testFolder();
-    const cluster = await MixedCluster.open(exampleConfiguration(keys));
+    const cluster = await MixedCluster.open(withNewKeys(EXAMPLE, keys));
     const loginAs = (user: string) => ({ servers: cluster.url, nkeyFile: join(keys, `${user}.nk`) });
     const startNodeProcess = (id: string) =>
       cluster.start(id, "current", { nats: loginAs(id), snapshotEvery: 100_000 });

@@ -2,7 +2,7 @@
  * Three routed nats-servers with the permissions of examples/nats-server.conf. The leader's server freezes without closing its
  * sockets, and the same node leads again from another server while its old subscriptions are still in the queue group.
  */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect, nkeyAuthenticator } from "nats";
@@ -12,8 +12,8 @@ import { connectKv, connectMembers } from "../../src/lib/client/session/connect.
 import { openNode } from "../../src/lib/node/open-node.ts";
 import { DEFAULT_TIMING } from "../../src/lib/raft/core/types.ts";
 import { createClientCodec } from "../../src/lib/wire/client-codec.ts";
-import { newNkeyUser } from "../conformance/accounts.ts";
 import { REAL_SERVERS } from "../conformance/servers.ts";
+import { EXAMPLE, withNewKeys } from "../support/nats-keys.ts";
 import { ServerCluster } from "./server-routes.ts";
 
 const NODES = ["n1", "n2", "n3"];
@@ -23,16 +23,6 @@ const CALLS = 40;
 const nothing = (): void => {};
 const QUIET = { debug: nothing, info: nothing, warn: nothing, error: nothing };
 const codec = createClientCodec();
-
-/** Returns the example with a key for each of its users. The seeds are written to `<user>.nk` in `folder`. */
-function exampleAccounts(folder: string): string {
-  const example = readFileSync(new URL("../../examples/nats-server.conf", import.meta.url), "utf8");
-  return example.replace(/^(\w+) = UREPLACE.*$/gm, (_, name: string) => {
-    const { seed, publicKey } = newNkeyUser();
-    writeFileSync(join(folder, `${name.toLowerCase()}.nk`), seed, { mode: 0o600 });
-    return `${name} = ${publicKey}`;
-  });
-}
 
 /** Starts one node on each server. n1 has the highest priority, so it leads whenever it can. */
 async function startNodes(nats: ServerCluster, folder: string) {
@@ -67,7 +57,7 @@ describe("a frozen server", () => {
     test.skipIf(kind.missing)(`keeps no request waiting: ${kind.name}`, { timeout: 120_000 }, async () => {
       const folder = mkdtempSync(join(tmpdir(), "graft-freeze-"));
       onTestFinished(() => rmSync(folder, { recursive: true }));
-      const nats = await ServerCluster.start(kind.executable ?? "", 3, exampleAccounts(folder));
+      const nats = await ServerCluster.start(kind.executable ?? "", 3, withNewKeys(EXAMPLE, folder));
       onTestFinished(() => nats.close());
       await expect.poll(() => nats.isJoined(), WITHIN).toBe(true);
       const [n1] = await startNodes(nats, folder);

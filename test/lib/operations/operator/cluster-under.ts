@@ -1,23 +1,18 @@
 /** Starts three nodes on a real NATS server with the permissions of a configuration file. */
-import { readFile, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
 import { startNatsServer } from "../../../../src/lab/broker/nats-server.ts";
-import { newNkeyUser } from "../../../conformance/accounts.ts";
 import { ownCluster } from "../../../e2e/own-cluster.ts";
 import { testFolder } from "../../../support/live-cluster.ts";
+import { withNewKeys } from "../../../support/nats-keys.ts";
 
-export const EXAMPLE = new URL("../../../../examples/nats-server.conf", import.meta.url);
+export { EXAMPLE } from "../../../support/nats-keys.ts";
 export const RELEASED = new URL("../../../released/fixtures/nats-server-2ca22b8.conf", import.meta.url);
 
-export async function clusterUnder(file: URL, executable: string | null) {
+export async function clusterUnder(source: string | URL, executable: string | null) {
   const folder = await testFolder();
-  let configuration = await readFile(file, "utf8");
-  for (const name of ["N1", "N2", "N3", "CLIENT", "ADMIN"]) {
-    const { publicKey, seed } = newNkeyUser();
-    configuration = configuration.replace(new RegExp(`^${name} = .*$`, "m"), `${name} = ${publicKey}`);
-    await writeFile(join(folder, `${name.toLowerCase()}.nk`), seed, { mode: 0o600 });
-  }
+  const configuration = withNewKeys(source, folder);
   const clusterKeyFile = join(folder, "cluster.keys");
   await writeFile(clusterKeyFile, "ab".repeat(32));
   const server = await startNatsServer({ executable: executable ?? "", configuration });

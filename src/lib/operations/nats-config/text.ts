@@ -1,0 +1,70 @@
+/**
+ * Writes users in the format of a nats-server's configuration file.
+ *
+ * Invariant: a name appears only in quotes, in a comment, or behind the prefix of a variable. A bare name could be a number, a
+ * boolean or a setting of the server, such as `port`.
+ */
+import type { NatsPermissions } from "./permissions.ts";
+
+interface WrittenUser extends NatsPermissions {
+  readonly name: string;
+  readonly variable: string;
+}
+
+const LINE_LENGTH_MAX = 120;
+
+const CREDENTIALS = {
+  nkey: [
+    "# Each of these variables must hold the public nkey of one user. `nk -gen user -pubout` prints a seed, which goes into a",
+    "# file of that user alone, and below it the public key.",
+  ],
+  password: [
+    "# Each of these variables must hold the password of one user, or its bcrypt hash. The server parses the value, so put",
+    "# double quotes inside it, as in NAME='\"secret\"'.",
+  ],
+};
+
+export function configurationText(cluster: string, users: readonly WrittenUser[], login: "nkey" | "password"): string {
+  const lines = [
+    `# The accounts and users of a nats-server for the cluster "${cluster}". \`graft nats-config\` has printed them.`,
+    "#",
+    ...CREDENTIALS[login],
+    "# Set the variables in the server's environment, or define them above this text, where a reload can change them.",
+    "#",
+    ...users.map(({ variable }) => `#   ${variable}`),
+    "",
+    "accounts {",
+    "  SYS {",
+    '    exports: [ { stream: "$SYS.ACCOUNT.*.DISCONNECT" } ]',
+    "  }",
+    "  GRAFT {",
+    "    # The nodes learn when a connection of this account ends. No user may publish to this subject.",
+    '    imports: [ { stream: { account: SYS, subject: "$SYS.ACCOUNT.GRAFT.DISCONNECT" }, to: "graft.disconnect" } ]',
+    "    users: [",
+    ...users.flatMap((user) => userLines(user, login)).map((line) => `      ${line}`),
+    "    ]",
+    "  }",
+    "}",
+    "system_account: SYS",
+  ];
+  return `${lines.join("\n")}\n`;
+}
+
+const userLines = ({ name, variable, publish, subscribe }: WrittenUser, login: string): string[] => [
+  "{",
+  ...(login === "nkey" ? [`  nkey: $${variable}`] : [`  user: "${name}"`, `  password: $${variable}`]),
+  "  permissions: {",
+  ...[...listLines("publish", publish), ...listLines("subscribe", subscribe)].map((line) => `    ${line}`),
+  "  }",
+  "}",
+];
+
+function listLines(key: string, subjects: readonly string[]): string[] {
+  const rows: string[] = [];
+  for (const quoted of subjects.map((subject) => `"${subject}"`)) {
+    const longer = `${rows.at(-1)}, ${quoted}`;
+    if (rows.length > 0 && longer.length <= LINE_LENGTH_MAX) rows[rows.length - 1] = longer;
+    else rows.push(`  ${quoted}`);
+  }
+  return [`${key}: [`, ...rows, "]"];
+}
