@@ -19,8 +19,9 @@ export {
 export type { KvEntry, StoredEntry } from "./lib/client/kv-entry.ts";
 export type { Limits } from "./lib/client/limits.ts";
 export type { LockOptions, LockState, Locks } from "./lib/client/locks.ts";
-export type { MachineClient, QueryOptions } from "./lib/client/machine.ts";
+export type { MachineClient } from "./lib/client/machine.ts";
 export type { OnceOptions } from "./lib/client/once.ts";
+export type { CallOptions, QueryOptions } from "./lib/client/session/arguments.ts";
 export {
   type ClientConnection,
   type ClientConnectionOptions,

@@ -37,7 +37,7 @@ async function warningsOf(action: () => Promise<unknown>): Promise<string[]> {
 }
 
 test.each<[string, () => Promise<unknown>]>([
-  ["signal of list", () => call(client.kv, "list", { signal: new AbortController().signal })],
+  ["timeout of list", () => call(client.kv, "list", { timeout: 5000 })],
   [
     "argument of delete, which is no object,",
     () => Promise.all(["a", "b"].map((key, at) => call(client.kv, "delete", key, at))),

@@ -40,13 +40,18 @@ export class EphemeralKeys {
   }
 
   /** Executes a transaction that has ephemeral writes. */
-  transact(transaction: Transaction, name?: string): Promise<Result> {
-    return this.#watched(this.#context.lease()).execute((lease) => ({ transaction: { ...transaction, lease } }), name);
+  transact(transaction: Transaction, name?: string, signal?: AbortSignal): Promise<Result> {
+    signal?.throwIfAborted(); // An aborted call must not request a lease.
+    return this.#watched(this.#context.lease()).execute(
+      (lease) => ({ transaction: { ...transaction, lease } }),
+      name,
+      signal,
+    );
   }
 
   /** Writes a key and keeps it alive. */
-  put(write: CheckedWrite): Promise<Result> {
-    const send = (): Promise<Result> => this.transact({ writes: [write] });
+  put(write: CheckedWrite, signal?: AbortSignal): Promise<Result> {
+    const send = (): Promise<Result> => this.transact({ writes: [write] }, "", signal);
     const sendAgain = (error: unknown): Promise<Result> =>
       hasCode(error, "LEASE_EXPIRED") && this.#kept(write.key) === write ? send() : Promise.reject(error);
     const sent = send().catch(sendAgain);

@@ -57,8 +57,9 @@ export class Graft {
   readonly #runner: WorkRunner;
   /** Reaches the state machine and the store until the client is closed. */
   readonly #client: ProposalClient;
-  /** Settles after all commands that have been submitted. */
-  #lastCommand: Promise<unknown> = Promise.resolve();
+  #unsettledCommands = 0;
+  /** Called when no command is left unsettled. */
+  #onSettled = (): void => {};
   /** The number of commands that have succeeded. */
   #answers = 0;
   #closing: Promise<void> | null = null;
@@ -177,9 +178,12 @@ export class Graft {
     await this.#runner.drained();
     // What follows the drained work, such as the release of its claim, is submitted in this turn.
     await new Promise<void>((resolve) => clock.afterInput(resolve));
-    const revoked = this.#context.revokeLease();
+    void this.#context.revokeLease();
     this.#isClosed = true;
-    const settled = Promise.allSettled([revoked, this.#lastCommand]);
+    const settled = new Promise<void>((resolve) => {
+      this.#onSettled = resolve;
+      if (this.#unsettledCommands === 0) resolve();
+    });
     // A long queue of writes is waited for as long as the cluster keeps answering them.
     for (let answers = -1; answers < this.#answers; ) {
       answers = this.#answers;
@@ -195,21 +199,22 @@ export class Graft {
     };
     // An async function that returns a promise without awaiting it takes two more microtasks.
     return {
-      execute: async (command) => this.#count(await this.#track(open().execute(command))),
-      submit: async (proposal, target) => this.#count(await this.#track(open().submit(proposal, target))),
-      query: async (query, consistency) => await open().query(query, consistency),
+      execute: (command, options) => this.#counted(() => open().execute(command, options)),
+      submit: (proposal, target, signal) => this.#counted(() => open().submit(proposal, target, signal)),
+      query: async (query, consistency, options) => await open().query(query, consistency, options),
       queryStore: async (query, options) => await open().queryStore(query, options),
     };
   }
 
-  #count<T>(outcome: T): T {
-    this.#answers += 1;
-    return outcome;
-  }
-
-  #track<T>(command: Promise<T>): Promise<T> {
-    this.#lastCommand = command;
-    return command;
+  async #counted<T>(send: () => Promise<T>): Promise<T> {
+    this.#unsettledCommands += 1;
+    try {
+      const outcome = await send();
+      this.#answers += 1;
+      return outcome;
+    } finally {
+      if (--this.#unsettledCommands === 0) this.#onSettled();
+    }
   }
 }
 

@@ -16,7 +16,7 @@ import {
 } from "../store/keys/format.ts";
 import { checkedExpectation, checkedKey, checkedText, checkedValue, type Value } from "./kv-arguments.ts";
 import { entryOf, type StoredEntry } from "./kv-entry.ts";
-import { checkedConsistency } from "./session/arguments.ts";
+import { type CallOptions, checkedQueryOptions, type QueryOptions, signalIn } from "./session/arguments.ts";
 import type { CommandClient } from "./session/session-client.ts";
 
 /** A key and its revision, without the value. */
@@ -32,13 +32,13 @@ export type CasOutcome =
   | { readonly done: false; readonly revision: number | null };
 
 /** The options of `delete`. */
-export interface DeleteOptions {
+export interface DeleteOptions extends CallOptions {
   /** Deletes the key only if it has this revision. `compareAndDelete` also reports the current revision. */
   readonly revision?: number;
 }
 
 /** The options of `list` and `listKeys`. */
-export interface ListOptions {
+export interface ListOptions extends CallOptions {
   readonly prefix?: string;
   /** Lists only keys after this one. Pass the `next` of the previous page. */
   readonly after?: string;
@@ -87,63 +87,62 @@ export class KvClient {
   }
 
   /** Writes a value and returns the new revision. */
-  put(key: string, value: Value): Promise<number>;
-  async put(key: string, value: Value, options?: object): Promise<number> {
-    checkedStoreOptions("KvClient.put", options, []);
-    const result = await this.sendWrite({ type: "put", key: checkedKey(key), value: checkedValue(value) });
+  async put(key: string, value: Value, options?: CallOptions): Promise<number> {
+    const signal = signalIn(checkedStoreOptions("KvClient.put", options, ["signal"]));
+    const result = await this.sendWrite({ type: "put", key: checkedKey(key), value: checkedValue(value) }, signal);
     return result.type === "written" ? result.revision : unexpected(result);
   }
 
   /** Deletes a key. Returns the deleted revision, or null if the key was absent or did not have the given `revision`. */
   async delete(key: string, options?: DeleteOptions): Promise<number | null> {
-    const { revision } = checkedStoreOptions("delete", options, ["revision"]);
+    const { revision } = checkedStoreOptions("delete", options, ["revision", "signal"]);
+    const signal = signalIn(options);
     if (revision !== undefined) {
-      const outcome = await this.compareAndDelete(key, { type: "revision", revision });
+      const outcome = await this.compareAndDelete(key, { type: "revision", revision }, { signal });
       return (outcome.done && outcome.revision) || null;
     }
-    const result = await this.sendWrite({ type: "delete", key: checkedKey(key) });
+    const result = await this.sendWrite({ type: "delete", key: checkedKey(key) }, signal);
     return result.type === "written" ? result.revision || null : unexpected(result);
   }
 
   /** Atomically writes the value if the key meets the expectation. */
-  compareAndSet(key: string, expectation: Expectation<Value>, value: Value): Promise<CasOutcome>;
   async compareAndSet(
     key: string,
     expectation: Expectation<Value>,
     value: Value,
-    options?: object,
+    options?: CallOptions,
   ): Promise<CasOutcome> {
-    checkedStoreOptions("KvClient.compareAndSet", options, []);
+    const signal = signalIn(checkedStoreOptions("KvClient.compareAndSet", options, ["signal"]));
     const expected = checkedExpectation(expectation);
-    return this.#compared({
-      type: "cas",
-      key: checkedKey(key),
-      expectation: expected,
-      value: checkedValue(value),
-    });
+    return this.#compared(
+      { type: "cas", key: checkedKey(key), expectation: expected, value: checkedValue(value) },
+      signal,
+    );
   }
 
   /** Atomically deletes the key if it meets the expectation. On success, `revision` is the deleted revision. */
-  compareAndDelete(key: string, expectation: Exclude<Expectation<Value>, { type: "absent" }>): Promise<CasOutcome>;
   async compareAndDelete(
     key: string,
     expectation: Exclude<Expectation<Value>, { type: "absent" }>,
-    options?: object,
+    options?: CallOptions,
   ): Promise<CasOutcome> {
-    checkedStoreOptions("compareAndDelete", options, []);
+    const signal = signalIn(checkedStoreOptions("compareAndDelete", options, ["signal"]));
     const expected = checkedExpectation(expectation);
     if (expected.type === "absent") throw invalidOption("expectation.type", expected.type, "revision, value");
-    return this.#compared({ type: "cad", key: checkedKey(key), expectation: expected });
+    return this.#compared({ type: "cad", key: checkedKey(key), expectation: expected }, signal);
   }
 
-  async #compared(command: Extract<KvCommand, { readonly expectation: Expectation }>): Promise<CasOutcome> {
-    const result = await this.sendWrite(command);
+  async #compared(
+    command: Extract<KvCommand, { readonly expectation: Expectation }>,
+    signal?: AbortSignal,
+  ): Promise<CasOutcome> {
+    const result = await this.sendWrite(command, signal);
     if (result.type === "written") return { done: true, revision: result.revision };
     return result.type === "conflict" ? { done: false, revision: result.revision || null } : unexpected(result);
   }
 
   /** Returns the entry, or null if the key is absent. */
-  async get(key: string, consistency: Consistency = "linearizable"): Promise<StoredEntry | null> {
+  async get(key: string, consistency: Consistency | QueryOptions = "linearizable"): Promise<StoredEntry | null> {
     const { result } = await this.#query({ type: "get", key: checkedKey(key) }, consistency);
     if (result.type === "absent") return null;
     if (result.type !== "found") return unexpected(result, refused);
@@ -175,24 +174,25 @@ export class KvClient {
   }
 
   async #page(options: ListOptions, withValues: boolean): Promise<ListPage<StoredEntry>> {
-    const { prefix = "", after = "", limit = PAGE_KEYS_MAX, consistency = "linearizable" } = options;
+    const { prefix = "", after = "", limit = PAGE_KEYS_MAX, consistency = "linearizable", signal } = options;
     if (!Number.isInteger(limit) || limit < 1 || limit > PAGE_KEYS_MAX)
       throw invalidOption("limit", limit, `1 to ${PAGE_KEYS_MAX}`);
     const range = { prefix: checkedText("prefix", prefix), after: checkedText("after", after) };
     const query = { type: "list", ...range, limit, withValues } as const;
-    const { result, revision } = await this.#query(query, consistency);
+    const { result, revision } = await this.#query(query, { ...checkedQueryOptions(consistency), signal });
     if (result.type !== "page") return unexpected(result, refused);
     const items = result.items.map((item) => entryOf(textOf(item.key), item.revision, item.value));
     return { items, next: result.more ? (items.at(-1)?.key ?? null) : null, revision };
   }
 
   /** Every write goes through this method, which `Kv` overrides. @internal */
-  protected async sendWrite(command: KvCommand): Promise<KvResult> {
-    return checkedResult(await this.#client.execute(encodeCommand(command)), uncertain);
+  protected async sendWrite(command: KvCommand, signal?: AbortSignal): Promise<KvResult> {
+    return checkedResult(await this.#client.execute(encodeCommand(command), { signal }), uncertain);
   }
 
-  async #query(query: KvQuery, consistency: Consistency): Promise<{ result: KvResult; revision: number }> {
-    const outcome = await this.#client.query(encodeQuery(query), checkedConsistency(consistency));
+  async #query(query: KvQuery, options: Consistency | QueryOptions): Promise<{ result: KvResult; revision: number }> {
+    const { consistency, signal } = checkedQueryOptions(options);
+    const outcome = await this.#client.query(encodeQuery(query), consistency, { signal });
     return { result: checkedResult(outcome, refused), revision: outcome.index };
   }
 }
@@ -219,7 +219,7 @@ function unexpected(result: KvResult, toError: ErrorFactory = uncertain): never 
 const uncertain: ErrorFactory = (reason) => new GraftError("UNCERTAIN", reason, { reason });
 const refused: ErrorFactory = (reason) => new GraftError("INVALID_REQUEST", reason, { reason });
 
-const LIST_OPTIONS = ["prefix", "after", "limit", "consistency"] as const;
+const LIST_OPTIONS = ["prefix", "after", "limit", "consistency", "signal"] as const;
 
 /** Anything but a prefix or an options object is refused, because reading it as "no options" would list every key. */
 function listOptions(first: string | ListOptions = {}, second: ListOptions = {}): ListOptions {

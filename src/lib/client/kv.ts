@@ -11,6 +11,7 @@ import type { EphemeralKeys } from "./ephemeral-keys.ts";
 import { interruptible } from "./interruptible.ts";
 import { checkedExpectation, type Value } from "./kv-arguments.ts";
 import { type CasOutcome, KvClient } from "./kv-client.ts";
+import { type CallOptions, signalIn } from "./session/arguments.ts";
 import type { CommandClient } from "./session/session-client.ts";
 import { linkSignals } from "./signals.ts";
 import { hasCode, type Result } from "./store-access.ts";
@@ -19,6 +20,7 @@ import {
   checkedTransaction,
   type KvCondition,
   type KvTransaction,
+  type KvWrite,
   type PutOptions,
   type TransactOutcome,
 } from "./transactions.ts";
@@ -57,13 +59,15 @@ export class Kv extends KvClient {
    * await graft.kv.put("otp/42", code, { ttlMs: 60_000 });
    * await graft.kv.put("workers/a", address, { ephemeral: true });
    */
-  override async put(key: string, value: Value, options?: PutOptions): Promise<number> {
-    const { ttlMs, ephemeral = false } = checkedOptions("options", options, ["ttlMs", "ephemeral"]);
-    if (ttlMs === undefined && ephemeral === false) return await super.put(key, value);
-    const transaction = checkedTransaction({ write: [{ ...options, put: key, value }] });
+  override async put(key: string, value: Value, options?: PutOptions & CallOptions): Promise<number> {
+    const { ttlMs, ephemeral = false } = checkedOptions("options", options, PUT_OPTIONS);
+    const signal = signalIn(options);
+    if (ttlMs === undefined && ephemeral === false) return await super.put(key, value, { signal });
+    const transaction = checkedTransaction({ write: [putOf(key, value, ttlMs, ephemeral)] });
     const [write] = transaction.writes;
     const isKept = write?.ephemeral === true && ttlMs === undefined && this.#claim === null;
-    return outcomeOf(await (isKept ? this.#deps.ephemeralKeys.put(write) : this.#execute(transaction))).revision;
+    return outcomeOf(await (isKept ? this.#deps.ephemeralKeys.put(write, signal) : this.#execute(transaction, signal)))
+      .revision;
   }
 
   /**
@@ -75,13 +79,14 @@ export class Kv extends KvClient {
     key: string,
     expectation: Expectation<Value>,
     value: Value,
-    options?: PutOptions,
+    options?: PutOptions & CallOptions,
   ): Promise<CasOutcome> {
-    const { ttlMs, ephemeral = false } = checkedStoreOptions("compareAndSet", options, ["ttlMs", "ephemeral"]);
-    if (ttlMs === undefined && ephemeral === false) return super.compareAndSet(key, expectation, value);
+    const { ttlMs, ephemeral = false } = checkedStoreOptions("compareAndSet", options, PUT_OPTIONS);
+    const signal = signalIn(options);
+    if (ttlMs === undefined && ephemeral === false) return super.compareAndSet(key, expectation, value, { signal });
     const expect = [conditionOf(key, checkedExpectation(expectation))];
-    const write = [{ put: key, value, ephemeral, ...(ttlMs === undefined ? {} : { ttlMs }) }];
-    const result = await this.#execute(checkedTransaction({ expect, write }));
+    const write = [putOf(key, value, ttlMs, ephemeral)];
+    const result = await this.#execute(checkedTransaction({ expect, write }), signal);
     const { done, revision } = outcomeOf(result);
     return done ? { done, revision } : { done, revision: previousOf(result) };
   }
@@ -95,10 +100,9 @@ export class Kv extends KvClient {
    *   write: [{ put: "b", value: "x" }, { delete: "a" }],
    * });
    */
-  transact(transaction: KvTransaction): Promise<TransactOutcome>;
-  async transact(transaction: KvTransaction, options?: object): Promise<TransactOutcome> {
-    checkedStoreOptions("transact", options, []);
-    return outcomeOf(await this.#execute(checkedTransaction(transaction)));
+  async transact(transaction: KvTransaction, options?: CallOptions): Promise<TransactOutcome> {
+    const signal = signalIn(checkedStoreOptions("transact", options, ["signal"]));
+    return outcomeOf(await this.#execute(checkedTransaction(transaction), signal));
   }
 
   /**
@@ -126,40 +130,50 @@ export class Kv extends KvClient {
   }
 
   /** Sends a plain write in the format of version 0.1, which works below feature level 2. That format has no fence. @internal */
-  protected override sendWrite(command: KvCommand): Promise<KvResult> {
+  protected override sendWrite(command: KvCommand, signal?: AbortSignal): Promise<KvResult> {
     const key = textOf(command.key);
-    if (this.#claim !== null) return this.#sendAsTransaction(key, command);
-    const sent = super.sendWrite(command);
+    if (this.#claim !== null) return this.#sendAsTransaction(key, command, signal);
+    const sent = super.sendWrite(command, signal);
     this.#deps.ephemeralKeys.noteWrite([key], sent, ({ type }) => type === "written");
     return sent;
   }
 
-  async #sendAsTransaction(key: string, command: KvCommand): Promise<KvResult> {
+  async #sendAsTransaction(key: string, command: KvCommand, signal?: AbortSignal): Promise<KvResult> {
     const expect = "expectation" in command ? [conditionOf(key, command.expectation)] : [];
     const write = ["value" in command ? { put: key, value: command.value } : { delete: key }];
-    const result = await this.#execute(checkedTransaction({ expect, write }));
+    const result = await this.#execute(checkedTransaction({ expect, write }), signal);
     const { done, revision } = outcomeOf(result);
     if (done && "value" in command) return { type: "written", revision };
     return { type: done ? "written" : "conflict", revision: previousOf(result) ?? 0 };
   }
 
-  async #execute({ conditions, writes }: CheckedTransaction): Promise<Result> {
+  async #execute({ conditions, writes }: CheckedTransaction, signal?: AbortSignal): Promise<Result> {
     const { context, ephemeralKeys } = this.#deps;
     const claim = this.#claim;
     const transaction = { conditions, writes, fence: claim?.fence() ?? null };
     const sent = writes.some(({ ephemeral }) => ephemeral)
-      ? ephemeralKeys.transact(transaction, claim?.name)
-      : context.store.execute({ transaction }, claim?.name);
+      ? ephemeralKeys.transact(transaction, claim?.name, signal)
+      : context.store.execute({ transaction }, claim?.name, signal);
     const keys = writes.map(({ key }) => key);
     ephemeralKeys.noteWrite(keys, sent, (result) => outcomeOf(result).done);
     try {
       return await sent;
     } catch (error) {
-      if (hasCode(error, "LOCK_LOST")) claim?.lose();
+      // The signal may be that of another claim, whose loss is its reason.
+      if (hasCode(error, "LOCK_LOST") && error !== signal?.reason) claim?.lose();
       throw error;
     }
   }
 }
+
+const PUT_OPTIONS = ["ttlMs", "ephemeral", "signal"] as const;
+
+const putOf = (key: string, value: Value, ttlMs: number | undefined, ephemeral: boolean): KvWrite => ({
+  put: key,
+  value,
+  ephemeral,
+  ...(ttlMs === undefined ? {} : { ttlMs }),
+});
 
 function conditionOf(key: string, expectation: Expectation): KvCondition {
   if (expectation.type === "absent") return { key, absent: true };

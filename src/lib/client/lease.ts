@@ -96,10 +96,11 @@ export class Lease {
    * Executes a command that names this lease.
    * @throws GraftError LEASE_EXPIRED; the error with which the request for the lease failed
    */
-  async execute(command: (lease: LeaseRef) => ExtendedCommand, name?: string): Promise<Result> {
+  async execute(command: (lease: LeaseRef) => ExtendedCommand, name?: string, signal?: AbortSignal): Promise<Result> {
     try {
-      return this.noted(await this.#store.execute(command({ id: this.id, version: this.#version }), name));
+      return this.noted(await this.#store.execute(command({ id: this.id, version: this.#version }), name, signal));
     } catch (error) {
+      if (signal?.aborted && error === signal.reason) throw error;
       if (hasCode(error, "LEASE_EXPIRED")) this.end();
       throw hasCode(error, "UNCERTAIN")
         ? error

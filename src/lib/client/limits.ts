@@ -1,6 +1,7 @@
 /** Reads and changes the limits of a cluster's built-in store. */
 import { DEFAULT_LIMITS, isLimitName, LIMIT_RANGES, limitList, type StoreLimits, withLimits } from "../store/limits.ts";
 import { checkedOptions, checkedWhole } from "./arguments.ts";
+import { type CallOptions, onlySignalIn } from "./session/arguments.ts";
 import type { Result, StoreAccess } from "./store-access.ts";
 
 /**
@@ -21,8 +22,8 @@ export class Limits {
    * @example
    * const { usedBytes, storeBytes } = await graft.limits.get();
    */
-  async get(): Promise<StoreLimits & { readonly usedBytes: number }> {
-    return limitsOf(await this.#store.query({ getLimits: {} }));
+  async get(options?: CallOptions): Promise<StoreLimits & { readonly usedBytes: number }> {
+    return limitsOf(await this.#store.query({ getLimits: {} }, { signal: onlySignalIn("limits.get", options) }));
   }
 
   /**
@@ -30,10 +31,13 @@ export class Limits {
    * @example
    * await graft.limits.set({ watchers: 50_000 });
    */
-  async set(changes: Partial<StoreLimits>): Promise<StoreLimits & { readonly usedBytes: number }> {
+  async set(
+    changes: Partial<StoreLimits>,
+    options?: CallOptions,
+  ): Promise<StoreLimits & { readonly usedBytes: number }> {
     const limits = limitList(checkedOptions("limits", changes, Object.keys(LIMIT_RANGES).filter(isLimitName)));
     for (const { name, value } of limits) if (isLimitName(name)) checkedWhole(name, value, ...LIMIT_RANGES[name]);
-    return limitsOf(await this.#store.execute({ setLimits: { limits } }));
+    return limitsOf(await this.#store.execute({ setLimits: { limits } }, "", onlySignalIn("limits.set", options)));
   }
 }
 

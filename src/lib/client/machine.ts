@@ -1,8 +1,6 @@
 /** The client of a typed state machine. It needs only the type of the definition, so a client loads none of the handlers. */
 
 import { invalidOption } from "../errors.ts";
-import { checkOptionNames } from "../platform/unknown-options.ts";
-import type { Consistency } from "../raft/ports/client-listener.ts";
 import {
   type CommandInput,
   type HandlerInput,
@@ -14,20 +12,22 @@ import {
 } from "../store/machine/definition.ts";
 import { type CallKind, encodeCall, valueIn } from "../store/machine/format.ts";
 import { JSON_ALLOWED, NotJson } from "../store/machine/json.ts";
-import { checkedConsistency } from "./session/arguments.ts";
+import { type CallOptions, checkedQueryOptions, onlySignalIn, type QueryOptions } from "./session/arguments.ts";
 import type { CommandClient } from "./session/session-client.ts";
 
-/** The options of a typed state machine's query. */
-export interface QueryOptions {
-  /** Default "linearizable". */
-  readonly consistency?: Consistency;
-}
+/** The parameters of a method with options. The options come second, also if the handler has no input. */
+export type WithOptions<Input extends unknown[], Options> = Input extends []
+  ? [input?: undefined, options?: Options]
+  : [...Input, options?: Options];
 
-/** The parameters of a query's method. The options come second, also if the query has no input. */
-export type QueryInput<Handler> =
-  HandlerInput<Handler> extends []
-    ? [input?: undefined, options?: QueryOptions]
-    : [...HandlerInput<Handler>, options?: QueryOptions];
+/** The parameters of a query's method. */
+export type QueryInput<Handler> = WithOptions<HandlerInput<Handler>, QueryOptions>;
+
+/** A command's method. The signature without options lets it be passed to `Array.map`. */
+export interface CommandMethod<Input extends unknown[], Output> {
+  (...input: WithOptions<Input, CallOptions>): Promise<Output>;
+  (...input: Input): Promise<Output>;
+}
 
 /**
  * One method for each command and query of a definition.
@@ -43,9 +43,10 @@ export interface MachineClient<Definition extends MachineDefinition> {
    * the state may have changed.
    */
   readonly commands: {
-    readonly [Name in keyof Definition["commands"]]: (
-      ...input: CommandInput<Definition, Name>
-    ) => Promise<HandlerOutput<Definition["commands"][Name]>>;
+    readonly [Name in keyof Definition["commands"]]: CommandMethod<
+      CommandInput<Definition, Name>,
+      HandlerOutput<Definition["commands"][Name]>
+    >;
   };
   /** Each method rejects with MACHINE_REJECTED if the handler throws, and with INVALID_REQUEST if the leader lacks the query. */
   readonly queries: {
@@ -58,24 +59,25 @@ export interface MachineClient<Definition extends MachineDefinition> {
 /** Returns typed methods that send their calls through `client`. */
 export function machineClient<Definition extends MachineDefinition>(client: CommandClient): MachineClient<Definition> {
   const commands = methods(async (name, input, options) => {
-    checkOptionNames("a command", options, []);
-    const { result } = await client.execute(requestOf("command", name, input));
+    const signal = onlySignalIn("a command", options);
+    const { result } = await client.execute(requestOf("command", name, input), { signal });
     return valueIn("command", name, result);
   });
   const queries = methods(async (name, input, options) => {
-    const { result } = await client.query(requestOf("query", name, input), checkedConsistency(options));
+    const { consistency, signal } = checkedQueryOptions(options);
+    const { result } = await client.query(requestOf("query", name, input), consistency, { signal });
     return valueIn("query", name, result);
   });
   return { commands, queries } as MachineClient<Definition>;
 }
 
 /** Returns an object that has a method of every name, because the names of the definition are known only to the compiler. */
-const methods = (call: (name: string, input: unknown, options: unknown) => Promise<unknown>): object =>
+const methods = (call: (name: string, input: unknown, options?: CallOptions) => Promise<unknown>): object =>
   new Proxy(Object.freeze(Object.create(null)), {
     get(_, name) {
       if (name === Symbol.toPrimitive) return () => "[object Object]";
       if (typeof name === "symbol" || RESERVED_NAMES.includes(name)) return undefined;
-      return (input: unknown, options: unknown) => call(name, input, options);
+      return (input: unknown, options?: CallOptions) => call(name, input, options);
     },
   });
 

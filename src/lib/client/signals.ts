@@ -52,7 +52,7 @@ export function linkSignals(...signals: (AbortSignal | undefined)[]): { signal: 
 }
 
 /** Settles like `promise`, or rejects with the reason of `signal` if that aborts first. */
-export function abortable<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
+export function abortable<T>(promise: Promise<T>, signal: AbortSignal | undefined): Promise<T> {
   return new Promise((resolve, reject) => {
     const cancel = onAbort(signal, reject);
     promise.then(resolve, reject).finally(cancel);

@@ -93,9 +93,10 @@ export class StoreAccess {
    * The command takes its place in the order of the client's commands before this returns. `name` is the lock that it concerns.
    * A body of StoreCommand is sent as one, so that it also reaches a cluster at feature level 2.
    */
-  async execute(command: ExtendedCommand, name = ""): Promise<Result> {
+  async execute(command: ExtendedCommand, name = "", signal?: AbortSignal): Promise<Result> {
     const bytes = extendedCommands.encode(command);
-    const { result } = await this.#client.submit(ownProposalOf(bytes), hasExtendedBody(bytes) ? "extended" : "store");
+    const target = hasExtendedBody(bytes) ? "extended" : "store";
+    const { result } = await this.#client.submit(ownProposalOf(bytes), target, signal);
     return checkedResult(result, "UNCERTAIN", name);
   }
 

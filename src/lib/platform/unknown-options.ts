@@ -34,7 +34,7 @@ export function checkOptionNames(
 }
 
 /** Other stores have these options. Without them a call may take longer, but reads and writes the same. */
-const HARMLESS = ["signal", "timeout", "timeoutMs", "callTimeoutMs", "consistency"];
+const HARMLESS = ["timeout", "timeoutMs", "callTimeoutMs", "consistency"];
 
 /**
  * For a read or a write of the store, where an unknown option is probably a condition, a range or a lifetime, and is therefore refused.

@@ -3,16 +3,43 @@
  * anything is sent.
  */
 import { invalidOption, isRecord } from "../../errors.ts";
+import { checkOptionNames } from "../../platform/unknown-options.ts";
 import type { Consistency } from "../../raft/ports/client-listener.ts";
+import { checkedSignal } from "../arguments.ts";
+
+/** The option that every call has. */
+export interface CallOptions {
+  /**
+   * Ends the call at once. It rejects with the signal's reason, and is not sent afterwards. A write that may have reached the cluster
+   * rejects with UNCERTAIN instead.
+   */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** The options of a read. */
+export interface QueryOptions extends CallOptions {
+  /** Default "linearizable". */
+  readonly consistency?: Consistency;
+}
+
+/** Returns the signal of options whose names have been checked. As in `fetch`, null means none. */
+export const signalIn = (options: CallOptions | undefined): AbortSignal | undefined =>
+  checkedSignal(options?.signal ?? undefined);
+
+/** Returns the signal of a call that has no other option, and warns of unknown ones. */
+export function onlySignalIn(call: string, options: CallOptions | undefined): AbortSignal | undefined {
+  checkOptionNames(call, options, ["signal"]);
+  return signalIn(options);
+}
 
 /**
- * Returns the consistency that a read asks for, by default "linearizable". `{ consistency }`, the form that `list` takes, is
- * understood too.
+ * Returns the options of a read, which may be given as the consistency alone.
  * @throws GraftError INVALID_OPTION
  */
-export function checkedConsistency(given: unknown): Consistency {
-  const isWrapped = isRecord(given) && Object.keys(given).every((name) => name === "consistency");
+export function checkedQueryOptions(given: unknown): { consistency: Consistency; signal: AbortSignal | undefined } {
+  const isWrapped = isRecord(given) && Object.keys(given).every((name) => name === "consistency" || name === "signal");
   const consistency = (isWrapped ? given.consistency : given) ?? "linearizable";
-  if (consistency === "linearizable" || consistency === "stale") return consistency;
-  throw invalidOption("consistency", consistency, "linearizable, stale");
+  if (consistency !== "linearizable" && consistency !== "stale")
+    throw invalidOption("consistency", consistency, "linearizable, stale");
+  return { consistency, signal: isWrapped ? signalIn(given) : undefined };
 }

@@ -5,7 +5,8 @@
  * executed or may still be. After one attempt with an unknown outcome, the call can fail only with UNCERTAIN, whatever
  * later attempts are refused for.
  */
-import { type ErrorCode, GraftError } from "../../errors.ts";
+import { type ErrorCode, GraftError, reasonOf } from "../../errors.ts";
+import { explainTimeout } from "../../platform/timeouts.ts";
 import type { ClientResponse } from "../../raft/ports/client-listener.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { ClientTransport, Reply, SessionCodec } from "./transport.ts";
@@ -219,6 +220,16 @@ export function errorOf({ transport: { cluster } }: AttemptDeps, failure: Failur
   if (inDoubt) return uncertain(reason, named);
   const lacking = { ...(nodes === undefined ? {} : { nodes }), ...(command === undefined ? {} : { command }) };
   return new GraftError(code, reason, { reason, ...named, ...lacking });
+}
+
+/** Returns what a call rejects with when `signal` aborts. `failure` is that of its last attempt. */
+export function abortError(deps: AttemptDeps, signal: AbortSignal, failure: Failure, inDoubt: boolean): unknown {
+  const { reason: cause } = signal;
+  const state = failure === NOT_SENT ? "it has not answered" : failure.reason;
+  explainTimeout(cause, signal, `the cluster ${deps.transport.cluster}`, state);
+  if (!inDoubt) return cause;
+  const reason = `the call was aborted after it was sent: ${reasonOf(cause)}`;
+  return new GraftError("UNCERTAIN", `the outcome is not known: ${reason}`, { reason }, { cause });
 }
 
 export const uncertain = (reason: string, values: Readonly<Record<string, string>> = {}): GraftError =>

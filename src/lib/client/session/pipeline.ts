@@ -13,15 +13,18 @@
  * - The floor that a command carries is the sequence of the oldest unsettled command. An abandoned command that is still in transit
  *   is therefore executed before its successors or never.
  * - A command with an unanswered copy is never sent in a new session, and never reported as not executed.
+ * - An aborted command is not sent again. Its last attempt keeps its place in the window, so aborting lets nobody send faster.
  */
 import { reasonOf } from "../../errors.ts";
 import { FlowWindow } from "../../platform/flow-window.ts";
 import type { Target } from "../../raft/ports/client-listener.ts";
 import { isKvFormat } from "../../raft/ports/store.ts";
 import type { ClientProposal } from "../../wire/proposal.ts";
+import { onAbort } from "../signals.ts";
 import {
   type AttemptDeps,
   type Attempts,
+  abortError,
   attemptTimeoutMs,
   backOff,
   classify,
@@ -52,6 +55,8 @@ export interface PipelineOptions {
 interface Call extends Attempts {
   readonly proposal: ClientProposal;
   readonly target: Target;
+  readonly signal: AbortSignal | undefined;
+  stopListening: (() => void) | null;
   readonly resolve: (outcome: Outcome) => void;
   readonly reject: (error: unknown) => void;
   /** 0 until the command is sent in the current session. */
@@ -62,7 +67,9 @@ interface Call extends Attempts {
   failure: Failure;
   /** The count of leader announcements when the last attempt was sent. */
   announcements: number;
+  isInFlight: boolean;
   isSettled: boolean;
+  previous: Call | null;
   next: Call | null;
 }
 
@@ -100,7 +107,7 @@ export class Pipeline {
   #burstSinceMs: number | null = null;
   /** When the cluster last answered a command with a result, or a burst last kept it from doing so. */
   #answeredAtMs: number;
-  /** The calls form a list from the oldest unsettled one to the newest. */
+  /** The unsettled calls form a list from the oldest to the newest. */
   #oldest: Call | null = null;
   #newest: Call | null = null;
   #session: Session | null = null;
@@ -114,14 +121,17 @@ export class Pipeline {
     this.#answeredAtMs = deps.clock.nowMs();
   }
 
-  submit(proposal: ClientProposal, target: Target): Promise<Outcome> {
+  submit(proposal: ClientProposal, target: Target, signal?: AbortSignal): Promise<Outcome> {
     return new Promise((resolve, reject) => {
+      if (signal?.aborted) return reject(signal.reason);
       const refusal = this.#budget.take(proposal.command.length);
       if (refusal !== null) return reject(refusal);
       if (++this.#calls % BURST_CHECK_CALLS === 0) this.#checkForBurst();
       const call: Call = {
         proposal,
         target,
+        signal,
+        stopListening: null,
         resolve,
         reject,
         deadlineMs: this.#deps.clock.nowMs() + this.#options.timeoutMs,
@@ -130,9 +140,12 @@ export class Pipeline {
         inDoubt: false,
         failure: NOT_SENT,
         announcements: 0,
+        isInFlight: false,
         isSettled: false,
+        previous: this.#newest,
         next: null,
       };
+      if (signal !== undefined) call.stopListening = onAbort(signal, () => this.#abort(call, signal));
       if (this.#newest !== null) this.#newest.next = call;
       this.#newest = call;
       this.#oldest ??= call;
@@ -141,6 +154,11 @@ export class Pipeline {
       this.#round.unsent ??= call;
       this.#sendMore(this.#round);
     });
+  }
+
+  #abort(call: Call, signal: AbortSignal): void {
+    call.reject(abortError(this.#deps, signal, call.failure, call.inDoubt || call.isInFlight));
+    if (!call.isInFlight) this.#settle(call);
   }
 
   /** No answer can be read during a burst, so its first calls would otherwise use up their time before its last ones are made. */
@@ -182,7 +200,7 @@ export class Pipeline {
   async #prepare(call: Call): Promise<void> {
     const { deadlineMs } = call;
     try {
-      if (this.#session === null) this.#session = await this.#register(call.deadlineMs);
+      if (this.#session === null) this.#session = await this.#register(call);
       else if (!(await this.#fallback.reachesStore(call.deadlineMs))) this.#handleMissingStore(call);
     } catch (error) {
       // If a burst has moved the deadline meanwhile, the request is made again.
@@ -197,9 +215,9 @@ export class Pipeline {
   }
 
   /** A registration with an unknown outcome is harmless. It is repeated, and the unused session expires. */
-  async #register(deadlineMs: number): Promise<Session> {
+  async #register({ deadlineMs, signal }: Call): Promise<Session> {
     const request = this.#deps.codec.encodeRequest({ type: "register" });
-    const { index } = await retry(this.#deps, request, { subject: "propose", deadlineMs });
+    const { index } = await retry(this.#deps, request, { subject: "propose", deadlineMs, signal });
     return { clientId: index, lastSequence: 0, expiry: null };
   }
 
@@ -219,16 +237,16 @@ export class Pipeline {
     const inDoubt: Call[] = [];
     for (let call = this.#oldest; call !== null; call = call.next) {
       call.sequence = 0;
-      if (call.inDoubt && !call.isSettled) inDoubt.push(call);
+      if (call.inDoubt) inDoubt.push(call);
     }
     for (const call of inDoubt) this.#fail(call, expiry);
   }
 
   #sendMore(round: Round): void {
     for (let call = round.unsent; call !== null && !round.hasFailed; call = round.unsent) {
-      if (!call.isSettled && !this.#maySend(call, round)) break;
+      if (!this.#maySend(call, round)) break;
       round.unsent = call.next;
-      if (!call.isSettled) void this.#attempt(call, round);
+      void this.#attempt(call, round);
     }
     if (round.inFlight > 0) return;
     this.#round = null;
@@ -253,6 +271,7 @@ export class Pipeline {
     const pipelining = { floor: this.#oldest?.sequence ?? call.sequence, target: call.target };
     const bytes = call.proposal.inSession(session.clientId, call.sequence, isOldForm ? undefined : pipelining);
     call.announcements = transport.leaderAnnouncements;
+    call.isInFlight = true;
     round.inFlight += 1;
     const sentBytes = bytes.length + REQUEST_OVERHEAD_BYTES;
     const flight = this.#window.send(sentBytes + this.#expectedResultBytes, clock.nowMs());
@@ -271,6 +290,8 @@ export class Pipeline {
       if (transport.leaderAnnouncements !== call.announcements) this.#window.forgetDelay();
       if (answer !== undefined) this.#handleFailure(call, answer, round, isOldForm);
     }
+    call.isInFlight = false;
+    if (call.signal?.aborted) this.#settle(call);
     round.inFlight -= 1;
     this.#sendMore(round);
   }
@@ -299,14 +320,18 @@ export class Pipeline {
    * alive until the next full garbage collection.
    */
   #settle(call: Call): Call {
+    if (call.isSettled) return call;
     call.isSettled = true;
+    call.stopListening?.();
     this.#budget.release(call.proposal.command.length);
-    for (let done = this.#oldest; done?.isSettled; done = this.#oldest) {
-      this.#oldest = done.next;
-      if (this.#round?.unsent === done) this.#round.unsent = done.next;
-      done.next = null;
-    }
-    if (this.#oldest === null) this.#newest = null;
+    const { previous, next } = call;
+    if (previous === null) this.#oldest = next;
+    else previous.next = next;
+    if (next === null) this.#newest = previous;
+    else next.previous = previous;
+    if (this.#round?.unsent === call) this.#round.unsent = next;
+    call.previous = null;
+    call.next = null;
     return call;
   }
 }

@@ -10,7 +10,8 @@
 import { Fifo } from "../../platform/fifo.ts";
 import { FlowWindow } from "../../platform/flow-window.ts";
 import type { ClientRequest } from "../../raft/ports/client-listener.ts";
-import { type AttemptDeps, errorOf, type Failure, NOT_SENT, type Outcome, repeat } from "./attempts.ts";
+import { onAbort } from "../signals.ts";
+import { type AttemptDeps, abortError, errorOf, type Failure, NOT_SENT, type Outcome, repeat } from "./attempts.ts";
 import { CLIENT_WINDOW, nextExpectedBytes, QueueBudget, REQUEST_OVERHEAD_BYTES } from "./send-limits.ts";
 
 /** Half of what a leader lets one client have waiting. */
@@ -26,6 +27,7 @@ interface Read {
   readonly calledAtMs: number;
   readonly timeoutMs: number;
   readonly signal: AbortSignal | undefined;
+  readonly stopListening: (() => void) | undefined;
   readonly resolve: (outcome: Outcome) => void;
   readonly reject: (error: unknown) => void;
   /** The size of the result, once the leader has reported it. */
@@ -49,13 +51,16 @@ export class ReadQueue {
     this.#deps = deps;
   }
 
-  /** The bytes of the query must not change afterwards. */
+  /** The bytes of the query must not change afterwards. An aborted read rejects at once, and leaves the queue unsent in its turn. */
   read(request: ReadRequest, timeoutMs: number, signal?: AbortSignal): Promise<Outcome> {
     return new Promise((resolve, reject) => {
+      if (signal?.aborted) return reject(signal.reason);
       const refusal = this.#budget.take(request.query.length);
       if (refusal !== null) return reject(refusal);
       const calledAtMs = this.#deps.clock.nowMs();
-      this.#unsent.push({ request, calledAtMs, timeoutMs, signal, resolve, reject, resultBytes: null });
+      const stopListening =
+        signal && onAbort(signal, () => reject(abortError(this.#deps, signal, this.#failure, false)));
+      this.#unsent.push({ request, calledAtMs, timeoutMs, signal, stopListening, resolve, reject, resultBytes: null });
       this.#sendMore();
     });
   }
@@ -105,6 +110,7 @@ export class ReadQueue {
       this.#answered(answer.resultBytes);
       return this.#deferred.push(read);
     }
+    read.stopListening?.();
     this.#budget.release(read.request.query.length);
     if ("error" in answer) return read.reject(answer.error);
     if ("result" in answer) {

@@ -9,7 +9,8 @@ import { isKvFormat } from "../../raft/ports/store.ts";
 import { copiedQuery, ownProposalOf, proposalOf } from "../../wire/client-codec.ts";
 import { priorityOf } from "../../wire/priority.ts";
 import type { ClientProposal } from "../../wire/proposal.ts";
-import { checkedConsistency } from "./arguments.ts";
+import { abortable } from "../signals.ts";
+import { type CallOptions, checkedQueryOptions, onlySignalIn } from "./arguments.ts";
 import { type AttemptDeps, type Outcome, retry } from "./attempts.ts";
 import { Fallback } from "./fallback.ts";
 import { Pipeline } from "./pipeline.ts";
@@ -36,12 +37,12 @@ export interface CommandClient {
    * Executes a command exactly once, and resolves with its log index and the state machine's result.
    * @throws GraftError UNCERTAIN if the command may have been executed. Any other code means that it was not executed.
    */
-  execute(command: Uint8Array): Promise<Outcome>;
+  execute(command: Uint8Array, options?: CallOptions): Promise<Outcome>;
   /**
    * Runs a read-only query on the state machine.
    * @throws GraftError NO_LEADER, OVERLOADED, TIMED_OUT, TOO_LARGE, INVALID_REQUEST, INVALID_OPTION, CLIENT_CLOSED
    */
-  query(query: Uint8Array, consistency: Consistency): Promise<Outcome>;
+  query(query: Uint8Array, consistency: Consistency, options?: CallOptions): Promise<Outcome>;
 }
 
 export interface StoreQueryOptions {
@@ -50,22 +51,22 @@ export interface StoreQueryOptions {
   readonly waitMs?: number;
   /** Replaces the client's time limit. */
   readonly timeoutMs?: number;
-  /** Ends the retries. */
+  /** Ends the retries. A query that is neither held nor a renewal also rejects at once, with the reason. */
   readonly signal?: AbortSignal | undefined;
 }
 
 /** Reaches both the state machine and the built-in store. */
 export interface ProposalClient extends CommandClient {
   /** Works like `execute`, for a command that is already copied. The default target is the state machine. */
-  submit(proposal: ClientProposal, target?: Target): Promise<Outcome>;
+  submit(proposal: ClientProposal, target?: Target, signal?: AbortSignal): Promise<Outcome>;
   /** The bytes of `query` must not change afterwards. */
   queryStore(query: Uint8Array, options?: StoreQueryOptions): Promise<Outcome>;
 }
 
 /** Returns the client through which a `KvClient` reaches the built-in store. It does not copy commands. */
 export const storeClientOf = (client: ProposalClient): CommandClient => ({
-  execute: async (command) => await client.submit(ownProposalOf(command), "store"),
-  query: (query, consistency) => client.queryStore(query, { consistency }),
+  execute: async (command, options) => await client.submit(ownProposalOf(command), "store", options?.signal),
+  query: (query, consistency, options) => client.queryStore(query, { consistency, signal: options?.signal }),
 });
 
 export const CALL_TIMEOUT_MS = 5_000;
@@ -88,17 +89,17 @@ export class SessionClient implements ProposalClient {
     this.#reads = new ReadQueue(deps);
   }
 
-  async execute(command: Uint8Array): Promise<Outcome> {
-    return this.submit(proposalOf(command));
+  async execute(command: Uint8Array, options?: CallOptions): Promise<Outcome> {
+    return this.submit(proposalOf(command), "machine", onlySignalIn("execute", options));
   }
 
-  submit(proposal: ClientProposal, target: Target = "machine"): Promise<Outcome> {
-    return this.#pipeline.submit(proposal, target);
+  submit(proposal: ClientProposal, target: Target = "machine", signal?: AbortSignal): Promise<Outcome> {
+    return this.#pipeline.submit(proposal, target, signal);
   }
 
-  async query(query: Uint8Array, consistency: Consistency): Promise<Outcome> {
-    const request = { type: "read", consistency: checkedConsistency(consistency), query: copiedQuery(query) } as const;
-    return await this.#reads.read(request, this.#timeoutMs);
+  async query(query: Uint8Array, given: Consistency, options?: CallOptions): Promise<Outcome> {
+    const { consistency, signal = onlySignalIn("query", options) } = checkedQueryOptions(given);
+    return await this.#reads.read({ type: "read", consistency, query: copiedQuery(query) }, this.#timeoutMs, signal);
   }
 
   async queryStore(query: Uint8Array, options: StoreQueryOptions = {}): Promise<Outcome> {
@@ -114,7 +115,7 @@ export class SessionClient implements ProposalClient {
       return await this.#reads.read(request, timeoutMs, signal);
     } catch (error) {
       if (!isGraftError(error) || error.code !== "FEATURE_NOT_ENABLED" || !isKvFormat(query)) throw error;
-      if (!(await this.#fallback.reachesStore(this.#deps.clock.nowMs() + timeoutMs))) throw error;
+      if (!(await abortable(this.#fallback.reachesStore(this.#deps.clock.nowMs() + timeoutMs), signal))) throw error;
       return await this.#reads.read({ type: "read", consistency, query }, timeoutMs, signal);
     }
   }

@@ -6,6 +6,7 @@
 import type { Consistency, Target } from "../../raft/ports/client-listener.ts";
 import { proposalOf } from "../../wire/client-codec.ts";
 import type { ClientProposal } from "../../wire/proposal.ts";
+import { type CallOptions, onlySignalIn } from "./arguments.ts";
 import {
   type Outcome,
   type ProposalClient,
@@ -32,22 +33,22 @@ export class SessionPool implements ProposalClient {
     this.#sessionsMax = sessionsMax;
   }
 
-  async execute(command: Uint8Array): Promise<Outcome> {
-    return this.submit(proposalOf(command));
+  async execute(command: Uint8Array, options?: CallOptions): Promise<Outcome> {
+    return this.submit(proposalOf(command), "machine", onlySignalIn("execute", options));
   }
 
-  async submit(proposal: ClientProposal, target?: Target): Promise<Outcome> {
+  async submit(proposal: ClientProposal, target?: Target, signal?: AbortSignal): Promise<Outcome> {
     const slot = this.#leastBusy();
     slot.inFlight += 1;
     try {
-      return await slot.client.submit(proposal, target);
+      return await slot.client.submit(proposal, target, signal);
     } finally {
       slot.inFlight -= 1;
     }
   }
 
-  query(query: Uint8Array, consistency: Consistency): Promise<Outcome> {
-    return (this.#slots[0] ?? this.#open()).client.query(query, consistency);
+  query(query: Uint8Array, consistency: Consistency, options?: CallOptions): Promise<Outcome> {
+    return (this.#slots[0] ?? this.#open()).client.query(query, consistency, options);
   }
 
   queryStore(query: Uint8Array, options?: StoreQueryOptions): Promise<Outcome> {

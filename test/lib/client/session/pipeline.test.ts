@@ -185,3 +185,63 @@ test("the time that a loop takes to make thousands of calls does not count again
   });
   expect(new Set(await outcomes(calls, 0))).toEqual(new Set(["ok"]));
 });
+
+const STOP = Object.assign(new Error("stopped"), { code: "STOP" });
+
+test("commands that are aborted before they are sent reject with the reason, are never sent, and leave no gap in the sequence", async () => {
+  const { client, sent, outcomes } = rig(() => ok());
+  const stop = new AbortController();
+  const signals = [AbortSignal.abort(STOP), stop.signal, undefined, stop.signal, undefined, stop.signal];
+  const calls = signals.map((signal) => client.execute(PUT, { signal }));
+  stop.abort(STOP);
+  expect(await outcomes(calls, 0)).toEqual(["STOP", "STOP", "ok", "STOP", "ok", "STOP"]);
+  expect(sent.map((line) => line.split("/")[1])).toEqual(["1 from 1", "2 from 1"]);
+});
+
+test("a command that is aborted in flight is uncertain at once, is not sent again, and does not block the next one", async () => {
+  const { client, sent, pass, outcomes } = rig((line) =>
+    line.startsWith("1/1") ? null : line.endsWith("from 1") ? refusal("OUT_OF_ORDER") : ok(),
+  );
+  const stop = new AbortController();
+  const [first, second] = [client.execute(PUT, { signal: stop.signal }), client.execute(PUT)];
+  await pass(0);
+  stop.abort(STOP);
+  await expect(first).rejects.toMatchObject({ code: "UNCERTAIN", cause: STOP });
+  expect(await outcomes([second])).toEqual(["ok"]);
+  expect(sent).toEqual(["1/1 from 1", "1/2 from 1", "1/2 from 2"]);
+});
+
+test.each<[string, Reply, string]>([
+  ["got no answer is uncertain", { kind: "timedOut" }, "UNCERTAIN"],
+  ["reached no node rejects with the reason", { kind: "noResponders" }, "STOP"],
+])("a command that is aborted after an attempt which %s", async (_, reply, code) => {
+  const { client, sent, outcomes } = rig(() => reply);
+  const stop = new AbortController();
+  const call = client.execute(PUT, { signal: stop.signal });
+  await new Promise(setImmediate);
+  stop.abort(STOP);
+  expect(await outcomes([call])).toEqual([code]);
+  expect(sent).toHaveLength(1);
+});
+
+test("aborting commands in flight does not let a client send more than its window", async () => {
+  const { client, sent, pass } = rig(() => null);
+  for (let count = 0; count < 5; count++) {
+    const stop = new AbortController();
+    client.execute(new Uint8Array(250_000), { signal: stop.signal }).catch(() => undefined);
+    await pass(0);
+    stop.abort();
+  }
+  expect(sent).toHaveLength(2);
+});
+
+test("an aborted read rejects with the reason at once, and is not repeated", async () => {
+  const { client, sent, pass } = rig(() => null);
+  const stop = new AbortController();
+  const read = client.query(PUT, "stale", { signal: stop.signal });
+  stop.abort(STOP);
+  await expect(read).rejects.toBe(STOP);
+  await expect(client.query(PUT, "stale", { signal: stop.signal })).rejects.toBe(STOP);
+  await pass(6000);
+  expect(sent).toEqual(["read"]);
+});
