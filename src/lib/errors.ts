@@ -32,6 +32,8 @@ export type ErrorCode =
    * The nats-server process did not start. `values.reason` holds its last output; correct the problem reported there.
    */
   | "BROKER_FAILED"
+  /** The file of a worker thread is missing, because the program has bundled graft-ts. Leave the package out of the bundle. */
+  | "WORKER_NOT_FOUND"
   /** The data belongs to a cluster of another size. Nothing was changed. Start with that size. */
   | "CLUSTER_SIZE_DIFFERS"
   /**

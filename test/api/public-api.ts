@@ -235,6 +235,7 @@ const FUNCTIONS: Methods = {
         name: absent(text()),
         nats: skipping(absent(only(undefined)), "string"),
         broker: absent(only("embedded")),
+        port: absent(number()),
         dataDir: absent(text()),
         priorities: warnedOf(absent(record({ n1: absent(number()) }))),
         restart: skipping(absent(record({ max: number(1), withinMs: number(1000) })), "boolean"),

@@ -6,7 +6,7 @@
  *   runs to completion. All must exit with code 0.
  * - The lines of a `text` block must appear in the output of the `sh` block before it. A number at the end of a line may differ.
  *
- * The address of the test's own server replaces the default address. `npm run check:package` tests the installation itself.
+ * A free port replaces the default port. `npm run check:package` tests the installation itself.
  * @module-tag long
  */
 import { spawn } from "node:child_process";
@@ -21,7 +21,6 @@ import { connect } from "../../src/lib/client/connect.ts";
 import { codeBlocksOf, isChinese, ROOT, read } from "./pages.ts";
 
 const PACKAGE = JSON.parse(read("package.json"));
-const DEFAULT_URL = "nats://127.0.0.1:4222";
 const PATIENCE = { timeout: 50_000 };
 
 /** These lines build, test or install the package, so running them here would be a recursion. */
@@ -79,10 +78,15 @@ function newProject(): string {
 }
 
 /** Starts the server for the line `nats-server`. The embedded broker stands in where nats-server is not installed. */
-async function newServer(): Promise<string> {
-  const server = (await findNatsServer()) === null ? await startBroker() : await startNatsServer();
+async function startServer(port: number): Promise<void> {
+  const server = (await findNatsServer()) === null ? await startBroker({ port }) : await startNatsServer({ port });
   onTestFinished(() => server.close());
-  return server.url;
+}
+
+async function freePort(): Promise<number> {
+  const broker = await startBroker();
+  await broker.close();
+  return broker.port;
 }
 
 async function waitForCluster(url: string): Promise<void> {
@@ -93,7 +97,8 @@ async function waitForCluster(url: string): Promise<void> {
 const withoutLastNumbers = (text: string): string => text.replace(/ \d+( \(\w+\))?$/gm, " N");
 
 async function follow(page: string): Promise<{ commands: number; outputs: number }> {
-  const [folder, url] = [newProject(), await newServer()];
+  const [folder, port] = [newProject(), await freePort()];
+  const url = `nats://127.0.0.1:${port}`;
   const env = { NATS_URL: url, TMPDIR: folder, LC_ALL: isChinese(page) ? "zh_CN.UTF-8" : "C" };
   const open: Terminal[] = [];
   let ofLastBlock: Terminal[] = [];
@@ -101,7 +106,8 @@ async function follow(page: string): Promise<{ commands: number; outputs: number
 
   async function run(line: string): Promise<void> {
     const [typed = "", comment = ""] = line.split(/ +# /);
-    if (SETUP.includes(typed) || typed === "nats-server") return;
+    if (SETUP.includes(typed)) return;
+    if (typed === "nats-server") return startServer(port);
     expect(typed).not.toMatch(/^npm /);
     const command = typed.replace(/^npx graft /, `node node_modules/graft-ts/${PACKAGE.bin.graft} `);
     const staysOpen = /^(terminal|终端) \d$/.test(comment);
@@ -111,9 +117,10 @@ async function follow(page: string): Promise<{ commands: number; outputs: number
     counts.commands++;
     if (staysOpen) open.unshift(terminal);
     else await terminal.succeeds();
+    if (typed.includes(" --port ")) await waitForCluster(url);
   }
 
-  for (const { language, code } of codeBlocksOf(read(page).replaceAll(DEFAULT_URL, url))) {
+  for (const { language, code } of codeBlocksOf(read(page).replaceAll("4222", String(port)))) {
     const lines = code.trimEnd().split("\n");
     if (language === "js") writeFileSync(join(folder, code.slice("// ".length, code.indexOf("\n"))), code);
     else if (language === "sh") {

@@ -20,6 +20,7 @@ const ERRORS: Readonly<Record<ErrorCode, ErrorValues>> = {
   NATS_REFUSED: { servers: "nats://127.0.0.1:1", reason: "Authorization Violation" },
   NATS_PAYLOAD_TOO_SMALL: { servers: "nats://127.0.0.1:1", allowedBytes: 1024, neededBytes: 300_000 },
   NATS_SERVER_NOT_FOUND: {},
+  WORKER_NOT_FOUND: { file: "raft-node.cjs" },
   BROKER_FAILED: { reason: "address already in use" },
   CLUSTER_EXISTS: { cluster: "graft", members: "n1, n2, n3" },
   CLUSTER_SUPERSEDED: { cluster: "graft", node: "n2", successor: "n1", folder: "/data/n2" },

@@ -1,7 +1,7 @@
 /** The settings of `graft-cluster`, and how its flags are parsed into them. */
 
 import { CHAOS_LEVELS, type ChaosLevel } from "../../lab/chaos/plan.ts";
-import { BROKERS } from "../../lab/cluster/options.ts";
+import { BROKERS, PORT_MAX } from "../../lab/cluster/options.ts";
 import { SEED_MAX } from "../../lab/console/prompt-command.ts";
 import type { NatsAccess } from "../../lib/node/options.ts";
 import type { Timing } from "../../lib/raft/core/types.ts";
@@ -26,8 +26,6 @@ import { parseNatsUrls } from "./nats-url.ts";
 import { type SharedRaftSettings, sharedRaftSettingsOf } from "./raft-flags.ts";
 import { UsageError } from "./usage.ts";
 
-const PORT_MAX = 65_535;
-
 export type BrokerOption = (typeof BROKERS)[number];
 
 /** The NATS servers that a cluster uses. */
@@ -41,6 +39,8 @@ export interface ClusterCommandSettings extends NatsSource, SharedRaftSettings {
   /** Null selects the number of nodes in the data folder, or the default for a new cluster. */
   readonly size: number | null;
   readonly name: string;
+  /** The port of the broker that is started: 0 selects a free port. */
+  readonly port: number;
   /** Null selects a temporary folder. */
   readonly dataDir: string | null;
   readonly timing: Timing;
@@ -65,11 +65,14 @@ export interface ChaosFlags {
 export const parseArguments = (args: readonly string[], env: EnvVars): Invocation<ClusterCommandSettings> =>
   parseCommandLine(args, env, FLAGS, settingsOf);
 
-function settingsOf(given: GivenValues, env: EnvVars): ClusterCommandSettings {
+function settingsOf(all: GivenValues, env: EnvVars): ClusterCommandSettings {
+  const given = all.exclusive("nats", "port");
+  if (given.has("nats") && given.has("port")) throw new UsageError({ type: "natsAndPort" });
   return {
     ...natsSourceOf(given, env),
     size: optional(given, "size", wholeNumber(1, CLUSTER_SIZE_MAX)),
     name: required(given, "name", parseName),
+    port: optional(given, "port", wholeNumber(0, PORT_MAX)) ?? 0,
     ...sharedRaftSettingsOf(given),
     dataDir: optional(given, "data", fileName),
     timing: timingOf(given),

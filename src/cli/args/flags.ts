@@ -43,6 +43,8 @@ export const FLAGS: readonly Flag[] = [
   ...NATS_FLAGS,
   { name: "cluster-key-file", value: "FILE", default: null },
   { name: "broker", value: "embedded|nats-server", default: "embedded" },
+  // GRAFT_PORT belongs to `graft dashboard`.
+  { name: "port", value: "PORT", default: null, variable: null },
   { name: "data", value: "DIR", default: null },
   {
     name: "election-timeout",

@@ -42,7 +42,7 @@ export type UsageProblem =
       readonly minMs: number;
       readonly limitMs: number;
     }
-  | { readonly type: "natsAndBroker" }
+  | { readonly type: "natsAndBroker" | "natsAndPort" }
   | { readonly type: "needsNats"; readonly option: NatsFlagName }
   | { readonly type: "needsChaos"; readonly option: "seed" | "history" }
   /** `--trace` was given together with several scenarios. */
@@ -154,7 +154,8 @@ export function problemSentence(translate: Translate, problem: UsageProblem, syn
         limitMs: problem.limitMs,
       });
     case "natsAndBroker":
-      return translate("usage.natsAndBroker");
+    case "natsAndPort":
+      return translate(`usage.${problem.type}`);
     case "needsNats":
       return translate("usage.needsNats", { option: `--${problem.option}` });
     case "needsChaos":

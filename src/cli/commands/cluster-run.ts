@@ -157,12 +157,12 @@ export class ClusterRun {
   }
 
   #clusterOptions(): ClusterOptions {
-    const { size, name, nats, clusterKeyFile, broker, dataDir, timing, snapshotEvery, record, logLevel } =
+    const { size, name, nats, clusterKeyFile, broker, port, dataDir, timing, snapshotEvery, record, logLevel } =
       this.#settings;
     return {
       ...(size === null ? {} : { size }),
       name,
-      ...(nats === null ? { broker } : { nats }),
+      ...(nats === null ? { broker, ...(port === 0 ? {} : { port }) } : { nats }),
       ...(clusterKeyFile === null ? {} : { clusterKeyFile }),
       ...(dataDir === null ? {} : { dataDir }),
       timing,

@@ -7,7 +7,7 @@ import type { Language } from "../../i18n/language.ts";
 import { translatorFor } from "../../i18n/messages.ts";
 import { WhyLineFilter } from "../../i18n/why-sentence.ts";
 import { chaosLines } from "../../lab/console/chaos-text.ts";
-import { eventLine, noteLine, summaryLine } from "../../lab/console/event-line.ts";
+import { connectLine, eventLine, noteLine, summaryLine } from "../../lab/console/event-line.ts";
 import { type Span, spansText } from "../../lab/console/span.ts";
 import type { ClusterView } from "../../lab/console/view.ts";
 import { PROGRAM } from "../args/flags.ts";
@@ -28,6 +28,7 @@ export function lineView(
     promptArea: null,
     event: (event, atMs) => {
       if (!quiet && (event.type !== "why" || whys.shouldPrint(event))) print(eventLine(language, event, atMs));
+      if (event.type === "clusterStarted") print(connectLine(translate, event, atMs));
     },
     chaos: (note, atMs) => {
       for (const line of chaosLines(translate, note, atMs)) print(line);

@@ -11,7 +11,7 @@ import type { Language } from "../../i18n/language.ts";
 import { translatorFor } from "../../i18n/messages.ts";
 import { WhyLineFilter } from "../../i18n/why-sentence.ts";
 import { chaosLines } from "../../lab/console/chaos-text.ts";
-import { eventLine, noteLine, summaryLine } from "../../lab/console/event-line.ts";
+import { connectLine, eventLine, noteLine, summaryLine } from "../../lab/console/event-line.ts";
 import { FaultWatch, faultsLine } from "../../lab/console/fault-watch.ts";
 import { tableLines } from "../../lab/console/node-table.ts";
 import { NodeWatch, POLL_PERIOD_MS } from "../../lab/console/node-watch.ts";
@@ -94,6 +94,7 @@ export function liveView(
       if (event.type === "clusterStarted") cluster = { name: event.name, nats: event.nats, startedAtMs: atMs };
       if (isAlreadyShown || (event.type === "why" && !whys.shouldPrint(event))) redraw();
       else screen.print(eventLine(language, event, atMs), table());
+      if (event.type === "clusterStarted") screen.print(connectLine(translate, event, atMs), table());
     },
     chaos(note, atMs) {
       for (const line of chaosLines(translate, note, atMs)) screen.print(line, table());

@@ -22,6 +22,7 @@ export const EN = {
     "--heartbeat {value} is too slow for election timeouts from {minMs} ms: it may be at most a third of that, {limitMs}.",
   "usage.noTlsAndTls": "--no-tls cannot be combined with a TLS option, its variable or a tls:// address.",
   "usage.natsAndBroker": "--nats and --broker exclude each other: give a server to use, or a broker to start.",
+  "usage.natsAndPort": "--nats and --port exclude each other: give a server to use, or a port for the broker to start.",
   "usage.needsNats": "{option} applies to the servers given with --nats: give --nats as well.",
   "usage.needsRaft": "{option} is for protocol raft: leave it out, or leave out --protocol graft.",
   "usage.traceOfMany": "--trace takes one scenario.",
@@ -47,6 +48,7 @@ export const EN = {
   "allowed.heartbeat": "a time from 1ms to 1h, as in 50ms or 1.5s, or 50 in milliseconds",
   "allowed.scenario": "a file",
   "allowed.trace": "a file",
+  "allowed.port": "a port from 0 to 65535; 0 selects a free port",
   "allowed.dashboard": "a port from 0 to 65535; 0 selects a free port",
   "allowed.duration": "a time from 1ms to 500h, as in 500ms, 10s, 1m30s or 1h",
   "allowed.log-level": "trace, debug, info, warn, error, fatal or silent",
@@ -77,7 +79,8 @@ export const EN = {
   "help.tlsfirst": "start with the TLS handshake, for servers configured with handshake_first",
   "help.no-tls": "decline TLS that a server merely offers",
   "help.cluster-key-file": "file of cluster keys, one per line; nodes sign with the first key and accept all of them",
-  "help.broker": "broker to start without --nats; nats-server runs the one on PATH, on a free loopback port",
+  "help.port": "loopback port of the broker; without it, a free port is selected",
+  "help.broker": "broker to start without --nats; nats-server runs the one on PATH",
   "help.data": "keep the nodes' data here, and start the cluster again from it (default: a temporary folder)",
   "help.election-timeout": "range of election timeouts, such as 500ms-1s; numbers alone are ms",
   "help.heartbeat":
@@ -105,6 +108,7 @@ export const EN = {
     "Exit codes: 0 success, 1 failure, 2 wrong usage, 130 stopped immediately.",
 
   "line.clusterStarted": "cluster {name} of {size} started on {nats}",
+  "line.connect": "clients: {call}",
   "line.nodeStarted": "{node} started",
   "line.firstPreVote": "just connected, and knows no leader",
   "line.stateChange": "{node} {from} → {to}, term {term} ({cause})",
@@ -276,6 +280,8 @@ export const EN = {
   "error.NATS_PAYLOAD_TOO_SMALL":
     "NATS at {servers} accepts messages of at most {allowedBytes} bytes, but a node sends up to {neededBytes}; raise its max_payload.",
   "error.NATS_SERVER_NOT_FOUND": "there is no nats-server on PATH; install it, or use --broker embedded.",
+  "error.WORKER_NOT_FOUND":
+    "the worker file {file} is missing. A bundled program can be a client; to run nodes, leave graft-ts out of the bundle.",
   "error.BROKER_FAILED": "nats-server failed to start: {reason}.",
   "error.CLUSTER_SIZE_DIFFERS":
     "the data folder {folder} holds a cluster of {found} {found|node|nodes}, not of {size}; use --size {found}.",

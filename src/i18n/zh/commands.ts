@@ -22,6 +22,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
     "--heartbeat {value} 太慢：选举超时最短为 {minMs} 毫秒，心跳间隔不得超过它的三分之一，即最多 {limitMs}。",
   "usage.noTlsAndTls": "--no-tls 不能与 TLS 选项、它们的环境变量或 tls:// 地址同时使用。",
   "usage.natsAndBroker": "--nats 与 --broker 只能选一个：要么使用已有的服务器，要么启动一个。",
+  "usage.natsAndPort": "--nats 与 --port 只能选一个：要么使用已有的服务器，要么为自己启动的 broker 指定端口。",
   "usage.needsNats": "{option} 是给 --nats 所指服务器用的，请同时写上 --nats。",
   "usage.needsRaft": "{option} 只用于 raft 协议：请去掉它，或去掉 --protocol graft。",
   "usage.traceOfMany": "使用 --trace 时只能运行一个脚本。",
@@ -47,6 +48,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "allowed.heartbeat": " 1ms 到 1h 之间的时长，例如 50ms、1.5s，或以毫秒计的 50",
   "allowed.scenario": "一个文件",
   "allowed.trace": "一个文件",
+  "allowed.port": " 0 到 65535 之间的端口号，0 表示任选空闲端口",
   "allowed.dashboard": " 0 到 65535 之间的端口号，0 表示任选空闲端口",
   "allowed.duration": " 1ms 到 500h 之间的时长，例如 500ms、10s、1m30s、1h",
   "allowed.log-level": " trace、debug、info、warn、error、fatal 或 silent",
@@ -76,7 +78,8 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "help.tlsfirst": "连接后先进行 TLS 握手（服务器配置了 handshake_first 时需要）",
   "help.no-tls": "服务器只是提供 TLS 而不强制时，不使用 TLS",
   "help.cluster-key-file": "集群密钥文件，每行一个：用第一个密钥签名，验证时接受其中任意一个",
-  "help.broker": "没有 --nats 时启动哪一种；nats-server 指 PATH 上的程序，监听本机的空闲端口",
+  "help.port": "broker 监听的本机端口；不指定则任选空闲端口",
+  "help.broker": "没有 --nats 时启动哪一种；nats-server 指 PATH 上的程序",
   "help.data": "数据保存目录，下次启动时集群由此恢复（默认用临时目录，退出时删除）",
   "help.election-timeout": "选举超时的范围，例如 500ms-1s；不带单位时按毫秒计",
   "help.heartbeat": "心跳间隔，例如 50ms，不超过最短选举超时的三分之一；不带单位时按毫秒计",
@@ -100,6 +103,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "help.exit": "按 Ctrl-C 依次停止各节点，再按一次立即终止。\n" + "退出码：0 正常，1 失败，2 用法有误，130 立即终止。",
 
   "line.clusterStarted": "集群 {name} 已启动，共 {size} 个节点，NATS 地址 {nats}",
+  "line.connect": "客户端这样连接：{call}",
   "line.nodeStarted": "{node} 已启动",
   "line.firstPreVote": "刚连上，还不知道领导者",
   "line.stateChange": "{node} {from} → {to}，任期 {term}（{cause}）",
@@ -260,6 +264,8 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "error.NATS_PAYLOAD_TOO_SMALL":
     "NATS 服务器 {servers} 的单条消息上限为 {allowedBytes} 字节，而节点最多要发送 {neededBytes} 字节；请调大其 max_payload。",
   "error.NATS_SERVER_NOT_FOUND": "PATH 上找不到 nats-server；请先安装，或改用 --broker embedded。",
+  "error.WORKER_NOT_FOUND":
+    "找不到工作线程文件 {file}。打包后的程序可以作为客户端；要运行节点，请不要把 graft-ts 打进包里。",
   "error.BROKER_FAILED": "nats-server 未能启动：{reason}。",
   "error.CLUSTER_SIZE_DIFFERS":
     "数据目录 {folder} 中的集群有 {found} 个节点，而不是 {size} 个；请使用 --size {found}。",

@@ -251,14 +251,15 @@ export class ManagedBroker implements BrokerHandle, FaultyBroker {
 /**
  * Uses `servers` if there are any, and otherwise starts a broker. `onDied` is called when that broker dies, and again
  * if it cannot be restarted.
- * @throws GraftError NATS_SERVER_NOT_FOUND; NATS_UNREACHABLE if the broker does not come up
+ * @throws GraftError NATS_SERVER_NOT_FOUND; INVALID_OPTION or BROKER_FAILED if the port is in use
  */
 export async function openBroker(
   servers: readonly string[],
   broker: "embedded" | "nats-server",
   onDied: OnBrokerDied = () => undefined,
+  port = 0,
 ): Promise<BrokerHandle> {
   if (servers.length > 0) return usingServers(servers);
   const start = broker === "embedded" ? startEmbedded : startReal;
-  return new ManagedBroker(start, await start(0), onDied);
+  return new ManagedBroker(start, await start(port), onDied);
 }

@@ -92,7 +92,8 @@ export class Cluster {
     const nodes = new ClusterNodes((id) => this.#make(id));
     this.#nodes = nodes;
     this.#monitor = new WorkerMonitor(options, (id) => nodes.find(id), emit);
-    this.#broker = openBroker(options.nats, options.broker, (reason) => emit({ type: "brokerDied", reason }));
+    const onBrokerDied = (reason: string): void => emit({ type: "brokerDied", reason });
+    this.#broker = openBroker(options.nats, options.broker, onBrokerDied, options.port);
     this.#broker.catch(() => undefined);
     const faults = new FaultInjector(faultyCluster(this, data, this.#broker, options, emit));
     this.#faults = faults;
@@ -310,6 +311,11 @@ export class Cluster {
     const drained = Promise.all(this.#nodes.all.map((node) => node.drain()));
     this.#closing ??= this.#close(drained);
     return this.#closing;
+  }
+
+  /** Calls `close`. */
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
   }
 
   /**

@@ -31,6 +31,8 @@ export interface ClusterOptions {
   readonly clusterKeyFile?: string;
   /** The broker to start if `nats` is not given. Default "embedded". */
   readonly broker?: "embedded" | "nats-server";
+  /** The loopback port of the broker that is started, so that other programs can find it. Default 0, which selects a free port. */
+  readonly port?: number;
   /** Holds one folder for each node, and is kept. Default: a temporary folder, which `close` removes. */
   readonly dataDir?: string;
   readonly timing?: Partial<Timing>;
@@ -89,6 +91,7 @@ export interface CheckedOptions
   readonly size: number | null;
   readonly name: string;
   readonly broker: "embedded" | "nats-server";
+  readonly port: number;
   readonly priorities: Readonly<Record<string, number>>;
   readonly sizes: NodeSizes;
   /** Benchmarks restrict the sources, to measure each one. Default: all sources. */
@@ -100,6 +103,7 @@ export interface CheckedOptions
 
 export const SIZE_DEFAULT = 3;
 export const BROKERS = ["embedded", "nats-server"] as const;
+export const PORT_MAX = 65_535;
 const RESTART_DEFAULT: RestartOptions = { max: 3, withinMs: 60_000 };
 const HUNG_AFTER_MS = 2_000;
 const HUNG_AFTER_MS_MIN = 100;
@@ -110,6 +114,7 @@ const OPTION_NAMES: Record<keyof ClusterOptions, true> = {
   nats: true,
   clusterKeyFile: true,
   broker: true,
+  port: true,
   dataDir: true,
   timing: true,
   leaseMs: true,
@@ -134,10 +139,12 @@ export function checkOptions(options: ClusterOptions): CheckedOptions {
   if (isRecord(options.nats)) warnOfUnknownNats(options.nats);
   const { record: _record, stateMachine: _stateMachine, restart = true, ...rest } = options;
   const { size = null, name = "graft", broker = "embedded", priorities = {}, hungAfterMs = HUNG_AFTER_MS } = options;
-  const { dataDir, onEvent = null } = options;
+  const { dataDir, port = 0, onEvent = null } = options;
   must(size === null || isWhole(size, 1, CLUSTER_SIZE_MAX), "size", size, `1 to ${CLUSTER_SIZE_MAX}`);
   must(isName(name), "name", name, "[A-Za-z0-9_-]{1,64}");
   must(BROKERS.includes(broker), "broker", broker, BROKERS.join(", "));
+  must(isWhole(port, 0, PORT_MAX), "port", port, `0 to ${PORT_MAX}`);
+  must(port === 0 || options.nats === undefined, "port", port, "either port or nats");
   must(dataDir === undefined || isFolder(dataDir), "dataDir", dataDir, "a folder");
   const hungAllowed = `whole ms from ${HUNG_AFTER_MS_MIN} to ${DURATION_MS_MAX}`;
   must(isWhole(hungAfterMs, HUNG_AFTER_MS_MIN, DURATION_MS_MAX), "hungAfterMs", hungAfterMs, hungAllowed);
@@ -150,6 +157,7 @@ export function checkOptions(options: ClusterOptions): CheckedOptions {
     size,
     name,
     broker,
+    port,
     priorities,
     sizes: {},
     restart: checkRestart(restart),

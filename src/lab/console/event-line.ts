@@ -20,6 +20,16 @@ export function eventLine(
   return [momentSpan(atMs), span(sentence(language, event), styleOf(event))];
 }
 
+/** Says how a program reaches the cluster that has started. */
+export function connectLine(
+  translate: Translate,
+  { name, nats }: Extract<ClusterEvent, { type: "clusterStarted" }>,
+  atMs: number,
+): Span[] {
+  const servers = JSON.stringify(nats.includes(",") ? nats.split(",") : nats);
+  return noteLine(translate("line.connect", { call: `connect({ cluster: "${name}", servers: ${servers} })` }), atMs);
+}
+
 function sentence(language: Language, event: Exclude<ClusterEvent, { type: "clusterStopped" }>): string {
   const translate = translatorFor(language);
   switch (event.type) {

@@ -36,6 +36,7 @@ describe("valid arguments", () => {
         clusterKeyFile: null,
         dashboardPort: null,
         broker: "embedded",
+        port: 0,
         dataDir: null,
         timing: DEFAULT_TIMING,
         snapshotEvery: 100_000,
@@ -51,7 +52,7 @@ describe("valid arguments", () => {
 
   test("every option reaches its setting", () => {
     const args =
-      "--size 5 --name zy_cluster --broker nats-server --data ./d --election-timeout 150-300 --heartbeat 30 " +
+      "--size 5 --name zy_cluster --broker nats-server --port 4333 --data ./d --election-timeout 150-300 --heartbeat 30 " +
       "--snapshot-every 500 --feature-level 1 --record --chaos rough --seed 7 --history h.jsonl --duration 2m --json --log-level debug --no-prompt --dashboard 8080 --lang zh";
     expect(parseArguments(args.split(" "), ENGLISH)).toEqual({
       type: "run",
@@ -63,6 +64,7 @@ describe("valid arguments", () => {
         nats: null,
         clusterKeyFile: null,
         broker: "nats-server",
+        port: 4333,
         dataDir: "./d",
         timing: { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 300, heartbeatMs: 30, earlyStartStepMs: 10 },
         snapshotEvery: 500,
@@ -220,6 +222,9 @@ describe("invalid arguments", () => {
 
   test("--nats is refused together with --broker, even with the default broker", () =>
     expect(misuseOf(["--nats", "localhost", "--broker", "embedded"]).problem).toEqual({ type: "natsAndBroker" }));
+
+  test("--nats is refused together with --port", () =>
+    expect(misuseOf(["--nats", "localhost", "--port", "4222"]).problem).toEqual({ type: "natsAndPort" }));
 
   test("a bad --lang is reported in the language of the environment", () => {
     expect(misuseOf(["--lang", "fr"], CHINESE).language).toBe("zh");

@@ -376,6 +376,7 @@ test("the lines of a run read as sentences, without colours", async () => {
   expect(fake.stdout.text).toBe(
     [
       "   0.000  集群 graft 已启动，共 3 个节点，NATS 地址 nats://127.0.0.1:4222",
+      '   0.000  客户端这样连接：connect({ cluster: "graft", servers: "nats://127.0.0.1:4222" })',
       "   0.000  n1 已启动",
       "   0.000  n2 已启动",
       "   0.000  n3 已启动",

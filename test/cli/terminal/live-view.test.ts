@@ -33,6 +33,8 @@ describe("the live view", () => {
     expect(seen()).toMatchInlineSnapshot(`
       "
          0.000  cluster graft of 3 started on nats://127.0.0.1:4222
+         0.000  clients: connect({ cluster: "graft", servers:
+                "nats://127.0.0.1:4222" })
          0.000  n1 started
          0.000  n2 started
          0.000  n3 started
@@ -50,6 +52,8 @@ describe("the live view", () => {
     expect(seen()).toMatchInlineSnapshot(`
       "
          0.000  cluster graft of 3 started on nats://127.0.0.1:4222
+         0.000  clients: connect({ cluster: "graft", servers:
+                "nats://127.0.0.1:4222" })
          0.000  n1 started
          0.000  n2 started
          0.000  n3 started
@@ -71,6 +75,8 @@ describe("the live view", () => {
     expect(seen()).toMatchInlineSnapshot(`
       "
          0.000  cluster graft of 3 started on nats://127.0.0.1:4222
+         0.000  clients: connect({ cluster: "graft", servers:
+                "nats://127.0.0.1:4222" })
          0.000  n1 started
          0.000  n2 started
          0.000  n3 started
@@ -156,6 +162,8 @@ describe("the live view", () => {
     expect(seen()).toMatchInlineSnapshot(`
       "
          0.000  cluster graft of 3 started on nats://127.0.0.1:4222
+         0.000  clients: connect({ cluster: "graft", servers:
+                "nats://127.0.0.1:4222" })
          0.000  n1 started
          0.000  n2 started
          0.000  n3 started
