@@ -14,7 +14,8 @@
  *   waits for.
  * - The leader's knowledge of its followers' logs is fixed. AppendEntries and its responses are always lost, which the
  *   network permits.
- * - Leases are disabled (`leaseMs` is 0).
+ * - Leases are disabled (`leaseMs` is 0), so a waiver changes nothing and is left out. Nothing is committed, so no server
+ *   is behind in applying its log.
  */
 
 import { ValueWriter } from "../../lib/operations/diagnostics/recorder/value-writer.ts";
@@ -35,6 +36,7 @@ import { step } from "../../lib/raft/core/step.ts";
 import {
   configurationOfVoters,
   DEFAULT_TIMING,
+  FEATURE_LEVEL_MAX,
   type HardState,
   type Member,
   type NodeId,
@@ -77,7 +79,7 @@ export interface Transition {
 
 export const MODEL_IDS: readonly NodeId[] = ["n1", "n2", "n3"];
 const memberOf = (id: NodeId): Member => ({ id, incarnation: `${id}-disk` });
-const CONFIGURATION = configurationOfVoters(MODEL_IDS.map(memberOf));
+const CONFIGURATION = configurationOfVoters(MODEL_IDS.map(memberOf), 0, FEATURE_LEVEL_MAX);
 /** Any finite value works, because it is compared only with SOON_MS and LATE_MS. */
 const DEADLINE_MS = 1_000;
 const SOON_MS = 0;
@@ -185,14 +187,15 @@ function ofElections(messages: readonly Message[], cause: Event | null): Message
       case "preVoteRequest":
       case "preVoteResponse":
       case "voteRequest":
-      case "voteResponse":
         return [message];
+      case "voteResponse":
+        return [{ ...message, body: { type: body.type, granted: body.granted, early: body.early } }];
       case "heartbeat":
         return [{ ...message, body: { type: body.type, round: 1, commitIndex: 0 } }];
       case "heartbeatAck":
         // An acknowledgement to a leader of the same term cannot affect an election in this model.
         if (received !== null && received.term === term) return [];
-        return [{ ...message, body: { ...body, round: 1, verifiedIndex: 0, matchIndex: 0, priority: 0 } }];
+        return [{ ...message, body: { type: body.type, round: 1, verifiedIndex: 0, matchIndex: 0, priority: 0 } }];
       default:
         return [];
     }
@@ -213,6 +216,8 @@ export function canonical({ state, disk, writes, crashesLeft }: ModelNode): Mode
   const hasLeader = state.role.name === "follower" && state.role.leader !== null;
   state.leaderContactAtMs = hasLeader ? SOON_MS : Number.NEGATIVE_INFINITY;
   state.lastAckAtMs = Number.NEGATIVE_INFINITY;
+  delete state.leasesEndedInTerm;
+  delete state.applyLag;
   state.diskBusySinceMs = Number.POSITIVE_INFINITY;
   state.wakeAtMs = DEADLINE_MS;
   state.random.seed = 0;

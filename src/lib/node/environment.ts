@@ -126,7 +126,7 @@ export interface NodeOptions {
   readonly createStateMachine?: StateMachineFactory;
   /** A whole number from 0. Leadership moves to the caught-up voter with the highest priority. */
   readonly priority: number;
-  /** The cluster-wide settings that this node requests. Without them, the node behaves like version 0.1. */
+  /** The cluster-wide settings that this node requests. Without them, it requests those that it starts with. */
   readonly preferences?: Preferences;
   readonly sizes?: NodeSizes;
   /** The sources from which the node may learn that a leader is gone. Default: all sources. */

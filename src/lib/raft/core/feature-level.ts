@@ -18,7 +18,7 @@ import { type Configuration, featureLevelOf } from "./types.ts";
 /** Returns the configuration that raises the feature level, or null if the members do not all agree to a higher one. */
 export function raiseFeatureLevel(state: ServerState, leader: Leader): Configuration | null {
   const configuration = configurationIn(state);
-  let featureLevel = state.preferences?.featureLevel ?? 1;
+  let { featureLevel } = state.preferences;
   if (featureLevel <= featureLevelOf(configuration)) return null;
   for (const { status } of leader.progress.values()) featureLevel = Math.min(featureLevel, status?.featureLevel ?? 1);
   return featureLevel > featureLevelOf(configuration) ? { ...configuration, featureLevel } : null;
@@ -38,7 +38,7 @@ export const enabledFeatureLevel = (state: ServerState): number =>
 export function isFeatureLevelImminent(state: ServerState, level: number, nowMs: number): boolean {
   const { role, preferences, timing } = state;
   if (featureLevelOf(configurationIn(state)) >= level) return true;
-  if ((preferences?.featureLevel ?? 1) < level) return false;
+  if (preferences.featureLevel < level) return false;
   if (role.name !== "leader") return true;
   const isWaiting = nowMs - role.electedAtMs < timing.electionTimeoutMaxMs;
   return [...role.progress.values()].every(({ status, answeredRound }) =>

@@ -5,8 +5,10 @@
  * leader does not clear it. nats-io/graft clears the vote at that point, and can therefore vote twice in one term
  * (docs/architecture.md, rule 2).
  */
+
 import { isReplaying } from "./apply-lag.ts";
 import type { Cause } from "./effect.ts";
+import { replaysVersion01 } from "./extensions/old-recordings.ts";
 import { broken } from "./invariants.ts";
 import { raiseLastAck } from "./lease.ts";
 import type { Message } from "./message.ts";
@@ -98,7 +100,7 @@ export function recordLeaderContact(turn: Turn, { from, body }: Message): void {
   if (!sameMember(role.leader, from))
     throw broken("electionSafety", `${role.leader.id} and ${from.id} lead term ${state.term}`);
   role.electionDeadlineMs = drawElectionDeadlineMs(turn);
-  if (state.preferences !== undefined) role.probeAtMs = probeDueMs(turn, turn.nowMs - state.leaderContactAtMs);
+  if (!replaysVersion01(state)) role.probeAtMs = probeDueMs(turn, turn.nowMs - state.leaderContactAtMs);
   else if (body.type === "heartbeat") role.probeAtMs = probeDueMs(turn);
   role.isLeaderGone = false;
   state.leaderContactAtMs = turn.nowMs;

@@ -13,8 +13,10 @@
  * whose connection has ended skips the PreVote. That leader steps down even if it is alive (docs/architecture.md, rule
  * 9), so there is no leader to disturb.
  */
+
 import { campaign, startPreVote } from "./candidate.ts";
 import type { Cause } from "./effect.ts";
+import { replaysVersion01 } from "./extensions/old-recordings.ts";
 import { resetElectionTimer } from "./follower.ts";
 import { diskIsStalled } from "./leader.ts";
 import { type Follower, isElectable } from "./state.ts";
@@ -58,9 +60,9 @@ export function handleFollowerTimeout(turn: Turn, role: Follower): void {
 /** Probes a leader that has been silent for a while. Silence proves nothing; only a "no responders" reply is a hint. */
 export function probeLeader(turn: Turn, role: Follower): void {
   if (role.leader === null) return;
-  const { timing, preferences, leaderContactAtMs } = turn.state;
+  const { timing, leaderContactAtMs } = turn.state;
   // A killed process keeps its connection until its memory is freed, so an early probe is soon repeated.
-  const silentMs = preferences === undefined ? Number.POSITIVE_INFINITY : turn.nowMs - leaderContactAtMs;
+  const silentMs = replaysVersion01(turn.state) ? Number.POSITIVE_INFINITY : turn.nowMs - leaderContactAtMs;
   const pauseMs = Math.max(timing.earlyStartStepMs, silentMs / 2, 1);
   role.probeAtMs = turn.nowMs + Math.min(timing.heartbeatMs / 2, pauseMs);
   turn.effects.push({ type: "probePeer", to: role.leader.id });

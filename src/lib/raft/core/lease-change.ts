@@ -33,7 +33,7 @@ export function changeLease(state: ServerState, leader: Leader, nowMs: number): 
 
 function beginChange(state: ServerState, leader: Leader): Configuration | null {
   const configuration = configurationIn(state);
-  const nextLeaseMs = state.preferences?.leaseMs ?? configuration.leaseMs;
+  const nextLeaseMs = state.preferences.leaseMs;
   if (nextLeaseMs === configuration.leaseMs || enabledFeatureLevel(state) < LEASE_CHANGE_LEVEL) return null;
   const isAgreed = allOtherVoters(state, leader, ({ status }) => status?.leaseMs === nextLeaseMs);
   return isAgreed ? { ...configuration, nextLeaseMs } : null;

@@ -11,13 +11,14 @@
  *
  * A lost waiver only costs the usual wait. The driver withholds the waiver while the application's work is running.
  */
+import { replaysVersion01 } from "./extensions/old-recordings.ts";
 import type { VoteResponse } from "./message.ts";
 import type { Leader, ServerState } from "./state.ts";
 
 /** Call this just before the server adopts a higher term. */
 export function recordLeaseEnd(state: ServerState, nowMs: number): void {
   const { role } = state;
-  if (role.name !== "leader" || state.preferences === undefined) return;
+  if (role.name !== "leader" || replaysVersion01(state)) return;
   if (nowMs >= role.leaseFromMs) state.leasesEndedInTerm = state.term;
 }
 

@@ -16,6 +16,7 @@ import { canServe } from "./apply-lag.ts";
 import type { Refusal } from "./effect.ts";
 import { type Entry, entryBytes } from "./entry.ts";
 import type { MemberChange } from "./event.ts";
+import { replaysVersion01 } from "./extensions/old-recordings.ts";
 import { raiseFeatureLevel } from "./feature-level.ts";
 import { changeLease } from "./lease-change.ts";
 import { configurationAt, configurationIndex, lastPosition } from "./log.ts";
@@ -168,13 +169,13 @@ export function advanceMembership(turn: Turn, leader: Leader): void {
  */
 function promote(turn: Turn, leader: Leader, configuration: Configuration): void {
   const { voters, learners } = configuration;
-  const { log, preferences } = turn.state;
+  const { log } = turn.state;
   const held = leader.rounds[0]?.lastIndex ?? lastPosition(log).index;
   const ready = learners.find((learner) => {
     const progress = progressOf(leader, learner);
     if (progress === undefined || !canServe(progress)) return false;
     // Only a heartbeat acknowledgement shows whether the learner has applied the entries that it has stored.
-    if (preferences !== undefined && progress.answeredRound === 0) return false;
+    if (progress.answeredRound === 0 && !replaysVersion01(turn.state)) return false;
     return progress.mode === "stream" && progress.matchIndex >= Math.max(held, configurationIndex(log));
   });
   if (ready === undefined) return;

@@ -8,7 +8,9 @@
  * - A follower counts up to its `matchIndex`, which it has reported as durable, and only under the incarnation that the
  *   configuration names.
  */
+
 import { type Entry, entryBytes } from "./entry.ts";
+import { replaysVersion01 } from "./extensions/old-recordings.ts";
 import { entryAt, lastIndexWithTermAtMost, lastPosition, slice, termAt } from "./log.ts";
 import type { AppendAck, AppendRefusal, HeartbeatAck, Message } from "./message.ts";
 import { lowerMatchIndex, maySend, type Progress, pace, probeFrom, recordMatch, recordSent } from "./progress.ts";
@@ -34,7 +36,7 @@ export function replicate(turn: Turn, leader: Leader): void {
   const { learners } = configurationIn(turn.state);
   leader.learnersAtMs = Number.POSITIVE_INFINITY;
   for (const progress of leader.progress.values()) {
-    if (turn.state.sizesWindows) timeHeartbeat(leader, progress);
+    if (!replaysVersion01(turn.state)) timeHeartbeat(leader, progress);
     if (learners.some((learner) => sameMember(learner, progress.member))) sendAtPace(turn, leader, progress);
     else sendWhatFits(turn, leader, progress);
   }

@@ -7,12 +7,14 @@
  */
 import type { Lease, RoleName, RoleStatus } from "./effect.ts";
 import type { Entry } from "./entry.ts";
+import type { RecordingMarks } from "./extensions/old-recordings.ts";
 import { configurationIndex, configurationOf, type Log, recoveredLog } from "./log.ts";
 import type { Progress } from "./progress.ts";
 import { isVoter, quorumReached } from "./quorum.ts";
 import type { RandomState } from "./random.ts";
 import {
   type Configuration,
+  featureLevelOf,
   type HardState,
   type Index,
   type LogPosition,
@@ -165,7 +167,7 @@ export interface ApplyLag {
   isReplaying: boolean;
 }
 
-export interface ServerState {
+export interface ServerState extends RecordingMarks {
   readonly self: Member;
   readonly timing: Timing;
   term: Term;
@@ -175,11 +177,6 @@ export interface ServerState {
   readonly trailingEntries: number;
   /** The maximum number of entries in one AppendEntries. */
   readonly batchEntries: number;
-  /**
-   * Each follower gets a send window that adapts to its link. Absent in recordings made with a fixed window, which
-   * replay with one.
-   */
-  readonly sizesWindows?: true;
   /** The latest durable snapshot, or null. */
   snapshot: SnapshotMeta | null;
   /** The highest index known to be committed. It never decreases. */
@@ -214,11 +211,7 @@ export interface ServerState {
   /** The lease in the last `setLease` effect. */
   lease: Lease | null;
   readonly priority: number;
-  /**
-   * Without preferences a server behaves like version 0.1, whose recordings must replay: it reports no status, changes no
-   * setting, waives no lease, and probes only for late heartbeats.
-   */
-  preferences?: Preferences;
+  preferences: Preferences;
   /**
    * The driver starts transfers by priority, after it has drained the application's work. The core only names the
    * target.
@@ -258,6 +251,7 @@ export interface ServerOptions {
   readonly isNew?: boolean;
   /** Default 0. */
   readonly priority?: number;
+  /** Default: the settings of `configuration`. */
   readonly preferences?: Preferences;
   /** Default TRAILING_ENTRIES. */
   readonly trailingEntries?: number;
@@ -287,6 +281,7 @@ export const newFollower = (leader: Member | null, electionDeadlineMs: number): 
  * begin as followers" (§5.2).
  */
 export function initialState(options: ServerOptions): ServerState {
+  const { configuration } = options;
   const base = options.base ?? { index: 0, term: 0 };
   const snapshot = options.snapshot ?? null;
   const appliedIndex = snapshot?.last.index ?? base.index;
@@ -295,7 +290,7 @@ export function initialState(options: ServerOptions): ServerState {
     timing: options.timing,
     term: options.hardState.term,
     votedFor: options.hardState.votedFor,
-    log: recoveredLog(base, options.configuration, options.entries ?? []),
+    log: recoveredLog(base, configuration, options.entries ?? []),
     trailingEntries: options.trailingEntries ?? TRAILING_ENTRIES,
     batchEntries: options.batchEntries ?? BATCH_ENTRIES_MAX,
     sizesWindows: true,
@@ -311,7 +306,7 @@ export function initialState(options: ServerOptions): ServerState {
     lastAckAtMs: options.isNew === true ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY,
     lease: null,
     priority: options.priority ?? 0,
-    ...(options.preferences === undefined ? {} : { preferences: options.preferences }),
+    preferences: options.preferences ?? { featureLevel: featureLevelOf(configuration), leaseMs: configuration.leaseMs },
     writeId: 0,
     durableWriteId: 0,
     hardStateWriteId: 0,

@@ -27,11 +27,13 @@
  * `step` does no I/O and changes only the state that it is given. The same state, event and time always give the same
  * effects. `effect.ts` says what the caller must do with them.
  */
+
 import { followCommit, handleAppendEntries } from "./append.ts";
 import { measureApplyLag } from "./apply-lag.ts";
 import { campaign, countOwnVote, countPreVote, countVote, wakeCampaigner } from "./candidate.ts";
 import type { Cause, Effect } from "./effect.ts";
 import type { Event } from "./event.ts";
+import { replaysVersion01 } from "./extensions/old-recordings.ts";
 import { becomeFollower, recordLeaderContact } from "./follower.ts";
 import { connectionEnded, handleFollowerTimeout, peerGone, probeLeader } from "./hint.ts";
 import { advanceLeader, countHeartbeatAck, wakeLeader } from "./leader.ts";
@@ -302,7 +304,7 @@ function handleHeartbeat(turn: Turn, message: Message, { round, commitIndex, suc
   const { verifiedIndex, priority, preferences } = state;
   const matchIndex = Math.min(verifiedIndex, state.log.durableIndex);
   const ack: HeartbeatAck = { type: "heartbeatAck", round, verifiedIndex, matchIndex, priority };
-  if (preferences === undefined) return sendAfterHardState(turn, message.from.id, ack);
+  if (replaysVersion01(state)) return sendAfterHardState(turn, message.from.id, ack);
   const { isReplaying } = measureApplyLag(state, commitIndex, turn.nowMs);
   const { featureLevel, leaseMs, commands } = preferences;
   const status = { featureLevel, leaseMs, appliedIndex: state.appliedIndex, isReplaying };

@@ -24,7 +24,7 @@ function reportOfLeader(state: ServerState): MemberReport {
   const { self, appliedIndex, commitIndex, preferences } = state;
   const replaying = isReplaying(state);
   const behind = replaying ? commitIndex - appliedIndex : 0;
-  const featureLevel = preferences?.featureLevel ?? 1;
+  const { featureLevel } = preferences;
   return { id: self.id, role: "leader", silentMs: 0, behind, replaying, appliedIndex, featureLevel };
 }
 

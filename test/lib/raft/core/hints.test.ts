@@ -10,7 +10,7 @@ import { initialState, type ServerState } from "../../../../src/lib/raft/core/st
 import { step } from "../../../../src/lib/raft/core/step.ts";
 import { configurationOfVoters, DEFAULT_TIMING, type HardState } from "../../../../src/lib/raft/core/types.ts";
 import { memberOf } from "./lab.ts";
-import { causes, held, logOf, sentMessages } from "./unit.ts";
+import { causes, held, logOf, recordedByVersion01, sentMessages } from "./unit.ts";
 
 const CONNECTION = "S/1";
 const STEP_MS = DEFAULT_TIMING.earlyStartStepMs;
@@ -274,8 +274,8 @@ describe("probing the leader", () => {
     expect(probedAtMs.at(-1)).toBeGreaterThan(1400);
   });
 
-  test("a heartbeat postpones the probe, and AppendEntries does not", () => {
-    const state = follower({ successor: "n2" });
+  test("in a recording of version 0.1, a heartbeat postpones the probe, and AppendEntries does not", () => {
+    const state = recordedByVersion01(follower({ successor: "n2" }));
     const entries = { type: "appendEntries", prev: { index: 0, term: 0 }, entries: [], commitIndex: 0 } as const;
     step(state, { type: "receive", message: from("n1", entries, 3) }, 1090);
     expect(state.wakeAtMs).toBe(1150);
@@ -289,7 +289,6 @@ describe("probing the leader", () => {
     ["no later than a late heartbeat would be", 1090, 1240],
   ])("under load a follower does not wait for a late heartbeat, and probes %s", (_, atMs, probeAtMs) => {
     const state = follower({ successor: "n2" });
-    state.preferences = { featureLevel: 1, leaseMs: 0 };
     const entries = { type: "appendEntries", prev: { index: 0, term: 0 }, entries: [], commitIndex: 0 } as const;
     step(state, { type: "receive", message: from("n1", entries, 3) }, atMs);
     expect(state.wakeAtMs).toBe(probeAtMs);
@@ -298,7 +297,6 @@ describe("probing the leader", () => {
 
   test("a follower probes again after half the silence so far, but at least every half interval", () => {
     const state = follower({ successor: "n2" });
-    state.preferences = { featureLevel: 1, leaseMs: 0 };
     receiveHeartbeat(state, 1000, "n2");
     const silences = Array.from({ length: 8 }, () => {
       const atMs = state.wakeAtMs;

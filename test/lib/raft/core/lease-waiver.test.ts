@@ -9,7 +9,6 @@ const IDS = ["n1", "n2", "n3", "n4", "n5"];
 /** n1 leads and holds a lease. */
 function cluster(): Lab {
   const lab = new Lab({ ids: IDS, seed: 25, leaseMs: LEASE_MS });
-  for (const id of IDS) lab.state(id).preferences = { featureLevel: 1, leaseMs: LEASE_MS };
   lab.connectAll();
   lab.run(900);
   expect(holders(lab)).toEqual(["n1"]);

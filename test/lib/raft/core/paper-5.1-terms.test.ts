@@ -141,7 +141,7 @@ describe("§5.1: a request of a stale term is rejected", () => {
     const state = follower({ hardState: { term: 5, votedFor: null } });
     const before = structuredClone(state.role);
     expect(sentMessages(receiveFrom(state, b, 4, heartbeat(7), 10))).toMatchObject([
-      { to: "b", term: 5, body: heartbeatAck(0) },
+      { to: "b", term: 5, body: { type: "heartbeatAck", round: 0, verifiedIndex: 0, matchIndex: 0 } },
     ]);
     expect(state.role).toEqual(before);
   });

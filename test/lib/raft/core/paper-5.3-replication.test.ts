@@ -141,7 +141,7 @@ describe("verifiedIndex", () => {
     expect(state.verifiedIndex).toBe(2);
     const effects = receiveFrom(state, c, 6, heartbeat(1, 2), 2000);
     expect(state).toMatchObject({ verifiedIndex: 0, commitIndex: 0 });
-    expect(messages(effects)).toMatchObject([{ body: heartbeatAck(1, 0) }]);
+    expect(messages(effects)).toMatchObject([{ body: { type: "heartbeatAck", verifiedIndex: 0, matchIndex: 0 } }]);
   });
 
   test("a heartbeat's answer reports only durable entries as matched", () => {

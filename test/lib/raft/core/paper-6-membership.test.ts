@@ -250,7 +250,7 @@ describe("§6, first issue: new servers have no log entries", () => {
     persisted(state, nowMs);
     receiveFrom(state, b, 1, appendAck(1), nowMs);
     const effects = change(state, { type: "add", member: d }, nowMs);
-    expect(configurationIn(state)).toEqual({ voters: [a, b, c], outgoing: [], learners: [d], leaseMs: 0 });
+    expect(members(state)).toBe("a,b,c learning d");
     expect(effects).toContainEqual(expect.objectContaining({ message: expect.objectContaining({ to: "d" }) }));
     persisted(state, nowMs);
     receiveFrom(state, d, 1, appendAck(2), nowMs);
@@ -264,6 +264,7 @@ describe("§6, first issue: new servers have no log entries", () => {
       on(state, { type: "propose", proposals }, atMs);
       persisted(state, atMs);
     };
+    receiveFrom(state, d, 1, heartbeatAck(1), nowMs);
     write(nowMs);
     const laterMs = nowMs + 2 * TIMING.electionTimeoutMaxMs;
     while (state.role.name === "leader" && state.wakeAtMs <= laterMs) {
@@ -279,9 +280,18 @@ describe("§6, first issue: new servers have no log entries", () => {
 
   test("a learner is not promoted until its log has the entry that added it", () => {
     const { state, nowMs, lastIndex } = adding(3);
+    receiveFrom(state, d, 1, heartbeatAck(1), nowMs);
     receiveFrom(state, d, 1, appendAck(lastIndex - 1), nowMs);
     expect(members(state)).toBe("a,b,c learning d");
     receiveFrom(state, d, 1, appendAck(lastIndex), nowMs);
+    expect(members(state)).toBe("a,b,c and a,b,c,d");
+  });
+
+  test("a learner that has the whole log is not promoted until it has acknowledged a heartbeat", () => {
+    const { state, nowMs, lastIndex } = adding(0);
+    receiveFrom(state, d, 1, appendAck(lastIndex), nowMs);
+    expect(members(state)).toBe("a,b,c learning d");
+    receiveFrom(state, d, 1, heartbeatAck(1, lastIndex), nowMs);
     expect(members(state)).toBe("a,b,c and a,b,c,d");
   });
 
@@ -294,7 +304,7 @@ describe("§6, first issue: new servers have no log entries", () => {
   test("a learner that cannot catch up is removed without a joint configuration", () => {
     const { state, nowMs, lastIndex } = adding(0);
     expect(answers(change(state, { type: "remove", id: "d" }, nowMs))).toEqual([`accepted at ${lastIndex + 1}:t1`]);
-    expect(configurationIn(state)).toEqual({ voters: [a, b, c], outgoing: [], learners: [], leaseMs: 0 });
+    expect(members(state)).toBe("a,b,c");
   });
 
   test("adding a new incarnation of a voter removes the old one and adds a learner in the same change", () => {
@@ -303,6 +313,6 @@ describe("§6, first issue: new servers have no log entries", () => {
     receiveFrom(state, b, 1, appendAck(1), nowMs);
     const reborn = member("c", "c-disk-2");
     change(state, { type: "add", member: reborn }, nowMs);
-    expect(configurationIn(state)).toEqual({ voters: [a, b], outgoing: [a, b, c], learners: [reborn], leaseMs: 0 });
+    expect(configurationIn(state)).toMatchObject({ voters: [a, b], outgoing: [a, b, c], learners: [reborn] });
   });
 });

@@ -64,15 +64,17 @@ test("scenario 25: no leases overlap when the voters restart and forget which le
   expect(lab.leases.delayed).toBeGreaterThan(0);
 });
 
-test("scenario 25: after a transfer the successor leads at once, and its lease starts when the old lease has ended", () => {
+test("scenario 25: a successor that gets no waiver leads at once, and its lease starts when the old lease has ended", () => {
   const lab = new Lab({ ids: ["n1", "n2", "n3"], seed: 1, leaseMs: LEASE_MS });
   lab.connectAll();
   lab.run(900);
   const [first = ""] = lab.leading();
   const successor = first === "n2" ? "n3" : "n2";
   lab.transfer(first, successor);
-  expect(lab.runUntil(() => lab.leading().includes(successor), 50)).toBe(true);
+  for (const flight of lab.network.take(flightsOf(`${first}>${successor}`, "timeoutNow"))) lab.arrive(flight);
   lab.network.take(flightsOf(`${successor}>${first}`));
+  lab.network.cut(first, successor);
+  expect(lab.runUntil(() => lab.leading().includes(successor), 50)).toBe(true);
   const electedMs = lab.nowMs;
   lab.run(LEASE_MS);
   expect(lab.state(successor).lease?.fromMs).toBeGreaterThan(electedMs + LEASE_MS);

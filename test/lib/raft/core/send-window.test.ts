@@ -3,7 +3,18 @@ import { expect, test } from "vitest";
 import type { Effect } from "../../../../src/lib/raft/core/effect.ts";
 import { WINDOW_BYTES_MAX } from "../../../../src/lib/raft/core/send-window.ts";
 import type { ServerState } from "../../../../src/lib/raft/core/state.ts";
-import { appendAck, b, heartbeatAck, leader, on, persisted, receiveFrom, sentMessages, TIMING } from "./unit.ts";
+import {
+  appendAck,
+  b,
+  heartbeatAck,
+  leader,
+  on,
+  persisted,
+  receiveFrom,
+  recordedByVersion01,
+  sentMessages,
+  TIMING,
+} from "./unit.ts";
 
 const COMMAND = new Uint8Array(1000);
 
@@ -58,7 +69,7 @@ test("after a loss the leader starts again with a small message", () => {
 });
 
 test("a state from a recording with a fixed window keeps that window, and gains no field", () => {
-  const { sizesWindows: _, ...recorded } = structuredClone(leader().state);
+  const recorded = recordedByVersion01(leader().state);
   if (recorded.role.name === "leader") for (const progress of recorded.role.progress.values()) delete progress.window;
   expect(entriesToB(propose(recorded, 400, 1000))).toHaveLength(400);
   expect(windowOfB(recorded)).toBeUndefined();

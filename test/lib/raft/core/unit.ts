@@ -6,6 +6,7 @@
  */
 import type { Effect } from "../../../../src/lib/raft/core/effect.ts";
 import type { Entry } from "../../../../src/lib/raft/core/entry.ts";
+import { markIfVersion01 } from "../../../../src/lib/raft/core/extensions/old-recordings.ts";
 import { captureBeforeStep, checkState, checkStep } from "../../../../src/lib/raft/core/invariants.ts";
 import type { Body, Message } from "../../../../src/lib/raft/core/message.ts";
 import { configurationIn, initialState, type ServerState } from "../../../../src/lib/raft/core/state.ts";
@@ -15,6 +16,7 @@ import {
   type Configuration,
   configurationOfVoters,
   DEFAULT_TIMING,
+  FEATURE_LEVEL_MAX,
   type HardState,
   type LogPosition,
   type Member,
@@ -60,11 +62,11 @@ export const entriesUpTo = ({ index, term }: LogPosition): Entry[] =>
 /** A log of these terms, from index 1 on. */
 export const logOf = (...terms: number[]): Entry[] => terms.map((term, place) => command(place + 1, term));
 
-/** As it starts, before it has a connection. */
+/** Returns a server that has no connection yet. Like a running cluster, it has the highest feature level. */
 export const started = (spec: ServerSpec = {}): ServerState =>
   initialState({
     self: spec.self ?? a,
-    configuration: spec.configuration ?? configurationOfVoters(spec.voters ?? [a, b, c]),
+    configuration: spec.configuration ?? configurationOfVoters(spec.voters ?? [a, b, c], 0, FEATURE_LEVEL_MAX),
     hardState: spec.hardState ?? { term: 0, votedFor: null },
     timing: TIMING,
     seed: spec.seed ?? 1,
@@ -72,6 +74,13 @@ export const started = (spec: ServerSpec = {}): ServerState =>
     priority: spec.priority ?? 0,
     entries: spec.entries ?? entriesUpTo(spec.last ?? NO_LOG),
   });
+
+/** Returns a copy of `state` as a recording of version 0.1 holds it. */
+export function recordedByVersion01(state: ServerState): ServerState {
+  const { preferences: _, sizesWindows: __, ...recorded } = structuredClone(state);
+  markIfVersion01(recorded);
+  return recorded as ServerState;
+}
 
 /** Every step of a test is followed by the invariants. */
 export function on(state: ServerState, event: Parameters<typeof step>[1], nowMs: number): Effect[] {
@@ -154,6 +163,7 @@ export const heartbeatAck = (round: number, verifiedIndex = 0, matchIndex = veri
   verifiedIndex,
   matchIndex,
   priority: 0,
+  status: { featureLevel: FEATURE_LEVEL_MAX, leaseMs: 0, appliedIndex: 0, isReplaying: false },
 });
 /** A client reads, and both followers answer the round that goes out for it; c has not verified a thing. What c's answer gives rise to. */
 export function readRound(state: ServerState, nowMs: number): Effect[] {

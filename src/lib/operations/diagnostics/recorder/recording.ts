@@ -20,6 +20,7 @@ import { createHash } from "node:crypto";
 import { crc32 } from "node:zlib";
 import { GraftError } from "../../../errors.ts";
 import type { Event } from "../../../raft/core/event.ts";
+import { markIfVersion01 } from "../../../raft/core/extensions/old-recordings.ts";
 import type { ServerState } from "../../../raft/core/state.ts";
 import type { RecordedFailure } from "../../../raft/ports/step-recorder.ts";
 import { MalformedValue } from "./plain-values.ts";
@@ -151,6 +152,7 @@ function readHeader(reader: ValueReader): RecordingHeader {
 function readChunk(reader: ValueReader): RecordedChunk {
   const state = reader.readGraph();
   if (!isState(state)) throw new MalformedValue("a state that is none");
+  markIfVersion01(state);
   const steps: RecordedStep[] = [];
   while (reader.left > 0) steps.push(readStep(reader));
   return { state, steps };

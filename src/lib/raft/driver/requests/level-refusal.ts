@@ -12,7 +12,7 @@ export function levelRefusal(state: ServerState, level: number, nowMs: number): 
   if (isFeatureLevelImminent(state, level, nowMs)) return levelUnsettled(null);
   const behind = [...role.progress.values()].filter(({ status }) => (status?.featureLevel ?? 1) < level);
   const ids = behind.map(({ member }) => member.id);
-  if ((preferences?.featureLevel ?? 1) < level) ids.push(self.id);
+  if (preferences.featureLevel < level) ids.push(self.id);
   const nodes = ids.sort().join(", ");
   const message = `the request needs feature level ${level}, which these nodes have not announced: ${nodes}`;
   return { type: "error", code: "FEATURE_NOT_ENABLED", message, mayHaveExecuted: false, leader: null, nodes };

@@ -48,6 +48,7 @@ describe("adding a member", () => {
     rig.sync();
     expect(rig.driver.report().learners).toEqual([member("n2")]);
     expect(await results(outcome)).toEqual([null]);
+    rig.receive("n2", 1, heartbeatAck(1));
     rig.acknowledge("n2", 1, lastIndex(rig));
     rig.sync();
     expect(rig.driver.report().voters).toEqual([member("n1"), member("n2")]);

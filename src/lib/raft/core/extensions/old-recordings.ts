@@ -1,0 +1,26 @@
+/**
+ * What the core keeps only so that recordings of version 0.1 replay bit for bit. No running node behaves this way, and
+ * a reader can skip every branch that calls `replaysVersion01`.
+ *
+ * A server of version 0.1 has no preferences and stays at feature level 1. It differs in these ways:
+ * - Its heartbeat acknowledgements carry no status, so it promotes a learner without waiting for one.
+ * - It waives no lease.
+ * - It probes the leader only for a late heartbeat, and at a fixed interval.
+ * - Its send windows have a fixed size.
+ */
+import type { Preferences } from "../types.ts";
+
+const VERSION_0_1: Preferences = { featureLevel: 1, leaseMs: 0 };
+
+export const replaysVersion01 = (state: { readonly preferences: Preferences }): boolean =>
+  state.preferences === VERSION_0_1;
+
+/** Marks a recorded state that has no preferences. The property is not enumerable, so the state's hash stays the same. */
+export function markIfVersion01(recorded: object): void {
+  if (!("preferences" in recorded)) Object.defineProperty(recorded, "preferences", { value: VERSION_0_1 });
+}
+
+/** A field that no code reads. Version 0.2 needs it to replay a newer recording with send windows that adapt. */
+export interface RecordingMarks {
+  readonly sizesWindows?: true;
+}
