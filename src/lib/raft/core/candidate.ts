@@ -4,7 +4,7 @@
  * Invariants:
  * - A server raises `term` only after a quorum has granted its PreVote, so a server that was partitioned or is behind
  *   disturbs nobody when it returns. There are two exceptions, in which the leader is stepping down anyway: the target
- *   of a TimeoutNow, and the successor of a leader whose connection has ended (`hint.ts`).
+ *   of a TimeoutNow, and the successor of a leader whose connection has ended (`extensions/hint.ts`).
  * - `granted` holds each voter's id at most once. A candidate adds its own id only when its own vote is durable.
  *   Otherwise a crash would let the candidate vote again in a term that it has won (docs/architecture.md, rule 1).
  *
@@ -17,9 +17,9 @@
  * vote would never elect a leader.
  */
 import type { Cause } from "./effect.ts";
+import { isEarly } from "./extensions/lease.ts";
 import { becomeFollower, drawElectionDeadlineMs, enterTerm } from "./follower.ts";
 import { becomeLeader, diskIsStalled } from "./leader.ts";
-import { isEarly } from "./lease.ts";
 import { lastPosition } from "./log.ts";
 import type { Message, PreVoteResponse, VoteResponse } from "./message.ts";
 import { isLost, isQuorum, isVoter } from "./quorum.ts";

@@ -6,11 +6,11 @@
  * (docs/architecture.md, rule 2).
  */
 
-import { isReplaying } from "./apply-lag.ts";
 import type { Cause } from "./effect.ts";
+import { isReplaying } from "./extensions/apply-lag.ts";
+import { raiseLastAck } from "./extensions/lease.ts";
 import { replaysVersion01 } from "./extensions/old-recordings.ts";
 import { broken } from "./invariants.ts";
-import { raiseLastAck } from "./lease.ts";
 import type { Message } from "./message.ts";
 import { nextBetween } from "./random.ts";
 import { type Follower, isCampaigning, isElectable, newFollower, type ServerState } from "./state.ts";

@@ -9,8 +9,9 @@
  *   A response that was in flight during a pause proves nothing about the present.
  */
 import { entryBytes } from "./entry.ts";
+import { heartbeatIntervalMs, leaseFromMs, renewLease } from "./extensions/lease.ts";
+import { successorOf } from "./extensions/succession.ts";
 import { becomeFollower } from "./follower.ts";
-import { heartbeatIntervalMs, leaseFromMs, renewLease } from "./lease.ts";
 import { lastPosition, slice } from "./log.ts";
 import { advanceMembership } from "./membership.ts";
 import type { HeartbeatAck, Message } from "./message.ts";
@@ -19,7 +20,6 @@ import { allMembers } from "./quorum.ts";
 import { assignReadIndexes, assignReadRound, confirmReads, needsReadRound } from "./read-index.ts";
 import { advanceCommit, detectLostEntries } from "./replication.ts";
 import { type Candidate, configurationIn, type Leader, progressOf, quorumProgress, type ServerState } from "./state.ts";
-import { successorOf } from "./succession.ts";
 import { driveTransfer, offerLeadership, stepDown } from "./transfer.ts";
 import { appendToLog, send, type Turn } from "./turn.ts";
 

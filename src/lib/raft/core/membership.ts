@@ -12,13 +12,13 @@
  * - A leader that is not in the new `voters` steps down when that configuration is committed.
  */
 
-import { canServe } from "./apply-lag.ts";
 import type { Refusal } from "./effect.ts";
 import { type Entry, entryBytes } from "./entry.ts";
 import type { MemberChange } from "./event.ts";
+import { canServe } from "./extensions/apply-lag.ts";
+import { raiseFeatureLevel } from "./extensions/feature-level.ts";
+import { changeLease } from "./extensions/lease-change.ts";
 import { replaysVersion01 } from "./extensions/old-recordings.ts";
-import { raiseFeatureLevel } from "./feature-level.ts";
-import { changeLease } from "./lease-change.ts";
 import { configurationAt, configurationIndex, lastPosition } from "./log.ts";
 import { newProgress } from "./progress.ts";
 import { allMembers } from "./quorum.ts";

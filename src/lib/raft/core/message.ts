@@ -52,7 +52,7 @@ export interface VoteResponse {
   readonly granted: boolean;
   /** The voter acknowledged some leader less than one lease duration ago, so a lease may still be running. */
   readonly early: boolean;
-  /** The voter led the previous term, and no lease of that term or an earlier one is running (`lease-waiver.ts`). */
+  /** The voter led the previous term, and no lease of that term or an earlier one is running (`extensions/lease-waiver.ts`). */
   readonly waivesLease?: true;
 }
 
@@ -88,7 +88,7 @@ export interface HeartbeatAck {
 /** What a follower reports about itself with each heartbeat acknowledgement. */
 export interface FollowerStatus extends Preferences {
   readonly appliedIndex: Index;
-  /** The follower's state machine is so far behind that it could not serve clients soon (`apply-lag.ts`). */
+  /** The follower's state machine is so far behind that it could not serve clients soon (`extensions/apply-lag.ts`). */
   readonly isReplaying: boolean;
   /** How much of its memory budget the follower uses. The driver adds it, and the core only keeps it. */
   readonly memoryPercent?: number;

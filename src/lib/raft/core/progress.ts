@@ -17,8 +17,9 @@
  * - `inFlight` is bounded in messages and in bytes, so a slow follower costs neither memory nor the other followers'
  *   time. Learners are rate-limited as well.
  */
+
+import { restartWindow, type SendWindow, timeData, windowBytes } from "./extensions/send-window.ts";
 import type { FollowerStatus } from "./message.ts";
-import { restartWindow, type SendWindow, timeData, windowBytes } from "./send-window.ts";
 import type { Index, LogPosition, Member } from "./types.ts";
 
 export type ProgressMode = "probe" | "stream" | "snapshot";

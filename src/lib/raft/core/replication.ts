@@ -11,10 +11,10 @@
 
 import { type Entry, entryBytes } from "./entry.ts";
 import { replaysVersion01 } from "./extensions/old-recordings.ts";
+import { dataAcknowledged, heartbeatAcknowledged, messageBytes, newWindow } from "./extensions/send-window.ts";
 import { entryAt, lastIndexWithTermAtMost, lastPosition, slice, termAt } from "./log.ts";
 import type { AppendAck, AppendRefusal, HeartbeatAck, Message } from "./message.ts";
 import { lowerMatchIndex, maySend, type Progress, pace, probeFrom, recordMatch, recordSent } from "./progress.ts";
-import { dataAcknowledged, heartbeatAcknowledged, messageBytes, newWindow } from "./send-window.ts";
 import { beginSnapshot, resumeSnapshot } from "./snapshot.ts";
 import { configurationIn, type Leader, progressOf, quorumProgress, type ServerState } from "./state.ts";
 import { send, type Turn } from "./turn.ts";

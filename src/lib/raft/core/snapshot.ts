@@ -11,11 +11,11 @@
  * follower's send window allows.
  */
 import { entryBytes } from "./entry.ts";
+import { dataAcknowledged, restartWindow, timeData } from "./extensions/send-window.ts";
 import { commitThrough, recordLeaderContact, resetElectionTimer } from "./follower.ts";
 import { compactTo, entryAt, resetTo, termAt } from "./log.ts";
 import type { InstallSnapshot, Message, SnapshotAck } from "./message.ts";
 import { type Progress, probeFrom, recordMatch, startSnapshot } from "./progress.ts";
-import { dataAcknowledged, restartWindow, timeData } from "./send-window.ts";
 import { type Leader, progressOf, type ServerState, TRAILING_BYTES_MAX } from "./state.ts";
 import { sendAfterAppend, sendAfterHardState, type Turn } from "./turn.ts";
 import type { Index, LogPosition, NodeId, SnapshotMeta } from "./types.ts";

@@ -159,7 +159,7 @@ export function candidacyOf(role: Role): Candidate | null {
   return role.name === "candidate" ? role : null;
 }
 
-/** The measurement of how far a follower's state machine is behind (`apply-lag.ts`). */
+/** The measurement of how far a follower's state machine is behind (`extensions/apply-lag.ts`). */
 export interface ApplyLag {
   /** A commit index of the leader, and the time at which this server learned of it. */
   targetIndex: Index;

@@ -29,16 +29,16 @@
  */
 
 import { followCommit, handleAppendEntries } from "./append.ts";
-import { measureApplyLag } from "./apply-lag.ts";
 import { campaign, countOwnVote, countPreVote, countVote, wakeCampaigner } from "./candidate.ts";
 import type { Cause, Effect } from "./effect.ts";
 import type { Event } from "./event.ts";
+import { measureApplyLag } from "./extensions/apply-lag.ts";
+import { connectionEnded, handleFollowerTimeout, peerGone, probeLeader } from "./extensions/hint.ts";
+import { initializeLastAck, isEarly, suspended } from "./extensions/lease.ts";
+import { acceptWaiver } from "./extensions/lease-waiver.ts";
 import { replaysVersion01 } from "./extensions/old-recordings.ts";
 import { becomeFollower, recordLeaderContact } from "./follower.ts";
-import { connectionEnded, handleFollowerTimeout, peerGone, probeLeader } from "./hint.ts";
 import { advanceLeader, countHeartbeatAck, wakeLeader } from "./leader.ts";
-import { initializeLastAck, isEarly, suspended } from "./lease.ts";
-import { acceptWaiver } from "./lease-waiver.ts";
 import { confirmWrites, slice } from "./log.ts";
 import { changeMembers } from "./membership.ts";
 import type { Heartbeat, HeartbeatAck, Message } from "./message.ts";

@@ -5,14 +5,15 @@
  * target's `matchIndex` reaches the end of that log. The leader stays in office until another server starts a new term;
  * if none does before `deadlineMs`, the transfer is abandoned.
  */
-import { canServe } from "./apply-lag.ts";
+
 import type { Cause } from "./effect.ts";
+import { canServe } from "./extensions/apply-lag.ts";
+import { successorOf } from "./extensions/succession.ts";
 import { becomeFollower } from "./follower.ts";
 import { lastPosition } from "./log.ts";
 import type { Progress } from "./progress.ts";
 import { memberOf } from "./quorum.ts";
 import { configurationIn, type Leader, progressOf, type ServerState, type Transfer } from "./state.ts";
-import { successorOf } from "./succession.ts";
 import { answer, refuse, send, type Turn } from "./turn.ts";
 import type { NodeId } from "./types.ts";
 

@@ -16,7 +16,7 @@
  */
 import type { Answer, Cause, Effect, Refusal, RoleStatus } from "./effect.ts";
 import type { Entry } from "./entry.ts";
-import { raiseLastAck } from "./lease.ts";
+import { raiseLastAck } from "./extensions/lease.ts";
 import { append, recordPendingWrite, slice } from "./log.ts";
 import type { Body, Message } from "./message.ts";
 import { roleStatus, type ServerState } from "./state.ts";

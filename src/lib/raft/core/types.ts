@@ -36,9 +36,9 @@ export interface Configuration {
   readonly learners: readonly Member[];
   /** The lease duration in whole milliseconds, before the margin is subtracted. 0 disables leases. */
   readonly leaseMs: number;
-  /** Present while `leaseMs` is being changed to this value (`lease-change.ts`). Needs feature level 2. */
+  /** Present while `leaseMs` is being changed to this value (`extensions/lease-change.ts`). Needs feature level 2. */
   readonly nextLeaseMs?: number;
-  /** The feature level of the cluster (`feature-level.ts`). It never decreases. Absent means level 1. */
+  /** The feature level of the cluster (`extensions/feature-level.ts`). It never decreases. Absent means level 1. */
   readonly featureLevel?: number;
 }
 

@@ -8,11 +8,11 @@
  *   4.2.3), unless the leader itself asked for that election.
  */
 import { yieldToRival } from "./candidate.ts";
+import { probeLeader } from "./extensions/hint.ts";
+import { isEarly } from "./extensions/lease.ts";
+import { recordLeaseEnd, waiverOf } from "./extensions/lease-waiver.ts";
 import { becomeFollower, drawElectionDeadlineMs, enterTerm } from "./follower.ts";
-import { probeLeader } from "./hint.ts";
 import { diskIsStalled, sendHeartbeat } from "./leader.ts";
-import { isEarly } from "./lease.ts";
-import { recordLeaseEnd, waiverOf } from "./lease-waiver.ts";
 import { isUpToDate, lastPosition } from "./log.ts";
 import type { Message, PreVoteRequest, VoteRequest } from "./message.ts";
 import { isVoter, memberOf } from "./quorum.ts";

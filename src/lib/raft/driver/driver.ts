@@ -17,7 +17,7 @@ import type { GraftError } from "../../errors.ts";
 import type { Effect, RoleStatus } from "../core/effect.ts";
 import type { Entry } from "../core/entry.ts";
 import type { Event, MemberChange } from "../core/event.ts";
-import { withFeatureLevel } from "../core/feature-level.ts";
+import { withFeatureLevel } from "../core/extensions/feature-level.ts";
 import { captureBeforeStep, checkState, checkStep } from "../core/invariants.ts";
 import { changeAt } from "../core/log.ts";
 import { mayJoin } from "../core/membership.ts";

@@ -6,14 +6,14 @@
  */
 
 import { GraftError } from "../../errors.ts";
-import { canServe } from "../core/apply-lag.ts";
 import type { Answer } from "../core/effect.ts";
 import type { Event, MemberChange } from "../core/event.ts";
+import { canServe } from "../core/extensions/apply-lag.ts";
+import { successorOf } from "../core/extensions/succession.ts";
 import { idOf, refusalOf } from "../core/membership.ts";
 import type { Message } from "../core/message.ts";
 import { allMembers } from "../core/quorum.ts";
 import { configurationIn, knownLeader, type ServerState } from "../core/state.ts";
-import { successorOf } from "../core/succession.ts";
 import { transferLeadership } from "../core/transfer.ts";
 import { beginTurn } from "../core/turn.ts";
 import { type Member, type NodeId, sameMember } from "../core/types.ts";

@@ -1,6 +1,6 @@
 /** Builds the leader's report on each member from the core's state, without changing that state. */
-import { isReplaying } from "../core/apply-lag.ts";
-import { enabledFeatureLevel } from "../core/feature-level.ts";
+import { isReplaying } from "../core/extensions/apply-lag.ts";
+import { enabledFeatureLevel } from "../core/extensions/feature-level.ts";
 import { lastPosition } from "../core/log.ts";
 import { allMembers, isVoter } from "../core/quorum.ts";
 import { configurationIn, type Leader, type ServerState } from "../core/state.ts";

@@ -3,7 +3,7 @@
  * vote.
  */
 import type { Cause, RoleName, RoleStatus } from "../core/effect.ts";
-import { enabledFeatureLevel } from "../core/feature-level.ts";
+import { enabledFeatureLevel } from "../core/extensions/feature-level.ts";
 import { quorumContactMs } from "../core/leader.ts";
 import { lastPosition } from "../core/log.ts";
 import { configurationIn, type ServerState } from "../core/state.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { measureApplyLag } from "../../../../src/lib/raft/core/apply-lag.ts";
+import { measureApplyLag } from "../../../../src/lib/raft/core/extensions/apply-lag.ts";
 import { initialState } from "../../../../src/lib/raft/core/state.ts";
 import { configurationOfVoters, DEFAULT_TIMING } from "../../../../src/lib/raft/core/types.ts";
 

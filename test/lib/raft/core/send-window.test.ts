@@ -1,7 +1,7 @@
 /** The leader's send window, step by step. `test/lib/raft/driver/slow-link.test.ts` measures it over whole links. */
 import { expect, test } from "vitest";
 import type { Effect } from "../../../../src/lib/raft/core/effect.ts";
-import { WINDOW_BYTES_MAX } from "../../../../src/lib/raft/core/send-window.ts";
+import { WINDOW_BYTES_MAX } from "../../../../src/lib/raft/core/extensions/send-window.ts";
 import type { ServerState } from "../../../../src/lib/raft/core/state.ts";
 import {
   appendAck,

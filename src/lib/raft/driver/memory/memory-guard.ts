@@ -9,7 +9,7 @@
  * The log after the latest snapshot is in memory too, and refused writes add to it. So a node that is short of memory takes snapshots
  * early, and during an alarm the leader admits large commands no faster than snapshots remove them.
  */
-import { enabledFeatureLevel } from "../../core/feature-level.ts";
+import { enabledFeatureLevel } from "../../core/extensions/feature-level.ts";
 import type { Message } from "../../core/message.ts";
 import type { ServerState } from "../../core/state.ts";
 import type { NodeId } from "../../core/types.ts";

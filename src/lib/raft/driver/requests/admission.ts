@@ -7,7 +7,7 @@
  * - The node admits no more commands than the state machine can execute while their clients still wait.
  */
 import type { Event, Proposal } from "../../core/event.ts";
-import { enabledFeatureLevel, isFeatureLevelImminent } from "../../core/feature-level.ts";
+import { enabledFeatureLevel, isFeatureLevelImminent } from "../../core/extensions/feature-level.ts";
 import { UNCOMMITTED_BYTES_MAX, UNCOMMITTED_ENTRIES_MAX } from "../../core/propose.ts";
 import type { ServerState } from "../../core/state.ts";
 import type { ClientRequest, InTurn, Respond } from "../../ports/client-listener.ts";

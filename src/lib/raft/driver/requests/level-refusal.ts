@@ -1,5 +1,5 @@
 /** Refuses a request that needs a higher feature level than the cluster has, and names the nodes that hold the level back. */
-import { enabledFeatureLevel, isFeatureLevelImminent } from "../../core/feature-level.ts";
+import { enabledFeatureLevel, isFeatureLevelImminent } from "../../core/extensions/feature-level.ts";
 import type { ServerState } from "../../core/state.ts";
 import type { ClientResponse } from "../../ports/client-listener.ts";
 import { failure, refused } from "./pending-proposals.ts";

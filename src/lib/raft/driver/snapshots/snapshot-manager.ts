@@ -18,9 +18,9 @@
 
 import { GraftError, isGraftError } from "../../../errors.ts";
 import type { Event } from "../../core/event.ts";
+import { messageBytes, windowBytes } from "../../core/extensions/send-window.ts";
 import { configurationAt } from "../../core/log.ts";
 import type { InstallSnapshot, Message } from "../../core/message.ts";
-import { messageBytes, windowBytes } from "../../core/send-window.ts";
 import { positionAt } from "../../core/snapshot.ts";
 import type { ServerState } from "../../core/state.ts";
 import type { Configuration, Index, LogPosition, NodeId, SnapshotMeta, Term } from "../../core/types.ts";

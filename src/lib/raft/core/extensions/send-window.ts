@@ -13,7 +13,7 @@
  *
  * The window decides when data is sent and never what is committed, so a wrong estimate costs only time.
  */
-import type { Timing } from "./types.ts";
+import type { Timing } from "../types.ts";
 
 export const WINDOW_BYTES_MIN = 4 * 1024;
 export const WINDOW_BYTES_INITIAL = 16 * 1024;

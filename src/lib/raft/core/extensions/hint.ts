@@ -14,15 +14,15 @@
  * 9), so there is no leader to disturb.
  */
 
-import { campaign, startPreVote } from "./candidate.ts";
-import type { Cause } from "./effect.ts";
-import { replaysVersion01 } from "./extensions/old-recordings.ts";
-import { resetElectionTimer } from "./follower.ts";
-import { diskIsStalled } from "./leader.ts";
-import { type Follower, isElectable } from "./state.ts";
+import { campaign, startPreVote } from "../candidate.ts";
+import type { Cause } from "../effect.ts";
+import { resetElectionTimer } from "../follower.ts";
+import { diskIsStalled } from "../leader.ts";
+import { type Follower, isElectable } from "../state.ts";
+import type { Turn } from "../turn.ts";
+import type { NodeId } from "../types.ts";
+import { replaysVersion01 } from "./old-recordings.ts";
 import { placeInSuccession } from "./succession.ts";
-import type { Turn } from "./turn.ts";
-import type { NodeId } from "./types.ts";
 
 /** Handles the hint that nobody subscribes to the liveness subject of `id`. */
 export function peerGone(turn: Turn, id: NodeId): void {

@@ -11,9 +11,10 @@
  *
  * A lost waiver only costs the usual wait. The driver withholds the waiver while the application's work is running.
  */
-import { replaysVersion01 } from "./extensions/old-recordings.ts";
-import type { VoteResponse } from "./message.ts";
-import type { Leader, ServerState } from "./state.ts";
+
+import type { VoteResponse } from "../message.ts";
+import type { Leader, ServerState } from "../state.ts";
+import { replaysVersion01 } from "./old-recordings.ts";
 
 /** Call this just before the server adopts a higher term. */
 export function recordLeaseEnd(state: ServerState, nowMs: number): void {

@@ -13,11 +13,12 @@
  * A majority is not enough for step 2: the one voter that links an old holder to its successor might be the one that
  * still waits for the old, shorter duration. While a voter is down the cluster stays at step 1, which is safe.
  */
+
+import { configurationIndex } from "../log.ts";
+import type { Progress } from "../progress.ts";
+import { configurationIn, type Leader, progressOf, type ServerState } from "../state.ts";
+import { type Configuration, LEASE_CHANGE_LEVEL, leaseMarginMs, sameMember } from "../types.ts";
 import { enabledFeatureLevel } from "./feature-level.ts";
-import { configurationIndex } from "./log.ts";
-import type { Progress } from "./progress.ts";
-import { configurationIn, type Leader, progressOf, type ServerState } from "./state.ts";
-import { type Configuration, LEASE_CHANGE_LEVEL, leaseMarginMs, sameMember } from "./types.ts";
 
 /** Returns the configuration for the next step of a change, or null if none is due. The latest configuration must be committed. */
 export function changeLease(state: ServerState, leader: Leader, nowMs: number): Configuration | null {

@@ -6,9 +6,9 @@
  * A number of entries says nothing about how long they take to apply, so the lag is measured in time. The follower
  * notes the leader's commit index and measures how long `appliedIndex` takes to reach it.
  */
-import type { Progress } from "./progress.ts";
-import type { ApplyLag, ServerState } from "./state.ts";
-import type { Index } from "./types.ts";
+import type { Progress } from "../progress.ts";
+import type { ApplyLag, ServerState } from "../state.ts";
+import type { Index } from "../types.ts";
 
 /** A leader accepts commands until its own state machine is this far behind, so a smaller lag is normal under load. */
 const LAG_MS_MIN = 1_000;

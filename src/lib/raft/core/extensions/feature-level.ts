@@ -10,10 +10,10 @@
  * (`withFeatureLevel`), and an old node drops such messages. The storage marks a data folder in the same write that stores the
  * new level, and an old node refuses to open such a folder.
  */
-import { configurationAt } from "./log.ts";
-import type { Body, Message } from "./message.ts";
-import { configurationIn, type Leader, type ServerState } from "./state.ts";
-import { type Configuration, featureLevelOf } from "./types.ts";
+import { configurationAt } from "../log.ts";
+import type { Body, Message } from "../message.ts";
+import { configurationIn, type Leader, type ServerState } from "../state.ts";
+import { type Configuration, featureLevelOf } from "../types.ts";
 
 /** Returns the configuration that raises the feature level, or null if the members do not all agree to a higher one. */
 export function raiseFeatureLevel(state: ServerState, leader: Leader): Configuration | null {

@@ -3,10 +3,11 @@
  * leader names the first one, its successor, in each heartbeat; the others follow by id. The order only avoids split
  * votes. No vote is granted because of it.
  */
+
+import type { Progress } from "../progress.ts";
+import { configurationIn, type Follower, type Leader, progressOf, type ServerState } from "../state.ts";
+import type { Index, NodeId } from "../types.ts";
 import { canServe } from "./apply-lag.ts";
-import type { Progress } from "./progress.ts";
-import { configurationIn, type Follower, type Leader, progressOf, type ServerState } from "./state.ts";
-import type { Index, NodeId } from "./types.ts";
 
 /** Returns this server's position in the order, from 0. */
 export function placeInSuccession(state: ServerState, { leader, successor }: Follower): number {

@@ -16,8 +16,8 @@
  * Clocks are assumed to be monotonic and to drift by at most DRIFT_MAX. The old holder subtracts a margin for that
  * drift, and the new leader adds one.
  */
-import { configurationIn, type Leader, quorumProgress, type ServerState } from "./state.ts";
-import { awaitedLeaseMs, heldLeaseMs, leaseMarginMs } from "./types.ts";
+import { configurationIn, type Leader, quorumProgress, type ServerState } from "../state.ts";
+import { awaitedLeaseMs, heldLeaseMs, leaseMarginMs } from "../types.ts";
 
 /**
  * Records that this server acknowledges a leader, by any kind of response. A leader acknowledges itself in every step.
