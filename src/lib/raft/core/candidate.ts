@@ -18,7 +18,7 @@
  */
 import type { Cause } from "./effect.ts";
 import { isEarly } from "./extensions/lease.ts";
-import { becomeFollower, drawElectionDeadlineMs, enterTerm } from "./follower.ts";
+import { becomeFollower, drawElectionDeadlineMs, enterTerm, resetElectionTimer } from "./follower.ts";
 import { becomeLeader, diskIsStalled } from "./leader.ts";
 import { lastPosition } from "./log.ts";
 import type { Message, PreVoteResponse, VoteResponse } from "./message.ts";
@@ -29,6 +29,7 @@ import {
   type Candidate,
   candidacyOf,
   configurationIn,
+  type Follower,
   type PreCandidate,
   type ServerState,
 } from "./state.ts";
@@ -53,6 +54,12 @@ function planNextRequest({ nowMs, state }: Turn, role: Campaigner): void {
   const backoffMs = role.isHinted ? earlyStartStepMs * (1 << Math.min(role.requestCount, 20)) : heartbeatMs;
   role.retryAtMs = nowMs + clusterSizeFactor(state) * Math.min(heartbeatMs, backoffMs);
   role.requestCount += 1;
+}
+
+/** A follower starts a PreVote when its election timeout has passed (§5.2), or a hint has cut it short. */
+export function handleFollowerTimeout(turn: Turn, role: Follower): void {
+  if (diskIsStalled(turn.state, turn.nowMs)) resetElectionTimer(turn);
+  else startPreVote(turn, role.isLeaderGone ? "leaderGone" : "electionTimeout");
 }
 
 /** Becomes a pre-candidate, forgets the known leader, and asks the voters whether they would vote for this server. */

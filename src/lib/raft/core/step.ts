@@ -29,11 +29,11 @@
  */
 
 import { followCommit, handleAppendEntries } from "./append.ts";
-import { campaign, countOwnVote, countPreVote, countVote, wakeCampaigner } from "./candidate.ts";
+import { campaign, countOwnVote, countPreVote, countVote, handleFollowerTimeout, wakeCampaigner } from "./candidate.ts";
 import type { Cause, Effect } from "./effect.ts";
 import type { Event } from "./event.ts";
 import { measureApplyLag } from "./extensions/apply-lag.ts";
-import { connectionEnded, handleFollowerTimeout, peerGone, probeLeader } from "./extensions/hint.ts";
+import { connectionEnded, peerGone, probeLeader } from "./extensions/hint.ts";
 import { initializeLastAck, isEarly, suspended } from "./extensions/lease.ts";
 import { acceptWaiver } from "./extensions/lease-waiver.ts";
 import { replaysVersion01 } from "./extensions/old-recordings.ts";

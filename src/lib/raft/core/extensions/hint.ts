@@ -16,7 +16,6 @@
 
 import { campaign, startPreVote } from "../candidate.ts";
 import type { Cause } from "../effect.ts";
-import { resetElectionTimer } from "../follower.ts";
 import { diskIsStalled } from "../leader.ts";
 import { type Follower, isElectable } from "../state.ts";
 import type { Turn } from "../turn.ts";
@@ -49,12 +48,6 @@ function leaderGone(turn: Turn, role: Follower, startElection: (turn: Turn, caus
   const waitMs = placeInSuccession(state, role) * state.timing.earlyStartStepMs;
   role.electionDeadlineMs = Math.min(role.electionDeadlineMs, nowMs + waitMs);
   if (waitMs === 0 && !diskIsStalled(state, nowMs)) startElection(turn, "leaderGone");
-}
-
-/** Starts a PreVote because the election timeout has passed, or a hint has cut it short. */
-export function handleFollowerTimeout(turn: Turn, role: Follower): void {
-  if (diskIsStalled(turn.state, turn.nowMs)) resetElectionTimer(turn);
-  else startPreVote(turn, role.isLeaderGone ? "leaderGone" : "electionTimeout");
 }
 
 /** Probes a leader that has been silent for a while. Silence proves nothing; only a "no responders" reply is a hint. */
