@@ -10,6 +10,7 @@ import type { Cause } from "./effect.ts";
 import { isReplaying } from "./extensions/apply-lag.ts";
 import { raiseLastAck } from "./extensions/lease.ts";
 import { replaysVersion01 } from "./extensions/old-recordings.ts";
+import { probeDueMs } from "./extensions/probe.ts";
 import { broken } from "./invariants.ts";
 import type { Message } from "./message.ts";
 import { nextBetween } from "./random.ts";
@@ -26,20 +27,6 @@ export function drawElectionDeadlineMs(turn: Turn): number {
   // A server that is still replaying its log lets all the others time out first.
   const delayMs = isReplaying(turn.state) ? timing.electionTimeoutMaxMs - timing.electionTimeoutMinMs : 0;
   return turn.nowMs + delayMs + nextBetween(random, timing.electionTimeoutMinMs, timing.electionTimeoutMaxMs);
-}
-
-/** A silence is suspicious when it lasts this many times as long as the gap between the leader's last two messages. */
-const SUSPICIOUS_GAPS = 4;
-
-/**
- * Returns when to probe the leader if no further message arrives. An idle leader is probed when its heartbeat is half an
- * interval late. A busy leader, whose last messages were `gapMs` apart, is probed sooner, because clients are waiting.
- * A probe needs a NATS connection.
- */
-function probeDueMs({ state, nowMs }: Turn, gapMs = Number.POSITIVE_INFINITY): number {
-  if (state.connection === "") return Number.POSITIVE_INFINITY;
-  const { heartbeatMs, earlyStartStepMs } = state.timing;
-  return nowMs + Math.min(1.5 * heartbeatMs, Math.max(earlyStartStepMs, SUSPICIOUS_GAPS * gapMs));
 }
 
 /** Moves to a higher term. The vote and the `verifiedIndex` of the old term mean nothing in the new one. */

@@ -33,10 +33,11 @@ import { campaign, countOwnVote, countPreVote, countVote, handleFollowerTimeout,
 import type { Cause, Effect } from "./effect.ts";
 import type { Event } from "./event.ts";
 import { measureApplyLag } from "./extensions/apply-lag.ts";
-import { connectionEnded, peerGone, probeLeader } from "./extensions/hint.ts";
+import { connectionEnded, peerGone } from "./extensions/hint.ts";
 import { initializeLastAck, isEarly, suspended } from "./extensions/lease.ts";
 import { acceptWaiver } from "./extensions/lease-waiver.ts";
 import { replaysVersion01 } from "./extensions/old-recordings.ts";
+import { probeLeader } from "./extensions/probe.ts";
 import { becomeFollower, recordLeaderContact } from "./follower.ts";
 import { advanceLeader, countHeartbeatAck, wakeLeader } from "./leader.ts";
 import { confirmWrites, slice } from "./log.ts";

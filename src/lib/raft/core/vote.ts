@@ -8,9 +8,9 @@
  *   4.2.3), unless the leader itself asked for that election.
  */
 import { yieldToRival } from "./candidate.ts";
-import { probeLeader } from "./extensions/hint.ts";
 import { isEarly } from "./extensions/lease.ts";
 import { recordLeaseEnd, waiverOf } from "./extensions/lease-waiver.ts";
+import { probeLeader } from "./extensions/probe.ts";
 import { becomeFollower, drawElectionDeadlineMs, enterTerm } from "./follower.ts";
 import { diskIsStalled, sendHeartbeat } from "./leader.ts";
 import { isUpToDate, lastPosition } from "./log.ts";

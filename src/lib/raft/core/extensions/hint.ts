@@ -20,7 +20,6 @@ import { diskIsStalled } from "../leader.ts";
 import { type Follower, isElectable } from "../state.ts";
 import type { Turn } from "../turn.ts";
 import type { NodeId } from "../types.ts";
-import { replaysVersion01 } from "./old-recordings.ts";
 import { placeInSuccession } from "./succession.ts";
 
 /** Handles the hint that nobody subscribes to the liveness subject of `id`. */
@@ -48,15 +47,4 @@ function leaderGone(turn: Turn, role: Follower, startElection: (turn: Turn, caus
   const waitMs = placeInSuccession(state, role) * state.timing.earlyStartStepMs;
   role.electionDeadlineMs = Math.min(role.electionDeadlineMs, nowMs + waitMs);
   if (waitMs === 0 && !diskIsStalled(state, nowMs)) startElection(turn, "leaderGone");
-}
-
-/** Probes a leader that has been silent for a while. Silence proves nothing; only a "no responders" reply is a hint. */
-export function probeLeader(turn: Turn, role: Follower): void {
-  if (role.leader === null) return;
-  const { timing, leaderContactAtMs } = turn.state;
-  // A killed process keeps its connection until its memory is freed, so an early probe is soon repeated.
-  const silentMs = replaysVersion01(turn.state) ? Number.POSITIVE_INFINITY : turn.nowMs - leaderContactAtMs;
-  const pauseMs = Math.max(timing.earlyStartStepMs, silentMs / 2, 1);
-  role.probeAtMs = turn.nowMs + Math.min(timing.heartbeatMs / 2, pauseMs);
-  turn.effects.push({ type: "probePeer", to: role.leader.id });
 }
