@@ -10,6 +10,7 @@
  */
 import { entryBytes } from "./entry.ts";
 import { heartbeatIntervalMs, leaseFromMs, renewLease } from "./extensions/lease.ts";
+import { offerLeadership } from "./extensions/priority.ts";
 import { successorOf } from "./extensions/succession.ts";
 import { becomeFollower } from "./follower.ts";
 import { lastPosition, slice } from "./log.ts";
@@ -20,7 +21,7 @@ import { allMembers } from "./quorum.ts";
 import { assignReadIndexes, assignReadRound, confirmReads, needsReadRound } from "./read-index.ts";
 import { advanceCommit, detectLostEntries } from "./replication.ts";
 import { type Candidate, configurationIn, type Leader, progressOf, quorumProgress, type ServerState } from "./state.ts";
-import { driveTransfer, offerLeadership, stepDown } from "./transfer.ts";
+import { driveTransfer, stepDown } from "./transfer.ts";
 import { appendToLog, send, type Turn } from "./turn.ts";
 
 /**

@@ -7,18 +7,13 @@
  */
 
 import type { Cause } from "./effect.ts";
-import { canServe } from "./extensions/apply-lag.ts";
 import { successorOf } from "./extensions/succession.ts";
 import { becomeFollower } from "./follower.ts";
 import { lastPosition } from "./log.ts";
-import type { Progress } from "./progress.ts";
 import { memberOf } from "./quorum.ts";
-import { configurationIn, type Leader, progressOf, type ServerState, type Transfer } from "./state.ts";
+import { configurationIn, type Leader, type ServerState, type Transfer } from "./state.ts";
 import { answer, refuse, send, type Turn } from "./turn.ts";
 import type { NodeId } from "./types.ts";
-
-/** The number of election timeouts between two offers of leadership by priority. */
-const OFFER_PAUSE_TIMEOUTS = 5;
 
 export function transferLeadership(turn: Turn, requestId: number, to: NodeId | null): void {
   const { state, nowMs } = turn;
@@ -38,39 +33,7 @@ export function transferLeadership(turn: Turn, requestId: number, to: NodeId | n
   answer(turn, requestId, { type: "started" });
 }
 
-/**
- * Offers leadership to a voter that has a higher priority and keeps up. If the transfer fails, the offer is repeated
- * after a pause.
- */
-export function offerLeadership(turn: Turn, leader: Leader): void {
-  const { state, nowMs } = turn;
-  if (nowMs < leader.offerAtMs || leader.transfer !== null || state.commitIndex < leader.firstIndex) return;
-  let successor: Progress | null = null;
-  for (const voter of configurationIn(state).voters) {
-    const progress = progressOf(leader, voter);
-    if (progress === undefined || progress.priority <= (successor ?? state).priority) continue;
-    if (keepsUp(turn, leader, progress) && canServe(progress)) successor = progress;
-  }
-  if (successor === null) return;
-  if (state.defersOffers === true) leader.offeredTo = successor.member.id;
-  else leader.transfer = newTransfer(state, successor.member.id, nowMs);
-  leader.offerAtMs = nowMs + OFFER_PAUSE_TIMEOUTS * state.timing.electionTimeoutMaxMs;
-}
-
-/**
- * Returns true if the follower responded within an election timeout and has the entries that the log held that long
- * ago. The rest will then arrive before the transfer times out, because the leader accepts no commands meanwhile.
- * Requiring the whole log would not work: while clients write, a follower always lacks some entries, and more so on a
- * longer link.
- */
-function keepsUp({ state, nowMs }: Turn, { rounds }: Leader, { mode, matchIndex, answeredMs }: Progress): boolean {
-  const cutoffMs = nowMs - state.timing.electionTimeoutMinMs;
-  if (mode !== "stream" || answeredMs < cutoffMs) return false;
-  const held = rounds.findLast(({ sentAtMs }) => sentAtMs <= cutoffMs)?.lastIndex ?? Number.POSITIVE_INFINITY;
-  return matchIndex >= Math.min(state.commitIndex, held);
-}
-
-const newTransfer = ({ timing }: ServerState, to: NodeId, nowMs: number): Transfer => ({
+export const newTransfer = ({ timing }: ServerState, to: NodeId, nowMs: number): Transfer => ({
   to,
   deadlineMs: nowMs + timing.electionTimeoutMinMs,
   timeoutNowSent: false,
