@@ -58,7 +58,7 @@ export interface Progress {
   paceUntilMs: number;
   /** `pace` has accounted for the growth of the log up to this index, which may be fractional. */
   pacedToIndex: number;
-  /** Limits the bytes in flight. `replicate` adds it before anything is sent (see `ServerState.sizesWindows`). */
+  /** Limits the bytes in flight. `replicate` adds it before anything is sent, except in an old recording. */
   window?: SendWindow;
 }
 

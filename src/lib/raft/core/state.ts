@@ -1,13 +1,19 @@
 /**
- * The state of one Raft server (Figure 2, "State").
+ * The state of one Raft server, in parts. The first two are the box "State" of Figure 2. Our own additions are declared in
+ * `extensions/fields.ts`. The parts make up one flat object, which is also how recordings store it.
  *
  * Each role owns its fields, so a follower has no votes to count and a candidate has no leader to protect. The state is
  * mutable, which is cheaper than a copy per step. It consists of plain values, Maps and Sets, so `structuredClone`
  * copies it and two copies can be compared.
  */
-import type { Lease, RoleName, RoleStatus } from "./effect.ts";
+import type { RoleName, RoleStatus } from "./effect.ts";
 import type { Entry } from "./entry.ts";
-import type { RecordingMarks } from "./extensions/old-recordings.ts";
+import type {
+  CandidateExtensions,
+  FollowerExtensions,
+  LeaderExtensions,
+  ServerExtensions,
+} from "./extensions/fields.ts";
 import { configurationIndex, configurationOf, type Log, recoveredLog } from "./log.ts";
 import type { Progress } from "./progress.ts";
 import { isVoter, quorumReached } from "./quorum.ts";
@@ -27,20 +33,86 @@ import {
   type Timing,
 } from "./types.ts";
 
+export interface ServerState
+  extends PersistentState,
+    VolatileState,
+    ContactState,
+    IoState,
+    Settings,
+    ServerExtensions {}
+
+/** Figure 2, "Persistent state on all servers". The paper calls `term` currentTerm. */
+interface PersistentState {
+  term: Term;
+  votedFor: Member | null;
+  readonly log: Log;
+}
+
+/** Figure 2, "Volatile state on all servers". */
+interface VolatileState {
+  /** The highest index known to be committed. It never decreases. */
+  commitIndex: Index;
+  /** The paper's lastApplied. */
+  appliedIndex: Index;
+  /** A leader keeps the paper's nextIndex and matchIndex in `role.progress`. */
+  role: Role;
+}
+
+/** What the server has learned from its contact with the others. */
+interface ContactState {
+  connected: boolean;
+  /** When the last message from a leader arrived, or -Infinity. */
+  leaderContactAtMs: number;
+  /**
+   * The highest index that an AppendEntries or a snapshot of the current term has matched. It is 0 at startup and in
+   * every new term (docs/architecture.md, rule 4).
+   */
+  verifiedIndex: Index;
+  /** Counts messages from senders outside the configuration, by reason. */
+  readonly ignored: { notMember: number; otherIncarnation: number };
+}
+
+/** How far the driver has come with the disk, the state machine and the timer. In the paper, these take no time. */
+interface IoState {
+  /** The last write requested, and the last write known to be on disk. Invariant: durableWriteId <= writeId. */
+  writeId: number;
+  durableWriteId: number;
+  /** The last write that held a term or a vote. */
+  hardStateWriteId: number;
+  /**
+   * Since when the server has waited for the disk: since the first write after an idle period, or since the last
+   * confirmation. Infinity while no write is pending.
+   */
+  diskBusySinceMs: number;
+  /** The latest durable snapshot, or null. */
+  snapshot: SnapshotMeta | null;
+  /**
+   * The last entry passed to the state machine. Invariant: appliedIndex <= applyingIndex <= min(commitIndex,
+   * log.durableIndex).
+   */
+  applyingIndex: Index;
+  /** The deadline in the last `wakeAt` effect. */
+  wakeAtMs: number;
+}
+
+/** What the server is given at its start. */
+interface Settings {
+  readonly self: Member;
+  readonly timing: Timing;
+  readonly random: RandomState;
+  /** How many entries to keep before the end of a snapshot for lagging followers, within TRAILING_BYTES_MAX. */
+  readonly trailingEntries: number;
+  /** The maximum number of entries in one AppendEntries. */
+  readonly batchEntries: number;
+}
+
+export type Role = Follower | Campaigner | Leader | Stopped;
+
 /** A follower. A disconnected server and a non-voter are followers too, with an `electionDeadlineMs` of Infinity. */
-export interface Follower {
+export interface Follower extends FollowerExtensions {
   readonly name: "follower";
   readonly leader: Member | null;
   electionDeadlineMs: number;
-  /** When to probe the leader, unless a message from the leader arrives first. */
-  probeAtMs: number;
-  /** A hint says that the leader is gone, and no message from the leader has arrived since. */
-  isLeaderGone: boolean;
-  /**
-   * The successor and the NATS connection that the leader named in its last heartbeat; null and "" if it named none.
-   */
-  successor: NodeId | null;
-  leaderConnection: string;
 }
 
 /** The state of a request for votes, shared by pre-candidates and candidates. */
@@ -69,12 +141,8 @@ export interface PreCandidate extends VoteTally {
   readonly candidacy: Candidate | null;
 }
 
-export interface Candidate extends VoteTally {
+export interface Candidate extends VoteTally, CandidateExtensions {
   readonly name: "candidate";
-  /** The voters whose vote was early: given less than one lease duration after they acknowledged a leader. */
-  readonly early: Set<NodeId>;
-  /** The leader of the previous term has given up its lease, so early votes cause no wait. */
-  hasWaiver?: true;
   readonly ownVoteWriteId: number;
   /** The leader asked for this election, so voters need not protect that leader. */
   readonly transfer: boolean;
@@ -90,7 +158,7 @@ export interface HeartbeatRound {
   readonly lastIndex: Index;
 }
 
-export interface Leader {
+export interface Leader extends LeaderExtensions {
   readonly name: "leader";
   /** The majority that elected this leader, kept for the invariant checks. */
   readonly granted: ReadonlySet<NodeId>;
@@ -112,15 +180,6 @@ export interface Leader {
   reads: Read[];
   transfer: Transfer | null;
   readonly electedAtMs: number;
-  /** Before this time, another leader's lease may still be running. */
-  leaseFromMs: number;
-  lease: Lease | null;
-  /** While the lease duration is being changed: the time by which every lease of the old duration has ended. */
-  oldLeasesEndAtMs?: number;
-  /** The earliest time at which leadership may be offered to a server of higher priority. */
-  offerAtMs: number;
-  /** With `defersOffers`: the target of the latest offer, for the driver to act on. */
-  offeredTo?: NodeId;
   /** When the next batch is due for a rate-limited learner, or Infinity. */
   learnersAtMs: number;
 }
@@ -148,8 +207,6 @@ export interface Stopped {
   readonly name: "stopped";
 }
 
-export type Role = Follower | Campaigner | Leader | Stopped;
-
 export const isCampaigning = (role: Role): role is Campaigner =>
   role.name === "preCandidate" || role.name === "candidate";
 
@@ -157,81 +214,6 @@ export const isCampaigning = (role: Role): role is Campaigner =>
 export function candidacyOf(role: Role): Candidate | null {
   if (role.name === "preCandidate") return role.candidacy;
   return role.name === "candidate" ? role : null;
-}
-
-/** The measurement of how far a follower's state machine is behind (`extensions/apply-lag.ts`). */
-export interface ApplyLag {
-  /** A commit index of the leader, and the time at which this server learned of it. */
-  targetIndex: Index;
-  targetSetAtMs: number;
-  isReplaying: boolean;
-}
-
-export interface ServerState extends RecordingMarks {
-  readonly self: Member;
-  readonly timing: Timing;
-  term: Term;
-  votedFor: Member | null;
-  readonly log: Log;
-  /** How many entries to keep before the end of a snapshot for lagging followers, within TRAILING_BYTES_MAX. */
-  readonly trailingEntries: number;
-  /** The maximum number of entries in one AppendEntries. */
-  readonly batchEntries: number;
-  /** The latest durable snapshot, or null. */
-  snapshot: SnapshotMeta | null;
-  /** The highest index known to be committed. It never decreases. */
-  commitIndex: Index;
-  /**
-   * The highest index that an AppendEntries or a snapshot of the current term has matched. It is 0 at startup and in
-   * every new term (docs/architecture.md, rule 4).
-   */
-  verifiedIndex: Index;
-  /**
-   * The last entry passed to the state machine. Invariant: appliedIndex <= applyingIndex <= min(commitIndex,
-   * log.durableIndex).
-   */
-  applyingIndex: Index;
-  appliedIndex: Index;
-  /** Absent until the first heartbeat. */
-  applyLag?: ApplyLag;
-  role: Role;
-  connected: boolean;
-  /** The NATS server's name for this server's connection. "" means that there is none, so peers cannot be probed. */
-  connection: string;
-  /** When the last message from a leader arrived, or -Infinity. */
-  leaderContactAtMs: number;
-  /**
-   * The last time at which this server acknowledged any leader, including itself while it leads; -Infinity if it never
-   * has. After a restart the value is Infinity until the first connection, because the previous run may have
-   * acknowledged a leader up to the restart. From then on it never decreases.
-   */
-  lastAckAtMs: number;
-  /** A term that this server led and has left, at a time when all leases up to that term had ended. */
-  leasesEndedInTerm?: Term;
-  /** The lease in the last `setLease` effect. */
-  lease: Lease | null;
-  readonly priority: number;
-  preferences: Preferences;
-  /**
-   * The driver starts transfers by priority, after it has drained the application's work. The core only names the
-   * target.
-   */
-  defersOffers?: true;
-  /** The last write requested, and the last write known to be on disk. Invariant: durableWriteId <= writeId. */
-  writeId: number;
-  durableWriteId: number;
-  /** The last write that held a term or a vote. */
-  hardStateWriteId: number;
-  /**
-   * Since when the server has waited for the disk: since the first write after an idle period, or since the last
-   * confirmation. Infinity while no write is pending.
-   */
-  diskBusySinceMs: number;
-  /** The deadline in the last `wakeAt` effect. */
-  wakeAtMs: number;
-  readonly random: RandomState;
-  /** Counts messages from senders outside the configuration, by reason. */
-  readonly ignored: { notMember: number; otherIncarnation: number };
 }
 
 export interface ServerOptions {

@@ -7,8 +7,9 @@
  * notes the leader's commit index and measures how long `appliedIndex` takes to reach it.
  */
 import type { Progress } from "../progress.ts";
-import type { ApplyLag, ServerState } from "../state.ts";
+import type { ServerState } from "../state.ts";
 import type { Index } from "../types.ts";
+import type { ApplyLag } from "./fields.ts";
 
 /** A leader accepts commands until its own state machine is this far behind, so a smaller lag is normal under load. */
 const LAG_MS_MIN = 1_000;
