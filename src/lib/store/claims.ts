@@ -2,6 +2,7 @@
 
 import {
   type Acquire,
+  type AcquireLocks,
   ClaimState,
   type ClaimStatus,
   type Decoded,
@@ -11,10 +12,11 @@ import {
   type Release,
   type StoreResult,
 } from "../wire/store-codec.ts";
-import { textOf } from "./keys/bytes.ts";
+import { type ByteString, byteStringOf, textOf } from "./keys/bytes.ts";
 import { storedBytes } from "./keys/state-machine.ts";
-import { CLAIM_VALUE_BYTES_MAX, KEY_TTL_MS_MAX, SEMAPHORE_LIMIT_MAX } from "./limits.ts";
-import type { Claim, Lock, NewClaim } from "./lock-queues.ts";
+import { CLAIM_NAMES_MAX, CLAIM_VALUE_BYTES_MAX, KEY_TTL_MS_MAX, SEMAPHORE_LIMIT_MAX } from "./limits.ts";
+import type { Claim, Lock } from "./lock.ts";
+import type { NewClaim } from "./lock-queues.ts";
 import { checkedName, checkLimit, checkRange, checkSize, invalid, lockLostRefusal } from "./refusal.ts";
 import type { StoreState } from "./state.ts";
 
@@ -23,45 +25,75 @@ const LISTED_CLAIMS_MAX = 100;
 const PAGE_BYTES = 128 * 1024;
 const LISTED_OVERHEAD_BYTES = 32;
 
+const NO_VALUE = new Uint8Array();
+
 export function statusOf(claim: Claim | null): ClaimStatus {
   if (claim === null) return { state: ClaimState.GONE };
   return claim.token === 0 ? { state: ClaimState.WAITING } : { state: ClaimState.HELD, token: claim.token };
 }
 
+/** The command of feature level 2. While the store has no claim of level 3, its results must stay as released. */
 export function acquire(state: StoreState, command: Decoded<Acquire>, revision: number): StoreResult {
-  const { queues, limits } = state;
-  const request = checkedRequest(state, command);
-  const { lease, id, kind, name, limit } = request;
+  const { claim: id, kind, limit, value } = command;
+  checkRange("claim", id, 1, Number.MAX_SAFE_INTEGER);
+  checkRange("kind", kind, LockKind.LOCK, LockKind.ONCE);
+  checkRange("limit", limit, 0, kind === LockKind.LOCK ? SEMAPHORE_LIMIT_MAX : 1);
+  checkSize("value", value.length, CLAIM_VALUE_BYTES_MAX);
+  const names = [checkedName("name", command.name)] as const;
+  const lease = state.leases.require(command.lease);
+  const request = { lease, id, kind, names, limit: limit || 1, isStrict: true, value };
+  return addClaim(state, request, command.ifAvailable, revision);
+}
+
+export function acquireLocks(state: StoreState, command: Decoded<AcquireLocks>, revision: number): StoreResult {
+  const { claim: id, limit } = command;
+  checkRange("claim", id, 1, Number.MAX_SAFE_INTEGER);
+  checkRange("limit", limit, 0, SEMAPHORE_LIMIT_MAX);
+  const names = checkedNames(command.names);
+  const lease = state.leases.require(command.lease);
+  const request = { lease, id, kind: LockKind.LOCK, names, limit: limit || 1, isStrict: false, value: NO_VALUE };
+  return addClaim(state, request, command.ifAvailable, revision);
+}
+
+function checkedNames(texts: readonly string[]): NewClaim["names"] {
+  const [first] = texts;
+  if (first === undefined || texts.length > CLAIM_NAMES_MAX)
+    throw invalid("names", `${texts.length} names`, `1 to ${CLAIM_NAMES_MAX} names`);
+  const names = new Set<ByteString>();
+  for (const text of texts) {
+    const name = checkedName("name", text);
+    if (names.has(name)) throw invalid("name", text, "each name at most once");
+    names.add(name);
+  }
+  return [byteStringOf(first), ...[...names].slice(1)];
+}
+
+function addClaim(state: StoreState, request: NewClaim, ifAvailable: boolean, revision: number): StoreResult {
+  const { queues } = state;
+  const { lease, id, kind, names, limit, isStrict } = request;
+  const [name] = names;
   const existing = queues.claim(lease.id, id);
   if (existing !== null) return { claim: statusOf(existing), leaseVersion: lease.version };
   if (kind === LockKind.ONCE && state.completions.has(name)) return { claim: { state: ClaimState.COMPLETE } };
-  const lock = queues.lock(kind, name);
-  if (lock !== null && lock.limit !== limit)
-    throw invalid("limit", limit, `${lock.limit}, as long as the lock is in use`);
-  const mustWait = queues.pausedUntilMs !== null || (lock !== null && lock.holders.size >= limit);
-  if (mustWait && command.ifAvailable) return { claim: { state: ClaimState.BUSY } };
-  if (mustWait) checkLimit(limits, "waiters", queues.waiterCount + 1);
-  else checkLimit(limits, "holders", queues.holderCount + 1);
+  const agreed = isStrict ? (queues.lock(kind, name)?.strictLimit ?? limit) : limit;
+  if (agreed !== limit) throw invalid("limit", limit, `${agreed}, as long as the lock is in use`);
+  const mustWait = queues.wouldWait(request);
+  if (mustWait && ifAvailable) return { claim: { state: ClaimState.BUSY } };
+  if (mustWait) checkLimit(state.limits, "waiters", countedWaiters(state, request) + names.length);
+  else checkLimit(state.limits, "holders", queues.holderCount + names.length);
   // The record of a completion is checked now, because it cannot be refused once the work has run.
-  const growth = kind === LockKind.ONCE ? storedBytes(name, new Uint8Array()) : 0;
-  state.checkGrowth(growth);
+  state.checkGrowth(kind === LockKind.ONCE ? storedBytes(name, NO_VALUE) : 0);
   lease.version += 1;
   return { claim: statusOf(queues.add(request, revision)), leaseVersion: lease.version };
 }
 
-function checkedRequest(state: StoreState, { lease, claim, kind, name, limit, value }: Decoded<Acquire>): NewClaim {
-  checkRange("claim", claim, 1, Number.MAX_SAFE_INTEGER);
-  checkRange("kind", kind, LockKind.LOCK, LockKind.ONCE);
-  checkRange("limit", limit, 0, kind === LockKind.LOCK ? SEMAPHORE_LIMIT_MAX : 1);
-  checkSize("value", value.length, CLAIM_VALUE_BYTES_MAX);
-  return {
-    name: checkedName("name", name),
-    lease: state.leases.require(lease),
-    id: claim,
-    kind,
-    limit: limit || 1,
-    value,
-  };
+/**
+ * A waiter is granted even if that exceeds the limit `holders`. Among strict claims it only takes the place of another holder, but
+ * otherwise one release can admit thousands. The excess then counts as waiters, so that the sum of both limits bounds all claims.
+ */
+function countedWaiters({ queues, limits }: StoreState, { kind, names, isStrict }: NewClaim): number {
+  if (isStrict && queues.lock(kind, names[0])?.hasOnlyStrictClaims !== false) return queues.waiterCount;
+  return queues.waiterCount + Math.max(0, queues.holderCount - limits.holders);
 }
 
 export function release(
@@ -73,11 +105,13 @@ export function release(
   const lease = state.leases.require(ref);
   const claim = state.queues.claim(lease.id, id);
   const completes = keepMs > 0;
-  if (completes && (claim === null || claim.token === 0 || claim.lock.kind !== LockKind.ONCE)) throw lockLostRefusal();
+  if (completes && (claim === null || claim.token === 0 || claim.locks[0].kind !== LockKind.ONCE))
+    throw lockLostRefusal();
   if (claim === null) return { leaseVersion: lease.version };
-  if (completes) state.complete(claim.lock.name, { ttlMs: keepMs, expiresAtMs: 0 });
+  const [lock] = claim.locks;
+  if (completes) state.complete(lock.name, { ttlMs: keepMs, expiresAtMs: 0 });
   // Those who wait for a `once` that completes are sent away, and learn of the completion when they ask again.
-  const removed = completes ? [claim, ...claim.lock.waiters] : [claim];
+  const removed = completes ? [claim, ...lock.waiters] : [claim];
   state.queues.remove(removed, revision);
   // A client forgets a removed claim, so it must notice if a rollback brings the claim back.
   for (const each of removed) each.lease.version += 1;
@@ -110,14 +144,16 @@ export function listLocks({ queues, pausedMs }: StoreState, query: Decoded<ListL
 const infoOf = ({ name, limit, holders, waiters }: Lock) => ({
   name: textOf(name),
   limit,
-  holders: firstClaims(holders),
-  waiters: firstClaims(waiters),
+  holders: firstClaims(holders, limit),
+  waiters: firstClaims(waiters, limit),
   holderCount: holders.size,
   waiterCount: waiters.size,
 });
 
-function firstClaims(claims: Iterable<Claim>): { client: string; token: number }[] {
+function firstClaims(claims: Iterable<Claim>, lockLimit: number): { client: string; token: number; limit: number }[] {
   const listed = [];
-  for (const { lease, token } of claims) if (listed.push({ client: lease.client, token }) === LISTED_CLAIMS_MAX) break;
+  for (const { lease, token, limit } of claims)
+    if (listed.push({ client: lease.client, token, limit: limit === lockLimit ? 0 : limit }) === LISTED_CLAIMS_MAX)
+      break;
   return listed;
 }

@@ -7,7 +7,10 @@ export const LEASE_TTL_MS_MIN = 200;
 export const LEASE_TTL_MS_MAX = 86_400_000;
 /** Ten years. It applies to a key's TTL, and to the time for which a `once` is remembered. */
 export const KEY_TTL_MS_MAX = 315_360_000_000;
+/** The most holders of one lock. It is also the limit of a shared claim. */
 export const SEMAPHORE_LIMIT_MAX = 10_000;
+/** The locks that one claim may name. */
+export const CLAIM_NAMES_MAX = 64;
 /** The watches that share one read. */
 export const WATCH_MANY_PREFIXES_MAX = 1024;
 

@@ -2,35 +2,23 @@
  * The queues of claims behind locks, semaphores, elections and `once`, as replicated state.
  *
  * Invariants:
- * - A lock has at most `limit` holders, and has waiters only while it has that many or the queues are paused.
- * - Claims are granted in the order in which they were added.
+ * - A lock never has more holders than the smallest limit among them.
+ * - Each lock is granted in the order in which its claims were added, so no waiter starves.
+ * - A claim joins all its queues in one step, and is granted all its locks in one step. The oldest waiter is therefore the first in each
+ *   of its queues, and waits only for holders: claims cannot wait for each other in a circle.
+ * - Unless the queues are paused, no claim waits that could be granted.
  * - A claim's token is the index of the entry that granted it.
  */
 
 import type { LockKind } from "../wire/store-codec.ts";
 import type { ByteString } from "./keys/bytes.ts";
 import { Tree } from "./keys/tree.ts";
-import type { Lease } from "./leases.ts";
+import { type Claim, Lock } from "./lock.ts";
 
-export interface Lock {
+export interface NewClaim extends Omit<Claim, "locks" | "revision" | "token"> {
   readonly kind: LockKind;
-  readonly name: ByteString;
-  readonly limit: number;
-  readonly holders: Set<Claim>;
-  readonly waiters: Set<Claim>;
+  readonly names: readonly [ByteString, ...ByteString[]];
 }
-
-export interface Claim {
-  readonly lease: Lease;
-  /** The client's number for the claim, unique within the lease. */
-  readonly id: number;
-  readonly lock: Lock;
-  readonly value: Uint8Array;
-  /** 0 while the claim waits. */
-  token: number;
-}
-
-export type NewClaim = Pick<Claim, "lease" | "id" | "value"> & Pick<Lock, "kind" | "name" | "limit">;
 
 const keyOf = (kind: LockKind, name: ByteString): string => `${kind}${name}`;
 
@@ -39,7 +27,7 @@ export class LockQueues {
   readonly #byLease = new Map<string, Map<number, Claim>>();
   readonly #contended = new Set<Lock>();
   readonly #onChange: (claim: Claim) => void;
-  #claimCount = 0;
+  #holderCount = 0;
   #waiterCount = 0;
   #pausedUntilMs: number | null = null;
 
@@ -48,8 +36,9 @@ export class LockQueues {
     this.#onChange = onChange;
   }
 
+  /** A claim counts once for each of its locks, here and in `waiterCount`. */
   get holderCount(): number {
-    return this.#claimCount - this.#waiterCount;
+    return this.#holderCount;
   }
 
   get waiterCount(): number {
@@ -75,7 +64,7 @@ export class LockQueues {
   resumeIfDue(clockMs: number, token: number): void {
     if (this.#pausedUntilMs === null || clockMs < this.#pausedUntilMs) return;
     this.#pausedUntilMs = null;
-    for (const lock of [...this.#contended]) this.#grant(lock, token);
+    this.#grantWaiters(this.#contended, token);
   }
 
   /** Returns null if the lock has no claims. */
@@ -92,21 +81,43 @@ export class LockQueues {
     return this.#byLease.get(leaseId)?.get(id) ?? null;
   }
 
+  claimCountOf(leaseId: string): number {
+    return this.#byLease.get(leaseId)?.size ?? 0;
+  }
+
   claimsOf(leaseId: string): Claim[] {
     return [...(this.#byLease.get(leaseId)?.values() ?? [])];
   }
 
-  /** Adds a claim to the end of its queue, and grants it with `token` if the lock has room. */
-  add({ lease, id, value, kind, name, limit }: NewClaim, token: number): Claim {
-    const lock: Lock = this.lock(kind, name) ?? { kind, name, limit, holders: new Set(), waiters: new Set() };
-    const claim: Claim = { lease, id, lock, value: new Uint8Array(value), token: 0 };
-    this.#locks.set(keyOf(kind, name), lock);
-    this.#byLease.set(lease.id, (this.#byLease.get(lease.id) ?? new Map()).set(id, claim));
-    this.#claimCount += 1;
-    this.#waiterCount += 1;
-    lock.waiters.add(claim);
-    this.#grant(lock, token);
+  /** Whether `add` would leave the claim waiting. */
+  wouldWait({ kind, names, limit }: NewClaim): boolean {
+    const isBusy = (lock: Lock | null): boolean => lock !== null && (lock.waiters.size > 0 || !lock.hasRoomFor(limit));
+    return this.#pausedUntilMs !== null || names.some((name) => isBusy(this.lock(kind, name)));
+  }
+
+  /** Adds a claim to the end of its queues, and grants it with `token` if it need not wait. */
+  add(request: NewClaim, token: number): Claim {
+    const claim = this.#create(request, token, 0);
+    for (const lock of claim.locks) lock.enqueue(claim);
+    this.#waiterCount += claim.locks.length;
+    this.#grantWaiters(claim.locks, token);
     return claim;
+  }
+
+  /** Puts a claim of a snapshot back at the end of one queue, and grants nothing. A claim on several names comes once for each name. */
+  load(place: NewClaim, token: number): void {
+    const lock = this.#lockFor(place.kind, place.names[0]);
+    const known = this.claim(place.lease.id, place.id);
+    known?.locks.push(lock);
+    const claim = known ?? this.#create(place, token, token);
+    lock.enqueue(claim);
+    if (token === 0) {
+      this.#waiterCount += 1;
+      this.#contended.add(lock);
+    } else {
+      this.#holderCount += 1;
+      lock.admit(claim);
+    }
   }
 
   /** Removes all `claims` before it grants any waiter, so that none of them is granted on its way out. */
@@ -115,26 +126,59 @@ export class LockQueues {
       const ofLease = this.#byLease.get(claim.lease.id);
       ofLease?.delete(claim.id);
       if (ofLease?.size === 0) this.#byLease.delete(claim.lease.id);
-      this.#claimCount -= 1;
-      if (claim.lock.waiters.delete(claim)) this.#waiterCount -= 1;
-      claim.lock.holders.delete(claim);
+      if (claim.token === 0) this.#waiterCount -= claim.locks.length;
+      else this.#holderCount -= claim.locks.length;
+      for (const lock of claim.locks) lock.remove(claim);
       this.#onChange(claim);
     }
-    for (const { lock } of claims) this.#grant(lock, token);
+    const freed = claims.flatMap(({ locks }) => locks);
+    this.#grantWaiters(freed, token);
   }
 
-  #grant(lock: Lock, token: number): void {
-    for (const claim of lock.waiters) {
-      if (this.#pausedUntilMs !== null) break;
-      if (lock.holders.size >= lock.limit) break;
-      lock.waiters.delete(claim);
-      lock.holders.add(claim);
-      claim.token = token;
-      this.#waiterCount -= 1;
-      this.#onChange(claim);
+  #create(request: NewClaim, revision: number, token: number): Claim {
+    const { lease, id, kind, names, limit, isStrict, value } = request;
+    const [first, ...others] = names;
+    const locks: Claim["locks"] = [this.#lockFor(kind, first), ...others.map((name) => this.#lockFor(kind, name))];
+    const claim: Claim = { lease, id, locks, limit, isStrict, value: new Uint8Array(value), revision, token };
+    this.#byLease.set(lease.id, (this.#byLease.get(lease.id) ?? new Map()).set(id, claim));
+    return claim;
+  }
+
+  #lockFor(kind: LockKind, name: ByteString): Lock {
+    const known = this.lock(kind, name);
+    if (known !== null) return known;
+    const lock = new Lock(kind, name);
+    this.#locks.set(keyOf(kind, name), lock);
+    return lock;
+  }
+
+  /** Grants all that a change of `locks` allows. The result does not depend on their order, because no grant prevents another. */
+  #grantWaiters(locks: Iterable<Lock>, token: number): void {
+    // The loop also visits the locks that are added while it runs.
+    const changed = new Set(locks);
+    for (const lock of changed) {
+      changed.delete(lock);
+      const claim = lock.waiters.first;
+      if (claim !== undefined && this.#mayGrant(claim)) {
+        this.#grant(claim, token);
+        for (const each of claim.locks) changed.add(each);
+      }
+      if (lock.waiters.size > 0) this.#contended.add(lock);
+      else this.#contended.delete(lock);
+      if (lock.claimCount === 0) this.#locks.delete(keyOf(lock.kind, lock.name));
     }
-    if (lock.waiters.size > 0) this.#contended.add(lock);
-    else this.#contended.delete(lock);
-    if (lock.holders.size + lock.waiters.size === 0) this.#locks.delete(keyOf(lock.kind, lock.name));
+  }
+
+  #mayGrant(claim: Claim): boolean {
+    if (this.#pausedUntilMs !== null) return false;
+    return claim.locks.every((lock) => lock.waiters.first === claim && lock.hasRoomFor(claim.limit));
+  }
+
+  #grant(claim: Claim, token: number): void {
+    for (const lock of claim.locks) lock.admit(claim);
+    claim.token = token;
+    this.#waiterCount -= claim.locks.length;
+    this.#holderCount += claim.locks.length;
+    this.#onChange(claim);
   }
 }

@@ -5,14 +5,14 @@
  *     record   = length u32 | bytes
  */
 
-import { type Decoded, LockKind, type StoreRecord, storeRecords } from "../wire/store-codec.ts";
+import { type ClaimRecord, type Decoded, LockKind, type StoreRecord, storeRecords } from "../wire/store-codec.ts";
 import type { Expiry } from "./expiries.ts";
 import { History } from "./history.ts";
 import { type ByteString, ByteWriter, byteStringOf, textOf } from "./keys/bytes.ts";
 import { RecordReader, unreadable } from "./keys/snapshot.ts";
 import type { Lease } from "./leases.ts";
 import { DEFAULT_LIMITS, limitList, withLimits } from "./limits.ts";
-import type { Claim } from "./lock-queues.ts";
+import type { Claim, Lock } from "./lock.ts";
 import { StoreState } from "./state.ts";
 
 const CHUNK_BYTES = 64 * 1024;
@@ -23,8 +23,8 @@ export function encodeStoreSnapshot(state: StoreState): Iterable<Uint8Array> {
   const { pausedUntilMs } = state.queues;
   const cursor = history?.cursorAt(history.position) ?? null;
   const leases = [...state.leases.all()].map((lease) => ({ lease, version: lease.version, keys: [...lease.keys] }));
-  const claims = [...state.queues.from(LockKind.LOCK, "")].flatMap(({ holders, waiters }) =>
-    [...holders, ...waiters].map((claim) => ({ claim, token: claim.token })),
+  const claims = [...state.queues.from(LockKind.LOCK, "")].flatMap((lock) =>
+    [...lock.holders, ...lock.waiters].map((claim) => ({ lock, claim, token: claim.token })),
   );
   const [keyExpiries, completions] = [state.keyExpiries.snapshot(), state.completions.snapshot()];
   function* all(): Generator<StoreRecord> {
@@ -35,19 +35,17 @@ export function encodeStoreSnapshot(state: StoreState): Iterable<Uint8Array> {
       yield { lease: { grant: lease, version } };
       for (const key of keys.sort()) yield { ephemeral: { key: textOf(key), leaseId: lease.id } };
     }
-    for (const { claim, token } of claims) yield claimRecord(claim, token);
+    for (const { lock, claim, token } of claims) yield claimRecord(lock, claim, token);
     for (const entry of keyExpiries) yield { keyExpiry: expiryRecord(entry) };
     for (const entry of completions) yield { completion: expiryRecord(entry) };
   }
   return chunksOf(all(), state.keys.snapshot());
 }
 
-const claimRecord = ({ lease, id, lock, value }: Claim, token: number): StoreRecord => ({
-  claim: {
-    acquire: { lease: { id: lease.id }, claim: id, kind: lock.kind, name: textOf(lock.name), limit: lock.limit, value },
-    token,
-  },
-});
+function claimRecord({ kind, name }: Lock, { lease, id, limit, isStrict, value }: Claim, token: number): StoreRecord {
+  const record = { acquire: { lease: { id: lease.id }, claim: id, kind, name: textOf(name), limit, value }, token };
+  return isStrict ? { claim: record } : { extendedClaim: record };
+}
 
 const expiryRecord = ([name, expiry]: readonly [ByteString, Expiry]) => ({ name: textOf(name), ...expiry });
 
@@ -78,7 +76,7 @@ export async function decodeStoreSnapshot(chunks: AsyncIterable<Uint8Array>): Pr
 
 function load(
   state: StoreState,
-  { settings, pause, memoryAlarm, lease, ephemeral, claim, keyExpiry, completion }: Decoded<StoreRecord>,
+  { settings, pause, memoryAlarm, lease, ephemeral, claim, extendedClaim, keyExpiry, completion }: Decoded<StoreRecord>,
 ): void {
   if (settings !== null) {
     state.chosenLimits = settings.limits.length === 0 ? null : withLimits(DEFAULT_LIMITS, settings.limits);
@@ -88,13 +86,18 @@ function load(
   else if (memoryAlarm !== null) state.memoryAlarm = memoryAlarm.node;
   else if (lease?.grant) state.leases.add(lease.grant, lease.version);
   else if (ephemeral !== null) state.leases.attach(byteStringOf(ephemeral.key), leaseOf(state, ephemeral.leaseId));
-  else if (claim?.acquire?.lease) {
-    const { lease: ref, claim: id, kind, name, limit, value } = claim.acquire;
-    // Holders come first, so each is granted at once, with the token that it had.
-    state.queues.add({ lease: leaseOf(state, ref.id), id, kind, name: byteStringOf(name), limit, value }, claim.token);
-  } else if (keyExpiry !== null) state.keyExpiries.set(byteStringOf(keyExpiry.name), expiryOf(keyExpiry));
+  else if (claim !== null) loadClaim(state, claim, true);
+  else if (extendedClaim !== null) loadClaim(state, extendedClaim, false);
+  else if (keyExpiry !== null) state.keyExpiries.set(byteStringOf(keyExpiry.name), expiryOf(keyExpiry));
   else if (completion !== null) state.complete(byteStringOf(completion.name), expiryOf(completion));
   else throw unreadable("a record is of an unknown kind");
+}
+
+function loadClaim(state: StoreState, { acquire, token }: Decoded<ClaimRecord>, isStrict: boolean): void {
+  if (!acquire?.lease) throw unreadable("a claim names no lease");
+  const { claim: id, kind, name, limit, value } = acquire;
+  const lease = leaseOf(state, acquire.lease.id);
+  state.queues.load({ lease, id, kind, names: [byteStringOf(name)], limit, isStrict, value }, token);
 }
 
 const expiryOf = ({ ttlMs, expiresAtMs }: Expiry): Expiry => ({ ttlMs, expiresAtMs });

@@ -11,7 +11,8 @@ import type { ByteString } from "./keys/bytes.ts";
 import { KvMachine, storedBytes } from "./keys/state-machine.ts";
 import { type Lease, Leases } from "./leases.ts";
 import { DEFAULT_LIMITS, type StoreLimits } from "./limits.ts";
-import { type Claim, LockQueues } from "./lock-queues.ts";
+import type { Claim } from "./lock.ts";
+import { LockQueues } from "./lock-queues.ts";
 import { limitRefusal } from "./refusal.ts";
 
 /** Lets the leader react to changes. The methods are called in the middle of a command, so they must not read the state. */

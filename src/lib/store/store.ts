@@ -24,7 +24,7 @@ import {
   storeQueries,
   storeResults,
 } from "../wire/store-codec.ts";
-import { acquire, listLocks, release } from "./claims.ts";
+import { acquire, acquireLocks, listLocks, release } from "./claims.ts";
 import { textOf } from "./keys/bytes.ts";
 import { encodeResult, isFullResult } from "./keys/format.ts";
 import { isLimitName, LIMIT_RANGES, limitList, type NamedLimit, withLimits } from "./limits.ts";
@@ -108,6 +108,7 @@ export class Store implements ReplicatedStore, GuardedStore {
 }
 
 function executeExtended(state: StoreState, command: Decoded<ExtendedCommand> | null, revision: number): StoreResult {
+  if (command?.acquireLocks) return acquireLocks(state, command.acquireLocks, revision);
   return execute(state, command, revision);
 }
 

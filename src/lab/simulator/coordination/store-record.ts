@@ -5,7 +5,7 @@
 
 import { History } from "../../../lib/store/history.ts";
 import { textOf } from "../../../lib/store/keys/bytes.ts";
-import type { Claim } from "../../../lib/store/lock-queues.ts";
+import type { Claim } from "../../../lib/store/lock.ts";
 import { Store } from "../../../lib/store/store.ts";
 import { ChangeKind, extendedCommands } from "../../../lib/wire/store-codec.ts";
 import type { SeenChange } from "../../checkers/coordination/events.ts";
@@ -76,7 +76,8 @@ export class StoreRecord {
     else if (kind === "logged") this.#store.applyLoggedCommand(command);
     else if (kind === "extended") this.#store.applyExtendedCommand(command, index);
     else this.#store.apply(command, index);
-    const acquire = kind === "client" || kind === "extended" ? extendedCommands.decode(command)?.acquire : null;
+    const decoded = kind === "client" || kind === "extended" ? extendedCommands.decode(command) : null;
+    const acquire = decoded?.acquire ?? decoded?.acquireLocks;
     const added = acquire?.lease && this.#store.state.queues.claim(acquire.lease.id, acquire.claim);
     for (const claim of [...this.#changedClaims.splice(0), ...(added ? [added] : [])]) this.#update(claim);
     const changes = [...this.#history.after(position)].flatMap((step) =>
@@ -96,7 +97,12 @@ export class StoreRecord {
   }
 
   #update(claim: Claim): void {
-    const { lease, id, lock, token } = claim;
+    const {
+      lease,
+      id,
+      locks: [lock],
+      token,
+    } = claim;
     const exists = this.#store.state.queues.claim(lease.id, id) === claim;
     const recorded = {
       client: lease.client,

@@ -3797,8 +3797,11 @@ export namespace graft {
                 /** ExtendedCommand setLimits. */
                 setLimits?: (graft.store.v1.SetLimits.$Properties|null);
 
+                /** ExtendedCommand acquireLocks. */
+                acquireLocks?: (graft.store.v1.AcquireLocks.$Properties|null);
+
                 /** ExtendedCommand body. */
-                body?: ("transaction"|"grantLease"|"revokeLease"|"acquire"|"release"|"setLimits");
+                body?: ("transaction"|"grantLease"|"revokeLease"|"acquire"|"release"|"setLimits"|"acquireLocks");
 
                 /**
                  * Creates a new ExtendedCommand instance using the specified properties.
@@ -3850,8 +3853,11 @@ export namespace graft {
                     /** ExtendedCommand setLimits */
                     setLimits?: (graft.store.v1.SetLimits.$Properties|null);
 
+                    /** ExtendedCommand acquireLocks */
+                    acquireLocks?: (graft.store.v1.AcquireLocks.$Properties|null);
+
                     /** ExtendedCommand body */
-                    body?: ("transaction"|"grantLease"|"revokeLease"|"acquire"|"release"|"setLimits");
+                    body?: ("transaction"|"grantLease"|"revokeLease"|"acquire"|"release"|"setLimits"|"acquireLocks");
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -3865,9 +3871,10 @@ export namespace graft {
                   acquire?: graft.store.v1.Acquire.$Shape|null;
                   release?: graft.store.v1.Release.$Shape|null;
                   setLimits?: graft.store.v1.SetLimits.$Shape|null;
+                  acquireLocks?: graft.store.v1.AcquireLocks.$Shape|null;
                   $unknowns?: Uint8Array[];
                 } & (
-                  ({ body?: undefined; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null }|{ body?: "transaction"; transaction: graft.store.v1.Transaction.$Shape; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null }|{ body?: "grantLease"; transaction?: null; grantLease: graft.store.v1.GrantLease.$Shape; revokeLease?: null; acquire?: null; release?: null; setLimits?: null }|{ body?: "revokeLease"; transaction?: null; grantLease?: null; revokeLease: graft.store.v1.RevokeLease.$Shape; acquire?: null; release?: null; setLimits?: null }|{ body?: "acquire"; transaction?: null; grantLease?: null; revokeLease?: null; acquire: graft.store.v1.Acquire.$Shape; release?: null; setLimits?: null }|{ body?: "release"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release: graft.store.v1.Release.$Shape; setLimits?: null }|{ body?: "setLimits"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits: graft.store.v1.SetLimits.$Shape })
+                  ({ body?: undefined; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null; acquireLocks?: null }|{ body?: "transaction"; transaction: graft.store.v1.Transaction.$Shape; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null; acquireLocks?: null }|{ body?: "grantLease"; transaction?: null; grantLease: graft.store.v1.GrantLease.$Shape; revokeLease?: null; acquire?: null; release?: null; setLimits?: null; acquireLocks?: null }|{ body?: "revokeLease"; transaction?: null; grantLease?: null; revokeLease: graft.store.v1.RevokeLease.$Shape; acquire?: null; release?: null; setLimits?: null; acquireLocks?: null }|{ body?: "acquire"; transaction?: null; grantLease?: null; revokeLease?: null; acquire: graft.store.v1.Acquire.$Shape; release?: null; setLimits?: null; acquireLocks?: null }|{ body?: "release"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release: graft.store.v1.Release.$Shape; setLimits?: null; acquireLocks?: null }|{ body?: "setLimits"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits: graft.store.v1.SetLimits.$Shape; acquireLocks?: null }|{ body?: "acquireLocks"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null; acquireLocks: graft.store.v1.AcquireLocks.$Shape })
                 );
             }
 
@@ -5177,6 +5184,95 @@ export namespace graft {
             }
 
             /**
+             * Properties of an AcquireLocks.
+             * @deprecated Use graft.store.v1.AcquireLocks.$Properties instead.
+             */
+            interface IAcquireLocks extends graft.store.v1.AcquireLocks.$Properties {
+            }
+
+            /** Represents an AcquireLocks. */
+            class AcquireLocks {
+
+                /**
+                 * Constructs a new AcquireLocks.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.AcquireLocks.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** AcquireLocks lease. */
+                lease?: (graft.store.v1.LeaseRef.$Properties|null);
+
+                /** AcquireLocks claim. */
+                claim: number;
+
+                /** AcquireLocks names. */
+                names: string[];
+
+                /** AcquireLocks limit. */
+                limit: number;
+
+                /** AcquireLocks ifAvailable. */
+                ifAvailable: boolean;
+
+                /**
+                 * Creates a new AcquireLocks instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns AcquireLocks instance
+                 */
+                static create(properties: graft.store.v1.AcquireLocks.$Shape): graft.store.v1.AcquireLocks & graft.store.v1.AcquireLocks.$Shape;
+                static create(properties?: graft.store.v1.AcquireLocks.$Properties): graft.store.v1.AcquireLocks;
+
+                /**
+                 * Encodes the specified AcquireLocks message. Does not implicitly {@link graft.store.v1.AcquireLocks.verify|verify} messages.
+                 * @param message AcquireLocks message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.AcquireLocks.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an AcquireLocks message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.AcquireLocks & graft.store.v1.AcquireLocks.$Shape} AcquireLocks
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.AcquireLocks & graft.store.v1.AcquireLocks.$Shape;
+            }
+
+            namespace AcquireLocks {
+
+                /** Properties of an AcquireLocks. */
+                interface $Properties {
+
+                    /** AcquireLocks lease */
+                    lease?: (graft.store.v1.LeaseRef.$Properties|null);
+
+                    /** AcquireLocks claim */
+                    claim?: (number|null);
+
+                    /** AcquireLocks names */
+                    names?: (string[]|null);
+
+                    /** AcquireLocks limit */
+                    limit?: (number|null);
+
+                    /** AcquireLocks ifAvailable */
+                    ifAvailable?: (boolean|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an AcquireLocks. */
+                type $Shape = graft.store.v1.AcquireLocks.$Properties;
+            }
+
+            /**
              * Properties of a Release.
              * @deprecated Use graft.store.v1.Release.$Properties instead.
              */
@@ -5513,6 +5609,9 @@ export namespace graft {
                 /** Claim value. */
                 value: Uint8Array;
 
+                /** Claim limit. */
+                limit: number;
+
                 /**
                  * Creates a new Claim instance using the specified properties.
                  * @param [properties] Properties to set
@@ -5553,6 +5652,9 @@ export namespace graft {
 
                     /** Claim value */
                     value?: (Uint8Array|null);
+
+                    /** Claim limit */
+                    limit?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -6914,8 +7016,11 @@ export namespace graft {
                 /** StoreRecord memoryAlarm. */
                 memoryAlarm?: (graft.store.v1.MemoryAlarm.$Properties|null);
 
+                /** StoreRecord extendedClaim. */
+                extendedClaim?: (graft.store.v1.ClaimRecord.$Properties|null);
+
                 /** StoreRecord body. */
-                body?: ("settings"|"lease"|"claim"|"ephemeral"|"keyExpiry"|"completion"|"pause"|"memoryAlarm");
+                body?: ("settings"|"lease"|"claim"|"ephemeral"|"keyExpiry"|"completion"|"pause"|"memoryAlarm"|"extendedClaim");
 
                 /**
                  * Creates a new StoreRecord instance using the specified properties.
@@ -6973,8 +7078,11 @@ export namespace graft {
                     /** StoreRecord memoryAlarm */
                     memoryAlarm?: (graft.store.v1.MemoryAlarm.$Properties|null);
 
+                    /** StoreRecord extendedClaim */
+                    extendedClaim?: (graft.store.v1.ClaimRecord.$Properties|null);
+
                     /** StoreRecord body */
-                    body?: ("settings"|"lease"|"claim"|"ephemeral"|"keyExpiry"|"completion"|"pause"|"memoryAlarm");
+                    body?: ("settings"|"lease"|"claim"|"ephemeral"|"keyExpiry"|"completion"|"pause"|"memoryAlarm"|"extendedClaim");
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -6990,9 +7098,10 @@ export namespace graft {
                   completion?: graft.store.v1.ExpiryRecord.$Shape|null;
                   pause?: graft.store.v1.PauseRecord.$Shape|null;
                   memoryAlarm?: graft.store.v1.MemoryAlarm.$Shape|null;
+                  extendedClaim?: graft.store.v1.ClaimRecord.$Shape|null;
                   $unknowns?: Uint8Array[];
                 } & (
-                  ({ body?: undefined; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null }|{ body?: "settings"; settings: graft.store.v1.SettingsRecord.$Shape; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null }|{ body?: "lease"; settings?: null; lease: graft.store.v1.LeaseRecord.$Shape; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null }|{ body?: "claim"; settings?: null; lease?: null; claim: graft.store.v1.ClaimRecord.$Shape; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null }|{ body?: "ephemeral"; settings?: null; lease?: null; claim?: null; ephemeral: graft.store.v1.EphemeralRecord.$Shape; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null }|{ body?: "keyExpiry"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry: graft.store.v1.ExpiryRecord.$Shape; completion?: null; pause?: null; memoryAlarm?: null }|{ body?: "completion"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion: graft.store.v1.ExpiryRecord.$Shape; pause?: null; memoryAlarm?: null }|{ body?: "pause"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause: graft.store.v1.PauseRecord.$Shape; memoryAlarm?: null }|{ body?: "memoryAlarm"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm: graft.store.v1.MemoryAlarm.$Shape })
+                  ({ body?: undefined; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; extendedClaim?: null }|{ body?: "settings"; settings: graft.store.v1.SettingsRecord.$Shape; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; extendedClaim?: null }|{ body?: "lease"; settings?: null; lease: graft.store.v1.LeaseRecord.$Shape; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; extendedClaim?: null }|{ body?: "claim"; settings?: null; lease?: null; claim: graft.store.v1.ClaimRecord.$Shape; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; extendedClaim?: null }|{ body?: "ephemeral"; settings?: null; lease?: null; claim?: null; ephemeral: graft.store.v1.EphemeralRecord.$Shape; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; extendedClaim?: null }|{ body?: "keyExpiry"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry: graft.store.v1.ExpiryRecord.$Shape; completion?: null; pause?: null; memoryAlarm?: null; extendedClaim?: null }|{ body?: "completion"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion: graft.store.v1.ExpiryRecord.$Shape; pause?: null; memoryAlarm?: null; extendedClaim?: null }|{ body?: "pause"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause: graft.store.v1.PauseRecord.$Shape; memoryAlarm?: null; extendedClaim?: null }|{ body?: "memoryAlarm"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm: graft.store.v1.MemoryAlarm.$Shape; extendedClaim?: null }|{ body?: "extendedClaim"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; extendedClaim: graft.store.v1.ClaimRecord.$Shape })
                 );
             }
 

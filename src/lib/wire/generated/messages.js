@@ -9311,7 +9311,8 @@ export const graft = $root.graft = (() => {
                  * @property {graft.store.v1.Acquire.$Properties|null} [acquire] ExtendedCommand acquire
                  * @property {graft.store.v1.Release.$Properties|null} [release] ExtendedCommand release
                  * @property {graft.store.v1.SetLimits.$Properties|null} [setLimits] ExtendedCommand setLimits
-                 * @property {"transaction"|"grantLease"|"revokeLease"|"acquire"|"release"|"setLimits"} [body] ExtendedCommand body
+                 * @property {graft.store.v1.AcquireLocks.$Properties|null} [acquireLocks] ExtendedCommand acquireLocks
+                 * @property {"transaction"|"grantLease"|"revokeLease"|"acquire"|"release"|"setLimits"|"acquireLocks"} [body] ExtendedCommand body
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -9332,9 +9333,10 @@ export const graft = $root.graft = (() => {
                  *   acquire?: graft.store.v1.Acquire.$Shape|null;
                  *   release?: graft.store.v1.Release.$Shape|null;
                  *   setLimits?: graft.store.v1.SetLimits.$Shape|null;
+                 *   acquireLocks?: graft.store.v1.AcquireLocks.$Shape|null;
                  *   $unknowns?: Array.<Uint8Array>;
                  * } & (
-                 *   ({ body?: undefined; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null }|{ body?: "transaction"; transaction: graft.store.v1.Transaction.$Shape; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null }|{ body?: "grantLease"; transaction?: null; grantLease: graft.store.v1.GrantLease.$Shape; revokeLease?: null; acquire?: null; release?: null; setLimits?: null }|{ body?: "revokeLease"; transaction?: null; grantLease?: null; revokeLease: graft.store.v1.RevokeLease.$Shape; acquire?: null; release?: null; setLimits?: null }|{ body?: "acquire"; transaction?: null; grantLease?: null; revokeLease?: null; acquire: graft.store.v1.Acquire.$Shape; release?: null; setLimits?: null }|{ body?: "release"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release: graft.store.v1.Release.$Shape; setLimits?: null }|{ body?: "setLimits"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits: graft.store.v1.SetLimits.$Shape })
+                 *   ({ body?: undefined; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null; acquireLocks?: null }|{ body?: "transaction"; transaction: graft.store.v1.Transaction.$Shape; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null; acquireLocks?: null }|{ body?: "grantLease"; transaction?: null; grantLease: graft.store.v1.GrantLease.$Shape; revokeLease?: null; acquire?: null; release?: null; setLimits?: null; acquireLocks?: null }|{ body?: "revokeLease"; transaction?: null; grantLease?: null; revokeLease: graft.store.v1.RevokeLease.$Shape; acquire?: null; release?: null; setLimits?: null; acquireLocks?: null }|{ body?: "acquire"; transaction?: null; grantLease?: null; revokeLease?: null; acquire: graft.store.v1.Acquire.$Shape; release?: null; setLimits?: null; acquireLocks?: null }|{ body?: "release"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release: graft.store.v1.Release.$Shape; setLimits?: null; acquireLocks?: null }|{ body?: "setLimits"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits: graft.store.v1.SetLimits.$Shape; acquireLocks?: null }|{ body?: "acquireLocks"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null; acquireLocks: graft.store.v1.AcquireLocks.$Shape })
                  * )} graft.store.v1.ExtendedCommand.$Shape
                  */
 
@@ -9401,17 +9403,25 @@ export const graft = $root.graft = (() => {
                  */
                 ExtendedCommand.prototype.setLimits = null;
 
+                /**
+                 * ExtendedCommand acquireLocks.
+                 * @member {graft.store.v1.AcquireLocks.$Properties|null|undefined} acquireLocks
+                 * @memberof graft.store.v1.ExtendedCommand
+                 * @instance
+                 */
+                ExtendedCommand.prototype.acquireLocks = null;
+
                 // OneOf field names bound to virtual getters and setters
                 let $oneOfFields;
 
                 /**
                  * ExtendedCommand body.
-                 * @member {"transaction"|"grantLease"|"revokeLease"|"acquire"|"release"|"setLimits"|undefined} body
+                 * @member {"transaction"|"grantLease"|"revokeLease"|"acquire"|"release"|"setLimits"|"acquireLocks"|undefined} body
                  * @memberof graft.store.v1.ExtendedCommand
                  * @instance
                  */
                 $Object.defineProperty(ExtendedCommand.prototype, "body", {
-                    get: $util.oneOfGetter($oneOfFields = ["transaction", "grantLease", "revokeLease", "acquire", "release", "setLimits"]),
+                    get: $util.oneOfGetter($oneOfFields = ["transaction", "grantLease", "revokeLease", "acquire", "release", "setLimits", "acquireLocks"]),
                     set: $util.oneOfSetter($oneOfFields)
                 });
 
@@ -9459,6 +9469,8 @@ export const graft = $root.graft = (() => {
                         $root.graft.store.v1.Release.encode(message.release, writer.uint32(/* id 6, wireType 2 =*/50).fork(), _depth + 1).ldelim();
                     if (message.setLimits != null && $Object.hasOwnProperty.call(message, "setLimits"))
                         $root.graft.store.v1.SetLimits.encode(message.setLimits, writer.uint32(/* id 7, wireType 2 =*/58).fork(), _depth + 1).ldelim();
+                    if (message.acquireLocks != null && $Object.hasOwnProperty.call(message, "acquireLocks"))
+                        $root.graft.store.v1.AcquireLocks.encode(message.acquireLocks, writer.uint32(/* id 15, wireType 2 =*/122).fork(), _depth + 1).ldelim();
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -9543,6 +9555,13 @@ export const graft = $root.graft = (() => {
                                     break;
                                 message.setLimits = $root.graft.store.v1.SetLimits.decode(reader, reader.size(), $undefined, _depth + 1, message.setLimits);
                                 message.body = "setLimits";
+                                continue;
+                            }
+                        case 15: {
+                                if (wireType !== 2)
+                                    break;
+                                message.acquireLocks = $root.graft.store.v1.AcquireLocks.decode(reader, reader.size(), $undefined, _depth + 1, message.acquireLocks);
+                                message.body = "acquireLocks";
                                 continue;
                             }
                         }
@@ -12762,6 +12781,236 @@ export const graft = $root.graft = (() => {
                 return Acquire;
             })();
 
+            v1.AcquireLocks = (function() {
+
+                /**
+                 * Properties of an AcquireLocks.
+                 * @typedef {Object} graft.store.v1.AcquireLocks.$Properties
+                 * @property {graft.store.v1.LeaseRef.$Properties|null} [lease] AcquireLocks lease
+                 * @property {number|null} [claim] AcquireLocks claim
+                 * @property {Array.<string>|null} [names] AcquireLocks names
+                 * @property {number|null} [limit] AcquireLocks limit
+                 * @property {boolean|null} [ifAvailable] AcquireLocks ifAvailable
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of an AcquireLocks.
+                 * @memberof graft.store.v1
+                 * @interface IAcquireLocks
+                 * @augments graft.store.v1.AcquireLocks.$Properties
+                 * @deprecated Use graft.store.v1.AcquireLocks.$Properties instead.
+                 */
+
+                /**
+                 * Shape of an AcquireLocks.
+                 * @typedef {graft.store.v1.AcquireLocks.$Properties} graft.store.v1.AcquireLocks.$Shape
+                 */
+
+                /**
+                 * Constructs a new AcquireLocks.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents an AcquireLocks.
+                 * @constructor
+                 * @param {graft.store.v1.AcquireLocks.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const AcquireLocks = function (properties) {
+                    this.names = [];
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * AcquireLocks lease.
+                 * @member {graft.store.v1.LeaseRef.$Properties|null|undefined} lease
+                 * @memberof graft.store.v1.AcquireLocks
+                 * @instance
+                 */
+                AcquireLocks.prototype.lease = null;
+
+                /**
+                 * AcquireLocks claim.
+                 * @member {number} claim
+                 * @memberof graft.store.v1.AcquireLocks
+                 * @instance
+                 */
+                AcquireLocks.prototype.claim = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * AcquireLocks names.
+                 * @member {Array.<string>} names
+                 * @memberof graft.store.v1.AcquireLocks
+                 * @instance
+                 */
+                AcquireLocks.prototype.names = $util.emptyArray;
+
+                /**
+                 * AcquireLocks limit.
+                 * @member {number} limit
+                 * @memberof graft.store.v1.AcquireLocks
+                 * @instance
+                 */
+                AcquireLocks.prototype.limit = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * AcquireLocks ifAvailable.
+                 * @member {boolean} ifAvailable
+                 * @memberof graft.store.v1.AcquireLocks
+                 * @instance
+                 */
+                AcquireLocks.prototype.ifAvailable = false;
+
+                /**
+                 * Creates a new AcquireLocks instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.AcquireLocks
+                 * @static
+                 * @param {graft.store.v1.AcquireLocks.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.AcquireLocks} AcquireLocks instance
+                 * @type {{
+                 *   (properties: graft.store.v1.AcquireLocks.$Shape): graft.store.v1.AcquireLocks & graft.store.v1.AcquireLocks.$Shape;
+                 *   (properties?: graft.store.v1.AcquireLocks.$Properties): graft.store.v1.AcquireLocks;
+                 * }}
+                 */
+                AcquireLocks.create = function(properties) {
+                    return new AcquireLocks(properties);
+                };
+
+                /**
+                 * Encodes the specified AcquireLocks message. Does not implicitly {@link graft.store.v1.AcquireLocks.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.AcquireLocks
+                 * @static
+                 * @param {graft.store.v1.AcquireLocks.$Properties} message AcquireLocks message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                AcquireLocks.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.lease != null && $Object.hasOwnProperty.call(message, "lease"))
+                        $root.graft.store.v1.LeaseRef.encode(message.lease, writer.uint32(/* id 1, wireType 2 =*/10).fork(), _depth + 1).ldelim();
+                    if (message.claim != null && $Object.hasOwnProperty.call(message, "claim") && (typeof message.claim === "object" ? message.claim.low || message.claim.high : message.claim !== 0))
+                        writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.claim);
+                    if (message.names != null && message.names.length)
+                        for (let i = 0; i < message.names.length; ++i)
+                            writer.uint32(/* id 4, wireType 2 =*/34).string(message.names[i]);
+                    if (message.limit != null && $Object.hasOwnProperty.call(message, "limit") && (typeof message.limit === "object" ? message.limit.low || message.limit.high : message.limit !== 0))
+                        writer.uint32(/* id 5, wireType 0 =*/40).uint64(message.limit);
+                    if (message.ifAvailable != null && $Object.hasOwnProperty.call(message, "ifAvailable") && message.ifAvailable !== false)
+                        writer.uint32(/* id 6, wireType 0 =*/48).bool(message.ifAvailable);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes an AcquireLocks message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.AcquireLocks
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.AcquireLocks & graft.store.v1.AcquireLocks.$Shape} AcquireLocks
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                AcquireLocks.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.AcquireLocks();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                message.lease = $root.graft.store.v1.LeaseRef.decode(reader, reader.size(), $undefined, _depth + 1, message.lease);
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.claim = value;
+                                else
+                                    delete message.claim;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.names && message.names.length))
+                                    message.names = [];
+                                message.names.push(reader.stringVerify());
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.limit = value;
+                                else
+                                    delete message.limit;
+                                continue;
+                            }
+                        case 6: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.ifAvailable = value;
+                                else
+                                    delete message.ifAvailable;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return AcquireLocks;
+            })();
+
             v1.Release = (function() {
 
                 /**
@@ -13495,6 +13744,7 @@ export const graft = $root.graft = (() => {
                  * @property {string|null} [client] Claim client
                  * @property {number|null} [token] Claim token
                  * @property {Uint8Array|null} [value] Claim value
+                 * @property {number|null} [limit] Claim limit
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -13551,6 +13801,14 @@ export const graft = $root.graft = (() => {
                 Claim.prototype.value = $util.newBuffer([]);
 
                 /**
+                 * Claim limit.
+                 * @member {number} limit
+                 * @memberof graft.store.v1.Claim
+                 * @instance
+                 */
+                Claim.prototype.limit = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
                  * Creates a new Claim instance using the specified properties.
                  * @function create
                  * @memberof graft.store.v1.Claim
@@ -13588,6 +13846,8 @@ export const graft = $root.graft = (() => {
                         writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.token);
                     if (message.value != null && $Object.hasOwnProperty.call(message, "value") && message.value.length)
                         writer.uint32(/* id 3, wireType 2 =*/26).bytes(message.value);
+                    if (message.limit != null && $Object.hasOwnProperty.call(message, "limit") && (typeof message.limit === "object" ? message.limit.low || message.limit.high : message.limit !== 0))
+                        writer.uint32(/* id 4, wireType 0 =*/32).uint64(message.limit);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -13657,6 +13917,15 @@ export const graft = $root.graft = (() => {
                                     message.value = value;
                                 else
                                     delete message.value;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.limit = value;
+                                else
+                                    delete message.limit;
                                 continue;
                             }
                         }
@@ -16884,7 +17153,8 @@ export const graft = $root.graft = (() => {
                  * @property {graft.store.v1.ExpiryRecord.$Properties|null} [completion] StoreRecord completion
                  * @property {graft.store.v1.PauseRecord.$Properties|null} [pause] StoreRecord pause
                  * @property {graft.store.v1.MemoryAlarm.$Properties|null} [memoryAlarm] StoreRecord memoryAlarm
-                 * @property {"settings"|"lease"|"claim"|"ephemeral"|"keyExpiry"|"completion"|"pause"|"memoryAlarm"} [body] StoreRecord body
+                 * @property {graft.store.v1.ClaimRecord.$Properties|null} [extendedClaim] StoreRecord extendedClaim
+                 * @property {"settings"|"lease"|"claim"|"ephemeral"|"keyExpiry"|"completion"|"pause"|"memoryAlarm"|"extendedClaim"} [body] StoreRecord body
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -16907,9 +17177,10 @@ export const graft = $root.graft = (() => {
                  *   completion?: graft.store.v1.ExpiryRecord.$Shape|null;
                  *   pause?: graft.store.v1.PauseRecord.$Shape|null;
                  *   memoryAlarm?: graft.store.v1.MemoryAlarm.$Shape|null;
+                 *   extendedClaim?: graft.store.v1.ClaimRecord.$Shape|null;
                  *   $unknowns?: Array.<Uint8Array>;
                  * } & (
-                 *   ({ body?: undefined; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null }|{ body?: "settings"; settings: graft.store.v1.SettingsRecord.$Shape; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null }|{ body?: "lease"; settings?: null; lease: graft.store.v1.LeaseRecord.$Shape; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null }|{ body?: "claim"; settings?: null; lease?: null; claim: graft.store.v1.ClaimRecord.$Shape; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null }|{ body?: "ephemeral"; settings?: null; lease?: null; claim?: null; ephemeral: graft.store.v1.EphemeralRecord.$Shape; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null }|{ body?: "keyExpiry"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry: graft.store.v1.ExpiryRecord.$Shape; completion?: null; pause?: null; memoryAlarm?: null }|{ body?: "completion"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion: graft.store.v1.ExpiryRecord.$Shape; pause?: null; memoryAlarm?: null }|{ body?: "pause"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause: graft.store.v1.PauseRecord.$Shape; memoryAlarm?: null }|{ body?: "memoryAlarm"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm: graft.store.v1.MemoryAlarm.$Shape })
+                 *   ({ body?: undefined; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; extendedClaim?: null }|{ body?: "settings"; settings: graft.store.v1.SettingsRecord.$Shape; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; extendedClaim?: null }|{ body?: "lease"; settings?: null; lease: graft.store.v1.LeaseRecord.$Shape; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; extendedClaim?: null }|{ body?: "claim"; settings?: null; lease?: null; claim: graft.store.v1.ClaimRecord.$Shape; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; extendedClaim?: null }|{ body?: "ephemeral"; settings?: null; lease?: null; claim?: null; ephemeral: graft.store.v1.EphemeralRecord.$Shape; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; extendedClaim?: null }|{ body?: "keyExpiry"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry: graft.store.v1.ExpiryRecord.$Shape; completion?: null; pause?: null; memoryAlarm?: null; extendedClaim?: null }|{ body?: "completion"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion: graft.store.v1.ExpiryRecord.$Shape; pause?: null; memoryAlarm?: null; extendedClaim?: null }|{ body?: "pause"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause: graft.store.v1.PauseRecord.$Shape; memoryAlarm?: null; extendedClaim?: null }|{ body?: "memoryAlarm"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm: graft.store.v1.MemoryAlarm.$Shape; extendedClaim?: null }|{ body?: "extendedClaim"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; extendedClaim: graft.store.v1.ClaimRecord.$Shape })
                  * )} graft.store.v1.StoreRecord.$Shape
                  */
 
@@ -16992,17 +17263,25 @@ export const graft = $root.graft = (() => {
                  */
                 StoreRecord.prototype.memoryAlarm = null;
 
+                /**
+                 * StoreRecord extendedClaim.
+                 * @member {graft.store.v1.ClaimRecord.$Properties|null|undefined} extendedClaim
+                 * @memberof graft.store.v1.StoreRecord
+                 * @instance
+                 */
+                StoreRecord.prototype.extendedClaim = null;
+
                 // OneOf field names bound to virtual getters and setters
                 let $oneOfFields;
 
                 /**
                  * StoreRecord body.
-                 * @member {"settings"|"lease"|"claim"|"ephemeral"|"keyExpiry"|"completion"|"pause"|"memoryAlarm"|undefined} body
+                 * @member {"settings"|"lease"|"claim"|"ephemeral"|"keyExpiry"|"completion"|"pause"|"memoryAlarm"|"extendedClaim"|undefined} body
                  * @memberof graft.store.v1.StoreRecord
                  * @instance
                  */
                 $Object.defineProperty(StoreRecord.prototype, "body", {
-                    get: $util.oneOfGetter($oneOfFields = ["settings", "lease", "claim", "ephemeral", "keyExpiry", "completion", "pause", "memoryAlarm"]),
+                    get: $util.oneOfGetter($oneOfFields = ["settings", "lease", "claim", "ephemeral", "keyExpiry", "completion", "pause", "memoryAlarm", "extendedClaim"]),
                     set: $util.oneOfSetter($oneOfFields)
                 });
 
@@ -17054,6 +17333,8 @@ export const graft = $root.graft = (() => {
                         $root.graft.store.v1.PauseRecord.encode(message.pause, writer.uint32(/* id 7, wireType 2 =*/58).fork(), _depth + 1).ldelim();
                     if (message.memoryAlarm != null && $Object.hasOwnProperty.call(message, "memoryAlarm"))
                         $root.graft.store.v1.MemoryAlarm.encode(message.memoryAlarm, writer.uint32(/* id 8, wireType 2 =*/66).fork(), _depth + 1).ldelim();
+                    if (message.extendedClaim != null && $Object.hasOwnProperty.call(message, "extendedClaim"))
+                        $root.graft.store.v1.ClaimRecord.encode(message.extendedClaim, writer.uint32(/* id 15, wireType 2 =*/122).fork(), _depth + 1).ldelim();
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -17152,6 +17433,13 @@ export const graft = $root.graft = (() => {
                                     break;
                                 message.memoryAlarm = $root.graft.store.v1.MemoryAlarm.decode(reader, reader.size(), $undefined, _depth + 1, message.memoryAlarm);
                                 message.body = "memoryAlarm";
+                                continue;
+                            }
+                        case 15: {
+                                if (wireType !== 2)
+                                    break;
+                                message.extendedClaim = $root.graft.store.v1.ClaimRecord.decode(reader, reader.size(), $undefined, _depth + 1, message.extendedClaim);
+                                message.body = "extendedClaim";
                                 continue;
                             }
                         }

@@ -2,7 +2,7 @@
 
 import { leadingClaim, statusOf } from "../../../store/claims.ts";
 import { textOf } from "../../../store/keys/bytes.ts";
-import type { Claim } from "../../../store/lock-queues.ts";
+import type { Claim } from "../../../store/lock.ts";
 import type { StoreState } from "../../../store/state.ts";
 import { LockKind, type StoreResult } from "../../../wire/store-codec.ts";
 import { HeldQueries, type HeldQuery } from "./held-queries.ts";
@@ -57,7 +57,7 @@ export class ClaimWaiters {
     this.#observers.hold({ topics: [name], untilMs: reply.untilMs, reply, result });
   }
 
-  changed({ lease, id, lock, token }: Claim): void {
+  changed({ lease, id, locks: [lock], token }: Claim): void {
     this.#woken.push(this.#claims.take(claimTopic(lease.id, id)));
     if (lock.kind === LockKind.ELECTION && token !== 0) this.#woken.push(this.#observers.take(textOf(lock.name)));
   }

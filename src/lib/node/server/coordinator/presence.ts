@@ -35,9 +35,9 @@ export class PresenceProbes {
 
   poll(nowMs: number): void {
     if (nowMs < this.wakeAtMs) return;
-    const holders = [...this.#state.queues.contended].flatMap((lock) => [...lock.holders]);
-    this.#nextMs = nowMs + Math.max(PROBE_GAP_MS, holders.length * GAP_MS_PER_HOLDER);
-    for (const { id, presence } of new Set(holders.map(({ lease }) => lease)))
+    const blockers = [...this.#state.queues.contended].flatMap((lock) => lock.blockers());
+    this.#nextMs = nowMs + Math.max(PROBE_GAP_MS, blockers.length * GAP_MS_PER_HOLDER);
+    for (const { id, presence } of new Set(blockers.map(({ lease }) => lease)))
       if (presence !== "") this.#link.publish(presence, NOTHING, this.#replyPrefix() + Buffer.from(id).toString("hex"));
   }
 

@@ -11,7 +11,7 @@ import type { EntryView, LockView, NodeView, StoreView, Viewer } from "../../../
 import { byteStringOf, textOf } from "../../../store/keys/bytes.ts";
 import { decodeCommand } from "../../../store/keys/format.ts";
 import type { Lease } from "../../../store/leases.ts";
-import type { Lock } from "../../../store/lock-queues.ts";
+import type { Lock } from "../../../store/lock.ts";
 import type { Store } from "../../../store/store.ts";
 import { extendedCommands, LockKind } from "../../../wire/store-codec.ts";
 
@@ -107,6 +107,7 @@ function describeStoreCommand(bytes: Uint8Array): Description {
   if (write) return [write.remove ? "delete" : "put", write.key];
   if (command?.grantLease) return ["lease", command.grantLease.client];
   if (command?.acquire) return ["acquire", command.acquire.name];
+  if (command?.acquireLocks) return ["acquire", command.acquireLocks.names.join(", ")];
   return [command?.release || command?.revokeLease ? "release" : "command"];
 }
 
