@@ -1,121 +1,83 @@
-/**
- * What one client of the coordination load does. It competes for a lock, a semaphore and an election, writes under its
- * claims, puts keys that expire, runs transactions and may watch all of that. Now and then a fault hits it as a holder.
- */
-import { pause } from "../../lib/client/signals.ts";
-import { hasCode, isTemporary } from "../../lib/client/store-access.ts";
-import type { ErrorCode } from "../../lib/errors.ts";
-import type { HeldClaim, RecordedClient } from "../scenario/clients/recorded-client.ts";
+/** Runs the activities of the coordination workload on one live client. Now and then a fault hits the client as a holder. */
+import { onAbort, pause, sharedController } from "../../lib/client/signals.ts";
+import type { RecordedClient } from "../scenario/clients/recorded-client.ts";
+import type { Recorder } from "../scenario/clients/recorder.ts";
 import type { Rng } from "../scenario/rng.ts";
+import { type ActivityDeps, failed, GIVEN_UP, repeat, type WorkloadProcess } from "../workload/activity.ts";
+import { election, lock, semaphore } from "../workload/claim-activities.ts";
+import { burst, expiring, transfer, watching } from "../workload/key-activities.ts";
 
-export interface CoordinationClientOptions {
+export interface CoordinationClientOptions extends Pick<ActivityDeps, "prefix" | "report"> {
   readonly client: RecordedClient;
-  /** The beginning of every key and of every name of a claim. */
-  readonly prefix: string;
+  readonly recorder: Recorder;
   readonly rng: Rng;
   readonly isWatcher: boolean;
   /** All clients that use the prefix. */
-  readonly peers: () => readonly RecordedClient[];
+  readonly peers: readonly RecordedClient[];
+  /** Aborts when the round is over. */
+  readonly over: AbortSignal;
   readonly onKilled: () => void;
-  readonly onDisabled: () => void;
-  readonly onBug: (error: unknown) => void;
 }
 
 export const CLIENT_TTL_MS = 1_000;
 
-/** The name and the limit of each lock. */
-export const LOCKS = [
-  ["lock", 1],
-  ["semaphore", 2],
-] as const;
-
-const THINK_MS = 600;
-const HOLD_MS = 100;
-const LEAD_MS = 1_000;
-const KEYS = 3;
 /** The chance that a fault hits the holder of a claim. */
 const FAULT_CHANCE = 0.08;
-const EXPECTED_ERRORS: readonly ErrorCode[] = ["LOCK_LOST", "LEASE_EXPIRED", "CLIENT_CLOSED"];
 
-export class CoordinationClient {
-  readonly #options: CoordinationClientOptions;
-  #values = 0;
-
-  /** Starts immediately, and goes on until the client has ended. */
-  constructor(options: CoordinationClientOptions) {
-    this.#options = options;
-    const { client, prefix, isWatcher } = options;
-    if (isWatcher) void this.#repeat(() => client.watch(prefix, () => undefined));
-    void this.#repeat(() => client.campaign(`${prefix}election`, undefined, (claim) => this.#work(claim, LEAD_MS)));
-    for (const [name, limit] of LOCKS) void this.#repeat(() => this.#lock(prefix + name, limit));
-    void this.#repeat(() => this.#useKeys());
-  }
-
-  async #repeat(step: () => Promise<unknown>): Promise<void> {
-    const { client, rng } = this.#options;
-    const { clock } = client.process;
-    while (!client.hasEnded) {
-      await step().catch(this.#failed);
-      await new Promise<void>((resolve) => clock.at(clock.nowMs() + rng.unit() * THINK_MS, resolve));
-    }
-  }
-
-  async #lock(name: string, limit: number): Promise<void> {
-    const { client, rng, peers } = this.#options;
-    await client.lock(name, { limit, ifAvailable: rng.chance(0.1) }, async (claim) => {
-      if (rng.chance(0.5)) await client.queue(name, peers());
-      await this.#work(claim, HOLD_MS);
-    });
-  }
-
-  /** The ephemeral key shows watchers when the holder's lease ends. The second write may be late, and must then fail. */
-  async #work(claim: HeldClaim, forMs: number): Promise<void> {
-    const { client, rng } = this.#options;
-    const { name, signal } = claim.grant;
-    try {
-      await client.put(`${name}/holder`, this.#newValue(), { ephemeral: true }, claim);
-      await pause(client.process.clock, rng.unit() * forMs, signal);
-      if (!client.hasEnded && rng.chance(FAULT_CHANCE)) await this.#suffer();
-      await client.put(`${name}/state`, this.#newValue(), {}, claim);
-    } catch (error) {
-      this.#failed(error);
-    }
-  }
-
-  /** Most faults outlast the lease. Resolves when the process runs, which is never if it was killed. */
-  #suffer(): Promise<void> {
-    const { client, rng, onKilled } = this.#options;
-    const forMs = CLIENT_TTL_MS * (0.5 + 2 * rng.unit());
-    const kind = rng.unit();
-    if (kind < 0.4) client.process.clog(forMs);
-    else if (kind < 0.6) client.process.disconnect(forMs);
-    else if (kind < 0.8) client.pause(forMs);
-    else void client.kill().then(onKilled);
-    return new Promise((resolve) => client.process.input(resolve));
-  }
-
-  async #useKeys(): Promise<void> {
-    const { client, prefix, rng } = this.#options;
-    const key = `${prefix}key/${rng.below(KEYS)}`;
-    const kind = rng.unit();
-    if (kind < 0.3) return client.put(key, this.#newValue(), { ttlMs: 20 + rng.below(400) }, null);
-    if (kind < 0.4) return client.put(key, this.#newValue(), {}, null);
-    if (kind < 0.5) return client.put(key, this.#newValue(), { ephemeral: true }, null);
-    const value = (await client.graft.kv.get(key))?.string() ?? null;
-    const writes = [
-      { key, value: value === null ? this.#newValue() : null },
-      { key: `${key}/twin`, value: this.#newValue() },
-    ];
-    await client.transact(writes, [{ key, value }], null);
-  }
-
-  #newValue(): string {
-    this.#values += 1;
-    return `${this.#options.client.name}-${this.#values}`;
-  }
-
-  readonly #failed = (error: unknown): void => {
-    if (hasCode(error, "FEATURE_NOT_ENABLED")) this.#options.onDisabled();
-    else if (!isTemporary(error) && !EXPECTED_ERRORS.some((code) => hasCode(error, code))) this.#options.onBug(error);
+/** The activities go on until the client has ended. */
+export function startActivities(options: CoordinationClientOptions): void {
+  const { client, recorder, prefix, rng, peers, report } = options;
+  const process = processOf(client, rng);
+  const calm = sharedController();
+  onAbort(options.over, () => client.process.input(() => calm.abort(GIVEN_UP)));
+  const deps: ActivityDeps = {
+    ...{ process, prefix, report, ttlMs: CLIENT_TTL_MS, calm: calm.signal },
+    nowMs: () => recorder.clock.nowMs(),
+    record(event) {
+      recorder.record(event);
+      if (event.type === "granted" && !client.hasEnded && rng.chance(FAULT_CHANCE))
+        process.busyUntilMs = deps.nowMs() + strike(options);
+    },
+    beginPut: (put) => (outcome) => {
+      const { key, value, claim } = put;
+      if (outcome.type === "done" && outcome.revision !== null)
+        recorder.record({ type: "written", changes: [{ key, value, revision: outcome.revision }] });
+      else if (outcome.type === "refused" && outcome.code === "LOCK_LOST" && claim !== undefined)
+        recorder.record({ type: "revoked", claim });
+    },
+    queues: {
+      requested: (name, claim) => client.queued(name, claim),
+      answered(name, claim) {
+        client.answered(name, claim);
+        client.queue(name, peers).catch((error: unknown) => failed(deps, error));
+      },
+    },
   };
+  const watchers = options.isWatcher ? [watching([""])] : [];
+  for (const create of [lock, semaphore, election, expiring, burst, transfer, ...watchers])
+    void repeat(create(deps), deps);
+}
+
+function processOf(client: RecordedClient, rng: Rng): WorkloadProcess {
+  const { name, graft, releasesOnDisconnect } = client;
+  let count = 0;
+  return {
+    ...{ name, graft, releasesOnDisconnect, rng, working: 0, busyUntilMs: 0 },
+    get isClosing() {
+      return client.hasEnded;
+    },
+    newId: () => `${name}-${++count}`,
+    sleep: (forMs, signal = new AbortController().signal) => pause(client.process.clock, forMs, signal),
+  };
+}
+
+/** Starts a fault, and returns its duration. Most faults outlast the lease, so that the holder's next write is late. */
+function strike({ client, rng, onKilled }: CoordinationClientOptions): number {
+  const forMs = CLIENT_TTL_MS * (0.5 + 2 * rng.unit());
+  const kind = rng.unit();
+  if (kind < 0.4) client.process.clog(forMs);
+  else if (kind < 0.6) client.process.disconnect(forMs);
+  else if (kind < 0.8) client.pause(forMs);
+  else void client.kill().then(onKilled);
+  return forMs;
 }

@@ -2,8 +2,8 @@
  * The part of a chaos run's load that uses locks, an election, keys that expire, transactions and watches.
  *
  * The load runs in rounds. Each round has new clients, new names and its own checkers, which run when it ends. So a long
- * run needs no more memory than a short one, and reports a violation soon. Below feature level 2, the clients end at
- * their first refusal, and the next round tries again.
+ * run needs no more memory than a short one, and reports a violation soon. Below feature level 2, the cluster refuses
+ * all their calls except plain puts.
  */
 import { linkSignals, onAbort, pause, sharedController } from "../../lib/client/signals.ts";
 import { within } from "../../lib/platform/deadline.ts";
@@ -14,7 +14,8 @@ import { RecordedClient } from "../scenario/clients/recorded-client.ts";
 import { noCounts, Recorder } from "../scenario/clients/recorder.ts";
 import { LiveClientProcess } from "../scenario/live/client-process.ts";
 import type { Rng } from "../scenario/rng.ts";
-import { CLIENT_TTL_MS, CoordinationClient, LOCKS } from "./coordination-client.ts";
+import { LOCKS } from "../workload/claim-activities.ts";
+import { CLIENT_TTL_MS, startActivities } from "./coordination-client.ts";
 
 export interface CoordinationLoadOptions {
   /** Keeps the names of this run apart from those of earlier runs on the same cluster. */
@@ -97,13 +98,11 @@ export class CoordinationLoad {
       if (client === null) return;
       clients.push(client);
       const ended = new AbortController();
-      new CoordinationClient({
-        ...{ client, prefix, rng: rng.fork(`${this.#rounds} ${seat} ${instance}`) },
+      startActivities({
+        ...{ client, recorder, prefix, over, report, peers: clients },
+        rng: rng.fork(`${this.#rounds} ${seat} ${instance}`),
         isWatcher: seat <= WATCHERS,
-        peers: () => clients,
         onKilled: () => ended.abort(),
-        onDisabled: () => void client.kill(),
-        onBug: (error) => report("client", `${name} threw ${String(error)}`),
       });
       const { signal, unlink } = linkSignals(over, ended.signal);
       await new Promise((resolve) => onAbort(signal, resolve)).finally(unlink);

@@ -5,9 +5,9 @@
 import { setTimeout as pause } from "node:timers/promises";
 import type { KvClient } from "../../lib/client/kv-client.ts";
 import { type ClientConnection, connectKv } from "../../lib/client/session/connect.ts";
-import type { KvOperation } from "../checkers/history.ts";
-import { callKv } from "../scenario/client-call.ts";
-import { ChaosClient } from "./client.ts";
+import type { KvOperation, KvOutcome } from "../checkers/history.ts";
+import { callKv, outcomeOfError } from "../scenario/client-call.ts";
+import { KvCalls } from "../workload/kv-calls.ts";
 import { CoordinationLoad, type CoordinationLoadOptions } from "./coordination-load.ts";
 import { OperationHistory } from "./operation-history.ts";
 
@@ -16,6 +16,7 @@ export interface ChaosLoadOptions extends CoordinationLoadOptions {
 }
 
 const SLOTS = 6;
+/** The longest pause between a response and the next call. */
 const THINK_MS = 60;
 const CALL_TIMEOUT_MS = 4_000;
 
@@ -23,28 +24,16 @@ export class ChaosLoad {
   readonly #options: ChaosLoadOptions;
   readonly history: OperationHistory;
   readonly coordination: CoordinationLoad;
-  readonly #clients: readonly ChaosClient[];
   readonly #running: Promise<unknown>;
+  #isEnding = false;
 
   /** Starts the clients immediately. */
   constructor(options: ChaosLoadOptions) {
     this.#options = options;
     const { run, rng, nowMs, report, onOperation } = options;
     this.history = new OperationHistory({ run, slots: SLOTS, nowMs, report, onOperation });
-    this.#clients = Array.from({ length: options.clients }, (_, at) => {
-      const name = `c${at + 1}`;
-      return new ChaosClient({
-        name,
-        rng: rng.fork(name),
-        history: this.history,
-        slots: SLOTS,
-        thinkMs: THINK_MS,
-        connect: () => this.#connect(name),
-        onBug: (error) => report("client", `${name} threw ${String(error)}`),
-      });
-    });
     this.coordination = new CoordinationLoad({ ...options, rng: rng.fork("coordination") });
-    this.#running = Promise.all(this.#clients.map((client) => client.run()));
+    this.#running = Promise.all(Array.from({ length: options.clients }, (_, at) => this.#runClient(`c${at + 1}`)));
   }
 
   /** Stops the clients, then reads each key and takes each lock once more, retrying for at most `withinMs`. */
@@ -52,8 +41,32 @@ export class ChaosLoad {
     await Promise.all([this.#endKeys(withinMs), this.coordination.end(withinMs)]);
   }
 
+  /** Makes one call at a time until the load ends. An unexpected exception is reported, and does not stop the client. */
+  async #runClient(name: string): Promise<void> {
+    const rng = this.#options.rng.fork(name);
+    const calls = new KvCalls(name);
+    const failed = (error: unknown): KvOutcome =>
+      outcomeOfError(error, () => this.#options.report("client", `${name} threw ${String(error)}`));
+    while (!this.#isEnding) {
+      const connection = await this.#connect(name).catch((error: unknown) => void failed(error));
+      // Now and then the client process restarts, with a new session.
+      while (connection !== undefined && !this.#isEnding && !rng.chance(0.002)) {
+        // Other clients can change the key of a slot during any await.
+        const slot = rng.below(SLOTS);
+        const key = this.history.key(slot);
+        const call = calls.choose(key, rng.unit());
+        const end = this.history.begin(name, slot, call);
+        const outcome = await callKv(connection.client, key, call).catch(failed);
+        end(outcome);
+        calls.ended(key, call, outcome);
+        await pause(rng.scaled(THINK_MS / 20, THINK_MS));
+      }
+      await (connection?.close() ?? pause(THINK_MS));
+    }
+  }
+
   async #endKeys(withinMs: number): Promise<void> {
-    for (const client of this.#clients) client.end();
+    this.#isEnding = true;
     await this.#running;
     await this.#readBack(this.#options.nowMs() + withinMs);
     this.history.finish();

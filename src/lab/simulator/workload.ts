@@ -1,7 +1,6 @@
 /**
  * A simulated client: the production client on a simulated connection. It makes one call at a time and records each
- * outcome in the history, exactly as the client saw it. Every written value is unique, as `checkers/history.ts`
- * requires.
+ * outcome in the history, exactly as the client saw it.
  */
 
 import type { KvClient } from "../../lib/client/kv-client.ts";
@@ -12,6 +11,7 @@ import type { Call, History, KvOutcome } from "../checkers/history.ts";
 import { operationText } from "../checkers/history.ts";
 import { callKv, outcomeOfError, readOutcome } from "../scenario/client-call.ts";
 import type { Rng } from "../scenario/rng.ts";
+import { KvCalls } from "../workload/kv-calls.ts";
 import type { SimulatedBroker } from "./broker.ts";
 import type { EventLoop } from "./event-loop.ts";
 import { Host } from "./host.ts";
@@ -41,16 +41,15 @@ export class SimulatedClient {
   readonly #options: SimulatedClientOptions;
   readonly #host: Host;
   #connection: ClientConnection<KvClient>;
-  #count = 0;
+  readonly #calls: KvCalls;
   #isEnding = false;
   #isRestartDue = false;
   /** Whether a write has succeeded after `end`. The client then makes no more calls. */
   isDone = false;
-  /** The last value seen for each key, which the next compare-and-set expects. */
-  readonly #seen = new Map<string, string | null>();
 
   constructor(options: SimulatedClientOptions) {
     this.#options = options;
+    this.#calls = new KvCalls(options.name);
     this.#host = new Host({ loop: options.loop, clockRate: 1, onTurn: () => undefined });
     this.#connection = this.#connect();
   }
@@ -88,10 +87,7 @@ export class SimulatedClient {
     const key = rng.pick(this.#options.keys);
     if (this.#isEnding) return void this.#last(key);
     const kind = rng.unit();
-    if (kind < 0.4) void this.#call(key, { type: "put", value: this.#newValue() });
-    else if (kind < 0.55) void this.#call(key, this.#compareAndSet(key));
-    else if (kind < 0.6) void this.#call(key, { type: "delete" });
-    else if (kind < 0.85) void this.#call(key, { type: "get" });
+    if (kind < 0.85) void this.#call(key, this.#calls.choose(key, kind));
     else this.#readFromNode(key, rng.chance(0.3));
   }
 
@@ -102,17 +98,8 @@ export class SimulatedClient {
     this.#connection = this.#connect();
   }
 
-  #newValue(): string {
-    this.#count += 1;
-    return `${this.#options.name}-${this.#count}`;
-  }
-
-  #compareAndSet(key: string): Call {
-    return { type: "cas", expected: this.#seen.get(key) ?? null, value: this.#newValue() };
-  }
-
   async #last(key: string): Promise<void> {
-    const outcome = await this.#call(key, { type: "put", value: this.#newValue() });
+    const outcome = await this.#call(key, this.#calls.put());
     if (outcome.type === "done") this.isDone = true;
   }
 
@@ -132,9 +119,7 @@ export class SimulatedClient {
     history.end(id, outcome, loop.nowMs);
     const ended = { client: name, key, call, isStale: false, startMs: 0, endMs: loop.nowMs, outcome };
     trace.write(operationText(ended));
-    if (outcome.type === "read") this.#seen.set(key, outcome.value);
-    if (outcome.type === "done" && "value" in call) this.#seen.set(key, call.value);
-    if (outcome.type === "conflict") this.#seen.delete(key);
+    this.#calls.ended(key, call, outcome);
   }
 
   /** Reads as a program on a node's host would, whether or not the node leads. */

@@ -153,3 +153,9 @@ export function groupedBy<Item>(items: Iterable<Item>, keyOf: (item: Item) => st
   }
   return groups;
 }
+
+export function applyChanges(entries: Map<string, SeenChange>, changes: readonly SeenChange[]): void {
+  for (const change of changes)
+    if (change.value === null) entries.delete(change.key);
+    else entries.set(change.key, change);
+}

@@ -1,20 +1,19 @@
 /**
  * A coordination client in a process that can be paused and killed. It reports everything that it asks and is told to
- * the checkers. Scenarios on both backends and chaos runs use it.
+ * the checkers. Scenarios on both backends use it, and chaos runs use its process and its view of queues.
  */
 import { type Graft, graftOver } from "../../../lib/client/graft.ts";
 import type { LockOptions, LockState } from "../../../lib/client/locks.ts";
 import { onAbort } from "../../../lib/client/signals.ts";
 import { hasCode } from "../../../lib/client/store-access.ts";
 import type { KvCondition, KvWrite, PutOptions } from "../../../lib/client/transactions.ts";
-import type { KvChange, WatchBatch } from "../../../lib/client/watch.ts";
+import type { WatchBatch } from "../../../lib/client/watch.ts";
 import type { Grant } from "../../../lib/client/work.ts";
 import type { Timer } from "../../../lib/raft/ports/clock.ts";
-import type { SeenChange } from "../../checkers/coordination/events.ts";
 import type { KeyValue } from "../language/client-syntax.ts";
 import type { ClientProcess } from "./process.ts";
 import { QueuePlaces } from "./queue-places.ts";
-import type { Recorder } from "./recorder.ts";
+import { changesOf, type Recorder } from "./recorder.ts";
 
 export interface RecordedClientOptions {
   /** Unique among all clients of the cluster. */
@@ -35,8 +34,8 @@ export class RecordedClient {
   readonly name: string;
   readonly process: ClientProcess;
   readonly graft: Graft;
+  readonly releasesOnDisconnect: boolean;
   readonly #recorder: Recorder;
-  readonly #isFencedOnly: boolean;
   readonly #places: QueuePlaces;
   #claims = 0;
   #watches = 0;
@@ -51,7 +50,7 @@ export class RecordedClient {
     this.process = process;
     this.graft = graftOver({ ...options, cluster, link, clock, random });
     this.#recorder = recorder;
-    this.#isFencedOnly = options.releaseOnDisconnect;
+    this.releasesOnDisconnect = options.releaseOnDisconnect;
     this.#places = new QueuePlaces(this.graft, `graft-lab/${options.name}`);
   }
 
@@ -63,18 +62,28 @@ export class RecordedClient {
   /** Runs `work` under a lock. Returns false if the lock is busy. @throws as `locks.request` does */
   async lock(lock: string, options: LockOptions, work: ClaimWork): Promise<boolean> {
     const id = this.#request(`lock ${lock}`, options.limit ?? 1);
-    this.#places.requested(lock, id);
+    this.queued(lock, id);
     let isAnswered = false;
     try {
       return await this.graft.locks.request(lock, options, async (grant) => {
         isAnswered = true;
-        if (this.#places.granted(lock, id)) this.#recorder.keptPlace(id);
+        this.answered(lock, id);
         if (grant !== null) await this.#hold({ id, grant }, work);
         return grant !== null;
       });
     } finally {
       if (!isAnswered) this.#places.abandoned(lock);
     }
+  }
+
+  /** Notes that `claim` is about to wait for `lock`, so that `queue` can recognize it. */
+  queued(lock: string, claim: string): void {
+    this.#places.requested(lock, claim);
+  }
+
+  /** Notes that `claim` has been granted or refused. */
+  answered(lock: string, claim: string): void {
+    if (this.#places.granted(lock, claim)) this.#recorder.keptPlace(claim);
   }
 
   /** Runs `work` each time the client is elected, until `signal` aborts. @throws as `election.run` does */
@@ -117,11 +126,7 @@ export class RecordedClient {
     this.#watches += 1;
     const watcher = `watch ${this.#watches} of ${this.name}`;
     for await (const batch of this.graft.kv.watch({ prefix })) {
-      const changes =
-        batch.type === "reset"
-          ? batch.entries.map((entry) => ({ key: entry.key, revision: entry.revision, value: entry.string() }))
-          : batch.changes.map(seenChangeOf);
-      this.#recorder.record({ type: batch.type, watcher, prefix, changes });
+      this.#recorder.record({ type: batch.type, watcher, prefix, changes: changesOf(batch) });
       onBatch(batch);
     }
   }
@@ -188,7 +193,7 @@ export class RecordedClient {
       client: this.name,
       lock,
       limit,
-      isFencedOnly: this.#isFencedOnly,
+      isFencedOnly: this.releasesOnDisconnect,
     });
     return claim;
   }
@@ -225,9 +230,3 @@ const conditionOf = ({ key, value }: KeyValue): KvCondition =>
   value === null ? { key, absent: true } : { key, value };
 
 const writeOf = ({ key, value }: KeyValue): KvWrite => (value === null ? { delete: key } : { put: key, value });
-
-function seenChangeOf(change: KvChange): SeenChange {
-  const { key, revision } = change;
-  if (change.type === "put") return { key, revision, value: change.string() };
-  return { key, revision, value: null, isExpired: change.cause === "expired" };
-}

@@ -5,9 +5,11 @@
  * That is no fault of the cluster. So news that could prove a holder wrong is stamped by a timer of its own, which fires
  * after all timers that were due when the news arrived.
  */
+
+import type { WatchBatch } from "../../../lib/client/watch.ts";
 import type { Clock } from "../../../lib/raft/ports/clock.ts";
 import { CoordinationCheckers, type CoordinationViolation } from "../../checkers/coordination/coordination-checkers.ts";
-import type { CoordinationEvent } from "../../checkers/coordination/events.ts";
+import type { CoordinationEvent, SeenChange } from "../../checkers/coordination/events.ts";
 
 type Unstamped<Event> = Event extends CoordinationEvent ? Omit<Event, "atMs"> : never;
 export type ClientEvent = Unstamped<CoordinationEvent>;
@@ -111,4 +113,14 @@ export class Recorder {
       counts.expiries += event.changes.filter(({ isExpired }) => isExpired).length;
     }
   }
+}
+
+export function changesOf(batch: WatchBatch): SeenChange[] {
+  if (batch.type === "reset")
+    return batch.entries.map((entry) => ({ key: entry.key, revision: entry.revision, value: entry.string() }));
+  return batch.changes.map((change) => {
+    const { key, revision } = change;
+    if (change.type === "put") return { key, revision, value: change.string() };
+    return { key, revision, value: null, isExpired: change.cause === "expired" };
+  });
 }

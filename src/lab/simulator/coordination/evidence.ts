@@ -7,11 +7,11 @@ import { CoordinationCheckers } from "../../checkers/coordination/coordination-c
 import { type CoordinationEvent, groupedBy, type SeenChange } from "../../checkers/coordination/events.ts";
 import { withoutLostEvents } from "../../checkers/coordination/rollbacks.ts";
 import { History } from "../../checkers/history.ts";
+import { FENCED_PREFIX, fenceOf } from "../../workload/claim-activities.ts";
 import type { Checkers } from "../checkers.ts";
 import type { EventLoop } from "../event-loop.ts";
 import type { Trace } from "../trace.ts";
-import { FENCED_PREFIX, fenceOf } from "./claim-activities.ts";
-import { MEMBER_PREFIX } from "./key-activities.ts";
+import { MEMBER_PREFIX } from "./member-activity.ts";
 import { type RecordedClaim, StoreRecord } from "./store-record.ts";
 
 export class Evidence {

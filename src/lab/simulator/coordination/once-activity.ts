@@ -3,13 +3,14 @@
  * lease does not repeat the work that it waited for, and `close` does not cut the work off before `drainMs`.
  */
 import type { Grant } from "../../../lib/client/work.ts";
-import { type ActivityDeps, type CreateActivity, GIVEN_UP } from "./activity.ts";
-import { patience, requested, work } from "./claim-activities.ts";
+import { type CreateActivity, GIVEN_UP } from "../../workload/activity.ts";
+import { patience, requested, work } from "../../workload/claim-activities.ts";
+import type { SimulatedActivityDeps } from "./process.ts";
 
 /** Some work takes this long to finish once its client is closing. That is more than the default of `drainMs`. */
 const LAST_STEP_MS = 11_000;
 
-export const once: CreateActivity = (deps) => {
+export const once: CreateActivity<SimulatedActivityDeps> = (deps) => {
   const { process, store, ttlMs, calm, nowMs, record, report } = deps;
   const { graft, rng } = process;
   /** After a call that failed before its work began, its claim may still join the queue, and could be taken for one of the next call. */
@@ -44,7 +45,7 @@ export const once: CreateActivity = (deps) => {
 
 /** `earlierClaims` is the number of claims that the store had seen before the call that now runs its work. */
 function checkWaiter(
-  { process, store, report }: ActivityDeps,
+  { process, store, report }: SimulatedActivityDeps,
   { name, fencingToken }: Grant,
   earlierClaims: number,
 ): void {

@@ -6,10 +6,12 @@ import { type Graft, graftOver } from "../../../lib/client/graft.ts";
 import { DRIFT_MAX } from "../../../lib/raft/core/types.ts";
 import type { CoordinationEvent } from "../../checkers/coordination/events.ts";
 import type { Rng } from "../../scenario/rng.ts";
+import type { ActivityDeps, WorkloadProcess } from "../../workload/activity.ts";
 import type { SimulatedBroker } from "../broker.ts";
 import type { EventLoop } from "../event-loop.ts";
 import { Host } from "../host.ts";
 import type { SimulatedLink } from "../link.ts";
+import type { StoreRecord } from "./store-record.ts";
 
 export interface ProcessDeps {
   readonly loop: EventLoop;
@@ -20,10 +22,15 @@ export interface ProcessDeps {
   readonly record: (event: CoordinationEvent) => void;
 }
 
-export class ClientProcess {
+/** The simulator's own activities can also see the process and the store from the inside. */
+export interface SimulatedActivityDeps extends ActivityDeps {
+  readonly process: ClientProcess;
+  readonly store: StoreRecord;
+}
+
+export class ClientProcess implements WorkloadProcess {
   /** The name of the host, by which link rules find the process. */
   readonly hostName: string;
-  /** Unique in a run. The client gives it to its leases. */
   readonly name: string;
   readonly rng: Rng;
   readonly link: SimulatedLink;
@@ -34,7 +41,6 @@ export class ClientProcess {
   #count = 0;
   #stops = 0;
   #closingMs: number | null = null;
-  /** True once the process has begun to close its client. */
   isClosing = false;
   /** Called when `close` has returned, with the time that it took on the process's clock. */
   onClosed: (tookMs: number) => void = () => undefined;
@@ -42,9 +48,7 @@ export class ClientProcess {
   isSpared = false;
   /** Writes a second ephemeral key, if the process has a first one. */
   writeStatus: () => void = () => undefined;
-  /** The number of work functions that are running. */
   working = 0;
-  /** Work does not return by itself before this true time, so that a fault meets a holder for as long as it lasts. */
   busyUntilMs = 0;
 
   constructor(hostName: string, number: number, rng: Rng, deps: ProcessDeps) {
@@ -72,13 +76,11 @@ export class ClientProcess {
     return this.#host.isAlive;
   }
 
-  /** Returns a text that no other call returns, in any process. */
   newId(): string {
     this.#count += 1;
     return `${this.name}-${this.#count}`;
   }
 
-  /** Resolves after `forMs` on the process's clock, or as soon as `signal` aborts. */
   sleep(forMs: number, signal?: AbortSignal): Promise<void> {
     const { clock } = this.#host;
     return new Promise((resolve) => {

@@ -8,14 +8,15 @@
 import type { Timing } from "../../../lib/raft/core/types.ts";
 import type { CoordinationEvent } from "../../checkers/coordination/events.ts";
 import type { Rng } from "../../scenario/rng.ts";
+import { type Activity, type CreateActivity, GIVEN_UP, repeat } from "../../workload/activity.ts";
+import { election, lock, observer, semaphore } from "../../workload/claim-activities.ts";
+import { BANK_PREFIX, burst, expiring, transfer, watching } from "../../workload/key-activities.ts";
 import type { Checkers } from "../checkers.ts";
 import type { Trace } from "../trace.ts";
-import { type Activity, type ActivityDeps, type CreateActivity, failed, GIVEN_UP } from "./activity.ts";
-import { election, lock, observer, semaphore } from "./claim-activities.ts";
 import { Evidence } from "./evidence.ts";
-import { burst, expiring, member, transfer, watcher } from "./key-activities.ts";
+import { MEMBER_PREFIX, member } from "./member-activity.ts";
 import { once } from "./once-activity.ts";
-import { ClientProcess, type ProcessDeps } from "./process.ts";
+import { ClientProcess, type ProcessDeps, type SimulatedActivityDeps } from "./process.ts";
 
 export interface WorkloadDeps extends Pick<ProcessDeps, "loop" | "broker" | "clusterName" | "callTimeoutMs"> {
   readonly rng: Rng;
@@ -24,7 +25,9 @@ export interface WorkloadDeps extends Pick<ProcessDeps, "loop" | "broker" | "clu
   readonly checkers: Checkers;
 }
 
-type Group = readonly CreateActivity[];
+type Group = readonly CreateActivity<SimulatedActivityDeps>[];
+
+const watcher = watching(["", "", BANK_PREFIX, "ttl/", "burst/", MEMBER_PREFIX]);
 
 /** A run has one group of each list, so that the clients meet often in each activity. */
 const CLAIM_GROUPS: readonly Group[] = [[lock], [semaphore], [election, observer], [once]];
@@ -50,7 +53,7 @@ export class CoordinationWorkload {
   /** Called when the work of a `once` has returned, before its completion is sent. */
   onOnceFinished: (runner: ClientProcess) => void = () => undefined;
   readonly #deps: WorkloadDeps;
-  readonly #activities: readonly CreateActivity[];
+  readonly #activities: Group;
   readonly #hostNames: readonly string[];
   /** The latest process of each host. */
   readonly #running = new Map<string, Running>();
@@ -74,7 +77,7 @@ export class CoordinationWorkload {
   }
 
   /** Whether the seed has chosen this activity. */
-  has(activity: CreateActivity): boolean {
+  has(activity: Group[number]): boolean {
     return this.#activities.includes(activity);
   }
 
@@ -117,8 +120,12 @@ export class CoordinationWorkload {
     });
     trace.write(`${process.name} starts${process.releasesOnDisconnect ? " with releaseOnDisconnect" : ""}`);
     const calm = new AbortController();
-    const deps: ActivityDeps = {
-      ...{ process, store: evidence.store, puts: evidence.puts, ttlMs, calm: calm.signal, record },
+    const deps: SimulatedActivityDeps = {
+      ...{ process, store: evidence.store, prefix: "", ttlMs, calm: calm.signal, record },
+      beginPut({ key, value }) {
+        const id = evidence.puts.begin(process.name, key, { type: "put", value }, loop.nowMs);
+        return (outcome) => evidence.puts.end(id, outcome, loop.nowMs);
+      },
       nowMs: () => loop.nowMs,
       report: (checker, what) => checkers.report(checker, what),
     };
@@ -140,24 +147,14 @@ export class CoordinationWorkload {
     if (orphan !== undefined) return `a claim of ${orphan.client} on ${orphan.lock} remains`;
     if (store.hasKeysWithTtl) return "a key with a TTL has not expired";
     if (store.leaseCount > alive.length) return "a lease outlives its client";
-    return alive.flatMap(({ activities }) => activities.flatMap((activity) => activity.missing?.() ?? []))[0] ?? null;
+    return (
+      alive.flatMap(({ activities }) => activities.flatMap((activity) => activity.missing?.(store.entries) ?? []))[0] ??
+      null
+    );
   }
 
   #close(): void {
     this.#phase = "closing";
     for (const process of this.processes) process.close();
-  }
-}
-
-/** Repeats an activity until a step succeeds after the faults, or until the process closes. */
-async function repeat(activity: Activity, deps: ActivityDeps): Promise<void> {
-  const { process, ttlMs, calm } = deps;
-  for (;;) {
-    await process.sleep(ttlMs * process.rng.scaled(0.05, 1.5), calm);
-    if (process.isClosing) return;
-    const succeeded = await activity.step().catch((error: unknown) => failed(deps, error));
-    if (!calm.aborted) continue;
-    if (succeeded) return;
-    await process.sleep(ttlMs / 4);
   }
 }

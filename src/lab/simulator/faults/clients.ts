@@ -1,6 +1,6 @@
 /** Faults of the processes of the coordination workload. Their durations are drawn around the TTL of a lease. */
 
-import { MEMBER_PREFIX, member } from "../coordination/key-activities.ts";
+import { MEMBER_PREFIX, member } from "../coordination/member-activity.ts";
 import { once } from "../coordination/once-activity.ts";
 import type { ClientProcess } from "../coordination/process.ts";
 import type { CoordinationWorkload } from "../coordination/workload.ts";

@@ -2,10 +2,10 @@
  * The activities that hold claims: a lock, a semaphore and an election. A process has one claim on each at a
  * time. The work writes through its fenced `kv`, and sometimes goes on although its signal has aborted.
  */
-import type { Grant } from "../../../lib/client/work.ts";
+import type { Grant } from "../../lib/client/work.ts";
 import { type ActivityDeps, type CreateActivity, failed, GIVEN_UP, recordedPut } from "./activity.ts";
 
-export const ELECTION = "election";
+const ELECTION = "election";
 
 /** The value of a fenced write names the claim under which it was made. */
 export const FENCED_PREFIX = "fenced/";
@@ -56,8 +56,8 @@ export async function work(deps: ActivityDeps, claim: string, grant: Grant, shap
 }
 
 async function fencedPut(deps: ActivityDeps, claim: string, { name, fencingToken, kv }: Grant): Promise<void> {
-  const { process, nowMs, record } = deps;
-  const key = FENCED_PREFIX + name;
+  const { process, prefix, nowMs, record } = deps;
+  const key = prefix + FENCED_PREFIX + name.slice(prefix.length);
   const value = `${process.name} ${name} ${fencingToken} ${process.newId()}`;
   const ephemeral = process.rng.chance(0.2);
   const put = { key, value, isEphemeral: ephemeral, claim };
@@ -73,14 +73,25 @@ export function patience({ process, ttlMs, calm }: ActivityDeps, chance: number)
   return controller.signal;
 }
 
+/** The name and the limit of each lock. */
+export const LOCKS = [
+  ["lock", 1],
+  ["semaphore", 2],
+] as const;
+
 const locking =
-  (name: string, limit: number): CreateActivity =>
+  ([suffix, limit]: readonly [string, number]): CreateActivity =>
   (deps) => ({
     step() {
       const { graft, rng } = deps.process;
+      const name = deps.prefix + suffix;
       const claim = requested(deps, name, limit);
-      const options = { limit, signal: patience(deps, 0.3), ifAvailable: !deps.calm.aborted && rng.chance(0.15) };
+      deps.queues?.requested(name, claim);
+      // A query cannot tell a claim that was given up from the next claim of the same client.
+      const signal = patience(deps, deps.queues === undefined ? 0.3 : 0);
+      const options = { limit, signal, ifAvailable: !deps.calm.aborted && rng.chance(0.15) };
       return graft.locks.request(name, options, async (grant) => {
+        deps.queues?.answered(name, claim);
         // A semaphore would seldom be full with short work.
         if (grant !== null) await work(deps, claim, grant, { longChance: limit > 1 ? 0.7 : 0.1 });
         return grant !== null;
@@ -88,28 +99,29 @@ const locking =
     },
   });
 
-export const lock = locking("lock", 1);
+export const lock = locking(LOCKS[0]);
 
-export const semaphore = locking("semaphore", 2);
+export const semaphore = locking(LOCKS[1]);
 
 /** Campaigns until the process has led once after the faults, or has lost its patience. */
 export const election: CreateActivity = (deps) => ({
   async step() {
     const { process, ttlMs, calm } = deps;
+    const name = deps.prefix + ELECTION;
     const stop = new AbortController();
     patience(deps, 0.3)?.addEventListener("abort", () => stop.abort(GIVEN_UP));
-    let claim = requested(deps, ELECTION);
+    let claim = requested(deps, name);
     let hasLed = false;
     const lead = async (grant: Grant): Promise<void> => {
       hasLed = calm.aborted;
       await work(deps, claim, grant);
-      claim = requested(deps, ELECTION);
+      claim = requested(deps, name);
       // Work that returns at once would make the election spin.
       if (hasLed) stop.abort(GIVEN_UP);
       else await process.sleep(ttlMs / 20, grant.signal);
     };
     const drainMs = Math.floor(ttlMs * process.rng.pick([0, 0.1, 2]));
-    await process.graft.election(ELECTION).run(lead, { signal: stop.signal, value: process.name, drainMs });
+    await process.graft.election(name).run(lead, { signal: stop.signal, value: process.name, drainMs });
     return hasLed;
   },
 });
@@ -121,7 +133,7 @@ export const observer: CreateActivity = (deps) => {
   let leader: string | null | undefined;
   let isObserving = false;
   async function observe(): Promise<void> {
-    for await (const next of process.graft.election(ELECTION).observe()) {
+    for await (const next of process.graft.election(deps.prefix + ELECTION).observe()) {
       if (next !== null && next.value !== next.client)
         report("election", `${process.name} saw ${next.client} lead with the value of ${next.value}`);
       leader = next?.client ?? null;
