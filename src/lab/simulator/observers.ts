@@ -75,8 +75,8 @@ export const observedCodec = (codec: Codec, onSend: (message: Message) => void):
 export const observedStore = (store: ReplicatedStore, instance: string, checkers: Checkers): ReplicatedStore => ({
   ...observedStateMachine(store, instance, checkers),
   kv: observedStateMachine(store.kv, instance, checkers),
-  applyExtendedCommand: (command, index) => {
-    const result = store.applyExtendedCommand(command, index);
+  applyExtendedCommand: (command, index, namespace) => {
+    const result = store.applyExtendedCommand(command, index, namespace);
     checkers.executes(instance, index, command, result, "extended");
     return result;
   },
@@ -85,9 +85,11 @@ export const observedStore = (store: ReplicatedStore, instance: string, checkers
     checkers.executesLeaderCommand(instance, index, command, "leader");
   },
   applyLoggedCommand: (command, index) => {
-    store.applyLoggedCommand(command, index);
+    const result = store.applyLoggedCommand(command, index);
     checkers.executesLeaderCommand(instance, index, command, "logged");
+    return result;
   },
+  sessionLimits: (namespace) => store.sessionLimits(namespace),
   clear: () => store.clear(),
 });
 

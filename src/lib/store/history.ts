@@ -13,6 +13,7 @@
 import { crc32 } from "node:zlib";
 import type { ChangeKind, Cursor, Decoded } from "../wire/store-codec.ts";
 import type { ByteString } from "./keys/bytes.ts";
+import { DEFAULT_OPERATOR_LIMITS } from "./limits.ts";
 import { firstNotBelow, type PrefixSet } from "./prefix-set.ts";
 
 export interface StoredChange {
@@ -46,8 +47,6 @@ const BLOCK_STEPS = 512;
 /** One search in a block's index costs about as much as a look at this many steps. */
 const SEARCH_STEPS = 8;
 
-export const RING_BYTES_MAX = 16 * 1024 * 1024;
-
 /** What a change is taken to cost in memory, besides its key and value. */
 const CHANGE_OVERHEAD_BYTES = 256;
 
@@ -55,6 +54,8 @@ const sizeOf = ({ changes }: HistoryStep): number =>
   changes.reduce((sum, { key, value }) => sum + key.length + value.length + CHANGE_OVERHEAD_BYTES, 0);
 
 export class History {
+  /** The size up to which the ring grows. A lower value takes effect with the next step. */
+  bytesMax: number;
   readonly #id: number;
   /** The steps by position. The first step has position 1. */
   readonly #ring = new Map<number, HistoryStep>();
@@ -64,9 +65,15 @@ export class History {
   /** The position and the digest just before the oldest step in the ring. */
   #start: { readonly position: number; readonly digest: number };
 
-  constructor({ history, position, digest }: Decoded<Cursor>) {
+  constructor({ history, position, digest }: Decoded<Cursor>, bytesMax = DEFAULT_OPERATOR_LIMITS.historyBytes) {
+    this.bytesMax = bytesMax;
     this.#id = history;
     this.#start = { position, digest };
+  }
+
+  /** The size of the ring. */
+  get bytes(): number {
+    return this.#ringBytes;
   }
 
   /** The position of the last step. */
@@ -141,7 +148,7 @@ export class History {
     this.#ring.set(this.position + 1, step);
     this.#ringBytes += sizeOf(step);
     for (const oldest of this.after(this.#start.position)) {
-      if (this.#ringBytes <= RING_BYTES_MAX) break;
+      if (this.#ringBytes <= this.bytesMax) break;
       this.#start = { position: this.#start.position + 1, digest: oldest.digest };
       this.#ring.delete(this.#start.position);
       this.#indexes.delete(this.#start.position);

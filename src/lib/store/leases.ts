@@ -8,6 +8,7 @@
 import { isInbox } from "../nats/subjects.ts";
 import type { Decoded, GrantLease, LeaseRef } from "../wire/store-codec.ts";
 import type { ByteString } from "./keys/bytes.ts";
+import { Tree } from "./keys/tree.ts";
 import { CLIENT_NAME_BYTES_MAX, LEASE_TTL_MS_MAX, LEASE_TTL_MS_MIN, type StoreLimits } from "./limits.ts";
 import { checkLimit, checkRange, checkSize, invalid, leaseExpired } from "./refusal.ts";
 
@@ -15,7 +16,14 @@ export interface Lease extends Decoded<GrantLease> {
   /** Counts the commands that changed the lease's claims or keys. A client that has seen a higher count has outlived a rollback. */
   version: number;
   readonly keys: Set<ByteString>;
+  /** The operator has evicted the client, so the leader renews the lease no more. */
+  isEvicted: boolean;
+  /** The index of the entry that granted the lease, or 0 if it came from a snapshot. It is not replicated, and gives only the age. */
+  readonly revision: number;
 }
+
+/** Orders leases by their clients' names. The keys of one name begin with the key of its empty id, and no others do. */
+export const leaseOrderKey = ({ client, id }: Pick<Lease, "client" | "id">): string => `${JSON.stringify(client)}${id}`;
 
 const LEASE_ID = /^[\x21-\x7e]{16,64}$/;
 
@@ -25,6 +33,7 @@ const PRESENCE_SUBJECT = /^(?=.{1,256}$)[^\s.*>\p{Cc}]+(\.[^\s.*>\p{Cc}]+)*$/u;
 export class Leases {
   readonly #byId = new Map<string, Lease>();
   readonly #byKey = new Map<ByteString, Lease>();
+  readonly #byClient = new Tree<Lease>();
 
   get size(): number {
     return this.#byId.size;
@@ -33,6 +42,11 @@ export class Leases {
   /** In the order in which they were granted. */
   all(): IterableIterator<Lease> {
     return this.#byId.values();
+  }
+
+  /** In the order of `leaseOrderKey`, starting at the key `from`. */
+  byClient(from: string): Iterable<readonly [string, Lease]> {
+    return this.#byClient.from(from);
   }
 
   get(id: string): Lease | null {
@@ -51,7 +65,7 @@ export class Leases {
     return lease;
   }
 
-  grant(grant: Decoded<GrantLease>, limits: StoreLimits): Lease {
+  grant(grant: Decoded<GrantLease>, limits: StoreLimits, revision: number): Lease {
     const { id, ttlMs, client, presence } = grant;
     if (!LEASE_ID.test(id)) throw invalid("lease id", id, "16 to 64 printable ASCII characters");
     if (this.#byId.has(id)) throw invalid("lease id", id, "an id that is not in use");
@@ -61,18 +75,20 @@ export class Leases {
     checkRange("ttlMs", ttlMs, LEASE_TTL_MS_MIN, LEASE_TTL_MS_MAX);
     checkLimit(limits, "leaseTtlMs", ttlMs);
     checkLimit(limits, "leases", this.#byId.size + 1);
-    return this.add(grant, 0);
+    return this.add(grant, 0, revision);
   }
 
-  add({ id, ttlMs, client, presence }: Decoded<GrantLease>, version: number): Lease {
-    const lease: Lease = { id, ttlMs, client, presence, version, keys: new Set() };
+  add({ id, ttlMs, client, presence }: Decoded<GrantLease>, version: number, revision = 0): Lease {
+    const lease: Lease = { id, ttlMs, client, presence, version, keys: new Set(), isEvicted: false, revision };
     this.#byId.set(id, lease);
+    this.#byClient.set(leaseOrderKey(lease), lease);
     return lease;
   }
 
   /** Removes a lease, and returns its keys in sorted order, which does not depend on how the state was restored. */
   remove(lease: Lease): ByteString[] {
     this.#byId.delete(lease.id);
+    this.#byClient.delete(leaseOrderKey(lease));
     for (const key of lease.keys) this.#byKey.delete(key);
     return [...lease.keys].sort();
   }

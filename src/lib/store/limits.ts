@@ -60,6 +60,52 @@ export const LIMIT_RANGES: Readonly<Record<LimitName, readonly [number, number]>
   watchers: [1, 100_000],
 };
 
+/** The limits that only the operator can change, from feature level 3 on. */
+export interface OperatorLimits {
+  /** The sessions of clients. Beyond this number, the least recently used session expires. */
+  readonly sessions: number;
+  /** The size of the results that those sessions keep for retries. */
+  readonly resultBytes: number;
+  /** The size of the recent changes that each node keeps for watches. A watch that falls further behind is reset. */
+  readonly historyBytes: number;
+}
+
+/** All limits of one namespace. */
+export interface NamespaceLimits extends StoreLimits, OperatorLimits {}
+
+const MIB = 2 ** 20;
+
+/** The most namespaces besides `default`. */
+export const NAMESPACES_MAX = 1000;
+
+/** These hold in `default` until the operator changes them. Below feature level 3 they are fixed. */
+export const DEFAULT_OPERATOR_LIMITS: OperatorLimits = {
+  sessions: 10_000,
+  resultBytes: 64 * MIB,
+  historyBytes: 16 * MIB,
+};
+
+/** A new namespace gets less than `default`, so that several fit into the memory of a node. */
+export const NEW_NAMESPACE_LIMITS: NamespaceLimits = {
+  ...DEFAULT_LIMITS,
+  storeBytes: 64 * MIB,
+  leases: 2000,
+  holders: 10_000,
+  waiters: 10_000,
+  watchers: 5000,
+  sessions: 2000,
+  resultBytes: 8 * MIB,
+  historyBytes: 8 * MIB,
+};
+
+/** The lowest `historyBytes` holds the largest transaction. */
+export const NAMESPACE_LIMIT_RANGES: Readonly<Record<keyof NamespaceLimits, readonly [number, number]>> = {
+  ...LIMIT_RANGES,
+  sessions: [1, 100_000],
+  resultBytes: [MIB, 256 * MIB],
+  historyBytes: [MIB, 256 * MIB],
+};
+
 export const isLimitName = (name: string): name is LimitName => Object.hasOwn(LIMIT_RANGES, name);
 
 export interface NamedLimit {
@@ -67,10 +113,10 @@ export interface NamedLimit {
   readonly value: number;
 }
 
-export const limitList = (limits: Partial<StoreLimits>): NamedLimit[] =>
+export const limitList = (limits: Partial<NamespaceLimits>): NamedLimit[] =>
   Object.entries(limits).map(([name, value]) => ({ name, value }));
 
-export const withLimits = (limits: StoreLimits, changes: readonly NamedLimit[]): StoreLimits => ({
+export const withLimits = <Limits>(limits: Limits, changes: readonly NamedLimit[]): Limits => ({
   ...limits,
   ...Object.fromEntries(changes.map(({ name, value }) => [name, value])),
 });

@@ -41,7 +41,7 @@ export const leaseExpired = (): Refused => new Refused({ code: RefusalCode.LEASE
 
 export const lockLostRefusal = (): Refused => new Refused({ code: RefusalCode.LOCK_LOST });
 
-export const limitRefusal = (name: LimitName | "memory", value: number, allowed: number): Refused =>
+export const limitRefusal = (name: LimitName | "memory" | "namespaces", value: number, allowed: number): Refused =>
   new Refused({ code: RefusalCode.LIMIT_EXCEEDED, name, value: String(value), allowed: String(allowed) });
 
 export function checkLimit(limits: StoreLimits, name: LimitName, value: number): void {

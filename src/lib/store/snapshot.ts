@@ -1,28 +1,58 @@
 /**
  * Encodes and decodes snapshots of the built-in store. Equal states always produce equal bytes.
  *
- *     snapshot = any number of record(StoreRecord of proto/store.proto) | an empty record | the keys, as in `keys/snapshot.ts`
+ *     snapshot = the section of `default` | one section for each other namespace
+ *     section  = any number of record(StoreRecord of proto/store.proto) | an empty record | the keys, as in `keys/snapshot.ts`
  *     record   = length u32 | bytes
+ *
+ * The section of `default` also holds the memory alarm, and lists the other namespaces in the order of their sections.
+ *
+ * Invariant: a store that uses nothing of feature level 3 has the bytes of level 2. Whatever it uses of level 3 is a record of a new
+ * kind, which an older node refuses instead of skipping it.
  */
 
+import { isDeepStrictEqual } from "node:util";
 import { type ClaimRecord, type Decoded, LockKind, type StoreRecord, storeRecords } from "../wire/store-codec.ts";
 import type { Expiry } from "./expiries.ts";
 import { History } from "./history.ts";
 import { type ByteString, ByteWriter, byteStringOf, textOf } from "./keys/bytes.ts";
 import { RecordReader, unreadable } from "./keys/snapshot.ts";
 import type { Lease } from "./leases.ts";
-import { DEFAULT_LIMITS, limitList, withLimits } from "./limits.ts";
+import { DEFAULT_LIMITS, DEFAULT_OPERATOR_LIMITS, limitList, withLimits } from "./limits.ts";
 import type { Claim, Lock } from "./lock.ts";
-import { StoreState } from "./state.ts";
+import { type Namespace, Namespaces } from "./namespaces.ts";
+import type { StoreState } from "./state.ts";
 
 const CHUNK_BYTES = 64 * 1024;
 
 /** Captures the state now, and encodes it as the result is read. */
-export function encodeStoreSnapshot(state: StoreState): Iterable<Uint8Array> {
-  const { chosenLimits, clockMs, history, memoryAlarm } = state;
+export function encodeStoreSnapshot(namespaces: Namespaces): Iterable<Uint8Array> {
+  const others = namespaces.all().slice(1);
+  const { node } = namespaces.alarm;
+  const shared = [...(node === null ? [] : [{ memoryAlarm: { node } }]), ...others.map(namespaceRecord)];
+  const sections = [sectionOf(namespaces.default.state, shared), ...others.map(({ state }) => sectionOf(state, []))];
+  return (function* () {
+    for (const section of sections) yield* section;
+  })();
+}
+
+/** Whether the snapshot holds a namespace or a limit that only feature level 3 knows. */
+export const hasNamespaceData = (namespaces: Namespaces): boolean =>
+  namespaces.size > 1 || hasOperatorLimits(namespaces.default.state);
+
+const hasOperatorLimits = ({ operatorLimits }: StoreState): boolean =>
+  !isDeepStrictEqual(operatorLimits, DEFAULT_OPERATOR_LIMITS);
+
+const namespaceRecord = ({ name, id, isDeleting, state }: Namespace): StoreRecord => ({
+  namespace: { name, id, deleting: isDeleting, keys: state.keys.size },
+});
+
+function sectionOf(state: StoreState, shared: readonly StoreRecord[]): Iterable<Uint8Array> {
+  const { chosenLimits, clockMs, history } = state;
+  const operatorLimits = hasOperatorLimits(state) ? state.operatorLimits : null;
   const { pausedUntilMs } = state.queues;
   const cursor = history?.cursorAt(history.position) ?? null;
-  const leases = [...state.leases.all()].map((lease) => ({ lease, version: lease.version, keys: [...lease.keys] }));
+  const leases = [...state.leases.all()].map((lease) => ({ ...lease, keys: [...lease.keys] }));
   const claims = [...state.queues.from(LockKind.LOCK, "")].flatMap((lock) =>
     [...lock.holders, ...lock.waiters].map((claim) => ({ lock, claim, token: claim.token })),
   );
@@ -30,9 +60,12 @@ export function encodeStoreSnapshot(state: StoreState): Iterable<Uint8Array> {
   function* all(): Generator<StoreRecord> {
     yield { settings: { limits: limitList(chosenLimits ?? {}), clockMs, cursor } };
     if (pausedUntilMs !== null) yield { pause: { untilMs: pausedUntilMs } };
-    if (memoryAlarm !== null) yield { memoryAlarm: { node: memoryAlarm } };
-    for (const { lease, version, keys } of leases) {
+    if (operatorLimits !== null) yield { operatorLimits: { limits: limitList(operatorLimits) } };
+    yield* shared;
+    for (const lease of leases) {
+      const { version, keys, isEvicted } = lease;
       yield { lease: { grant: lease, version } };
+      if (isEvicted) yield { eviction: { leaseId: lease.id } };
       for (const key of keys.sort()) yield { ephemeral: { key: textOf(key), leaseId: lease.id } };
     }
     for (const { lock, claim, token } of claims) yield claimRecord(lock, claim, token);
@@ -62,28 +95,52 @@ function* chunksOf(all: Iterable<StoreRecord>, keys: Iterable<Uint8Array>): Gene
 }
 
 /** @throws GraftError SNAPSHOT_UNREADABLE */
-export async function decodeStoreSnapshot(chunks: AsyncIterable<Uint8Array>): Promise<StoreState> {
-  const state = new StoreState();
+export async function decodeStoreSnapshot(chunks: AsyncIterable<Uint8Array>): Promise<Namespaces> {
+  const namespaces = new Namespaces();
   const reader = new RecordReader(chunks);
+  await loadSection(reader, namespaces.default.state, namespaces);
+  for (const { state } of namespaces.all().slice(1)) await loadSection(reader, state, null);
+  await reader.end();
+  return namespaces;
+}
+
+/** `namespaces` is null unless this is the section that holds the shared records. */
+async function loadSection(reader: RecordReader, state: StoreState, namespaces: Namespaces | null): Promise<void> {
   for (let bytes = await reader.next(); bytes !== null && bytes.length > 0; bytes = await reader.next()) {
     const record = storeRecords.decode(bytes);
     if (record === null) throw unreadable("a record is malformed");
-    load(state, record);
+    const { memoryAlarm, namespace } = record;
+    if (memoryAlarm !== null && namespaces !== null) namespaces.alarm.node = memoryAlarm.node;
+    else if (namespace !== null && namespaces?.get(namespace.name) === null)
+      namespaces.add(namespace.name, namespace.id).isDeleting = namespace.deleting;
+    else load(state, record);
   }
-  await state.keys.load(reader);
-  return state;
+  await state.keys.load(reader, false);
 }
 
 function load(
   state: StoreState,
-  { settings, pause, memoryAlarm, lease, ephemeral, claim, extendedClaim, keyExpiry, completion }: Decoded<StoreRecord>,
+  {
+    settings,
+    pause,
+    operatorLimits,
+    lease,
+    eviction,
+    ephemeral,
+    claim,
+    extendedClaim,
+    keyExpiry,
+    completion,
+  }: Decoded<StoreRecord>,
 ): void {
   if (settings !== null) {
     state.chosenLimits = settings.limits.length === 0 ? null : withLimits(DEFAULT_LIMITS, settings.limits);
     state.clockMs = settings.clockMs;
     state.history = settings.cursor && new History(settings.cursor);
   } else if (pause !== null) state.queues.pause(pause.untilMs);
-  else if (memoryAlarm !== null) state.memoryAlarm = memoryAlarm.node;
+  else if (operatorLimits !== null)
+    state.setLimits(withLimits({ ...state.limits, ...DEFAULT_OPERATOR_LIMITS }, operatorLimits.limits));
+  else if (eviction !== null) leaseOf(state, eviction.leaseId).isEvicted = true;
   else if (lease?.grant) state.leases.add(lease.grant, lease.version);
   else if (ephemeral !== null) state.leases.attach(byteStringOf(ephemeral.key), leaseOf(state, ephemeral.leaseId));
   else if (claim !== null) loadClaim(state, claim, true);

@@ -1,6 +1,6 @@
 /**
- * The replicated state of the built-in store, and the changes that involve several of its parts. It reads no clock: time passes and
- * leases end only through the leader's commands.
+ * The replicated state of one namespace of the built-in store, and the changes that involve several of its parts. It reads no clock:
+ * time passes and leases run out only through the leader's commands.
  */
 
 import type { NodeId } from "../raft/core/types.ts";
@@ -10,7 +10,13 @@ import { History, type StoredChange } from "./history.ts";
 import type { ByteString } from "./keys/bytes.ts";
 import { KvMachine, storedBytes } from "./keys/state-machine.ts";
 import { type Lease, Leases } from "./leases.ts";
-import { DEFAULT_LIMITS, type StoreLimits } from "./limits.ts";
+import {
+  DEFAULT_LIMITS,
+  DEFAULT_OPERATOR_LIMITS,
+  type NamespaceLimits,
+  type OperatorLimits,
+  type StoreLimits,
+} from "./limits.ts";
 import type { Claim } from "./lock.ts";
 import { LockQueues } from "./lock-queues.ts";
 import { limitRefusal } from "./refusal.ts";
@@ -21,6 +27,12 @@ export interface StoreObserver {
   leaseEnded(lease: Lease): void;
   /** The claim was granted or removed. */
   claimChanged(claim: Claim): void;
+}
+
+/** The memory alarm, which all namespaces share. */
+export interface SharedAlarm {
+  /** The node that is short of memory, while the alarm is raised. */
+  node: NodeId | null;
 }
 
 export interface KeyWrite {
@@ -41,12 +53,12 @@ export class StoreState {
   observer: StoreObserver | null = null;
   /** The limits, or null until the store's first command of feature level 2. */
   chosenLimits: StoreLimits | null = null;
+  operatorLimits: OperatorLimits = DEFAULT_OPERATOR_LIMITS;
   /** The time that leaders have logged so far. */
   clockMs = 0;
   /** Null until the first watch, so that a cluster without watches keeps no history. */
   history: History | null = null;
-  /** The node that is short of memory, while the memory alarm is raised. */
-  memoryAlarm: NodeId | null = null;
+  readonly #alarm: SharedAlarm;
   readonly leases = new Leases();
   readonly queues = new LockQueues((claim) => this.observer?.claimChanged(claim));
   readonly keyExpiries = new Expiries();
@@ -60,6 +72,10 @@ export class StoreState {
     },
     changed: (key, value, revision) => this.#written([{ key, value, ttlMs: 0, lease: null }], revision),
   });
+
+  constructor(alarm: SharedAlarm = { node: null }) {
+    this.#alarm = alarm;
+  }
 
   get limits(): StoreLimits {
     return this.chosenLimits ?? (this.keys.size === 0 ? DEFAULT_LIMITS : { ...DEFAULT_LIMITS, storeBytes: 0 });
@@ -75,6 +91,12 @@ export class StoreState {
     return (this.queues.pausedUntilMs ?? this.clockMs) - this.clockMs;
   }
 
+  setLimits({ sessions, resultBytes, historyBytes, ...limits }: NamespaceLimits): void {
+    this.chosenLimits = limits;
+    this.operatorLimits = { sessions, resultBytes, historyBytes };
+    if (this.history !== null) this.history.bytesMax = historyBytes;
+  }
+
   /** @throws Refused if the store may not grow by `growth` bytes */
   checkGrowth(growth: number): void {
     const excess = this.#excessOf(growth);
@@ -87,7 +109,7 @@ export class StoreState {
     const quota = this.chosenLimits?.storeBytes ?? 0;
     const bytes = this.bytes + growth;
     if (quota > 0 && bytes > quota) return { limit: "storeBytes", bytes, allowed: quota };
-    return this.memoryAlarm === null ? null : { limit: "memory", bytes: growth, allowed: 0 };
+    return this.#alarm.node === null ? null : { limit: "memory", bytes: growth, allowed: 0 };
   }
 
   /** Makes the writes of one transaction. */
@@ -115,7 +137,8 @@ export class StoreState {
   }
 
   applyLeaderCommand({ elapsedMs, expiredLeases, history }: Decoded<LeaderCommand>, revision: number): void {
-    if (history !== 0) this.history ??= new History({ history, position: 0, digest: 0 });
+    if (history !== 0)
+      this.history ??= new History({ history, position: 0, digest: 0 }, this.operatorLimits.historyBytes);
     this.endLeases(expiredLeases, ChangeKind.EXPIRED, revision);
     this.clockMs += elapsedMs;
     this.queues.resumeIfDue(this.clockMs, revision);
@@ -123,6 +146,12 @@ export class StoreState {
       this.#remove(key, ChangeKind.EXPIRED, revision);
     for (const name of this.completions.advance(this.clockMs, EXPIRED_KEYS_MAX))
       this.#completionBytes -= storedBytes(name, NOTHING);
+  }
+
+  /** One step of a deletion. Keys are removed one by one, because their values share pages with those of other namespaces. */
+  removeFirstKeys(count: number, revision: number): void {
+    const { items } = this.keys.list({ prefix: "", after: "", limit: count, withValues: false });
+    for (const { key } of items) this.#remove(key, ChangeKind.DELETED, revision);
   }
 
   /** Each write replaces the key's TTL and lease, so an old timer never deletes a new value. */

@@ -1,6 +1,6 @@
 /**
- * The built-in store as a replicated state machine: keys, leases, locks and the history of changes. Every node has one, beside the
- * application's state machine if there is one.
+ * The built-in store as a replicated state machine: keys, leases, locks and the history of changes, in namespaces. Every node has one,
+ * beside the application's state machine if there is one.
  *
  * A command that is malformed or refused changes nothing and gets a result that says so. It is already in the log, so it must never
  * stop a node.
@@ -9,7 +9,7 @@
 import type { NodeId } from "../raft/core/types.ts";
 import type { Footprint, GuardedStore } from "../raft/ports/memory.ts";
 import type { StateMachine } from "../raft/ports/state-machine.ts";
-import { isKvFormat, type ReplicatedStore } from "../raft/ports/store.ts";
+import { DEFAULT_NAMESPACE, isKvFormat, type ReplicatedStore, type SessionLimits } from "../raft/ports/store.ts";
 import {
   ChangeKind,
   type Decoded,
@@ -25,17 +25,27 @@ import {
   storeResults,
 } from "../wire/store-codec.ts";
 import { acquire, acquireLocks, listLocks, release } from "./claims.ts";
+import type { EmitStoreEvent, StoreEvent } from "./events.ts";
 import { textOf } from "./keys/bytes.ts";
 import { encodeResult, isFullResult } from "./keys/format.ts";
-import { isLimitName, LIMIT_RANGES, limitList, type NamedLimit, withLimits } from "./limits.ts";
-import { checkedName, checkRange, invalid, resultOrRefusal } from "./refusal.ts";
+import { LIMIT_RANGES, limitList, type NamedLimit } from "./limits.ts";
+import { type Namespace, Namespaces } from "./namespaces.ts";
+import { changeLimits, checkLimitChanges, executeOperatorCommand } from "./operator-commands.ts";
+import { checkedName, invalid, resultOrRefusal } from "./refusal.ts";
 import { decodeStoreSnapshot, encodeStoreSnapshot } from "./snapshot.ts";
-import { StoreState } from "./state.ts";
+import type { StoreState } from "./state.ts";
 import { transact } from "./transactions.ts";
+
+const NOTHING = new Uint8Array();
+
+/** Executes a client's SetLimits. */
+type SetLimits = (changes: readonly NamedLimit[]) => StoreResult;
 
 export class Store implements ReplicatedStore, GuardedStore {
   /** A restore replaces this object, which never happens on a leader. */
-  state = new StoreState();
+  namespaces = new Namespaces();
+  /** Called in the middle of the entry at `index`. */
+  onEvent: ((event: StoreEvent, index: number) => void) | null = null;
 
   readonly kv: StateMachine = {
     apply: (command, index) => {
@@ -45,24 +55,38 @@ export class Store implements ReplicatedStore, GuardedStore {
     query: (query) => this.state.keys.query(query),
     snapshot: () => this.state.keys.snapshot(),
     restore: async (chunks) => {
-      const state = new StoreState();
-      await state.keys.restore(chunks);
-      this.state = state;
+      const namespaces = new Namespaces();
+      await namespaces.default.state.keys.restore(chunks);
+      this.namespaces = namespaces;
     },
   };
+
+  /** The state of the namespace `default`. */
+  get state(): StoreState {
+    return this.namespaces.default.state;
+  }
 
   apply(command: Uint8Array, index: number): Uint8Array {
     const { state } = this;
     state.chosenLimits = state.limits;
     if (isKvFormat(command)) return state.keys.apply(command, index);
-    return storeResults.encode(resultOrRefusal(() => execute(state, storeCommands.decode(command), index)));
+    const setLimits: SetLimits = (changes) => this.#setLimits(this.namespaces.default, changes, index);
+    return storeResults.encode(resultOrRefusal(() => execute(state, storeCommands.decode(command), index, setLimits)));
   }
 
-  applyExtendedCommand(command: Uint8Array, index: number): Uint8Array {
-    if (isKvFormat(command)) return this.apply(command, index);
-    const { state } = this;
+  applyExtendedCommand(command: Uint8Array, index: number, name: string = DEFAULT_NAMESPACE): Uint8Array {
+    const namespace = this.#reachable(name);
+    const { state } = namespace;
     state.chosenLimits ??= state.limits;
-    return storeResults.encode(resultOrRefusal(() => executeExtended(state, extendedCommands.decode(command), index)));
+    this.namespaces.changed(namespace);
+    if (isKvFormat(command)) return state.keys.apply(command, index);
+    const setLimits: SetLimits = (changes) => this.#setLimits(namespace, changes, index);
+    const decoded = extendedCommands.decode(command);
+    return storeResults.encode(resultOrRefusal(() => executeExtended(state, decoded, index, setLimits)));
+  }
+
+  sessionLimits(name: string): SessionLimits | null {
+    return this.namespaces.reachable(name)?.state.operatorLimits ?? null;
   }
 
   applyLeaderCommand(command: Uint8Array, index: number): void {
@@ -70,69 +94,96 @@ export class Store implements ReplicatedStore, GuardedStore {
     if (decoded !== null) this.state.applyLeaderCommand(decoded, index);
   }
 
-  applyLoggedCommand(command: Uint8Array): void {
+  applyLoggedCommand(command: Uint8Array, revision: number): Uint8Array {
+    const { namespaces } = this;
     const decoded = loggedCommands.decode(command);
-    if (decoded?.raiseMemoryAlarm) this.state.memoryAlarm = decoded.raiseMemoryAlarm.node;
-    else if (decoded?.endMemoryAlarm) this.state.memoryAlarm = null;
+    const emit: EmitStoreEvent = (event) => this.onEvent?.(event, revision);
+    if (decoded?.raiseMemoryAlarm) namespaces.alarm.node = decoded.raiseMemoryAlarm.node;
+    else if (decoded?.endMemoryAlarm) namespaces.alarm.node = null;
+    else if (decoded?.namespaceCommand) namespaces.applyLeaderCommand(decoded.namespaceCommand, revision, emit);
+    else
+      return storeResults.encode(
+        resultOrRefusal(() => executeOperatorCommand({ namespaces, revision, emit }, decoded)),
+      );
+    return NOTHING;
   }
 
   get memoryAlarm(): NodeId | null {
-    return this.state.memoryAlarm;
+    return this.namespaces.alarm.node;
   }
 
   memoryAlarmCommand(node: NodeId | null): Uint8Array {
     return loggedCommands.encode(node === null ? { endMemoryAlarm: {} } : { raiseMemoryAlarm: { node } });
   }
 
+  /** Counts all namespaces. */
   footprint(): Footprint {
-    return { bytes: this.state.bytes, heapBytes: this.state.keys.heapBytes };
+    const { namespaces } = this;
+    return { bytes: namespaces.sum(({ bytes }) => bytes), heapBytes: namespaces.sum(({ keys }) => keys.heapBytes) };
   }
 
   /** Answers the queries that need nothing but the state. The coordinator answers the others. */
-  query(query: Uint8Array): Uint8Array {
-    if (isKvFormat(query)) return this.state.keys.query(query);
-    return storeResults.encode(resultOrRefusal(() => answer(this.state, storeQueries.decode(query))));
+  query(query: Uint8Array, name: string = DEFAULT_NAMESPACE): Uint8Array {
+    const { state } = this.#reachable(name);
+    if (isKvFormat(query)) return state.keys.query(query);
+    return storeResults.encode(resultOrRefusal(() => answer(state, storeQueries.decode(query))));
   }
 
   snapshot(): Iterable<Uint8Array> {
-    return encodeStoreSnapshot(this.state);
+    return encodeStoreSnapshot(this.namespaces);
   }
 
   async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
-    this.state = await decodeStoreSnapshot(chunks);
+    this.namespaces = await decodeStoreSnapshot(chunks);
   }
 
   clear(): void {
-    this.state = new StoreState();
+    this.namespaces = new Namespaces();
+  }
+
+  /** The caller must have refused a request for any other namespace. */
+  #reachable(name: string): Namespace {
+    const namespace = this.namespaces.reachable(name);
+    if (namespace === null) throw new RangeError(`the store has no namespace ${name}`);
+    return namespace;
+  }
+
+  #setLimits(namespace: Namespace, changes: readonly NamedLimit[], index: number): StoreResult {
+    if (namespace !== this.namespaces.default)
+      throw invalid("namespace", namespace.name, "default, because only the operator sets the limits of the others");
+    checkLimitChanges(changes, LIMIT_RANGES);
+    changeLimits(namespace, changes, "client", (event) => this.onEvent?.(event, index));
+    return limitsOf(namespace.state);
   }
 }
 
-function executeExtended(state: StoreState, command: Decoded<ExtendedCommand> | null, revision: number): StoreResult {
+function executeExtended(
+  state: StoreState,
+  command: Decoded<ExtendedCommand> | null,
+  revision: number,
+  setLimits: SetLimits,
+): StoreResult {
   if (command?.acquireLocks) return acquireLocks(state, command.acquireLocks, revision);
-  return execute(state, command, revision);
+  return execute(state, command, revision, setLimits);
 }
 
 /** Executes the bodies of feature level 2. Their results must stay as released. */
-function execute(state: StoreState, command: Decoded<StoreCommand> | null, revision: number): StoreResult {
+function execute(
+  state: StoreState,
+  command: Decoded<StoreCommand> | null,
+  revision: number,
+  setLimits: SetLimits,
+): StoreResult {
   if (command?.transaction) return transact(state, command.transaction, revision);
   if (command?.acquire) return acquire(state, command.acquire, revision);
   if (command?.release) return release(state, command.release, revision);
-  if (command?.setLimits) return setLimits(state, command.setLimits.limits);
+  if (command?.setLimits) return setLimits(command.setLimits.limits);
   if (command?.grantLease) {
-    const lease = state.leases.grant(command.grantLease, state.limits);
+    const lease = state.leases.grant(command.grantLease, state.limits, revision);
     state.observer?.leaseGranted(lease);
   } else if (command?.revokeLease) state.endLeases([command.revokeLease.id], ChangeKind.REVOKED, revision);
   else throw invalid("command", "unknown", "a StoreCommand");
   return {};
-}
-
-function setLimits(state: StoreState, changes: readonly NamedLimit[]): StoreResult {
-  for (const { name, value } of changes) {
-    if (!isLimitName(name)) throw invalid("limit", name, Object.keys(LIMIT_RANGES).join(", "));
-    checkRange(name, value, ...LIMIT_RANGES[name]);
-  }
-  state.chosenLimits = withLimits(state.limits, changes);
-  return limitsOf(state);
 }
 
 const limitsOf = ({ limits, bytes }: StoreState): StoreResult => ({

@@ -1,6 +1,6 @@
 /** Watches. The numbered tests are faults that other systems have shipped. */
 import { expect, test } from "vitest";
-import { RING_BYTES_MAX } from "../../../src/lib/store/history.ts";
+import { DEFAULT_OPERATOR_LIMITS } from "../../../src/lib/store/limits.ts";
 import { type Client, deferred, follow, present, simulated } from "./simulated.ts";
 
 const LARGE = new Uint8Array(250_000);
@@ -8,7 +8,8 @@ const SMALL_LOG = "cluster of 3, snapshot every 20 entries, keep 0 entries";
 
 /** Writes so much to another key that all earlier changes leave the ring. */
 async function churn({ kv }: Client) {
-  for (let bytes = 0; bytes <= RING_BYTES_MAX; bytes += LARGE.length) await kv.put("other", LARGE);
+  for (let bytes = 0; bytes <= DEFAULT_OPERATOR_LIMITS.historyBytes; bytes += LARGE.length)
+    await kv.put("other", LARGE);
 }
 
 const numbered = (count: number, from = 0) => Array.from({ length: count }, (_, at) => `a/k=${from + at}`);

@@ -1,8 +1,8 @@
 /** The built-in store as a state machine, driven by commands as another language would send them. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { RING_BYTES_MAX } from "../../../src/lib/store/history.ts";
 import { encodeCommand } from "../../../src/lib/store/keys/format.ts";
+import { DEFAULT_OPERATOR_LIMITS } from "../../../src/lib/store/limits.ts";
 import { PrefixSet } from "../../../src/lib/store/prefix-set.ts";
 import { Store } from "../../../src/lib/store/store.ts";
 import { changesAfter, firstPage } from "../../../src/lib/store/watches.ts";
@@ -174,7 +174,7 @@ test("3. when the history ends exactly at a delete, a lagging watcher gets the d
   const { keys, history } = store.state;
   if (history === null) throw new Error("the history has not begun");
   const answers = new Set<unknown>();
-  for (let bytes = 0; bytes < RING_BYTES_MAX + 500_000; bytes += 250_000) {
+  for (let bytes = 0; bytes < DEFAULT_OPERATOR_LIMITS.historyBytes + 500_000; bytes += 250_000) {
     const { reset, changes, entries } = history.covers(0)
       ? changesAfter(history, 0, new PrefixSet(["doomed"]), false)
       : firstPage(keys, history, "doomed");

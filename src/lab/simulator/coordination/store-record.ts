@@ -73,7 +73,7 @@ export class StoreRecord {
     this.#index = index;
     const { position } = this.#history;
     if (kind === "leader") this.#store.applyLeaderCommand(command, index);
-    else if (kind === "logged") this.#store.applyLoggedCommand(command);
+    else if (kind === "logged") this.#store.applyLoggedCommand(command, index);
     else if (kind === "extended") this.#store.applyExtendedCommand(command, index);
     else this.#store.apply(command, index);
     const decoded = kind === "client" || kind === "extended" ? extendedCommands.decode(command) : null;

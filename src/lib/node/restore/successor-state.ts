@@ -81,7 +81,7 @@ export function successorData(old: OldState, index: number, lockWaitMs: number):
   const { state } = old.store;
   const leaseIds = [...state.leases.all()].map(({ id }) => id);
   state.history = null;
-  state.memoryAlarm = null;
+  old.store.namespaces.alarm.node = null;
   state.endLeases(leaseIds, ChangeKind.EXPIRED, index);
   state.queues.pause(state.clockMs + lockWaitMs);
   state.queues.resumeIfDue(state.clockMs, index);

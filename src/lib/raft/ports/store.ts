@@ -2,7 +2,7 @@
  * The ports of the built-in store: its replicated state, and the coordinator that does the leader's work for it. The driver passes
  * commands and queries on as bytes (proto/store.proto).
  */
-import type { InTurn, Respond } from "./client-listener.ts";
+import type { ClientResponse, InTurn, Respond } from "./client-listener.ts";
 import type { StateMachine } from "./state-machine.ts";
 
 /** The feature level that pipelined sessions, leases, locks and watches need. */
@@ -17,23 +17,47 @@ export const hasExtendedBody = (bytes: Uint8Array): boolean => (bytes[0] ?? 0) >
 /** Whether a command or query for the store is in the key-value format of version 0.1. No protobuf message begins with this byte. */
 export const isKvFormat = (bytes: Uint8Array): boolean => bytes[0] === 1;
 
+/** The namespace of all clients that name none, and of all data from the feature levels below 3. */
+export const DEFAULT_NAMESPACE = "default";
+
+/** The response to a request for a namespace that does not exist or is being deleted. */
+export const unknownNamespace = (name: string): ClientResponse => ({
+  type: "error",
+  code: "INVALID_REQUEST",
+  message: `the namespace ${name} does not exist, or is being deleted`,
+  mayHaveExecuted: false,
+  leader: null,
+});
+
+/** The limits for the sessions of one namespace. */
+export interface SessionLimits {
+  readonly sessions: number;
+  /** The total size of the results that the sessions keep. */
+  readonly resultBytes: number;
+}
+
+/** As a `StateMachine`, the store executes commands and queries in `default`. Its snapshot holds all namespaces. */
 export interface ReplicatedStore extends StateMachine {
   /**
    * The store as version 0.1 knows it: only keys, with commands and snapshots in that version's format. It is the state machine of
    * a cluster that has none of its own.
    */
   readonly kv: StateMachine;
-  /** Works like `apply`, for a client's ExtendedCommand. */
-  applyExtendedCommand(command: Uint8Array, index: number): Uint8Array;
-  /** Applies a command that the coordinator of a leader has issued. */
+  /** Works like `apply`, for a client's ExtendedCommand. `sessionLimits` must not be null for `namespace`. */
+  applyExtendedCommand(command: Uint8Array, index: number, namespace?: string): Uint8Array;
+  /** Returns null if the namespace does not exist or is being deleted. Only `applyLoggedCommand` and a restore change the result. */
+  sessionLimits(namespace: string): SessionLimits | null;
+  /** Applies a command that the coordinator of a leader has issued for `default`. */
   applyLeaderCommand(command: Uint8Array, index: number): void;
-  /** Applies a LoggedCommand that the leader has issued. */
-  applyLoggedCommand(command: Uint8Array, index: number): void;
+  /** Applies a LoggedCommand that the leader has issued. Returns a StoreResult, which is empty unless the command is the operator's. */
+  applyLoggedCommand(command: Uint8Array, index: number): Uint8Array;
   /** Empties the store. */
   clear(): void;
 }
 
 export interface StoreReadOptions {
+  /** The default is `DEFAULT_NAMESPACE`. */
+  readonly namespace?: string;
   readonly waitMs: number;
   readonly isLinearizable: boolean;
   /** A query that was held is answered through this. */
@@ -51,6 +75,8 @@ export interface StoreRead {
 
 export interface LeaderCommand {
   readonly command: Uint8Array;
+  /** The command is a LoggedCommand. Without this, a coordinator's command is a LeaderCommand of proto/store.proto. */
+  readonly isLogged?: boolean;
   /** Receives the outcome, as a client would. */
   readonly respond: Respond;
 }

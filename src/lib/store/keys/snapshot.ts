@@ -31,21 +31,21 @@ export function* encodeSnapshot(count: number, items: Iterable<KvItem>): Iterabl
 }
 
 /**
- * Reads a snapshot to its end. The value of an item is a view, which `onItem` must copy.
+ * Reads as many items as the snapshot's header announces. The value of an item is a view, which `onItem` must copy.
  * @throws GraftError SNAPSHOT_UNREADABLE
  */
 export async function readItems(records: RecordReader, onItem: (item: KvItem) => void): Promise<void> {
   const header = await records.next();
-  const expected = header === null ? null : recordCountOf(header);
-  let read = 0;
-  for (let record = await records.next(); record !== null; record = records.take() ?? (await records.next())) {
+  if (header === null) throw unreadable("it ends before its keys");
+  const expected = recordCountOf(header);
+  for (let read = 0; read < expected; read += 1) {
+    const record = records.take() ?? (await records.next());
+    if (record === null) throw unreadable(`it holds ${read} keys of ${expected}`);
     const reader = new ByteReader(record);
     const item = { key: reader.key(KEY_BYTES_MAX), revision: reader.u64(), value: reader.view(VALUE_BYTES_MAX) };
     if (!reader.finished) throw unreadable(`record ${read + 1} is malformed`);
-    read += 1;
     onItem(item);
   }
-  if (read !== expected) throw unreadable(`it holds ${read} keys of ${expected ?? "an unknown number"}`);
 }
 
 export function recordCountOf(header: Uint8Array): number {
@@ -78,6 +78,11 @@ export class RecordReader {
       this.#buffered = Buffer.concat([rest, chunk.value]);
       this.#at = 0;
     }
+  }
+
+  /** Reads to the end of the stream, which must have no further record. */
+  async end(): Promise<void> {
+    if ((await this.next()) !== null) throw unreadable("it has more records than it announces");
   }
 
   /** Returns the next record if it has already arrived, and otherwise null. A promise for each record would cost more than the record. */

@@ -101,11 +101,11 @@ export class KvMachine implements StateMachine {
 
   /** Replaces the state after the whole stream has been read. If reading fails, the old state stays. */
   restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
-    return this.load(new RecordReader(chunks));
+    return this.load(new RecordReader(chunks), true);
   }
 
-  /** Works like `restore`, for the records that `reader` has left. */
-  async load(reader: RecordReader): Promise<void> {
+  /** Works like `restore`, for the next records of `reader`. With `isLast`, no record may follow the keys. */
+  async load(reader: RecordReader, isLast: boolean): Promise<void> {
     const tree = new Tree<StoredValue>();
     const snapshots = this.#snapshots;
     let bytes = 0;
@@ -115,6 +115,7 @@ export class KvMachine implements StateMachine {
       bytes += storedBytes(key, value);
       keyBytes += key.length;
     });
+    if (isLast) await reader.end();
     this.#tree = tree;
     this.#bytes = bytes;
     this.#keyBytes = keyBytes;

@@ -4214,7 +4214,16 @@ export namespace graft {
                     LOCK_LOST = 3,
 
                     /** LIMIT_EXCEEDED value */
-                    LIMIT_EXCEEDED = 4
+                    LIMIT_EXCEEDED = 4,
+
+                    /** UNKNOWN_NAMESPACE value */
+                    UNKNOWN_NAMESPACE = 10,
+
+                    /** NAMESPACE_EXISTS value */
+                    NAMESPACE_EXISTS = 11,
+
+                    /** NAMESPACE_DELETING value */
+                    NAMESPACE_DELETING = 12
                 }
             }
 
@@ -6724,8 +6733,23 @@ export namespace graft {
                 /** LoggedCommand registerClient. */
                 registerClient?: (graft.store.v1.RegisterClient.$Properties|null);
 
+                /** LoggedCommand namespaceCommand. */
+                namespaceCommand?: (graft.store.v1.NamespaceCommand.$Properties|null);
+
+                /** LoggedCommand createNamespace. */
+                createNamespace?: (graft.store.v1.NamespaceChange.$Properties|null);
+
+                /** LoggedCommand deleteNamespace. */
+                deleteNamespace?: (graft.store.v1.DeleteNamespace.$Properties|null);
+
+                /** LoggedCommand setNamespaceLimits. */
+                setNamespaceLimits?: (graft.store.v1.NamespaceChange.$Properties|null);
+
+                /** LoggedCommand evictClient. */
+                evictClient?: (graft.store.v1.EvictClient.$Properties|null);
+
                 /** LoggedCommand body. */
-                body?: ("raiseMemoryAlarm"|"endMemoryAlarm"|"clientCommand"|"registerClient");
+                body?: ("raiseMemoryAlarm"|"endMemoryAlarm"|"clientCommand"|"registerClient"|"namespaceCommand"|"createNamespace"|"deleteNamespace"|"setNamespaceLimits"|"evictClient");
 
                 /**
                  * Creates a new LoggedCommand instance using the specified properties.
@@ -6771,8 +6795,23 @@ export namespace graft {
                     /** LoggedCommand registerClient */
                     registerClient?: (graft.store.v1.RegisterClient.$Properties|null);
 
+                    /** LoggedCommand namespaceCommand */
+                    namespaceCommand?: (graft.store.v1.NamespaceCommand.$Properties|null);
+
+                    /** LoggedCommand createNamespace */
+                    createNamespace?: (graft.store.v1.NamespaceChange.$Properties|null);
+
+                    /** LoggedCommand deleteNamespace */
+                    deleteNamespace?: (graft.store.v1.DeleteNamespace.$Properties|null);
+
+                    /** LoggedCommand setNamespaceLimits */
+                    setNamespaceLimits?: (graft.store.v1.NamespaceChange.$Properties|null);
+
+                    /** LoggedCommand evictClient */
+                    evictClient?: (graft.store.v1.EvictClient.$Properties|null);
+
                     /** LoggedCommand body */
-                    body?: ("raiseMemoryAlarm"|"endMemoryAlarm"|"clientCommand"|"registerClient");
+                    body?: ("raiseMemoryAlarm"|"endMemoryAlarm"|"clientCommand"|"registerClient"|"namespaceCommand"|"createNamespace"|"deleteNamespace"|"setNamespaceLimits"|"evictClient");
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -6784,9 +6823,14 @@ export namespace graft {
                   endMemoryAlarm?: graft.store.v1.EndMemoryAlarm.$Shape|null;
                   clientCommand?: Uint8Array|null;
                   registerClient?: graft.store.v1.RegisterClient.$Shape|null;
+                  namespaceCommand?: graft.store.v1.NamespaceCommand.$Shape|null;
+                  createNamespace?: graft.store.v1.NamespaceChange.$Shape|null;
+                  deleteNamespace?: graft.store.v1.DeleteNamespace.$Shape|null;
+                  setNamespaceLimits?: graft.store.v1.NamespaceChange.$Shape|null;
+                  evictClient?: graft.store.v1.EvictClient.$Shape|null;
                   $unknowns?: Uint8Array[];
                 } & (
-                  ({ body?: undefined; raiseMemoryAlarm?: null; endMemoryAlarm?: null; clientCommand?: null; registerClient?: null }|{ body?: "raiseMemoryAlarm"; raiseMemoryAlarm: graft.store.v1.MemoryAlarm.$Shape; endMemoryAlarm?: null; clientCommand?: null; registerClient?: null }|{ body?: "endMemoryAlarm"; raiseMemoryAlarm?: null; endMemoryAlarm: graft.store.v1.EndMemoryAlarm.$Shape; clientCommand?: null; registerClient?: null }|{ body?: "clientCommand"; raiseMemoryAlarm?: null; endMemoryAlarm?: null; clientCommand: Uint8Array; registerClient?: null }|{ body?: "registerClient"; raiseMemoryAlarm?: null; endMemoryAlarm?: null; clientCommand?: null; registerClient: graft.store.v1.RegisterClient.$Shape })
+                  ({ body?: undefined; raiseMemoryAlarm?: null; endMemoryAlarm?: null; clientCommand?: null; registerClient?: null; namespaceCommand?: null; createNamespace?: null; deleteNamespace?: null; setNamespaceLimits?: null; evictClient?: null }|{ body?: "raiseMemoryAlarm"; raiseMemoryAlarm: graft.store.v1.MemoryAlarm.$Shape; endMemoryAlarm?: null; clientCommand?: null; registerClient?: null; namespaceCommand?: null; createNamespace?: null; deleteNamespace?: null; setNamespaceLimits?: null; evictClient?: null }|{ body?: "endMemoryAlarm"; raiseMemoryAlarm?: null; endMemoryAlarm: graft.store.v1.EndMemoryAlarm.$Shape; clientCommand?: null; registerClient?: null; namespaceCommand?: null; createNamespace?: null; deleteNamespace?: null; setNamespaceLimits?: null; evictClient?: null }|{ body?: "clientCommand"; raiseMemoryAlarm?: null; endMemoryAlarm?: null; clientCommand: Uint8Array; registerClient?: null; namespaceCommand?: null; createNamespace?: null; deleteNamespace?: null; setNamespaceLimits?: null; evictClient?: null }|{ body?: "registerClient"; raiseMemoryAlarm?: null; endMemoryAlarm?: null; clientCommand?: null; registerClient: graft.store.v1.RegisterClient.$Shape; namespaceCommand?: null; createNamespace?: null; deleteNamespace?: null; setNamespaceLimits?: null; evictClient?: null }|{ body?: "namespaceCommand"; raiseMemoryAlarm?: null; endMemoryAlarm?: null; clientCommand?: null; registerClient?: null; namespaceCommand: graft.store.v1.NamespaceCommand.$Shape; createNamespace?: null; deleteNamespace?: null; setNamespaceLimits?: null; evictClient?: null }|{ body?: "createNamespace"; raiseMemoryAlarm?: null; endMemoryAlarm?: null; clientCommand?: null; registerClient?: null; namespaceCommand?: null; createNamespace: graft.store.v1.NamespaceChange.$Shape; deleteNamespace?: null; setNamespaceLimits?: null; evictClient?: null }|{ body?: "deleteNamespace"; raiseMemoryAlarm?: null; endMemoryAlarm?: null; clientCommand?: null; registerClient?: null; namespaceCommand?: null; createNamespace?: null; deleteNamespace: graft.store.v1.DeleteNamespace.$Shape; setNamespaceLimits?: null; evictClient?: null }|{ body?: "setNamespaceLimits"; raiseMemoryAlarm?: null; endMemoryAlarm?: null; clientCommand?: null; registerClient?: null; namespaceCommand?: null; createNamespace?: null; deleteNamespace?: null; setNamespaceLimits: graft.store.v1.NamespaceChange.$Shape; evictClient?: null }|{ body?: "evictClient"; raiseMemoryAlarm?: null; endMemoryAlarm?: null; clientCommand?: null; registerClient?: null; namespaceCommand?: null; createNamespace?: null; deleteNamespace?: null; setNamespaceLimits?: null; evictClient: graft.store.v1.EvictClient.$Shape })
                 );
             }
 
@@ -6847,6 +6891,302 @@ export namespace graft {
 
                 /** Shape of a RegisterClient. */
                 type $Shape = graft.store.v1.RegisterClient.$Properties;
+            }
+
+            /**
+             * Properties of a NamespaceCommand.
+             * @deprecated Use graft.store.v1.NamespaceCommand.$Properties instead.
+             */
+            interface INamespaceCommand extends graft.store.v1.NamespaceCommand.$Properties {
+            }
+
+            /** Represents a NamespaceCommand. */
+            class NamespaceCommand {
+
+                /**
+                 * Constructs a new NamespaceCommand.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.NamespaceCommand.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** NamespaceCommand namespace. */
+                namespace: string;
+
+                /** NamespaceCommand id. */
+                id: number;
+
+                /** NamespaceCommand command. */
+                command?: (graft.store.v1.LeaderCommand.$Properties|null);
+
+                /**
+                 * Creates a new NamespaceCommand instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns NamespaceCommand instance
+                 */
+                static create(properties: graft.store.v1.NamespaceCommand.$Shape): graft.store.v1.NamespaceCommand & graft.store.v1.NamespaceCommand.$Shape;
+                static create(properties?: graft.store.v1.NamespaceCommand.$Properties): graft.store.v1.NamespaceCommand;
+
+                /**
+                 * Encodes the specified NamespaceCommand message. Does not implicitly {@link graft.store.v1.NamespaceCommand.verify|verify} messages.
+                 * @param message NamespaceCommand message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.NamespaceCommand.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a NamespaceCommand message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.NamespaceCommand & graft.store.v1.NamespaceCommand.$Shape} NamespaceCommand
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.NamespaceCommand & graft.store.v1.NamespaceCommand.$Shape;
+            }
+
+            namespace NamespaceCommand {
+
+                /** Properties of a NamespaceCommand. */
+                interface $Properties {
+
+                    /** NamespaceCommand namespace */
+                    namespace?: (string|null);
+
+                    /** NamespaceCommand id */
+                    id?: (number|null);
+
+                    /** NamespaceCommand command */
+                    command?: (graft.store.v1.LeaderCommand.$Properties|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a NamespaceCommand. */
+                type $Shape = graft.store.v1.NamespaceCommand.$Properties;
+            }
+
+            /**
+             * Properties of a NamespaceChange.
+             * @deprecated Use graft.store.v1.NamespaceChange.$Properties instead.
+             */
+            interface INamespaceChange extends graft.store.v1.NamespaceChange.$Properties {
+            }
+
+            /** Represents a NamespaceChange. */
+            class NamespaceChange {
+
+                /**
+                 * Constructs a new NamespaceChange.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.NamespaceChange.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** NamespaceChange namespace. */
+                namespace: string;
+
+                /** NamespaceChange limits. */
+                limits: graft.store.v1.Limit.$Properties[];
+
+                /**
+                 * Creates a new NamespaceChange instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns NamespaceChange instance
+                 */
+                static create(properties: graft.store.v1.NamespaceChange.$Shape): graft.store.v1.NamespaceChange & graft.store.v1.NamespaceChange.$Shape;
+                static create(properties?: graft.store.v1.NamespaceChange.$Properties): graft.store.v1.NamespaceChange;
+
+                /**
+                 * Encodes the specified NamespaceChange message. Does not implicitly {@link graft.store.v1.NamespaceChange.verify|verify} messages.
+                 * @param message NamespaceChange message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.NamespaceChange.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a NamespaceChange message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.NamespaceChange & graft.store.v1.NamespaceChange.$Shape} NamespaceChange
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.NamespaceChange & graft.store.v1.NamespaceChange.$Shape;
+            }
+
+            namespace NamespaceChange {
+
+                /** Properties of a NamespaceChange. */
+                interface $Properties {
+
+                    /** NamespaceChange namespace */
+                    namespace?: (string|null);
+
+                    /** NamespaceChange limits */
+                    limits?: (graft.store.v1.Limit.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a NamespaceChange. */
+                type $Shape = graft.store.v1.NamespaceChange.$Properties;
+            }
+
+            /**
+             * Properties of a DeleteNamespace.
+             * @deprecated Use graft.store.v1.DeleteNamespace.$Properties instead.
+             */
+            interface IDeleteNamespace extends graft.store.v1.DeleteNamespace.$Properties {
+            }
+
+            /** Represents a DeleteNamespace. */
+            class DeleteNamespace {
+
+                /**
+                 * Constructs a new DeleteNamespace.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.DeleteNamespace.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** DeleteNamespace namespace. */
+                namespace: string;
+
+                /** DeleteNamespace id. */
+                id: number;
+
+                /**
+                 * Creates a new DeleteNamespace instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DeleteNamespace instance
+                 */
+                static create(properties: graft.store.v1.DeleteNamespace.$Shape): graft.store.v1.DeleteNamespace & graft.store.v1.DeleteNamespace.$Shape;
+                static create(properties?: graft.store.v1.DeleteNamespace.$Properties): graft.store.v1.DeleteNamespace;
+
+                /**
+                 * Encodes the specified DeleteNamespace message. Does not implicitly {@link graft.store.v1.DeleteNamespace.verify|verify} messages.
+                 * @param message DeleteNamespace message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.DeleteNamespace.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DeleteNamespace message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.DeleteNamespace & graft.store.v1.DeleteNamespace.$Shape} DeleteNamespace
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.DeleteNamespace & graft.store.v1.DeleteNamespace.$Shape;
+            }
+
+            namespace DeleteNamespace {
+
+                /** Properties of a DeleteNamespace. */
+                interface $Properties {
+
+                    /** DeleteNamespace namespace */
+                    namespace?: (string|null);
+
+                    /** DeleteNamespace id */
+                    id?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DeleteNamespace. */
+                type $Shape = graft.store.v1.DeleteNamespace.$Properties;
+            }
+
+            /**
+             * Properties of an EvictClient.
+             * @deprecated Use graft.store.v1.EvictClient.$Properties instead.
+             */
+            interface IEvictClient extends graft.store.v1.EvictClient.$Properties {
+            }
+
+            /** Represents an EvictClient. */
+            class EvictClient {
+
+                /**
+                 * Constructs a new EvictClient.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.EvictClient.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** EvictClient namespace. */
+                namespace: string;
+
+                /** EvictClient leaseId. */
+                leaseId: string;
+
+                /** EvictClient now. */
+                now: boolean;
+
+                /**
+                 * Creates a new EvictClient instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns EvictClient instance
+                 */
+                static create(properties: graft.store.v1.EvictClient.$Shape): graft.store.v1.EvictClient & graft.store.v1.EvictClient.$Shape;
+                static create(properties?: graft.store.v1.EvictClient.$Properties): graft.store.v1.EvictClient;
+
+                /**
+                 * Encodes the specified EvictClient message. Does not implicitly {@link graft.store.v1.EvictClient.verify|verify} messages.
+                 * @param message EvictClient message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.EvictClient.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an EvictClient message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.EvictClient & graft.store.v1.EvictClient.$Shape} EvictClient
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.EvictClient & graft.store.v1.EvictClient.$Shape;
+            }
+
+            namespace EvictClient {
+
+                /** Properties of an EvictClient. */
+                interface $Properties {
+
+                    /** EvictClient namespace */
+                    namespace?: (string|null);
+
+                    /** EvictClient leaseId */
+                    leaseId?: (string|null);
+
+                    /** EvictClient now */
+                    now?: (boolean|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an EvictClient. */
+                type $Shape = graft.store.v1.EvictClient.$Properties;
             }
 
             /**
@@ -7016,11 +7356,20 @@ export namespace graft {
                 /** StoreRecord memoryAlarm. */
                 memoryAlarm?: (graft.store.v1.MemoryAlarm.$Properties|null);
 
+                /** StoreRecord namespace. */
+                namespace?: (graft.store.v1.NamespaceRecord.$Properties|null);
+
+                /** StoreRecord operatorLimits. */
+                operatorLimits?: (graft.store.v1.SetLimits.$Properties|null);
+
+                /** StoreRecord eviction. */
+                eviction?: (graft.store.v1.EvictionRecord.$Properties|null);
+
                 /** StoreRecord extendedClaim. */
                 extendedClaim?: (graft.store.v1.ClaimRecord.$Properties|null);
 
                 /** StoreRecord body. */
-                body?: ("settings"|"lease"|"claim"|"ephemeral"|"keyExpiry"|"completion"|"pause"|"memoryAlarm"|"extendedClaim");
+                body?: ("settings"|"lease"|"claim"|"ephemeral"|"keyExpiry"|"completion"|"pause"|"memoryAlarm"|"namespace"|"operatorLimits"|"eviction"|"extendedClaim");
 
                 /**
                  * Creates a new StoreRecord instance using the specified properties.
@@ -7078,11 +7427,20 @@ export namespace graft {
                     /** StoreRecord memoryAlarm */
                     memoryAlarm?: (graft.store.v1.MemoryAlarm.$Properties|null);
 
+                    /** StoreRecord namespace */
+                    namespace?: (graft.store.v1.NamespaceRecord.$Properties|null);
+
+                    /** StoreRecord operatorLimits */
+                    operatorLimits?: (graft.store.v1.SetLimits.$Properties|null);
+
+                    /** StoreRecord eviction */
+                    eviction?: (graft.store.v1.EvictionRecord.$Properties|null);
+
                     /** StoreRecord extendedClaim */
                     extendedClaim?: (graft.store.v1.ClaimRecord.$Properties|null);
 
                     /** StoreRecord body */
-                    body?: ("settings"|"lease"|"claim"|"ephemeral"|"keyExpiry"|"completion"|"pause"|"memoryAlarm"|"extendedClaim");
+                    body?: ("settings"|"lease"|"claim"|"ephemeral"|"keyExpiry"|"completion"|"pause"|"memoryAlarm"|"namespace"|"operatorLimits"|"eviction"|"extendedClaim");
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -7098,10 +7456,13 @@ export namespace graft {
                   completion?: graft.store.v1.ExpiryRecord.$Shape|null;
                   pause?: graft.store.v1.PauseRecord.$Shape|null;
                   memoryAlarm?: graft.store.v1.MemoryAlarm.$Shape|null;
+                  namespace?: graft.store.v1.NamespaceRecord.$Shape|null;
+                  operatorLimits?: graft.store.v1.SetLimits.$Shape|null;
+                  eviction?: graft.store.v1.EvictionRecord.$Shape|null;
                   extendedClaim?: graft.store.v1.ClaimRecord.$Shape|null;
                   $unknowns?: Uint8Array[];
                 } & (
-                  ({ body?: undefined; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; extendedClaim?: null }|{ body?: "settings"; settings: graft.store.v1.SettingsRecord.$Shape; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; extendedClaim?: null }|{ body?: "lease"; settings?: null; lease: graft.store.v1.LeaseRecord.$Shape; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; extendedClaim?: null }|{ body?: "claim"; settings?: null; lease?: null; claim: graft.store.v1.ClaimRecord.$Shape; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; extendedClaim?: null }|{ body?: "ephemeral"; settings?: null; lease?: null; claim?: null; ephemeral: graft.store.v1.EphemeralRecord.$Shape; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; extendedClaim?: null }|{ body?: "keyExpiry"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry: graft.store.v1.ExpiryRecord.$Shape; completion?: null; pause?: null; memoryAlarm?: null; extendedClaim?: null }|{ body?: "completion"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion: graft.store.v1.ExpiryRecord.$Shape; pause?: null; memoryAlarm?: null; extendedClaim?: null }|{ body?: "pause"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause: graft.store.v1.PauseRecord.$Shape; memoryAlarm?: null; extendedClaim?: null }|{ body?: "memoryAlarm"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm: graft.store.v1.MemoryAlarm.$Shape; extendedClaim?: null }|{ body?: "extendedClaim"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; extendedClaim: graft.store.v1.ClaimRecord.$Shape })
+                  ({ body?: undefined; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; namespace?: null; operatorLimits?: null; eviction?: null; extendedClaim?: null }|{ body?: "settings"; settings: graft.store.v1.SettingsRecord.$Shape; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; namespace?: null; operatorLimits?: null; eviction?: null; extendedClaim?: null }|{ body?: "lease"; settings?: null; lease: graft.store.v1.LeaseRecord.$Shape; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; namespace?: null; operatorLimits?: null; eviction?: null; extendedClaim?: null }|{ body?: "claim"; settings?: null; lease?: null; claim: graft.store.v1.ClaimRecord.$Shape; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; namespace?: null; operatorLimits?: null; eviction?: null; extendedClaim?: null }|{ body?: "ephemeral"; settings?: null; lease?: null; claim?: null; ephemeral: graft.store.v1.EphemeralRecord.$Shape; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; namespace?: null; operatorLimits?: null; eviction?: null; extendedClaim?: null }|{ body?: "keyExpiry"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry: graft.store.v1.ExpiryRecord.$Shape; completion?: null; pause?: null; memoryAlarm?: null; namespace?: null; operatorLimits?: null; eviction?: null; extendedClaim?: null }|{ body?: "completion"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion: graft.store.v1.ExpiryRecord.$Shape; pause?: null; memoryAlarm?: null; namespace?: null; operatorLimits?: null; eviction?: null; extendedClaim?: null }|{ body?: "pause"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause: graft.store.v1.PauseRecord.$Shape; memoryAlarm?: null; namespace?: null; operatorLimits?: null; eviction?: null; extendedClaim?: null }|{ body?: "memoryAlarm"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm: graft.store.v1.MemoryAlarm.$Shape; namespace?: null; operatorLimits?: null; eviction?: null; extendedClaim?: null }|{ body?: "namespace"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; namespace: graft.store.v1.NamespaceRecord.$Shape; operatorLimits?: null; eviction?: null; extendedClaim?: null }|{ body?: "operatorLimits"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; namespace?: null; operatorLimits: graft.store.v1.SetLimits.$Shape; eviction?: null; extendedClaim?: null }|{ body?: "eviction"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; namespace?: null; operatorLimits?: null; eviction: graft.store.v1.EvictionRecord.$Shape; extendedClaim?: null }|{ body?: "extendedClaim"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; namespace?: null; operatorLimits?: null; eviction?: null; extendedClaim: graft.store.v1.ClaimRecord.$Shape })
                 );
             }
 
@@ -7168,6 +7529,154 @@ export namespace graft {
 
                 /** Shape of a PauseRecord. */
                 type $Shape = graft.store.v1.PauseRecord.$Properties;
+            }
+
+            /**
+             * Properties of a NamespaceRecord.
+             * @deprecated Use graft.store.v1.NamespaceRecord.$Properties instead.
+             */
+            interface INamespaceRecord extends graft.store.v1.NamespaceRecord.$Properties {
+            }
+
+            /** Represents a NamespaceRecord. */
+            class NamespaceRecord {
+
+                /**
+                 * Constructs a new NamespaceRecord.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.NamespaceRecord.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** NamespaceRecord name. */
+                name: string;
+
+                /** NamespaceRecord id. */
+                id: number;
+
+                /** NamespaceRecord deleting. */
+                deleting: boolean;
+
+                /** NamespaceRecord keys. */
+                keys: number;
+
+                /**
+                 * Creates a new NamespaceRecord instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns NamespaceRecord instance
+                 */
+                static create(properties: graft.store.v1.NamespaceRecord.$Shape): graft.store.v1.NamespaceRecord & graft.store.v1.NamespaceRecord.$Shape;
+                static create(properties?: graft.store.v1.NamespaceRecord.$Properties): graft.store.v1.NamespaceRecord;
+
+                /**
+                 * Encodes the specified NamespaceRecord message. Does not implicitly {@link graft.store.v1.NamespaceRecord.verify|verify} messages.
+                 * @param message NamespaceRecord message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.NamespaceRecord.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a NamespaceRecord message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.NamespaceRecord & graft.store.v1.NamespaceRecord.$Shape} NamespaceRecord
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.NamespaceRecord & graft.store.v1.NamespaceRecord.$Shape;
+            }
+
+            namespace NamespaceRecord {
+
+                /** Properties of a NamespaceRecord. */
+                interface $Properties {
+
+                    /** NamespaceRecord name */
+                    name?: (string|null);
+
+                    /** NamespaceRecord id */
+                    id?: (number|null);
+
+                    /** NamespaceRecord deleting */
+                    deleting?: (boolean|null);
+
+                    /** NamespaceRecord keys */
+                    keys?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a NamespaceRecord. */
+                type $Shape = graft.store.v1.NamespaceRecord.$Properties;
+            }
+
+            /**
+             * Properties of an EvictionRecord.
+             * @deprecated Use graft.store.v1.EvictionRecord.$Properties instead.
+             */
+            interface IEvictionRecord extends graft.store.v1.EvictionRecord.$Properties {
+            }
+
+            /** Represents an EvictionRecord. */
+            class EvictionRecord {
+
+                /**
+                 * Constructs a new EvictionRecord.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.EvictionRecord.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** EvictionRecord leaseId. */
+                leaseId: string;
+
+                /**
+                 * Creates a new EvictionRecord instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns EvictionRecord instance
+                 */
+                static create(properties: graft.store.v1.EvictionRecord.$Shape): graft.store.v1.EvictionRecord & graft.store.v1.EvictionRecord.$Shape;
+                static create(properties?: graft.store.v1.EvictionRecord.$Properties): graft.store.v1.EvictionRecord;
+
+                /**
+                 * Encodes the specified EvictionRecord message. Does not implicitly {@link graft.store.v1.EvictionRecord.verify|verify} messages.
+                 * @param message EvictionRecord message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.EvictionRecord.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an EvictionRecord message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.EvictionRecord & graft.store.v1.EvictionRecord.$Shape} EvictionRecord
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.EvictionRecord & graft.store.v1.EvictionRecord.$Shape;
+            }
+
+            namespace EvictionRecord {
+
+                /** Properties of an EvictionRecord. */
+                interface $Properties {
+
+                    /** EvictionRecord leaseId */
+                    leaseId?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an EvictionRecord. */
+                type $Shape = graft.store.v1.EvictionRecord.$Properties;
             }
 
             /**

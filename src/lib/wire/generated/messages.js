@@ -10393,6 +10393,9 @@ export const graft = $root.graft = (() => {
                  * @property {number} LEASE_EXPIRED=2 LEASE_EXPIRED value
                  * @property {number} LOCK_LOST=3 LOCK_LOST value
                  * @property {number} LIMIT_EXCEEDED=4 LIMIT_EXCEEDED value
+                 * @property {number} UNKNOWN_NAMESPACE=10 UNKNOWN_NAMESPACE value
+                 * @property {number} NAMESPACE_EXISTS=11 NAMESPACE_EXISTS value
+                 * @property {number} NAMESPACE_DELETING=12 NAMESPACE_DELETING value
                  */
                 Refusal.Code = (function() {
                     const valuesById = $Object.create(null), values = $Object.create(valuesById);
@@ -10401,6 +10404,9 @@ export const graft = $root.graft = (() => {
                     values[valuesById[2] = "LEASE_EXPIRED"] = 2;
                     values[valuesById[3] = "LOCK_LOST"] = 3;
                     values[valuesById[4] = "LIMIT_EXCEEDED"] = 4;
+                    values[valuesById[10] = "UNKNOWN_NAMESPACE"] = 10;
+                    values[valuesById[11] = "NAMESPACE_EXISTS"] = 11;
+                    values[valuesById[12] = "NAMESPACE_DELETING"] = 12;
                     return values;
                 })();
 
@@ -16512,7 +16518,12 @@ export const graft = $root.graft = (() => {
                  * @property {graft.store.v1.EndMemoryAlarm.$Properties|null} [endMemoryAlarm] LoggedCommand endMemoryAlarm
                  * @property {Uint8Array|null} [clientCommand] LoggedCommand clientCommand
                  * @property {graft.store.v1.RegisterClient.$Properties|null} [registerClient] LoggedCommand registerClient
-                 * @property {"raiseMemoryAlarm"|"endMemoryAlarm"|"clientCommand"|"registerClient"} [body] LoggedCommand body
+                 * @property {graft.store.v1.NamespaceCommand.$Properties|null} [namespaceCommand] LoggedCommand namespaceCommand
+                 * @property {graft.store.v1.NamespaceChange.$Properties|null} [createNamespace] LoggedCommand createNamespace
+                 * @property {graft.store.v1.DeleteNamespace.$Properties|null} [deleteNamespace] LoggedCommand deleteNamespace
+                 * @property {graft.store.v1.NamespaceChange.$Properties|null} [setNamespaceLimits] LoggedCommand setNamespaceLimits
+                 * @property {graft.store.v1.EvictClient.$Properties|null} [evictClient] LoggedCommand evictClient
+                 * @property {"raiseMemoryAlarm"|"endMemoryAlarm"|"clientCommand"|"registerClient"|"namespaceCommand"|"createNamespace"|"deleteNamespace"|"setNamespaceLimits"|"evictClient"} [body] LoggedCommand body
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -16531,9 +16542,14 @@ export const graft = $root.graft = (() => {
                  *   endMemoryAlarm?: graft.store.v1.EndMemoryAlarm.$Shape|null;
                  *   clientCommand?: Uint8Array|null;
                  *   registerClient?: graft.store.v1.RegisterClient.$Shape|null;
+                 *   namespaceCommand?: graft.store.v1.NamespaceCommand.$Shape|null;
+                 *   createNamespace?: graft.store.v1.NamespaceChange.$Shape|null;
+                 *   deleteNamespace?: graft.store.v1.DeleteNamespace.$Shape|null;
+                 *   setNamespaceLimits?: graft.store.v1.NamespaceChange.$Shape|null;
+                 *   evictClient?: graft.store.v1.EvictClient.$Shape|null;
                  *   $unknowns?: Array.<Uint8Array>;
                  * } & (
-                 *   ({ body?: undefined; raiseMemoryAlarm?: null; endMemoryAlarm?: null; clientCommand?: null; registerClient?: null }|{ body?: "raiseMemoryAlarm"; raiseMemoryAlarm: graft.store.v1.MemoryAlarm.$Shape; endMemoryAlarm?: null; clientCommand?: null; registerClient?: null }|{ body?: "endMemoryAlarm"; raiseMemoryAlarm?: null; endMemoryAlarm: graft.store.v1.EndMemoryAlarm.$Shape; clientCommand?: null; registerClient?: null }|{ body?: "clientCommand"; raiseMemoryAlarm?: null; endMemoryAlarm?: null; clientCommand: Uint8Array; registerClient?: null }|{ body?: "registerClient"; raiseMemoryAlarm?: null; endMemoryAlarm?: null; clientCommand?: null; registerClient: graft.store.v1.RegisterClient.$Shape })
+                 *   ({ body?: undefined; raiseMemoryAlarm?: null; endMemoryAlarm?: null; clientCommand?: null; registerClient?: null; namespaceCommand?: null; createNamespace?: null; deleteNamespace?: null; setNamespaceLimits?: null; evictClient?: null }|{ body?: "raiseMemoryAlarm"; raiseMemoryAlarm: graft.store.v1.MemoryAlarm.$Shape; endMemoryAlarm?: null; clientCommand?: null; registerClient?: null; namespaceCommand?: null; createNamespace?: null; deleteNamespace?: null; setNamespaceLimits?: null; evictClient?: null }|{ body?: "endMemoryAlarm"; raiseMemoryAlarm?: null; endMemoryAlarm: graft.store.v1.EndMemoryAlarm.$Shape; clientCommand?: null; registerClient?: null; namespaceCommand?: null; createNamespace?: null; deleteNamespace?: null; setNamespaceLimits?: null; evictClient?: null }|{ body?: "clientCommand"; raiseMemoryAlarm?: null; endMemoryAlarm?: null; clientCommand: Uint8Array; registerClient?: null; namespaceCommand?: null; createNamespace?: null; deleteNamespace?: null; setNamespaceLimits?: null; evictClient?: null }|{ body?: "registerClient"; raiseMemoryAlarm?: null; endMemoryAlarm?: null; clientCommand?: null; registerClient: graft.store.v1.RegisterClient.$Shape; namespaceCommand?: null; createNamespace?: null; deleteNamespace?: null; setNamespaceLimits?: null; evictClient?: null }|{ body?: "namespaceCommand"; raiseMemoryAlarm?: null; endMemoryAlarm?: null; clientCommand?: null; registerClient?: null; namespaceCommand: graft.store.v1.NamespaceCommand.$Shape; createNamespace?: null; deleteNamespace?: null; setNamespaceLimits?: null; evictClient?: null }|{ body?: "createNamespace"; raiseMemoryAlarm?: null; endMemoryAlarm?: null; clientCommand?: null; registerClient?: null; namespaceCommand?: null; createNamespace: graft.store.v1.NamespaceChange.$Shape; deleteNamespace?: null; setNamespaceLimits?: null; evictClient?: null }|{ body?: "deleteNamespace"; raiseMemoryAlarm?: null; endMemoryAlarm?: null; clientCommand?: null; registerClient?: null; namespaceCommand?: null; createNamespace?: null; deleteNamespace: graft.store.v1.DeleteNamespace.$Shape; setNamespaceLimits?: null; evictClient?: null }|{ body?: "setNamespaceLimits"; raiseMemoryAlarm?: null; endMemoryAlarm?: null; clientCommand?: null; registerClient?: null; namespaceCommand?: null; createNamespace?: null; deleteNamespace?: null; setNamespaceLimits: graft.store.v1.NamespaceChange.$Shape; evictClient?: null }|{ body?: "evictClient"; raiseMemoryAlarm?: null; endMemoryAlarm?: null; clientCommand?: null; registerClient?: null; namespaceCommand?: null; createNamespace?: null; deleteNamespace?: null; setNamespaceLimits?: null; evictClient: graft.store.v1.EvictClient.$Shape })
                  * )} graft.store.v1.LoggedCommand.$Shape
                  */
 
@@ -16584,17 +16600,57 @@ export const graft = $root.graft = (() => {
                  */
                 LoggedCommand.prototype.registerClient = null;
 
+                /**
+                 * LoggedCommand namespaceCommand.
+                 * @member {graft.store.v1.NamespaceCommand.$Properties|null|undefined} namespaceCommand
+                 * @memberof graft.store.v1.LoggedCommand
+                 * @instance
+                 */
+                LoggedCommand.prototype.namespaceCommand = null;
+
+                /**
+                 * LoggedCommand createNamespace.
+                 * @member {graft.store.v1.NamespaceChange.$Properties|null|undefined} createNamespace
+                 * @memberof graft.store.v1.LoggedCommand
+                 * @instance
+                 */
+                LoggedCommand.prototype.createNamespace = null;
+
+                /**
+                 * LoggedCommand deleteNamespace.
+                 * @member {graft.store.v1.DeleteNamespace.$Properties|null|undefined} deleteNamespace
+                 * @memberof graft.store.v1.LoggedCommand
+                 * @instance
+                 */
+                LoggedCommand.prototype.deleteNamespace = null;
+
+                /**
+                 * LoggedCommand setNamespaceLimits.
+                 * @member {graft.store.v1.NamespaceChange.$Properties|null|undefined} setNamespaceLimits
+                 * @memberof graft.store.v1.LoggedCommand
+                 * @instance
+                 */
+                LoggedCommand.prototype.setNamespaceLimits = null;
+
+                /**
+                 * LoggedCommand evictClient.
+                 * @member {graft.store.v1.EvictClient.$Properties|null|undefined} evictClient
+                 * @memberof graft.store.v1.LoggedCommand
+                 * @instance
+                 */
+                LoggedCommand.prototype.evictClient = null;
+
                 // OneOf field names bound to virtual getters and setters
                 let $oneOfFields;
 
                 /**
                  * LoggedCommand body.
-                 * @member {"raiseMemoryAlarm"|"endMemoryAlarm"|"clientCommand"|"registerClient"|undefined} body
+                 * @member {"raiseMemoryAlarm"|"endMemoryAlarm"|"clientCommand"|"registerClient"|"namespaceCommand"|"createNamespace"|"deleteNamespace"|"setNamespaceLimits"|"evictClient"|undefined} body
                  * @memberof graft.store.v1.LoggedCommand
                  * @instance
                  */
                 $Object.defineProperty(LoggedCommand.prototype, "body", {
-                    get: $util.oneOfGetter($oneOfFields = ["raiseMemoryAlarm", "endMemoryAlarm", "clientCommand", "registerClient"]),
+                    get: $util.oneOfGetter($oneOfFields = ["raiseMemoryAlarm", "endMemoryAlarm", "clientCommand", "registerClient", "namespaceCommand", "createNamespace", "deleteNamespace", "setNamespaceLimits", "evictClient"]),
                     set: $util.oneOfSetter($oneOfFields)
                 });
 
@@ -16638,6 +16694,16 @@ export const graft = $root.graft = (() => {
                         writer.uint32(/* id 3, wireType 2 =*/26).bytes(message.clientCommand);
                     if (message.registerClient != null && $Object.hasOwnProperty.call(message, "registerClient"))
                         $root.graft.store.v1.RegisterClient.encode(message.registerClient, writer.uint32(/* id 4, wireType 2 =*/34).fork(), _depth + 1).ldelim();
+                    if (message.namespaceCommand != null && $Object.hasOwnProperty.call(message, "namespaceCommand"))
+                        $root.graft.store.v1.NamespaceCommand.encode(message.namespaceCommand, writer.uint32(/* id 5, wireType 2 =*/42).fork(), _depth + 1).ldelim();
+                    if (message.createNamespace != null && $Object.hasOwnProperty.call(message, "createNamespace"))
+                        $root.graft.store.v1.NamespaceChange.encode(message.createNamespace, writer.uint32(/* id 6, wireType 2 =*/50).fork(), _depth + 1).ldelim();
+                    if (message.deleteNamespace != null && $Object.hasOwnProperty.call(message, "deleteNamespace"))
+                        $root.graft.store.v1.DeleteNamespace.encode(message.deleteNamespace, writer.uint32(/* id 7, wireType 2 =*/58).fork(), _depth + 1).ldelim();
+                    if (message.setNamespaceLimits != null && $Object.hasOwnProperty.call(message, "setNamespaceLimits"))
+                        $root.graft.store.v1.NamespaceChange.encode(message.setNamespaceLimits, writer.uint32(/* id 8, wireType 2 =*/66).fork(), _depth + 1).ldelim();
+                    if (message.evictClient != null && $Object.hasOwnProperty.call(message, "evictClient"))
+                        $root.graft.store.v1.EvictClient.encode(message.evictClient, writer.uint32(/* id 9, wireType 2 =*/74).fork(), _depth + 1).ldelim();
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -16708,6 +16774,41 @@ export const graft = $root.graft = (() => {
                                     break;
                                 message.registerClient = $root.graft.store.v1.RegisterClient.decode(reader, reader.size(), $undefined, _depth + 1, message.registerClient);
                                 message.body = "registerClient";
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 2)
+                                    break;
+                                message.namespaceCommand = $root.graft.store.v1.NamespaceCommand.decode(reader, reader.size(), $undefined, _depth + 1, message.namespaceCommand);
+                                message.body = "namespaceCommand";
+                                continue;
+                            }
+                        case 6: {
+                                if (wireType !== 2)
+                                    break;
+                                message.createNamespace = $root.graft.store.v1.NamespaceChange.decode(reader, reader.size(), $undefined, _depth + 1, message.createNamespace);
+                                message.body = "createNamespace";
+                                continue;
+                            }
+                        case 7: {
+                                if (wireType !== 2)
+                                    break;
+                                message.deleteNamespace = $root.graft.store.v1.DeleteNamespace.decode(reader, reader.size(), $undefined, _depth + 1, message.deleteNamespace);
+                                message.body = "deleteNamespace";
+                                continue;
+                            }
+                        case 8: {
+                                if (wireType !== 2)
+                                    break;
+                                message.setNamespaceLimits = $root.graft.store.v1.NamespaceChange.decode(reader, reader.size(), $undefined, _depth + 1, message.setNamespaceLimits);
+                                message.body = "setNamespaceLimits";
+                                continue;
+                            }
+                        case 9: {
+                                if (wireType !== 2)
+                                    break;
+                                message.evictClient = $root.graft.store.v1.EvictClient.decode(reader, reader.size(), $undefined, _depth + 1, message.evictClient);
+                                message.body = "evictClient";
                                 continue;
                             }
                         }
@@ -16857,6 +16958,732 @@ export const graft = $root.graft = (() => {
                 };
 
                 return RegisterClient;
+            })();
+
+            v1.NamespaceCommand = (function() {
+
+                /**
+                 * Properties of a NamespaceCommand.
+                 * @typedef {Object} graft.store.v1.NamespaceCommand.$Properties
+                 * @property {string|null} [namespace] NamespaceCommand namespace
+                 * @property {number|null} [id] NamespaceCommand id
+                 * @property {graft.store.v1.LeaderCommand.$Properties|null} [command] NamespaceCommand command
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a NamespaceCommand.
+                 * @memberof graft.store.v1
+                 * @interface INamespaceCommand
+                 * @augments graft.store.v1.NamespaceCommand.$Properties
+                 * @deprecated Use graft.store.v1.NamespaceCommand.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a NamespaceCommand.
+                 * @typedef {graft.store.v1.NamespaceCommand.$Properties} graft.store.v1.NamespaceCommand.$Shape
+                 */
+
+                /**
+                 * Constructs a new NamespaceCommand.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a NamespaceCommand.
+                 * @constructor
+                 * @param {graft.store.v1.NamespaceCommand.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const NamespaceCommand = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * NamespaceCommand namespace.
+                 * @member {string} namespace
+                 * @memberof graft.store.v1.NamespaceCommand
+                 * @instance
+                 */
+                NamespaceCommand.prototype.namespace = "";
+
+                /**
+                 * NamespaceCommand id.
+                 * @member {number} id
+                 * @memberof graft.store.v1.NamespaceCommand
+                 * @instance
+                 */
+                NamespaceCommand.prototype.id = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * NamespaceCommand command.
+                 * @member {graft.store.v1.LeaderCommand.$Properties|null|undefined} command
+                 * @memberof graft.store.v1.NamespaceCommand
+                 * @instance
+                 */
+                NamespaceCommand.prototype.command = null;
+
+                /**
+                 * Creates a new NamespaceCommand instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.NamespaceCommand
+                 * @static
+                 * @param {graft.store.v1.NamespaceCommand.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.NamespaceCommand} NamespaceCommand instance
+                 * @type {{
+                 *   (properties: graft.store.v1.NamespaceCommand.$Shape): graft.store.v1.NamespaceCommand & graft.store.v1.NamespaceCommand.$Shape;
+                 *   (properties?: graft.store.v1.NamespaceCommand.$Properties): graft.store.v1.NamespaceCommand;
+                 * }}
+                 */
+                NamespaceCommand.create = function(properties) {
+                    return new NamespaceCommand(properties);
+                };
+
+                /**
+                 * Encodes the specified NamespaceCommand message. Does not implicitly {@link graft.store.v1.NamespaceCommand.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.NamespaceCommand
+                 * @static
+                 * @param {graft.store.v1.NamespaceCommand.$Properties} message NamespaceCommand message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                NamespaceCommand.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.namespace != null && $Object.hasOwnProperty.call(message, "namespace") && message.namespace !== "")
+                        writer.uint32(/* id 1, wireType 2 =*/10).string(message.namespace);
+                    if (message.id != null && $Object.hasOwnProperty.call(message, "id") && (typeof message.id === "object" ? message.id.low || message.id.high : message.id !== 0))
+                        writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.id);
+                    if (message.command != null && $Object.hasOwnProperty.call(message, "command"))
+                        $root.graft.store.v1.LeaderCommand.encode(message.command, writer.uint32(/* id 3, wireType 2 =*/26).fork(), _depth + 1).ldelim();
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a NamespaceCommand message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.NamespaceCommand
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.NamespaceCommand & graft.store.v1.NamespaceCommand.$Shape} NamespaceCommand
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                NamespaceCommand.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.NamespaceCommand();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.namespace = value;
+                                else
+                                    delete message.namespace;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.id = value;
+                                else
+                                    delete message.id;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 2)
+                                    break;
+                                message.command = $root.graft.store.v1.LeaderCommand.decode(reader, reader.size(), $undefined, _depth + 1, message.command);
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return NamespaceCommand;
+            })();
+
+            v1.NamespaceChange = (function() {
+
+                /**
+                 * Properties of a NamespaceChange.
+                 * @typedef {Object} graft.store.v1.NamespaceChange.$Properties
+                 * @property {string|null} [namespace] NamespaceChange namespace
+                 * @property {Array.<graft.store.v1.Limit.$Properties>|null} [limits] NamespaceChange limits
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a NamespaceChange.
+                 * @memberof graft.store.v1
+                 * @interface INamespaceChange
+                 * @augments graft.store.v1.NamespaceChange.$Properties
+                 * @deprecated Use graft.store.v1.NamespaceChange.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a NamespaceChange.
+                 * @typedef {graft.store.v1.NamespaceChange.$Properties} graft.store.v1.NamespaceChange.$Shape
+                 */
+
+                /**
+                 * Constructs a new NamespaceChange.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a NamespaceChange.
+                 * @constructor
+                 * @param {graft.store.v1.NamespaceChange.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const NamespaceChange = function (properties) {
+                    this.limits = [];
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * NamespaceChange namespace.
+                 * @member {string} namespace
+                 * @memberof graft.store.v1.NamespaceChange
+                 * @instance
+                 */
+                NamespaceChange.prototype.namespace = "";
+
+                /**
+                 * NamespaceChange limits.
+                 * @member {Array.<graft.store.v1.Limit.$Properties>} limits
+                 * @memberof graft.store.v1.NamespaceChange
+                 * @instance
+                 */
+                NamespaceChange.prototype.limits = $util.emptyArray;
+
+                /**
+                 * Creates a new NamespaceChange instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.NamespaceChange
+                 * @static
+                 * @param {graft.store.v1.NamespaceChange.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.NamespaceChange} NamespaceChange instance
+                 * @type {{
+                 *   (properties: graft.store.v1.NamespaceChange.$Shape): graft.store.v1.NamespaceChange & graft.store.v1.NamespaceChange.$Shape;
+                 *   (properties?: graft.store.v1.NamespaceChange.$Properties): graft.store.v1.NamespaceChange;
+                 * }}
+                 */
+                NamespaceChange.create = function(properties) {
+                    return new NamespaceChange(properties);
+                };
+
+                /**
+                 * Encodes the specified NamespaceChange message. Does not implicitly {@link graft.store.v1.NamespaceChange.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.NamespaceChange
+                 * @static
+                 * @param {graft.store.v1.NamespaceChange.$Properties} message NamespaceChange message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                NamespaceChange.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.namespace != null && $Object.hasOwnProperty.call(message, "namespace") && message.namespace !== "")
+                        writer.uint32(/* id 1, wireType 2 =*/10).string(message.namespace);
+                    if (message.limits != null && message.limits.length)
+                        for (let i = 0; i < message.limits.length; ++i)
+                            $root.graft.store.v1.Limit.encode(message.limits[i], writer.uint32(/* id 2, wireType 2 =*/18).fork(), _depth + 1).ldelim();
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a NamespaceChange message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.NamespaceChange
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.NamespaceChange & graft.store.v1.NamespaceChange.$Shape} NamespaceChange
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                NamespaceChange.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.NamespaceChange();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.namespace = value;
+                                else
+                                    delete message.namespace;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.limits && message.limits.length))
+                                    message.limits = [];
+                                message.limits.push($root.graft.store.v1.Limit.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return NamespaceChange;
+            })();
+
+            v1.DeleteNamespace = (function() {
+
+                /**
+                 * Properties of a DeleteNamespace.
+                 * @typedef {Object} graft.store.v1.DeleteNamespace.$Properties
+                 * @property {string|null} [namespace] DeleteNamespace namespace
+                 * @property {number|null} [id] DeleteNamespace id
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a DeleteNamespace.
+                 * @memberof graft.store.v1
+                 * @interface IDeleteNamespace
+                 * @augments graft.store.v1.DeleteNamespace.$Properties
+                 * @deprecated Use graft.store.v1.DeleteNamespace.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a DeleteNamespace.
+                 * @typedef {graft.store.v1.DeleteNamespace.$Properties} graft.store.v1.DeleteNamespace.$Shape
+                 */
+
+                /**
+                 * Constructs a new DeleteNamespace.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a DeleteNamespace.
+                 * @constructor
+                 * @param {graft.store.v1.DeleteNamespace.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const DeleteNamespace = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * DeleteNamespace namespace.
+                 * @member {string} namespace
+                 * @memberof graft.store.v1.DeleteNamespace
+                 * @instance
+                 */
+                DeleteNamespace.prototype.namespace = "";
+
+                /**
+                 * DeleteNamespace id.
+                 * @member {number} id
+                 * @memberof graft.store.v1.DeleteNamespace
+                 * @instance
+                 */
+                DeleteNamespace.prototype.id = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Creates a new DeleteNamespace instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.DeleteNamespace
+                 * @static
+                 * @param {graft.store.v1.DeleteNamespace.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.DeleteNamespace} DeleteNamespace instance
+                 * @type {{
+                 *   (properties: graft.store.v1.DeleteNamespace.$Shape): graft.store.v1.DeleteNamespace & graft.store.v1.DeleteNamespace.$Shape;
+                 *   (properties?: graft.store.v1.DeleteNamespace.$Properties): graft.store.v1.DeleteNamespace;
+                 * }}
+                 */
+                DeleteNamespace.create = function(properties) {
+                    return new DeleteNamespace(properties);
+                };
+
+                /**
+                 * Encodes the specified DeleteNamespace message. Does not implicitly {@link graft.store.v1.DeleteNamespace.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.DeleteNamespace
+                 * @static
+                 * @param {graft.store.v1.DeleteNamespace.$Properties} message DeleteNamespace message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                DeleteNamespace.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.namespace != null && $Object.hasOwnProperty.call(message, "namespace") && message.namespace !== "")
+                        writer.uint32(/* id 1, wireType 2 =*/10).string(message.namespace);
+                    if (message.id != null && $Object.hasOwnProperty.call(message, "id") && (typeof message.id === "object" ? message.id.low || message.id.high : message.id !== 0))
+                        writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.id);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a DeleteNamespace message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.DeleteNamespace
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.DeleteNamespace & graft.store.v1.DeleteNamespace.$Shape} DeleteNamespace
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                DeleteNamespace.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.DeleteNamespace();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.namespace = value;
+                                else
+                                    delete message.namespace;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.id = value;
+                                else
+                                    delete message.id;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return DeleteNamespace;
+            })();
+
+            v1.EvictClient = (function() {
+
+                /**
+                 * Properties of an EvictClient.
+                 * @typedef {Object} graft.store.v1.EvictClient.$Properties
+                 * @property {string|null} [namespace] EvictClient namespace
+                 * @property {string|null} [leaseId] EvictClient leaseId
+                 * @property {boolean|null} [now] EvictClient now
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of an EvictClient.
+                 * @memberof graft.store.v1
+                 * @interface IEvictClient
+                 * @augments graft.store.v1.EvictClient.$Properties
+                 * @deprecated Use graft.store.v1.EvictClient.$Properties instead.
+                 */
+
+                /**
+                 * Shape of an EvictClient.
+                 * @typedef {graft.store.v1.EvictClient.$Properties} graft.store.v1.EvictClient.$Shape
+                 */
+
+                /**
+                 * Constructs a new EvictClient.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents an EvictClient.
+                 * @constructor
+                 * @param {graft.store.v1.EvictClient.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const EvictClient = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * EvictClient namespace.
+                 * @member {string} namespace
+                 * @memberof graft.store.v1.EvictClient
+                 * @instance
+                 */
+                EvictClient.prototype.namespace = "";
+
+                /**
+                 * EvictClient leaseId.
+                 * @member {string} leaseId
+                 * @memberof graft.store.v1.EvictClient
+                 * @instance
+                 */
+                EvictClient.prototype.leaseId = "";
+
+                /**
+                 * EvictClient now.
+                 * @member {boolean} now
+                 * @memberof graft.store.v1.EvictClient
+                 * @instance
+                 */
+                EvictClient.prototype.now = false;
+
+                /**
+                 * Creates a new EvictClient instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.EvictClient
+                 * @static
+                 * @param {graft.store.v1.EvictClient.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.EvictClient} EvictClient instance
+                 * @type {{
+                 *   (properties: graft.store.v1.EvictClient.$Shape): graft.store.v1.EvictClient & graft.store.v1.EvictClient.$Shape;
+                 *   (properties?: graft.store.v1.EvictClient.$Properties): graft.store.v1.EvictClient;
+                 * }}
+                 */
+                EvictClient.create = function(properties) {
+                    return new EvictClient(properties);
+                };
+
+                /**
+                 * Encodes the specified EvictClient message. Does not implicitly {@link graft.store.v1.EvictClient.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.EvictClient
+                 * @static
+                 * @param {graft.store.v1.EvictClient.$Properties} message EvictClient message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                EvictClient.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.namespace != null && $Object.hasOwnProperty.call(message, "namespace") && message.namespace !== "")
+                        writer.uint32(/* id 1, wireType 2 =*/10).string(message.namespace);
+                    if (message.leaseId != null && $Object.hasOwnProperty.call(message, "leaseId") && message.leaseId !== "")
+                        writer.uint32(/* id 2, wireType 2 =*/18).string(message.leaseId);
+                    if (message.now != null && $Object.hasOwnProperty.call(message, "now") && message.now !== false)
+                        writer.uint32(/* id 3, wireType 0 =*/24).bool(message.now);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes an EvictClient message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.EvictClient
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.EvictClient & graft.store.v1.EvictClient.$Shape} EvictClient
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                EvictClient.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.EvictClient();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.namespace = value;
+                                else
+                                    delete message.namespace;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.leaseId = value;
+                                else
+                                    delete message.leaseId;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.now = value;
+                                else
+                                    delete message.now;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return EvictClient;
             })();
 
             v1.MemoryAlarm = (function() {
@@ -17153,8 +17980,11 @@ export const graft = $root.graft = (() => {
                  * @property {graft.store.v1.ExpiryRecord.$Properties|null} [completion] StoreRecord completion
                  * @property {graft.store.v1.PauseRecord.$Properties|null} [pause] StoreRecord pause
                  * @property {graft.store.v1.MemoryAlarm.$Properties|null} [memoryAlarm] StoreRecord memoryAlarm
+                 * @property {graft.store.v1.NamespaceRecord.$Properties|null} [namespace] StoreRecord namespace
+                 * @property {graft.store.v1.SetLimits.$Properties|null} [operatorLimits] StoreRecord operatorLimits
+                 * @property {graft.store.v1.EvictionRecord.$Properties|null} [eviction] StoreRecord eviction
                  * @property {graft.store.v1.ClaimRecord.$Properties|null} [extendedClaim] StoreRecord extendedClaim
-                 * @property {"settings"|"lease"|"claim"|"ephemeral"|"keyExpiry"|"completion"|"pause"|"memoryAlarm"|"extendedClaim"} [body] StoreRecord body
+                 * @property {"settings"|"lease"|"claim"|"ephemeral"|"keyExpiry"|"completion"|"pause"|"memoryAlarm"|"namespace"|"operatorLimits"|"eviction"|"extendedClaim"} [body] StoreRecord body
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -17177,10 +18007,13 @@ export const graft = $root.graft = (() => {
                  *   completion?: graft.store.v1.ExpiryRecord.$Shape|null;
                  *   pause?: graft.store.v1.PauseRecord.$Shape|null;
                  *   memoryAlarm?: graft.store.v1.MemoryAlarm.$Shape|null;
+                 *   namespace?: graft.store.v1.NamespaceRecord.$Shape|null;
+                 *   operatorLimits?: graft.store.v1.SetLimits.$Shape|null;
+                 *   eviction?: graft.store.v1.EvictionRecord.$Shape|null;
                  *   extendedClaim?: graft.store.v1.ClaimRecord.$Shape|null;
                  *   $unknowns?: Array.<Uint8Array>;
                  * } & (
-                 *   ({ body?: undefined; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; extendedClaim?: null }|{ body?: "settings"; settings: graft.store.v1.SettingsRecord.$Shape; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; extendedClaim?: null }|{ body?: "lease"; settings?: null; lease: graft.store.v1.LeaseRecord.$Shape; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; extendedClaim?: null }|{ body?: "claim"; settings?: null; lease?: null; claim: graft.store.v1.ClaimRecord.$Shape; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; extendedClaim?: null }|{ body?: "ephemeral"; settings?: null; lease?: null; claim?: null; ephemeral: graft.store.v1.EphemeralRecord.$Shape; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; extendedClaim?: null }|{ body?: "keyExpiry"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry: graft.store.v1.ExpiryRecord.$Shape; completion?: null; pause?: null; memoryAlarm?: null; extendedClaim?: null }|{ body?: "completion"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion: graft.store.v1.ExpiryRecord.$Shape; pause?: null; memoryAlarm?: null; extendedClaim?: null }|{ body?: "pause"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause: graft.store.v1.PauseRecord.$Shape; memoryAlarm?: null; extendedClaim?: null }|{ body?: "memoryAlarm"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm: graft.store.v1.MemoryAlarm.$Shape; extendedClaim?: null }|{ body?: "extendedClaim"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; extendedClaim: graft.store.v1.ClaimRecord.$Shape })
+                 *   ({ body?: undefined; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; namespace?: null; operatorLimits?: null; eviction?: null; extendedClaim?: null }|{ body?: "settings"; settings: graft.store.v1.SettingsRecord.$Shape; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; namespace?: null; operatorLimits?: null; eviction?: null; extendedClaim?: null }|{ body?: "lease"; settings?: null; lease: graft.store.v1.LeaseRecord.$Shape; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; namespace?: null; operatorLimits?: null; eviction?: null; extendedClaim?: null }|{ body?: "claim"; settings?: null; lease?: null; claim: graft.store.v1.ClaimRecord.$Shape; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; namespace?: null; operatorLimits?: null; eviction?: null; extendedClaim?: null }|{ body?: "ephemeral"; settings?: null; lease?: null; claim?: null; ephemeral: graft.store.v1.EphemeralRecord.$Shape; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; namespace?: null; operatorLimits?: null; eviction?: null; extendedClaim?: null }|{ body?: "keyExpiry"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry: graft.store.v1.ExpiryRecord.$Shape; completion?: null; pause?: null; memoryAlarm?: null; namespace?: null; operatorLimits?: null; eviction?: null; extendedClaim?: null }|{ body?: "completion"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion: graft.store.v1.ExpiryRecord.$Shape; pause?: null; memoryAlarm?: null; namespace?: null; operatorLimits?: null; eviction?: null; extendedClaim?: null }|{ body?: "pause"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause: graft.store.v1.PauseRecord.$Shape; memoryAlarm?: null; namespace?: null; operatorLimits?: null; eviction?: null; extendedClaim?: null }|{ body?: "memoryAlarm"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm: graft.store.v1.MemoryAlarm.$Shape; namespace?: null; operatorLimits?: null; eviction?: null; extendedClaim?: null }|{ body?: "namespace"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; namespace: graft.store.v1.NamespaceRecord.$Shape; operatorLimits?: null; eviction?: null; extendedClaim?: null }|{ body?: "operatorLimits"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; namespace?: null; operatorLimits: graft.store.v1.SetLimits.$Shape; eviction?: null; extendedClaim?: null }|{ body?: "eviction"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; namespace?: null; operatorLimits?: null; eviction: graft.store.v1.EvictionRecord.$Shape; extendedClaim?: null }|{ body?: "extendedClaim"; settings?: null; lease?: null; claim?: null; ephemeral?: null; keyExpiry?: null; completion?: null; pause?: null; memoryAlarm?: null; namespace?: null; operatorLimits?: null; eviction?: null; extendedClaim: graft.store.v1.ClaimRecord.$Shape })
                  * )} graft.store.v1.StoreRecord.$Shape
                  */
 
@@ -17264,6 +18097,30 @@ export const graft = $root.graft = (() => {
                 StoreRecord.prototype.memoryAlarm = null;
 
                 /**
+                 * StoreRecord namespace.
+                 * @member {graft.store.v1.NamespaceRecord.$Properties|null|undefined} namespace
+                 * @memberof graft.store.v1.StoreRecord
+                 * @instance
+                 */
+                StoreRecord.prototype.namespace = null;
+
+                /**
+                 * StoreRecord operatorLimits.
+                 * @member {graft.store.v1.SetLimits.$Properties|null|undefined} operatorLimits
+                 * @memberof graft.store.v1.StoreRecord
+                 * @instance
+                 */
+                StoreRecord.prototype.operatorLimits = null;
+
+                /**
+                 * StoreRecord eviction.
+                 * @member {graft.store.v1.EvictionRecord.$Properties|null|undefined} eviction
+                 * @memberof graft.store.v1.StoreRecord
+                 * @instance
+                 */
+                StoreRecord.prototype.eviction = null;
+
+                /**
                  * StoreRecord extendedClaim.
                  * @member {graft.store.v1.ClaimRecord.$Properties|null|undefined} extendedClaim
                  * @memberof graft.store.v1.StoreRecord
@@ -17276,12 +18133,12 @@ export const graft = $root.graft = (() => {
 
                 /**
                  * StoreRecord body.
-                 * @member {"settings"|"lease"|"claim"|"ephemeral"|"keyExpiry"|"completion"|"pause"|"memoryAlarm"|"extendedClaim"|undefined} body
+                 * @member {"settings"|"lease"|"claim"|"ephemeral"|"keyExpiry"|"completion"|"pause"|"memoryAlarm"|"namespace"|"operatorLimits"|"eviction"|"extendedClaim"|undefined} body
                  * @memberof graft.store.v1.StoreRecord
                  * @instance
                  */
                 $Object.defineProperty(StoreRecord.prototype, "body", {
-                    get: $util.oneOfGetter($oneOfFields = ["settings", "lease", "claim", "ephemeral", "keyExpiry", "completion", "pause", "memoryAlarm", "extendedClaim"]),
+                    get: $util.oneOfGetter($oneOfFields = ["settings", "lease", "claim", "ephemeral", "keyExpiry", "completion", "pause", "memoryAlarm", "namespace", "operatorLimits", "eviction", "extendedClaim"]),
                     set: $util.oneOfSetter($oneOfFields)
                 });
 
@@ -17333,6 +18190,12 @@ export const graft = $root.graft = (() => {
                         $root.graft.store.v1.PauseRecord.encode(message.pause, writer.uint32(/* id 7, wireType 2 =*/58).fork(), _depth + 1).ldelim();
                     if (message.memoryAlarm != null && $Object.hasOwnProperty.call(message, "memoryAlarm"))
                         $root.graft.store.v1.MemoryAlarm.encode(message.memoryAlarm, writer.uint32(/* id 8, wireType 2 =*/66).fork(), _depth + 1).ldelim();
+                    if (message.namespace != null && $Object.hasOwnProperty.call(message, "namespace"))
+                        $root.graft.store.v1.NamespaceRecord.encode(message.namespace, writer.uint32(/* id 9, wireType 2 =*/74).fork(), _depth + 1).ldelim();
+                    if (message.operatorLimits != null && $Object.hasOwnProperty.call(message, "operatorLimits"))
+                        $root.graft.store.v1.SetLimits.encode(message.operatorLimits, writer.uint32(/* id 10, wireType 2 =*/82).fork(), _depth + 1).ldelim();
+                    if (message.eviction != null && $Object.hasOwnProperty.call(message, "eviction"))
+                        $root.graft.store.v1.EvictionRecord.encode(message.eviction, writer.uint32(/* id 11, wireType 2 =*/90).fork(), _depth + 1).ldelim();
                     if (message.extendedClaim != null && $Object.hasOwnProperty.call(message, "extendedClaim"))
                         $root.graft.store.v1.ClaimRecord.encode(message.extendedClaim, writer.uint32(/* id 15, wireType 2 =*/122).fork(), _depth + 1).ldelim();
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
@@ -17433,6 +18296,27 @@ export const graft = $root.graft = (() => {
                                     break;
                                 message.memoryAlarm = $root.graft.store.v1.MemoryAlarm.decode(reader, reader.size(), $undefined, _depth + 1, message.memoryAlarm);
                                 message.body = "memoryAlarm";
+                                continue;
+                            }
+                        case 9: {
+                                if (wireType !== 2)
+                                    break;
+                                message.namespace = $root.graft.store.v1.NamespaceRecord.decode(reader, reader.size(), $undefined, _depth + 1, message.namespace);
+                                message.body = "namespace";
+                                continue;
+                            }
+                        case 10: {
+                                if (wireType !== 2)
+                                    break;
+                                message.operatorLimits = $root.graft.store.v1.SetLimits.decode(reader, reader.size(), $undefined, _depth + 1, message.operatorLimits);
+                                message.body = "operatorLimits";
+                                continue;
+                            }
+                        case 11: {
+                                if (wireType !== 2)
+                                    break;
+                                message.eviction = $root.graft.store.v1.EvictionRecord.decode(reader, reader.size(), $undefined, _depth + 1, message.eviction);
+                                message.body = "eviction";
                                 continue;
                             }
                         case 15: {
@@ -17612,6 +18496,370 @@ export const graft = $root.graft = (() => {
                 };
 
                 return PauseRecord;
+            })();
+
+            v1.NamespaceRecord = (function() {
+
+                /**
+                 * Properties of a NamespaceRecord.
+                 * @typedef {Object} graft.store.v1.NamespaceRecord.$Properties
+                 * @property {string|null} [name] NamespaceRecord name
+                 * @property {number|null} [id] NamespaceRecord id
+                 * @property {boolean|null} [deleting] NamespaceRecord deleting
+                 * @property {number|null} [keys] NamespaceRecord keys
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a NamespaceRecord.
+                 * @memberof graft.store.v1
+                 * @interface INamespaceRecord
+                 * @augments graft.store.v1.NamespaceRecord.$Properties
+                 * @deprecated Use graft.store.v1.NamespaceRecord.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a NamespaceRecord.
+                 * @typedef {graft.store.v1.NamespaceRecord.$Properties} graft.store.v1.NamespaceRecord.$Shape
+                 */
+
+                /**
+                 * Constructs a new NamespaceRecord.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a NamespaceRecord.
+                 * @constructor
+                 * @param {graft.store.v1.NamespaceRecord.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const NamespaceRecord = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * NamespaceRecord name.
+                 * @member {string} name
+                 * @memberof graft.store.v1.NamespaceRecord
+                 * @instance
+                 */
+                NamespaceRecord.prototype.name = "";
+
+                /**
+                 * NamespaceRecord id.
+                 * @member {number} id
+                 * @memberof graft.store.v1.NamespaceRecord
+                 * @instance
+                 */
+                NamespaceRecord.prototype.id = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * NamespaceRecord deleting.
+                 * @member {boolean} deleting
+                 * @memberof graft.store.v1.NamespaceRecord
+                 * @instance
+                 */
+                NamespaceRecord.prototype.deleting = false;
+
+                /**
+                 * NamespaceRecord keys.
+                 * @member {number} keys
+                 * @memberof graft.store.v1.NamespaceRecord
+                 * @instance
+                 */
+                NamespaceRecord.prototype.keys = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Creates a new NamespaceRecord instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.NamespaceRecord
+                 * @static
+                 * @param {graft.store.v1.NamespaceRecord.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.NamespaceRecord} NamespaceRecord instance
+                 * @type {{
+                 *   (properties: graft.store.v1.NamespaceRecord.$Shape): graft.store.v1.NamespaceRecord & graft.store.v1.NamespaceRecord.$Shape;
+                 *   (properties?: graft.store.v1.NamespaceRecord.$Properties): graft.store.v1.NamespaceRecord;
+                 * }}
+                 */
+                NamespaceRecord.create = function(properties) {
+                    return new NamespaceRecord(properties);
+                };
+
+                /**
+                 * Encodes the specified NamespaceRecord message. Does not implicitly {@link graft.store.v1.NamespaceRecord.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.NamespaceRecord
+                 * @static
+                 * @param {graft.store.v1.NamespaceRecord.$Properties} message NamespaceRecord message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                NamespaceRecord.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.name != null && $Object.hasOwnProperty.call(message, "name") && message.name !== "")
+                        writer.uint32(/* id 1, wireType 2 =*/10).string(message.name);
+                    if (message.id != null && $Object.hasOwnProperty.call(message, "id") && (typeof message.id === "object" ? message.id.low || message.id.high : message.id !== 0))
+                        writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.id);
+                    if (message.deleting != null && $Object.hasOwnProperty.call(message, "deleting") && message.deleting !== false)
+                        writer.uint32(/* id 3, wireType 0 =*/24).bool(message.deleting);
+                    if (message.keys != null && $Object.hasOwnProperty.call(message, "keys") && (typeof message.keys === "object" ? message.keys.low || message.keys.high : message.keys !== 0))
+                        writer.uint32(/* id 4, wireType 0 =*/32).uint64(message.keys);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a NamespaceRecord message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.NamespaceRecord
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.NamespaceRecord & graft.store.v1.NamespaceRecord.$Shape} NamespaceRecord
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                NamespaceRecord.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.NamespaceRecord();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.name = value;
+                                else
+                                    delete message.name;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.id = value;
+                                else
+                                    delete message.id;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.deleting = value;
+                                else
+                                    delete message.deleting;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.keys = value;
+                                else
+                                    delete message.keys;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return NamespaceRecord;
+            })();
+
+            v1.EvictionRecord = (function() {
+
+                /**
+                 * Properties of an EvictionRecord.
+                 * @typedef {Object} graft.store.v1.EvictionRecord.$Properties
+                 * @property {string|null} [leaseId] EvictionRecord leaseId
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of an EvictionRecord.
+                 * @memberof graft.store.v1
+                 * @interface IEvictionRecord
+                 * @augments graft.store.v1.EvictionRecord.$Properties
+                 * @deprecated Use graft.store.v1.EvictionRecord.$Properties instead.
+                 */
+
+                /**
+                 * Shape of an EvictionRecord.
+                 * @typedef {graft.store.v1.EvictionRecord.$Properties} graft.store.v1.EvictionRecord.$Shape
+                 */
+
+                /**
+                 * Constructs a new EvictionRecord.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents an EvictionRecord.
+                 * @constructor
+                 * @param {graft.store.v1.EvictionRecord.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const EvictionRecord = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * EvictionRecord leaseId.
+                 * @member {string} leaseId
+                 * @memberof graft.store.v1.EvictionRecord
+                 * @instance
+                 */
+                EvictionRecord.prototype.leaseId = "";
+
+                /**
+                 * Creates a new EvictionRecord instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.EvictionRecord
+                 * @static
+                 * @param {graft.store.v1.EvictionRecord.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.EvictionRecord} EvictionRecord instance
+                 * @type {{
+                 *   (properties: graft.store.v1.EvictionRecord.$Shape): graft.store.v1.EvictionRecord & graft.store.v1.EvictionRecord.$Shape;
+                 *   (properties?: graft.store.v1.EvictionRecord.$Properties): graft.store.v1.EvictionRecord;
+                 * }}
+                 */
+                EvictionRecord.create = function(properties) {
+                    return new EvictionRecord(properties);
+                };
+
+                /**
+                 * Encodes the specified EvictionRecord message. Does not implicitly {@link graft.store.v1.EvictionRecord.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.EvictionRecord
+                 * @static
+                 * @param {graft.store.v1.EvictionRecord.$Properties} message EvictionRecord message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                EvictionRecord.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.leaseId != null && $Object.hasOwnProperty.call(message, "leaseId") && message.leaseId !== "")
+                        writer.uint32(/* id 1, wireType 2 =*/10).string(message.leaseId);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes an EvictionRecord message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.EvictionRecord
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.EvictionRecord & graft.store.v1.EvictionRecord.$Shape} EvictionRecord
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                EvictionRecord.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.EvictionRecord();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.leaseId = value;
+                                else
+                                    delete message.leaseId;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return EvictionRecord;
             })();
 
             v1.SettingsRecord = (function() {

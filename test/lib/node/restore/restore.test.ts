@@ -72,7 +72,7 @@ describe("the restored cluster", () => {
 
   test("has no memory alarm, although the backup was taken during one", async () => {
     const old = busyReplica();
-    old.store.applyLoggedCommand(old.store.memoryAlarmCommand("a"));
+    old.store.applyLoggedCommand(old.store.memoryAlarmCommand("a"), ++old.index);
     const { disk, made } = await restored(await backupOf(old));
     expect([made.keys, (await startOn(disk)).replica.store.memoryAlarm]).toEqual([1, null]);
   });

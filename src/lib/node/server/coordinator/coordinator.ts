@@ -1,6 +1,6 @@
 /**
- * Serves the queries for the built-in store. Those that need only the state are answered from it. Renewals and queries that wait go to
- * the duties of the current term (`term-duties.ts`), which exist only while this node leads.
+ * Serves the queries for the built-in store, each in its own namespace. Those that need only the state are answered from it. Renewals and
+ * queries that wait go to the duties of the current term (`namespace-duties.ts`), which exist only while this node leads.
  */
 import { reasonOf } from "../../../errors.ts";
 import type { ClientResponse, Respond } from "../../../raft/ports/client-listener.ts";
@@ -8,34 +8,53 @@ import type { Logger } from "../../../raft/ports/log.ts";
 import {
   type Coordinator,
   type CoordinatorHost,
+  DEFAULT_NAMESPACE,
   isKvFormat,
   type LeaderCommand,
   type StoreRead,
   type StoreReadOptions,
+  unknownNamespace,
 } from "../../../raft/ports/store.ts";
 import type { Lease } from "../../../store/leases.ts";
+import type { EntryAge } from "../../../store/listings.ts";
+import type { Namespace, Namespaces } from "../../../store/namespaces.ts";
 import { invalid, Refused } from "../../../store/refusal.ts";
 import type { Store } from "../../../store/store.ts";
 import { type Decoded, type StoreQuery, storeQueries, storeResults } from "../../../wire/store-codec.ts";
 import { failureResponse, NOT_LEADER } from "../flow/refusals.ts";
+import { EntryAges } from "./entry-ages.ts";
+import { NamespaceDuties } from "./namespace-duties.ts";
 import type { StoreReply } from "./reply.ts";
-import { TermDuties, type TermDutiesDeps } from "./term-duties.ts";
+import { StoreLog } from "./store-log.ts";
+import type { TermDuties, TermDutiesDeps } from "./term-duties.ts";
 
 export interface CoordinatorDeps extends Omit<TermDutiesDeps, "requestPoll"> {
   readonly host: CoordinatorHost;
   readonly store: Store;
   readonly log?: Logger;
+  /** The last index that the node had on its disk when it started. */
+  readonly storedIndex?: number;
 }
 
 export class StoreCoordinator implements Coordinator {
   readonly #deps: CoordinatorDeps;
-  #current: { readonly term: number; readonly duties: TermDuties } | null = null;
-  #wasPaused = false;
+  readonly #log: StoreLog | null;
+  readonly #ages: EntryAges;
+  readonly #nowMs = (): number => this.#deps.clock.nowMs();
+  /** As of the last poll. A snapshot replaces this object. */
+  #namespaces: Namespaces;
+  #current: { readonly term: number; readonly duties: NamespaceDuties } | null = null;
 
   constructor(deps: CoordinatorDeps) {
+    const { store, clock, log, storedIndex = 0 } = deps;
     this.#deps = deps;
+    this.#log = log === undefined ? null : new StoreLog(log, storedIndex);
+    this.#ages = new EntryAges(storedIndex, clock.nowMs());
+    this.#namespaces = store.namespaces;
+    store.onEvent = (event, index) => this.#log?.add(event, index);
   }
 
+  /** The watches and election observers that wait for a change, in all namespaces. */
   get watcherCount(): number {
     return this.#current?.duties.watcherCount ?? 0;
   }
@@ -44,87 +63,116 @@ export class StoreCoordinator implements Coordinator {
     return this.#current?.duties.wakeAtMs ?? Number.POSITIVE_INFINITY;
   }
 
+  watcherCountIn(namespace: Namespace): number {
+    return this.#begunDuties(namespace)?.watcherCount ?? 0;
+  }
+
+  /** Returns when this leader will end `lease` unless it is renewed, or null if that is not known here. */
+  leaseDeadlineMs(lease: Lease, namespace: Namespace = this.#deps.store.namespaces.default): number | null {
+    return this.#begunDuties(namespace)?.leaseDeadlineMs(lease) ?? null;
+  }
+
+  ageOf(revision: number): EntryAge {
+    return this.#ages.ageOf(revision, this.#nowMs());
+  }
+
+  /** The namespace is looked up again for the answer, because entries may be applied until then. */
   open(bytes: Uint8Array, options: StoreReadOptions, respond: Respond): StoreRead {
+    const { namespace: name = DEFAULT_NAMESPACE } = options;
     const query = isKvFormat(bytes) ? null : storeQueries.decode(bytes);
     if (!(query?.renewLease ?? query?.watch ?? query?.watchMany ?? query?.awaitClaim ?? query?.observeElection))
-      return { needsQuorum: true, serve: () => respond(this.#answer(bytes)) };
-    const { host, clock } = this.#deps;
+      return { needsQuorum: true, serve: () => respond(this.#answer(bytes, name)) };
+    const untilMs = this.#nowMs() + options.waitMs;
+    const { renewLease } = query;
+    const namespace = this.#reachable(name);
+    // The deadline moves now, so that the lease does not end while a quorum confirms the leader.
+    if (renewLease && namespace) this.#duties()?.use(namespace, (duties) => duties.renew(renewLease.lease));
+    return {
+      mayBeHeld: renewLease === null,
+      needsQuorum: namespace === null || !this.#awaitsKnownClaim(namespace, query),
+      serve: () => {
+        const served = this.#reachable(name);
+        if (served === null) return respond(unknownNamespace(name));
+        this.#serve(served, query, options.isLinearizable, this.#replyTo(served, untilMs, options, respond));
+      },
+    };
+  }
+
+  poll(): readonly LeaderCommand[] {
+    this.#noteProgress();
+    this.#log?.poll(this.#deps.store.state.pausedMs, this.#nowMs);
+    return this.#duties()?.poll() ?? [];
+  }
+
+  #noteProgress(): void {
+    const { store, host } = this.#deps;
+    if (store.namespaces !== this.#namespaces) this.#ages.restored(this.#nowMs());
+    this.#namespaces = store.namespaces;
+    if (host.appliedIndex() > this.#ages.lastIndex) this.#ages.applied(host.appliedIndex(), this.#nowMs());
+  }
+
+  #replyTo(namespace: Namespace, untilMs: number, { inTurn }: StoreReadOptions, respond: Respond): StoreReply {
+    const { host } = this.#deps;
     const reply: StoreReply = {
-      untilMs: clock.nowMs() + options.waitMs,
+      untilMs,
       send: (result) => respond({ type: "ok", index: host.appliedIndex(), result: storeResults.encode(result) }),
       sendInTurn: (result, expectedBytes) => {
         const term = this.#current?.term;
-        const send = (): void => (host.leadingTerm() === term ? reply.send(result()) : reply.retry());
-        options.inTurn(send, respond, expectedBytes);
+        const send = (): void =>
+          host.leadingTerm() === term && !namespace.isDeleting ? reply.send(result()) : reply.retry();
+        inTurn(send, respond, expectedBytes);
       },
-      retry: () => respond(NOT_LEADER),
+      retry: () => respond(namespace.isDeleting ? unknownNamespace(namespace.name) : NOT_LEADER),
     };
-    // The deadline moves now, so that the lease does not end while a quorum confirms the leader.
-    if (query.renewLease) this.#duties()?.renew(query.renewLease.lease);
-    return {
-      mayBeHeld: query.renewLease === null,
-      needsQuorum: !this.#awaitsKnownClaim(query),
-      serve: () => this.#serve(query, options.isLinearizable, reply),
-    };
+    return reply;
   }
 
   /**
    * The answer about a claim may always arrive late, so its client trusts a grant only while its lease is valid. A deposed leader can
    * therefore answer too, but only about a claim that it knows: it would report a newer claim as gone.
    */
-  #awaitsKnownClaim({ awaitClaim, watch, watchMany }: Decoded<StoreQuery>): boolean {
+  #awaitsKnownClaim({ state }: Namespace, { awaitClaim, watch, watchMany }: Decoded<StoreQuery>): boolean {
     if (awaitClaim === null || (watch ?? watchMany) !== null || this.#duties() === null) return false;
-    return this.#deps.store.state.queues.claim(awaitClaim.leaseId, awaitClaim.claim) !== null;
+    return state.queues.claim(awaitClaim.leaseId, awaitClaim.claim) !== null;
   }
 
-  poll(): readonly LeaderCommand[] {
-    this.#logPause();
-    return this.#duties()?.poll() ?? [];
-  }
-
-  #logPause(): void {
-    const { store, log } = this.#deps;
-    const { pausedMs: remainingMs } = store.state;
-    if (remainingMs > 0 === this.#wasPaused) return;
-    this.#wasPaused = remainingMs > 0;
-    if (this.#wasPaused)
-      log?.warn({ remainingMs }, "the cluster was restored, so no lock is granted until the old leases have run out");
-    else log?.warn({}, "the old leases have run out, so locks are granted again");
-  }
-
-  /** Returns when this leader will end `lease` unless it is renewed, or null if that is not known here. */
-  leaseDeadlineMs(lease: Lease): number | null {
-    return this.#current?.duties.leaseDeadlineMs(lease) ?? null;
-  }
-
-  #answer(query: Uint8Array): ClientResponse {
+  #answer(query: Uint8Array, name: string): ClientResponse {
     const { host, store } = this.#deps;
+    if (this.#reachable(name) === null) return unknownNamespace(name);
     try {
-      return { type: "ok", index: host.appliedIndex(), result: store.query(query) };
+      return { type: "ok", index: host.appliedIndex(), result: store.query(query, name) };
     } catch (error) {
       return failureResponse("INVALID_REQUEST", reasonOf(error));
     }
   }
 
-  #serve(query: Decoded<StoreQuery>, isLinearizable: boolean, reply: StoreReply): void {
-    const duties = this.#duties();
-    if (duties === null) return reply.retry();
+  #serve(namespace: Namespace, query: Decoded<StoreQuery>, isLinearizable: boolean, reply: StoreReply): void {
+    const all = this.#duties();
+    if (all === null) return reply.retry();
     try {
       if (!isLinearizable) throw invalid("stale", "true", "a linearizable read for this query");
-      duties.serve(query, reply);
+      all.use(namespace, (duties) => duties.serve(query, reply));
     } catch (error) {
       if (!(error instanceof Refused)) throw error;
       reply.send({ refusal: error.refusal });
     }
   }
 
-  #duties(): TermDuties | null {
+  #reachable(name: string): Namespace | null {
+    return this.#deps.store.namespaces.reachable(name);
+  }
+
+  #begunDuties(namespace: Namespace): TermDuties | null {
+    return this.#current?.duties.find(namespace) ?? null;
+  }
+
+  #duties(): NamespaceDuties | null {
     const { host, store } = this.#deps;
     const term = host.leadingTerm();
     if (term === (this.#current?.term ?? null)) return this.#current?.duties ?? null;
     this.#current?.duties.close();
     const deps = { ...this.#deps, requestPoll: () => host.requestPoll() };
-    this.#current = term === null ? null : { term, duties: new TermDuties(store.state, deps) };
+    this.#current = term === null ? null : { term, duties: new NamespaceDuties(store.namespaces, deps) };
     return this.#current?.duties ?? null;
   }
 }

@@ -1,17 +1,24 @@
 /**
- * What a leader does for the built-in store during one term: it renews and ends leases, logs the passing of time, and holds queries
- * that wait for a change. Nothing here is replicated. The next leader starts afresh from the store's state.
+ * What a leader does for one namespace during one term: it renews and ends leases, logs the passing of time, holds queries that wait
+ * for a change, and completes a deletion. Nothing here is replicated. The next leader starts afresh from the store's state.
  *
  * The duties begin when the leader has applied an entry of its own term, and so knows all commands of earlier leaders.
  */
 import type { Clock } from "../../../raft/ports/clock.ts";
 import type { NatsLink } from "../../../raft/ports/nats-link.ts";
-import type { LeaderCommand } from "../../../raft/ports/store.ts";
+import { DEFAULT_NAMESPACE, type LeaderCommand } from "../../../raft/ports/store.ts";
 import type { Lease } from "../../../store/leases.ts";
+import type { Namespace } from "../../../store/namespaces.ts";
 import { checkLimit, leaseExpired } from "../../../store/refusal.ts";
 import type { StoreState } from "../../../store/state.ts";
 import { RESPONSE_BYTES_MAX } from "../../../wire/client-codec.ts";
-import { type Decoded, type LeaseRef, leaderCommands, type StoreQuery } from "../../../wire/store-codec.ts";
+import {
+  type Decoded,
+  type LeaseRef,
+  leaderCommands,
+  loggedCommands,
+  type StoreQuery,
+} from "../../../wire/store-codec.ts";
 import { ClaimWaiters } from "./claim-waiters.ts";
 import { LeaseDeadlines } from "./lease-deadlines.ts";
 import { PresenceProbes } from "./presence.ts";
@@ -35,6 +42,8 @@ const RESULT_OVERHEAD_BYTES = 1024;
 
 export class TermDuties {
   readonly #deps: TermDutiesDeps;
+  readonly #namespace: Namespace;
+  readonly #onWork: () => void;
   readonly #state: StoreState;
   readonly #deadlines = new LeaseDeadlines();
   readonly #storeClock: StoreClock;
@@ -44,8 +53,12 @@ export class TermDuties {
   /** No command is issued before this time. It is Infinity while one is in the log and has not been applied. */
   #pausedUntilMs = 0;
 
-  constructor(state: StoreState, deps: TermDutiesDeps) {
+  /** `onWork` is called when the duties need a poll for a reason other than an entry, a query or the time. */
+  constructor(namespace: Namespace, deps: TermDutiesDeps, onWork: () => void) {
     const { link, clock, requestPoll } = deps;
+    const { state } = namespace;
+    this.#namespace = namespace;
+    this.#onWork = onWork;
     this.#deps = deps;
     this.#state = state;
     this.#storeClock = new StoreClock(state, clock.nowMs());
@@ -57,6 +70,7 @@ export class TermDuties {
     this.#probes = new PresenceProbes(link, state, (id) => {
       const lease = state.leases.get(id);
       if (lease !== null) this.#deadlines.end(lease);
+      onWork();
       requestPoll();
     });
     for (const lease of state.leases.all()) this.#deadlines.renew(lease, clock.nowMs());
@@ -77,10 +91,10 @@ export class TermDuties {
     return Math.min(this.#commandAtMs, ...waits);
   }
 
-  /** Returns false if the lease has ended, or if its end is decided. */
+  /** Returns false if the lease has ended, if its end is decided, or if its client is evicted. */
   renew(ref: Decoded<LeaseRef> | null): boolean {
     const lease = this.#state.leases.find(ref);
-    return lease !== null && this.#deadlines.renew(lease, this.#deps.clock.nowMs());
+    return lease !== null && !lease.isEvicted && this.#deadlines.renew(lease, this.#deps.clock.nowMs());
   }
 
   leaseDeadlineMs(lease: Lease): number | null {
@@ -101,6 +115,7 @@ export class TermDuties {
 
   poll(): readonly LeaderCommand[] {
     const nowMs = this.#deps.clock.nowMs();
+    if (this.#namespace.isDeleting) this.#dismissQueries();
     this.#waiters.poll(nowMs);
     this.#watchers.poll(nowMs);
     this.#probes.poll(nowMs);
@@ -111,28 +126,39 @@ export class TermDuties {
   close(): void {
     this.#state.observer = null;
     this.#probes.close();
+    this.#dismissQueries();
+  }
+
+  #dismissQueries(): void {
     this.#watchers.close();
     this.#waiters.close();
   }
 
   get #commandAtMs(): number {
-    const isUrgent = this.#deadlines.hasEnding || this.#watchers.needsHistory;
+    const isUrgent = this.#deadlines.hasEnding || this.#watchers.needsHistory || this.#namespace.isDrained;
     return Math.max(this.#pausedUntilMs, isUrgent ? 0 : this.#storeClock.dueAtMs);
   }
 
   #command(nowMs: number): LeaderCommand {
     const { clock, randomHex } = this.#deps;
     this.#pausedUntilMs = Number.POSITIVE_INFINITY;
-    const command = leaderCommands.encode({
+    const command = {
       elapsedMs: this.#storeClock.takeElapsedMs(nowMs),
       expiredLeases: this.#deadlines.nextToEnd(),
       history: this.#watchers.needsHistory ? Number.parseInt(randomHex().slice(0, 8), 16) || 1 : 0,
-    });
+    };
+    const { name: namespace, id } = this.#namespace;
+    // Nodes below feature level 3 must understand the commands for `default`.
+    const isLogged = namespace !== DEFAULT_NAMESPACE;
     return {
-      command,
+      command: isLogged
+        ? loggedCommands.encode({ namespaceCommand: { namespace, id, command } })
+        : leaderCommands.encode(command),
+      isLogged,
       respond: (response) => {
         if (response.type === "error" && !response.mayHaveExecuted) this.#storeClock.putBack();
         this.#pausedUntilMs = response.type === "ok" ? 0 : clock.nowMs() + RETRY_MS;
+        this.#onWork();
       },
     };
   }

@@ -64,8 +64,8 @@ export class Sessions {
     if (envelope.type !== "propose" || envelope.pipelining !== undefined) this.#snapshotVersion = 2;
     if (envelope.type === "propose")
       return envelope.sequence === 0 ? done(index, this.#execute(envelope, index)) : this.#inSession(envelope, index);
-    if (envelope.type === "leader") this.#store.applyLeaderCommand(envelope.command, index);
-    else this.#store.applyLoggedCommand(envelope.command, index);
+    if (envelope.type === "logged") return done(index, this.#store.applyLoggedCommand(envelope.command, index));
+    this.#store.applyLeaderCommand(envelope.command, index);
     return done(index, NOTHING);
   }
 

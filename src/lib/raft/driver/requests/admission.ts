@@ -209,12 +209,12 @@ export class Admission {
   takeLeaderCommands(nowMs: number): Event | null {
     const { coordinator, gate, requests, diskSpace } = this.#deps;
     const proposals: Proposal[] = [];
-    for (const { command, respond } of coordinator.poll())
+    for (const { command, isLogged, respond } of coordinator.poll())
       if (diskSpace.full) respond(diskSpace.refusal(null));
       else
         proposals.push({
           requestId: requests.openCommand(nowMs, respond, null),
-          command: encodeLeaderCommand(command),
+          command: isLogged ? encodeLoggedCommand(command) : encodeLeaderCommand(command),
         });
     const record = diskSpace.full ? null : (gate?.takeRecord(nowMs) ?? null);
     if (record !== null) proposals.push({ requestId: requests.openCommand(nowMs, () => {}, null), command: record });

@@ -1,0 +1,100 @@
+/**
+ * The namespaces of the built-in store. Each has a state of its own, and they share only the revisions and the memory alarm. The
+ * namespace `default` always exists, and holds the data of the feature levels below 3.
+ *
+ * Invariant: a namespace is removed only after all its leases have ended, so a namespace that is created again under the same name
+ * grants nothing that a holder of the old one still counts on.
+ */
+import { DEFAULT_NAMESPACE } from "../raft/ports/store.ts";
+import type { Decoded, NamespaceCommand } from "../wire/store-codec.ts";
+import type { EmitStoreEvent } from "./events.ts";
+import type { NamespaceLimits } from "./limits.ts";
+import { type SharedAlarm, StoreState } from "./state.ts";
+
+/** The most keys that one command removes from a namespace that is being deleted, so that it does not delay heartbeats. */
+export const REMOVED_KEYS_MAX = 2000;
+
+export class Namespace {
+  readonly name: string;
+  /** The index of the entry that created the namespace, or 0 for `default`. */
+  readonly id: number;
+  readonly state: StoreState;
+  /** From the command that deletes the namespace until its removal. Clients cannot reach it any more. */
+  isDeleting = false;
+
+  constructor(name: string, id: number, alarm: SharedAlarm) {
+    this.name = name;
+    this.id = id;
+    this.state = new StoreState(alarm);
+  }
+
+  get limits(): NamespaceLimits {
+    return { ...this.state.limits, ...this.state.operatorLimits };
+  }
+
+  /** Whether nothing but the removal of the data is left of a deletion. */
+  get isDrained(): boolean {
+    return this.isDeleting && this.state.leases.size === 0;
+  }
+}
+
+export class Namespaces {
+  /** Called in the middle of each entry that may change or remove a namespace other than `default`. */
+  onChange: ((namespace: Namespace) => void) | null = null;
+  readonly alarm: SharedAlarm = { node: null };
+  readonly default = new Namespace(DEFAULT_NAMESPACE, 0, this.alarm);
+  readonly #byName = new Map<string, Namespace>([[DEFAULT_NAMESPACE, this.default]]);
+
+  /** Includes `default`, and the namespaces that are being deleted. */
+  get size(): number {
+    return this.#byName.size;
+  }
+
+  /** `default` comes first, and the others follow in the order of their creation. */
+  all(): Namespace[] {
+    return [...this.#byName.values()];
+  }
+
+  get(name: string): Namespace | null {
+    return this.#byName.get(name) ?? null;
+  }
+
+  /** Returns the namespace as clients see it: null if it does not exist or is being deleted. */
+  reachable(name: string): Namespace | null {
+    const namespace = this.get(name);
+    return namespace === null || namespace.isDeleting ? null : namespace;
+  }
+
+  sum(of: (state: StoreState) => number): number {
+    let sum = 0;
+    for (const { state } of this.#byName.values()) sum += of(state);
+    return sum;
+  }
+
+  add(name: string, id: number): Namespace {
+    const namespace = new Namespace(name, id, this.alarm);
+    this.#byName.set(name, namespace);
+    return namespace;
+  }
+
+  changed(namespace: Namespace): void {
+    if (namespace !== this.default) this.onChange?.(namespace);
+  }
+
+  /** Applies a leader's command for one namespace. */
+  applyLeaderCommand(
+    { namespace: name, id, command }: Decoded<NamespaceCommand>,
+    revision: number,
+    emit: EmitStoreEvent,
+  ): void {
+    const namespace = this.get(name);
+    if (namespace === null || namespace.id !== id || command === null) return;
+    const { state } = namespace;
+    state.applyLeaderCommand(command, revision);
+    if (namespace.isDrained) state.removeFirstKeys(REMOVED_KEYS_MAX, revision);
+    this.changed(namespace);
+    if (!namespace.isDrained || state.keys.size > 0) return;
+    this.#byName.delete(name);
+    emit({ type: "deleted", namespace: name });
+  }
+}
