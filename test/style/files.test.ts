@@ -8,7 +8,7 @@ const isEntry = (path: string): boolean =>
   );
 
 /** In-memory implementations of ports, which only tests may import. */
-const STAND_INS = ["src/lab/memory/memory-file-system.ts", "src/lab/memory/memory-transport.ts"];
+const STAND_INS = ["src/lab/memory/memory-file-system.ts"];
 
 /** The build puts these into the bundles. */
 const INJECTED = ["src/lib/platform/bundled-globals.ts", "src/lib/platform/bundled-timer-promises.ts"];

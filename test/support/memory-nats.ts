@@ -3,7 +3,7 @@
  * replies and disconnect events.
  *
  * Each frame arrives in its own turn, in the order of sending. It reaches the current subscribers except the sender,
- * and one member of each queue group. Frames are lost only during `flap`.
+ * and one member of each queue group. Frames are lost only while a link is down, unless the test carries them itself.
  */
 
 import { DISCONNECTS } from "../../src/lib/nats/subjects.ts";
@@ -19,6 +19,16 @@ interface Subscription {
   readonly onFrame: (frame: LinkFrame) => void;
 }
 
+/** A frame on its way to one subscriber. `from` and `to` are the names of the links. */
+export interface InFlight {
+  readonly from: string;
+  readonly to: string;
+  readonly bytes: Uint8Array;
+}
+
+/** Calls `arrive` when the frame is to be delivered, or never. */
+export type Carrier = (frame: InFlight, arrive: () => void) => void;
+
 const SERVER = "MEMORY";
 const PAYLOAD_BYTES_MAX = 1024 * 1024;
 const EMPTY = new Uint8Array();
@@ -26,14 +36,16 @@ const EMPTY = new Uint8Array();
 export class MemoryNats {
   readonly #clock: Pick<Clock, "afterInput">;
   readonly #subscriptions = new Set<Subscription>();
+  readonly #carry: Carrier;
   #names = 0;
 
-  constructor(clock: Pick<Clock, "afterInput">) {
+  constructor(clock: Pick<Clock, "afterInput">, carry: Carrier = (_, arrive) => arrive()) {
     this.#clock = clock;
+    this.#carry = carry;
   }
 
-  connect(): MemoryLink {
-    return new MemoryLink(this);
+  connect(name = ""): MemoryLink {
+    return new MemoryLink(this, name);
   }
 
   nextName(): number {
@@ -61,7 +73,8 @@ export class MemoryNats {
     for (const { link, queue, onFrame } of others) {
       if (queue !== undefined && served.has(queue)) continue;
       if (queue !== undefined) served.add(queue);
-      if (link.isUp) onFrame({ subject, bytes, reply, isNoResponders: false });
+      const arrive = (): void => void (link.isUp && onFrame({ subject, bytes, reply, isNoResponders: false }));
+      if (link.isUp) this.#carry({ from: from?.name ?? "", to: link.name, bytes }, arrive);
     }
     if (others.length === 0 && reply !== "") this.#noResponders(reply);
   }
@@ -79,6 +92,7 @@ export class MemoryNats {
 }
 
 export class MemoryLink implements NatsLink {
+  readonly name: string;
   readonly servers = ["memory"];
   readonly payloadBytesMax = PAYLOAD_BYTES_MAX;
   readonly #nats: MemoryNats;
@@ -88,7 +102,8 @@ export class MemoryLink implements NatsLink {
   #client: number;
   #isUp = true;
 
-  constructor(nats: MemoryNats) {
+  constructor(nats: MemoryNats, name = "") {
+    this.name = name;
     this.#nats = nats;
     this.#client = nats.nextName();
   }
@@ -138,12 +153,17 @@ export class MemoryLink implements NatsLink {
     this.#nats.later(() => this.#nats.publishDisconnect(this.#client));
   }
 
-  /** Drops the connection, publishes the disconnect event, and reconnects with a new client id. */
-  flap(): void {
+  /** Drops the connection, and publishes the disconnect event. */
+  drop(reason: string): void {
     const ended = this.#client;
     this.#isUp = false;
-    for (const { onDown } of this.#watchers) onDown?.("flapped");
+    for (const { onDown } of this.#watchers) onDown?.(reason);
     this.#nats.later(() => this.#nats.publishDisconnect(ended));
+  }
+
+  /** Drops the connection, and reconnects with a new client id. */
+  flap(): void {
+    this.drop("flapped");
     this.#nats.later(() => {
       this.#client = this.#nats.nextName();
       this.#isUp = true;

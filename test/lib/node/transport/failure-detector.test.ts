@@ -2,47 +2,16 @@ import { afterEach, describe, expect, test } from "vitest";
 import { startBroker } from "../../../../src/lab/broker/server.ts";
 import { connectNats } from "../../../../src/lib/nats/connection.ts";
 import { FailureDetector } from "../../../../src/lib/node/transport/failure-detector.ts";
-import type { LinkFrame, LinkSubscription, NatsLink } from "../../../../src/lib/raft/ports/nats-link.ts";
+import type { NatsLink } from "../../../../src/lib/raft/ports/nats-link.ts";
 import { ALL_HINTS } from "../../../../src/lib/raft/ports/transport.ts";
+import { ScriptedLink } from "../../../support/scripted-link.ts";
 import { VirtualClock } from "./virtual-clock.ts";
 
 const NOTHING = new Uint8Array();
 
-/** A server that answers what the test has it answer. */
-class ScriptedLink implements NatsLink {
-  readonly servers = ["nats://test"];
-  readonly payloadBytesMax = 1024;
-  readonly connection = "S/1";
-  readonly isUp = true;
-  /** Subjects that nobody listens to. */
-  readonly deserted = new Set<string>();
-  readonly published: string[] = [];
-  readonly #handlers = new Map<string, (frame: LinkFrame) => void>();
-
-  publish(subject: string, _bytes: Uint8Array, reply = ""): boolean {
-    this.published.push(subject);
-    if (this.deserted.has(subject)) this.emit(`${reply.split(".").slice(0, -1).join(".")}.*`, NOTHING, reply, true);
-    return true;
-  }
-
-  subscribe(subject: string, onFrame: (frame: LinkFrame) => void): LinkSubscription {
-    this.#handlers.set(subject, onFrame);
-    return { drain: () => {} };
-  }
-
-  emit(subscription: string, bytes: Uint8Array, subject = subscription, isNoResponders = false): void {
-    this.#handlers.get(subscription)?.({ subject, bytes, reply: "", isNoResponders });
-  }
-
-  newInbox(): string {
-    return "_INBOX.test";
-  }
-
-  async flush(): Promise<void> {}
-
-  watch(): void {}
-
-  async close(): Promise<void> {}
+/** Answers each flush at once. */
+class PromptLink extends ScriptedLink {
+  override async flush(): Promise<void> {}
 }
 
 function detectorOver(link: NatsLink, nodeId = "n1", sources = ALL_HINTS) {
@@ -68,7 +37,7 @@ const ALIVE = "graft-alive.zy.n2";
 
 describe("a disabled hint source", () => {
   test("without noResponders, no probe is sent and no peer is reported gone", async () => {
-    const link = new ScriptedLink();
+    const link = new PromptLink();
     const { detector, gone } = detectorOver(link, "n1", { ...ALL_HINTS, noResponders: false });
     detector.handleHeartbeat("n2");
     await turn();
@@ -78,17 +47,17 @@ describe("a disabled hint source", () => {
   });
 
   test("without connectionEnds, disconnect events are ignored", () => {
-    const link = new ScriptedLink();
+    const link = new PromptLink();
     const { detector, ended } = detectorOver(link, "n1", { ...ALL_HINTS, connectionEnds: false });
     const event = { server: { id: "S" }, client: { id: 7 } };
-    link.emit("graft.disconnect", new TextEncoder().encode(JSON.stringify(event)));
+    link.deliver("graft.disconnect", new TextEncoder().encode(JSON.stringify(event)));
     expect([ended, detector.report.connectionsEnded]).toEqual([[], 0]);
   });
 });
 
 describe('a "no responders" answer to a probe', () => {
   test("is a hint once an earlier probe has found the live leader's subscription", async () => {
-    const link = new ScriptedLink();
+    const link = new PromptLink();
     const { detector, gone } = detectorOver(link);
     detector.handleHeartbeat("n2");
     await turn();
@@ -101,7 +70,7 @@ describe('a "no responders" answer to a probe', () => {
   });
 
   test("is not a hint before that subscription was found, or for a node other than the leader", async () => {
-    const link = new ScriptedLink();
+    const link = new PromptLink();
     link.deserted.add("graft-alive.zy.n3");
     const { detector, gone } = detectorOver(link);
     detector.probe("n2");
@@ -113,7 +82,7 @@ describe('a "no responders" answer to a probe', () => {
   });
 
   test("is not a hint for a leader that keeps sending heartbeats, which may lack permission to subscribe", async () => {
-    const link = new ScriptedLink();
+    const link = new PromptLink();
     link.deserted.add(ALIVE);
     const { detector, clock, gone, logged } = detectorOver(link);
     for (let count = 0; count < 50; count += 1) {
@@ -128,7 +97,7 @@ describe('a "no responders" answer to a probe', () => {
   });
 
   test("is ignored until the leader's subscription has crossed a NATS route, and is a hint afterwards", async () => {
-    const link = new ScriptedLink();
+    const link = new PromptLink();
     link.deserted.add(ALIVE);
     const { detector, clock, gone } = detectorOver(link);
     const handle = async (): Promise<void> => {
@@ -148,7 +117,7 @@ describe('a "no responders" answer to a probe', () => {
   });
 
   test("is no longer trusted once the leader has sent a heartbeat after it", async () => {
-    const link = new ScriptedLink();
+    const link = new PromptLink();
     const { detector, gone } = detectorOver(link);
     detector.handleHeartbeat("n2");
     await turn();
@@ -160,7 +129,7 @@ describe('a "no responders" answer to a probe', () => {
   });
 
   test("is ignored if it belongs to an earlier connection", async () => {
-    const link = new ScriptedLink();
+    const link = new PromptLink();
     const { detector, gone } = detectorOver(link);
     detector.handleHeartbeat("n2");
     await turn();
@@ -169,7 +138,7 @@ describe('a "no responders" answer to a probe', () => {
     detector.probe("n2");
     expect(gone).toEqual([]);
     detector.handleHeartbeat("n2");
-    link.emit("_INBOX.test.*", NOTHING, "_INBOX.test.0-n2", true);
+    link.deliver("_INBOX.test.*", NOTHING, "_INBOX.test.0-n2", true);
     expect([gone, detector.report.noResponders]).toEqual([[], "unproven"]);
   });
 });
@@ -179,9 +148,9 @@ describe("a disconnect event", () => {
     new TextEncoder().encode(JSON.stringify({ type: "x", server: { id: server }, client: { id: client } }));
 
   test("is reported with the server id and the client id", () => {
-    const link = new ScriptedLink();
+    const link = new PromptLink();
     const { detector, ended } = detectorOver(link);
-    link.emit("graft.disconnect", event("NSERVER", 17));
+    link.deliver("graft.disconnect", event("NSERVER", 17));
     expect([ended, detector.report.connectionsEnded]).toEqual([["NSERVER/17"], 1]);
   });
 
@@ -194,9 +163,9 @@ describe("a disconnect event", () => {
     ["a server without a name", event(5, 1)],
     ["too many bytes", new Uint8Array(10_000).fill(32)],
   ])("is ignored if it contains %s", (_, bytes) => {
-    const link = new ScriptedLink();
+    const link = new PromptLink();
     const { ended } = detectorOver(link);
-    link.emit("graft.disconnect", bytes);
+    link.deliver("graft.disconnect", bytes);
     expect(ended).toEqual([]);
   });
 });

@@ -1,88 +1,14 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { LinkTransport } from "../../../../src/lib/node/transport/link-transport.ts";
-import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../../../src/lib/raft/ports/nats-link.ts";
 import { RETRY_WAIT_MS } from "../../../../src/lib/raft/ports/nats-link.ts";
 import { createCodec } from "../../../../src/lib/wire/codec.ts";
+import { ScriptedLink } from "../../../support/scripted-link.ts";
 import { heartbeat, identityOf, Recorder } from "./node.ts";
 import { VirtualClock } from "./virtual-clock.ts";
 
-/** A link whose flushes are answered by the test. */
-class ScriptedLink implements NatsLink {
-  readonly servers = ["nats://test"];
-  payloadBytesMax = 1024 * 1024;
-  connection = "S/1";
-  readonly published: string[] = [];
-  /** The latest that was sent. */
-  bytes: Uint8Array = new Uint8Array();
-  readonly listeners = new Map<string, (frame: LinkFrame) => void>();
-  readonly flushes: { resolve: () => void; reject: (error: Error) => void }[] = [];
-  readonly watchers: LinkWatcher[] = [];
-  /** By subject. */
-  readonly refusals = new Map<string, (reason: string) => void>();
-  renewals = 0;
-  isUp = true;
-  isClosed = false;
-
-  publish(subject: string, bytes: Uint8Array): boolean {
-    if (this.isUp) this.published.push(subject);
-    this.bytes = bytes;
-    return this.isUp;
-  }
-
-  subscribe(
-    subject: string,
-    onFrame: (frame: LinkFrame) => void,
-    onRefused: (reason: string) => void,
-  ): LinkSubscription {
-    this.listeners.set(subject, onFrame);
-    this.refusals.set(subject, onRefused);
-    return { drain: () => {} };
-  }
-
-  newInbox(): string {
-    return "_INBOX.test";
-  }
-
-  flush(): Promise<void> {
-    return new Promise((resolve, reject) => {
-      this.flushes.push({ resolve, reject });
-    });
-  }
-
-  taken(): Promise<void> {
-    return Promise.resolve();
-  }
-
-  renew(): void {
-    this.renewals += 1;
-  }
-
-  watch(watcher: LinkWatcher): void {
-    this.watchers.push(watcher);
-  }
-
-  async close(): Promise<void> {
-    this.isClosed = true;
-  }
-
-  fall(): void {
-    this.isUp = false;
-    for (const watcher of this.watchers) watcher.onDown?.("gone");
-  }
-
-  rise(): void {
-    this.isUp = true;
-    for (const watcher of this.watchers) watcher.onUp?.();
-  }
-
-  async answer(flush: number): Promise<void> {
-    this.flushes[flush]?.resolve();
-    await new Promise((resolve) => setImmediate(resolve));
-  }
-}
-
 function scripted() {
   const link = new ScriptedLink();
+  link.taken = async () => {};
   const clock = new VirtualClock();
   const logged: string[] = [];
   const transport = new LinkTransport({
@@ -312,6 +238,7 @@ test("a node without permission to probe its leader tries once, and does not rel
   const { link, clock, transport, logged } = scripted();
   await link.answer(0);
   const other = new ScriptedLink();
+  link.taken = async () => {};
   const codec = createCodec();
   const leader = new LinkTransport({ link: other, codec, boot: "c", clock, log: () => undefined });
   void leader.start(identityOf("n2"), new Recorder());

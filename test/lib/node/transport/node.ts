@@ -1,8 +1,10 @@
 /** A node as a transport sees it: an identity, and handlers that remember and can be waited for. */
 
 import { isGraftError } from "../../../../src/lib/errors.ts";
+import { LinkTransport, type LinkTransportOptions } from "../../../../src/lib/node/transport/link-transport.ts";
 import type { Message } from "../../../../src/lib/raft/core/message.ts";
 import type { TransportHandlers, TransportIdentity } from "../../../../src/lib/raft/ports/transport.ts";
+import { createCodec } from "../../../../src/lib/wire/codec.ts";
 
 export const identityOf = (nodeId: string, changes: Partial<TransportIdentity> = {}): TransportIdentity => ({
   clusterName: "zy",
@@ -11,6 +13,17 @@ export const identityOf = (nodeId: string, changes: Partial<TransportIdentity> =
   incarnation: `${nodeId}-inc`,
   ...changes,
 });
+
+/** Returns the production transport without hints, so that only Raft's frames cross the link. */
+export const plainTransport = (
+  options: Pick<LinkTransportOptions, "link" | "clock" | "boot"> & Partial<LinkTransportOptions>,
+): LinkTransport =>
+  new LinkTransport({
+    codec: createCodec(),
+    log: () => {},
+    hints: { connectionEnds: false, noResponders: false },
+    ...options,
+  });
 
 export const heartbeat = (from: string, round: number, to: string | null = null): Message => ({
   from: { id: from, incarnation: `${from}-inc` },

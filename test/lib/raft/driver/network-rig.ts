@@ -1,17 +1,11 @@
 /**
- * A few nodes on one memory network and one virtual clock: real drivers, cores, codec and transport checks; disks worked by
+ * A few nodes on one memory network and one virtual clock: real drivers, cores, codec and transports; disks worked by
  * hand, or prompt.
  *
  * Invariant: a node that is crashed is only forgotten, with its disk as the last sync left it. What it had asked for besides never
  * comes to pass.
  */
 
-import {
-  createMemoryNetwork,
-  type InFlight,
-  type MemoryNetwork,
-  type MemoryTransport,
-} from "../../../../src/lab/memory/memory-transport.ts";
 import type { GraftError } from "../../../../src/lib/errors.ts";
 import type { ServerState } from "../../../../src/lib/raft/core/state.ts";
 import type { NodeId, Term, Timing } from "../../../../src/lib/raft/core/types.ts";
@@ -20,7 +14,8 @@ import type { Driver } from "../../../../src/lib/raft/driver/driver.ts";
 import { latestChunks } from "../../../../src/lib/raft/driver/snapshots/snapshot-manager.ts";
 import type { Logger } from "../../../../src/lib/raft/ports/log.ts";
 import { Store } from "../../../../src/lib/store/store.ts";
-import { createCodec } from "../../../../src/lib/wire/codec.ts";
+import { type InFlight, type MemoryLink, MemoryNats } from "../../../support/memory-nats.ts";
+import { plainTransport } from "../../node/transport/node.ts";
 import { FakeListener } from "./fake-listener.ts";
 import { type Disk, FakeStorage, newDisk } from "./fake-storage.ts";
 import { JournalMachine } from "./journal-machine.ts";
@@ -35,7 +30,7 @@ export interface Instance {
   readonly listener: FakeListener;
   readonly machine: JournalMachine;
   readonly state: ServerState;
-  readonly transport: MemoryTransport;
+  readonly link: MemoryLink;
   readonly driver: Driver;
   readonly stopped: (GraftError | null)[];
 }
@@ -55,19 +50,17 @@ export interface NetworkOptions {
 
 export class NetworkRig {
   readonly clock = new VirtualClock();
-  readonly network: MemoryNetwork;
+  /** These nodes neither send nor receive. */
+  readonly isolated = new Set<NodeId>();
   /** Who has ever led, and in which term. */
   readonly led: { readonly id: NodeId; readonly term: Term }[] = [];
   readonly #options: NetworkOptions;
+  readonly #nats = new MemoryNats({ afterInput: (turn) => turn() }, (frame, arrive) => this.#carry(frame, arrive));
+  readonly #unflushed: (() => void)[] = [];
   #starts = 0;
 
   constructor(options: NetworkOptions) {
     this.#options = options;
-    const { clock } = this;
-    const { delayMs } = options;
-    const delayOf = typeof delayMs === "number" ? () => delayMs : delayMs;
-    const schedule = delayOf === undefined ? {} : { schedule: { clock, delayMs: delayOf } };
-    this.network = createMemoryNetwork({ codec: createCodec(), clock, ...schedule });
   }
 
   async start(id: NodeId, disk: Disk = newDisk(), promptDisk = false): Promise<Instance> {
@@ -80,7 +73,8 @@ export class NetworkRig {
     const sessions = new Sessions(machine, new Store());
     if (storage.snapshots.latest !== null) await sessions.restore(latestChunks(storage.snapshots));
     if (promptDisk) storage.onAppend = () => this.clock.afterInput(() => storage.sync());
-    const transport = this.network.transport(`boot-${this.#starts}`);
+    const link = this.#nats.connect(id);
+    const transport = plainTransport({ link, clock: this.clock, boot: `boot-${this.#starts}` });
     const stopped: (GraftError | null)[] = [];
     const { driver, state } = makeDriver({
       id,
@@ -103,19 +97,22 @@ export class NetworkRig {
     Object.assign(state, { timing: this.#options.timing ?? state.timing });
     await driver.start();
     this.clock.settle();
-    return { id, storage, listener, machine, state, transport, driver, stopped };
+    return { id, storage, listener, machine, state, link, driver, stopped };
   }
 
   /** The power is cut: what is left is on the disk. */
-  crash({ storage, transport }: Instance): Disk {
-    transport.disconnect();
+  crash({ storage, link }: Instance): Disk {
+    link.drop("disconnected");
     return storage.afterCrash();
   }
 
   /** All that is on its way arrives, and what that gives rise to. Nothing is synced, and no time passes. */
   flush(): void {
-    do this.clock.settle();
-    while (this.network.flush() > 0);
+    this.clock.settle();
+    while (this.#unflushed.length > 0) {
+      for (const arrive of this.#unflushed.splice(0)) arrive();
+      this.clock.settle();
+    }
   }
 
   sync({ storage }: Instance): void {
@@ -129,6 +126,14 @@ export class NetworkRig {
       this.clock.pass(1);
       await settled();
     }
+  }
+
+  #carry(frame: InFlight, arrive: () => void): void {
+    const { delayMs } = this.#options;
+    if (this.isolated.has(frame.from) || this.isolated.has(frame.to)) return;
+    if (delayMs === undefined) return void this.#unflushed.push(arrive);
+    const afterMs = typeof delayMs === "number" ? delayMs : delayMs(frame);
+    if (afterMs < Infinity) this.clock.at(this.clock.nowMs() + afterMs, arrive);
   }
 }
 

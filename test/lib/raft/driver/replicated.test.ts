@@ -181,13 +181,7 @@ describe("a follower that needs entries that were compacted", () => {
     const old = await cluster.elect();
     await cluster.fill(5, "early");
     await cluster.converge();
-    for (const id of IDS)
-      if (id !== old.id)
-        for (const [a, b] of [
-          [id, old.id],
-          [old.id, id],
-        ] as const)
-          cluster.rig.network.cut(a, b);
+    cluster.rig.isolated.add(old.id);
     for (let i = 0; i < 5_000; i++)
       old.driver.request({ type: "propose", clientId: 0, sequence: 0, command: utf8(`never${i}`) }, () => undefined);
     await cluster.rig.pass(5);
@@ -200,13 +194,7 @@ describe("a follower that needs entries that were compacted", () => {
     const instance = cluster.instance(old.id);
     const end = leader.state.snapshot?.last;
     expect(instance.state.log.entries.some(({ index, term }) => index === end?.index && term !== end.term)).toBe(true);
-    for (const id of IDS)
-      if (id !== old.id)
-        for (const [a, b] of [
-          [id, old.id],
-          [old.id, id],
-        ] as const)
-          cluster.rig.network.heal(a, b);
+    cluster.rig.isolated.delete(old.id);
     await cluster.converge();
     expect(instance.machine.restores).toBe(1);
     expect(instance.machine.journal).toEqual(leader.machine.journal);

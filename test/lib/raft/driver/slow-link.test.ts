@@ -1,8 +1,8 @@
 /** A follower catches up over links of different speeds and lengths: real drivers and codec, in virtual time. */
 import { describe, expect, test } from "vitest";
-import type { InFlight } from "../../../../src/lab/memory/memory-transport.ts";
 import { WINDOW_BYTES_MAX } from "../../../../src/lib/raft/core/extensions/send-window.ts";
 import { DEFAULT_TIMING } from "../../../../src/lib/raft/core/types.ts";
+import type { InFlight } from "../../../support/memory-nats.ts";
 import { type Instance, NetworkRig } from "./network-rig.ts";
 
 /** The link towards the follower. It carries one frame after another. */
