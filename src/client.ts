@@ -3,6 +3,7 @@
  * `graft-ts` exports these names too.
  */
 
+export type { TracedCall } from "./lib/client/call-tracer.ts";
 export { type ConnectOptions, connect } from "./lib/client/connect.ts";
 export type { Election, ElectionLeader, ElectionOptions } from "./lib/client/election.ts";
 export type { ClientCloseOptions, Graft } from "./lib/client/graft.ts";
@@ -20,7 +21,9 @@ export type { KvEntry, StoredEntry } from "./lib/client/kv-entry.ts";
 export type { Limits } from "./lib/client/limits.ts";
 export type { LockOptions, LockState, Locks } from "./lib/client/locks.ts";
 export type { MachineClient } from "./lib/client/machine.ts";
+export type { ClientState, ClientStats, GraftEvents } from "./lib/client/monitor.ts";
 export type { OnceOptions } from "./lib/client/once.ts";
+export type { PingOptions } from "./lib/client/ping.ts";
 export type { CallOptions, QueryOptions } from "./lib/client/session/arguments.ts";
 export {
   type ClientConnection,
@@ -42,6 +45,7 @@ export type { KvChange, WatchBatch, WatchOptions } from "./lib/client/watch.ts";
 export type { Grant } from "./lib/client/work.ts";
 export { type ErrorCode, type ErrorValues, GraftError, isGraftError } from "./lib/errors.ts";
 export type { Consistency } from "./lib/raft/ports/client-listener.ts";
+export type { Logger } from "./lib/raft/ports/log.ts";
 export type { MemberReport, MembersReport } from "./lib/raft/ports/members.ts";
 export type { NatsAccess, NatsSecurity, NatsTls } from "./lib/raft/ports/nats.ts";
 export type { NatsClientConnection } from "./lib/raft/ports/nats-connection.ts";

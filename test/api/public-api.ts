@@ -82,6 +82,7 @@ const coordinationFields = {
   name: absent(text()),
   ttlMs: absent(number()),
   releaseOnDisconnect: absent(flag()),
+  logger: absent(only(undefined)),
   callTimeoutMs: absent(number()),
   signal,
 };
@@ -336,6 +337,10 @@ export const PUBLIC_API = {
     election: [key],
     once: [key, work, absent(strict({ keepMs: absent(number()), signal }))],
     machine: [],
+    on: [only("state"), work],
+    off: [only("state"), anything()],
+    ping: [absent(strict({ signal }))],
+    stats: [],
     close: [],
   },
   CommandClient: COMMAND_CLIENT,

@@ -62,6 +62,8 @@ export class Claim {
   /** Resolves to false if the request for the claim was surely not executed. */
   #mayExist = Promise.resolve(false);
   #stopWatchingLease: () => void = () => {};
+  /** Null unless the claim is held. */
+  #heldAs: LockKind | null = null;
 
   constructor(context: ClientContext, name: string) {
     this.name = name;
@@ -91,6 +93,8 @@ export class Claim {
     signal.throwIfAborted();
     this.token = status.token;
     this.#stopWatchingLease = lease.onChange(() => this.lose());
+    this.#heldAs = request.kind ?? LockKind.LOCK;
+    this.#context.monitor.counts.claims += 1;
     return "held";
   }
 
@@ -120,7 +124,7 @@ export class Claim {
    */
   async release(): Promise<void> {
     const wasLost = this.lost.aborted;
-    this.lose();
+    this.#end();
     const firstTry = this.#context.releases.run(async () => {
       if ((await this.#mayExist) && !this.#lease.hasEnded) await this.#sendRelease();
     });
@@ -134,7 +138,7 @@ export class Claim {
    */
   async complete(keepMs: number): Promise<void> {
     this.fence();
-    this.lose();
+    this.#end();
     let doubt: unknown = null;
     const attempt = (): Promise<unknown> =>
       this.#sendRelease({ keepMs }).catch((error: unknown) => {
@@ -155,7 +159,17 @@ export class Claim {
     return this.#lease.execute((lease) => ({ release: { lease, claim: this.#id, ...completion } }), this.name);
   }
 
+  /** Ends a claim that its holder has not given up. A closed client has given up all its claims. */
   lose(): void {
+    const { monitor, closed } = this.#context;
+    const kind = this.#heldAs;
+    this.#end();
+    if (kind !== null && !closed.aborted) monitor.claimLost(kind, this.name, this.lost.reason);
+  }
+
+  #end(): void {
+    if (this.#heldAs !== null) this.#context.monitor.counts.claims -= 1;
+    this.#heldAs = null;
     this.#stopWatchingLease();
     if (!this.lost.aborted) this.#lost.abort(lockLost(this.name));
   }

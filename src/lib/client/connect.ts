@@ -2,13 +2,15 @@
 
 import { randomInt } from "node:crypto";
 import { hostname } from "node:os";
-import { invalidOption } from "../errors.ts";
+import { type GraftError, invalidOption } from "../errors.ts";
 import { adoptNats, connectNats, type NatsLink, type NatsOptions } from "../nats/connection.ts";
 import { realClock } from "../platform/real-clock.ts";
 import { explainTimeout } from "../platform/timeouts.ts";
+import type { Logger } from "../raft/ports/log.ts";
 import type { NatsClientConnection } from "../raft/ports/nats-connection.ts";
 import { CLIENT_NAME_BYTES_MAX, LEASE_TTL_MS_MAX, LEASE_TTL_MS_MIN } from "../store/limits.ts";
 import { checkedFlag, checkedSignal, checkedWhole } from "./arguments.ts";
+import { checkedLogger } from "./client-log.ts";
 import { type Graft, graftOver, LEASE_TTL_MS } from "./graft.ts";
 import { checkedText } from "./kv-arguments.ts";
 import { checkClientOptions, OPTIONS } from "./session/connect.ts";
@@ -33,6 +35,8 @@ export interface ConnectOptions extends Omit<NatsOptions, "servers" | "name"> {
   readonly releaseOnDisconnect?: boolean;
   /** The time limit of each call. The default is 5000. A command that exceeds it may fail with UNCERTAIN. */
   readonly callTimeoutMs?: number;
+  /** Receives a line in English for each change of `state` and each lost claim, and never a value. By default nothing is logged. */
+  readonly logger?: Logger | undefined;
   /** Makes `connect` wait until NATS and the cluster are up, or until the signal aborts. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -43,6 +47,7 @@ const KNOWN = {
   connection: true,
   ttlMs: true,
   releaseOnDisconnect: true,
+  logger: true,
   signal: true,
 } as const;
 
@@ -61,7 +66,16 @@ export const secureRandom = (): number => randomInt(RANDOM_RANGE) / RANDOM_RANGE
  */
 export async function connect(options: ConnectOptions): Promise<Graft> {
   checkClientOptions(options, KNOWN);
-  const { cluster, connection, ttlMs = LEASE_TTL_MS, releaseOnDisconnect, callTimeoutMs, signal, ...nats } = options;
+  const {
+    cluster,
+    connection,
+    ttlMs = LEASE_TTL_MS,
+    releaseOnDisconnect,
+    callTimeoutMs,
+    logger,
+    signal,
+    ...nats
+  } = options;
   const { name = `${hostname()}:${process.pid}` } = nats;
   checkedText("name", name, 0, CLIENT_NAME_BYTES_MAX);
   checkedSignal(signal);
@@ -72,6 +86,8 @@ export async function connect(options: ConnectOptions): Promise<Graft> {
     name,
     ttlMs: checkedWhole("ttlMs", ttlMs, LEASE_TTL_MS_MIN, LEASE_TTL_MS_MAX),
     releaseOnDisconnect: checkedFlag("releaseOnDisconnect", releaseOnDisconnect),
+    logger: checkedLogger(logger),
+    onUnnoticed: ({ message, code }: GraftError) => process.emitWarning(message, { type: "GraftWarning", code }),
     ...(callTimeoutMs === undefined ? {} : { callTimeoutMs }),
   };
   const servers = nats.servers ?? (process.env.NATS_URL || "nats://127.0.0.1:4222");

@@ -2,6 +2,7 @@
 import { GraftError } from "../errors.ts";
 import type { Clock } from "../raft/ports/clock.ts";
 import { Lease } from "./lease.ts";
+import type { ClientMonitor } from "./monitor.ts";
 import { ReleaseRetries } from "./release-retries.ts";
 import { SharedReads } from "./shared-read.ts";
 import { sharedController } from "./signals.ts";
@@ -21,6 +22,7 @@ export class ClientContext {
   readonly cluster: string;
   readonly store: StoreAccess;
   readonly clock: Clock;
+  readonly monitor: ClientMonitor;
   readonly releases: ReleaseRetries;
   readonly sharedReads: SharedReads;
   readonly #settings: LeaseSettings;
@@ -34,9 +36,10 @@ export class ClientContext {
     store: StoreAccess,
     clock: Clock,
     random: () => number,
-    settings: LeaseSettings & { readonly cluster: string },
+    settings: LeaseSettings & { readonly cluster: string; readonly monitor: ClientMonitor },
   ) {
     this.cluster = settings.cluster;
+    this.monitor = settings.monitor;
     this.store = store;
     this.clock = clock;
     this.releases = new ReleaseRetries(store, this.closed);
@@ -60,7 +63,11 @@ export class ClientContext {
     this.closed.throwIfAborted();
     if (this.#lease === null || this.#lease.hasEnded) {
       const { ttlMs, name: client, presence } = this.#settings;
-      this.#lease = new Lease({ id: this.#randomId(), ttlMs, client, presence }, this.store, this.clock);
+      const lease = new Lease({ id: this.#randomId(), ttlMs, client, presence }, this.store, this.clock);
+      lease.onChange(() => {
+        if (lease.lacksAnswer) this.monitor.reachability.leaseLapsed();
+      });
+      this.#lease = lease;
     }
     return this.#lease;
   }

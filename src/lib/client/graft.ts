@@ -2,34 +2,31 @@
 
 import { isRecord } from "../errors.ts";
 import { within } from "../platform/deadline.ts";
-import { explainTimeout } from "../platform/timeouts.ts";
+import { type Listener, listenersFor } from "../platform/listeners.ts";
 import { checkOptionNames } from "../platform/unknown-options.ts";
-import type { Clock } from "../raft/ports/clock.ts";
 import type { LinkWatcher } from "../raft/ports/nats-link.ts";
-import { encodeQuery } from "../store/keys/format.ts";
 import type { MachineDefinition } from "../store/machine/definition.ts";
+import { CallTracer } from "./call-tracer.ts";
 import { ClientContext, type LeaseSettings } from "./context.ts";
 import { Election } from "./election.ts";
 import { EphemeralKeys } from "./ephemeral-keys.ts";
 import { Kv } from "./kv.ts";
-import { checkedKey } from "./kv-arguments.ts";
 import { Limits } from "./limits.ts";
 import { Locks } from "./locks.ts";
 import { type MachineClient, machineClient } from "./machine.ts";
+import { ClientMonitor, type ClientState, type ClientStats, type GraftEvents, type MonitorDeps } from "./monitor.ts";
 import { type OnceOptions, once } from "./once.ts";
+import { type PingOptions, ping, untilReachable } from "./ping.ts";
+import { SessionActivity } from "./session/activity.ts";
 import { type ClientDeps, commandsOver } from "./session/connect.ts";
 import { CALL_TIMEOUT_MS, type ProposalClient, storeClientOf } from "./session/session-client.ts";
-import { hasCode, StoreAccess } from "./store-access.ts";
+import { StoreAccess } from "./store-access.ts";
 import { checkedDrainMs, type GrantedWork, WorkRunner } from "./work.ts";
 
 export const LEASE_TTL_MS = 5000;
-/** The first reads of `reachCluster` give up early, so that a signal with a short timeout already has a cause to report. */
-const FIRST_READ_MS = 100;
 
-export interface GraftDeps extends LeaseSettings {
-  readonly cluster: string;
+export interface GraftDeps extends LeaseSettings, MonitorDeps {
   readonly client: ProposalClient;
-  readonly clock: Clock;
   /** Returns a number in [0, 1). Lease ids are drawn from it. */
   readonly random: () => number;
   readonly watchConnection?: (watcher: LinkWatcher) => void;
@@ -55,6 +52,7 @@ export class Graft {
   readonly #deps: GraftDeps;
   readonly #context: ClientContext;
   readonly #runner: WorkRunner;
+  readonly #tracer: CallTracer;
   /** Reaches the state machine and the store until the client is closed. */
   readonly #client: ProposalClient;
   #unsettledCommands = 0;
@@ -71,13 +69,16 @@ export class Graft {
     this.#deps = deps;
     this.#client = this.#untilClosed(deps.client);
     const store = new StoreAccess(this.#client, clock);
-    const context = new ClientContext(store, clock, random, deps);
+    const monitor = new ClientMonitor(deps);
+    const tracer = new CallTracer(cluster, monitor);
+    const context = new ClientContext(store, clock, random, { ...deps, monitor });
     const kvDeps = { cluster, context, client: storeClientOf(this.#client), ephemeralKeys: new EphemeralKeys(context) };
     this.#context = context;
-    this.#runner = new WorkRunner(context, (claim) => new Kv(kvDeps, claim));
-    this.kv = new Kv(kvDeps, null);
-    this.locks = new Locks(context, this.#runner);
-    this.limits = new Limits(store);
+    this.#tracer = tracer;
+    this.#runner = new WorkRunner(context, (claim) => tracer.traced("kv", new Kv(kvDeps, claim)));
+    this.kv = tracer.traced("kv", new Kv(kvDeps, null));
+    this.locks = tracer.traced("locks", new Locks(context, this.#runner));
+    this.limits = tracer.traced("limits", new Limits(store));
     deps.watchConnection?.({
       onDown: () => {
         if (deps.presence !== "") context.disconnected();
@@ -95,7 +96,7 @@ export class Graft {
   election(name: string, options?: unknown): Election {
     // These are options of `run`. Without `signal`, for example, the campaign would never end.
     checkOptionNames("election", options, [], ["signal", "value", "drainMs"]);
-    return new Election(name, this.#context, this.#runner);
+    return this.#tracer.traced("election", new Election(name, this.#context, this.#runner), name);
   }
 
   /**
@@ -107,7 +108,9 @@ export class Graft {
    * const { ran } = await graft.once("report/2026-12-26", sendReport, { keepMs: 86_400_000 });
    */
   once(name: string, work: GrantedWork<unknown>, options?: OnceOptions): Promise<{ readonly ran: boolean }> {
-    return once({ context: this.#context, runner: this.#runner }, name, work, options);
+    return this.#tracer.run("once", name, () =>
+      once({ context: this.#context, runner: this.#runner }, name, work, options),
+    );
   }
 
   /**
@@ -117,7 +120,54 @@ export class Graft {
    * await stock.commands.take({ item: "tea", n: 2 });
    */
   machine<Definition extends MachineDefinition>(): MachineClient<Definition> {
-    return machineClient(this.#client);
+    return machineClient(this.#client, this.#tracer);
+  }
+
+  /**
+   * Whether the client can reach the cluster, as far as it knows. A client with a lease, a watch or a mirror keeps this current by
+   * itself. Any other client learns of a lost or restored majority from its next call.
+   */
+  get state(): ClientState {
+    return this.#context.monitor.state;
+  }
+
+  /**
+   * Adds a listener. Listeners are called in order after the event, and cannot delay or harm the client. What a listener throws is logged.
+   * @example
+   * graft.on("state", ({ state, cause }) => console.log(state, cause?.message));
+   */
+  on<Type extends keyof GraftEvents>(type: Type, listener: Listener<GraftEvents[Type]>): this {
+    listenersFor<GraftEvents, Type>(this.#context.monitor.listeners, type).add(listener);
+    return this;
+  }
+
+  /**
+   * Removes a listener.
+   * @example
+   * graft.off("state", listener);
+   */
+  off<Type extends keyof GraftEvents>(type: Type, listener: Listener<GraftEvents[Type]>): this {
+    listenersFor<GraftEvents, Type>(this.#context.monitor.listeners, type).remove(listener);
+    return this;
+  }
+
+  /**
+   * Resolves when a majority of the cluster has answered. It writes nothing, so it suits a readiness probe.
+   * @throws GraftError NO_LEADER, TIMED_OUT, OVERLOADED; CLIENT_CLOSED as soon as `close` is called; the reason of `options.signal`
+   * @example
+   * await graft.ping({ signal: AbortSignal.timeout(2000) });
+   */
+  ping(options?: PingOptions): Promise<void> {
+    return this.#tracer.run("ping", undefined, () => ping(this.#context, this.#client, options));
+  }
+
+  /**
+   * Returns a copy of the client's counters. It makes no request.
+   * @example
+   * const { calls, failures } = graft.stats();
+   */
+  stats(): ClientStats {
+    return this.#context.monitor.stats();
   }
 
   /**
@@ -145,27 +195,8 @@ export class Graft {
   }
 
   /** Resolves when the cluster has a leader that a majority confirms. @internal */
-  async reachCluster(signal: AbortSignal): Promise<void> {
-    const query = encodeQuery({ type: "get", key: checkedKey("-") });
-    let cause: unknown = "it has not answered";
-    let timeoutMs = FIRST_READ_MS;
-    const read = async (): Promise<void> => {
-      try {
-        await this.#client.queryStore(query, { signal, ...(timeoutMs < CALL_TIMEOUT_MS ? { timeoutMs } : {}) });
-      } catch (error) {
-        // An answer that refuses the read proves as much as one that serves it.
-        if (hasCode(error, "FEATURE_NOT_ENABLED")) return;
-        if (!signal.aborted) cause = error;
-        timeoutMs *= 2;
-        throw error;
-      }
-    };
-    try {
-      await this.#context.store.persist(read, signal);
-    } catch (error) {
-      explainTimeout(error, signal, `a leader of the cluster ${this.#deps.cluster}`, cause);
-      throw error;
-    }
+  reachCluster(signal: AbortSignal): Promise<void> {
+    return untilReachable(this.#context, this.#client, signal);
   }
 
   /** Calls `close`. */
@@ -180,6 +211,7 @@ export class Graft {
     await new Promise<void>((resolve) => clock.afterInput(resolve));
     void this.#context.revokeLease();
     this.#isClosed = true;
+    this.#context.monitor.closed(this.#context.closed.reason);
     const settled = new Promise<void>((resolve) => {
       this.#onSettled = resolve;
       if (this.#unsettledCommands === 0) resolve();
@@ -218,7 +250,9 @@ export class Graft {
   }
 }
 
-export interface GraftOverDeps extends Omit<ClientDeps, "concurrency"> {
+export interface GraftOverDeps
+  extends Omit<ClientDeps, "concurrency" | "activity">,
+    Pick<MonitorDeps, "logger" | "onUnnoticed"> {
   readonly ttlMs?: number;
   readonly name?: string;
   readonly releaseOnDisconnect?: boolean;
@@ -226,10 +260,11 @@ export interface GraftOverDeps extends Omit<ClientDeps, "concurrency"> {
 
 /** Creates the client over an existing link, which is closed with it. */
 export function graftOver(deps: GraftOverDeps): Graft {
-  const { cluster, link, clock, random, ttlMs = LEASE_TTL_MS, name = "", releaseOnDisconnect = false } = deps;
-  const { client, close: closeConnection } = commandsOver(deps);
+  const { cluster, link, clock, ttlMs = LEASE_TTL_MS, name = "", releaseOnDisconnect = false } = deps;
+  const activity = new SessionActivity(cluster, clock);
+  const { client, close: closeConnection } = commandsOver({ ...deps, activity });
   const watchConnection = (watcher: LinkWatcher): void => link.watch(watcher);
-  const common = { cluster, client, clock, random, ttlMs, name, watchConnection, closeConnection };
+  const common = { ...deps, client, activity, ttlMs, name, watchConnection, closeConnection };
   if (!releaseOnDisconnect) return new Graft({ ...common, presence: "" });
   // The subscription is all that the leader's probes look for.
   const presence = link.newInbox();

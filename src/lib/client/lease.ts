@@ -82,6 +82,11 @@ export class Lease {
     return this.#remainingMsAfter(this.#renewed);
   }
 
+  /** True if the lease has lapsed although a renewal was sent in time, which is not the case after a long pause of the process. */
+  get lacksAnswer(): boolean {
+    return !this.isValid && this.#remainingMsAfter(this.#requested) > 0;
+  }
+
   get hasEnded(): boolean {
     return this.#hasEnded;
   }
@@ -163,7 +168,7 @@ export class Lease {
 
   /** Notifies the listeners of a lapse: at once, or after the socket has been read if an answer there could still undo it. */
   checkValidity(): void {
-    const mayBeRenewed = this.#wasValid && !this.isValid && this.#remainingMsAfter(this.#requested) > 0;
+    const mayBeRenewed = this.#wasValid && this.lacksAnswer;
     if (!mayBeRenewed) return this.#notifyOfValidity();
     if (this.#postponed !== null) return;
     const postponed = {};

@@ -12,6 +12,7 @@ import {
 } from "../store/machine/definition.ts";
 import { type CallKind, encodeCall, valueIn } from "../store/machine/format.ts";
 import { JSON_ALLOWED, NotJson } from "../store/machine/json.ts";
+import type { CallTracer } from "./call-tracer.ts";
 import { type CallOptions, checkedQueryOptions, onlySignalIn, type QueryOptions } from "./session/arguments.ts";
 import type { CommandClient } from "./session/session-client.ts";
 
@@ -57,13 +58,16 @@ export interface MachineClient<Definition extends MachineDefinition> {
 }
 
 /** Returns typed methods that send their calls through `client`. */
-export function machineClient<Definition extends MachineDefinition>(client: CommandClient): MachineClient<Definition> {
-  const commands = methods(async (name, input, options) => {
+export function machineClient<Definition extends MachineDefinition>(
+  client: CommandClient,
+  tracer: CallTracer,
+): MachineClient<Definition> {
+  const commands = methods(tracer, "machine.command", async (name, input, options) => {
     const signal = onlySignalIn("a command", options);
     const { result } = await client.execute(requestOf("command", name, input), { signal });
     return valueIn("command", name, result);
   });
-  const queries = methods(async (name, input, options) => {
+  const queries = methods(tracer, "machine.query", async (name, input, options) => {
     const { consistency, signal } = checkedQueryOptions(options);
     const { result } = await client.query(requestOf("query", name, input), consistency, { signal });
     return valueIn("query", name, result);
@@ -72,12 +76,16 @@ export function machineClient<Definition extends MachineDefinition>(client: Comm
 }
 
 /** Returns an object that has a method of every name, because the names of the definition are known only to the compiler. */
-const methods = (call: (name: string, input: unknown, options?: CallOptions) => Promise<unknown>): object =>
+const methods = (
+  tracer: CallTracer,
+  operation: string,
+  call: (name: string, input: unknown, options?: CallOptions) => Promise<unknown>,
+): object =>
   new Proxy(Object.freeze(Object.create(null)), {
     get(_, name) {
       if (name === Symbol.toPrimitive) return () => "[object Object]";
       if (typeof name === "symbol" || RESERVED_NAMES.includes(name)) return undefined;
-      return (input: unknown, options?: CallOptions) => call(name, input, options);
+      return (input: unknown, options?: CallOptions) => tracer.run(operation, name, () => call(name, input, options));
     },
   });
 

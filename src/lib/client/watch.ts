@@ -72,6 +72,7 @@ export async function* watch(
     const { watch: page } = await (isHeld ? store.wait(query, signal, hadPlace) : store.read(query, signal));
     return page ?? request(watch, isHeld);
   };
+  context.monitor.counts.watches += 1;
   try {
     for (;;) {
       const isShared = sharedReads.isAvailable;
@@ -92,6 +93,7 @@ export async function* watch(
   } catch (error) {
     if (!signal.aborted) throw error;
   } finally {
+    context.monitor.counts.watches -= 1;
     unlink();
   }
 }

@@ -9,9 +9,10 @@
 import { resolve } from "node:path";
 import { secureRandom } from "../client/connect.ts";
 import { Graft, LEASE_TTL_MS } from "../client/graft.ts";
+import { SessionActivity } from "../client/session/activity.ts";
 import { type ClientConnection, commandsOver } from "../client/session/connect.ts";
 import type { Outcome, ProposalClient } from "../client/session/session-client.ts";
-import { GraftError, invalidOption } from "../errors.ts";
+import { GraftError, invalidOption, isGraftError } from "../errors.ts";
 import { adoptNats, connectNats, type NatsLink } from "../nats/connection.ts";
 import { securityFor } from "../nats/credentials.ts";
 import type { Why } from "../operations/diagnostics/leader-change/explain.ts";
@@ -29,6 +30,7 @@ import type { StateHash } from "../raft/driver/apply/state-hash.ts";
 import type { NodeReport } from "../raft/driver/report.ts";
 import type { Consistency } from "../raft/ports/client-listener.ts";
 import type { FormationRequest } from "../raft/ports/formation.ts";
+import type { Logger } from "../raft/ports/log.ts";
 import type { NatsAccess } from "../raft/ports/nats.ts";
 import type { Formation } from "../raft/ports/storage.ts";
 import { checkedBytes, proposalOf } from "../wire/client-codec.ts";
@@ -98,6 +100,8 @@ export interface RaftNodeDeps {
   readonly clusterName: string;
   readonly engine: NodeEngine;
   readonly nats: RaftNats;
+  /** Receives the log lines of `client`. */
+  readonly logger?: Logger;
 }
 
 /**
@@ -113,6 +117,7 @@ export class RaftNode {
   /** @internal */
   readonly probed = new ProbedNode(() => this.#deps.engine.sample());
   readonly #deps: RaftNodeDeps;
+  readonly #activity: SessionActivity;
   #status: RoleStatus = { role: "follower", term: 0, leader: null };
   #isStopped = false;
   #whys: readonly Why[] = [];
@@ -136,6 +141,7 @@ export class RaftNode {
   constructor(deps: RaftNodeDeps) {
     this.id = deps.id;
     this.#deps = deps;
+    this.#activity = new SessionActivity(deps.clusterName, realClock);
   }
 
   get state(): RoleName {
@@ -430,6 +436,8 @@ export class RaftNode {
     return new Graft({
       ...settings,
       client,
+      activity: this.#activity,
+      logger: this.#deps.logger,
       clock: realClock,
       random: secureRandom,
       closeConnection: async () => undefined,
@@ -439,11 +447,12 @@ export class RaftNode {
   async #commands(): Promise<ProposalClient> {
     const node = this.id;
     if (this.#isStopped) throw new GraftError("NODE_STOPPED", `${node} is closed`, { node });
-    this.#client ??= openClient(this.#deps);
+    this.#client ??= openClient(this.#deps, this.#activity);
     try {
       return (await this.#client).client;
     } catch (error) {
       this.#client = null;
+      if (isGraftError(error)) this.#activity.reachability.setLinkProblem(error);
       throw error;
     }
   }
@@ -459,9 +468,12 @@ function checkedClose(options: CloseOptions | undefined): Required<CloseOptions>
   return { leave, timeoutMs };
 }
 
-async function openClient({ id, clusterName, nats }: RaftNodeDeps): Promise<ClientConnection<ProposalClient>> {
+async function openClient(
+  { id, clusterName, nats }: RaftNodeDeps,
+  activity: SessionActivity,
+): Promise<ClientConnection<ProposalClient>> {
   const link = "connection" in nats ? adoptNats(nats.connection) : await connectOwn(id, clusterName, nats);
-  return commandsOver({ cluster: clusterName, link, clock: realClock, random: Math.random });
+  return commandsOver({ cluster: clusterName, link, clock: realClock, random: Math.random, activity });
 }
 
 function connectOwn(id: NodeId, clusterName: string, { servers, ...security }: NatsAccess): Promise<NatsLink> {

@@ -60,7 +60,7 @@ export async function startRaftNode(options: RaftNodeOptions, command: CommandSe
   const engine = options.thread === "same" ? await sameThreadEngine(request, hooks) : workerEngine(request, hooks);
   const { id, security, nats: servers } = request.checked;
   const nats = "connection" in options.nats ? options.nats : { ...security, servers };
-  const node = new RaftNode({ id, clusterName: options.cluster.name, nats, engine });
+  const node = new RaftNode({ id, clusterName: options.cluster.name, nats, engine, logger: logOf(request) });
   if (request.checked.probes !== null) request.checked.probes.node = node.probed;
   const giveUp = (): void => void engine.stop();
   options.signal?.addEventListener("abort", giveUp);

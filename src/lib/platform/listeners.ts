@@ -4,7 +4,7 @@
  * - A listener is called asynchronously, so it cannot disturb the code that emitted the event.
  * - Each listener gets every event in order. The next event waits until the listener has returned and its promise, if
  *   any, has settled. A listener that never finishes does not delay the others.
- * - An exception from a listener becomes an uncaught exception, and the listener still gets the next event.
+ * - An exception from a listener goes to `onError`, or else becomes an uncaught exception. The listener still gets the next event.
  * - Each listener's queue is bounded. On overflow the oldest events are dropped and counted.
  */
 import { invalidOption } from "../errors.ts";
@@ -35,10 +35,21 @@ export function listenersFor<Events, Type extends keyof Events>(
   throw invalidOption("event", type, names.join(", "));
 }
 
+function throwUncaught(error: unknown): void {
+  queueMicrotask(() => {
+    throw error;
+  });
+}
+
 export class Listeners<E> {
   readonly #queues: Queue<E>[] = [];
   /** The number of events dropped because a listener was too far behind. */
   dropped = 0;
+  readonly #onError: (error: unknown) => void;
+
+  constructor(onError: (error: unknown) => void = throwUncaught) {
+    this.#onError = onError;
+  }
 
   get count(): number {
     return this.#queues.length;
@@ -74,9 +85,7 @@ export class Listeners<E> {
       try {
         await queue.listener(event);
       } catch (error) {
-        queueMicrotask(() => {
-          throw error;
-        });
+        this.#onError(error);
       }
     }
     queue.busy = false;

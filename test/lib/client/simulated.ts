@@ -6,13 +6,13 @@ import { Host } from "../../../src/lab/simulator/host.ts";
 import type { Line } from "../../../src/lab/simulator/line.ts";
 import { cutLink } from "../../../src/lab/simulator/link-conditions.ts";
 import { CLUSTER_NAME, ScriptEnvironment } from "../../../src/lab/simulator/script-environment.ts";
-import { graftOver } from "../../../src/lib/client/graft.ts";
+import { type GraftOverDeps, graftOver } from "../../../src/lib/client/graft.ts";
 import { DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
 import type { NatsLink } from "../../../src/lib/raft/ports/nats-link.ts";
 
 export const TTL_MS = 2000;
 
-interface ClientOptions {
+interface ClientOptions extends Partial<Pick<GraftOverDeps, "cluster" | "logger" | "onUnnoticed">> {
   ttlMs?: number;
   callTimeoutMs?: number;
   releaseOnDisconnect?: boolean;

@@ -9,6 +9,8 @@ import { type ErrorCode, GraftError, reasonOf } from "../../errors.ts";
 import { explainTimeout } from "../../platform/timeouts.ts";
 import type { ClientResponse } from "../../raft/ports/client-listener.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
+import type { SessionActivity } from "./activity.ts";
+import type { SentAttempt } from "./reachability.ts";
 import type { ClientTransport, Reply, SessionCodec } from "./transport.ts";
 
 export interface AttemptDeps {
@@ -17,6 +19,7 @@ export interface AttemptDeps {
   readonly clock: Clock;
   /** Returns a number in [0, 1). It spreads the retries of many clients over time. */
   readonly random: () => number;
+  readonly activity?: SessionActivity | undefined;
 }
 
 /** The result of a command or query. */
@@ -69,7 +72,18 @@ const BACKOFF_MS_MAX = 500;
 export const attemptTimeoutMs = ({ count, deadlineMs }: Attempts, nowMs: number, delayMs = 0, holdMs = 0): number =>
   Math.min(deadlineMs - nowMs, holdMs + 2 * delayMs + doubled(ATTEMPT_MS_MIN, count, ATTEMPT_MS_MAX));
 
-export function classify({ codec, transport }: AttemptDeps, reply: Reply): Outcome | Failure {
+/** Returns the outcome of an attempt, and notes what it shows about the cluster. */
+export function classify(deps: AttemptDeps, reply: Reply, attempt: SentAttempt): Outcome | Failure {
+  const answer = answerIn(deps, reply);
+  const reachability = deps.activity?.reachability;
+  if (reachability === undefined || reply.kind === "closed") return answer;
+  if ("result" in answer || answer.final) reachability.answered(attempt.needsMajority);
+  else if (answer.code === "OVERLOADED" || answer === OUT_OF_ORDER) reachability.answered(false);
+  else reachability.failed(attempt, answer.reason, deps.transport.leaderAnnouncements);
+  return answer;
+}
+
+function answerIn({ codec, transport }: AttemptDeps, reply: Reply): Outcome | Failure {
   if (reply.kind !== "reply") return unanswered(reply);
   const decoded = codec.decodeResponse(reply.bytes);
   if (!decoded.ok) return GARBLED;
@@ -96,7 +110,7 @@ export async function repeat(
   deps: AttemptDeps,
   bytes: Uint8Array,
   attempts: Attempts,
-  { subject, holdMs, delayMs, isUrgent = false, signal }: RetryOptions,
+  { subject, holdMs = 0, delayMs, isUrgent = false, signal }: RetryOptions,
 ): Promise<Outcome | Failure> {
   const { clock, transport } = deps;
   const { deadlineMs } = attempts;
@@ -104,7 +118,9 @@ export async function repeat(
   for (let nowMs = clock.nowMs(); nowMs < deadlineMs && signal?.aborted !== true; nowMs = clock.nowMs()) {
     const { leaderAnnouncements } = transport;
     const timeoutMs = attemptTimeoutMs(attempts, nowMs, delayMs, holdMs);
-    const answer = classify(deps, await transport[subject](bytes, timeoutMs, { deadlineMs, isUrgent }));
+    if (failure !== NOT_SENT) deps.activity?.countRetry(failure.code);
+    const reply = await transport[subject](bytes, timeoutMs, { deadlineMs, isUrgent });
+    const answer = classify(deps, reply, { sentAtMs: nowMs, holdMs, needsMajority: isUrgent || subject === "propose" });
     if ("result" in answer) return answer;
     failure = answer;
     attempts.count += 1;

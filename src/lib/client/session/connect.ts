@@ -13,6 +13,7 @@ import type { NatsLink } from "../../raft/ports/nats-link.ts";
 import { createClientCodec } from "../../wire/client-codec.ts";
 import { isName } from "../../wire/names.ts";
 import { KvClient } from "../kv-client.ts";
+import type { SessionActivity } from "./activity.ts";
 import { MembersClient } from "./members-client.ts";
 import { createRequester } from "./requester.ts";
 import {
@@ -88,6 +89,7 @@ export interface ClientDeps extends Pick<ClientConnectionOptions, "cluster" | "c
   readonly clock: Clock;
   /** Returns a number in [0, 1). */
   readonly random: () => number;
+  readonly activity?: SessionActivity;
 }
 
 /**
@@ -189,11 +191,12 @@ export const commandsOver = (deps: ClientDeps): ClientConnection<ProposalClient>
   clientOver(deps, (commands) => commands);
 
 function clientOver<Client>(
-  { cluster, link, clock, random, callTimeoutMs, concurrency }: ClientDeps,
+  { cluster, link, clock, random, callTimeoutMs, concurrency, activity }: ClientDeps,
   make: (commands: ProposalClient) => Client,
 ): ClientConnection<Client> {
   const subjects = { propose: proposals(cluster), read: reads(cluster) };
   const requester = createRequester({ link, clusterName: cluster, clock });
+  activity?.reachability.follow(link);
   const deps: SessionClientDeps = {
     transport: {
       cluster,
@@ -210,6 +213,7 @@ function clientOver<Client>(
     codec: createClientCodec(),
     clock,
     random,
+    activity,
     ...(callTimeoutMs === undefined ? {} : { timeoutMs: callTimeoutMs }),
   };
   const client = make(

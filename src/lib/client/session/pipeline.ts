@@ -100,7 +100,7 @@ export class Pipeline {
   readonly #fallback: Fallback;
   readonly #options: PipelineOptions;
   readonly #window = new FlowWindow(CLIENT_WINDOW);
-  readonly #budget = new QueueBudget();
+  readonly #budget: QueueBudget;
   #expectedResultBytes = 0;
   #calls = 0;
   /** When the code that is now making calls was first seen. Null once it has yielded. */
@@ -118,6 +118,7 @@ export class Pipeline {
     this.#deps = deps;
     this.#fallback = fallback;
     this.#options = options;
+    this.#budget = new QueueBudget(deps.activity);
     this.#answeredAtMs = deps.clock.nowMs();
   }
 
@@ -272,12 +273,13 @@ export class Pipeline {
     const bytes = call.proposal.inSession(session.clientId, call.sequence, isOldForm ? undefined : pipelining);
     call.announcements = transport.leaderAnnouncements;
     call.isInFlight = true;
+    if (call.failure !== NOT_SENT) this.#deps.activity?.countRetry(call.failure.code);
     round.inFlight += 1;
     const sentBytes = bytes.length + REQUEST_OVERHEAD_BYTES;
     const flight = this.#window.send(sentBytes + this.#expectedResultBytes, clock.nowMs());
     const timeoutMs = attemptTimeoutMs(call, flight.sentAtMs, this.#window.delayMs);
     const answer = await transport.propose(bytes, timeoutMs, { deadlineMs: call.deadlineMs }).then(
-      (reply) => classify(this.#deps, reply),
+      (reply) => classify(this.#deps, reply, { sentAtMs: flight.sentAtMs, holdMs: 0, needsMajority: true }),
       (error: unknown) => this.#reject(call, error),
     );
     if (answer !== undefined && "result" in answer) {

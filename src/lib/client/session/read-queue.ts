@@ -37,7 +37,7 @@ interface Read {
 export class ReadQueue {
   readonly #deps: AttemptDeps;
   readonly #window = new FlowWindow(CLIENT_WINDOW);
-  readonly #budget = new QueueBudget();
+  readonly #budget: QueueBudget;
   readonly #unsent = new Fifo<Read>();
   /** The reads whose results were too large. They are older than the unsent ones. */
   readonly #deferred = new Fifo<Read>();
@@ -49,6 +49,7 @@ export class ReadQueue {
 
   constructor(deps: AttemptDeps) {
     this.#deps = deps;
+    this.#budget = new QueueBudget(deps.activity);
   }
 
   /** The bytes of the query must not change afterwards. An aborted read rejects at once, and leaves the queue unsent in its turn. */

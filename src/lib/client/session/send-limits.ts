@@ -15,12 +15,19 @@ const CALL_OVERHEAD_BYTES = 512;
 
 /** Counts the memory of the calls that have not settled. */
 export class QueueBudget {
+  readonly #total: { queuedBytes: number };
   #bytes = 0;
+
+  /** `total` adds up all queues of a client. */
+  constructor(total = { queuedBytes: 0 }) {
+    this.#total = total;
+  }
 
   /** Counts a call, or returns the error that refuses it. */
   take(callBytes: number): GraftError | null {
     const bytes = this.#bytes + callBytes + CALL_OVERHEAD_BYTES;
     if (bytes <= QUEUE_BYTES_MAX) {
+      this.#total.queuedBytes += bytes - this.#bytes;
       this.#bytes = bytes;
       return null;
     }
@@ -30,6 +37,7 @@ export class QueueBudget {
 
   release(callBytes: number): void {
     this.#bytes -= callBytes + CALL_OVERHEAD_BYTES;
+    this.#total.queuedBytes -= callBytes + CALL_OVERHEAD_BYTES;
   }
 }
 

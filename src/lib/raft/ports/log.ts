@@ -1,4 +1,4 @@
-/** The port for a node's operational log, which is in English. A pino logger implements it. */
+/** Receives the log lines of a node or a client, which are in English. A pino logger fits this interface. */
 export interface Logger {
   debug(values: object, message: string): void;
   info(values: object, message: string): void;

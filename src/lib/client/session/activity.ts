@@ -1,0 +1,20 @@
+/** What the sessions of one connection report about their requests, for the client's `state` and `stats()`. */
+import type { ErrorCode } from "../../errors.ts";
+import type { Clock } from "../../raft/ports/clock.ts";
+import { Reachability } from "./reachability.ts";
+
+export class SessionActivity {
+  readonly reachability: Reachability;
+  /** The attempts that repeated a request, by the code with which the previous attempt had failed. */
+  readonly retries: Partial<Record<ErrorCode, number>> = {};
+  /** The memory of the calls that have not settled, as `QueueBudget` counts it. */
+  queuedBytes = 0;
+
+  constructor(cluster: string, clock: Clock) {
+    this.reachability = new Reachability(cluster, clock);
+  }
+
+  countRetry(code: ErrorCode): void {
+    this.retries[code] = (this.retries[code] ?? 0) + 1;
+  }
+}

@@ -1,0 +1,129 @@
+/**
+ * Concludes from the outcomes of a client's attempts whether the cluster can be reached.
+ *
+ * It sends nothing and has no timer. A client that makes no requests therefore keeps its last conclusion, and a lease or a watch
+ * keeps it current.
+ *
+ * One failed attempt proves little, because every leader change causes some. The cluster counts as having no leader when attempts
+ * have failed for `GRACE_MS`, when a call has used up its time on them, or when the client's lease has lapsed for want of an answer.
+ */
+import { GraftError } from "../../errors.ts";
+import type { Clock } from "../../raft/ports/clock.ts";
+import type { NatsLink } from "../../raft/ports/nats-link.ts";
+
+/** An election takes about a second. A watch learns of a frozen cluster after 8 s, with its second failed attempt. */
+const GRACE_MS = 2500;
+
+/**
+ * A node announces itself only with the consent of a majority, so the grace period begins again. The limit is for a cluster that
+ * elects one leader after another, and answers nothing.
+ */
+const GRACE_RESTARTS_MAX = 4;
+
+/** One attempt of a request. */
+export interface SentAttempt {
+  readonly sentAtMs: number;
+  /** How long the leader may hold the request. */
+  readonly holdMs: number;
+  /** The leader asks a majority just before it answers, as it does for a command or a renewal. */
+  readonly needsMajority: boolean;
+}
+
+/** The attempts that have failed since the last answer. */
+interface Silence {
+  readonly sinceMs: number;
+  readonly announcements: number;
+  readonly restarts: number;
+  reason: string;
+}
+
+export class Reachability {
+  /** Called when `problem` has been set or cleared, and after each failed attempt while there is one. */
+  onChange: () => void = () => {};
+  readonly #cluster: string;
+  readonly #clock: Clock;
+  #linkProblem: GraftError | null = null;
+  #leaderProblem: GraftError | null = null;
+  #silence: Silence | null = null;
+  #answeredAtMs = Number.NEGATIVE_INFINITY;
+  /** A leader without a majority still answers some reads until it steps down, so those do not undo the lapse of a lease. */
+  #awaitsMajority = false;
+
+  constructor(cluster: string, clock: Clock) {
+    this.#cluster = cluster;
+    this.#clock = clock;
+  }
+
+  /** Why the cluster cannot be reached, or null if nothing says so. The code is NO_LEADER unless NATS is the cause. */
+  get problem(): GraftError | null {
+    return this.#linkProblem ?? this.#leaderProblem;
+  }
+
+  get hasEverAnswered(): boolean {
+    return this.#answeredAtMs > Number.NEGATIVE_INFINITY;
+  }
+
+  follow(link: NatsLink): void {
+    const onDown = (reason: string): void =>
+      this.setLinkProblem(new GraftError("NATS_LOST", `the connection to NATS was lost: ${reason}`, { reason }));
+    link.watch({ onDown, onEnded: (error) => this.setLinkProblem(error), onUp: () => this.setLinkProblem(null) });
+    // The application's own connection may be reconnecting.
+    if (link.isUp) this.setLinkProblem(null);
+    else onDown("it is not connected now");
+  }
+
+  setLinkProblem(problem: GraftError | null): void {
+    this.#linkProblem = problem;
+    this.#silence = null;
+    this.onChange();
+  }
+
+  /** A leader has served a request, or has refused it for a reason of its own. */
+  answered(needsMajority: boolean): void {
+    this.#answeredAtMs = this.#clock.nowMs();
+    this.#silence = null;
+    if (this.#leaderProblem === null || (this.#awaitsMajority && !needsMajority)) return;
+    this.#awaitsMajority = false;
+    this.#leaderProblem = null;
+    this.onChange();
+  }
+
+  /** No leader has answered an attempt. `announcements` counts the nodes that have announced themselves so far. */
+  failed({ sentAtMs, holdMs }: SentAttempt, reason: string, announcements: number): void {
+    const nowMs = this.#clock.nowMs();
+    const dueAtMs = Math.min(nowMs, sentAtMs + holdMs);
+    if (this.#linkProblem !== null || this.#answeredAtMs > dueAtMs) return;
+    let silence = this.#silence ?? { sinceMs: dueAtMs, announcements, restarts: 0, reason };
+    if (silence.announcements !== announcements && silence.restarts < GRACE_RESTARTS_MAX)
+      silence = { sinceMs: nowMs, announcements, restarts: silence.restarts + 1, reason };
+    silence.reason = reason;
+    this.#silence = silence;
+    if (this.#leaderProblem !== null || nowMs - silence.sinceMs >= GRACE_MS) this.#lackLeader(reason);
+  }
+
+  /** A call has failed because its time was over. */
+  timedOut(): void {
+    if (this.#silence !== null) this.#lackLeader(this.#silence.reason);
+  }
+
+  /** The caller has waited since `sinceMs` for as long as it can, whatever becomes of the attempts that are under way. */
+  unansweredSince(sinceMs: number): void {
+    if (this.#linkProblem !== null || this.#answeredAtMs > sinceMs) return;
+    this.#lackLeader(this.#silence?.reason ?? "no answer in time");
+  }
+
+  /** The client's lease has lapsed although it was renewed in time. */
+  leaseLapsed(): void {
+    if (this.#linkProblem !== null) return;
+    this.#awaitsMajority = true;
+    this.#lackLeader(this.#silence?.reason ?? "the renewals of the client's lease got no answer");
+  }
+
+  #lackLeader(reason: string): void {
+    const cluster = this.#cluster;
+    const advice = this.hasEverAnswered ? "" : ". It has never answered this client, so check its name";
+    const message = `the cluster ${cluster} has no leader that answers: ${reason}${advice}`;
+    this.#leaderProblem ??= new GraftError("NO_LEADER", message, { reason, cluster });
+    this.onChange();
+  }
+}

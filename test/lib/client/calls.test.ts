@@ -1,0 +1,119 @@
+/** How a client counts its calls and publishes them on the tracing channel. */
+import { AsyncLocalStorage } from "node:async_hooks";
+import { tracingChannel } from "node:diagnostics_channel";
+import { expect, onTestFinished, test } from "vitest";
+import type { TracedCall } from "../../../src/lib/client/call-tracer.ts";
+import { follow, hold, simulated } from "./simulated.ts";
+
+const channel = tracingChannel<TracedCall, TracedCall>("graft-ts:call");
+
+/** Returns the calls that have ended, in that order. */
+function subscribe() {
+  const ended: TracedCall[] = [];
+  const listener = (call: unknown) => void ended.push(call as TracedCall);
+  channel.asyncEnd.subscribe(listener);
+  onTestFinished(() => void channel.asyncEnd.unsubscribe(listener));
+  return ended;
+}
+
+const inCluster = (body: Parameters<typeof simulated>[0]) => simulated(body, "cluster of 1");
+
+test(
+  "each call is published once, with its operation and its target",
+  inCluster(async (sim) => {
+    const client = sim.client();
+    const ended = subscribe();
+    await client.ping();
+    await client.kv.put("a", "1");
+    await client.kv.delete("a", { revision: 1 });
+    await client.kv.list({ prefix: "p/" });
+    await client.locks.request("l", ({ kv }) => kv.put("fenced", "1"));
+    await client.once("o", () => {});
+    await client.limits.get();
+    for await (const _ of client.election("e").observe()) break;
+    for await (const _ of client.kv.watch({ prefix: "w/" })) break;
+    await client.close();
+    expect(ended.map(({ operation, target }) => `${operation} ${target ?? ""}`.trim())).toEqual([
+      ...["ping", "kv.put a", "kv.delete a", "kv.list p/", "kv.put fenced", "locks.request l", "once o"],
+      ...["limits.get", "election.observe e", "kv.watch w/"],
+    ]);
+    expect(ended[1]).toEqual({ operation: "kv.put", cluster: "sim", target: "a", result: expect.any(Number) });
+    expect(client.stats().calls).toBe(ended.length);
+  }),
+);
+
+test(
+  "a call or a watch that fails is published with its error, and counted by its code",
+  inCluster(async (sim) => {
+    const client = sim.client();
+    const ended = subscribe();
+    const invalid = { code: "INVALID_OPTION" };
+    await expect(client.kv.put("", "1")).rejects.toMatchObject(invalid);
+    await expect(client.kv.watch({ after: "nonsense" }).next()).rejects.toMatchObject(invalid);
+    await expect(client.locks.request("l", () => Promise.reject(new Error("own")))).rejects.toThrow("own");
+    await expect(client.machine().commands.add?.(1n)).rejects.toMatchObject(invalid);
+    expect(ended).toMatchObject([
+      { operation: "kv.put", error: invalid },
+      { operation: "kv.watch", error: invalid },
+      { operation: "locks.request", error: { message: "own" } },
+      { operation: "machine.command", target: "add", error: invalid },
+    ]);
+    expect(client.stats().failures).toEqual({ INVALID_OPTION: 3 });
+  }),
+);
+
+test(
+  "the calls in a lock's callback run in the context of their own request, although the requests share a queue",
+  inCluster(async (sim) => {
+    const client = sim.client();
+    const storage = new AsyncLocalStorage<TracedCall>();
+    const parents = new Map<TracedCall, TracedCall | undefined>();
+    channel.start.bindStore(storage, (call) => {
+      parents.set(call, storage.getStore());
+      return call;
+    });
+    onTestFinished(() => void channel.start.unbindStore(storage));
+    await Promise.all([1, 2, 3].map(() => client.locks.request("l", ({ kv }) => kv.get("a").then(() => kv.get("b")))));
+    const calls = [...parents.keys()];
+    const indexes = [...parents.values()].map((parent) => (parent === undefined ? null : calls.indexOf(parent)));
+    expect(indexes).toEqual([null, null, null, 0, 0, 1, 1, 2, 2]);
+  }),
+);
+
+test(
+  "writes keep the order of their calls when a subscriber comes and goes between them",
+  inCluster(async (sim) => {
+    const { kv } = sim.client();
+    const listener = () => {};
+    const writes = Array.from({ length: 20 }, (_, index) => {
+      if (index % 2 === 0) channel.start.subscribe(listener);
+      else channel.start.unsubscribe(listener);
+      return kv.put("a", `${index}`);
+    });
+    const revisions = await Promise.all(writes);
+    expect(revisions).toEqual(revisions.toSorted((a, b) => a - b));
+  }),
+);
+
+test(
+  "stats follow the claims, the watches and the queue, and count the retries of an outage",
+  inCluster(async (sim) => {
+    const client = sim.client({ ttlMs: 20_000 });
+    const idle = { claims: 0, claimsLost: 0, watches: 0, queuedBytes: 0 };
+    const before = client.stats();
+    const [holder, watcher] = [hold(client, "a"), follow(client, "w/")];
+    await sim.sleep(100);
+    const start = sim.stopAll();
+    const written = client.kv.put("big", new Uint8Array(100_000));
+    await sim.sleep(1500);
+    expect(client.stats()).toMatchObject({ claims: 1, watches: 1 });
+    expect(client.stats().queuedBytes).toBeGreaterThan(100_000);
+    start();
+    await written;
+    holder.release();
+    watcher.stop();
+    await sim.sleep(100);
+    expect(client.stats()).toMatchObject({ ...idle, calls: 3, retries: { NO_LEADER: expect.any(Number) } });
+    expect(before).toEqual({ ...idle, calls: 0, retries: {}, failures: {} });
+  }),
+);
