@@ -47,6 +47,8 @@ const PACKAGES: Record<string, string[]> = {
 function packageProblem(from: string, specifier: string): string | null {
   if (specifier.startsWith("node:"))
     return within(from, ...lib("raft/core/", "raft/ports/")) ? "no platform here" : null;
+  if (specifier.startsWith("nats/") && from !== "src/lib/nats/adapter.ts")
+    return "only the adapter knows the internals";
   const [name = ""] = specifier.split("/");
   return within(from, ...(PACKAGES[name] ?? [])) ? null : `${name} belongs elsewhere`;
 }
@@ -122,6 +124,7 @@ describe("the checks", () => {
     ["src/lib/client/x.ts", 'import "../storage/wal.ts";', "a client loads nothing"],
     ["src/lib/operations/x.ts", 'import "../raft/driver/driver.ts";', "assemble"],
     ["src/cli/x.ts", 'import { connect } from "nats";', "nats belongs elsewhere"],
+    ["src/lib/nats/x.ts", 'import "nats/lib/src/connect.js";', "only the adapter"],
     ["src/cli/x.ts", 'import x from "left-pad";', "left-pad belongs elsewhere"],
   ])("refuse in %s: %s", (path, text, problem) => {
     expect(violations([{ path, text }])).toEqual([expect.stringContaining(problem)]);

@@ -1,24 +1,16 @@
 /**
- * Logs in to one NATS server. This is the only file that uses the `nats` package. The client speaks the protocol over a
- * socket from `socket.ts` and ends with that socket: it does not dial, ping or reconnect.
+ * Logs in to one NATS server. The `nats` client speaks the protocol over a socket from `socket.ts` and ends with that
+ * socket: it does not dial, ping or reconnect.
  */
-import {
-  type ConnectionOptions,
-  connect,
-  credsAuthenticator,
-  type NatsConnection,
-  nkeyAuthenticator,
-  nkeys,
-} from "nats";
-import { NodeTransport } from "nats/lib/src/node_transport.js";
+import { type ConnectionOptions, credsAuthenticator, type NatsConnection, nkeyAuthenticator, nkeys } from "nats";
 import { codeOf, reasonOf } from "../errors.ts";
 import { realClock } from "../platform/real-clock.ts";
 import { WAIT_MS_MAX } from "../raft/core/types.ts";
 import type { NatsClientConnection } from "../raft/ports/nats-connection.ts";
+import { connectOver } from "./adapter.ts";
 import { readSecrets } from "./credentials.ts";
 import { isTlsCode, LoginRefused, serverErrorIn, tlsReason } from "./diagnosis.ts";
 import type { Dialed } from "./dialer.ts";
-import { type ProtocolHandler, useDirectIo } from "./direct-io.ts";
 import type { NatsAddress, NatsOptions } from "./options.ts";
 import { type GreetedSocket, listenForRefusal, openSocket, type ServerAddress, type SocketTls } from "./socket.ts";
 import { withTimeout } from "./staggered-race.ts";
@@ -37,25 +29,6 @@ export interface OwnConnection extends Dialed {
 
 /** The connection type of `nats` 2.x. Options take the wider `NatsClientConnection`. */
 export type Nats2Connection = NatsConnection;
-
-interface ClientOptions extends ConnectionOptions {
-  readonly greetedSocket?: GreetedSocket;
-}
-
-const dialByItself = NodeTransport.prototype.connect;
-
-/** The client has no option for an existing socket, so one is added here. Other users of the package are not affected. */
-NodeTransport.prototype.connect = async function (server, options: ClientOptions) {
-  if (options.greetedSocket === undefined) return dialByItself.call(this, server, options);
-  const { socket, greeting } = options.greetedSocket;
-  this.options = options;
-  this.socket = socket;
-  this.yields.push(greeting);
-  this.connected = true;
-  this.setupHandlers();
-  this.signal.resolve();
-  socket.resume();
-};
 
 /**
  * Returns the function that opens a connection and logs in. Its promise rejects with `LoginRefused` if the server answers but
@@ -116,7 +89,7 @@ export function prepareLogin(
 /** The client recognises only errors about credentials during a login, so the server's answer is read here as well. */
 async function logIn(
   greetedSocket: GreetedSocket,
-  common: ConnectionOptions,
+  options: ConnectionOptions,
   signal: AbortSignal,
 ): Promise<NatsConnection> {
   const { socket } = greetedSocket;
@@ -136,12 +109,7 @@ async function logIn(
   try {
     signal.throwIfAborted();
     if (socket.destroyed) throw new Error("the server closed the connection");
-    const options: ClientOptions = { ...common, greetedSocket };
-    const client = (await connect(options)) as NatsConnection & { readonly protocol: ProtocolHandler };
-    useDirectIo(client.protocol, socket);
-    // This rejects the flushes that still wait, which the client does only when it reconnects.
-    void client.closed().then(() => client.protocol.resetOutbound());
-    return client;
+    return await connectOver(greetedSocket, options);
   } catch (error) {
     socket.destroy();
     const serverError = serverErrorIn(text);
