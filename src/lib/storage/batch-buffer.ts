@@ -6,7 +6,7 @@
  *
  *   segment header | batch header | records | end mark
  */
-import { ByteWriter } from "./bytes.ts";
+import { ByteWriter } from "../platform/bytes.ts";
 import { type BatchRecords, writeRecords } from "./record.ts";
 import {
   BATCH_HEADER_BYTES,

@@ -9,9 +9,10 @@
  *   configuration  voters | outgoing | learners, each: count u16 | members, each: id text | incarnation text; lease ms u64;
  *                  from feature level 2 on: feature level u32 | lease changing u8 (0, 1) | if 1: next lease ms u64
  */
+
+import { ByteReader, type ByteWriter, MalformedBytes } from "../platform/bytes.ts";
 import type { Entry } from "../raft/core/entry.ts";
 import { type Configuration, featureLevelOf, type Member } from "../raft/core/types.ts";
-import { ByteReader, type ByteWriter, MalformedBytes } from "./bytes.ts";
 
 const NO_OP = 1;
 const COMMAND = 2;

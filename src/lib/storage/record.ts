@@ -24,10 +24,11 @@
  * 128 or above. Any other unknown kind comes from another version, and the folder is refused. The body of a kind is
  * never extended; new fields need a new kind.
  */
+
+import { ByteReader, type ByteWriter, MalformedBytes } from "../platform/bytes.ts";
 import type { Entry } from "../raft/core/entry.ts";
 import { FEATURE_LEVEL_MAX, featureLevelOf, type HardState, type LogPosition } from "../raft/core/types.ts";
 import type { Formation, Identity, StorageBatch } from "../raft/ports/storage.ts";
-import { ByteReader, type ByteWriter, MalformedBytes } from "./bytes.ts";
 import {
   readConfiguration,
   readEntries,

@@ -32,7 +32,7 @@
  * outside it. Not assumed: that sectors are atomic, or that they land in order.
  */
 import { crc32 } from "node:zlib";
-import { readU64, writeU64 } from "./bytes.ts";
+import { readU64LE, writeU64LE } from "../platform/bytes.ts";
 
 const FORMAT_VERSION = 2;
 export const SEGMENT_HEADER_BYTES = 32;
@@ -66,7 +66,7 @@ export function encodeSegmentHeader(generation: number, size: number): Buffer {
   SEGMENT_MAGIC.copy(bytes);
   bytes.writeUInt32LE(FORMAT_VERSION, 8);
   bytes.writeUInt32LE(size, 12);
-  writeU64(bytes, generation, 16);
+  writeU64LE(bytes, generation, 16);
   bytes.writeUInt32LE(crc32(bytes.subarray(0, 28)), 28);
   return bytes;
 }
@@ -76,7 +76,7 @@ export function decodeSegmentHeader(bytes: Buffer): SegmentHeader {
   if (crc32(bytes.subarray(0, 28)) !== bytes.readUInt32LE(28)) return { type: "none" };
   const version = bytes.readUInt32LE(8);
   if (version !== FORMAT_VERSION) return { type: "otherVersion", version };
-  const generation = readU64(bytes, 16);
+  const generation = readU64LE(bytes, 16);
   if (generation === null) return { type: "none" };
   return { type: "valid", generation, size: bytes.readUInt32LE(12) };
 }
@@ -96,8 +96,8 @@ export const markBytes = (at: BatchPlace, length: number): number =>
 /** Fills in the header of a batch. `bytes` holds BATCH_HEADER_BYTES of free space followed by the records. */
 export function finishBatch(bytes: Buffer, at: BatchPlace): void {
   bytes.writeUInt32LE(BATCH_MAGIC, 0);
-  writeU64(bytes, at.generation, 8);
-  writeU64(bytes, at.sequence, 16);
+  writeU64LE(bytes, at.generation, 8);
+  writeU64LE(bytes, at.sequence, 16);
   bytes.writeUInt32LE(at.position, 24);
   bytes.writeUInt32LE(bytes.length - BATCH_HEADER_BYTES, LENGTH_AT);
   bytes.writeUInt32LE(crc32(bytes.subarray(8)), 4);
@@ -111,8 +111,8 @@ export function batchAt(segment: Buffer, position: number): Batch | null {
   const end = recordsAt + segment.readUInt32LE(position + LENGTH_AT);
   if (end > segment.length) return null;
   if (crc32(segment.subarray(position + 8, end)) !== segment.readUInt32LE(position + 4)) return null;
-  const generation = readU64(segment, position + 8);
-  const sequence = readU64(segment, position + 16);
+  const generation = readU64LE(segment, position + 8);
+  const sequence = readU64LE(segment, position + 16);
   if (generation === null || sequence === null) return null;
   return { generation, sequence, position, records: segment.subarray(recordsAt, end), end };
 }
@@ -133,7 +133,7 @@ export function tornBytesAt(segment: Buffer, position: number, generation: numbe
   const head = segment.subarray(position, position + BATCH_HEADER_BYTES);
   const used = usedBytes(head);
   if (used <= LENGTH_AT) return used;
-  const isReadable = readU64(head, 8) === generation && head.readUInt32LE(24) === position;
+  const isReadable = readU64LE(head, 8) === generation && head.readUInt32LE(24) === position;
   const whole = BATCH_HEADER_BYTES + head.readUInt32LE(LENGTH_AT);
   return isReadable && position + whole <= segment.length ? whole : used;
 }

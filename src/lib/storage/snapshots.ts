@@ -24,6 +24,7 @@
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import { codeOf } from "../errors.ts";
+import { ByteReader, ByteWriter, MalformedBytes } from "../platform/bytes.ts";
 import {
   type Configuration,
   FEATURE_LEVEL_MAX,
@@ -33,7 +34,6 @@ import {
 } from "../raft/core/types.ts";
 import type { File, FileSystem } from "../raft/ports/file-system.ts";
 import type { PinnedSnapshot, SnapshotSink, SnapshotStore } from "../raft/ports/snapshots.ts";
-import { ByteReader, ByteWriter, MalformedBytes } from "./bytes.ts";
 import { readConfiguration, writeConfiguration } from "./entry-record.ts";
 import { readPosition, writePosition } from "./record.ts";
 import { logDamaged, needingSpace, onDisk, otherVersion } from "./storage-errors.ts";

@@ -15,7 +15,7 @@ import { isDeepStrictEqual } from "node:util";
 import { type ClaimRecord, type Decoded, LockKind, type StoreRecord, storeRecords } from "../wire/store-codec.ts";
 import type { Expiry } from "./expiries.ts";
 import { History } from "./history.ts";
-import { type ByteString, ByteWriter, byteStringOf, textOf } from "./keys/bytes.ts";
+import { type ByteString, byteStringOf, KvWriter, textOf } from "./keys/bytes.ts";
 import { RecordReader, unreadable } from "./keys/snapshot.ts";
 import type { Lease } from "./leases.ts";
 import { DEFAULT_LIMITS, DEFAULT_OPERATOR_LIMITS, limitList, withLimits } from "./limits.ts";
@@ -83,12 +83,12 @@ function claimRecord({ kind, name }: Lock, { lease, id, limit, isStrict, value }
 const expiryRecord = ([name, expiry]: readonly [ByteString, Expiry]) => ({ name: textOf(name), ...expiry });
 
 function* chunksOf(all: Iterable<StoreRecord>, keys: Iterable<Uint8Array>): Generator<Uint8Array> {
-  let chunk = new ByteWriter();
+  let chunk = new KvWriter();
   for (const record of all) {
     chunk.value(storeRecords.encode(record));
     if (chunk.length < CHUNK_BYTES) continue;
     yield chunk.bytes();
-    chunk = new ByteWriter();
+    chunk = new KvWriter();
   }
   yield chunk.u32(0).bytes();
   yield* keys;

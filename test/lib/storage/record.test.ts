@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { ByteWriter } from "../../../src/lib/platform/bytes.ts";
 import type { Entry } from "../../../src/lib/raft/core/entry.ts";
-import { ByteWriter } from "../../../src/lib/storage/bytes.ts";
 import {
   applyBatch,
   type BatchRecords,

@@ -8,8 +8,8 @@
  *     text    length u16 | UTF-8
  */
 import { crc32 } from "node:zlib";
+import { ByteReader, ByteWriter, MalformedBytes } from "../../platform/bytes.ts";
 import { FEATURE_LEVEL_MAX, featureLevelOf, type NodeId, type SnapshotMeta } from "../../raft/core/types.ts";
-import { ByteReader, ByteWriter, MalformedBytes } from "../../storage/bytes.ts";
 import { readConfiguration, writeConfiguration } from "../../storage/entry-record.ts";
 import type { BackupDefect } from "./backup-errors.ts";
 

@@ -10,7 +10,7 @@
  *              {"type":"error",...}
  */
 import { GraftError } from "../../errors.ts";
-import { ByteReader, ByteWriter, MalformedBytes } from "../../storage/bytes.ts";
+import { ByteReader, ByteWriter, MalformedBytes } from "../../platform/bytes.ts";
 import { objectIn } from "../../wire/json.ts";
 import { isName } from "../../wire/names.ts";
 import { type BackupHeader, decodeHead, encodeHead } from "./backup-header.ts";

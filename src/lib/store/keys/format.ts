@@ -29,7 +29,7 @@
  * Numbers are big-endian. Nothing may follow the body. A page is sorted by key bytes, and its values are empty unless
  * requested.
  */
-import { ByteReader, type ByteString, ByteWriter } from "./bytes.ts";
+import { type ByteString, KvReader, KvWriter } from "./bytes.ts";
 
 export const KEY_BYTES_MAX = 1024;
 export const VALUE_BYTES_MAX = 250 * 1024;
@@ -91,14 +91,14 @@ const PUT_HEADER_BYTES = 8;
 
 export function encodeCommand(command: KvCommand): Uint8Array {
   const valueBytes = "value" in command ? command.value.length : 0;
-  const writer = new ByteWriter(PUT_HEADER_BYTES + command.key.length + valueBytes);
+  const writer = new KvWriter(PUT_HEADER_BYTES + command.key.length + valueBytes);
   writer.u8(VERSION).u8(KIND[command.type]).key(command.key);
   if (command.type === "cas" || command.type === "cad") putExpectation(writer, command.expectation);
   if (command.type === "put" || command.type === "cas") writer.value(command.value);
   return writer.bytes();
 }
 
-function putExpectation(writer: ByteWriter, expectation: Expectation): void {
+function putExpectation(writer: KvWriter, expectation: Expectation): void {
   writer.u8(EXPECTATION[expectation.type]);
   if (expectation.type === "revision") writer.u64(expectation.revision);
   if (expectation.type === "value") writer.value(expectation.value);
@@ -106,22 +106,22 @@ function putExpectation(writer: ByteWriter, expectation: Expectation): void {
 
 /** Returns null if the command is unknown to this version or exceeds a limit. Values are views of `bytes`. */
 export function decodeCommand(bytes: Uint8Array): KvCommand | null {
-  const reader = new ByteReader(bytes);
+  const reader = new KvReader(bytes);
   if (reader.u8() !== VERSION) return null;
   const command = commandBody(reader, reader.u8());
   return command !== null && command.key !== "" && reader.finished ? command : null;
 }
 
-function commandBody(reader: ByteReader, kind: number): KvCommand | null {
+function commandBody(reader: KvReader, kind: number): KvCommand | null {
   const key = reader.key(KEY_BYTES_MAX);
   switch (kind) {
     case KIND.put:
-      return { type: "put", key, value: reader.view(VALUE_BYTES_MAX) };
+      return { type: "put", key, value: reader.valueView(VALUE_BYTES_MAX) };
     case KIND.delete:
       return { type: "delete", key };
     case KIND.cas: {
       const expectation = readExpectation(reader);
-      return expectation && { type: "cas", key, expectation, value: reader.view(VALUE_BYTES_MAX) };
+      return expectation && { type: "cas", key, expectation, value: reader.valueView(VALUE_BYTES_MAX) };
     }
     case KIND.cad: {
       const expectation = readExpectation(reader);
@@ -132,21 +132,21 @@ function commandBody(reader: ByteReader, kind: number): KvCommand | null {
   }
 }
 
-function readExpectation(reader: ByteReader): Expectation | null {
+function readExpectation(reader: KvReader): Expectation | null {
   switch (reader.u8()) {
     case EXPECTATION.absent:
       return { type: "absent" };
     case EXPECTATION.revision:
       return { type: "revision", revision: reader.u64() };
     case EXPECTATION.value:
-      return { type: "value", value: reader.view(VALUE_BYTES_MAX) };
+      return { type: "value", value: reader.valueView(VALUE_BYTES_MAX) };
     default:
       return null;
   }
 }
 
 export function encodeQuery(query: KvQuery): Uint8Array {
-  const writer = new ByteWriter().u8(VERSION).u8(KIND[query.type]);
+  const writer = new KvWriter().u8(VERSION).u8(KIND[query.type]);
   if (query.type === "get") return writer.key(query.key).bytes();
   const { prefix, after, limit, withValues } = query;
   return writer
@@ -158,13 +158,13 @@ export function encodeQuery(query: KvQuery): Uint8Array {
 }
 
 export function decodeQuery(bytes: Uint8Array): KvQuery | null {
-  const reader = new ByteReader(bytes);
+  const reader = new KvReader(bytes);
   if (reader.u8() !== VERSION) return null;
   const query = queryBody(reader, reader.u8());
   return reader.finished ? query : null;
 }
 
-function queryBody(reader: ByteReader, kind: number): KvQuery | null {
+function queryBody(reader: KvReader, kind: number): KvQuery | null {
   if (kind === KIND.get) {
     const key = reader.key(KEY_BYTES_MAX);
     return key === "" ? null : { type: "get", key };
@@ -181,7 +181,7 @@ const REVISION_RESULT_BYTES = 10;
 
 export function encodeResult(result: KvResult): Uint8Array {
   const valueBytes = result.type === "found" ? Uint32Array.BYTES_PER_ELEMENT + result.value.length : 0;
-  const writer = new ByteWriter(REVISION_RESULT_BYTES + valueBytes).u8(VERSION).u8(STATUS[result.type]);
+  const writer = new KvWriter(REVISION_RESULT_BYTES + valueBytes).u8(VERSION).u8(STATUS[result.type]);
   if (result.type === "written" || result.type === "conflict") writer.u64(result.revision);
   if (result.type === "found") writer.u64(result.revision).value(result.value);
   if (result.type === "full") writer.u64(result.bytes).u64(result.allowed);
@@ -193,13 +193,13 @@ export function encodeResult(result: KvResult): Uint8Array {
 }
 
 export function decodeResult(bytes: Uint8Array): KvResult | null {
-  const reader = new ByteReader(bytes);
+  const reader = new KvReader(bytes);
   if (reader.u8() !== VERSION) return null;
   const result = resultBody(reader, reader.u8());
   return reader.finished ? result : null;
 }
 
-function resultBody(reader: ByteReader, status: number): KvResult | null {
+function resultBody(reader: KvReader, status: number): KvResult | null {
   switch (status) {
     case STATUS.written:
       return { type: "written", revision: reader.u64() };
@@ -220,17 +220,17 @@ function resultBody(reader: ByteReader, status: number): KvResult | null {
   }
 }
 
-function readPage(reader: ByteReader): KvResult | null {
+function readPage(reader: KvReader): KvResult | null {
   const more = reader.flag();
   const count = reader.u16();
   if (count > PAGE_KEYS_MAX) return null;
   return { type: "page", more, items: Array.from({ length: count }, () => readItem(reader)) };
 }
 
-export const putItem = (writer: ByteWriter, { key, revision, value }: KvItem): ByteWriter =>
+export const putItem = (writer: KvWriter, { key, revision, value }: KvItem): KvWriter =>
   writer.key(key).u64(revision).value(value);
 
-const readItem = (reader: ByteReader): KvItem => ({
+const readItem = (reader: KvReader): KvItem => ({
   key: reader.key(KEY_BYTES_MAX),
   revision: reader.u64(),
   value: reader.value(VALUE_BYTES_MAX),

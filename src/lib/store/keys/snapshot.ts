@@ -8,7 +8,7 @@
  * ends early or that a newer version wrote.
  */
 import { GraftError } from "../../errors.ts";
-import { ByteReader, ByteWriter } from "./bytes.ts";
+import { KvReader, KvWriter } from "./bytes.ts";
 import { KEY_BYTES_MAX, type KvItem, putItem, VALUE_BYTES_MAX } from "./format.ts";
 
 const VERSION = 1;
@@ -20,12 +20,12 @@ const ITEM_HEADER_BYTES = 2 + 8 + 4;
 const RECORD_BYTES_MAX = KEY_BYTES_MAX + VALUE_BYTES_MAX + 64;
 
 export function* encodeSnapshot(count: number, items: Iterable<KvItem>): IterableIterator<Uint8Array> {
-  let chunk = new ByteWriter().value(new ByteWriter().u8(VERSION).u64(count).bytes());
+  let chunk = new KvWriter().value(new KvWriter().u8(VERSION).u64(count).bytes());
   for (const item of items) {
     putItem(chunk.u32(ITEM_HEADER_BYTES + item.key.length + item.value.length), item);
     if (chunk.length < CHUNK_BYTES) continue;
     yield chunk.bytes();
-    chunk = new ByteWriter(CHUNK_BYTES + CHUNK_SLACK_BYTES);
+    chunk = new KvWriter(CHUNK_BYTES + CHUNK_SLACK_BYTES);
   }
   if (chunk.length > 0) yield chunk.bytes();
 }
@@ -41,15 +41,15 @@ export async function readItems(records: RecordReader, onItem: (item: KvItem) =>
   for (let read = 0; read < expected; read += 1) {
     const record = records.take() ?? (await records.next());
     if (record === null) throw unreadable(`it holds ${read} keys of ${expected}`);
-    const reader = new ByteReader(record);
-    const item = { key: reader.key(KEY_BYTES_MAX), revision: reader.u64(), value: reader.view(VALUE_BYTES_MAX) };
+    const reader = new KvReader(record);
+    const item = { key: reader.key(KEY_BYTES_MAX), revision: reader.u64(), value: reader.valueView(VALUE_BYTES_MAX) };
     if (!reader.finished) throw unreadable(`record ${read + 1} is malformed`);
     onItem(item);
   }
 }
 
 export function recordCountOf(header: Uint8Array): number {
-  const reader = new ByteReader(header);
+  const reader = new KvReader(header);
   const version = reader.u8();
   const count = reader.u64();
   if (version !== VERSION || !reader.finished) throw unreadable(`its version ${version} is unknown here`);

@@ -28,9 +28,6 @@
  *   varint   7 bits per byte, least significant first; the highest bit means that more bytes follow
  */
 
-/** Thrown when the bytes are not a valid encoding. */
-export class MalformedValue extends Error {}
-
 export const TAGS = {
   null: 0,
   undefined: 1,

@@ -19,11 +19,11 @@
 import { createHash } from "node:crypto";
 import { crc32 } from "node:zlib";
 import { GraftError } from "../../../errors.ts";
+import { MalformedBytes } from "../../../platform/bytes.ts";
 import type { Event } from "../../../raft/core/event.ts";
 import { markIfVersion01 } from "../../../raft/core/extensions/old-recordings.ts";
 import type { ServerState } from "../../../raft/core/state.ts";
 import type { RecordedFailure } from "../../../raft/ports/step-recorder.ts";
-import { MalformedValue } from "./plain-values.ts";
 import { ValueReader } from "./value-reader.ts";
 import { ValueWriter } from "./value-writer.ts";
 
@@ -138,20 +138,20 @@ function checked<T>({ body, offset }: Block, read: (reader: ValueReader) => T): 
   try {
     return read(reader);
   } catch (error) {
-    if (error instanceof MalformedValue) throw damaged(offset + body.length - reader.left, error.message);
+    if (error instanceof MalformedBytes) throw damaged(offset + body.length - reader.left, error.message);
     throw error;
   }
 }
 
 function readHeader(reader: ValueReader): RecordingHeader {
   const header = reader.read();
-  if (!isHeader(header) || reader.left > 0) throw new MalformedValue("a header that is none");
+  if (!isHeader(header) || reader.left > 0) throw new MalformedBytes("a header that is none");
   return header;
 }
 
 function readChunk(reader: ValueReader): RecordedChunk {
   const state = reader.readGraph();
-  if (!isState(state)) throw new MalformedValue("a state that is none");
+  if (!isState(state)) throw new MalformedBytes("a state that is none");
   markIfVersion01(state);
   const steps: RecordedStep[] = [];
   while (reader.left > 0) steps.push(readStep(reader));
@@ -161,9 +161,9 @@ function readChunk(reader: ValueReader): RecordedChunk {
 function readStep(reader: ValueReader): RecordedStep {
   const nowMs = reader.f64();
   const event = reader.read();
-  if (!isEvent(event)) throw new MalformedValue("an event that is none");
+  if (!isEvent(event)) throw new MalformedBytes("an event that is none");
   const outcome = reader.u8();
-  if (outcome > 1) throw new MalformedValue(`no outcome begins with ${outcome}`);
+  if (outcome > 1) throw new MalformedBytes(`no outcome begins with ${outcome}`);
   return { nowMs, event, effects: outcome === 0 ? null : reader.u32() };
 }
 

@@ -1,9 +1,10 @@
 /**
  * Decodes the format of `plain-values.ts`. Any input is either read with bounded memory and depth, or refused with
- * MalformedValue.
+ * MalformedBytes.
  */
 
-import { MalformedValue, SMALL, TAGS } from "./plain-values.ts";
+import { ByteReader, MalformedBytes } from "../../../platform/bytes.ts";
+import { SMALL, TAGS } from "./plain-values.ts";
 import { propertiesOf } from "./stored-keys.ts";
 
 const DEPTH_MAX = 64;
@@ -12,34 +13,16 @@ const BYTES_MAX = 16 * 1024 * 1024;
 /** The most commands that one reader expands. It is far more than a log in memory holds. */
 const COMMANDS_MAX = 2 ** 25;
 
-/** Reads the output of one writer from its beginning. Its methods throw MalformedValue. */
-export class ValueReader {
-  readonly #buffer: Buffer;
-  #at = 0;
+/** Reads the output of one writer from its beginning. Its methods throw MalformedBytes. */
+export class ValueReader extends ByteReader {
   readonly #texts: string[] = [];
   readonly #shapes: (readonly string[])[] = [];
   #begun: object[] | null = null;
   #depth = 0;
   #commandsLeft = COMMANDS_MAX;
 
-  constructor(buffer: Buffer) {
-    this.#buffer = buffer;
-  }
-
-  get left(): number {
-    return this.#buffer.length - this.#at;
-  }
-
-  u8(): number {
-    return this.#buffer.readUInt8(this.#take(1));
-  }
-
-  u32(): number {
-    return this.#buffer.readUInt32LE(this.#take(4));
-  }
-
   f64(): number {
-    return this.#buffer.readDoubleLE(this.#take(8));
+    return this.view(8).readDoubleLE();
   }
 
   readGraph(): unknown {
@@ -81,7 +64,7 @@ export class ValueReader {
 
   #nested(tag: number): unknown {
     this.#depth += 1;
-    if (this.#depth > DEPTH_MAX) throw new MalformedValue("values nested too deep");
+    if (this.#depth > DEPTH_MAX) throw new MalformedBytes("values nested too deep");
     try {
       switch (tag) {
         case TAGS.array:
@@ -94,7 +77,7 @@ export class ValueReader {
         case TAGS.set:
           return this.#set(this.#count());
         default:
-          throw new MalformedValue(`no value begins with ${tag}`);
+          throw new MalformedBytes(`no value begins with ${tag}`);
       }
     } finally {
       this.#depth -= 1;
@@ -103,9 +86,7 @@ export class ValueReader {
 
   #text(tag: number): string {
     if (tag === TAGS.knownText) return this.#known(this.#texts);
-    const length = this.#varint();
-    const at = this.#take(length);
-    const text = this.#buffer.toString("utf8", at, at + length);
+    const text = this.view(this.#varint()).toString("utf8");
     this.#texts.push(text);
     return text;
   }
@@ -118,21 +99,21 @@ export class ValueReader {
   #array(count: number): unknown[] {
     const values: unknown[] = this.#begin([]);
     while (values.length < count) {
-      if (this.#buffer[this.#at] !== TAGS.commands) values.push(this.read());
+      if (this.bytes[this.at] !== TAGS.commands) values.push(this.read());
       else this.#commands(values, count);
     }
     return values;
   }
 
   #commands(values: unknown[], countMax: number): void {
-    this.#at += 1;
+    this.at += 1;
     let index = this.#varint();
     const term = this.#varint();
     for (let count = this.#varint(); count > 0; count = this.#varint()) {
       const command = standIn(this.#varint());
       this.#commandsLeft -= count;
       if (values.length + count > countMax || this.#commandsLeft < 0)
-        throw new MalformedValue("more commands than there are places");
+        throw new MalformedBytes("more commands than there are places");
       for (let left = count; left > 0; left--) values.push({ type: "command", index: index++, term, command });
     }
   }
@@ -141,9 +122,9 @@ export class ValueReader {
     const keys: string[] = [];
     for (let count = this.#count(); count > 0; count--) {
       const tag = this.u8();
-      if (tag !== TAGS.newText && tag !== TAGS.knownText) throw new MalformedValue("a key that is no text");
+      if (tag !== TAGS.newText && tag !== TAGS.knownText) throw new MalformedBytes("a key that is no text");
       const key = this.#text(tag);
-      if (key === "__proto__") throw new MalformedValue("a key that is none");
+      if (key === "__proto__") throw new MalformedBytes("a key that is none");
       keys.push(key);
     }
     const properties = propertiesOf(keys);
@@ -174,14 +155,14 @@ export class ValueReader {
 
   #known<T>(list: readonly T[]): T {
     const found = list[this.#varint()];
-    if (found === undefined) throw new MalformedValue("a number that names nothing");
+    if (found === undefined) throw new MalformedBytes("a number that names nothing");
     return found;
   }
 
   /** Reads the size of a collection. Except in a run of commands, each element takes at least one byte. */
   #count(): number {
     const count = this.#varint();
-    if (count > this.left + this.#commandsLeft) throw new MalformedValue("more values than there are bytes");
+    if (count > this.left + this.#commandsLeft) throw new MalformedBytes("more values than there are bytes");
     return count;
   }
 
@@ -190,16 +171,9 @@ export class ValueReader {
     for (let scale = 1; ; scale *= 128) {
       const byte = this.u8();
       value += (byte & 127) * scale;
-      if (!Number.isSafeInteger(value)) throw new MalformedValue("a number beyond the safe integers");
+      if (!Number.isSafeInteger(value)) throw new MalformedBytes("a number beyond the safe integers");
       if (byte < 128) return value;
     }
-  }
-
-  #take(count: number): number {
-    if (count > this.left) throw new MalformedValue("a value longer than its bytes");
-    const at = this.#at;
-    this.#at += count;
-    return at;
   }
 }
 
@@ -207,7 +181,7 @@ let zeros = new Uint8Array(0);
 
 /** Returns `length` zeros. All results share one buffer, which is never written to. */
 function standIn(length: number): Uint8Array {
-  if (length > BYTES_MAX) throw new MalformedValue(`${length} bytes, which no message holds`);
+  if (length > BYTES_MAX) throw new MalformedBytes(`${length} bytes, which no message holds`);
   if (length > zeros.length) zeros = new Uint8Array(Math.max(length, zeros.length * 2));
   return zeros.subarray(0, length);
 }

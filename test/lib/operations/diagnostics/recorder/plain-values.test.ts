@@ -1,9 +1,9 @@
 /** The recorder's encoding of values: round trips, compactness, and damaged input. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { MalformedValue } from "../../../../../src/lib/operations/diagnostics/recorder/plain-values.ts";
 import { ValueReader } from "../../../../../src/lib/operations/diagnostics/recorder/value-reader.ts";
 import { ValueWriter } from "../../../../../src/lib/operations/diagnostics/recorder/value-writer.ts";
+import { MalformedBytes } from "../../../../../src/lib/platform/bytes.ts";
 import type { Entry } from "../../../../../src/lib/raft/core/entry.ts";
 
 function throughBytes(...values: readonly unknown[]): unknown[] {
@@ -106,13 +106,13 @@ describe("a value that was written", () => {
 });
 
 describe("invalid bytes", () => {
-  test("are decoded to some value or throw MalformedValue, never another error", () => {
+  test("are decoded to some value or throw MalformedBytes, never another error", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         try {
           new ValueReader(Buffer.from(bytes)).readGraph();
         } catch (error) {
-          expect(error).toBeInstanceOf(MalformedValue);
+          expect(error).toBeInstanceOf(MalformedBytes);
         }
       }),
       { numRuns: 2000 },
@@ -131,6 +131,6 @@ describe("invalid bytes", () => {
     ["nest without end", Array.from({ length: 200_000 }, (_, place) => (place % 2 === 0 ? 9 : 1))],
     ["name a key that would not be one", [10, 1, 6, 9, ...Buffer.from("__proto__"), 0]],
   ])("are refused when they %s", (_, bytes) => {
-    expect(() => new ValueReader(Buffer.from(bytes)).readGraph()).toThrow(MalformedValue);
+    expect(() => new ValueReader(Buffer.from(bytes)).readGraph()).toThrow(MalformedBytes);
   });
 });
