@@ -84,6 +84,9 @@ const backupRows = (translate: Translate, found: BackupInfo): Row[] => [
   [translate("row.taken"), translate("taken", { time: found.createdAt, node: found.node })],
   [translate("row.index"), translate("position", { index: found.index, term: found.term })],
   [translate("row.keys"), String(found.keys)],
+  ...(found.namespaces === 0
+    ? []
+    : [[translate("row.namespaces"), translate("namespaces", { count: found.namespaces })] as const]),
   [translate("row.machine"), translate(found.hasStateMachine ? "machine.bytes" : "machine.store")],
   [translate("row.size"), formatBytes(found.bytes)],
   [translate("row.stateHash"), found.stateHash],

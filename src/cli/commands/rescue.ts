@@ -81,7 +81,7 @@ export const RESCUE_COMMAND: Command<RescueSettings, RescueEnvironment> = define
 
 function showPlan(run: CommandRun, plan: RescuePlan, hasStateMachine: boolean): void {
   const translate = restoreTranslator(run.language);
-  const { cluster, node, keys, leases, lastTerm: term, lastIndex: index } = plan;
+  const { cluster, node, keys, leases, namespaces, lastTerm: term, lastIndex: index } = plan;
   run.emitJson("plan", plan);
   if (plan.isResumed) run.print(translate("plan.resumed"));
   run.print(translate("plan.head", { folder: printable(plan.folder), node, cluster }));
@@ -90,6 +90,9 @@ function showPlan(run: CommandRun, plan: RescuePlan, hasStateMachine: boolean): 
     [translate("plan.members"), plan.voters.join(", ")],
     [translate("plan.last"), translate("plan.lastValue", { term, index })],
     [translate("plan.contents"), contents],
+    ...(namespaces === 0
+      ? []
+      : [[translate("plan.namespaces"), translate("plan.namespacesValue", { namespaces })] as const]),
   ]);
   run.print(`${rows.join("\n")}\n\n${translate("plan.effects", { node, index, keptIn: printable(plan.keptIn) })}\n`);
 }

@@ -47,6 +47,7 @@ export function reportCluster(
   if (made.isClockBehind) run.printError(translate("clockBehind"));
   if (lockWaitMs < longestTtlMs) run.printError(translate("shortWait", { ttl: formatSpan(longestTtlMs) }));
   run.print(translate("done", { folder: printable(folder), cluster, node, keys, index }));
+  if (made.namespaces > 0) run.print(translate("namespaces", { namespaces: made.namespaces }));
   run.print(lockWaitMs === 0 ? translate("noLockWait") : translate("lockWait", { wait: formatSpan(lockWaitMs) }));
   if (maxTtlMs === undefined) run.print(translate("lockWaitAdvice"));
   const machine = made.hasStateMachine ? ["--state-machine", stateMachine] : [];

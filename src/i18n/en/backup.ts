@@ -31,6 +31,8 @@ export const BACKUP_EN = {
   "row.taken": "taken",
   "row.index": "log index",
   "row.keys": "keys",
+  "row.namespaces": "namespaces",
+  namespaces: "{count} besides default",
   "row.machine": "state machine",
   "row.size": "size",
   "row.stateHash": "state hash",

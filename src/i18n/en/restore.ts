@@ -37,6 +37,8 @@ export const RESTORE_EN = {
   "plan.contentsValue": "{keys} {keys|key|keys}, {leases} client {leases|lease|leases}",
   "plan.contentsWithMachine":
     "{keys} {keys|key|keys}, {leases} client {leases|lease|leases}, and the state of your state machine",
+  "plan.namespaces": "namespaces",
+  "plan.namespacesValue": "{namespaces} besides default",
   "plan.effects":
     "A rescue makes {node} the only member of a new cluster:\n" +
     "  - Writes that the cluster committed after index {index} are lost. This node cannot know whether there are any.\n" +
@@ -48,6 +50,7 @@ export const RESTORE_EN = {
   ask: "Rescue the cluster from this folder? Type yes to go on: ",
   notConfirmed: "nothing was changed. To rescue the cluster from this folder, add --yes.",
   done: "{folder} now holds the one-node cluster {cluster} (node {node}), with {keys} {keys|key|keys}. Its revisions and tokens are above {index}.",
+  namespaces: "It has {namespaces} {namespaces|namespace|namespaces} besides default.",
   lockWait:
     "For {wait} after its start, the cluster grants no lock, election or once, because old holders may still be at work.",
   lockWaitAdvice:

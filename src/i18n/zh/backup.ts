@@ -31,6 +31,8 @@ export const BACKUP_ZH = {
   "row.taken": "备份时间",
   "row.index": "日志索引",
   "row.keys": "键数",
+  "row.namespaces": "命名空间",
+  namespaces: "除 default 外有 {count} 个",
   "row.machine": "状态机",
   "row.size": "大小",
   "row.stateHash": "状态哈希",

@@ -37,6 +37,8 @@ export const RESTORE_ZH: Readonly<Record<keyof typeof RESTORE_EN, string>> = {
   "plan.contents": "内容",
   "plan.contentsValue": "{keys} 个键，{leases} 个客户端租约",
   "plan.contentsWithMachine": "{keys} 个键，{leases} 个客户端租约，以及自定义状态机的状态",
+  "plan.namespaces": "命名空间",
+  "plan.namespacesValue": "除 default 外有 {namespaces} 个",
   "plan.effects":
     "抢救之后，{node} 将成为新集群的唯一成员：\n" +
     "  - 集群在索引 {index} 之后提交的写入都会丢失。本节点无法得知是否存在这样的写入。\n" +
@@ -48,6 +50,7 @@ export const RESTORE_ZH: Readonly<Record<keyof typeof RESTORE_EN, string>> = {
   ask: "要用这个目录抢救集群吗？输入 yes 继续：",
   notConfirmed: "没有做任何改动。要用这个目录抢救集群，请加上 --yes。",
   done: "{folder} 中现在是单节点集群 {cluster}（节点 {node}），共有 {keys} 个键。它发出的版本和令牌都大于 {index}。",
+  namespaces: "除 default 外，集群还有 {namespaces} 个命名空间。",
   lockWait: "启动后的 {wait} 内，集群不授予任何锁、选举或 once，因为旧的持有者可能还在工作。",
   lockWaitAdvice: "如果所有客户端的 TTL 都更短，可以在首次启动前加上 --max-ttl 重新运行本命令。",
   noLockWait: "集群会立即授予锁，因此旧集群的客户端必须都已停止工作。",

@@ -12,6 +12,7 @@ import { FlightRecorder } from "../operations/diagnostics/recorder/flight-record
 import { saveAs, saveInFolder } from "../operations/diagnostics/recorder/recording-file.ts";
 import { Tracing } from "../operations/diagnostics/trace/tracing.ts";
 import { createViewer } from "../operations/diagnostics/trace/viewer.ts";
+import { lastPosition } from "../raft/core/log.ts";
 import { BATCH_BYTES_MAX } from "../raft/core/replication.ts";
 import { configurationIn, initialState, type ServerState } from "../raft/core/state.ts";
 import type { Configuration, Member } from "../raft/core/types.ts";
@@ -101,6 +102,7 @@ export function assembleDriver(
         clock: environment.clock,
         randomHex,
         log,
+        storedIndex: lastPosition(state.log).index,
       });
       node.inspector.coordinator = coordinator;
       return coordinator;

@@ -38,6 +38,13 @@ export class Namespace {
   }
 }
 
+/** The size of a store, as reports give it. A namespace that is being deleted is left out. */
+export interface StoreCounts {
+  readonly keys: number;
+  /** Besides `default`. */
+  readonly namespaces: number;
+}
+
 export class Namespaces {
   /** Called in the middle of each entry that may change or remove a namespace other than `default`. */
   onChange: ((namespace: Namespace) => void) | null = null;
@@ -69,6 +76,11 @@ export class Namespaces {
     let sum = 0;
     for (const { state } of this.#byName.values()) sum += of(state);
     return sum;
+  }
+
+  counts(): StoreCounts {
+    const kept = this.all().filter(({ isDeleting }) => !isDeleting);
+    return { keys: kept.reduce((sum, { state }) => sum + state.keys.size, 0), namespaces: kept.length - 1 };
   }
 
   add(name: string, id: number): Namespace {

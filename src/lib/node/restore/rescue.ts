@@ -58,8 +58,10 @@ export interface RescueOptions extends LockWaitOption {
 
 /** What a survivor's folder holds. Whatever the cluster committed after `lastIndex` is lost in a rescue from this folder. */
 export interface RescuePlan extends Omit<FolderInfo, "type">, LeaseSummary {
-  /** The keys of the built-in store after the whole log, ephemeral ones included. */
+  /** The keys of the built-in store after the whole log, in all namespaces, ephemeral ones included. */
   readonly keys: number;
+  /** The number of namespaces besides `default`. */
+  readonly namespaces: number;
   /** The subfolder in which the old files are kept. */
   readonly keptIn: string;
   /** An earlier rescue was interrupted, and this one finishes it. */
@@ -144,7 +146,7 @@ async function rescueLocked(
   const marker = unfinished ?? unfinishedRescueName(last);
   const keptIn = join(folder, keptFolderName(marker));
   const { type: _, ...info } = folderInfo(folder, contents);
-  const plan = { ...info, keys: store.state.keys.size, ...leaseSummary(store, maxTtlMs), keptIn, isResumed };
+  const plan = { ...info, ...store.namespaces.counts(), ...leaseSummary(store, maxTtlMs), keptIn, isResumed };
   if (!(await isConfirmed(options, plan))) return { plan, rescued: null };
 
   const onCopied = (bytes: number): void =>

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { realClock } from "../../platform/real-clock.ts";
 import { type Configuration, configurationOfVoters, type LogPosition, type NodeId } from "../../raft/core/types.ts";
 import type { FileSystem } from "../../raft/ports/file-system.ts";
-import { STORE_LEVEL } from "../../raft/ports/store.ts";
+import { EXTENDED_LEVEL, STORE_LEVEL } from "../../raft/ports/store.ts";
 import { realFileSystem } from "../../storage/file-system.ts";
 import { FORMATION_FILE } from "../../storage/formation-file.ts";
 import { DEFAULT_SEGMENT_BYTES, firstSegment } from "../../storage/open-storage.ts";
@@ -19,6 +19,7 @@ import { SNAPSHOT_NAME, SnapshotFiles } from "../../storage/snapshots.ts";
 import { onDisk } from "../../storage/storage-errors.ts";
 import { LEASE_TTL_MS_MAX } from "../../store/limits.ts";
 import { MARKERS, type MachineKind } from "../../store/machine/folder-marker.ts";
+import { hasNamespaceData } from "../../store/snapshot.ts";
 import { successorId } from "../bootstrap/lineage.ts";
 import { isWhole, must } from "../option-checks.ts";
 import { firstPosition, type LeaseSummary, leaseSummary, type OldState, successorData } from "./successor-state.ts";
@@ -40,7 +41,7 @@ export const REAL_RESTORE_ENVIRONMENT: RestoreEnvironment = {
 export interface LockWaitOption {
   /**
    * The longest `ttlMs` that a client of the old cluster may use. The new cluster grants no lock for that long. The default is the
-   * old cluster's limit `leaseTtlMs`. Pass 0 only if no client of the old cluster is running.
+   * highest limit `leaseTtlMs` of the old cluster. Pass 0 only if no client of the old cluster is running.
    */
   readonly maxTtlMs?: number | undefined;
 }
@@ -59,8 +60,10 @@ export interface RestoredCluster extends LeaseSummary {
   readonly term: number;
   /** All revisions and fencing tokens that the new cluster issues are above this index. */
   readonly index: number;
-  /** The keys of the built-in store. Ephemeral keys are gone. */
+  /** The keys of the built-in store, in all namespaces. Ephemeral keys are gone. */
   readonly keys: number;
+  /** The number of namespaces besides `default`. */
+  readonly namespaces: number;
   /** Whether the node must be started with the application's state machine. */
   readonly hasStateMachine: boolean;
   /** This machine's clock is behind the stored term or index, so tokens that were issued after those may be issued again. */
@@ -103,8 +106,9 @@ export async function writeSuccessor(
   const clusterId = successorId(old.clusterId, term, randomHex());
   const identity = { clusterName, nodeId, incarnation: randomHex() };
   const self = { id: nodeId, incarnation: identity.incarnation };
-  // The pause of the locks is part of the built-in store, so the cluster begins at the store's feature level.
-  const configuration = configurationOfVoters([self], old.configuration.leaseMs, STORE_LEVEL);
+  // The pause of the locks is part of the built-in store, so the cluster begins at least at the store's feature level.
+  const featureLevel = hasNamespaceData(old.store.namespaces) ? EXTENDED_LEVEL : STORE_LEVEL;
+  const configuration = configurationOfVoters([self], old.configuration.leaseMs, featureLevel);
   const state = { identity, formation: { clusterId, configuration }, hardState: { term, votedFor: null } };
   const leases = leaseSummary(old.store, maxTtlMs);
   const data = successorData(old, index, leases.lockWaitMs);
@@ -120,7 +124,7 @@ export async function writeSuccessor(
     await fileSystem.syncFolder(folder);
   };
   await onDisk(finish());
-  const contents = { keys: old.store.state.keys.size, hasStateMachine: old.machineData !== null };
+  const contents = { ...old.store.namespaces.counts(), hasStateMachine: old.machineData !== null };
   return { folder, cluster: clusterName, clusterId, node: nodeId, term, index, ...contents, ...leases, isClockBehind };
 }
 

@@ -5,9 +5,9 @@
  * Invariants:
  * - The first term and index are above all that the old cluster, or an earlier restore, can have reached. Tokens therefore grow.
  * - No session survives, so no command is mistaken for one that was already executed.
- * - No lease survives, and no claim is granted before every holder of the old cluster has given up.
+ * - No lease survives, and no claim is granted in any namespace before every holder of the old cluster has given up.
  * - The history of changes begins anew, so every watch is reset.
- * - The memory alarm ends. It was about a node of the old cluster, and the successor begins below the alarm's feature level.
+ * - The memory alarm ends. It was about a node of the old cluster, and the successor may begin below the alarm's feature level.
  */
 
 import { invalidOption } from "../../errors.ts";
@@ -53,7 +53,7 @@ export async function readOldState(data: AsyncIterable<Uint8Array>, hasStateMach
   const reader = new SectionReader(data);
   const store = new Store();
   const { version } = await reader.sessions();
-  if (version === 2) await store.restore(reader.store());
+  if (version > 1) await store.restore(reader.store());
   else if (!hasStateMachine) await store.kv.restore(reader.rest());
   return { store, machineData: hasStateMachine ? reader.rest() : null };
 }
@@ -68,23 +68,26 @@ export interface LeaseSummary {
   readonly lockWaitMs: number;
 }
 
-/** Without `maxTtlMs`, the wait is the longest TTL that the old cluster allowed. */
-export function leaseSummary({ state }: Store, maxTtlMs: number | undefined): LeaseSummary {
-  const ttls = [...state.leases.all()].map(({ ttlMs }) => ttlMs);
+/** Without `maxTtlMs`, the wait is the longest TTL that the old cluster allowed in any namespace. */
+export function leaseSummary({ namespaces }: Store, maxTtlMs: number | undefined): LeaseSummary {
+  const states = namespaces.all().map(({ state }) => state);
+  const ttls = states.flatMap(({ leases }) => [...leases.all()].map(({ ttlMs }) => ttlMs));
+  const allowedMs = Math.max(...states.map(({ limits }) => limits.leaseTtlMs));
   const longestTtlMs = ttls.reduce((longest, ttlMs) => Math.max(longest, ttlMs), 0);
-  const lockWaitMs = maxTtlMs ?? Math.max(state.limits.leaseTtlMs, longestTtlMs, state.pausedMs);
+  const lockWaitMs = maxTtlMs ?? Math.max(allowedMs, longestTtlMs, namespaces.default.state.pausedMs);
   return { leases: ttls.length, longestTtlMs, lockWaitMs };
 }
 
 /** Changes `old.store`, and returns the data of the successor's first snapshot. */
 export function successorData(old: OldState, index: number, lockWaitMs: number): AsyncIterable<Uint8Array> {
-  const { state } = old.store;
-  const leaseIds = [...state.leases.all()].map(({ id }) => id);
-  state.history = null;
   old.store.namespaces.alarm.node = null;
-  state.endLeases(leaseIds, ChangeKind.EXPIRED, index);
-  state.queues.pause(state.clockMs + lockWaitMs);
-  state.queues.resumeIfDue(state.clockMs, index);
+  for (const { state } of old.store.namespaces.all()) {
+    const leaseIds = [...state.leases.all()].map(({ id }) => id);
+    state.history = null;
+    state.endLeases(leaseIds, ChangeKind.EXPIRED, index);
+    state.queues.pause(state.clockMs + lockWaitMs);
+    state.queues.resumeIfDue(state.clockMs, index);
+  }
   return sectionsOf(old);
 }
 

@@ -2,6 +2,7 @@
 
 import { codeOf, reasonOf } from "../../errors.ts";
 import { type Configuration, featureLevelOf, type NodeId } from "../../raft/core/types.ts";
+import type { StoreCounts } from "../../store/namespaces.ts";
 import { backupUnreadable } from "./backup-errors.ts";
 import type { BackupSummary } from "./backup-format.ts";
 
@@ -24,8 +25,10 @@ export interface BackupInfo {
   readonly voters: readonly NodeId[];
   readonly learners: readonly NodeId[];
   readonly featureLevel: number;
-  /** The number of keys in the built-in store. */
+  /** The number of keys in the built-in store, in all namespaces. */
   readonly keys: number;
+  /** The number of namespaces besides `default`. */
+  readonly namespaces: number;
   /** Whether the cluster ran a state machine of the application. */
   readonly hasStateMachine: boolean;
   /** The hash that `stateHash()` of a node gives at `index`. */
@@ -43,9 +46,13 @@ export function membersOf(configuration: Configuration): Pick<BackupInfo, "voter
 }
 
 /** The data must have been verified. */
-export async function backupInfo(file: string, summary: BackupSummary, keyCount: Promise<number>): Promise<BackupInfo> {
+export async function backupInfo(
+  file: string,
+  summary: BackupSummary,
+  counts: Promise<StoreCounts>,
+): Promise<BackupInfo> {
   const { header, stateHash, fileBytes } = summary;
-  const keys = await keyCount.catch((error: unknown) => {
+  const { keys, namespaces } = await counts.catch((error: unknown) => {
     throw codeOf(error) === "SNAPSHOT_UNREADABLE" ? backupUnreadable(file, reasonOf(error)) : error;
   });
   return {
@@ -60,6 +67,7 @@ export async function backupInfo(file: string, summary: BackupSummary, keyCount:
     term: header.last.term,
     ...membersOf(header.configuration),
     keys,
+    namespaces,
     hasStateMachine: header.hasStateMachine,
     stateHash,
   };

@@ -11,6 +11,7 @@ import { type ErrorCode, type GraftError, isGraftError } from "../../errors.ts";
 import { NamedStream, nameOf } from "../../platform/named-stream.ts";
 import { explainTimeout } from "../../platform/timeouts.ts";
 import type { NodeId } from "../../raft/core/types.ts";
+import type { StoreCounts } from "../../store/namespaces.ts";
 import { type OperatorChannel, type OperatorOptions, openOperatorChannel } from "../operator/channel.ts";
 import type { ClusterStatus, MemberStatus } from "../operator/cluster-status.ts";
 import { requestStatus } from "../operator/status.ts";
@@ -21,13 +22,13 @@ import type { BackupSummary, BackupWriter } from "./backup-format.ts";
 import { type BackupInfo, backupInfo } from "./backup-info.ts";
 import { openNamedPipe, streamWriter } from "./backup-pipe.ts";
 import { Download, type DownloadOptions, RETRY_PAUSE_MS } from "./download.ts";
-import { countingKeys } from "./key-count.ts";
+import { countingStore } from "./store-counts.ts";
 
 type Destination = string | NamedStream<Writable>;
 
 interface Copied {
   readonly summary: BackupSummary;
-  readonly keys: Promise<number>;
+  readonly counts: Promise<StoreCounts>;
 }
 
 export interface BackupOptions extends OperatorOptions, ProgressOptions {
@@ -60,10 +61,10 @@ export async function backupOver(channel: OperatorChannel, file: Destination, se
   const writer = await writerFor(file, settings.signal);
   let step = "no node has answered";
   try {
-    const { summary, keys } = await copyFromAnyNode(channel, writer, settings, (next) => {
+    const { summary, counts } = await copyFromAnyNode(channel, writer, settings, (next) => {
       step = next;
     });
-    return await backupInfo(nameOf(file), summary, keys);
+    return await backupInfo(nameOf(file), summary, counts);
   } catch (error) {
     explainTimeout(settings.signal?.reason, settings.signal, `a backup of the cluster ${channel.cluster}`, step);
     settings.signal?.throwIfAborted();
@@ -118,8 +119,8 @@ async function copy(writer: BackupWriter, options: DownloadOptions): Promise<Cop
   try {
     const ready = await download.open();
     const { header } = ready;
-    const { chunks, keys } = countingKeys(download.chunks(ready), header.hasStateMachine);
-    return { summary: await writer.write(header, withProgress(chunks, header.bytes, options)), keys };
+    const { chunks, counts } = countingStore(download.chunks(ready), header.hasStateMachine);
+    return { summary: await writer.write(header, withProgress(chunks, header.bytes, options)), counts };
   } finally {
     download.close();
   }

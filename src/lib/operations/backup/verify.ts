@@ -17,7 +17,7 @@ import type { MachineKind } from "../../store/machine/folder-marker.ts";
 import { checkPath, checkProgressOptions, type ProgressOptions, withProgress } from "./arguments.ts";
 import { type BackupInfo, backupInfo, membersOf } from "./backup-info.ts";
 import { openBackup } from "./backup-reader.ts";
-import { countingKeys } from "./key-count.ts";
+import { countingStore } from "./store-counts.ts";
 
 /** What a data folder holds. A node does not store how much of its log is committed, so the last entries may not be. */
 export interface FolderInfo {
@@ -58,9 +58,9 @@ export async function verify(path: InputSource, options?: ProgressOptions): Prom
     return verifyFolder(path, progress);
   const reader = await openBackup(path, { signal: progress.signal });
   try {
-    const { chunks, keys } = countingKeys(reader.chunks(), reader.header.hasStateMachine);
+    const { chunks, counts } = countingStore(reader.chunks(), reader.header.hasStateMachine);
     for await (const _ of withProgress(chunks, reader.header.bytes, progress));
-    return await backupInfo(nameOf(path), reader.summary(), keys);
+    return await backupInfo(nameOf(path), reader.summary(), counts);
   } finally {
     await reader.close();
   }

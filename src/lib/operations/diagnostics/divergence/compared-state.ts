@@ -15,9 +15,10 @@ export function comparedState(
   snapshots: Pick<SnapshotStore, "latest">,
 ): ComparedState {
   const captureStore = () => ["store", new CheckedStateMachine(store).snapshot()] as const;
-  if (own?.hasCanonicalSnapshots !== true) return { capture: () => [captureStore()], bytes: () => store.state.bytes };
+  if (own?.hasCanonicalSnapshots !== true)
+    return { capture: () => [captureStore()], bytes: () => store.footprint().bytes };
   return {
     capture: () => [captureStore(), ["machine", new CheckedStateMachine(own).snapshot()]],
-    bytes: () => Math.max(store.state.bytes, snapshots.latest?.bytes ?? 0),
+    bytes: () => Math.max(store.footprint().bytes, snapshots.latest?.bytes ?? 0),
   };
 }
