@@ -4,11 +4,11 @@
  */
 import type { BenchOptions } from "./arguments.ts";
 import type { Picture } from "./picture.ts";
-import type { Recorded, Recorder } from "./record.ts";
+import type { BenchRecorder, Recorded } from "./record.ts";
 
 export interface BenchRun {
   readonly options: BenchOptions;
-  readonly record: Recorder;
+  readonly record: BenchRecorder;
   /** Ctrl-C aborts this signal. No further trial starts afterwards. */
   readonly signal: AbortSignal;
   /** Reports that `done` out of `of` trials have finished, over all cases. */

@@ -8,7 +8,7 @@ import { type BenchRequest, BenchUsageError, type Parsed, parse } from "./argume
 import type { Bench } from "./bench.ts";
 import { benchTranslatorFor } from "./messages.ts";
 import { ProgressLine, type ProgressStream } from "./progress.ts";
-import { Recorder } from "./record.ts";
+import { BenchRecorder } from "./record.ts";
 import { type BenchOutput, benchSummaryOf, print, printComparison, readEarlier, writeFiles } from "./report.ts";
 import { FORMAT, type ResultFile } from "./result-file.ts";
 import { machineInfo } from "./summary.ts";
@@ -77,7 +77,7 @@ async function measure(
   { name, options }: BenchRequest,
   bench: Bench,
 ): Promise<{ result: ResultFile; error: unknown }> {
-  const record = new Recorder();
+  const record = new BenchRecorder();
   const progress = new ProgressLine(stderr);
   const loadBefore = loadavg()[0] ?? 0;
   let error: unknown = null;

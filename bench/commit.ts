@@ -8,7 +8,7 @@
  */
 import type { Consistency } from "../src/lib/raft/ports/client-listener.ts";
 import type { Bench, BenchRun } from "./bench.ts";
-import { allMeasures, contest, countOf, type Pressure, pressures, titleOf, warmUp } from "./peers/contest.ts";
+import { allMeasures, contest, operationCountOf, type Pressure, pressures, titleOf, warmUp } from "./peers/contest.ts";
 import { type BenchOperation, driveSteadily } from "./peers/load.ts";
 import { ours } from "./peers/ours.ts";
 import type { Peer } from "./peers/peer.ts";
@@ -114,7 +114,7 @@ async function measure(run: BenchRun, peer: Peer, cell: Cell, workload: Workload
       `${workload.title}, ${which}: skipped, more than ${OUTSTANDING_BYTES_MAX / 1024 / 1024} MiB would be outstanding`,
     );
   const most = Math.max(outstanding, Math.floor(CELL_BYTES_MAX / valueBytes));
-  const load = { ...pressure, operation: workload.operation, count: countOf(pressure, run.options.trials) };
+  const load = { ...pressure, operation: workload.operation, count: operationCountOf(pressure, run.options.trials) };
   const { tookMs, elapsedMs, cpuUs } = await driveSteadily(peer, load, run.signal, most);
   if (tookMs.length === 0) return;
   const place = {

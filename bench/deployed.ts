@@ -8,7 +8,7 @@ import type { Bench, BenchRun } from "./bench.ts";
 import { FIGURES, type Measurement } from "./deployed/figures.ts";
 import { DEPLOYED_TURN, ROWS, SYSTEMS, type SystemName, type TurnJob } from "./deployed/turn.ts";
 import { runJob } from "./job-process.ts";
-import type { Recorder } from "./record.ts";
+import type { BenchRecorder } from "./record.ts";
 import { summarise } from "./summary.ts";
 
 const OURS = "graft-ts";
@@ -71,7 +71,7 @@ async function presentSystems({ options, note }: BenchRun): Promise<SystemName[]
 const median = (values: readonly number[]): number => summarise("", "", values).p50;
 
 /** Records the figures of each system, their ratios, and the times of all runs together. */
-export function recordMedians(record: Recorder, all: readonly RunMeasurement[]): void {
+export function recordMedians(record: BenchRecorder, all: readonly RunMeasurement[]): void {
   for (const [figure, { title, unit, better }] of Object.entries(FIGURES)) {
     const of = (system: string) => all.filter((one) => one.figure === figure && one.system === system);
     for (const system of Object.keys(SYSTEMS)) {

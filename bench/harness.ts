@@ -15,14 +15,14 @@ export interface KnownLeader {
   readonly term: number;
 }
 
-export interface Moment extends KnownLeader {
+export interface LeaderMoment extends KnownLeader {
   readonly atMs: number;
 }
 
 export interface NextLeader {
-  readonly led: Promise<Moment>;
+  readonly led: Promise<LeaderMoment>;
   /** Resolves when the new leader holds its lease. Rejects if leases are off. */
-  readonly leased: Promise<Moment>;
+  readonly leased: Promise<LeaderMoment>;
   /** Stops listening. */
   close(): void;
 }

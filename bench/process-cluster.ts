@@ -7,7 +7,7 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { type BrokerHandle, openBroker } from "../src/lab/cluster/broker-handle.ts";
 import { DEFAULT_TIMING } from "../src/lib/raft/core/types.ts";
-import { type KnownLeader, type Moment, type NextLeader, pause, type TrialCluster } from "./harness.ts";
+import { type KnownLeader, type LeaderMoment, type NextLeader, pause, type TrialCluster } from "./harness.ts";
 import { type OwnNodeMessage, type OwnNodeOptions, type OwnNodeReport, sharedMs } from "./own-node.ts";
 import { Scratch } from "./peers/scratch.ts";
 import { BENCH_PROGRAM } from "./program.ts";
@@ -131,9 +131,12 @@ export class ProcessCluster implements TrialCluster {
     this.#folder.remove();
   }
 
-  #next(type: "leads" | "leased" | "workEnded", after: number): { readonly moment: Promise<Moment>; close(): void } {
+  #next(
+    type: "leads" | "leased" | "workEnded",
+    after: number,
+  ): { readonly moment: Promise<LeaderMoment>; close(): void } {
     let listener: (received: NodeMessage) => void = () => undefined;
-    const moment = new Promise<Moment>((resolve) => {
+    const moment = new Promise<LeaderMoment>((resolve) => {
       listener = ({ node, message }) => {
         if (message.type === type && message.term > after)
           resolve({ node, term: message.term, atMs: performance.now() - (sharedMs() - message.sharedMs) });

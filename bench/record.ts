@@ -34,7 +34,7 @@ interface OpenRate extends RateOptions {
   readonly rate: number;
 }
 
-export class Recorder {
+export class BenchRecorder {
   /** The cases, in the order of their first use. */
   readonly #cases = new Map<string, OpenSpread | OpenRate>();
 

@@ -3,12 +3,12 @@ import { closeSync, fdatasync, openSync, write, writeSync } from "node:fs";
 import { join } from "node:path";
 import { performance } from "node:perf_hooks";
 import { Scratch } from "./peers/scratch.ts";
-import type { Recorder } from "./record.ts";
+import type { BenchRecorder } from "./record.ts";
 
 const COUNT = 2_000;
 const BYTES = 400;
 
-export async function syncAlone(record: Recorder): Promise<void> {
+export async function syncAlone(record: BenchRecorder): Promise<void> {
   const scratch = new Scratch();
   const descriptor = openSync(join(scratch.path, "file"), "w");
   try {

@@ -8,14 +8,14 @@ import type { ClusterEvent } from "../src/lab/cluster/events.ts";
 import { checkOptions } from "../src/lab/cluster/options.ts";
 import type { Timing } from "../src/lib/raft/core/types.ts";
 import type { HintSources } from "../src/lib/raft/ports/transport.ts";
-import { CLUSTER, type KnownLeader, type Moment, type NextLeader, pause, type TrialCluster } from "./harness.ts";
+import { CLUSTER, type KnownLeader, type LeaderMoment, type NextLeader, pause, type TrialCluster } from "./harness.ts";
 
 const POLL_MS = 20;
 
 /** Returns a promise and its resolver. Only the first call of `settle` counts. */
-function newMoment(): { readonly promise: Promise<Moment>; readonly settle: (moment: Moment) => void } {
-  let settle: (moment: Moment) => void = () => undefined;
-  const promise = new Promise<Moment>((resolve) => {
+function newMoment(): { readonly promise: Promise<LeaderMoment>; readonly settle: (moment: LeaderMoment) => void } {
+  let settle: (moment: LeaderMoment) => void = () => undefined;
+  const promise = new Promise<LeaderMoment>((resolve) => {
     settle = resolve;
   });
   return { promise, settle };
@@ -127,8 +127,8 @@ export class WorkerCluster implements TrialCluster {
     await this.#server?.close();
   }
 
-  #lease(node: string, signal: AbortSignal): Promise<Moment> {
-    const begun = ({ fencingToken: term }: { fencingToken: number }): Moment => ({
+  #lease(node: string, signal: AbortSignal): Promise<LeaderMoment> {
+    const begun = ({ fencingToken: term }: { fencingToken: number }): LeaderMoment => ({
       node,
       term,
       atMs: performance.now(),

@@ -10,7 +10,7 @@ export interface Calls {
 }
 
 /** `number` counts the calls from 0, and `caller` is the index of the loop that makes this one. */
-export type Call = (number: number, caller: number) => Promise<unknown>;
+export type LoadCall = (number: number, caller: number) => Promise<unknown>;
 
 /** No call starts once `ms` have passed or `count` calls have started. */
 export interface CallLimits {
@@ -23,7 +23,7 @@ export interface CallLimits {
 export async function measureCalls(
   pids: readonly number[],
   { callers, ms = Number.POSITIVE_INFINITY, count = Number.POSITIVE_INFINITY }: CallLimits,
-  call: Call,
+  call: LoadCall,
 ): Promise<Calls> {
   const tookMs = new Samples();
   const cpuBeforeUs = cpuUsOf(pids);

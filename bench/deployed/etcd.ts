@@ -19,7 +19,7 @@ const NO_CIRCUIT_BREAKER = {
   host: () => ({ execute: async (call: () => unknown) => call() }),
 } as unknown as NonNullable<IOptions["faultHandling"]>;
 
-export const etcd: System = {
+export const etcdSystem: System = {
   async absent() {
     if (etcdProgram() === null) return "there is no etcd on PATH";
     return isInstalled("etcd3") ? null : "the package etcd3 is not installed";
@@ -48,7 +48,7 @@ export const etcd: System = {
       leader: async () => (await healthy()).index,
       term: async () => (await healthy()).term,
       address,
-      connect: (member) => etcd.connect(address(member)),
+      connect: (member) => etcdSystem.connect(address(member)),
       close: () => members.close(),
     };
   },

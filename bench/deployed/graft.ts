@@ -20,7 +20,7 @@ interface NodeLine {
   readonly term?: number;
 }
 
-export const graft: System = {
+export const graftSystem: System = {
   absent: async () => (natsServerProgram() === null ? "there is no nats-server on PATH" : null),
   deploy: deployGraft,
   connect: async (servers) => loadClientOf(await connect({ cluster: CLUSTER, servers })),
@@ -55,7 +55,7 @@ async function deployGraft(folder: string, route: Route = DIRECT): Promise<Deplo
       }),
     term: async () => newestTerm,
     address: () => server.url,
-    connect: () => graft.connect(server.url),
+    connect: () => graftSystem.connect(server.url),
     async close() {
       await members.close();
       await server.close();

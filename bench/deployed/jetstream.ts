@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { configurationOf, jetStream, natsServerProgram } from "../peers/jetstream.ts";
+import { jetStream, jetStreamConfigOf, natsServerProgram } from "../peers/jetstream.ts";
 import { freePorts, isInstalled, until } from "../peers/scratch.ts";
 import { HEALTHY_MS_MAX, MEMBERS, Members, type System } from "./system.ts";
 
@@ -35,7 +35,7 @@ export const jetstream: System = {
     const addresses = routes.splice(MEMBERS).map((port) => `127.0.0.1:${port}`);
     const commands = addresses.map((address, index) => {
       const file = join(folder, `s${index}.conf`);
-      writeFileSync(file, `listen: "${address}"\n${configurationOf(index, routes, folder, true)}`);
+      writeFileSync(file, `listen: "${address}"\n${jetStreamConfigOf(index, routes, folder, true)}`);
       return [natsServerProgram() ?? "nats-server", "-c", file];
     });
     const members = new Members(commands);

@@ -6,16 +6,16 @@ import { KEYS, keyName } from "../peers/peer.ts";
 import { residentMibOf, Scratch } from "../peers/scratch.ts";
 import { ProcessCluster } from "../process-cluster.ts";
 import { summarise } from "../summary.ts";
-import { type Call, type Calls, measureCalls } from "./calls.ts";
-import { etcd } from "./etcd.ts";
+import { type Calls, type LoadCall, measureCalls } from "./calls.ts";
+import { etcdSystem } from "./etcd.ts";
 import { longestWait } from "./faults.ts";
 import type { FigureName, Measurement } from "./figures.ts";
-import { graft } from "./graft.ts";
+import { graftSystem } from "./graft.ts";
 import { jetstream } from "./jetstream.ts";
 import { type Deployment, MEMBERS, type StoreClient } from "./system.ts";
 
 export const DEPLOYED_TURN = "deployed-turn";
-export const SYSTEMS = { "graft-ts": graft, etcd, jetstream } as const;
+export const SYSTEMS = { "graft-ts": graftSystem, etcd: etcdSystem, jetstream } as const;
 export type SystemName = keyof typeof SYSTEMS;
 
 export interface TurnJob {
@@ -50,7 +50,7 @@ const LARGE = randomBytes(64 * 1024);
 const pidsOf = ({ members, otherPids }: Deployment): number[] => [...members.pids, ...otherPids];
 
 const smallPuts =
-  ({ client }: Turn): Call =>
+  ({ client }: Turn): LoadCall =>
   (number) =>
     client.put(keyName(number % KEYS), SMALL);
 
@@ -80,7 +80,7 @@ export const ROWS: Readonly<Record<string, (turn: Turn) => Promise<void>>> = {
     turn.report("putP99", p99);
   },
   async large(turn) {
-    const put: Call = (number) => turn.client.put(`large-${number % LARGE_KEYS}`, LARGE);
+    const put: LoadCall = (number) => turn.client.put(`large-${number % LARGE_KEYS}`, LARGE);
     reportRate(turn, "largePuts", await afterRunUp(turn, LARGE_CONCURRENT, put));
   },
   lock: measureLock,
@@ -101,7 +101,7 @@ export const serveTurn = (job: TurnJob): Promise<never> =>
     await deployment.close();
   });
 
-async function afterRunUp({ deployment, seconds }: Turn, callers: number, call: Call): Promise<Calls> {
+async function afterRunUp({ deployment, seconds }: Turn, callers: number, call: LoadCall): Promise<Calls> {
   await measureCalls(pidsOf(deployment), { callers, ms: 1000 * seconds * RUN_UP_SHARE }, call);
   return measureCalls(pidsOf(deployment), { callers, ms: 1000 * seconds }, call);
 }

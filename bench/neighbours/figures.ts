@@ -3,7 +3,7 @@ import type { Harm } from "../../src/lab/greedy/bystander.ts";
 import type { GreedyKind } from "../../src/lab/greedy/greedy-client.ts";
 import type { NeighbourSystem } from "../arguments.ts";
 import { MEMBERS } from "../deployed/system.ts";
-import type { Recorder } from "../record.ts";
+import type { BenchRecorder } from "../record.ts";
 import { summarise } from "../summary.ts";
 import { FAN_OUT_SIZES, type FanOutResult } from "./fan-out.ts";
 import type { NeighboursJob, NeighboursResult } from "./turn.ts";
@@ -20,7 +20,7 @@ const LESS = { better: "less" } as const;
 const MORE = { better: "more" } as const;
 
 export function recordNeighbours(
-  record: Recorder,
+  record: BenchRecorder,
   row: string,
   { kind, bytesPerSecond }: Pick<NeighboursJob, "kind" | "bytesPerSecond">,
   results: BySystem<NeighboursResult>,
@@ -63,7 +63,7 @@ export function recordNeighbours(
   recordRatios(record, row, "p99", results, ({ putsMs }) => putsMs);
 }
 
-export function recordFanOut(record: Recorder, results: BySystem<FanOutResult>): void {
+export function recordFanOut(record: BenchRecorder, results: BySystem<FanOutResult>): void {
   const row = `one change to ${FAN_OUT_SIZES.watches} watches on ${FAN_OUT_SIZES.watchConnections} connections`;
   for (const [system, runs] of results)
     record.spread(`${row}, ${system}: until the last`, "ms").addAll(runs.flatMap(({ changesMs }) => changesMs));
@@ -71,7 +71,7 @@ export function recordFanOut(record: Recorder, results: BySystem<FanOutResult>):
 }
 
 function recordRatios<Result>(
-  record: Recorder,
+  record: BenchRecorder,
   row: string,
   percentile: "p50" | "p99",
   results: BySystem<Result>,

@@ -70,7 +70,7 @@ class Direction {
   }
 }
 
-export class Line {
+export class SharedLine {
   readonly #forward: Direction;
   readonly #back: Direction;
   readonly #servers: Server[] = [];

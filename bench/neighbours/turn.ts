@@ -19,7 +19,7 @@ import {
   type GreedyJob,
   type GreedyMessage,
 } from "./greedy-process.ts";
-import { Line } from "./line.ts";
+import { SharedLine } from "./line.ts";
 
 export const NEIGHBOURS_TURN = "neighbours-turn";
 
@@ -54,14 +54,18 @@ const AFTERMATH_MS = 500;
 export const serveNeighboursTurn = (job: NeighboursJob): Promise<never> =>
   serveJob<NeighboursResult>(async (send) => {
     const { system, bytesPerSecond } = job;
-    const lines = bytesPerSecond === null ? [] : times(MEMBERS, () => new Line(bytesPerSecond));
+    const lines = bytesPerSecond === null ? [] : times(MEMBERS, () => new SharedLine(bytesPerSecond));
     const route = (member: number, port: number) => lines[member]?.route(port) ?? DIRECT(member, port);
     const deployment = await SYSTEMS[system].deploy(new Scratch().path, route);
     send(await measure(job, deployment, lines));
     await deployment.close();
   });
 
-async function measure(job: NeighboursJob, deployment: Deployment, lines: readonly Line[]): Promise<NeighboursResult> {
+async function measure(
+  job: NeighboursJob,
+  deployment: Deployment,
+  lines: readonly SharedLine[],
+): Promise<NeighboursResult> {
   const { system, kind, released, seconds } = job;
   const address = deployment.address(await deployment.leader());
   const client = await connectLoad(system, address);

@@ -7,7 +7,7 @@
 import { performance } from "node:perf_hooks";
 import { type BenchOptions, sizeOf } from "../arguments.ts";
 import type { BenchRun } from "../bench.ts";
-import type { Recorder } from "../record.ts";
+import type { BenchRecorder } from "../record.ts";
 import { summarise } from "../summary.ts";
 import { etcd } from "./etcd.ts";
 import { jetStream } from "./jetstream.ts";
@@ -56,7 +56,7 @@ export const titleOf = ({ outstanding, connections }: Pressure): string =>
  * Returns the minimum number of operations to measure: `trials`, or PER_OUTSTANDING for each concurrent operation if
  * that is more.
  */
-export const countOf = ({ outstanding }: Pressure, trials: number): number =>
+export const operationCountOf = ({ outstanding }: Pressure, trials: number): number =>
   Math.max(trials, outstanding * PER_OUTSTANDING);
 
 /**
@@ -136,7 +136,7 @@ async function block({ kind, pools }: Contender, { options, signal }: BenchRun):
   }
 
   async function take(one: Peer, measure: Measure, pool: Pool): Promise<void> {
-    const count = countOf(measure, options.trials);
+    const count = operationCountOf(measure, options.trials);
     const { tookMs, elapsedMs, cpuUs, ownCpuUs } = await driveSteadily(one, { ...measure, count }, signal);
     for (const took of tookMs) pool.tookMs.push(took);
     pool.elapsedMs += elapsedMs;
@@ -150,7 +150,7 @@ const can = (peer: Peer, { operation }: Measure): boolean => operation === "put"
 const perSecond = ({ tookMs, elapsedMs }: Pool): number => (1000 * tookMs.length) / elapsedMs;
 
 function recordResults(
-  record: Recorder,
+  record: BenchRecorder,
   which: string,
   measure: Measure,
   own: Contender,
@@ -168,7 +168,7 @@ function recordResults(
   }
 }
 
-function recordPool(record: Recorder, { kind }: Contender, title: string, measure: Measure, pool: Pool): void {
+function recordPool(record: BenchRecorder, { kind }: Contender, title: string, measure: Measure, pool: Pool): void {
   const { operation, outstanding, connections } = measure;
   const line = `${kind.name}, ${operation}, ${connections} connection${connections === 1 ? "" : "s"}`;
   const place = { line, x: outstanding };
@@ -183,7 +183,7 @@ function recordPool(record: Recorder, { kind }: Contender, title: string, measur
 type Named = readonly [name: string, pool: Pool];
 
 /** A ratio above 1 means that graft-ts is faster. */
-function recordRatios(record: Recorder, [own, ownPool]: Named, [other, pool]: Named, title: string): void {
+function recordRatios(record: BenchRecorder, [own, ownPool]: Named, [other, pool]: Named, title: string): void {
   const [ownTook, took] = [summarise("", "ms", ownPool.tookMs), summarise("", "ms", pool.tookMs)];
   const ratio = (name: string, value: number): void => record.rate(name, "times", value, { better: "more" });
   ratio(`${own} to ${other}: rate of ${title}`, perSecond(ownPool) / perSecond(pool));

@@ -60,7 +60,7 @@ async function startJetStream(options: PeerOptions, syncAlways: boolean): Promis
   const routes = await freePorts(options.nodes);
   const servers = await Promise.all(
     routes.map((_, i) =>
-      startNatsServer({ executable, configuration: configurationOf(i, routes, scratch.path, syncAlways) }),
+      startNatsServer({ executable, configuration: jetStreamConfigOf(i, routes, scratch.path, syncAlways) }),
     ),
   );
   const close = async (): Promise<void> => {
@@ -77,7 +77,7 @@ async function startJetStream(options: PeerOptions, syncAlways: boolean): Promis
   }
 }
 
-export function configurationOf(own: number, routes: readonly number[], folder: string, syncAlways: boolean): string {
+export function jetStreamConfigOf(own: number, routes: readonly number[], folder: string, syncAlways: boolean): string {
   const others = routes.filter((_, i) => i !== own).map((port) => `"nats://127.0.0.1:${port}"`);
   return `server_name: "s${own}"
 cluster { name: "bench", listen: "127.0.0.1:${routes[own]}", routes: [${others.join(", ")}] }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { draw } from "../../bench/chart.ts";
 import { distributionOf, linesOf, type Picture } from "../../bench/picture.ts";
-import { Recorder } from "../../bench/record.ts";
+import { BenchRecorder } from "../../bench/record.ts";
 
 const PNG = [0x89, 0x50, 0x4e, 0x47];
 const many = Array.from({ length: 10_000 }, (_, place) => 1 + place / 100);
@@ -73,7 +73,7 @@ describe("the points of a chart", () => {
   });
 
   test("for cases with an x position form lines, sorted by x", () => {
-    const record = new Recorder();
+    const record = new BenchRecorder();
     for (const x of [16, 1]) record.rate(`r${x}`, "c/s", x * 10, { better: "more", place: { line: "3", x } });
     record.rate("elsewhere", "c/s", 7, { better: "more" });
     const curves = linesOf(record.recorded, (one) => ("rate" in one ? one.rate : null));

@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { compare, interval } from "../../bench/compare.ts";
-import { Recorder } from "../../bench/record.ts";
+import { BenchRecorder } from "../../bench/record.ts";
 import type { Better } from "../../bench/summary.ts";
 
 function spreadOf(samples: readonly number[], better: Better = "less") {
-  const record = new Recorder();
+  const record = new BenchRecorder();
   record.spread("x", "ms", { better }).addAll(samples);
   return record.recorded;
 }
@@ -50,7 +50,7 @@ describe("a comparison", () => {
 
   test("rates two rates as different only if they are more than 10% apart", () => {
     const rate = (value: number, better: Better) => {
-      const record = new Recorder();
+      const record = new BenchRecorder();
       record.rate("r", "x", value, { better });
       return record.recorded;
     };
@@ -62,7 +62,7 @@ describe("a comparison", () => {
   });
 
   test("reports a case as missing if the earlier run lacks it or has another unit", () => {
-    const record = new Recorder();
+    const record = new BenchRecorder();
     record.rate("x", "MiB", 1, { better: "less" });
     expect(compare(spreadOf([1]), [])).toEqual([{ name: "x", type: "missing" }]);
     expect(compare(spreadOf([1]), record.recorded)).toEqual([{ name: "x", type: "missing" }]);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { parse } from "../../bench/arguments.ts";
-import { countOf, pressures, titleOf } from "../../bench/peers/contest.ts";
+import { operationCountOf, pressures, titleOf } from "../../bench/peers/contest.ts";
 import { BENCHES } from "../../bench/registry.ts";
 
 function optionsOf(...words: readonly string[]) {
@@ -27,9 +27,9 @@ describe("the load settings of a benchmark client", () => {
   });
 
   test("raise the number of operations at high concurrency, and never lower the requested number", () => {
-    expect(countOf({ outstanding: 1, connections: 1 }, 500)).toBe(500);
-    expect(countOf({ outstanding: 1024, connections: 1 }, 500)).toBe(20_480);
-    expect(countOf({ outstanding: 1024, connections: 1 }, 50_000)).toBe(50_000);
+    expect(operationCountOf({ outstanding: 1, connections: 1 }, 500)).toBe(500);
+    expect(operationCountOf({ outstanding: 1024, connections: 1 }, 500)).toBe(20_480);
+    expect(operationCountOf({ outstanding: 1024, connections: 1 }, 50_000)).toBe(50_000);
   });
 
   test("are titled with their outstanding requests and connections", () => {

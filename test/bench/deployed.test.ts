@@ -4,13 +4,13 @@ import type { Measurement } from "../../bench/deployed/figures.ts";
 import { DEPLOYED_TURN, SYSTEMS, type SystemName, type TurnJob } from "../../bench/deployed/turn.ts";
 import { recordMedians } from "../../bench/deployed.ts";
 import { runJob } from "../../bench/job-process.ts";
-import { Recorder } from "../../bench/record.ts";
+import { BenchRecorder } from "../../bench/record.ts";
 
 describe("the deployed benchmark", () => {
   test("reports the median of the ratios, and not the ratio of the medians", () => {
     const runsOf = (system: SystemName, values: readonly number[]) =>
       values.map((value, run) => ({ figure: "gets", title: system, system, run, value }) as const);
-    const record = new Recorder();
+    const record = new BenchRecorder();
     recordMedians(record, [...runsOf("graft-ts", [100, 300, 800]), ...runsOf("etcd", [50, 10, 100])]);
     expect(record.recorded.map((one) => [one.name, "rate" in one && one.rate])).toEqual([
       ["256 concurrent gets: graft-ts", 300],

@@ -8,7 +8,7 @@ import { fileURLToPath } from "node:url";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { BenchRun } from "../../bench/bench.ts";
 import { catchUp } from "../../bench/endurance.ts";
-import { Recorder } from "../../bench/record.ts";
+import { BenchRecorder } from "../../bench/record.ts";
 import type { Requester } from "../../src/lib/client/session/requester.ts";
 import { createClientCodec } from "../../src/lib/wire/client-codec.ts";
 
@@ -30,7 +30,7 @@ test("Ctrl-C while a follower is catching up causes no unhandled rejection", asy
       else setTimeout(() => child.emit("message", { type: "lost", node: "n2" }), 100);
     },
   });
-  const run = { record: new Recorder(), signal: stop.signal } as unknown as BenchRun;
+  const run = { record: new BenchRecorder(), signal: stop.signal } as unknown as BenchRun;
   const ended = catchUp({ request } as unknown as Requester, run, child as unknown as ChildProcess);
   const brokenOff = expect(ended).rejects.toThrow("interrupted");
   await vi.advanceTimersByTimeAsync(10_000);
@@ -43,7 +43,7 @@ test("Ctrl-C while a follower is catching up causes no unhandled rejection", asy
 
 test("the benchmark fails instead of waiting forever when its cluster process dies", async () => {
   const child = Object.assign(new EventEmitter(), { send: () => child.emit("exit", null, "SIGKILL") });
-  const run = { record: new Recorder(), signal: new AbortController().signal } as unknown as BenchRun;
+  const run = { record: new BenchRecorder(), signal: new AbortController().signal } as unknown as BenchRun;
   const ended = expect(
     catchUp({ request } as unknown as Requester, run, child as unknown as ChildProcess),
   ).rejects.toThrow("exited unexpectedly");

@@ -7,15 +7,15 @@ import { parse } from "../../bench/arguments.ts";
 import { SYSTEMS } from "../../bench/deployed/turn.ts";
 import { runJob } from "../../bench/job-process.ts";
 import { recordNeighbours } from "../../bench/neighbours/figures.ts";
-import { Line } from "../../bench/neighbours/line.ts";
+import { SharedLine } from "../../bench/neighbours/line.ts";
 import { NEIGHBOURS_TURN, type NeighboursJob, type NeighboursResult } from "../../bench/neighbours/turn.ts";
-import { Recorder } from "../../bench/record.ts";
+import { BenchRecorder } from "../../bench/record.ts";
 import { BENCHES } from "../../bench/registry.ts";
 
 test("two connections over one line get all their bytes, and together take at least the line's time", async () => {
   const sent = Buffer.from(Array.from({ length: 100_000 }, (_, at) => at % 251));
   const server = createServer((socket) => socket.end(sent)).listen(0, "127.0.0.1");
-  const line = new Line(1_000_000);
+  const line = new SharedLine(1_000_000);
   onTestFinished(() => {
     line.close();
     server.close();
@@ -37,7 +37,7 @@ test("the figures pool the runs, count a written value once for each follower, a
   });
   const harmed = runOf([30], { newTerms: 2, harms: [{ type: "lostClaim", what: "" }] });
   const results = new Map([["graft-ts", [runOf([10]), harmed]] as const, ["etcd", [runOf([120])]] as const]);
-  const record = new Recorder();
+  const record = new BenchRecorder();
   recordNeighbours(record, "row", { kind: "writes", bytesPerSecond: 1000 }, results);
   expect(Object.fromEntries(record.recorded.map((one) => [one.name, "rate" in one ? one.rate : one.n]))).toMatchObject({
     "row, graft-ts: new terms": 2,

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { Recorder } from "../../bench/record.ts";
+import { BenchRecorder } from "../../bench/record.ts";
 import { FORMAT, parseResult, type ResultFile, resultText } from "../../bench/result-file.ts";
 
 function result(): ResultFile {
-  const record = new Recorder();
+  const record = new BenchRecorder();
   record.spread("latency", "ms").addAll([1.23456, 2, 3]);
   record.rate("rate", "commits/s", 1000, { better: "more", place: { line: "3 nodes", x: 16 } });
   return {

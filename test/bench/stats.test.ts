@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { Recorder } from "../../bench/record.ts";
+import { BenchRecorder } from "../../bench/record.ts";
 import { Samples } from "../../bench/samples.ts";
 import { atShare, lineOf, summarise } from "../../bench/summary.ts";
 
@@ -68,7 +68,7 @@ describe("a percentile", () => {
 
 describe("the recorder", () => {
   test("lists cases in the order of their first use, and omits a case without samples", () => {
-    const record = new Recorder();
+    const record = new BenchRecorder();
     const first = record.spread("first", "ms");
     record.spread("never", "ms");
     record.rate("rate", "x/s", 1, { better: "more" });

@@ -12,7 +12,7 @@ import { connect } from "nats";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { thisProcess } from "../../src/cli/this-process.ts";
 import type { SentinelViolation } from "../../src/lab/checkers/sentinel/invariants.ts";
-import { type WatchOptions, watchCluster } from "../../src/lab/checkers/sentinel/watch.ts";
+import { type SentinelWatchOptions, watchCluster } from "../../src/lab/checkers/sentinel/watch.ts";
 import { type ClusterOptions, startCluster } from "../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
 import { connectKv } from "../../src/lib/client/session/connect.ts";
@@ -31,7 +31,7 @@ async function clusterWith(options: ClusterOptions = {}) {
   return { cluster, server: String(nats.servers) };
 }
 
-async function watching(server: string, options: Partial<WatchOptions> = {}) {
+async function watching(server: string, options: Partial<SentinelWatchOptions> = {}) {
   const breaches: SentinelViolation[] = [];
   const base = { servers: [server], name: "test", cluster: "graft", protocol: "raft" } as const;
   const watch = await watchCluster({ ...base, ...options }, (breach) => breaches.push(breach));

@@ -12,7 +12,7 @@ import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { findNatsServer, type NatsServer, startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import type { SentinelViolation } from "../../src/lab/checkers/sentinel/invariants.ts";
-import { type Watch, watchCluster } from "../../src/lab/checkers/sentinel/watch.ts";
+import { type SentinelWatch, watchCluster } from "../../src/lab/checkers/sentinel/watch.ts";
 import { startNode } from "../../src/lib/node/start-node.ts";
 import { type Mix, MixedCluster } from "./mixed-cluster.ts";
 import { Observer } from "./observer.ts";
@@ -89,7 +89,7 @@ async function killAndCheck(mix: Mix, kills: number): Promise<void> {
 }
 
 /** The sentinel beside them: it hears what the observer hears, and must tell of no more and no less. */
-async function watching(cluster: string): Promise<{ watch: Watch; breaches: SentinelViolation[] }> {
+async function watching(cluster: string): Promise<{ watch: SentinelWatch; breaches: SentinelViolation[] }> {
   const breaches: SentinelViolation[] = [];
   const watch = await watchCluster({ servers: [server.url], name: "sentinel", cluster, protocol: "graft" }, (breach) =>
     breaches.push(breach),

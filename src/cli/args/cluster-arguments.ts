@@ -29,13 +29,13 @@ import { UsageError } from "./usage.ts";
 export type BrokerOption = (typeof BROKERS)[number];
 
 /** The NATS servers that a cluster uses. */
-export interface NatsSource {
+export interface ClusterServers {
   /** Existing servers to connect to, or null to start `broker`. */
   readonly nats: NatsAccess | null;
   readonly broker: BrokerOption;
 }
 
-export interface ClusterCommandSettings extends NatsSource, SharedRaftSettings {
+export interface ClusterCommandSettings extends ClusterServers, SharedRaftSettings {
   /** Null selects the number of nodes in the data folder, or the default for a new cluster. */
   readonly size: number | null;
   readonly name: string;
@@ -83,7 +83,7 @@ function settingsOf(all: GivenValues, env: EnvVars): ClusterCommandSettings {
   };
 }
 
-export function natsSourceOf(all: GivenValues, env: EnvVars): NatsSource {
+export function natsSourceOf(all: GivenValues, env: EnvVars): ClusterServers {
   const given = all.exclusive("nats", "broker");
   const source = { nats: accessOf(given, env), broker: required(given, "broker", oneOf(BROKERS)) };
   if (given.has("nats") && given.has("broker")) throw new UsageError({ type: "natsAndBroker" });

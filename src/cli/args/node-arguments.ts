@@ -27,7 +27,7 @@ import { UsageError } from "./usage.ts";
 
 export const NODE_PROGRAM = "graft-node";
 
-export interface NodeSettings {
+export interface NodeCommandSettings {
   /** Null with protocol `graft`. */
   readonly raft: RaftSettings | null;
   readonly name: string;
@@ -51,7 +51,7 @@ export interface RaftSettings extends SharedRaftSettings {
   readonly join: boolean;
 }
 
-export type NodeInvocation = Invocation<NodeSettings>;
+export type NodeInvocation = Invocation<NodeCommandSettings>;
 
 const JOIN: Flag = { name: "join", value: null, default: null };
 
@@ -78,7 +78,7 @@ export const NODE_FLAGS: readonly Flag[] = [
 export const parseNodeArguments = (args: readonly string[], env: EnvVars): NodeInvocation =>
   parseCommandLine(args, env, NODE_FLAGS, settingsOf);
 
-function settingsOf(given: GivenValues, env: EnvVars): NodeSettings {
+function settingsOf(given: GivenValues, env: EnvVars): NodeCommandSettings {
   const of = <T>(option: string, parse: (text: string) => T | null): T => required(given, option, parse);
   if (!given.has("data")) throw new UsageError({ type: "missingValue", option: "data" });
   const servers = serversOf(given, env);

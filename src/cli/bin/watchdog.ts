@@ -4,7 +4,13 @@
  */
 import { parentPort } from "node:worker_threads";
 import { serveSpawner, startSpawner } from "../commands/lock/spawner.ts";
-import { FORWARDED_SIGNALS, hostTime, signalGroup, Watchdog, type WatchdogRequest } from "../commands/lock/watchdog.ts";
+import {
+  FORWARDED_SIGNALS,
+  readClocks,
+  signalGroup,
+  Watchdog,
+  type WatchdogRequest,
+} from "../commands/lock/watchdog.ts";
 
 async function runWatchdog(): Promise<void> {
   // A service manager may send its signal to every process of the service. The watchdog must outlive the program.
@@ -14,7 +20,7 @@ async function runWatchdog(): Promise<void> {
   if (!process.connected) process.exit(0);
   let timer: NodeJS.Timeout | undefined;
   const watchdog: Watchdog = new Watchdog({
-    now: hostTime,
+    now: readClocks,
     signalGroup,
     spawn,
     wakeAfter(afterMs) {

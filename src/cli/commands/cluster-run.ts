@@ -17,7 +17,7 @@ import { endChaos, runReportedChaos } from "../../lab/console/prompt-chaos.ts";
 import { SEED_MAX } from "../../lab/console/prompt-command.ts";
 import type { RunningCluster } from "../../lab/console/running-cluster.ts";
 import { EMPTY_TALLY, tallied } from "../../lab/console/tally.ts";
-import type { ClusterView, WatchedEvent } from "../../lab/console/view.ts";
+import type { ConsoleView, WatchedEvent } from "../../lab/console/view.ts";
 import type { LogLevel } from "../../lib/node/worker/protocol.ts";
 import type { ChaosFlags, ClusterCommandSettings } from "../args/cluster-arguments.ts";
 import type { ExitCode } from "../command.ts";
@@ -29,7 +29,7 @@ const SHOWS_STACKS: readonly LogLevel[] = ["trace", "debug"];
 
 export class ClusterRun {
   readonly #environment: ClusterCommandEnvironment;
-  readonly #view: ClusterView;
+  readonly #view: ConsoleView;
   readonly #settings: ClusterCommandSettings;
   readonly #language: Language;
   readonly #stops: StopSignals;
@@ -42,7 +42,7 @@ export class ClusterRun {
 
   constructor(
     environment: ClusterCommandEnvironment,
-    view: ClusterView,
+    view: ConsoleView,
     settings: ClusterCommandSettings,
     language: Language,
   ) {

@@ -1,7 +1,7 @@
 /** `graft-cluster`: runs a whole cluster in one process, and chooses the view that shows it. */
 
 import { failureExitCode } from "../../i18n/error-message.ts";
-import type { ClusterView } from "../../lab/console/view.ts";
+import type { ConsoleView } from "../../lab/console/view.ts";
 import { type ClusterCommandSettings, parseArguments } from "../args/cluster-arguments.ts";
 import type { EnvVars } from "../args/env-vars.ts";
 import { FLAGS, PROGRAM } from "../args/flags.ts";
@@ -58,11 +58,11 @@ async function run(request: Request, environment: ClusterCommandEnvironment): Pr
 
 /** Opens the dashboard before the cluster starts, because the port may be in use. Returns an exit code in that case. */
 async function withPage(
-  own: ClusterView,
+  own: ConsoleView,
   { language, settings }: Request,
   environment: ClusterCommandEnvironment,
   onQuit: () => void,
-): Promise<ClusterView | ExitCode> {
+): Promise<ConsoleView | ExitCode> {
   const { dashboardPort: port, chaos } = settings;
   try {
     const { openPageView } = await import("../../lab/console/page-view.ts");
@@ -85,7 +85,7 @@ async function withPage(
 function viewFor(
   { program, json, language, settings, stdout, stderr }: Request,
   environment: ClusterCommandEnvironment,
-): ClusterView {
+): ConsoleView {
   if (json) return jsonView(stdout, stderr, language, program);
   if (!canMoveCursor(stdout, environment.env))
     return lineView(stdout, stderr, language, settings.chaos !== null, program);

@@ -17,7 +17,7 @@ import { StopSignals } from "../terminal/stop-signals.ts";
 import type { KvCommandEnvironment, KvConnection, KvStore } from "./kv-environment.ts";
 import { FilePass } from "./kv-file/file-pass.ts";
 import type { ImportEntry } from "./kv-file/formats.ts";
-import { BadFile, openImport, readEntries, reportBadFile } from "./kv-file/read.ts";
+import { BadFile, openImport, readImportEntries, reportBadFile } from "./kv-file/read.ts";
 
 /** The calls of one batch are in flight together, and each must end within `--timeout`. */
 const BATCH_KEYS = 256;
@@ -76,7 +76,7 @@ export class KvImport {
   async #check(input: Input): Promise<Totals> {
     const pass = new FilePass(this.#request);
     const totals = { keys: 0, bytes: 0, hasTtl: false };
-    for await (const entries of readEntries(input, pass)) {
+    for await (const entries of readImportEntries(input, pass)) {
       this.#progress.show(kvText("checking")(this.#run.language), input.bytesRead, input.size);
       for (const entry of entries) {
         totals.keys += 1;
@@ -95,7 +95,7 @@ export class KvImport {
     let [bytes, doneBytes] = [0, 0];
     const show = (): void => this.#progress.show(kvText(label)(this.#run.language), doneBytes, totals.bytes);
     show();
-    for await (const entries of readEntries(input, new FilePass(this.#request)))
+    for await (const entries of readImportEntries(input, new FilePass(this.#request)))
       for (const entry of entries) {
         bytes += sizeOf(entry);
         if (batch.push(entry) < BATCH_KEYS && bytes < BATCH_BYTES) continue;

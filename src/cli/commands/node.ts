@@ -27,7 +27,7 @@ import type { Probes } from "../../lib/operations/probes/probes.ts";
 import type { Cause, RoleName } from "../../lib/raft/core/effect.ts";
 import type { NodeReport } from "../../lib/raft/driver/report.ts";
 import { type HelpPage, helpText } from "../args/help.ts";
-import { NODE_FLAGS, NODE_PROGRAM, type NodeSettings, parseNodeArguments } from "../args/node-arguments.ts";
+import { NODE_FLAGS, NODE_PROGRAM, type NodeCommandSettings, parseNodeArguments } from "../args/node-arguments.ts";
 import type { Command, CommandRequest, ExitCode } from "../command.ts";
 import type { StoppableEnvironment, WallClockSource } from "../environment.ts";
 import type { GuardedOutput } from "../terminal/guarded-output.ts";
@@ -60,7 +60,7 @@ export interface RunningNode {
 }
 
 export interface NodeCommandEnvironment extends StoppableEnvironment, WallClockSource {
-  readonly startNode: (settings: NodeSettings, start: NodeStart) => Promise<RunningNode>;
+  readonly startNode: (settings: NodeCommandSettings, start: NodeStart) => Promise<RunningNode>;
 }
 
 /** Controls and observes a node while it starts and waits for its cluster. */
@@ -81,7 +81,7 @@ const HELP: HelpPage = {
   exit: "node.help.exit",
 };
 
-export const NODE_COMMAND: Command<NodeSettings, NodeCommandEnvironment> = {
+export const NODE_COMMAND: Command<NodeCommandSettings, NodeCommandEnvironment> = {
   name: NODE_PROGRAM,
   summary: "summary.node",
   flags: NODE_FLAGS,
@@ -109,7 +109,7 @@ export const NODE_COMMAND: Command<NodeSettings, NodeCommandEnvironment> = {
 class NodeRun {
   readonly #environment: NodeCommandEnvironment;
   readonly #program: string;
-  readonly #settings: NodeSettings;
+  readonly #settings: NodeCommandSettings;
   readonly #language: Language;
   readonly #json: boolean;
   readonly #stdout: GuardedOutput;
@@ -123,7 +123,7 @@ class NodeRun {
 
   constructor(
     environment: NodeCommandEnvironment,
-    { program, settings, language, json, stdout, stderr }: CommandRequest<NodeSettings>,
+    { program, settings, language, json, stdout, stderr }: CommandRequest<NodeCommandSettings>,
   ) {
     this.#environment = environment;
     this.#program = program;

@@ -19,7 +19,7 @@ import { type Failure, unfitFor } from "../../lab/scenario/play.ts";
 import { type ErrorCode, isGraftError } from "../../lib/errors.ts";
 import { readTextFile, unreadableReason } from "../../lib/platform/text-file.ts";
 import { fileName, type GivenValues, optional, parseCommandLine, wholeNumber } from "../args/arguments.ts";
-import { type NatsSource, natsSourceOf } from "../args/cluster-arguments.ts";
+import { type ClusterServers, natsSourceOf } from "../args/cluster-arguments.ts";
 import type { EnvVars } from "../args/env-vars.ts";
 import { type Flag, PROGRAM, sharedFlags, valueFlag } from "../args/flags.ts";
 import { type HelpPage, helpText } from "../args/help.ts";
@@ -41,7 +41,7 @@ export interface ScenarioCommandEnvironment extends CommandEnvironment {
   readonly backend: "simulator" | "live";
   readonly play: (
     scenario: Scenario,
-    options: NatsSource & {
+    options: ClusterServers & {
       readonly seed: number;
       readonly onLine?: (line: string) => void;
       readonly onStatement?: (statement: Statement, atMs: number) => void;
@@ -49,7 +49,7 @@ export interface ScenarioCommandEnvironment extends CommandEnvironment {
   ) => Promise<ScenarioVerdict>;
 }
 
-interface ScenarioSettings extends NatsSource {
+interface ScenarioSettings extends ClusterServers {
   readonly files: readonly string[];
   readonly seed: number;
   readonly trace: string | null;

@@ -9,7 +9,12 @@
 import { formatTime } from "../../i18n/format.ts";
 import type { Translate } from "../../i18n/messages.ts";
 import type { SentinelViolation } from "../../lab/checkers/sentinel/invariants.ts";
-import { type Watch, type WatchOptions, type WatchStats, watchCluster } from "../../lab/checkers/sentinel/watch.ts";
+import {
+  type SentinelWatch,
+  type SentinelWatchOptions,
+  type WatchStats,
+  watchCluster,
+} from "../../lab/checkers/sentinel/watch.ts";
 import { withoutCredentials } from "../../lib/errors.ts";
 import {
   clusterNameOf,
@@ -44,7 +49,7 @@ const SENTINEL_FLAGS: readonly Flag[] = [
 ];
 
 interface SentinelSettings {
-  readonly watch: WatchOptions;
+  readonly watch: SentinelWatchOptions;
   readonly durationMs: number | null;
 }
 
@@ -136,7 +141,7 @@ function outputProblem(
 }
 
 function printListening(
-  { cluster, servers }: WatchOptions,
+  { cluster, servers }: SentinelWatchOptions,
   json: boolean,
   translate: Translate,
   { nowMs }: SentinelCommandEnvironment,
@@ -161,7 +166,7 @@ async function untilStopped(
 }
 
 /** Ignores errors, because an unreachable server has no more messages to deliver. */
-const closed = (watch: Watch): Promise<void> => watch.close().catch(() => undefined);
+const closed = (watch: SentinelWatch): Promise<void> => watch.close().catch(() => undefined);
 
 function summary(translate: Translate, breaches: number, sighted: WatchStats): string {
   const { frames, leaders, term, committedIndex: index, comparisons, unreadable, gaps } = sighted;

@@ -1,7 +1,7 @@
 /** Combines two views of one run. Both receive every call, but only the first provides the prompt area. */
-import type { ClusterView } from "../../lab/console/view.ts";
+import type { ConsoleView } from "../../lab/console/view.ts";
 
-export const bothViews = (first: ClusterView, second: ClusterView): ClusterView => ({
+export const bothViews = (first: ConsoleView, second: ConsoleView): ConsoleView => ({
   get promptArea() {
     return first.promptArea;
   },

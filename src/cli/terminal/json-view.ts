@@ -2,13 +2,13 @@
 
 import { failureMessage } from "../../i18n/error-message.ts";
 import type { Language } from "../../i18n/language.ts";
-import type { ClusterView } from "../../lab/console/view.ts";
+import type { ConsoleView } from "../../lab/console/view.ts";
 import { PROGRAM } from "../args/flags.ts";
 import type { Output } from "../environment.ts";
 import { chaosJson, eventJson, summaryJson } from "./event-json.ts";
 import { failureJson, objectLine } from "./json-lines.ts";
 
-export const jsonView = (stdout: Output, stderr: Output, language: Language, program = PROGRAM): ClusterView => ({
+export const jsonView = (stdout: Output, stderr: Output, language: Language, program = PROGRAM): ConsoleView => ({
   promptArea: null,
   event: (event, atMs) => stdout.write(eventJson(event, atMs)),
   chaos: (note, atMs) => stdout.write(chaosJson(note, atMs)),

@@ -9,7 +9,7 @@ import { WhyLineFilter } from "../../i18n/why-sentence.ts";
 import { chaosLines } from "../../lab/console/chaos-text.ts";
 import { connectLine, eventLine, noteLine, summaryLine } from "../../lab/console/event-line.ts";
 import { type Span, spansText } from "../../lab/console/span.ts";
-import type { ClusterView } from "../../lab/console/view.ts";
+import type { ConsoleView } from "../../lab/console/view.ts";
 import { PROGRAM } from "../args/flags.ts";
 import type { Output } from "../environment.ts";
 
@@ -20,7 +20,7 @@ export function lineView(
   language: Language,
   quiet = false,
   program = PROGRAM,
-): ClusterView {
+): ConsoleView {
   const translate = translatorFor(language);
   const whys = new WhyLineFilter(translate);
   const print = (spans: readonly Span[]) => stdout.write(`${spansText(spans, false)}\n`);

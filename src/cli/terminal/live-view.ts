@@ -16,7 +16,7 @@ import { FaultWatch, faultsLine } from "../../lab/console/fault-watch.ts";
 import { tableLines } from "../../lab/console/node-table.ts";
 import { NodeWatch, POLL_PERIOD_MS } from "../../lab/console/node-watch.ts";
 import { clipSpans, type Span, span } from "../../lab/console/span.ts";
-import type { ClusterView, TypedLine } from "../../lab/console/view.ts";
+import type { ConsoleView, TypedLine } from "../../lab/console/view.ts";
 import { PROGRAM } from "../args/flags.ts";
 import type { ClusterCommandEnvironment, Output } from "../environment.ts";
 import type { GuardedOutput } from "./guarded-output.ts";
@@ -34,7 +34,7 @@ export function liveView(
   stderr: Output,
   { language, colours }: LiveViewOptions,
   program = PROGRAM,
-): ClusterView {
+): ConsoleView {
   const translate = translatorFor(language);
   const screen = new Screen(stdout, colours);
   const nodes = new NodeWatch();

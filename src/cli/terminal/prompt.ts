@@ -21,13 +21,13 @@ import { columnOf, problemLines } from "../../lab/console/prompt-text.ts";
 import type { RunningCluster } from "../../lab/console/running-cluster.ts";
 import { markAt } from "../../lab/console/scenario-text.ts";
 import { type Span, type Style, span } from "../../lab/console/span.ts";
-import { ANSWER_INDENT, type ClusterView, PROMPT_SIGN, type PromptArea } from "../../lab/console/view.ts";
+import { ANSWER_INDENT, type ConsoleView, PROMPT_SIGN, type PromptArea } from "../../lab/console/view.ts";
 import type { ClusterCommandEnvironment } from "../environment.ts";
 import { PromptEditor } from "./prompt-editor.ts";
 
 export interface PromptDeps {
   readonly environment: ClusterCommandEnvironment;
-  readonly view: ClusterView;
+  readonly view: ConsoleView;
   readonly area: PromptArea;
   readonly cluster: RunningCluster;
   readonly language: Language;

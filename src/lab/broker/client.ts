@@ -8,7 +8,7 @@
 import type { ClientSocket } from "./client-socket.ts";
 import { isProtected, type Traffic } from "./disconnect-events.ts";
 import { type CloseReason, ERROR_TEXTS, publishViolation } from "./error-texts.ts";
-import { BEFORE_CONNECT, type ConnectOptions, readConnect } from "./info.ts";
+import { BEFORE_CONNECT, type ConnectFields, readConnect } from "./info.ts";
 import type { ResolvedOptions } from "./options.ts";
 import { type OperationHandlers, Parser, type ProtocolProblem, type Publication } from "./parser.ts";
 import type { BrokerSubscription, Receiver, Router } from "./router.ts";
@@ -29,7 +29,7 @@ const TOKENS_PER_SUBSCRIPTION = 8;
 
 const tokensOf = (subject: string): number => subject.split(".").length;
 
-export interface ClientDeps {
+export interface BrokerClientDeps {
   readonly options: ResolvedOptions;
   readonly router: Router;
   readonly counters: BrokerCounters;
@@ -43,10 +43,10 @@ export class Client implements Receiver, OperationHandlers {
   readonly startedAtMs: number = Date.now();
   readonly sent: Traffic = { messages: 0, bytes: 0 };
   readonly received: Traffic = { messages: 0, bytes: 0 };
-  connect: ConnectOptions = BEFORE_CONNECT;
+  connect: ConnectFields = BEFORE_CONNECT;
   /** Whether the client has sent CONNECT. */
   introduced = false;
-  readonly #deps: ClientDeps;
+  readonly #deps: BrokerClientDeps;
   readonly #socket: ClientSocket;
   readonly #parser: Parser;
   readonly #subscriptions = new Map<string, BrokerSubscription>();
@@ -56,7 +56,7 @@ export class Client implements Receiver, OperationHandlers {
   #pingsOut = 0;
   readonly #keepAlive: NodeJS.Timeout;
 
-  constructor(id: number, host: string, socket: ClientSocket, deps: ClientDeps) {
+  constructor(id: number, host: string, socket: ClientSocket, deps: BrokerClientDeps) {
     this.id = id;
     this.host = host;
     this.#socket = socket;

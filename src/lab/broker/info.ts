@@ -51,7 +51,7 @@ export function infoLine(server: ServerInfo, clientId: number, clientIp: string)
   return `INFO ${JSON.stringify(info)} \r\n`;
 }
 
-export interface ConnectOptions {
+export interface ConnectFields {
   readonly verbose: boolean;
   readonly pedantic: boolean;
   readonly echo: boolean;
@@ -63,7 +63,7 @@ export interface ConnectOptions {
 }
 
 /** The options of a client that has not sent CONNECT. They are nats-server's defaults. */
-export const BEFORE_CONNECT: ConnectOptions = {
+export const BEFORE_CONNECT: ConnectFields = {
   verbose: true,
   pedantic: true,
   echo: true,
@@ -75,7 +75,7 @@ export const BEFORE_CONNECT: ConnectOptions = {
 };
 
 /** Merges a CONNECT into the previous options `before`. Returns null if the CONNECT is invalid. */
-export function readConnect(json: string, before: ConnectOptions): ConnectOptions | null {
+export function readConnect(json: string, before: ConnectFields): ConnectFields | null {
   const fields = parseObject(json);
   if (fields === null) return null;
   const flag = (name: string, fallback: boolean) => booleanField(fields[name], fallback);

@@ -10,7 +10,7 @@
  */
 import { createServer, type Server, type Socket } from "node:net";
 import { invalidOption } from "../../lib/errors.ts";
-import { Client, type ClientDeps } from "./client.ts";
+import { type BrokerClientDeps, Client } from "./client.ts";
 import { ClientSocket } from "./client-socket.ts";
 import { DISCONNECT_SUBJECTS, disconnectEvent } from "./disconnect-events.ts";
 import { EndOfTurn } from "./end-of-turn.ts";
@@ -58,7 +58,7 @@ function listen(server: Server, port: number): Promise<number> {
   });
 }
 
-class RunningBroker implements Broker, ClientDeps {
+class RunningBroker implements Broker, BrokerClientDeps {
   readonly url: string;
   readonly port: number;
   readonly options: ResolvedOptions;

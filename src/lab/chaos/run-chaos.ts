@@ -13,7 +13,7 @@ import { GraftError, invalidOption, isGraftError } from "../../lib/errors.ts";
 import { callIsolated } from "../../lib/platform/isolated-callback.ts";
 import { realClock } from "../../lib/platform/real-clock.ts";
 import type { NatsAccess } from "../../lib/raft/ports/nats.ts";
-import { type Watch, watchCluster } from "../checkers/sentinel/watch.ts";
+import { type SentinelWatch, watchCluster } from "../checkers/sentinel/watch.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { ClusterEvent } from "../cluster/events.ts";
 import type { InjectOptions } from "../cluster/faults/active-fault.ts";
@@ -87,7 +87,7 @@ export async function runChaos(cluster: Cluster, given: ChaosOptions): Promise<C
 }
 
 interface ChaosDeps {
-  readonly watch: Watch;
+  readonly watch: SentinelWatch;
   readonly history: HistoryFile | null;
   readonly nats: NatsAccess;
   readonly electionTimeoutMs: number;

@@ -9,7 +9,7 @@ interface Stretch {
   readonly untilMs: number;
 }
 
-export class Leases {
+export class LeaderLeases {
   readonly #report: ReportViolation;
   /** The intervals of each instance. Adjacent intervals are merged. */
   readonly #held = new Map<string, Stretch[]>();

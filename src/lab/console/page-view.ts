@@ -13,7 +13,7 @@ import { printable } from "../../i18n/text-width.ts";
 import { WhyLineFilter } from "../../i18n/why-sentence.ts";
 import { inBothLanguages } from "../dashboard/feed.ts";
 import { LabSession } from "../dashboard/lab-session.ts";
-import type { Line } from "../dashboard/protocol.ts";
+import type { EventLine } from "../dashboard/protocol.ts";
 import type { Dashboard, DashboardOptions } from "../dashboard/server.ts";
 import { type ChaosNote, chaosLines } from "./chaos-text.ts";
 import { eventLine, noteLine, summaryLine } from "./event-line.ts";
@@ -27,7 +27,7 @@ import { columnOf, problemLines } from "./prompt-text.ts";
 import type { CancellableTimers, RunningCluster } from "./running-cluster.ts";
 import { markAt } from "./scenario-text.ts";
 import { type Span, type Style, span } from "./span.ts";
-import { ANSWER_INDENT, type ClusterView, PROMPT_SIGN, type WatchedEvent } from "./view.ts";
+import { ANSWER_INDENT, type ConsoleView, PROMPT_SIGN, type WatchedEvent } from "./view.ts";
 
 const ANSWER_COLUMNS = 120;
 
@@ -53,7 +53,7 @@ export interface PageViewOptions {
 export async function openPageView(
   environment: PageViewEnvironment,
   options: PageViewOptions,
-): Promise<{ readonly view: ClusterView; readonly url: string }> {
+): Promise<{ readonly view: ConsoleView; readonly url: string }> {
   const translate = translatorFor(options.language);
   const labels = {
     crash: translate("page.crash"),
@@ -83,7 +83,7 @@ export async function openPageView(
   return { view, url: page.url };
 }
 
-class PageView implements ClusterView {
+class PageView implements ConsoleView {
   readonly promptArea = null;
   readonly session: LabSession;
   readonly #environment: PageViewEnvironment;
@@ -151,7 +151,7 @@ class PageView implements ClusterView {
     this.#printTranslated((language) => noteLine(translatorFor(language)("line.stopping"), atMs));
   }
 
-  summary(tally: Parameters<ClusterView["summary"]>[0], atMs: number, killed: boolean): void {
+  summary(tally: Parameters<ConsoleView["summary"]>[0], atMs: number, killed: boolean): void {
     this.#printTranslated((language) => summaryLine(translatorFor(language), tally, atMs, killed));
   }
 
@@ -198,7 +198,7 @@ class PageView implements ClusterView {
 
   #printTranslated(spansIn: (language: Language) => readonly Span[]): void {
     const translations = inBothLanguages(spansIn);
-    const message: Line = { type: "line", spans: translations[this.#options.language], translations };
+    const message: EventLine = { type: "line", spans: translations[this.#options.language], translations };
     this.#page.broadcast(message);
   }
 

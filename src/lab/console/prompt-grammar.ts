@@ -12,11 +12,11 @@ import { toHalfWidth } from "../../lib/platform/full-width.ts";
 import { CHAOS_LEVELS } from "../chaos/plan.ts";
 import { isDoneOnce } from "../cluster/faults/kinds-of-fault.ts";
 import {
-  Cursor,
   type ExpectedKind,
   type ExpectedToken,
   ParseError,
   type SyntaxProblem,
+  TokenCursor,
 } from "../scenario/language/cursor.ts";
 import { Names, NODE_ID, needNode, needNumber, takeLifetime, takeNode } from "../scenario/language/keywords.ts";
 import { takeFault } from "../scenario/language/parse-fault.ts";
@@ -38,7 +38,7 @@ class ClusterNames extends Names {
   }
 }
 
-type Rule = (cursor: Cursor, names: Names) => PromptCommand;
+type Rule = (cursor: TokenCursor, names: Names) => PromptCommand;
 
 export function parsePromptLine(line: string, nodeIds: readonly string[]): ParsedLine {
   const [, gap = "", typed = ""] = /^(\s*)(\S*)/.exec(toHalfWidth(line)) ?? [];
@@ -61,7 +61,7 @@ const ALIASES: Readonly<Record<string, string>> = Object.assign(Object.create(nu
 /** @throws ParseError */
 function commandOf(keyword: PromptKeyword, line: string, names: Names): PromptCommand {
   if (keyword === "put" || keyword === "get" || keyword === "delete") return parseKeyCommand(keyword, line);
-  const cursor = new Cursor(line, 1);
+  const cursor = new TokenCursor(line, 1);
   if (LIVE_FAULT_KEYWORDS.includes(keyword)) return fault(cursor, names);
   cursor.takeType("end", "word", "unknown");
   const command = (RULES[keyword] ?? cursor.fail())(cursor, names);
@@ -83,26 +83,26 @@ const RULES: Readonly<Partial<Record<PromptKeyword, Rule>>> = {
 };
 
 /** Parses `add` or `add n4`. */
-function add(cursor: Cursor): PromptCommand {
+function add(cursor: TokenCursor): PromptCommand {
   const isNode = NODE_ID.test(cursor.next.text);
   return { type: "add", node: isNode ? cursor.needType("name", "word").text : null };
 }
 
 /** Parses `chaos on gentle seed 7 for 30s` or `chaos off`. */
-function chaos(cursor: Cursor): PromptCommand {
+function chaos(cursor: TokenCursor): PromptCommand {
   if (cursor.take("off")) return { type: "chaosOff" };
   cursor.need("on");
   const level = cursor.needOneOf(CHAOS_LEVELS);
   return { type: "chaosOn", level, seed: cursor.take("seed") ? needSeed(cursor) : null, forMs: takeLifetime(cursor) };
 }
 
-function needSeed(cursor: Cursor): number {
+function needSeed(cursor: TokenCursor): number {
   const { next } = cursor;
   const seed = needNumber(cursor);
   return seed <= SEED_MAX ? seed : cursor.fail("number", next);
 }
 
-function fault(cursor: Cursor, names: Names): PromptCommand {
+function fault(cursor: TokenCursor, names: Names): PromptCommand {
   const taken = takeFault(cursor, names) ?? cursor.fail();
   const isTimed = lasts(taken) && !("forMs" in taken);
   const forMs = isTimed ? takeLifetime(cursor) : null;

@@ -30,7 +30,7 @@ export interface PromptArea {
   suspend(): void;
 }
 
-export interface ClusterView {
+export interface ConsoleView {
   /** Null if the view cannot show a prompt. */
   readonly promptArea: PromptArea | null;
   /** `isAlreadyShown` is true if the answer to a prompt command already reports the event. */

@@ -21,7 +21,7 @@ import { answerFrom } from "../../lib/wire/members-messages.ts";
 import { eventLine } from "../console/event-line.ts";
 import { FEED_PERIOD_MS, Feed, inBothLanguages } from "./feed.ts";
 import type { ObserverEnvironment } from "./lab-observer.ts";
-import type { BlindSpot, Line } from "./protocol.ts";
+import type { BlindSpot, EventLine } from "./protocol.ts";
 import { RemoteNodes } from "./remote-nodes.ts";
 import { type Dashboard, openDashboard } from "./server.ts";
 
@@ -207,7 +207,7 @@ class RemoteObserver {
     this.feed.explain(why, this.#timing.heartbeatMs);
     if (!this.#whyLines.shouldPrint(update)) return;
     const translations = inBothLanguages((language) => eventLine(language, { type: "why", ...update }, nowMs));
-    const line: Line = { type: "line", spans: translations[this.#language], translations };
+    const line: EventLine = { type: "line", spans: translations[this.#language], translations };
     this.#server.broadcast(line);
   }
 }

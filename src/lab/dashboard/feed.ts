@@ -13,7 +13,7 @@ import {
   noMeasurements,
 } from "../../lib/operations/diagnostics/trace/sampling.ts";
 import type { EntryView, TraceRecord } from "../../lib/raft/ports/trace.ts";
-import { electionIntervals, History } from "./history.ts";
+import { DashboardHistory, electionIntervals } from "./history.ts";
 import {
   type About,
   type FaultMark,
@@ -43,7 +43,7 @@ export const inBothLanguages = <Value>(of: (language: Language) => Value): InBot
 });
 
 export class Feed {
-  readonly history = new History();
+  readonly history = new DashboardHistory();
   readonly #send: (message: PageMessage) => void;
   readonly #leaderships = new Map<number, Leadership>();
   /** The first leadership is kept for the story of the first election. */

@@ -7,7 +7,7 @@
 import type { NodeView, TraceRecord } from "../../lib/raft/ports/trace.ts";
 import type { Leadership } from "./protocol.ts";
 
-export type Interval = readonly [fromMs: number, untilMs: number];
+export type TimeRange = readonly [fromMs: number, untilMs: number];
 
 export interface NodeAt {
   readonly id: string;
@@ -38,7 +38,7 @@ function countUpTo(records: readonly TraceRecord[], atMs: number): number {
 
 const byName = new Intl.Collator("en", { numeric: true }).compare;
 
-export class History {
+export class DashboardHistory {
   #byNode = new Map<string, TraceRecord[]>();
 
   get size(): number {
@@ -106,7 +106,7 @@ export class History {
    * Keeps at most `countMax` of the records since `sinceMs`, and as many of the older ones. An older record is kept if
    * it lies in one of the `pinned` intervals, or if it is a node's last state before such an interval.
    */
-  prune(sinceMs: number, pinned: readonly Interval[], countMax: number): void {
+  prune(sinceMs: number, pinned: readonly TimeRange[], countMax: number): void {
     const share = Math.ceil(countMax / this.#byNode.size);
     for (const [id, records] of this.#byNode) {
       const cut = Math.max(countUpTo(records, sinceMs), records.length - share);
@@ -140,7 +140,7 @@ export interface ElectionMoments {
 }
 
 /** Returns the intervals of the first election and of the latest ones, which stay available for a replay. */
-export const electionIntervals = (all: readonly Leadership[]): Interval[] =>
+export const electionIntervals = (all: readonly Leadership[]): TimeRange[] =>
   all
     .filter((_, at) => at === 0 || at >= all.length - ELECTIONS_KEPT)
     .map(({ fromMs, outageFromMs }) => [

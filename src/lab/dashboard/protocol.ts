@@ -21,7 +21,7 @@ export interface About {
   readonly blindSpots: readonly BlindSpot[];
 }
 
-export interface Trace {
+export interface TraceUpdate {
   readonly type: "trace";
   readonly nowMs: number;
   readonly records: readonly TraceRecord[];
@@ -110,20 +110,29 @@ export interface StoryMessage {
 type Spans = readonly { readonly text: string; readonly style: string }[];
 
 /** A line of the event log. `spans` is in the language of the command. */
-export interface Line {
+export interface EventLine {
   readonly type: "line";
   readonly spans: Spans;
   readonly translations?: InBothLanguages<Spans>;
 }
 
 /** The outcome of a command. */
-export interface Answer {
+export interface CommandAnswer {
   readonly type: "answer";
   readonly ok: boolean;
   readonly text: string;
 }
 
-export type PageMessage = About | Trace | Leadership | FaultMark | Sample | StoreMessage | StoryMessage | Line | Answer;
+export type PageMessage =
+  | About
+  | TraceUpdate
+  | Leadership
+  | FaultMark
+  | Sample
+  | StoreMessage
+  | StoryMessage
+  | EventLine
+  | CommandAnswer;
 
 export const PREFIX_LENGTH_MAX = 256;
 

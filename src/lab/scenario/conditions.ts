@@ -2,7 +2,7 @@
 
 import type { ClusterView, HeldMessage, NodeView, ScenarioAnswer } from "./backend.ts";
 import { MESSAGE_KINDS } from "./language/kinds.ts";
-import type { Compare, Condition, Filter, ScenarioRole, TermName, WriteAnswer } from "./language/syntax.ts";
+import type { Compare, Filter, ScenarioCondition, ScenarioRole, TermName, WriteAnswer } from "./language/syntax.ts";
 
 /** Resolves the names in a condition. */
 export interface Bindings {
@@ -30,7 +30,7 @@ export const leaderOf = ({ nodes }: ClusterView): NodeView | undefined =>
   nodes.filter(({ role, isRival }) => role === "leader" && isRival !== true).sort((a, b) => b.term - a.term)[0];
 
 /** A condition about the nodes. `clients/named-clients.ts` evaluates the others. */
-export type ClusterCondition = Exclude<Condition, { readonly type: "ofClients" }>;
+export type ClusterCondition = Exclude<ScenarioCondition, { readonly type: "ofClients" }>;
 
 export function holds(condition: ClusterCondition, view: ClusterView, bindings: Bindings): boolean {
   try {
@@ -141,7 +141,7 @@ const isMember = ({ membership }: NodeView, as: "voter" | "learner" | "member"):
   as === "member" ? membership !== "none" : membership === as;
 
 function hasVoted(
-  { voter, candidate, term }: Extract<Condition, { type: "vote" }>,
+  { voter, candidate, term }: Extract<ScenarioCondition, { type: "vote" }>,
   { votes }: ClusterView,
   bindings: Bindings,
 ): boolean {

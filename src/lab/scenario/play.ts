@@ -18,7 +18,16 @@ import type { ClientView } from "./clients/named-client.ts";
 import { NamedClients } from "./clients/named-clients.ts";
 import { type Bindings, type ClusterCondition, holds, leaderOf, UnresolvedName } from "./conditions.ts";
 import type { ClientOperation } from "./language/client-syntax.ts";
-import type { Action, Condition, Fault, NodeName, Operate, Scenario, Statement, Unfit } from "./language/syntax.ts";
+import type {
+  Action,
+  Fault,
+  NodeName,
+  Operate,
+  Scenario,
+  ScenarioCondition,
+  Statement,
+  Unfit,
+} from "./language/syntax.ts";
 import { type NodeRoster, oneIn, resolvedFault, severalIn } from "./resolve.ts";
 import { WriteHistory } from "./write-history.ts";
 
@@ -187,7 +196,7 @@ class Play {
   }
 
   /** Calls `use` with a test of the condition. The test is valid until `use` has settled. */
-  async #testing(condition: Condition, use: (test: ConditionTest) => Promise<void>): Promise<void> {
+  async #testing(condition: ScenarioCondition, use: (test: ConditionTest) => Promise<void>): Promise<void> {
     if (condition.type !== "ofClients")
       return use({ isReady: () => true, holds: (view) => this.#holds(condition, view) });
     const probe = await this.#clients.probe(condition.condition);

@@ -17,7 +17,7 @@ import type { KvOperation } from "../checkers/history.ts";
 import { LastChecked } from "../checkers/last-checked.ts";
 import { LeaderAppendOnly } from "../checkers/leader-append-only.ts";
 import { LeaderCompleteness } from "../checkers/leader-completeness.ts";
-import { Leases } from "../checkers/leases.ts";
+import { LeaderLeases } from "../checkers/leases.ts";
 import { Ledger } from "../checkers/ledger.ts";
 import { linearizabilityViolation } from "../checkers/linearizability.ts";
 import { LogMatching } from "../checkers/log-matching.ts";
@@ -60,7 +60,7 @@ export class Checkers {
   readonly #ownCommitFirst = new OwnCommitFirst(this.#as("own commit first"));
   readonly #restartMemory = new RestartMemory(this.#as("remembers"));
   readonly #machines = new StateMachineSafety(this.#as("same machines"));
-  readonly #leases = new Leases(this.#as("leases"));
+  readonly #leases = new LeaderLeases(this.#as("leases"));
   readonly #clientOutcomes = new ClientOutcomes(this.#as("told truth"));
   readonly #majorityBacking = new MajorityBacking(this.#as("backed"), this.durable);
   readonly #persistBeforeReply = new PersistBeforeReply(this.#as("promises"), this.durable);

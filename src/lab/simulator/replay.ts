@@ -25,7 +25,7 @@ export interface ReplayedStep extends RecordedStep {
 /** "effects" and "exception" concern the step itself. "state" concerns the core's state after the step. */
 export type DifferenceKind = "effects" | "exception" | "state";
 
-export interface Difference {
+export interface ReplayDifference {
   readonly kind: DifferenceKind;
   /** null if no step was replayed. */
   readonly step: ReplayedStep | null;
@@ -38,7 +38,7 @@ export interface Replayed {
   readonly fromMs: number | null;
   readonly untilMs: number | null;
   /** null if the replay matched bit for bit. */
-  readonly difference: Difference | null;
+  readonly difference: ReplayDifference | null;
   /** The first invariant violation, which may also have occurred in the recorded run. */
   readonly broken: { readonly step: number; readonly message: string } | null;
   readonly stateHash: string;
@@ -60,7 +60,7 @@ class Replay {
   #last: ReplayedStep | null = null;
   #steps = 0;
   #fromMs: number | null = null;
-  #difference: Difference | null = null;
+  #difference: ReplayDifference | null = null;
   #broken: Replayed["broken"] = null;
 
   constructor(firstStep: number, onStep: (step: ReplayedStep) => void) {

@@ -1,5 +1,5 @@
 /** Provides the processes of a scenario's named clients in the simulator. Each has its own host and its own connection. */
-import type { ClientHost, ClientProcess } from "../scenario/clients/process.ts";
+import type { ClientHost, ScenarioProcess } from "../scenario/clients/process.ts";
 import { Host } from "./host.ts";
 import { CLUSTER_NAME, type ScriptEnvironment } from "./script-environment.ts";
 
@@ -8,7 +8,7 @@ const NOTICED_MS = 1;
 
 export function scriptClientHost({ loop, broker, rng, trace }: ScriptEnvironment): ClientHost {
   const newHost = (): Host => new Host({ loop, clockRate: 1, onTurn: () => undefined });
-  const start = async (client: string): Promise<ClientProcess> => {
+  const start = async (client: string): Promise<ScenarioProcess> => {
     const host = newHost();
     // The prefix keeps the name apart from those of nodes and of other clients.
     const name = `client:${client}`;

@@ -13,7 +13,7 @@ import { heartbeatOf } from "./bodies.ts";
 import { checkedCount } from "./counts.ts";
 import { countBytes, writeCount, writeVarint } from "./entries.ts";
 import { Fields } from "./fields.ts";
-import { CONNECTION_BYTES_MAX, checkedConnection, checkedName, isConnection, isName, NAME_BYTES_MAX } from "./names.ts";
+import { CONNECTION_BYTES_MAX, checkedConnection, checkedName, ID_BYTES_MAX, isConnection, isName } from "./names.ts";
 import { ENTRIES_MAX } from "./shapes.ts";
 
 /** A tag is the field number * 8 + the wire type. */
@@ -37,7 +37,7 @@ const APPEND_ACK = 266;
 class Reader extends Fields {
   /** Reads and validates a name. Returns null if the name is invalid. */
   name(last: string): string | null {
-    const name = this.text(last, NAME_BYTES_MAX);
+    const name = this.text(last, ID_BYTES_MAX);
     return name !== null && (name === last || isName(name)) ? name : null;
   }
 
@@ -166,7 +166,7 @@ function entriesFrom(
  * The largest size without entries: the receiver, the term, the body's tag and length, three counts, and a heartbeat's
  * strings.
  */
-const BYTES_MAX = 2 + NAME_BYTES_MAX + 9 + 7 + 3 * 9 + 4 + NAME_BYTES_MAX + CONNECTION_BYTES_MAX;
+const BYTES_MAX = 2 + ID_BYTES_MAX + 9 + 7 + 3 * 9 + 4 + ID_BYTES_MAX + CONNECTION_BYTES_MAX;
 
 /** Writes the fields after the head of a frame. */
 export class HotWriter {

@@ -5,7 +5,7 @@
  * wildcard, so a name is always exactly one token of a subject.
  */
 
-export const NAME_BYTES_MAX = 64;
+export const ID_BYTES_MAX = 64;
 
 /**
  * Says for each character code whether a name may contain it. A table is faster than a regular expression, and every
@@ -17,7 +17,7 @@ const ALLOWED: readonly boolean[] = Array.from({ length: 128 }, (_, code) =>
 
 /** A name is a string of 1 to 64 letters, digits, _ or -. */
 export function isName(text: unknown): text is string {
-  if (typeof text !== "string" || text.length === 0 || text.length > NAME_BYTES_MAX) return false;
+  if (typeof text !== "string" || text.length === 0 || text.length > ID_BYTES_MAX) return false;
   for (let at = 0; at < text.length; at += 1) if (ALLOWED[text.charCodeAt(at)] !== true) return false;
   return true;
 }

@@ -2,7 +2,7 @@
  * Describes raft.proto for `bounds.ts`: which fields hold messages, names or 32-bit numbers, and how often they may
  * occur. Every nested message must be listed here, or its numbers are not checked.
  */
-import { CONNECTION_BYTES_MAX, NAME_BYTES_MAX } from "./names.ts";
+import { CONNECTION_BYTES_MAX, ID_BYTES_MAX } from "./names.ts";
 
 export const ENTRIES_MAX = 4096;
 export const BATCH_REQUESTS_MAX = 1024;
@@ -61,8 +61,8 @@ const repeated = (shape: Shape, counter: number, countMax: number): Bound => ({
   holdsBytes: false,
 });
 const text = (bytesMax: number): Bound => ({ kind: "text", bytesMax, ofHead: false });
-const NAME = text(NAME_BYTES_MAX);
-const HEAD_NAME: Bound = { kind: "text", bytesMax: NAME_BYTES_MAX, ofHead: true };
+const NAME = text(ID_BYTES_MAX);
+const HEAD_NAME: Bound = { kind: "text", bytesMax: ID_BYTES_MAX, ofHead: true };
 
 /** A message that has only numbers, flags and bytes. */
 const PLAIN = message(shapeOf({}));

@@ -1,6 +1,6 @@
 import { EventEmitter } from "node:events";
 import { describe, expect, test } from "vitest";
-import { NODE_FLAGS, type NodeSettings, parseNodeArguments } from "../../../src/cli/args/node-arguments.ts";
+import { NODE_FLAGS, type NodeCommandSettings, parseNodeArguments } from "../../../src/cli/args/node-arguments.ts";
 import type { NodeCommandEnvironment, NodeStart, RunningNode } from "../../../src/cli/commands/node.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
 import type { FormationWait } from "../../../src/lib/node/worker/protocol.ts";
@@ -45,7 +45,7 @@ class FakeEnvironment implements NodeCommandEnvironment {
   readonly stderr = new Screen();
   readonly node = new FakeNode();
   readonly args: readonly string[];
-  settings: NodeSettings | null = null;
+  settings: NodeCommandSettings | null = null;
   failure: Error | null = null;
   /** Of a node that never gets into a cluster. */
   waits: readonly FormationWait[] = [];
@@ -65,7 +65,7 @@ class FakeEnvironment implements NodeCommandEnvironment {
     return () => undefined;
   };
 
-  startNode = async (settings: NodeSettings, start: NodeStart): Promise<RunningNode> => {
+  startNode = async (settings: NodeCommandSettings, start: NodeStart): Promise<RunningNode> => {
     if (this.failure !== null) throw this.failure;
     this.settings = settings;
     if (this.waits.length === 0) return this.node;

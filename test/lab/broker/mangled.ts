@@ -6,7 +6,7 @@
  * of it may be left in either.
  */
 import { Socket } from "node:net";
-import { Client, type ClientDeps } from "../../../src/lab/broker/client.ts";
+import { type BrokerClientDeps, Client } from "../../../src/lab/broker/client.ts";
 import { ClientSocket } from "../../../src/lab/broker/client-socket.ts";
 import { EndOfTurn } from "../../../src/lab/broker/end-of-turn.ts";
 import { resolveOptions } from "../../../src/lab/broker/options.ts";
@@ -32,7 +32,7 @@ class EagerSocket extends Socket {
   }
 }
 
-class House implements ClientDeps {
+class House implements BrokerClientDeps {
   readonly options = resolveOptions({ controlLineBytesMax: 4096, lingerMs: 1, chooseMember: () => 0 });
   readonly router = new Router(this.options.matchCacheEntriesMax, this.options.chooseMember);
   readonly counters = newCounters();

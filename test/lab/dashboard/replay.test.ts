@@ -3,11 +3,11 @@ import { describe, expect, test } from "vitest";
 import { PAGE_CATALOGS } from "../../../src/i18n/page-messages.ts";
 import { placeholdersOf } from "../../../src/i18n/translator.ts";
 import { Feed } from "../../../src/lab/dashboard/feed.ts";
-import { History } from "../../../src/lab/dashboard/history.ts";
+import { DashboardHistory } from "../../../src/lab/dashboard/history.ts";
 import { columnsOf } from "../../../src/lab/dashboard/page/logs.ts";
 import { Model } from "../../../src/lab/dashboard/page/model.ts";
 import { Player } from "../../../src/lab/dashboard/page/player.ts";
-import { Schedule } from "../../../src/lab/dashboard/page/schedule.ts";
+import { ScreenSchedule } from "../../../src/lab/dashboard/page/schedule.ts";
 import { KEPT, type PageMessage, STORY_STEPS } from "../../../src/lab/dashboard/protocol.ts";
 import { RemoteNodes } from "../../../src/lab/dashboard/remote-nodes.ts";
 import { noMeasurements } from "../../../src/lib/operations/diagnostics/trace/sampling.ts";
@@ -45,7 +45,7 @@ function modelOf(records: readonly TraceRecord[]): Model {
 
 describe("slow motion", () => {
   test("keeps the order of events, and gives each message time to be seen", () => {
-    const schedule = new Schedule(modelOf(ELECTION), 950, 1200, false);
+    const schedule = new ScreenSchedule(modelOf(ELECTION), 950, 1200, false);
     expect(schedule.steps.map(({ text }) => text)).toEqual([
       "n1 goes down.",
       "n2 starts term 2, votes for itself and asks for votes.",
@@ -84,7 +84,7 @@ describe("the history", () => {
   });
 
   test("keeps a pinned election and the last state of a dead node when it drops old records", () => {
-    const history = new History();
+    const history = new DashboardHistory();
     history.add(ELECTION);
     for (let atMs = 2000; atMs < 12_000; atMs += 1) history.add([{ atMs, node: "n2", view: view() }]);
     history.prune(0, [[950, 1050]], 300);

@@ -5,7 +5,7 @@
  */
 import { expect, onTestFinished, test, vi } from "vitest";
 import { LogCopies } from "../../../src/lab/cluster/faults/log-copies.ts";
-import { Restarts } from "../../../src/lab/cluster/faults/restarts.ts";
+import { FaultRestarts } from "../../../src/lab/cluster/faults/restarts.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
 import { STEADY } from "../../support/live-cluster.ts";
 import { ended, faultBench, nobody } from "./bench.ts";
@@ -89,7 +89,7 @@ function downNode(refusals: readonly GraftError[]) {
     replace: () => node.restart(),
     onStaysDown: (id: string, error: unknown) => void reported.push([id, error]),
   };
-  return { node, reported, copies, returns: new Restarts(cluster, copies, () => false) };
+  return { node, reported, copies, returns: new FaultRestarts(cluster, copies, () => false) };
 }
 
 const withoutNats = () => {

@@ -6,7 +6,7 @@ import { ElectionSafety } from "../../../src/lab/checkers/election-safety.ts";
 import type { KvOperation, KvOutcome } from "../../../src/lab/checkers/history.ts";
 import { LeaderAppendOnly } from "../../../src/lab/checkers/leader-append-only.ts";
 import { LeaderCompleteness } from "../../../src/lab/checkers/leader-completeness.ts";
-import { Leases } from "../../../src/lab/checkers/leases.ts";
+import { LeaderLeases } from "../../../src/lab/checkers/leases.ts";
 import { Ledger } from "../../../src/lab/checkers/ledger.ts";
 import { LogMatching } from "../../../src/lab/checkers/log-matching.ts";
 import { OneChange } from "../../../src/lab/checkers/one-change.ts";
@@ -312,7 +312,7 @@ describe("the state machine safety checker", () => {
 
 describe("the lease checker", () => {
   test("accepts holders that follow one another", () => {
-    const checker = new Leases(report);
+    const checker = new LeaderLeases(report);
     checker.held("n1#1", 1, 2);
     checker.held("n1#1", 2, 4);
     checker.held("n2#1", 4, 6);
@@ -321,14 +321,14 @@ describe("the lease checker", () => {
   });
 
   test("reports an overlap even if the earlier lease is recorded last", () => {
-    const checker = new Leases(report);
+    const checker = new LeaderLeases(report);
     checker.held("n2#1", 5, 9);
     checker.held("n1#1", 1, 6);
     expect(found).toEqual(["n1#1 and n2#1 both hold a lease from 5.000 to 6.000 ms"]);
   });
 
   test("reports two simultaneous holders once", () => {
-    const checker = new Leases(report);
+    const checker = new LeaderLeases(report);
     checker.held("n1#1", 1, 2);
     checker.held("n1#1", 2, 4);
     checker.held("n2#1", 3, 6);

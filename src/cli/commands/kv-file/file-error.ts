@@ -3,19 +3,19 @@ import type { Language } from "../../../i18n/language.ts";
 import { clipText, printable } from "../../../i18n/text-width.ts";
 import { kvText } from "../../args/kv-arguments.ts";
 
-export type Message = (language: Language) => string;
+export type FileMessage = (language: Language) => string;
 
 export class ImportFileError extends Error {
   readonly line: number;
-  readonly #problem: Message;
+  readonly #problem: FileMessage;
 
-  constructor(line: number, problem: Message) {
+  constructor(line: number, problem: FileMessage) {
     super(problem("en"));
     this.line = line;
     this.#problem = problem;
   }
 
-  describe(file: string): Message {
+  describe(file: string): FileMessage {
     return (language) =>
       kvText("badFile", { file: shown(file), line: this.line, problem: this.#problem(language) })(language);
   }

@@ -5,8 +5,8 @@
  * has a count too. Other objects need none.
  */
 import { type ImportRequest, kvText } from "../../args/kv-arguments.ts";
-import { ImportFileError, type Message, shown } from "./file-error.ts";
-import { entryOf, formatOf, type ImportEntry, looksEncoded, refuseUnknownFields } from "./formats.ts";
+import { type FileMessage, ImportFileError, shown } from "./file-error.ts";
+import { formatOf, type ImportEntry, importEntryOf, looksEncoded, refuseUnknownFields } from "./formats.ts";
 import { type JsonObject, jsonObjects } from "./json-objects.ts";
 import { SeenKeys } from "./seen-keys.ts";
 
@@ -57,7 +57,7 @@ export class FilePass {
   }
 
   /** What the user should know about a file that has passed. */
-  get warnings(): Message[] {
+  get warnings(): FileMessage[] {
     return [
       ...(this.skipped > 0 ? [kvText("leasedSkipped", { count: this.skipped })] : []),
       ...(this.#flagged > 0 ? [kvText("flagsDropped", { count: this.#flagged })] : []),
@@ -88,7 +88,7 @@ export class FilePass {
     if (type === "item") this.#uncounted.items += 1;
     if (isInKvs) this.#uncounted.kvs += 1;
     const format = formatOf(object);
-    const entry = entryOf(object, format);
+    const entry = importEntryOf(object, format);
     if (format === "etcd") this.#etcd.keys += 1;
     if (format === "etcd" && "value" in fields) this.#etcd.values += 1;
     this.#isAllEncoded &&= format === "graft" && looksEncoded(object);

@@ -39,7 +39,7 @@ export function refuseUnknownFields({ fields, line }: JsonObject, known: readonl
 }
 
 /** @throws ImportFileError */
-export function entryOf(object: JsonObject, format: Format): ImportEntry {
+export function importEntryOf(object: JsonObject, format: Format): ImportEntry {
   refuseUnknownFields(object, FIELDS[format]);
   const key = keyOf(object, format);
   const value = valueIn(object, format);

@@ -12,10 +12,10 @@ const OBJECT_CHARACTERS_MAX = 4_000_000;
 /** This ends an input that is endless, or that decompresses without end. */
 const FILE_GIB_MAX = 16;
 
-export type Fields = Readonly<Record<string, unknown>>;
+export type JsonFields = Readonly<Record<string, unknown>>;
 
 export interface JsonObject {
-  readonly fields: Fields;
+  readonly fields: JsonFields;
   /** The line on which the object begins. */
   readonly line: number;
   /** Whether the object is an element of `kvs`. The object around it follows its last element, with an empty `kvs`. */
@@ -144,8 +144,8 @@ class Splitter {
   }
 }
 
-function fieldsOf({ source, line, colons }: OpenObject): Fields {
-  let fields: Fields;
+function fieldsOf({ source, line, colons }: OpenObject): JsonFields {
+  let fields: JsonFields;
   try {
     fields = JSON.parse(source);
   } catch {

@@ -38,7 +38,7 @@ export const openImport = (source: InputSource): Promise<Input> =>
   });
 
 /** @throws BadFile */
-export async function* readEntries(input: Input, pass: FilePass): AsyncGenerator<ImportEntry[]> {
+export async function* readImportEntries(input: Input, pass: FilePass): AsyncGenerator<ImportEntry[]> {
   try {
     yield* pass.entries(input.chunks());
   } catch (cause) {

@@ -8,10 +8,10 @@ import { type Grant, remainingMsOf } from "../../../lib/client/work.ts";
 import { INHERITED_DESCRIPTORS, stdioWith } from "../../inherited/descriptors.ts";
 import { onSignal } from "../../this-process.ts";
 import {
+  type ClockReading,
   FORWARDED_SIGNALS,
-  type HostTime,
-  hostTime,
   later,
+  readClocks,
   signalGroup,
   type WatchdogReport,
   type WatchdogRequest,
@@ -30,7 +30,11 @@ const KILL_MARGIN = 1 / 20;
 const DEADLINES_PER_TTL = 40;
 
 /** Returns the time by which the program must be dead. */
-export function deadlineOf(remainingMs: () => number, ttlMs: number, now: () => HostTime = hostTime): HostTime {
+export function deadlineOf(
+  remainingMs: () => number,
+  ttlMs: number,
+  now: () => ClockReading = readClocks,
+): ClockReading {
   // The clock is read first, so that a pause between the two readings makes the deadline earlier instead of later.
   return later(now(), remainingMs() - KILL_MARGIN * ttlMs);
 }

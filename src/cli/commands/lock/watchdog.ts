@@ -14,14 +14,17 @@
  * A moment on the host's monotonic clock, which all processes share, and on the wall clock. Only the wall clock advances
  * while the host sleeps.
  */
-export interface HostTime {
+export interface ClockReading {
   readonly monotonicMs: number;
   readonly wallMs: number;
 }
 
-export const hostTime = (): HostTime => ({ monotonicMs: Number(process.hrtime.bigint()) / 1e6, wallMs: Date.now() });
+export const readClocks = (): ClockReading => ({
+  monotonicMs: Number(process.hrtime.bigint()) / 1e6,
+  wallMs: Date.now(),
+});
 
-export const later = ({ monotonicMs, wallMs }: HostTime, byMs: number): HostTime => ({
+export const later = ({ monotonicMs, wallMs }: ClockReading, byMs: number): ClockReading => ({
   monotonicMs: monotonicMs + byMs,
   wallMs: wallMs + byMs,
 });
@@ -37,7 +40,7 @@ export interface Program {
 
 export type WatchdogRequest =
   | { readonly type: "run"; readonly program: Program }
-  | { readonly type: "deadline"; readonly deadline: HostTime }
+  | { readonly type: "deadline"; readonly deadline: ClockReading }
   | { readonly type: "signal"; readonly signal: NodeJS.Signals }
   | { readonly type: "lost" };
 
@@ -54,7 +57,7 @@ export type WatchdogReport =
   | { readonly type: "ended"; readonly end: ProgramEnd | null; readonly wasLost: boolean };
 
 export interface WatchdogDeps {
-  now(): HostTime;
+  now(): ClockReading;
   /** Starts the program as the leader of a new process group, and calls `onEnd` later. Returns null if it cannot start. */
   spawn(program: Program, onEnd: (end: ProgramEnd) => void): number | null;
   /** Returns false if the group has no process left. Signal 0 only checks that. */
@@ -84,12 +87,12 @@ export function signalGroup(pid: number, signal: NodeJS.Signals | 0): boolean {
 export class Watchdog {
   readonly #deps: WatchdogDeps;
   #program: Program | null = null;
-  #deadline: HostTime | null = null;
+  #deadline: ClockReading | null = null;
   #phase: "waiting" | "running" | "terminating" | "killed" | "done" = "waiting";
   #pid: number | null = null;
   #end: ProgramEnd | null = null;
   /** When the grace period ends. It is set together with SIGTERM. */
-  #graceEnd: HostTime | null = null;
+  #graceEnd: ClockReading | null = null;
   #wasLost = false;
   #wasAskedToTerminate = false;
 
@@ -182,7 +185,7 @@ export class Watchdog {
     return this.#pid !== null && this.#phase !== "done" && this.#deps.signalGroup(this.#pid, signal);
   }
 
-  #msUntil(time: HostTime | null): number {
+  #msUntil(time: ClockReading | null): number {
     const { monotonicMs, wallMs } = this.#deps.now();
     return time === null ? 0 : Math.min(time.monotonicMs - monotonicMs, time.wallMs - wallMs);
   }

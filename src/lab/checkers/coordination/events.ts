@@ -94,7 +94,7 @@ export interface Written {
 }
 
 /** A watch has yielded a batch. A watch that resumes from a cursor keeps the name of its watcher. */
-export interface WatchBatch {
+export interface SeenBatch {
   readonly type: "reset" | "changes";
   readonly atMs: number;
   readonly watcher: string;
@@ -141,7 +141,7 @@ export type CoordinationEvent =
   | ClientFault
   | PutCalled
   | Written
-  | WatchBatch;
+  | SeenBatch;
 
 /** Groups items by a key, and keeps their order. */
 export function groupedBy<Item>(items: Iterable<Item>, keyOf: (item: Item) => string): Map<string, Item[]> {

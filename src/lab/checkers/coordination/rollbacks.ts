@@ -8,7 +8,7 @@
  * A batch that a watcher asked for before the restore may hold lost changes. It is dropped if a reset follows. If
  * changes follow instead, the cluster has accepted the batch's cursor, so the batch is checked like any other.
  */
-import { type CoordinationEvent, groupedBy, type RolledBack, type WatchBatch } from "./events.ts";
+import { type CoordinationEvent, groupedBy, type RolledBack, type SeenBatch } from "./events.ts";
 import { isWatchBatch } from "./watches.ts";
 
 type Overlaps = (fromMs: number, untilMs: number) => boolean;
@@ -41,9 +41,9 @@ function lostClaims(events: readonly CoordinationEvent[], overlaps: Overlaps): S
 }
 
 /** `batches` belong to one watcher, which asks for each of them after it has received the one before. */
-function lostBatches(batches: readonly WatchBatch[], overlaps: Overlaps): WatchBatch[] {
-  const lost: WatchBatch[] = [];
-  let inDoubt: WatchBatch[] = [];
+function lostBatches(batches: readonly SeenBatch[], overlaps: Overlaps): SeenBatch[] {
+  const lost: SeenBatch[] = [];
+  let inDoubt: SeenBatch[] = [];
   let askedMs = Number.NEGATIVE_INFINITY;
   for (const batch of batches) {
     if (batch.type === "reset") lost.push(...inDoubt.splice(0));

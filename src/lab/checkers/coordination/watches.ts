@@ -4,11 +4,11 @@
  * which are those that were reported as written or that any watcher saw.
  */
 import type { ReportViolation } from "../server-view.ts";
-import { type CoordinationEvent, groupedBy, type SeenChange, type WatchBatch } from "./events.ts";
+import { type CoordinationEvent, groupedBy, type SeenBatch, type SeenChange } from "./events.ts";
 
 const nameOf = ({ key, revision }: SeenChange): string => `${key} at revision ${revision}`;
 
-export const isWatchBatch = (event: CoordinationEvent): event is WatchBatch =>
+export const isWatchBatch = (event: CoordinationEvent): event is SeenBatch =>
   event.type === "reset" || event.type === "changes";
 
 /** With `areAllWritesReported`, a change that no `written` event names never happened. */
@@ -52,14 +52,14 @@ class Watcher {
   }
 
   /** Returns what is wrong with the batch, or null. */
-  take(batch: WatchBatch): string | null {
+  take(batch: SeenBatch): string | null {
     const untrue = batch.changes.find((change) => this.#values.get(nameOf(change)) !== change.value);
     if (untrue !== undefined) return `got ${untrue.value} for ${nameOf(untrue)}, which is no change under its prefix`;
     if (new Set(batch.changes.map(nameOf)).size < batch.changes.length) return "got a change twice in one batch";
     return batch.type === "reset" ? this.#reset(batch) : this.#changes(batch);
   }
 
-  #reset(batch: WatchBatch): string | null {
+  #reset(batch: SeenBatch): string | null {
     const revision = batch.changes.reduce((max, entry) => Math.max(max, entry.revision), batch.revision ?? 0);
     const before = this.#revision ?? 0;
     this.#revision = Math.max(before, revision);
@@ -76,7 +76,7 @@ class Watcher {
     return null;
   }
 
-  #changes({ changes, revision: progress }: WatchBatch): string | null {
+  #changes({ changes, revision: progress }: SeenBatch): string | null {
     const before = this.#revision;
     if (before === null) return "got changes before its first reset";
     let last = before;

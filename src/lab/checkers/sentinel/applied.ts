@@ -4,7 +4,7 @@
  */
 import type { Index, Member } from "../../../lib/raft/core/types.ts";
 import type { AppliedBlock } from "../../../lib/raft/ports/applied.ts";
-import { nameOf } from "./elections.ts";
+import { memberNameOf } from "./elections.ts";
 import type { ViolationLog } from "./invariants.ts";
 
 const BLOCKS_KEPT = 4096;
@@ -38,7 +38,7 @@ export class AppliedEntries {
       this.#violations.report(
         "appliedEntries",
         `${key} ${member.id}`,
-        `${nameOf(member)} has applied other entries from ${from} to ${to} than ${nameOf(known.by)}`,
+        `${memberNameOf(member)} has applied other entries from ${from} to ${to} than ${memberNameOf(known.by)}`,
       );
   }
 

@@ -24,7 +24,7 @@ interface Instance {
   promised: Term;
 }
 
-export const nameOf = ({ id, incarnation }: Member): string => `${id}~${incarnation.slice(0, 6)}`;
+export const memberNameOf = ({ id, incarnation }: Member): string => `${id}~${incarnation.slice(0, 6)}`;
 
 const keyOf = ({ id, incarnation }: Member): string => `${id}~${incarnation}`;
 
@@ -85,7 +85,7 @@ export class Elections {
     this.#violations.report(
       "term",
       `${keyOf(from)} ${boot}`,
-      `${nameOf(from)} goes back from term ${before} to ${term}`,
+      `${memberNameOf(from)} goes back from term ${before} to ${term}`,
     );
   }
 
@@ -100,13 +100,13 @@ export class Elections {
       this.#violations.report(
         "oneLeader",
         `${term} ${keyOf(from)}`,
-        `${nameOf(before.from)} and ${nameOf(from)} both lead term ${term}`,
+        `${memberNameOf(before.from)} and ${memberNameOf(from)} both lead term ${term}`,
       );
     else if (before.boot !== boot)
       this.#violations.report(
         "oneLeader",
         `${term} ${boot}`,
-        `${nameOf(from)} leads term ${term} again after a restart`,
+        `${memberNameOf(from)} leads term ${term} again after a restart`,
       );
   }
 
@@ -120,7 +120,7 @@ export class Elections {
       this.#violations.report(
         "oneVote",
         `${term} ${keyOf(from)}`,
-        `${nameOf(from)} votes for ${before} and for ${candidate} in term ${term}`,
+        `${memberNameOf(from)} votes for ${before} and for ${candidate} in term ${term}`,
       );
   }
 }

@@ -8,20 +8,23 @@ import type { OnViolation } from "./invariants.ts";
 import { type ObserverLinkOptions, observeGraft, observeRaft } from "./observer-link.ts";
 import { Sentinel, type SentinelStats } from "./sentinel.ts";
 
-export interface WatchOptions extends ObserverLinkOptions {
+export interface SentinelWatchOptions extends ObserverLinkOptions {
   readonly protocol: "raft" | "graft";
 }
 
 /** `unreadable` counts frames that no node of the cluster would have accepted. `gaps` counts disconnections. */
 export type WatchStats = SentinelStats & { readonly unreadable: number; readonly gaps: number };
 
-export interface Watch {
+export interface SentinelWatch {
   readonly sighted: WatchStats;
   close(): Promise<void>;
 }
 
 /** Resolves once all subscriptions are active. @throws GraftError NATS_UNREACHABLE, NATS_REFUSED, INVALID_OPTION */
-export async function watchCluster({ protocol, ...options }: WatchOptions, onViolation: OnViolation): Promise<Watch> {
+export async function watchCluster(
+  { protocol, ...options }: SentinelWatchOptions,
+  onViolation: OnViolation,
+): Promise<SentinelWatch> {
   const sentinel = protocol === "raft" ? new Sentinel(onViolation) : new GraftSentinel(onViolation);
   const observer =
     sentinel instanceof Sentinel

@@ -36,7 +36,7 @@ import {
 import { LogCopies } from "./log-copies.ts";
 import { planFor } from "./node-plan.ts";
 import { type QuorumShortage, shortageOf } from "./quorum.ts";
-import { Restarts } from "./restarts.ts";
+import { FaultRestarts } from "./restarts.ts";
 
 /** The errors of a membership change that `heal` does not retry. */
 const NOT_RETRIED: readonly ErrorCode[] = ["UNCERTAIN", "TIMED_OUT"];
@@ -46,7 +46,7 @@ export class FaultInjector {
   readonly #active = new Map<number, ActiveFault>();
   readonly #timers = new Map<number, NodeJS.Timeout>();
   readonly #copies = new LogCopies();
-  readonly #restarts: Restarts;
+  readonly #restarts: FaultRestarts;
   readonly #ending = new AbortController();
   /** The work of faults that are being activated or are expiring. */
   readonly #underWay = new Set<Promise<void>>();
@@ -54,7 +54,7 @@ export class FaultInjector {
 
   constructor(cluster: FaultyCluster) {
     this.#cluster = cluster;
-    this.#restarts = new Restarts(cluster, this.#copies, (id) => this.holdsDown(id));
+    this.#restarts = new FaultRestarts(cluster, this.#copies, (id) => this.holdsDown(id));
   }
 
   get faults(): readonly ActiveFault[] {

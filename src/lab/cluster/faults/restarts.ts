@@ -33,7 +33,7 @@ function triedAgainAfterMs(error: unknown): number | null {
   return isOf(error, ...TRANSIENT) ? CHANGE_AGAIN_MS : null;
 }
 
-export class Restarts {
+export class FaultRestarts {
   readonly #cluster: Nodes;
   readonly #copies: LogCopies;
   readonly #isHeldDown: (id: NodeId) => boolean;

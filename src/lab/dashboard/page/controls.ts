@@ -1,7 +1,7 @@
 /** The buttons above the ring, which act on the cluster, and those below it, which control the slow motion. */
 import type { Context, View } from "./context.ts";
 import { button, html, icon, label, named, rebuild, set } from "./dom.ts";
-import { leaderOf } from "./model.ts";
+import { shownLeaderOf } from "./model.ts";
 import { t } from "./text.ts";
 
 export function actionsView({ model, player, choice, command, act }: Context): View {
@@ -14,7 +14,7 @@ export function actionsView({ model, player, choice, command, act }: Context): V
   function partition(): string {
     const nodes = model.history.nodesAt(model.latestMs);
     const ids = nodes.map(({ id }) => id);
-    const first = Math.max(0, ids.indexOf(leaderOf(nodes)?.id ?? ""));
+    const first = Math.max(0, ids.indexOf(shownLeaderOf(nodes)?.id ?? ""));
     const rotated = [...ids.slice(first), ...ids.slice(0, first)];
     const count = Math.max(1, Math.floor((ids.length - 1) / 2));
     return `partition ${rotated.slice(0, count).join(" ")} | ${rotated.slice(count).join(" ")}`;

@@ -3,7 +3,7 @@ import type { Language } from "../../../i18n/language.ts";
 import { parseLanguageTag } from "../../../i18n/language-tag.ts";
 import type { Context, View } from "./context.ts";
 import { button, html, icon, label, named, set, setText, translateAgain } from "./dom.ts";
-import { leaderOf } from "./model.ts";
+import { shownLeaderOf } from "./model.ts";
 import { language, setLanguage, t } from "./text.ts";
 
 /** Stores `value` if one is given, and returns the stored value. A browser may forbid storage. */
@@ -58,7 +58,7 @@ export function headerView({ model }: Context, stories: Element): View {
       set(summary, { hidden: about === null });
       if (about === null) return;
       const nodes = model.history.nodesAt(model.liveMs);
-      const { id, view } = leaderOf(nodes) ?? {};
+      const { id, view } = shownLeaderOf(nodes) ?? {};
       setText(name, about.name);
       if (document.title !== `${about.name} · graft-ts`) document.title = `${about.name} · graft-ts`;
       set(summary, { class: id === undefined ? "leaderless" : null });

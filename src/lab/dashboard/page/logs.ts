@@ -4,9 +4,9 @@ import type { NodeView } from "../../../lib/raft/ports/trace.ts";
 import type { NodeAt } from "../history.ts";
 import type { Context, View } from "./context.ts";
 import { html, label, rebuild, termClass } from "./dom.ts";
-import { leaderOf, type Model } from "./model.ts";
+import { type Model, shownLeaderOf } from "./model.ts";
 import { roleName } from "./ring-nodes.ts";
-import { termAt } from "./steps.ts";
+import { shownTermAt } from "./steps.ts";
 import { t } from "./text.ts";
 
 const CELL_PX = 48;
@@ -46,11 +46,11 @@ function cellOf(model: Model, view: NodeView | null, leader: NodeView | null, in
   if (view?.isPartial) return { classes: "unknown" };
   if (view === null || index > view.last) return { classes: "empty" };
   if (index <= view.base) return { classes: "snapshot", title: t("logs.snapshot") };
-  const term = termAt(view, index);
+  const term = shownTermAt(view, index);
   if (term === null) return { classes: "unknown" };
   const state = index <= view.applied ? "applied" : index <= view.commit ? "committed" : "uncommitted";
   // Beyond the leader's log, an entry of an older term can never be committed either.
-  const leaderTerm = leader === null ? null : index > leader.last ? leader.term : termAt(leader, index);
+  const leaderTerm = leader === null ? null : index > leader.last ? leader.term : shownTermAt(leader, index);
   const isConflict = leaderTerm !== null && leaderTerm !== term && view.term <= (leader?.term ?? 0);
   const entry = model.entry(index, term);
   const kind = entry === undefined ? "" : t(`entry.${entry.kind}`);
@@ -101,7 +101,7 @@ export function logsView({ model }: Context): View {
   return {
     element,
     show({ nodes }) {
-      const leader = leaderOf(nodes)?.view ?? null;
+      const leader = shownLeaderOf(nodes)?.view ?? null;
       const columns = columnsOf(
         nodes.flatMap(({ view }) => view ?? []),
         count,

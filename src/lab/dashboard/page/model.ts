@@ -1,12 +1,12 @@
 /** What the page knows about the cluster. All of it comes from the server's stream, and all of it is bounded. */
 import type { EntryView } from "../../../lib/raft/ports/trace.ts";
-import { electionIntervals, History, type Interval, type NodeAt } from "../history.ts";
+import { DashboardHistory, electionIntervals, type NodeAt, type TimeRange } from "../history.ts";
 import {
   type About,
+  type EventLine,
   type FaultMark,
   KEPT,
   type Leadership,
-  type Line,
   type PageMessage,
   type Sample,
   type StoreMessage,
@@ -28,15 +28,15 @@ const LIVE_DELAY_MS = 200;
 export type LinkState = "ok" | "faulty" | "cut";
 
 export class Model {
-  readonly history = new History();
+  readonly history = new DashboardHistory();
   about: About | null = null;
   store: StoreMessage | null = null;
   story: StoryMessage | null = null;
   samples: Sample[] = [];
   /** The lines of the event log, by a number that counts them. */
-  readonly lines = new Map<number, Line>();
+  readonly lines = new Map<number, EventLine>();
   /** The interval around the moment that is being replayed. Its records are kept. */
-  pinned: Interval | null = null;
+  pinned: TimeRange | null = null;
   readonly #leaderships = new Map<number, Leadership>();
   readonly #faults = new Map<number, FaultMark>();
   readonly #entries = new Map<string, EntryView>();
@@ -117,7 +117,7 @@ export function linkState(faults: readonly FaultMark[], from: string, to: string
 }
 
 /** Returns the running node that leads in the highest term. */
-export const leaderOf = (nodes: readonly NodeAt[]): NodeAt | undefined =>
+export const shownLeaderOf = (nodes: readonly NodeAt[]): NodeAt | undefined =>
   nodes
     .filter(({ isDown, view }) => !isDown && view?.role === "leader")
     .sort((a, b) => (b.view?.term ?? 0) - (a.view?.term ?? 0))[0];

@@ -1,7 +1,7 @@
 /** Decides which moment the page shows: the present, or a moment of the history that is paused or played slowly. */
 import type { TraceRecord } from "../../../lib/raft/ports/trace.ts";
 import type { Model } from "./model.ts";
-import { type Flight, receiversOf, Schedule, type Step } from "./schedule.ts";
+import { type MessageFlight, receiversOf, ScreenSchedule, type Step } from "./schedule.ts";
 import { describeStep, isHeartbeat } from "./steps.ts";
 import { language } from "./text.ts";
 
@@ -20,10 +20,10 @@ export class Player {
   speed = 1;
   withHeartbeats = false;
   readonly #model: Model;
-  readonly #liveFlights = new Map<string, Flight>();
+  readonly #liveFlights = new Map<string, MessageFlight>();
   #atMs = 0;
   #targetMs = Number.POSITIVE_INFINITY;
-  #built: { readonly schedule: Schedule; readonly key: string } | null = null;
+  #built: { readonly schedule: ScreenSchedule; readonly key: string } | null = null;
   #advancedAtMs = 0;
   /** True if `stepForward` has begun the current play. */
   #isStepping = false;
@@ -45,7 +45,7 @@ export class Player {
   }
 
   /** The messages on their way, each with the share of its way that it has gone. */
-  flights(): (Flight & { readonly progress: number })[] {
+  flights(): (MessageFlight & { readonly progress: number })[] {
     const schedule = this.mode === "live" ? null : this.#schedule();
     const now = schedule?.screenTime(this.#atMs) ?? performance.now();
     return (schedule?.flights ?? [...this.#liveFlights.values()])
@@ -137,7 +137,7 @@ export class Player {
     return describeStep(this.#model.history, record, this.withHeartbeats) !== null;
   }
 
-  #schedule(): Schedule {
+  #schedule(): ScreenSchedule {
     const atMs = this.#atMs;
     const key = `${language} ${this.withHeartbeats}`;
     const untilMs = Math.min(atMs + AFTER_MS, this.#model.latestMs);
@@ -145,7 +145,7 @@ export class Player {
     const covers =
       built !== null && atMs > built.fromMs + EDGE_MS && Math.min(atMs + EDGE_MS, untilMs) <= built.untilMs;
     if (covers) return built;
-    const schedule = new Schedule(this.#model, atMs - BEFORE_MS, untilMs, this.withHeartbeats);
+    const schedule = new ScreenSchedule(this.#model, atMs - BEFORE_MS, untilMs, this.withHeartbeats);
     this.#built = { schedule, key };
     return schedule;
   }

@@ -1,7 +1,7 @@
 /** Draws the links between the nodes, marks the broken ones, and shades the sides of a partition. */
 import { KeyedChildren, rebuild, set, svg } from "./dom.ts";
 import { ARC_RADIUS, between, type Layout, translate } from "./geometry.ts";
-import { type LinkState, leaderOf, linkState, type Moment } from "./model.ts";
+import { type LinkState, linkState, type Moment, shownLeaderOf } from "./model.ts";
 import { t } from "./text.ts";
 
 /** A larger cluster shows only the links of its leader. */
@@ -40,7 +40,7 @@ export function ringLinks() {
 
   function show(moment: Moment, { places, scale }: Layout, takesCommands: boolean): void {
     const ids = moment.nodes.map(({ id }) => id);
-    const leader = leaderOf(moment.nodes)?.id;
+    const leader = shownLeaderOf(moment.nodes)?.id;
     const placeOf = (id: string) => places.get(id) ?? { x: 0, y: 0 };
     const pairs = ids
       .flatMap((one, at) => ids.slice(at + 1).map((other) => [one, other] as const))

@@ -10,7 +10,7 @@ import { linkState, type Model } from "./model.ts";
 import { describeStep, isHeartbeat } from "./steps.ts";
 
 /** A message on its way. Its times are screen times. */
-export interface Flight {
+export interface MessageFlight {
   readonly message: MessageView;
   readonly to: string;
   readonly start: number;
@@ -44,10 +44,10 @@ export function receiversOf(model: Model, { atMs }: TraceRecord, { from, to }: M
     .map(({ id, isDown }) => ({ to: id, isLost: isDown || linkState(faults, from, id) === "cut" }));
 }
 
-export class Schedule {
+export class ScreenSchedule {
   readonly fromMs: number;
   readonly untilMs: number;
-  readonly flights: Flight[] = [];
+  readonly flights: MessageFlight[] = [];
   readonly steps: Step[] = [];
   /** Pairs of a real time and its screen time. Between them, time passes evenly. */
   readonly #points: [atMs: number, at: number][];

@@ -1,6 +1,6 @@
 /** Says in a sentence what happened in one trace record. A record that has a sentence is a step of the slow motion. */
 import type { MessageView, NodeView, TraceRecord } from "../../../lib/raft/ports/trace.ts";
-import type { History } from "../history.ts";
+import type { DashboardHistory } from "../history.ts";
 import { t } from "./text.ts";
 
 export const isHeartbeat = ({ kind }: MessageView): boolean => kind === "heartbeat" || kind === "heartbeatAck";
@@ -10,7 +10,7 @@ export const entriesOf = ({ index, count = 0 }: MessageView): string =>
   t(count === 1 ? "message.entry" : "message.entries", { first: index + 1, last: index + count });
 
 /** Returns null if the record is not a step. A heartbeat that changes nothing is a step only `withHeartbeats`. */
-export function describeStep(history: History, record: TraceRecord, withHeartbeats: boolean): string | null {
+export function describeStep(history: DashboardHistory, record: TraceRecord, withHeartbeats: boolean): string | null {
   const { node, status, received, view, isKey } = record;
   if (status !== undefined) return isKey ? t(`step.${status}`, { node }) : null;
   if (view === undefined || (received === undefined && !isKey)) return null;
@@ -30,7 +30,7 @@ function arrivalOf(node: string, message: MessageView): string {
 }
 
 /** Returns the term of an entry, or null if the view does not show it. */
-export const termAt = ({ terms, last }: NodeView, index: number): number | null =>
+export const shownTermAt = ({ terms, last }: NodeView, index: number): number | null =>
   index > last ? null : (terms.findLast(([first]) => first <= index)?.[1] ?? null);
 
 function changeOf(node: string, before: NodeView | null, view: NodeView): string | null {
@@ -47,6 +47,6 @@ function changeOf(node: string, before: NodeView | null, view: NodeView): string
   if (view.base > before.base) return t("step.compacted", { node, index: view.base });
   if (role === "leader" && view.commit > before.commit) return t("step.committed", { node, index: view.commit });
   const shared = Math.min(view.last, before.last);
-  const [was, is] = [termAt(before, shared), termAt(view, shared)];
+  const [was, is] = [shownTermAt(before, shared), shownTermAt(view, shared)];
   return was !== null && is !== null && was !== is ? t("step.replaced", { node }) : null;
 }

@@ -1,5 +1,5 @@
 /** The timeline: leaders and terms as bands, faults as marks, outages shaded, and a slider that goes back in time. */
-import type { Interval } from "../history.ts";
+import type { TimeRange } from "../history.ts";
 import type { FaultMark } from "../protocol.ts";
 import type { Context, View } from "./context.ts";
 import { button, html, KeyedChildren, label, named, rebuild, set, setText, termClass } from "./dom.ts";
@@ -13,12 +13,12 @@ const FAULT_LANES = 2;
 const SLIDER_STEPS = 2000;
 
 /** Returns the intervals in which no write could commit: between two leaders, or under a leader that is stuck. */
-function outagesOf(model: Model): Interval[] {
+function outagesOf(model: Model): TimeRange[] {
   const { leaderships, samples, latestMs } = model;
   const endedMs = leaderships.at(-1)?.untilMs ?? null;
   return [
-    ...leaderships.slice(1).map(({ outageFromMs, fromMs }): Interval => [outageFromMs, fromMs]),
-    ...samples.flatMap(({ isStalled, atMs }, at): Interval[] =>
+    ...leaderships.slice(1).map(({ outageFromMs, fromMs }): TimeRange => [outageFromMs, fromMs]),
+    ...samples.flatMap(({ isStalled, atMs }, at): TimeRange[] =>
       isStalled ? [[samples[at - 1]?.atMs ?? atMs, atMs]] : [],
     ),
     ...(endedMs === null ? [] : [[endedMs, latestMs] as const]),
@@ -36,7 +36,7 @@ function inLanes(faults: readonly FaultMark[]): (FaultMark & { readonly lane: nu
 }
 
 export function timelineView({ model, player, choice }: Context): View {
-  let range: Interval = [0, 1];
+  let range: TimeRange = [0, 1];
   let widthPx = 0;
   const percentOf = (atMs: number): number =>
     Math.max(0, Math.min(100, (100 * (atMs - range[0])) / (range[1] - range[0])));

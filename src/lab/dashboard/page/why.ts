@@ -1,7 +1,7 @@
 /** Explains one leader change: its cause, why the winner campaigned, who voted for it, and the evidence. */
 import { formatSpan } from "../../../i18n/format.ts";
 import type { PlainPageKey } from "../../../i18n/page-messages.ts";
-import type { ElectionMoments, History } from "../history.ts";
+import type { DashboardHistory, ElectionMoments } from "../history.ts";
 import type { Leadership } from "../protocol.ts";
 import type { Context, View } from "./context.ts";
 import { button, type Child, html, icon, label, named, rebuild, set, setText } from "./dom.ts";
@@ -42,7 +42,7 @@ function evidenceOf({ why, steppedDown, fromMs, outageFromMs }: Leadership): str
 /** A vote that is given within this time after the win is shown as late. */
 const LATE_VOTE_MS = 250;
 
-function ballotsOf(history: History, { leader, term }: Leadership, { candidateMs, wonMs }: ElectionMoments) {
+function ballotsOf(history: DashboardHistory, { leader, term }: Leadership, { candidateMs, wonMs }: ElectionMoments) {
   const counted = history.nodesAt(wonMs).find(({ id }) => id === leader)?.view?.votes ?? [];
   const later = history.nodesAt(wonMs + LATE_VOTE_MS);
   const voters = history.nodesAt(candidateMs).filter(({ view }) => view?.isVoter !== false);

@@ -4,7 +4,7 @@ import type { WatchBatch } from "../../../lib/client/watch.ts";
 import { isGraftError } from "../../../lib/errors.ts";
 import { type ScenarioAnswer, UnsupportedAction } from "../backend.ts";
 import { outcomeOfError } from "../client-call.ts";
-import type { ClientCall, SeenChange } from "../language/client-syntax.ts";
+import type { ClientCall, ExpectedChange } from "../language/client-syntax.ts";
 import { answerOf } from "../node-call.ts";
 import type { ClaimWork, HeldClaim, RecordedClient } from "./recorded-client.ts";
 
@@ -58,7 +58,7 @@ export class NamedClient {
     return this.#claims.get(claim)?.state === "lost";
   }
 
-  saw(key: string, change: SeenChange): boolean {
+  saw(key: string, change: ExpectedChange): boolean {
     return this.#seen.has(seenKey(key, change));
   }
 
@@ -172,5 +172,5 @@ export class NamedClient {
   }
 }
 
-const seenKey = (key: string, change: SeenChange): string =>
+const seenKey = (key: string, change: ExpectedChange): string =>
   JSON.stringify([key, change.type, change.type === "put" ? change.value : null]);

@@ -3,7 +3,7 @@ import type { LockState } from "../../../lib/client/locks.ts";
 import { pause } from "../../../lib/client/signals.ts";
 import { type Backend, type Finding, type ScenarioAnswer, UnsupportedAction } from "../backend.ts";
 import { outcomeOfError } from "../client-call.ts";
-import type { ClientCondition, ClientFault, ClientOperation, ClientStart } from "../language/client-syntax.ts";
+import type { ClientCondition, ClientFaultStep, ClientOperation, ClientStart } from "../language/client-syntax.ts";
 import { type ClientView, NamedClient } from "./named-client.ts";
 import { RecordedClient, type RecordedClientOptions } from "./recorded-client.ts";
 import { Recorder } from "./recorder.ts";
@@ -68,7 +68,7 @@ export class NamedClients {
   }
 
   /** @throws UnsupportedAction */
-  async fault({ client: name, fault, forMs }: ClientFault): Promise<void> {
+  async fault({ client: name, fault, forMs }: ClientFaultStep): Promise<void> {
     const client = this.#client(name);
     const { recorded } = client;
     switch (fault) {

@@ -2,7 +2,7 @@
 import type { Clock } from "../../../lib/raft/ports/clock.ts";
 import type { NatsLink } from "../../../lib/raft/ports/nats-link.ts";
 
-export interface ClientProcess {
+export interface ScenarioProcess {
   readonly cluster: string;
   readonly link: NatsLink;
   readonly clock: Clock;
@@ -27,5 +27,5 @@ export interface ClientHost {
   /** The true time, which no fault affects. Its timers and those of all processes fire in the order of their times. */
   readonly clock: Clock;
   /** @throws UnsupportedAction if the process cannot connect */
-  start(name: string): Promise<ClientProcess>;
+  start(name: string): Promise<ScenarioProcess>;
 }

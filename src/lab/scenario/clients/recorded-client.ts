@@ -11,7 +11,7 @@ import type { WatchBatch } from "../../../lib/client/watch.ts";
 import type { Grant } from "../../../lib/client/work.ts";
 import type { Timer } from "../../../lib/raft/ports/clock.ts";
 import type { KeyValue } from "../language/client-syntax.ts";
-import type { ClientProcess } from "./process.ts";
+import type { ScenarioProcess } from "./process.ts";
 import { QueuePlaces } from "./queue-places.ts";
 import { changesOf, type Recorder } from "./recorder.ts";
 
@@ -32,7 +32,7 @@ export type ClaimWork = (claim: HeldClaim) => Promise<void>;
 
 export class RecordedClient {
   readonly name: string;
-  readonly process: ClientProcess;
+  readonly process: ScenarioProcess;
   readonly graft: Graft;
   readonly releasesOnDisconnect: boolean;
   readonly #recorder: Recorder;
@@ -44,7 +44,7 @@ export class RecordedClient {
   #wasSuspended = false;
   #hasEnded = false;
 
-  constructor(process: ClientProcess, recorder: Recorder, options: RecordedClientOptions) {
+  constructor(process: ScenarioProcess, recorder: Recorder, options: RecordedClientOptions) {
     const { cluster, link, clock, random } = process;
     this.name = options.name;
     this.process = process;

@@ -52,7 +52,7 @@ export const CLIENT_FATES = ["crash", "stop", "resume"] as const;
 export const CLIENT_INTERRUPTIONS = ["pause", "suspend", "clog", "disconnect"] as const;
 
 /** The words mean the same as for a node. */
-export interface ClientFault {
+export interface ClientFaultStep {
   readonly type: "clientFault";
   readonly client: string;
   readonly fault: (typeof CLIENT_FATES)[number] | (typeof CLIENT_INTERRUPTIONS)[number];
@@ -71,8 +71,10 @@ export type ClientCondition =
   /** The cluster has granted the lock to no client. */
   | { readonly type: "unclaimed"; readonly claim: string }
   /** The client's watches have delivered this change at some time. */
-  | { readonly type: "saw"; readonly client: string; readonly key: string; readonly change: SeenChange }
+  | { readonly type: "saw"; readonly client: string; readonly key: string; readonly change: ExpectedChange }
   /** The state that the client has built from its watches holds this value now. */
   | ({ readonly type: "sees"; readonly client: string } & KeyValue);
 
-export type SeenChange = { readonly type: "put"; readonly value: string } | { readonly type: "deleted" | "expired" };
+export type ExpectedChange =
+  | { readonly type: "put"; readonly value: string }
+  | { readonly type: "deleted" | "expired" };

@@ -58,7 +58,7 @@ export class ParseError extends Error {
   }
 }
 
-export class Cursor {
+export class TokenCursor {
   readonly line: number;
   readonly text: string;
   readonly #tokens: readonly Token[];

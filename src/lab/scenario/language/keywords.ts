@@ -3,7 +3,7 @@
  * its id, by its role (`leader`, `follower`), or by a name that an earlier line defined.
  */
 import { parseDurationRange } from "../../../lib/platform/duration.ts";
-import type { Cursor } from "./cursor.ts";
+import type { TokenCursor } from "./cursor.ts";
 import { MESSAGE_KINDS } from "./kinds.ts";
 import type { RangeName } from "./limits.ts";
 import type { FaultLink, Filter, NodeName } from "./syntax.ts";
@@ -73,20 +73,20 @@ export class Names {
   }
 }
 
-export function takeNode(cursor: Cursor, names: Names): NodeName | null {
+export function takeNode(cursor: TokenCursor, names: Names): NodeName | null {
   return names.isNode(cursor.next.text) ? (cursor.takeType("node", "word")?.text ?? null) : expectNode(cursor);
 }
 
 /** Adds "node" to the expected alternatives without consuming a token. */
-function expectNode(cursor: Cursor): null {
+function expectNode(cursor: TokenCursor): null {
   cursor.takeType("node");
   return null;
 }
 
-export const needNode = (cursor: Cursor, names: Names): NodeName => takeNode(cursor, names) ?? cursor.fail();
+export const needNode = (cursor: TokenCursor, names: Names): NodeName => takeNode(cursor, names) ?? cursor.fail();
 
 /** Parses one or more nodes, with or without commas. `all` and `followers` name several. */
-export function needNodes(cursor: Cursor, names: Names): NodeName[] {
+export function needNodes(cursor: TokenCursor, names: Names): NodeName[] {
   const nodes = [takeNodeOrGroup(cursor, names) ?? cursor.fail()];
   for (;;) {
     const more = cursor.take(",") ? needNode(cursor, names) : takeNodeOrGroup(cursor, names);
@@ -95,32 +95,32 @@ export function needNodes(cursor: Cursor, names: Names): NodeName[] {
   }
 }
 
-const takeNodeOrGroup = (cursor: Cursor, names: Names): NodeName | null =>
+const takeNodeOrGroup = (cursor: TokenCursor, names: Names): NodeName | null =>
   cursor.takeOneOf(["all", "followers"]) ?? takeNode(cursor, names);
 
-export function needTime(cursor: Cursor, range: RangeName = "duration"): number {
+export function needTime(cursor: TokenCursor, range: RangeName = "duration"): number {
   const time = cursor.needType("time", "time");
   return time.value < 0 ? cursor.fail("time", time) : cursor.within(range, time);
 }
 
-export const takeTimeAfter = (cursor: Cursor, keyword: string): number | null =>
+export const takeTimeAfter = (cursor: TokenCursor, keyword: string): number | null =>
   cursor.take(keyword) ? needTime(cursor) : null;
 
 /** Parses a duration: `for 3s`, or just `3s`. */
-export function takeLifetime(cursor: Cursor): number | null {
+export function takeLifetime(cursor: TokenCursor): number | null {
   if (cursor.take("for")) return needTime(cursor);
   const isNext = cursor.next.type === "time";
   return isNext ? needTime(cursor) : expectTime(cursor);
 }
 
 /** Adds "time" to the expected alternatives without consuming a token. */
-function expectTime(cursor: Cursor): null {
+function expectTime(cursor: TokenCursor): null {
   cursor.takeType("time");
   return null;
 }
 
 /** Parses `20ms-80ms` or `20ms..80ms`. A single time is used for both ends. */
-export function needTimes(cursor: Cursor): [min: number, max: number] {
+export function needTimes(cursor: TokenCursor): [min: number, max: number] {
   const token = cursor.takeType("time", "range");
   if (token !== null) {
     const { minMs, maxMs } = parseDurationRange(token.text) ?? cursor.fail("time", token);
@@ -130,29 +130,29 @@ export function needTimes(cursor: Cursor): [min: number, max: number] {
   return [min, cursor.take("..") ? needTime(cursor) : min];
 }
 
-export function needChance(cursor: Cursor): number {
+export function needChance(cursor: TokenCursor): number {
   const percent = cursor.needType("percent", "percent");
   return percent.value >= 0 && percent.value <= 1 ? percent.value : cursor.fail("percent", percent);
 }
 
-export const needNumber = (cursor: Cursor, range: RangeName = "safeNumber"): number =>
+export const needNumber = (cursor: TokenCursor, range: RangeName = "safeNumber"): number =>
   cursor.within(range, cursor.needType("number", "number"));
 
 /** Parses a bare name, a number or a quoted text. Keys, values and claims stay exactly as they were written. */
-export function needText(cursor: Cursor, kind: "key" | "value" | "claim" | "name" | "code"): string {
+export function needText(cursor: TokenCursor, kind: "key" | "value" | "claim" | "name" | "code"): string {
   const { text, written } = cursor.needType(kind, "word", "number", "text");
   return kind === "name" || kind === "code" ? text : written;
 }
 
 /** Parses the value of a write. It must be new for the key, so that a read identifies the write. */
-export function needNewValue(cursor: Cursor, names: Names, key: string): string {
+export function needNewValue(cursor: TokenCursor, names: Names, key: string): string {
   const { next } = cursor;
   const value = needText(cursor, "value");
   return names.write(key, value) ? value : cursor.fail("newValue", next);
 }
 
 /** Parses a message kind such as `AppendEntries`. Returns null for `any`. */
-function needKind(cursor: Cursor): string | null {
+function needKind(cursor: TokenCursor): string | null {
   if (cursor.take("any")) return null;
   const kind = cursor.next.text;
   if (!Object.hasOwn(MESSAGE_KINDS, kind)) cursor.takeType("messageKind");
@@ -160,7 +160,7 @@ function needKind(cursor: Cursor): string | null {
 }
 
 /** Parses `RequestVote from n1 to n2`. An omitted `from` or `to` matches any node. */
-export function needFilter(cursor: Cursor, names: Names): Filter<NodeName> {
+export function needFilter(cursor: TokenCursor, names: Names): Filter<NodeName> {
   const kind = needKind(cursor);
   const from = cursor.take("from") ? needNode(cursor, names) : null;
   const to = cursor.take("to") ? needNode(cursor, names) : null;
@@ -168,7 +168,7 @@ export function needFilter(cursor: Cursor, names: Names): Filter<NodeName> {
 }
 
 /** Parses `n1 > n2` (one direction) or `n1 <> n2` (both directions). `all` matches any node. */
-export function needLinks(cursor: Cursor, names: Names): FaultLink<NodeName>[] {
+export function needLinks(cursor: TokenCursor, names: Names): FaultLink<NodeName>[] {
   const one = needEnd(cursor, names);
   const both = cursor.needOneOf([">", "<>"]) === "<>";
   const other = needEnd(cursor, names);
@@ -176,5 +176,5 @@ export function needLinks(cursor: Cursor, names: Names): FaultLink<NodeName>[] {
   return both ? [...links, { from: other, to: one }] : links;
 }
 
-const needEnd = (cursor: Cursor, names: Names): NodeName | null =>
+const needEnd = (cursor: TokenCursor, names: Names): NodeName | null =>
   cursor.take("all") ? null : needNode(cursor, names);

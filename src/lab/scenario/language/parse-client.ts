@@ -7,19 +7,19 @@ import {
   CLIENT_INTERRUPTIONS,
   type ClientCall,
   type ClientCondition,
-  type ClientFault,
+  type ClientFaultStep,
   type ClientOperation,
   type ClientStart,
   type KeyValue,
 } from "./client-syntax.ts";
-import type { Cursor } from "./cursor.ts";
+import type { TokenCursor } from "./cursor.ts";
 import { type ClaimKind, type Names, needNewValue, needNumber, needText, needTime, takeLifetime } from "./keywords.ts";
 
 /** A client with one of these names could not be told from a condition or a group of nodes. */
 const RESERVED = ["no", "one", "all", "term", "held", "followers", "nothing"];
 
 /** Parses what follows `client`: `alice, ttl 2s, release on disconnect`. `keywords` begin other statements. */
-export function needClientStart(cursor: Cursor, names: Names, keywords: readonly string[]): ClientStart {
+export function needClientStart(cursor: TokenCursor, names: Names, keywords: readonly string[]): ClientStart {
   const token = cursor.needType("name", "word");
   const client = token.text;
   if (names.isGiven(client) || RESERVED.includes(client) || keywords.includes(client)) cursor.fail("name", token);
@@ -33,13 +33,13 @@ export function needClientStart(cursor: Cursor, names: Names, keywords: readonly
   return { type: "client", client, ttlMs, releaseOnDisconnect };
 }
 
-function takeClient(cursor: Cursor, names: Names): string | null {
+function takeClient(cursor: TokenCursor, names: Names): string | null {
   const { type, text } = cursor.next;
   return type === "word" && names.isClient(text) ? cursor.needType("name", "word").text : null;
 }
 
 /** Parses `crash alice` or `pause alice for 3s`. Returns null if the statement is not a fault of a client. */
-export function takeClientFault(cursor: Cursor, names: Names): ClientFault | null {
+export function takeClientFault(cursor: TokenCursor, names: Names): ClientFaultStep | null {
   if (!names.isClient(cursor.afterNext.text)) return null;
   const fate = cursor.takeOneOf(CLIENT_FATES);
   const fault = fate ?? cursor.takeOneOf(CLIENT_INTERRUPTIONS);
@@ -48,38 +48,38 @@ export function takeClientFault(cursor: Cursor, names: Names): ClientFault | nul
   return { type: "clientFault", client, fault, forMs: fate === null ? takeLifetime(cursor) : null };
 }
 
-type Rule = (cursor: Cursor, names: Names, client: string) => ClientCall;
+type Rule = (cursor: TokenCursor, names: Names, client: string) => ClientCall;
 
 /** Parses the name in a request for a claim. One name cannot be both a lock and an election. */
-function needNewClaim(cursor: Cursor, names: Names, client: string, kind: ClaimKind): string {
+function needNewClaim(cursor: TokenCursor, names: Names, client: string, kind: ClaimKind): string {
   const { next } = cursor;
   const claim = needText(cursor, "claim");
   return names.request(client, claim, kind) ? claim : cursor.fail("name", next);
 }
 
 /** Parses the name of a claim that `client` has requested. */
-function needClaim(cursor: Cursor, names: Names, client: string): string {
+function needClaim(cursor: TokenCursor, names: Names, client: string): string {
   const { next } = cursor;
   const claim = needText(cursor, "claim");
   return names.hasRequested(client, claim) ? claim : cursor.fail("ownClaim", next);
 }
 
 /** The cluster lists the holders and waiters of locks, but not those of elections. */
-function needLock(cursor: Cursor, names: Names): string {
+function needLock(cursor: TokenCursor, names: Names): string {
   const { next } = cursor;
   const claim = needText(cursor, "claim");
   return names.isLock(claim) ? claim : cursor.fail("lock", next);
 }
 
 /** `locks vendor limit 4 if available` */
-function locks(cursor: Cursor, names: Names, client: string): ClientCall {
+function locks(cursor: TokenCursor, names: Names, client: string): ClientCall {
   const claim = needNewClaim(cursor, names, client, "lock");
   const limit = cursor.take("limit") ? needNumber(cursor) : 1;
   return { type: "lock", claim, limit, ifAvailable: cursor.takeAll("if", "available") };
 }
 
 /** `campaigns for mailer` */
-function campaigns(cursor: Cursor, names: Names, client: string): ClientCall {
+function campaigns(cursor: TokenCursor, names: Names, client: string): ClientCall {
   cursor.need("for");
   return { type: "campaign", claim: needNewClaim(cursor, names, client, "election") };
 }
@@ -87,16 +87,16 @@ function campaigns(cursor: Cursor, names: Names, client: string): ClientCall {
 const giveUp: Rule = (cursor, names, client) => ({ type: "giveUp", claim: needClaim(cursor, names, client) });
 
 /** `resigns from mailer` */
-function resigns(cursor: Cursor, names: Names, client: string): ClientCall {
+function resigns(cursor: TokenCursor, names: Names, client: string): ClientCall {
   cursor.need("from");
   return giveUp(cursor, names, client);
 }
 
-const takeUnder = (cursor: Cursor, names: Names, client: string): string | null =>
+const takeUnder = (cursor: TokenCursor, names: Names, client: string): string | null =>
   cursor.take("under") ? needClaim(cursor, names, client) : null;
 
 /** `writes k = v ttl 3s`, `writes k = v ephemeral`, `writes k = v under invoice` */
-function writes(cursor: Cursor, names: Names, client: string): ClientCall {
+function writes(cursor: TokenCursor, names: Names, client: string): ClientCall {
   const key = needText(cursor, "key");
   cursor.need("=");
   const value = needNewValue(cursor, names, key);
@@ -106,13 +106,13 @@ function writes(cursor: Cursor, names: Names, client: string): ClientCall {
 }
 
 /** `transacts a = v2, b = nothing if a = v1, c = nothing under invoice` */
-function transacts(cursor: Cursor, names: Names, client: string): ClientCall {
+function transacts(cursor: TokenCursor, names: Names, client: string): ClientCall {
   const written = needPairs(cursor, (key) => needNewValue(cursor, names, key));
   const expected = cursor.take("if") ? needPairs(cursor, () => needText(cursor, "value")) : [];
   return { type: "transact", writes: written, expected, under: takeUnder(cursor, names, client) };
 }
 
-function needPairs(cursor: Cursor, needValue: (key: string) => string): KeyValue[] {
+function needPairs(cursor: TokenCursor, needValue: (key: string) => string): KeyValue[] {
   const pairs: KeyValue[] = [];
   do {
     const key = needText(cursor, "key");
@@ -133,7 +133,7 @@ const CALLS: Readonly<Record<string, Rule>> = {
 };
 
 /** Parses `alice locks invoice`. Returns null if the next token is not the name of a client. */
-export function takeClientOperation(cursor: Cursor, names: Names): ClientOperation | null {
+export function takeClientOperation(cursor: TokenCursor, names: Names): ClientOperation | null {
   const client = takeClient(cursor, names);
   if (client === null) return null;
   const rule = CALLS[cursor.needOneOf(Object.keys(CALLS))] ?? cursor.fail();
@@ -141,7 +141,7 @@ export function takeClientOperation(cursor: Cursor, names: Names): ClientOperati
 }
 
 /** Parses what follows `no holder`: `of invoice`. */
-export function needUnclaimed(cursor: Cursor, names: Names): ClientCondition {
+export function needUnclaimed(cursor: TokenCursor, names: Names): ClientCondition {
   cursor.need("of");
   return { type: "unclaimed", claim: needLock(cursor, names) };
 }
@@ -155,7 +155,7 @@ const CLAIM_PHRASES = [
 ] as const;
 
 /** Parses `alice holds invoice` or `carol saw k expired`. Returns null if the next token is not the name of a client. */
-export function takeClientCondition(cursor: Cursor, names: Names): ClientCondition | null {
+export function takeClientCondition(cursor: TokenCursor, names: Names): ClientCondition | null {
   const client = takeClient(cursor, names);
   if (client === null) return null;
   for (const [words, state, is] of CLAIM_PHRASES) {

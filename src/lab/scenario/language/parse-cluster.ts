@@ -4,7 +4,7 @@
  *   cluster of 5, election timeout 500ms..1s, heartbeat 100ms, lease 450ms, snapshot every 20 entries, network cloud
  */
 import { DEFAULT_TIMING, timingProblem } from "../../../lib/raft/core/types.ts";
-import type { Cursor } from "./cursor.ts";
+import type { TokenCursor } from "./cursor.ts";
 import { type Names, needNode, needNumber, needTime, needTimes } from "./keywords.ts";
 import type { RangeName } from "./limits.ts";
 import { NETWORKS, type ScenarioCluster } from "./syntax.ts";
@@ -30,7 +30,7 @@ const draftOf = (size: number): Draft => ({
   priorities: new Map(),
 });
 
-export function needClusterOptions(cursor: Cursor, names: Names): ScenarioCluster {
+export function needClusterOptions(cursor: TokenCursor, names: Names): ScenarioCluster {
   const draft = draftOf(needNumber(cursor, "size"));
   while (cursor.take(",")) needOption(cursor, names, draft);
   const { leaseGiven, ...options } = draft;
@@ -38,7 +38,7 @@ export function needClusterOptions(cursor: Cursor, names: Names): ScenarioCluste
   return leaseGiven ? options : { ...options, leaseMs: Math.floor(minMs * LEASE_SHARE) };
 }
 
-function needOption(cursor: Cursor, names: Names, draft: Draft): void {
+function needOption(cursor: TokenCursor, names: Names, draft: Draft): void {
   const { next } = cursor;
   if (cursor.takeAll("election", "timeout")) draft.electionTimeoutMs = needTimes(cursor);
   else if (cursor.take("heartbeat")) draft.heartbeatMs = needTime(cursor, "heartbeatInterval");
@@ -56,7 +56,7 @@ function needOption(cursor: Cursor, names: Names, draft: Draft): void {
 }
 
 /** Parses a size limit. Scenarios set small limits so that a short run reaches them. */
-function needSize(cursor: Cursor, draft: Draft): void {
+function needSize(cursor: TokenCursor, draft: Draft): void {
   if (cursor.takeAll("snapshot", "every")) draft.snapshotEvery = needCount(cursor, "entries");
   else if (cursor.take("keep")) draft.keepEntries = needCount(cursor, "entries");
   else if (cursor.take("batches")) draft.batchEntries = needCountOf(cursor, "entries");
@@ -65,25 +65,25 @@ function needSize(cursor: Cursor, draft: Draft): void {
   else cursor.fail();
 }
 
-function needCountOf(cursor: Cursor, unit: string, range?: RangeName): number {
+function needCountOf(cursor: TokenCursor, unit: string, range?: RangeName): number {
   cursor.need("of");
   return Math.max(1, needCount(cursor, unit, range));
 }
 
-function needCount(cursor: Cursor, unit: string, range?: RangeName): number {
+function needCount(cursor: TokenCursor, unit: string, range?: RangeName): number {
   const count = needNumber(cursor, range);
   cursor.need(unit);
   return count;
 }
 
 /** `lease 450ms`, `lease none` */
-function needLease(cursor: Cursor, draft: Draft): void {
+function needLease(cursor: TokenCursor, draft: Draft): void {
   draft.leaseGiven = true;
   draft.leaseMs = cursor.take("none") ? 0 : needTime(cursor);
 }
 
 /** `priority n2 5` */
-function needPriority(cursor: Cursor, names: Names, draft: Draft): void {
+function needPriority(cursor: TokenCursor, names: Names, draft: Draft): void {
   const node = needNode(cursor, names);
   draft.priorities = new Map([...draft.priorities, [node, needNumber(cursor)]]);
 }

@@ -2,13 +2,13 @@
  * Parses the conditions of `wait` and `expect`. A condition refers only to what is observable from outside a node,
  * including the node's report, so it means the same on every backend.
  */
-import type { Cursor } from "./cursor.ts";
+import type { TokenCursor } from "./cursor.ts";
 import { type Names, needFilter, needNode, needNumber, needText, takeNode } from "./keywords.ts";
 import { needUnclaimed, takeClientCondition } from "./parse-client.ts";
 import {
   type Compare,
-  type Condition,
   type NodeName,
+  type ScenarioCondition,
   type ScenarioRole,
   type TermName,
   WRITE_ANSWERS,
@@ -16,7 +16,7 @@ import {
 
 const COMPARISONS: readonly Compare[] = ["=", "!=", ">=", "<=", ">", "<"];
 
-export function needCondition(cursor: Cursor, names: Names): Condition {
+export function needCondition(cursor: TokenCursor, names: Names): ScenarioCondition {
   if (cursor.take("no")) return negated(cursor, names);
   if (cursor.takeAll("one", "lease")) return { type: "leases", count: 1 };
   if (cursor.takeAll("all", "applied")) return { type: "applied", node: null };
@@ -30,7 +30,7 @@ export function needCondition(cursor: Cursor, names: Names): Condition {
   return node === "leader" ? ofLeader(cursor, names) : ofNode(cursor, names, node);
 }
 
-function negated(cursor: Cursor, names: Names): Condition {
+function negated(cursor: TokenCursor, names: Names): ScenarioCondition {
   if (cursor.take("leader")) return { type: "led", is: false };
   if (cursor.take("lease")) return { type: "leases", count: 0 };
   if (cursor.take("held")) return { type: "held", filter: needFilter(cursor, names), is: false };
@@ -45,16 +45,16 @@ function negated(cursor: Cursor, names: Names): Condition {
 }
 
 /** `leader`, `leader = n1`, `leader != old`, `leader has a lease`. */
-function ofLeader(cursor: Cursor, names: Names): Condition {
+function ofLeader(cursor: TokenCursor, names: Names): ScenarioCondition {
   const compare = cursor.takeOneOf(["=", "!="] as const);
   if (compare !== null) return { type: "leader", compare, node: needNode(cursor, names) };
   return takeOfNode(cursor, names, "leader") ?? { type: "led", is: true };
 }
 
-const ofNode = (cursor: Cursor, names: Names, node: NodeName): Condition =>
+const ofNode = (cursor: TokenCursor, names: Names, node: NodeName): ScenarioCondition =>
   takeOfNode(cursor, names, node) ?? cursor.fail();
 
-function takeOfNode(cursor: Cursor, names: Names, node: NodeName): Condition | null {
+function takeOfNode(cursor: TokenCursor, names: Names, node: NodeName): ScenarioCondition | null {
   return takeRole(cursor, node) ?? takeMember(cursor, node) ?? takeDoing(cursor, names, node);
 }
 
@@ -66,7 +66,7 @@ const ROLE_KEYWORDS: readonly (readonly [keyword: string, role: ScenarioRole])[]
   ["down", "down"],
 ];
 
-function takeRole(cursor: Cursor, node: NodeName): Condition | null {
+function takeRole(cursor: TokenCursor, node: NodeName): ScenarioCondition | null {
   for (const [keyword, role] of ROLE_KEYWORDS) {
     if (cursor.takeAll("not", keyword)) return { type: "role", node, role, is: false };
     if (cursor.take(keyword)) return { type: "role", node, role, is: true };
@@ -74,7 +74,7 @@ function takeRole(cursor: Cursor, node: NodeName): Condition | null {
   return null;
 }
 
-function takeMember(cursor: Cursor, node: NodeName): Condition | null {
+function takeMember(cursor: TokenCursor, node: NodeName): ScenarioCondition | null {
   for (const as of ["voter", "learner", "member"] as const) {
     if (cursor.takeAll("not", as)) return { type: "member", node, as, is: false };
     if (cursor.take(as)) return { type: "member", node, as, is: true };
@@ -82,7 +82,7 @@ function takeMember(cursor: Cursor, node: NodeName): Condition | null {
   return null;
 }
 
-function takeDoing(cursor: Cursor, names: Names, node: NodeName): Condition | null {
+function takeDoing(cursor: TokenCursor, names: Names, node: NodeName): ScenarioCondition | null {
   if (cursor.take("applied")) return { type: "applied", node };
   if (cursor.take("term")) return { type: "term", node, ...needTermCompared(cursor, names) };
   if (cursor.take("stopped"))
@@ -99,23 +99,23 @@ function takeDoing(cursor: Cursor, names: Names, node: NodeName): Condition | nu
   return { type: what, node, is };
 }
 
-function votes(cursor: Cursor, names: Names, voter: NodeName): Condition {
+function votes(cursor: TokenCursor, names: Names, voter: NodeName): ScenarioCondition {
   const candidate = needNode(cursor, names);
   cursor.need("in");
   cursor.need("term");
   return { type: "vote", voter, candidate, term: needTerm(cursor, names), is: true };
 }
 
-const needTermCompared = (cursor: Cursor, names: Names): { compare: Compare; term: TermName } => ({
+const needTermCompared = (cursor: TokenCursor, names: Names): { compare: Compare; term: TermName } => ({
   compare: cursor.takeOneOf(COMPARISONS) ?? "=",
   term: needTerm(cursor, names),
 });
 
 /** `3`, `t`, `after t` */
-function needTerm(cursor: Cursor, names: Names): TermName {
+function needTerm(cursor: TokenCursor, names: Names): TermName {
   const plus = cursor.take("after") ? 1 : 0;
   if (names.isTerm(cursor.next.text)) return { name: needText(cursor, "name"), plus };
   return plus === 0 ? needNumber(cursor) : cursor.fail("termName");
 }
 
-const needAnswer = (cursor: Cursor): (typeof WRITE_ANSWERS)[number] => cursor.needOneOf(WRITE_ANSWERS);
+const needAnswer = (cursor: TokenCursor): (typeof WRITE_ANSWERS)[number] => cursor.needOneOf(WRITE_ANSWERS);

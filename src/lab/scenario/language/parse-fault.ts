@@ -1,5 +1,5 @@
 /** Parses fault statements, and the statements that undo them: `heal`, `release`, `resume`, `disk n2 well`. */
-import type { Cursor } from "./cursor.ts";
+import type { TokenCursor } from "./cursor.ts";
 import {
   type Names,
   needChance,
@@ -15,33 +15,33 @@ import {
 } from "./keywords.ts";
 import { type DiskFault, type Fault, type LinkCondition, NODE_FAULTS, type NodeName } from "./syntax.ts";
 
-type Rule = (cursor: Cursor, names: Names) => Fault<NodeName>;
+type Rule = (cursor: TokenCursor, names: Names) => Fault<NodeName>;
 
 const MESSAGES = ["block", "hold"] as const;
 const HELD = ["deliver", "drop", "duplicate"] as const;
 const FOR_A_WHILE = ["pause", "suspend", "clog", "disconnect"] as const;
 
 /** Parses `partition n1 n2 | n3 n4 | n5`. A single side, as in `partition n1 n2`, is separated from all other nodes. */
-function partition(cursor: Cursor, names: Names): Fault<NodeName> {
+function partition(cursor: TokenCursor, names: Names): Fault<NodeName> {
   const sides = [needNodes(cursor, names)];
   while (cursor.take("|")) sides.push(needNodes(cursor, names));
   return { type: "partition", sides };
 }
 
-function link(cursor: Cursor, names: Names): Fault<NodeName> {
+function link(cursor: TokenCursor, names: Names): Fault<NodeName> {
   const links = needLinks(cursor, names);
   const type = cursor.needOneOf(["drop", "duplicate", "delay", "reorder", "corrupt"] as const);
   return { type: "link", links, weather: needLinkCondition(cursor, type) };
 }
 
-function needLinkCondition(cursor: Cursor, type: LinkCondition["type"]): LinkCondition {
+function needLinkCondition(cursor: TokenCursor, type: LinkCondition["type"]): LinkCondition {
   if (type === "drop" || type === "duplicate" || type === "corrupt") return { type, chance: needChance(cursor) };
   const [minMs, maxMs] = needTimes(cursor);
   return { type, minMs, maxMs };
 }
 
 /** `clock n2 drift +1%`, `clock n3 jump 5m` */
-function clock(cursor: Cursor, names: Names): Fault<NodeName> {
+function clock(cursor: TokenCursor, names: Names): Fault<NodeName> {
   const node = needNode(cursor, names);
   if (cursor.take("drift"))
     return { type: "drift", node, rate: 1 + cursor.within("clockDrift", cursor.needType("drift", "percent")) };
@@ -49,35 +49,35 @@ function clock(cursor: Cursor, names: Names): Fault<NodeName> {
   return { type: "jump", node, ms: cursor.within("clockJump", cursor.needType("time", "time")) };
 }
 
-function disk(cursor: Cursor, names: Names): Fault<NodeName> {
+function disk(cursor: TokenCursor, names: Names): Fault<NodeName> {
   const nodes = needNodes(cursor, names);
   return { type: "disk", nodes, how: needDiskFault(cursor) };
 }
 
-function needDiskFault(cursor: Cursor): DiskFault {
+function needDiskFault(cursor: TokenCursor): DiskFault {
   if (cursor.take("slow")) return { type: "slow", ms: needTime(cursor) };
   if (cursor.takeAll("fails", "fsync")) return { type: "failsFsync" };
   return { type: cursor.needOneOf(["stuck", "full", "well"] as const) };
 }
 
-function corrupt(cursor: Cursor, names: Names): Fault<NodeName> {
+function corrupt(cursor: TokenCursor, names: Names): Fault<NodeName> {
   const nodes = needNodes(cursor, names);
   return { type: "corrupt", nodes, file: cursor.needOneOf(["log", "snapshot"] as const) };
 }
 
-function powerLoss(cursor: Cursor, names: Names): Fault<NodeName> {
+function powerLoss(cursor: TokenCursor, names: Names): Fault<NodeName> {
   cursor.need("loss");
   return { type: "powerLoss", nodes: needNodes(cursor, names) };
 }
 
 /** `copy n2 as twin` */
-function copy(cursor: Cursor, names: Names): Fault<NodeName> {
+function copy(cursor: TokenCursor, names: Names): Fault<NodeName> {
   const node = needNode(cursor, names);
   cursor.need("as");
   return { type: "copy", node, as: needProcessName(cursor, names) };
 }
 
-function needProcessName(cursor: Cursor, names: Names): string {
+function needProcessName(cursor: TokenCursor, names: Names): string {
   if (names.isClient(cursor.next.text)) cursor.fail("name");
   const name = needText(cursor, "name");
   names.give(name, "node");
@@ -85,7 +85,7 @@ function needProcessName(cursor: Cursor, names: Names): string {
 }
 
 /** `broker restart`, `broker restart for 2s`, `broker stop`, `broker pause for 2s` */
-function broker(cursor: Cursor): Fault<NodeName> {
+function broker(cursor: TokenCursor): Fault<NodeName> {
   const what = cursor.needOneOf(["restart", "stop", "pause"] as const);
   if (what === "stop") return { type: "brokerStop", forMs: takeLifetime(cursor) };
   if (what === "pause") return { type: "brokerPause", forMs: takeLifetime(cursor) };
@@ -93,7 +93,7 @@ function broker(cursor: Cursor): Fault<NodeName> {
 }
 
 /** `slow n2 20ms every 100ms for 3s` */
-function slow(cursor: Cursor, names: Names): Fault<NodeName> {
+function slow(cursor: TokenCursor, names: Names): Fault<NodeName> {
   const nodes = needNodes(cursor, names);
   const busyMs = needTime(cursor);
   cursor.need("every");
@@ -101,7 +101,7 @@ function slow(cursor: Cursor, names: Names): Fault<NodeName> {
 }
 
 /** `rival cluster r1 r2 r3` */
-function rival(cursor: Cursor, names: Names): Fault<NodeName> {
+function rival(cursor: TokenCursor, names: Names): Fault<NodeName> {
   cursor.need("cluster");
   const as = [needProcessName(cursor, names)];
   while (cursor.next.type === "word") as.push(needProcessName(cursor, names));
@@ -109,7 +109,7 @@ function rival(cursor: Cursor, names: Names): Fault<NodeName> {
 }
 
 /** `clients 5`, `clients stop` */
-function clients(cursor: Cursor): Fault<NodeName> {
+function clients(cursor: TokenCursor): Fault<NodeName> {
   return { type: "clients", count: cursor.take("stop") ? 0 : needNumber(cursor, "clientCount") };
 }
 
@@ -163,7 +163,7 @@ const FAULTS: Readonly<Record<string, Rule>> = {
 export const FAULT_KEYWORDS = Object.keys(FAULTS);
 
 /** Returns null if the next token does not begin a fault. */
-export function takeFault(cursor: Cursor, names: Names): Fault<NodeName> | null {
+export function takeFault(cursor: TokenCursor, names: Names): Fault<NodeName> | null {
   const keyword = cursor.takeOneOf(FAULT_KEYWORDS);
   return keyword === null ? null : (FAULTS[keyword]?.(cursor, names) ?? null);
 }

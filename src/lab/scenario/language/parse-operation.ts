@@ -2,7 +2,7 @@
  * Parses requests to the cluster: writes, reads and membership changes. By default, a request must succeed within ten
  * seconds, and the next line waits for it.
  */
-import type { Cursor } from "./cursor.ts";
+import type { TokenCursor } from "./cursor.ts";
 import { type Names, needNewValue, needNode, needNumber, needText, needTime, takeNode } from "./keywords.ts";
 import { takeClientOperation } from "./parse-client.ts";
 import type { Operate, ScenarioOperation } from "./syntax.ts";
@@ -11,11 +11,12 @@ const OPERATION_MS = 10_000;
 /** The default value size of `write N keys`. */
 const VALUE_BYTES = 16;
 
-type Rule = (cursor: Cursor, names: Names) => ScenarioOperation;
+type Rule = (cursor: TokenCursor, names: Names) => ScenarioOperation;
 
-const onNode = (cursor: Cursor, names: Names): string | null => (cursor.take("on") ? needNode(cursor, names) : null);
+const onNode = (cursor: TokenCursor, names: Names): string | null =>
+  cursor.take("on") ? needNode(cursor, names) : null;
 
-function write(cursor: Cursor, names: Names): ScenarioOperation {
+function write(cursor: TokenCursor, names: Names): ScenarioOperation {
   const { next } = cursor;
   const key = needText(cursor, "key");
   if (next.type === "number" && cursor.take("keys")) {
@@ -30,13 +31,13 @@ function write(cursor: Cursor, names: Names): ScenarioOperation {
   return { type: "write", key, value: needNewValue(cursor, names, key), on: onNode(cursor, names) };
 }
 
-function needBytes(cursor: Cursor): number {
+function needBytes(cursor: TokenCursor): number {
   const bytes = needNumber(cursor, "valueBytes");
   cursor.need("bytes");
   return bytes;
 }
 
-function read(cursor: Cursor, names: Names): ScenarioOperation {
+function read(cursor: TokenCursor, names: Names): ScenarioOperation {
   const key = needText(cursor, "key");
   const from = cursor.take("from") ? needNode(cursor, names) : null;
   const isStale = cursor.takeOneOf(["linearizable", "stale"]) === "stale";
@@ -45,7 +46,7 @@ function read(cursor: Cursor, names: Names): ScenarioOperation {
   return { ...request, value: cursor.take("nothing") ? null : needText(cursor, "value") };
 }
 
-function cas(cursor: Cursor, names: Names): ScenarioOperation {
+function cas(cursor: TokenCursor, names: Names): ScenarioOperation {
   const key = needText(cursor, "key");
   const expected = cursor.take("nothing") ? null : needText(cursor, "value");
   cursor.need("->");
@@ -74,7 +75,7 @@ export const OPERATION_KEYWORDS = Object.keys(OPERATIONS);
  * Parses `begin write k = v`, `try add n4` or `write k = v on n1 fails with OVERLOADED within 2s`. Returns null if no
  * operation is next.
  */
-export function takeOperate(cursor: Cursor, names: Names): Operate | null {
+export function takeOperate(cursor: TokenCursor, names: Names): Operate | null {
   const how = cursor.takeOneOf(["begin", "try"]);
   const keyword = cursor.takeOneOf(OPERATION_KEYWORDS);
   const operation =

@@ -14,7 +14,7 @@
  * A syntax error names the line, the column and what was expected there. A scenario with a syntax error does not run at
  * all. `cluster of` must be the first statement and may appear only once.
  */
-import { Cursor } from "./cursor.ts";
+import { TokenCursor } from "./cursor.ts";
 import { Names, needTime, takeTimeAfter } from "./keywords.ts";
 import { needClientStart, takeClientFault } from "./parse-client.ts";
 import { needClusterOptions } from "./parse-cluster.ts";
@@ -23,10 +23,10 @@ import { FAULT_KEYWORDS, takeFault } from "./parse-fault.ts";
 import { OPERATION_KEYWORDS, takeOperate } from "./parse-operation.ts";
 import {
   type Action,
-  type Condition,
   isSimulatedOnly,
   type Scenario,
   type ScenarioCluster,
+  type ScenarioCondition,
   type Statement,
   type Unfit,
 } from "./syntax.ts";
@@ -48,7 +48,7 @@ export function parseScenario(text: string): Scenario {
   let firstUnfit: Unfit | null = null;
   const lines = text.replace(/^\uFEFF/, "").split(/\r\n?|\n/);
   for (const [at, line] of lines.entries()) {
-    const cursor = new Cursor(line, at + 1);
+    const cursor = new TokenCursor(line, at + 1);
     if (cursor.isEmpty) continue;
     if (cluster === null) {
       cluster = needCluster(cursor, names);
@@ -56,31 +56,31 @@ export function parseScenario(text: string): Scenario {
     } else statements.push(needStatement(cursor, names));
     cursor.end();
   }
-  if (cluster === null) return new Cursor("", lines.length).fail("clusterFirst");
+  if (cluster === null) return new TokenCursor("", lines.length).fail("clusterFirst");
   const simulatorOnly = firstUnfit ?? statements.find(({ only }) => only !== null) ?? null;
   return { cluster, statements, simulatorOnly, nodes: Math.max(cluster.size, names.highest) };
 }
 
-function needCluster(cursor: Cursor, names: Names): ScenarioCluster {
+function needCluster(cursor: TokenCursor, names: Names): ScenarioCluster {
   if (!cursor.takeAll("cluster", "of")) cursor.fail("clusterFirst");
   return needClusterOptions(cursor, names);
 }
 
-function needStatement(cursor: Cursor, names: Names): Statement {
+function needStatement(cursor: TokenCursor, names: Names): Statement {
   if (cursor.next.text === "cluster") cursor.fail("noSecondCluster");
   const due = takeDue(cursor);
   const action = needAction(cursor, names);
   return { line: cursor.line, text: cursor.text.trim(), due, action, only: onlyOf(action) };
 }
 
-function takeDue(cursor: Cursor): Statement["due"] {
+function takeDue(cursor: TokenCursor): Statement["due"] {
   const atMs = takeTimeAfter(cursor, "at");
   if (atMs !== null) return { type: "at", ms: atMs };
   const afterMs = takeTimeAfter(cursor, "after");
   return afterMs === null ? null : { type: "after", ms: afterMs };
 }
 
-function needAction(cursor: Cursor, names: Names): Action {
+function needAction(cursor: TokenCursor, names: Names): Action {
   if (cursor.take("wait")) return wait(cursor, names);
   if (cursor.take("expect")) return expect(cursor, names);
   if (cursor.take("let")) return give(cursor, names);
@@ -91,7 +91,7 @@ function needAction(cursor: Cursor, names: Names): Action {
 }
 
 /** `wait 3s`, `wait n2 leader within 1s` */
-function wait(cursor: Cursor, names: Names): Action {
+function wait(cursor: TokenCursor, names: Names): Action {
   if (cursor.next.type === "time") return { type: "pass", forMs: needTime(cursor) };
   cursor.takeType("time");
   const condition = needCondition(cursor, names);
@@ -99,7 +99,7 @@ function wait(cursor: Cursor, names: Names): Action {
 }
 
 /** `expect term = 4`, `expect leader = n1 for 10s`, `expect n2 applied within 5s`, `expect read k = v` */
-function expect(cursor: Cursor, names: Names): Action {
+function expect(cursor: TokenCursor, names: Names): Action {
   if (cursor.takeAll("no", "acknowledged", "write", "lost")) return { type: "audit" };
   if (cursor.next.text === "read") return takeOperate(cursor, names) ?? cursor.fail();
   const condition = needCondition(cursor, names);
@@ -109,7 +109,7 @@ function expect(cursor: Cursor, names: Names): Action {
 }
 
 /** `let old be leader`, `let before be term` */
-function give(cursor: Cursor, names: Names): Action {
+function give(cursor: TokenCursor, names: Names): Action {
   const given = cursor.next;
   const name = cursor.needType("name", "word").text;
   const isTaken = names.isNode(name) || names.isClient(name) || ["term", "all", "followers", "nothing"].includes(name);
@@ -126,7 +126,7 @@ function give(cursor: Cursor, names: Names): Action {
 }
 
 /** A live cluster cannot hold messages, and is already formed when its scenario begins. */
-const SIMULATED_CONDITIONS: readonly Condition["type"][] = ["held", "forming"];
+const SIMULATED_CONDITIONS: readonly ScenarioCondition["type"][] = ["held", "forming"];
 
 function onlyOf(action: Action): Statement["only"] {
   switch (action.type) {

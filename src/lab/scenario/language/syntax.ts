@@ -4,7 +4,7 @@
  * The types are independent of any backend. A statement that only the simulator can play is marked by `only`, so that a
  * live backend can refuse the scenario before it starts.
  */
-import type { ClientCondition, ClientFault, ClientOperation, ClientStart } from "./client-syntax.ts";
+import type { ClientCondition, ClientFaultStep, ClientOperation, ClientStart } from "./client-syntax.ts";
 
 /** `n2`, `leader`, `follower`, `followers`, `all`, or a name defined by `let`. */
 export type NodeName = string;
@@ -67,13 +67,13 @@ export type Network = (typeof NETWORKS)[number];
 export type Action =
   | { readonly type: "let"; readonly name: string; readonly value: NodeName | "term" }
   | { readonly type: "pass"; readonly forMs: number }
-  | { readonly type: "wait"; readonly condition: Condition; readonly withinMs: number }
+  | { readonly type: "wait"; readonly condition: ScenarioCondition; readonly withinMs: number }
   /** The condition must hold now and, unless `forMs` is null, throughout `forMs`. */
-  | { readonly type: "expect"; readonly condition: Condition; readonly forMs: number | null }
+  | { readonly type: "expect"; readonly condition: ScenarioCondition; readonly forMs: number | null }
   | { readonly type: "audit" }
   | Operate
   | ClientStart
-  | ClientFault
+  | ClientFaultStep
   | Fault<NodeName>;
 
 /** A request to the cluster, with the expected kind of answer. */
@@ -117,7 +117,7 @@ export type ScenarioOperation =
 
 export type Compare = "=" | "!=" | ">" | "<" | ">=" | "<=";
 
-export type Condition =
+export type ScenarioCondition =
   /** Whether the cluster has a leader. */
   | { readonly type: "led"; readonly is: boolean }
   | { readonly type: "leader"; readonly compare: "=" | "!="; readonly node: NodeName }

@@ -11,7 +11,7 @@ import { within } from "../../../lib/platform/deadline.ts";
 import type { NatsAccess } from "../../../lib/raft/ports/nats.ts";
 import { History } from "../../checkers/history.ts";
 import { linearizabilityViolation } from "../../checkers/linearizability.ts";
-import { type Watch, watchCluster } from "../../checkers/sentinel/watch.ts";
+import { type SentinelWatch, watchCluster } from "../../checkers/sentinel/watch.ts";
 import { type Cluster, startChecked } from "../../cluster/cluster.ts";
 import { firstIds } from "../../cluster/cluster-nodes.ts";
 import type { ClusterEvent } from "../../cluster/events.ts";
@@ -70,7 +70,7 @@ class LiveBackend implements Backend {
   readonly #found: Finding[] = [];
   #view: LiveView | null = null;
   #cluster: Cluster | null = null;
-  #watch: Watch | null = null;
+  #watch: SentinelWatch | null = null;
   #begun: Begun | null = null;
   #beganMs = performance.now();
   #elapsedMs: number | null = null;

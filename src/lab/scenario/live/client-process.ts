@@ -8,7 +8,7 @@ import { realClock } from "../../../lib/platform/real-clock.ts";
 import type { Clock, Timer, WallClock } from "../../../lib/raft/ports/clock.ts";
 import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../../lib/raft/ports/nats-link.ts";
 import { FaultyLink } from "../../faults/faulty-link.ts";
-import type { ClientProcess } from "../clients/process.ts";
+import type { ScenarioProcess } from "../clients/process.ts";
 
 export interface LiveProcessOptions {
   readonly cluster: string;
@@ -19,7 +19,7 @@ export interface LiveProcessOptions {
 type Phase = "timer" | "input";
 type ConnectionFault = "clogged" | "disconnected";
 
-export class LiveClientProcess implements ClientProcess {
+export class LiveClientProcess implements ScenarioProcess {
   readonly cluster: string;
   readonly random: () => number;
   readonly link: NatsLink;

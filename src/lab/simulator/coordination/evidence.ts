@@ -12,10 +12,10 @@ import type { Checkers } from "../checkers.ts";
 import type { EventLoop } from "../event-loop.ts";
 import type { Trace } from "../trace.ts";
 import { MEMBER_PREFIX } from "./member-activity.ts";
-import { type RecordedClaim, StoreRecord } from "./store-record.ts";
+import { type RecordedClaim, StoreRecorder } from "./store-record.ts";
 
 export class Evidence {
-  readonly store: StoreRecord;
+  readonly store: StoreRecorder;
   readonly puts = new History();
   readonly #loop: EventLoop;
   readonly #trace: Trace;
@@ -27,7 +27,7 @@ export class Evidence {
     this.#loop = loop;
     this.#trace = trace;
     this.#checkers = checkers;
-    this.store = new StoreRecord(() => loop.nowMs);
+    this.store = new StoreRecorder(() => loop.nowMs);
     this.store.onChanges = (changes) => this.#written(changes);
     checkers.onExecuted = (index, command, kind) => this.store.executes(index, command, kind);
   }

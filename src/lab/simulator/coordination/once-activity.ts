@@ -10,7 +10,7 @@ import type { SimulatedActivityDeps } from "./process.ts";
 /** Some work takes this long to finish once its client is closing. That is more than the default of `drainMs`. */
 const LAST_STEP_MS = 11_000;
 
-export const once: CreateActivity<SimulatedActivityDeps> = (deps) => {
+export const runOnce: CreateActivity<SimulatedActivityDeps> = (deps) => {
   const { process, store, ttlMs, calm, nowMs, record, report } = deps;
   const { graft, rng } = process;
   /** After a call that failed before its work began, its claim may still join the queue, and could be taken for one of the next call. */

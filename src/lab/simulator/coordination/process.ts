@@ -11,7 +11,7 @@ import type { SimulatedBroker } from "../broker.ts";
 import type { EventLoop } from "../event-loop.ts";
 import { Host } from "../host.ts";
 import type { SimulatedLink } from "../link.ts";
-import type { StoreRecord } from "./store-record.ts";
+import type { StoreRecorder } from "./store-record.ts";
 
 export interface ProcessDeps {
   readonly loop: EventLoop;
@@ -25,7 +25,7 @@ export interface ProcessDeps {
 /** The simulator's own activities can also see the process and the store from the inside. */
 export interface SimulatedActivityDeps extends ActivityDeps {
   readonly process: ClientProcess;
-  readonly store: StoreRecord;
+  readonly store: StoreRecorder;
 }
 
 export class ClientProcess implements WorkloadProcess {

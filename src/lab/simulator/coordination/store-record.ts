@@ -23,7 +23,7 @@ export interface RecordedClaim {
   sawCompletion: boolean;
 }
 
-export class StoreRecord {
+export class StoreRecorder {
   /** The current value and revision of each key. */
   readonly entries = new Map<string, SeenChange>();
   /** Receives the changes of each command. */

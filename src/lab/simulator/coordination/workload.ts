@@ -15,7 +15,7 @@ import type { Checkers } from "../checkers.ts";
 import type { Trace } from "../trace.ts";
 import { Evidence } from "./evidence.ts";
 import { MEMBER_PREFIX, member } from "./member-activity.ts";
-import { once } from "./once-activity.ts";
+import { runOnce } from "./once-activity.ts";
 import { ClientProcess, type ProcessDeps, type SimulatedActivityDeps } from "./process.ts";
 
 export interface WorkloadDeps extends Pick<ProcessDeps, "loop" | "broker" | "clusterName" | "callTimeoutMs"> {
@@ -30,7 +30,7 @@ type Group = readonly CreateActivity<SimulatedActivityDeps>[];
 const watcher = watching(["", "", BANK_PREFIX, "ttl/", "burst/", MEMBER_PREFIX]);
 
 /** A run has one group of each list, so that the clients meet often in each activity. */
-const CLAIM_GROUPS: readonly Group[] = [[lock], [semaphore], [election, observer], [once]];
+const CLAIM_GROUPS: readonly Group[] = [[lock], [semaphore], [election, observer], [runOnce]];
 const KEY_GROUPS: readonly Group[] = [[member], [expiring, member, watcher], [burst, watcher], [transfer, watcher]];
 
 const TEND_MS = 100;

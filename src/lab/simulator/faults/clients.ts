@@ -1,7 +1,7 @@
 /** Faults of the processes of the coordination workload. Their durations are drawn around the TTL of a lease. */
 
 import { MEMBER_PREFIX, member } from "../coordination/member-activity.ts";
-import { once } from "../coordination/once-activity.ts";
+import { runOnce } from "../coordination/once-activity.ts";
 import type { ClientProcess } from "../coordination/process.ts";
 import type { CoordinationWorkload } from "../coordination/workload.ts";
 import { cutLink } from "../link-conditions.ts";
@@ -77,6 +77,6 @@ export function clientFaults(tools: FaultTools, workload: CoordinationWorkload):
     disconnectClient: onVictim(({ link }, forMs) => link.lose(rng.scaled(0.1, forMs), forMs)),
     clogClient: onVictim(({ link }, forMs) => link.clog(forMs)),
     ...(workload.has(member) ? { cutClientTwice: onVictim(cutTwice) } : {}),
-    ...(workload.has(once) ? { deafenAtCompletion } : {}),
+    ...(workload.has(runOnce) ? { deafenAtCompletion } : {}),
   };
 }
