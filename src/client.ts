@@ -19,7 +19,8 @@ export {
 } from "./lib/client/kv-client.ts";
 export type { KvEntry, StoredEntry } from "./lib/client/kv-entry.ts";
 export type { Limits } from "./lib/client/limits.ts";
-export type { LockOptions, LockState, Locks } from "./lib/client/locks.ts";
+export type { LockMode, LockOptions } from "./lib/client/lock-arguments.ts";
+export type { HeldLock, LockGrant, LockState, Locks } from "./lib/client/locks.ts";
 export type { MachineClient } from "./lib/client/machine.ts";
 export type { ClientState, ClientStats, GraftEvents } from "./lib/client/monitor.ts";
 export type { OnceOptions } from "./lib/client/once.ts";

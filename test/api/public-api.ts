@@ -93,6 +93,15 @@ const strict = (fields: Record<string, Parameter>): Parameter => {
   return { valid, variants: [...variants, { label: "an unknown field", value: { unknown: 1 }, mustFail: true }] };
 };
 
+/** Nothing releases an acquired lock here, so no call waits for one, and neither does `close`. */
+const lockOptions = strict({
+  signal,
+  ifAvailable: optional(flag(true)),
+  mode: optional(only("shared")),
+  limit: absent(number()),
+  drainMs: skipping(number(0), "undefined", "null"),
+});
+
 /** Version 0.1 starts with these values in place of an object, so they cause a warning instead of an error. */
 const warnedOf = (parameter: Parameter): Parameter =>
   tolerating(parameter, "boolean", "number", "NaN", "string", "array", "function", "symbol");
@@ -313,13 +322,10 @@ export const PUBLIC_API = {
   KvClient: KV_CLIENT,
   Kv: KV,
   Locks: {
-    request: [
-      key,
-      skipping(optional(strict({ signal, ifAvailable: absent(flag()), limit: absent(number()) })), "function"),
-      work,
-    ],
+    request: [key, skipping(optional(lockOptions), "function"), work],
     "request (without options)": [key, work],
-    query: [absent(strict({ prefix: absent(text()) }))],
+    query: [absent(strict({ prefix: absent(text()), signal }))],
+    acquire: [text("acquired"), skipping(lockOptions, "undefined", "null")],
   },
   Election: {
     run: [

@@ -139,6 +139,11 @@ export class SimulatedNode {
     if (this.state !== null) this.state.preferences = this.#preferences;
   }
 
+  /** Sets the highest feature level that the node announces from its next start on. */
+  preferFeatureLevel(featureLevel: number): void {
+    this.#preferences = { ...this.#preferences, featureLevel };
+  }
+
   /** Starts a new instance and opens its folder and connection. Rejects if the folder is refused. */
   async open(): Promise<OpenNode> {
     this.#instanceCount += 1;

@@ -3,7 +3,13 @@
  * are random. The scenario, its options and its seed determine everything.
  */
 import { BATCH_ENTRIES_MAX, TRAILING_ENTRIES } from "../../lib/raft/core/state.ts";
-import { type Configuration, configurationOfVoters, DEFAULT_TIMING, sameMember } from "../../lib/raft/core/types.ts";
+import {
+  type Configuration,
+  configurationOfVoters,
+  DEFAULT_TIMING,
+  FEATURE_LEVEL_MAX,
+  sameMember,
+} from "../../lib/raft/core/types.ts";
 import { SNAPSHOT_CHUNK_BYTES } from "../../lib/raft/driver/snapshots/snapshot-manager.ts";
 import type { FormationWait } from "../../lib/raft/ports/formation.ts";
 import { History } from "../checkers/history.ts";
@@ -116,11 +122,12 @@ export class ScriptEnvironment {
   }
 
   /** Forms the cluster, and reports a violation if that fails. */
-  async form(): Promise<void> {
+  async form(featureLevel = FEATURE_LEVEL_MAX): Promise<void> {
     const { loop, options } = this;
+    for (const node of this.cluster.nodes) node.preferFeatureLevel(featureLevel);
     if (options.isSelfFormed) return this.cluster.formThemselves(options.size, options.leaseMs);
     const outcomes: (string | null)[] = [];
-    this.cluster.form(options.size, options.leaseMs).then(
+    this.cluster.form(options.size, options.leaseMs, featureLevel).then(
       () => outcomes.push(null),
       (error: unknown) => outcomes.push(String(error)),
     );

@@ -10,13 +10,12 @@
 
 import { GraftError, reasonOf } from "../errors.ts";
 import { explainTimeout } from "../platform/timeouts.ts";
-import { type Acquire, ClaimState, type Fence, LockKind } from "../wire/store-codec.ts";
+import { ClaimState, type Fence, LockKind } from "../wire/store-codec.ts";
+import type { ClaimCommand, ClaimRequest } from "./claim-commands.ts";
 import type { ClientContext } from "./context.ts";
 import type { Lease } from "./lease.ts";
-import { abortable, sharedController } from "./signals.ts";
+import { abortable, onAbort, sharedController } from "./signals.ts";
 import { hasCode, isTemporary, lockLost, type Result } from "./store-access.ts";
-
-export type ClaimRequest = Pick<Acquire, "kind" | "limit" | "ifAvailable" | "value"> & { readonly name: string };
 
 /** "refused": the lock is busy and `ifAvailable` is set, or the `once` is complete. "gone": the lease ended, so ask again. */
 type Outcome = "held" | "refused" | "gone";
@@ -31,19 +30,39 @@ export async function acquire(
   signal: AbortSignal,
 ): Promise<Claim | null> {
   signal.throwIfAborted();
+  const answered = context.pendingClaims.begin();
+  try {
+    return await requestUntilDecided(context, request, signal, answered);
+  } finally {
+    answered();
+  }
+}
+
+async function requestUntilDecided(
+  context: ClientContext,
+  request: ClaimRequest,
+  signal: AbortSignal,
+  onQueued: () => void,
+): Promise<Claim | null> {
   for (let wasQueued = false; !signal.aborted; ) {
     const claim = new Claim(context, request.name);
+    const giveUp = (): void => void claim.release();
+    // The release leaves in the turn of the abort, so that it precedes the caller's next request.
+    const cancel = onAbort(signal, giveUp);
     try {
-      const outcome = await claim.request(request, signal);
+      const outcome = await claim.request(request, signal, onQueued);
+      signal.throwIfAborted();
       if (outcome === "held") return claim;
       if (outcome === "refused") return null;
       wasQueued = true;
     } catch (error) {
-      void claim.release();
+      giveUp();
       if (signal.aborted) throw abortReason(context, claim.name, claim.isQueued, signal);
       if (wasQueued && isTemporary(error)) await context.store.pauseBeforeRetry(signal);
       else if (isUncertain(error)) throw notAcquired(context.cluster, error);
       else if (!hasCode(error, "LEASE_EXPIRED")) throw error;
+    } finally {
+      cancel();
     }
   }
   throw abortReason(context, request.name, false, signal);
@@ -59,8 +78,9 @@ export class Claim {
   readonly #lease: Lease;
   readonly #id: number;
   readonly #lost = sharedController();
-  /** Resolves to false if the request for the claim was surely not executed. */
-  #mayExist = Promise.resolve(false);
+  /** How many requests for the claim were executed or may still be. */
+  #requests = 0;
+  #released: Promise<void> | null = null;
   #stopWatchingLease: () => void = () => {};
   /** Null unless the claim is held. */
   #heldAs: LockKind | null = null;
@@ -72,12 +92,12 @@ export class Claim {
     this.#id = context.nextClaimId();
   }
 
-  async request(request: ClaimRequest, signal: AbortSignal): Promise<Outcome> {
+  async request(request: ClaimRequest, signal: AbortSignal, onQueued: () => void): Promise<Outcome> {
     const [lease, claim] = [this.#lease, this.#id];
     // Join the queue.
-    const requested = lease.execute((ref) => ({ acquire: { lease: ref, claim, ...request } }));
-    this.#mayExist = requested.then(() => true, isUncertain);
+    const requested = this.#context.claimCommands.request(request, (command) => this.#sendRequest(command));
     const queued = await abortable(requested, signal);
+    onQueued();
     this.isQueued = queued.claim?.state === ClaimState.WAITING;
     // Wait for the claim's turn.
     let latest = queued;
@@ -93,7 +113,7 @@ export class Claim {
     signal.throwIfAborted();
     this.token = status.token;
     this.#stopWatchingLease = lease.onChange(() => this.lose());
-    this.#heldAs = request.kind ?? LockKind.LOCK;
+    this.#heldAs = request.kind;
     this.#context.monitor.counts.claims += 1;
     return "held";
   }
@@ -122,12 +142,20 @@ export class Claim {
    * Gives the claim up, and never rejects. If the first try fails, the release is repeated in the background for as long as the lease
    * lasts. The caller waits for the first try, unless the claim was lost, which may mean that the cluster cannot be reached.
    */
-  async release(): Promise<void> {
+  release(): Promise<void> {
+    this.#released ??= this.#release();
+    return this.#released;
+  }
+
+  async #release(): Promise<void> {
+    const { releases, pendingClaims } = this.#context;
     const wasLost = this.lost.aborted;
+    const answered = pendingClaims.begin();
     this.#end();
-    const firstTry = this.#context.releases.run(async () => {
-      if ((await this.#mayExist) && !this.#lease.hasEnded) await this.#sendRelease();
+    const firstTry = releases.run(async () => {
+      if (this.#requests > 0 && !this.#lease.hasEnded) await this.#sendRelease();
     });
+    void firstTry.then(answered);
     if (!wasLost) await firstTry;
   }
 
@@ -152,6 +180,18 @@ export class Claim {
       // While the lease lasts, only an earlier attempt can have removed the claim.
       if (doubt !== null && hasCode(error, "LOCK_LOST")) return;
       throw doubt ?? (hasCode(error, "LEASE_EXPIRED") ? lockLost(this.name) : error);
+    }
+  }
+
+  async #sendRequest(command: ClaimCommand): Promise<Result> {
+    // A request that followed the release would leave a claim behind.
+    this.lost.throwIfAborted();
+    this.#requests += 1;
+    try {
+      return await this.#lease.execute((lease) => command(lease, this.#id));
+    } catch (error) {
+      if (!isUncertain(error)) this.#requests -= 1;
+      throw error;
     }
   }
 

@@ -1,8 +1,10 @@
 /** What the features of one client share: its access to the store, its lease, and the signals of its closing. */
 import { GraftError } from "../errors.ts";
 import type { Clock } from "../raft/ports/clock.ts";
+import { ClaimCommands } from "./claim-commands.ts";
 import { Lease } from "./lease.ts";
 import type { ClientMonitor } from "./monitor.ts";
+import { PendingClaims } from "./pending-claims.ts";
 import { ReleaseRetries } from "./release-retries.ts";
 import { SharedReads } from "./shared-read.ts";
 import { sharedController } from "./signals.ts";
@@ -23,6 +25,8 @@ export class ClientContext {
   readonly store: StoreAccess;
   readonly clock: Clock;
   readonly monitor: ClientMonitor;
+  readonly claimCommands: ClaimCommands;
+  readonly pendingClaims = new PendingClaims();
   readonly releases: ReleaseRetries;
   readonly sharedReads: SharedReads;
   readonly #settings: LeaseSettings;
@@ -42,6 +46,7 @@ export class ClientContext {
     this.monitor = settings.monitor;
     this.store = store;
     this.clock = clock;
+    this.claimCommands = new ClaimCommands(clock);
     this.releases = new ReleaseRetries(store, this.closed);
     this.sharedReads = new SharedReads({ store, clock, randomId: () => this.#randomId() });
     this.#random = random;

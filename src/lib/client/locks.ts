@@ -1,40 +1,45 @@
 /** Locks and semaphores, in the words of the Web Locks API. */
 import { invalidOption } from "../errors.ts";
-import { SEMAPHORE_LIMIT_MAX } from "../store/limits.ts";
 import { type Decoded, type LockInfo, LockKind } from "../wire/store-codec.ts";
-import {
-  checkedClaimName,
-  checkedFlag,
-  checkedOptions,
-  checkedSignal,
-  checkedWhole,
-  checkFunction,
-} from "./arguments.ts";
-import { acquire } from "./claim.ts";
+import { checkedOptions, checkFunction } from "./arguments.ts";
+import { acquire, type Claim } from "./claim.ts";
 import type { ClientContext } from "./context.ts";
 import { checkedText } from "./kv-arguments.ts";
-import { linkSignals } from "./signals.ts";
-import { checkedDrainMs, type Grant, type WorkRunner } from "./work.ts";
+import {
+  checkedLockRequest,
+  type LockMode,
+  type LockOptions,
+  type LockRequest,
+  modeOfLimit,
+} from "./lock-arguments.ts";
+import { type CallOptions, signalIn } from "./session/arguments.ts";
+import { abortable, linkSignals } from "./signals.ts";
+import type { Grant, WorkRunner } from "./work.ts";
 
-/** The options of `Locks.request`. */
-export interface LockOptions {
-  /** Ends the waiting. It has no effect once the lock is granted. */
-  readonly signal?: AbortSignal | undefined;
-  /** Calls the callback with null instead of waiting, if the lock is busy. */
-  readonly ifAvailable?: boolean;
-  /** How many callers may hold the lock at once, from 1 to 10,000. The default is 1. All callers must give the same number. */
-  readonly limit?: number;
-  /** How long a shutdown waits for the work to return, in ms from 0 to 3,600,000. The default is 10,000. */
-  readonly drainMs?: number;
+/** What the callback of `Locks.request` receives. */
+export interface LockGrant extends Grant {
+  /** All names of the request. `name` is the first of them. */
+  readonly names: readonly string[];
+  /** A semaphore with a limit above 1 counts as "shared". */
+  readonly mode: LockMode;
+}
+
+/** A lock that `Locks.acquire` has granted. It is held until `release` is called, or the `await using` block ends. */
+export interface HeldLock extends LockGrant {
+  /** Gives the lock up, and aborts `signal` and `lost`. It never rejects, not even if the lock was lost. May be called more than once. */
+  release(): Promise<void>;
+  /** Calls `release`. */
+  [Symbol.asyncDispose](): Promise<void>;
 }
 
 /** A lock that is in use. At most 100 holders and 100 waiters are listed, in the order of the queue. */
 export interface LockState {
   readonly name: string;
+  /** The smallest limit among the holders, or else that of the first waiter. A shared request has the limit 10,000. */
   readonly limit: number;
   /** `client` is the option `name` of that client. */
-  readonly holders: readonly { readonly client: string; readonly fencingToken: number }[];
-  readonly waiters: readonly { readonly client: string }[];
+  readonly holders: readonly { readonly client: string; readonly mode: LockMode; readonly fencingToken: number }[];
+  readonly waiters: readonly { readonly client: string; readonly mode: LockMode }[];
   readonly holderCount: number;
   readonly waiterCount: number;
   /** Present only after a restore or a rescue: about how much longer the cluster grants no lock. */
@@ -43,8 +48,10 @@ export interface LockState {
 
 const KINDS = { lock: LockKind.LOCK, election: LockKind.ELECTION, once: LockKind.ONCE } as const;
 
-type Callback<T> = (lock: Grant) => T | Promise<T>;
-type CallbackIfAvailable<T> = (lock: Grant | null) => T | Promise<T>;
+type Names = string | readonly string[];
+type WaitingOptions = LockOptions & { readonly ifAvailable?: false };
+type Callback<T> = (lock: LockGrant) => T | Promise<T>;
+type CallbackIfAvailable<T> = (lock: LockGrant | null) => T | Promise<T>;
 
 /**
  * The locks of a cluster. They are granted in the order of the requests, and released when their holder dies.
@@ -62,7 +69,8 @@ export class Locks {
   }
 
   /**
-   * Waits for the lock, calls `callback`, releases the lock, and settles as the callback did. A lock is not reentrant.
+   * Waits for the lock, calls `callback`, releases the lock, and settles as the callback did. A lock is not reentrant. Up to 64
+   * names can be given as a list, and are granted together. Such a list and the mode "shared" need feature level 3.
    * @throws GraftError LOCK_LOST if the lock was lost before the callback returned; NO_LEADER or TIMED_OUT if the request could not
    * be queued; INVALID_OPTION, LIMIT_EXCEEDED, FEATURE_NOT_ENABLED, CLIENT_CLOSED; the reason of `options.signal`
    * @example
@@ -70,29 +78,20 @@ export class Locks {
    *   if (lock) await sweep(lock.signal);
    * });
    */
-  request<T>(name: string, callback: Callback<T>): Promise<T>;
-  request<T>(name: string, options: LockOptions & { readonly ifAvailable?: false }, callback: Callback<T>): Promise<T>;
-  request<T>(name: string, options: LockOptions, callback: CallbackIfAvailable<T>): Promise<T>;
-  async request<T>(name: string, second: LockOptions | Callback<T>, third?: Callback<T>): Promise<T> {
+  request<T>(name: Names, callback: Callback<T>): Promise<T>;
+  request<T>(name: Names, options: WaitingOptions, callback: Callback<T>): Promise<T>;
+  request<T>(name: Names, options: LockOptions, callback: CallbackIfAvailable<T>): Promise<T>;
+  async request<T>(name: Names, second: LockOptions | Callback<T>, third?: Callback<T>): Promise<T> {
     const [given, callback] = typeof second === "function" ? [undefined, second] : [second, third];
     if (typeof second === "function" && third !== undefined)
       throw invalidOption("options", third, "the options before the callback");
-    const options = checkedOptions("options", given, ["signal", "ifAvailable", "limit", "drainMs"]);
-    const drainMs = checkedDrainMs(options.drainMs);
-    const request = {
-      kind: LockKind.LOCK,
-      name: checkedClaimName(name),
-      limit: checkedWhole("limit", options.limit ?? 1, 1, SEMAPHORE_LIMIT_MAX),
-      ifAvailable: checkedFlag("ifAvailable", options.ifAvailable),
-    };
+    const request = checkedLockRequest("locks.request", name, given);
     checkFunction("callback", callback);
     const work = callback as CallbackIfAvailable<T>;
-    const { closing } = this.#context;
-    const waiting = linkSignals(checkedSignal(options.signal), closing);
-    const claim = await acquire(this.#context, request, waiting.signal).finally(waiting.unlink);
+    const claim = await this.#claim(request);
     if (claim === null) return work(null);
     try {
-      const result = await this.#runner.start(claim, work, { stop: closing, drainMs }).result;
+      const result = await this.#run(claim, request, work);
       claim.fence();
       return result;
     } finally {
@@ -101,36 +100,81 @@ export class Locks {
   }
 
   /**
-   * Returns the locks that are in use, ordered by name.
+   * Works like `request`, but resolves with the lock instead of calling a callback. Until the lock is released it counts as running work:
+   * `close` aborts its `signal`, and waits up to `drainMs` for the release.
+   * @throws the errors of `request`, except LOCK_LOST. A loss aborts the lock's `signal` and `lost`.
+   * @example
+   * await using lock = await graft.locks.acquire("invoice/42", { signal: AbortSignal.timeout(2000) });
+   * await lock.kv.put("invoice/42/state", "paid");
+   */
+  acquire(name: Names, options?: WaitingOptions): Promise<HeldLock>;
+  acquire(name: Names, options: LockOptions): Promise<HeldLock | null>;
+  async acquire(name: Names, options?: LockOptions): Promise<HeldLock | null> {
+    const request = checkedLockRequest("locks.acquire", name, options);
+    const claim = await this.#claim(request);
+    if (claim === null) return null;
+    return new Promise((handOver) => {
+      const holdUntilReleased = (grant: LockGrant): Promise<void> =>
+        new Promise((finish) => {
+          const release = (): Promise<void> => {
+            finish();
+            return claim.release();
+          };
+          handOver(Object.assign(grant, { release, [Symbol.asyncDispose]: release }));
+        });
+      void this.#run(claim, request, holdUntilReleased);
+    });
+  }
+
+  /**
+   * Returns the locks that are in use, ordered by name. The result includes the effect of this client's earlier requests and releases,
+   * even if they were not awaited.
    * @example
    * for (const { name, holders, waiterCount } of await graft.locks.query()) console.log(name, holders[0]?.client, waiterCount);
    */
-  async query(options?: { readonly prefix?: string }): Promise<LockState[]> {
-    const { prefix = "" } = checkedOptions("options", options, ["prefix"]);
-    return this.queues("lock", prefix);
+  async query(options?: CallOptions & { readonly prefix?: string }): Promise<LockState[]> {
+    const { prefix = "" } = checkedOptions("options", options, ["prefix", "signal"]);
+    return this.queues("lock", prefix, signalIn(options));
   }
 
   /** Works like `query`, for elections and `once` too. @internal */
-  async queues(kind: "lock" | "election" | "once", prefix: string): Promise<LockState[]> {
+  async queues(kind: "lock" | "election" | "once", prefix: string, signal?: AbortSignal): Promise<LockState[]> {
     checkedText("prefix", prefix);
+    const { store, pendingClaims } = this.#context;
+    // The small read starts the time limit now. Otherwise an outage would cost one limit for the claims and another for the list.
+    if (pendingClaims.size > 0)
+      await Promise.all([store.query({ getLimits: {} }, { signal }), abortable(pendingClaims.ended(), signal)]);
     const all: LockState[] = [];
     for (let more = true; more; ) {
-      const { locks: page } = await this.#context.store.query({
-        listLocks: { kind: KINDS[kind], prefix, after: all.at(-1)?.name ?? "" },
-      });
+      const listLocks = { kind: KINDS[kind], prefix, after: all.at(-1)?.name ?? "" };
+      const { locks: page } = await store.query({ listLocks }, { signal });
       const pause = page?.pausedMs ? { pausedMs: page.pausedMs } : {};
       for (const lock of page?.locks ?? []) all.push({ ...stateOf(lock), ...pause });
       more = page?.more === true;
     }
     return all;
   }
+
+  #claim({ claim, signal }: LockRequest): Promise<Claim | null> {
+    const waiting = linkSignals(signal, this.#context.closing);
+    return acquire(this.#context, claim, waiting.signal).finally(waiting.unlink);
+  }
+
+  #run<T>(claim: Claim, { names, mode, drainMs }: LockRequest, work: Callback<T>): Promise<T> {
+    const options = { stop: this.#context.closing, drainMs };
+    return this.#runner.start(claim, (grant) => work(Object.assign(grant, { names, mode })), options).result;
+  }
 }
 
 const stateOf = ({ name, limit, holders, waiters, holderCount, waiterCount }: Decoded<LockInfo>): LockState => ({
   name,
   limit,
-  holders: holders.map(({ client, token }) => ({ client, fencingToken: token })),
-  waiters: waiters.map(({ client }) => ({ client })),
+  holders: holders.map((one) => ({
+    client: one.client,
+    mode: modeOfLimit(one.limit || limit),
+    fencingToken: one.token,
+  })),
+  waiters: waiters.map((one) => ({ client: one.client, mode: modeOfLimit(one.limit || limit) })),
   holderCount,
   waiterCount,
 });

@@ -15,8 +15,8 @@ test(
       {
         name: "job",
         limit: 1,
-        holders: [{ client: "c1", fencingToken: holders[0]?.grant?.fencingToken }],
-        waiters: [{ client: "c2" }, { client: "c3" }, { client: "c4" }],
+        holders: [{ client: "c1", mode: "exclusive", fencingToken: holders[0]?.grant?.fencingToken }],
+        waiters: ["c2", "c3", "c4"].map((client) => ({ client, mode: "exclusive" })),
         holderCount: 1,
         waiterCount: 3,
       },
@@ -43,11 +43,6 @@ test(
     expect(holders.map(({ grant }) => grant !== null)).toEqual([true, true, false]);
     expect(await client.locks.request("api", { limit: 2, ifAvailable: true }, (lock) => lock)).toBeNull();
     expect(await client.locks.request("free", { ifAvailable: true }, (lock) => lock?.name)).toBe("free");
-    await expect(client.locks.request("api", () => {})).rejects.toMatchObject({
-      code: "INVALID_OPTION",
-      message: expect.stringContaining("got 1,"),
-      values: { option: "limit", value: "1" },
-    });
     sim.stopAll();
     expect(await hold(sim.client(), "other").outcome).toBe("NO_LEADER");
     holders[0]?.release();

@@ -7,6 +7,7 @@ import type { Line } from "../../../src/lab/simulator/line.ts";
 import { cutLink } from "../../../src/lab/simulator/link-conditions.ts";
 import { CLUSTER_NAME, ScriptEnvironment } from "../../../src/lab/simulator/script-environment.ts";
 import { type GraftOverDeps, graftOver } from "../../../src/lib/client/graft.ts";
+import type { LockOptions } from "../../../src/lib/client/lock-arguments.ts";
 import { DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
 import type { NatsLink } from "../../../src/lib/raft/ports/nats-link.ts";
 
@@ -161,11 +162,11 @@ export type Client = ReturnType<Simulation["client"]>;
 
 /** Makes a test function that runs `body` on a new cluster. */
 export const simulated =
-  (body: (simulation: Simulation) => Promise<void>, cluster = "cluster of 3", seed = 1) =>
+  (body: (simulation: Simulation) => Promise<void>, cluster = "cluster of 3", seed = 1, featureLevel?: number) =>
   async () => {
     const simulation = new Simulation(cluster, seed);
     const { environment } = simulation;
-    await environment.form();
+    await environment.form(featureLevel);
     let isOver = false;
     const outcome = simulation.leader().then(() => body(simulation));
     outcome
@@ -183,7 +184,7 @@ export const aborted = (signal: AbortSignal) =>
   new Promise<void>((resolve) => (signal.aborted ? resolve() : signal.addEventListener("abort", () => resolve())));
 
 /** Requests a lock and keeps it until `release` is called. `outcome` is "released" or an error code. */
-export function hold(client: Client, name: string, options: { limit?: number; signal?: AbortSignal } = {}) {
+export function hold(client: Client, name: string | string[], options: Omit<LockOptions, "ifAvailable"> = {}) {
   const { promise: released, resolve: release } = deferred();
   const holder = {
     grant: null as Parameters<Parameters<Client["once"]>[1]>[0] | null,

@@ -3,7 +3,8 @@
  * the checkers. Scenarios on both backends use it, and chaos runs use its process and its view of queues.
  */
 import { type Graft, graftOver } from "../../../lib/client/graft.ts";
-import type { LockOptions, LockState } from "../../../lib/client/locks.ts";
+import type { LockOptions } from "../../../lib/client/lock-arguments.ts";
+import type { LockState } from "../../../lib/client/locks.ts";
 import { onAbort } from "../../../lib/client/signals.ts";
 import { hasCode } from "../../../lib/client/store-access.ts";
 import type { KvCondition, KvWrite, PutOptions } from "../../../lib/client/transactions.ts";

@@ -233,9 +233,9 @@ export function errorOf({ transport: { cluster } }: AttemptDeps, failure: Failur
   const { code, nodes, command } = failure;
   const named: Record<string, string> = failure.final || cluster === undefined ? {} : { cluster };
   const reason = "cluster" in named ? `${failure.reason} (cluster ${cluster})` : failure.reason;
-  if (inDoubt) return uncertain(reason, named);
   const lacking = { ...(nodes === undefined ? {} : { nodes }), ...(command === undefined ? {} : { command }) };
-  return new GraftError(code, reason, { reason, ...named, ...lacking });
+  const last = new GraftError(code, reason, { reason, ...named, ...lacking });
+  return inDoubt ? uncertain(reason, named, { cause: last }) : last;
 }
 
 /** Returns what a call rejects with when `signal` aborts. `failure` is that of its last attempt. */
@@ -248,5 +248,8 @@ export function abortError(deps: AttemptDeps, signal: AbortSignal, failure: Fail
   return new GraftError("UNCERTAIN", `the outcome is not known: ${reason}`, { reason }, { cause });
 }
 
-export const uncertain = (reason: string, values: Readonly<Record<string, string>> = {}): GraftError =>
-  new GraftError("UNCERTAIN", `the outcome is not known: ${reason}`, { reason, ...values });
+export const uncertain = (
+  reason: string,
+  values: Readonly<Record<string, string>> = {},
+  options?: ErrorOptions,
+): GraftError => new GraftError("UNCERTAIN", `the outcome is not known: ${reason}`, { reason, ...values }, options);
