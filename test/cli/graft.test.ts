@@ -65,6 +65,7 @@ describe("the selection of a subcommand", () => {
     ["constructor", 'there is no command "constructor"'],
     ["kv wach", 'graft kv: there is no command "wach"; did you mean watch? See graft kv --help.'],
     ["lock a job", "the syntax of this command is: graft lock NAME -- PROGRAM [ARG...]."],
+    ["lock a --shared --limit 2 -- job", "--shared cannot be combined with --limit"],
     ["lock -- a job", "the syntax of this command is"],
     ["lock a --ttl 2s --grace 1001ms -- job", '--grace cannot be "1001ms"; allowed: a time from 0 to half of --ttl'],
     ["elect a --ttl 10 -- job", '--ttl cannot be "10"; allowed: a time from 1s to 24h'],

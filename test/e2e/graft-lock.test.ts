@@ -116,6 +116,18 @@ test("locks shows the holder and the waiter, --wait gives up, and a stop signal 
   });
 });
 
+test("lock --shared runs its program beside a shared holder, and locks shows the mode of each claim", async () => {
+  await using reader = await client.locks.acquire("doc", { mode: "shared" });
+  const shared = await cluster.run("lock", "doc", "--shared", "--wait", "0", "--timeout", "30s", "--", ...script(""));
+  const written = client.locks.request("doc", () => {});
+  await client.locks.query();
+  expect([shared.code, (await cluster.run("locks", "doc")).stdout]).toEqual([
+    0,
+    `lock doc\n  holder  tester, shared, fencing token ${reader.fencingToken}\n  waiter  tester, exclusive\n`,
+  ]);
+  await Promise.all([reader.release(), written]);
+});
+
 describe.concurrent("the process group is dead before the next grant", () => {
   test.for([
     ["lock", "SIGKILL"],

@@ -8,6 +8,7 @@ export const LOCK_EN = {
   "lock.intro": `Waits for a lock, runs a program, and releases the lock when the program has ended.\n${GUARANTEE}`,
   "lock.example": "migrate on one host at a time",
   "lock.exampleNoWait": "skip the report if it is already running",
+  "lock.exampleShared": "back up beside other readers, but never during a migration",
   "lock.exit":
     "Exit codes: that of the program, or 1 failure or lost lock, 2 wrong usage, 3 not granted within --wait,\n" +
     "126 program not executable, 127 program not found, 130 stopped while waiting.",
@@ -21,7 +22,8 @@ export const LOCK_EN = {
   "help.ttl": "the claim passes on this long after its last renewal",
   "help.grace": "time between SIGTERM and SIGKILL, at most half of --ttl (default: a quarter of --ttl)",
   "help.wait": "give up if the lock is not granted within this time; 0 does not wait (default: no limit)",
-  "help.limit": "number of holders at a time; all callers must give the same number",
+  "help.limit": "number of holders at a time; if callers differ, the smallest among the holders applies (default: 1)",
+  "help.shared": "hold the lock together with other shared holders, but never with an exclusive one",
   "help.value": "what observers of the election see while this candidate leads, such as its address",
   "allowed.ttl": "a time from 1s to 24h, as in 10s or 2m",
   "allowed.grace": "a time from 0 to half of --ttl, as in 500ms or 2s",
@@ -29,6 +31,7 @@ export const LOCK_EN = {
   "allowed.limit": "a whole number from 1 to 10000",
   "allowed.value": "a text of at most 1024 bytes",
 
+  sharedWithLimit: "--shared cannot be combined with --limit or GRAFT_LIMIT.",
   needsProcessGroups: "this command needs process groups, which Windows does not have; use WSL.",
   garbledVariable: "the variable {variable} is not UTF-8, so the program gets U+FFFD in place of its invalid bytes.",
   waiting: "waiting for {name}; graft locks shows who holds it.",
@@ -48,6 +51,8 @@ export const LOCK_EN = {
   "locks.once": "once {name}",
   "locks.holder": "holder",
   "locks.waiter": "waiter",
+  "locks.shared": "{client}, shared",
+  "locks.exclusive": "{client}, exclusive",
   "locks.token": "{client}, fencing token {fencingToken}",
   "locks.more": "and {count} more",
 } as const;

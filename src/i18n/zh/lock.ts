@@ -8,6 +8,7 @@ export const LOCK_ZH = {
   "lock.intro": `等待获得锁，运行程序，并在程序结束后释放锁。\n${GUARANTEE}`,
   "lock.example": "同一时间只有一台主机执行迁移",
   "lock.exampleNoWait": "报表已在运行时直接跳过",
+  "lock.exampleShared": "备份可与其他读取方同时进行，但不会与迁移重叠",
   "lock.exit":
     "退出码：程序自己的退出码；或 1 失败或锁已丢失，2 用法错误，3 未在 --wait 内获得锁，\n" +
     "126 程序无法执行，127 找不到程序，130 等待时被中止。",
@@ -20,7 +21,8 @@ export const LOCK_ZH = {
   "help.ttl": "最后一次续约后经过这段时间，就轮到其他客户端",
   "help.grace": "SIGTERM 与 SIGKILL 之间的时间，最多为 --ttl 的一半（默认：--ttl 的四分之一）",
   "help.wait": "在这段时间内未获得锁就放弃；0 表示不等待（默认：一直等待）",
-  "help.limit": "同时持有者的数量；所有调用方必须给出相同的数",
+  "help.limit": "同时持有者的数量；各调用方不一致时，以持有者中最小的为准（默认：1）",
+  "help.shared": "与其他共享持有者同时持有锁，但绝不与独占持有者同时持有",
   "help.value": "本候选者当选期间，选举的观察者看到的内容，例如它的地址",
   "allowed.ttl": "1s 到 24h 的时间，如 10s 或 2m",
   "allowed.grace": "0 到 --ttl 一半之间的时间，如 500ms 或 2s",
@@ -28,6 +30,7 @@ export const LOCK_ZH = {
   "allowed.limit": "1 到 10000 的整数",
   "allowed.value": "最多 1024 字节的文本",
 
+  sharedWithLimit: "--shared 不能与 --limit 或 GRAFT_LIMIT 同时使用。",
   needsProcessGroups: "此命令需要进程组，而 Windows 没有进程组；请使用 WSL。",
   garbledVariable: "环境变量 {variable} 不是 UTF-8 编码，程序收到的值中，无效字节会被替换为 U+FFFD。",
   waiting: "正在等待 {name}；可用 graft locks 查看持有者。",
@@ -47,6 +50,8 @@ export const LOCK_ZH = {
   "locks.once": "once {name}",
   "locks.holder": "持有者",
   "locks.waiter": "等待者",
+  "locks.shared": "{client}，共享",
+  "locks.exclusive": "{client}，独占",
   "locks.token": "{client}，隔离令牌 {fencingToken}",
   "locks.more": "另有 {count} 个",
 } as const;

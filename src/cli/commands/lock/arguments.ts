@@ -1,9 +1,10 @@
 /** The flags of `graft lock` and `graft elect`, and the settings that they are parsed to. */
+import type { LockOptions } from "../../../lib/client/lock-arguments.ts";
 import { CLAIM_VALUE_BYTES_MAX, LEASE_TTL_MS_MAX, SEMAPHORE_LIMIT_MAX } from "../../../lib/store/limits.ts";
 import { optional, required, wholeNumber } from "../../args/arguments.ts";
 import { type ClusterTarget, clientFlags, targetOf } from "../../args/client-flags.ts";
 import { durationWithin, parseDuration } from "../../args/duration.ts";
-import { type Flag, valueFlag } from "../../args/flags.ts";
+import { type Flag, switchFlag, valueFlag } from "../../args/flags.ts";
 import { usageError } from "../../args/usage.ts";
 import type { TypedCommand } from "../../define-command.ts";
 import type { GuardSettings } from "./guarded-program.ts";
@@ -25,9 +26,15 @@ const flag = (
   byDefault: string | null = null,
 ): Flag => valueFlag(name, value, byDefault, { help: text(`help.${name}`), allowed: text(`allowed.${name}`) });
 
-const SHARED = [flag("ttl", "TIME", "10s"), flag("grace", "TIME")];
-export const LOCK_FLAGS = clientFlags("5s", ...SHARED, flag("wait", "TIME"), flag("limit", "N", "1"));
-export const ELECT_FLAGS = clientFlags("5s", ...SHARED, flag("value", "TEXT"));
+const HOLD_FLAGS = [flag("ttl", "TIME", "10s"), flag("grace", "TIME")];
+export const LOCK_FLAGS = clientFlags(
+  "5s",
+  ...HOLD_FLAGS,
+  flag("wait", "TIME"),
+  flag("limit", "N"),
+  switchFlag("shared", { help: text("help.shared"), variable: null }),
+);
+export const ELECT_FLAGS = clientFlags("5s", ...HOLD_FLAGS, flag("value", "TEXT"));
 
 const orZero = (value: string): number | null => (/^0(ms|s)?$/.test(value) ? 0 : parseDuration(value));
 
@@ -46,10 +53,13 @@ function holdSettingsOf(typed: TypedCommand): HoldSettings {
   return { ...targetOf(typed), claim, argv, ttlMs, graceMs, waitMs: optional(given, "wait", orZero) };
 }
 
-export const lockSettingsOf = (typed: TypedCommand): HoldSettings & { readonly limit: number } => ({
-  ...holdSettingsOf(typed),
-  limit: required(typed.given, "limit", wholeNumber(1, SEMAPHORE_LIMIT_MAX)),
-});
+export function lockSettingsOf(typed: TypedCommand): HoldSettings & Pick<LockOptions, "mode" | "limit"> {
+  const settings = holdSettingsOf(typed);
+  const limit = optional(typed.given, "limit", wholeNumber(1, SEMAPHORE_LIMIT_MAX)) ?? undefined;
+  if (!typed.given.has("shared")) return { ...settings, limit };
+  if (limit !== undefined) throw usageError(text("sharedWithLimit"));
+  return { ...settings, mode: "shared" };
+}
 
 export const electSettingsOf = (typed: TypedCommand): HoldSettings & { readonly value: string } => ({
   ...holdSettingsOf(typed),

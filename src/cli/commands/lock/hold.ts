@@ -34,13 +34,14 @@ export const LOCK_COMMAND = defineCommand({
   examples: [
     ["migrate -- npm run migrate", text("lock.example")],
     ["report --wait 0 -- ./report.sh", text("lock.exampleNoWait")],
+    ["migrate --shared -- ./backup.sh", text("lock.exampleShared")],
   ],
   exit: text("lock.exit"),
   settingsOf: lockSettingsOf,
   perform(run, settings) {
-    const { claim, limit, waitMs } = settings;
+    const { claim, mode, limit, waitMs } = settings;
     return holdAndRun(run, settings, (graft, signal, work) =>
-      graft.locks.request(claim, { signal, limit, ifAvailable: waitMs === 0 }, (grant) => grant && work(grant)),
+      graft.locks.request(claim, { signal, mode, limit, ifAvailable: waitMs === 0 }, (grant) => grant && work(grant)),
     );
   },
 });

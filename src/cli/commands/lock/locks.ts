@@ -3,6 +3,7 @@ import { formatSpan } from "../../../i18n/format.ts";
 import { columns, printable } from "../../../i18n/text-width.ts";
 import { connect } from "../../../lib/client/connect.ts";
 import type { LockState } from "../../../lib/client/locks.ts";
+import { SEMAPHORE_LIMIT_MAX } from "../../../lib/store/limits.ts";
 import { clientFlags, connectionOptions, targetOf } from "../../args/client-flags.ts";
 import { defineCommand } from "../../define-command.ts";
 import { thisProcess } from "../../this-process.ts";
@@ -54,13 +55,19 @@ function described(
     [...listed, ...(total > listed.length ? [translate("locks.more", { count: total - listed.length })] : [])].map(
       (cell) => [translate(`locks.${label}`), cell] as const,
     );
-  const withTokens = holders.map(({ client, fencingToken }) =>
-    translate("locks.token", { client: printable(client), fencingToken }),
+  // A lock with only exclusive claims needs no modes, and an election or a `once` has none.
+  const showsModes = [...holders, ...waiters].some(({ mode }) => mode === "shared");
+  const who = ({ client, mode }: LockState["waiters"][number]): string =>
+    showsModes ? translate(`locks.${mode}`, { client: printable(client) }) : printable(client);
+  const withTokens = holders.map((one) =>
+    translate("locks.token", { client: who(one), fencingToken: one.fencingToken }),
   );
-  const waiting = waiters.map(({ client }) => printable(client));
+  const waiting = waiters.map(who);
   const name = printable(lock.name);
   return [
-    limit > 1 ? translate("locks.semaphore", { name, limit }) : translate(`locks.${kind}`, { name }),
+    limit > 1 && limit < SEMAPHORE_LIMIT_MAX
+      ? translate("locks.semaphore", { name, limit })
+      : translate(`locks.${kind}`, { name }),
     ...columns([...rows("holder", withTokens, holderCount), ...rows("waiter", waiting, waiterCount)]),
     ...(pausedMs === undefined ? [] : [`  ${translate("locks.paused", { wait: formatSpan(pausedMs) })}`]),
   ];
