@@ -5,9 +5,12 @@
 
 export type { TracedCall } from "./lib/client/call-tracer.ts";
 export { type ConnectOptions, connect } from "./lib/client/connect.ts";
+export type { DeletePrefixOptions } from "./lib/client/delete-prefix.ts";
 export type { Election, ElectionLeader, ElectionOptions } from "./lib/client/election.ts";
 export type { ClientCloseOptions, Graft } from "./lib/client/graft.ts";
-export type { Kv } from "./lib/client/kv.ts";
+export type { JsonBatch, JsonChange, JsonKv } from "./lib/client/json-kv.ts";
+export type { InvalidEntry, JsonEntry } from "./lib/client/json-value.ts";
+export type { CountOptions, IncrementOptions, Kv } from "./lib/client/kv.ts";
 export {
   type CasOutcome,
   type DeleteOptions,
@@ -22,6 +25,7 @@ export type { Limits } from "./lib/client/limits.ts";
 export type { LockMode, LockOptions } from "./lib/client/lock-arguments.ts";
 export type { HeldLock, LockGrant, LockState, Locks } from "./lib/client/locks.ts";
 export type { MachineClient } from "./lib/client/machine.ts";
+export type { Mirror, MirrorChange, MirrorEvents, MirrorOptions } from "./lib/client/mirror.ts";
 export type { ClientState, ClientStats, GraftEvents } from "./lib/client/monitor.ts";
 export type { OnceOptions } from "./lib/client/once.ts";
 export type { PingOptions } from "./lib/client/ping.ts";

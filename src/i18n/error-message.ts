@@ -87,17 +87,18 @@ const BY_REASON = new Map<string, MessageKey>([
 ]);
 
 /** NODE_STOPPED has a `reason` when it reports a crashed worker, and none when it rejects a call. */
-function keyOf(code: ErrorCode, { reason, limit, operation }: ErrorValues): MessageKey {
+function keyOf(code: ErrorCode, { reason, limit, operation, counter }: ErrorValues): MessageKey {
   if (code === "LIMIT_EXCEEDED" && limit === "memory") return "error.memoryAlarm";
+  if (code === "INVALID_VALUE" && counter !== undefined) return "error.notACounter";
   if (code === "NODE_STOPPED" && reason !== undefined) return "error.nodeCrashed";
   if (code === "NATS_REFUSED" && operation !== undefined)
     return String(reason).includes("Permissions Violation") ? "error.natsPermission" : "error.natsOperation";
   return BY_REASON.get(`${code} ${reason}`) ?? `error.${code}`;
 }
 
-/** Returns the exit code of a failed command. An invalid option gives 2, even if it is detected after parsing. */
+/** Returns the exit code of a failed command. An invalid option or value gives 2, even if it is detected after parsing. */
 export const failureExitCode = (error: unknown): 1 | 2 =>
-  isGraftError(error) && error.code === "INVALID_OPTION" ? 2 : 1;
+  isGraftError(error) && (error.code === "INVALID_OPTION" || error.code === "INVALID_VALUE") ? 2 : 1;
 
 const firstLine = (text: string): string => printable(text.split("\n", 1)[0] ?? "");
 

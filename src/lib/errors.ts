@@ -178,6 +178,11 @@ export type ErrorCode =
   /** The client's lease had ended, so nothing was changed. The next call takes a new lease. */
   | "LEASE_EXPIRED"
   /**
+   * The value of the key `values.key` is not JSON, fails its schema, or is no counter. Nothing was changed. Correct the value that
+   * `values.reason` describes.
+   */
+  | "INVALID_VALUE"
+  /**
    * The request would exceed the limit `values.limit` of the built-in store. Nothing was changed. Use less, or raise the limit
    * with `limits.set`. The limit `memory` means that the memory alarm is raised: delete keys, or give the nodes more memory.
    */
@@ -308,6 +313,17 @@ export function invalidOption(option: string, given: unknown, allowed: string, d
   const shown = needsQuotes ? JSON.stringify(value) : value;
   const message = `Invalid ${option}: got ${shown === "" ? "an empty value" : shown}, expected ${allowed}.`;
   return new GraftError("INVALID_OPTION", message, { option, value, allowed, ...details });
+}
+
+/** `details` are further entries for the error's `values`. */
+export function invalidValue(key: string, why: string, details: ErrorValues = {}, options?: ErrorOptions): GraftError {
+  const reason = why.slice(0, SHOWN_CHARACTERS_MAX);
+  return new GraftError(
+    "INVALID_VALUE",
+    `Invalid value for the key ${key}: ${reason}`,
+    { key, reason, ...details },
+    options,
+  );
 }
 
 export function limitExceeded(limit: string, value: number, allowed: number): GraftError {

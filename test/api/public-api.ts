@@ -280,13 +280,36 @@ const KV_CLIENT: Methods = {
   "list (with a prefix)": [{ valid: "prefix", variants: [] }, absent(record(listOptions))],
 };
 
+/** A schema that accepts every JSON value. */
+export const ANY_JSON = { "~standard": { validate: (value: unknown) => ({ value }) } };
+
+const selection = { prefix: absent(text()), key: absent(text()), signal };
+const watch = [absent(strict({ ...selection, after: absent(only(undefined)) }))];
+const mirror = [absent(strict(selection))];
+
 const KV: Methods = {
   ...KV_CLIENT,
   put: [key, value, absent(strict({ ttlMs: absent(number()), ephemeral: absent(flag()) }))],
   transact: [
     strict({ expect: optional(only([{ key: "a", absent: true }])), write: optional(only([{ delete: "a" }])) }),
   ],
-  watch: [absent(strict({ prefix: absent(text()), after: absent(only(undefined)), signal }))],
+  increment: [text("counter"), optional(number(1)), absent(strict({ ttlMs: absent(number()), signal }))],
+  update: [key, callback(() => "1"), absent(strict({ ttlMs: absent(number()), ephemeral: absent(flag()), signal }))],
+  deletePrefix: [key, absent(strict({ onProgress: handler, signal }))],
+  count: [absent(strict({ prefix: absent(text()), consistency, signal }))],
+  watch,
+  mirror,
+  json: [text("json/"), only(ANY_JSON)],
+};
+
+const JSON_KV: Methods = {
+  put: [key, anything(1), absent(strict({ signal }))],
+  get: [key, consistency],
+  update: [key, callback(() => 1), absent(strict({ signal }))],
+  list: [absent(strict({ prefix: absent(text()), ...listOptions }))],
+  delete: [key],
+  watch,
+  mirror,
 };
 
 const COMMAND_CLIENT: Methods = { execute: [bytes], query: [bytes, consistency] };
@@ -321,6 +344,7 @@ export const PUBLIC_API = {
   exports: FUNCTIONS,
   KvClient: KV_CLIENT,
   Kv: KV,
+  JsonKv: JSON_KV,
   Locks: {
     request: [key, skipping(optional(lockOptions), "function"), work],
     "request (without options)": [key, work],

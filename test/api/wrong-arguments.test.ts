@@ -13,7 +13,7 @@ import * as graft from "../../src/index.ts";
 import { within } from "../../src/lib/platform/deadline.ts";
 import { sourcesUnder } from "../style/sources.ts";
 import { type Call, callsFor, type Parameter } from "./parameters.ts";
-import { type Environment, NOT_PUBLIC, PUBLIC_API } from "./public-api.ts";
+import { ANY_JSON, type Environment, NOT_PUBLIC, PUBLIC_API } from "./public-api.ts";
 
 type Owner = keyof typeof PUBLIC_API;
 
@@ -66,6 +66,7 @@ beforeEach(async () => {
     exports: graft,
     KvClient: (await kept(graft.connectKv(access))).client,
     Kv: client.kv,
+    JsonKv: client.kv.json("json/", ANY_JSON),
     Locks: client.locks,
     Election: client.election("test"),
     Limits: client.limits,
@@ -123,7 +124,7 @@ async function perform(owner: Owner, name: string, args: readonly unknown[]): Pr
   // An iterator checks its arguments when it is first read.
   if (["watch", "observe"].includes(name) && owner !== "Cluster")
     for await (const _ of answer as AsyncIterable<unknown>) break;
-  if (owner === "exports" || name === "connect") await answer?.close?.();
+  if (owner === "exports" || name === "connect" || name === "mirror") await answer?.close?.();
 }
 
 /** Returns what is wrong with the outcome of a call, or null. */

@@ -73,6 +73,7 @@ const ERRORS: Readonly<Record<ErrorCode, ErrorValues>> = {
   NO_LEADER: {},
   LOCK_LOST: { name: "invoice/42" },
   LEASE_EXPIRED: {},
+  INVALID_VALUE: { key: "flags/a", reason: "value.on: expected a boolean" },
   LIMIT_EXCEEDED: { limit: "storeBytes", value: 2000, allowed: 1000 },
   FEATURE_NOT_ENABLED: { nodes: "n2, n3", reason: "the request needs feature level 2" },
   INVALID_REQUEST: { reason: "unknown command" },
@@ -146,7 +147,7 @@ describe("the catalogues", () => {
     const unknown = keys.filter((key) => /^(cause|role|error)\./.test(key) && !named.includes(key));
     expect(unknown).toEqual([
       ...["error.natsPermission", "error.natsOperation"],
-      ...["error.memoryAlarm", "error.owner", "error.nodeCrashed"],
+      ...["error.notACounter", "error.memoryAlarm", "error.owner", "error.nodeCrashed"],
       ...[
         "error.noSuccessor",
         "error.notTakenOver",

@@ -2,14 +2,16 @@
 
 import { KV_EN } from "../../i18n/en/kv.ts";
 import { createTranslator, textsOf } from "../../i18n/messages.ts";
+import { clipText, printable } from "../../i18n/text-width.ts";
 import { KV_ZH } from "../../i18n/zh/kv.ts";
+import { toHalfWidth } from "../../lib/platform/full-width.ts";
 import { KEY_TTL_MS_MAX } from "../../lib/store/limits.ts";
 import type { TypedCommand } from "../define-command.ts";
 import { type GivenValues, oneOf, optional, required } from "./arguments.ts";
 import { type ClusterTarget, clientFlags, targetOf } from "./client-flags.ts";
 import { durationWithin, parseDuration } from "./duration.ts";
 import { sharedFlags, switchFlag, valueFlag } from "./flags.ts";
-import type { UsageError } from "./usage.ts";
+import { type UsageError, usageError } from "./usage.ts";
 
 export const kvText = textsOf(createTranslator({ en: KV_EN, zh: KV_ZH }));
 
@@ -25,6 +27,8 @@ export type KvCommandRequest =
   | { readonly type: "get"; readonly key: string }
   /** A null `revision` deletes the key at any revision. */
   | { readonly type: "delete"; readonly key: string; readonly revision: number | null }
+  | { readonly type: "deletePrefix"; readonly prefix: string }
+  | { readonly type: "increment"; readonly key: string; readonly by: number; readonly ttlMs: number | null }
   /** A null `revision` requires the key to be absent. */
   | { readonly type: "cas"; readonly key: string; readonly revision: number | null; readonly value: ValueSource }
   | { readonly type: "list"; readonly prefix: string }
@@ -65,12 +69,13 @@ export const KV_SYNTAX = {
   subcommands: [
     { name: "put", synopsis: "put KEY VALUE|--file FILE", help: "kv.help.command.put" },
     { name: "get", synopsis: "get KEY", help: "kv.help.command.get" },
-    { name: "delete", synopsis: "delete KEY [--expect REVISION]", help: "kv.help.command.delete" },
+    { name: "delete", synopsis: "delete KEY [--expect REVISION|--prefix]", help: kvText("help.delete") },
     {
       name: "cas",
       synopsis: "cas KEY --expect REVISION|--absent VALUE|--file FILE",
       help: "kv.help.command.cas",
     },
+    { name: "increment", synopsis: "increment KEY [BY]", help: kvText("help.increment") },
     { name: "list", synopsis: "list [PREFIX]", help: "kv.help.command.list" },
     { name: "watch", synopsis: "watch [PREFIX]", help: kvText("help.watch") },
     { name: "import", synopsis: "import FILE", help: kvText("help.import") },
@@ -81,6 +86,8 @@ export const KV_SYNTAX = {
     valueFlag("file", "FILE"),
     valueFlag("expect", "REVISION"),
     switchFlag("absent"),
+    // A variable must never turn the deletion of one key into that of many.
+    switchFlag("prefix", { help: kvText("help.prefix"), variable: null }),
     // GRAFT_TTL belongs to `graft lock`. A program under the lock inherits it, and must not write keys that expire.
     valueFlag("ttl", "TIME", null, {
       help: kvText("help.ttl"),
@@ -97,7 +104,8 @@ export const KV_SYNTAX = {
     file: ["put", "cas"],
     expect: ["cas", "delete"],
     absent: ["cas"],
-    ttl: ["put"],
+    prefix: ["delete"],
+    ttl: ["put", "increment"],
     after: ["watch"],
     duration: ["watch"],
     partial: ["import"],
@@ -106,6 +114,8 @@ export const KV_SYNTAX = {
   examples: [
     ["put config/mode fast", "example.kv"],
     ["put otp/42 9041 --ttl 5m", kvText("example.ttl")],
+    ["increment rate/alice --ttl 1m", kvText("example.increment")],
+    ["delete --prefix cache/", kvText("example.prefix")],
     ["watch config/", kvText("example.watch")],
     ["list --json > keys.jsonl", kvText("example.export")],
     ["import keys.jsonl", kvText("example.import")],
@@ -138,8 +148,10 @@ function requestOf({ command, operands, given, badArguments }: TypedCommand): Kv
     const value = valueFrom(rest, (rest.length > 0 ? given.typed : given).get("file"));
     if (value === null) throw bad;
     if (command === "cas") return casOf(first, value, given.exclusive("absent", "expect"), bad);
-    return { type: "put", key: first, value, ttlMs: optional(given, "ttl", durationWithin(1, KEY_TTL_MS_MAX)) };
+    return { type: "put", key: first, value, ttlMs: ttlOf(given) };
   }
+  if (command === "increment" && rest.length <= 1)
+    return { type: "increment", key: first, by: parseBy(rest[0] ?? "1"), ttlMs: ttlOf(given) };
   if (rest.length > 0) throw bad;
   if (command === "import")
     return {
@@ -149,8 +161,12 @@ function requestOf({ command, operands, given, badArguments }: TypedCommand): Kv
       leased: optional(given, "leased", oneOf(LEASED)),
     };
   if (command === "get") return { type: "get", key: first };
-  return { type: "delete", key: first, revision: optional(given, "expect", parseRevision) };
+  if (!given.has("prefix")) return { type: "delete", key: first, revision: optional(given, "expect", parseRevision) };
+  if (given.has("expect")) throw bad;
+  return { type: "deletePrefix", prefix: first };
 }
+
+const ttlOf = (given: GivenValues): number | null => optional(given, "ttl", durationWithin(1, KEY_TTL_MS_MAX));
 
 /** Returns null unless exactly one value was given. */
 function valueFrom(operands: readonly string[], file: string | undefined): ValueSource | null {
@@ -162,6 +178,12 @@ function valueFrom(operands: readonly string[], file: string | undefined): Value
 function casOf(key: string, value: ValueSource, given: GivenValues, bad: UsageError): KvCommandRequest {
   if (given.has("absent") === given.has("expect")) throw bad;
   return { type: "cas", key, revision: optional(given, "expect", parseRevision), value };
+}
+
+function parseBy(typed: string): number {
+  const text = toHalfWidth(typed);
+  if (/^[+-]?\d+$/.test(text) && Number.isSafeInteger(Number(text))) return Number(text);
+  throw usageError(kvText("badBy", { by: clipText(printable(JSON.stringify(typed)), 40) }));
 }
 
 function parseRevision(text: string): number | null {

@@ -9,6 +9,8 @@ export interface KvStoreItem {
   readonly key: string;
   readonly revision: number;
   readonly value: Uint8Array;
+  /** What is left of the TTL. It is 0 or absent if there is none, or if it is not known. */
+  readonly ttlMs?: number;
 }
 
 type Expectation = { readonly type: "absent" } | { readonly type: "revision"; readonly revision: number };
@@ -35,6 +37,9 @@ export interface KvStore {
   compareAndSet(key: string, expectation: Expectation, value: Uint8Array): Promise<CasOutcome>;
   compareAndDelete(key: string, expectation: Extract<Expectation, { type: "revision" }>): Promise<CasOutcome>;
   get(key: string, consistency: KvConsistency): Promise<KvStoreItem | null>;
+  getWithTtl(key: string, consistency: KvConsistency): Promise<KvStoreItem | null>;
+  increment(key: string, by: number, options?: { readonly ttlMs: number }): Promise<number>;
+  deletePrefix(prefix: string, options: { readonly onProgress: (deleted: number) => void }): Promise<number>;
   list(options: KvPageOptions): Promise<Page<KvStoreItem>>;
   listKeys(options: KvPageOptions): Promise<Page<Omit<KvStoreItem, "value">>>;
   watch(options: WatchOptions): AsyncIterable<WatchBatch>;

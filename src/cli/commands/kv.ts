@@ -11,10 +11,11 @@
 import { printable } from "../../i18n/text-width.ts";
 import { connect } from "../../lib/client/connect.ts";
 import { connectionOptions } from "../args/client-flags.ts";
-import { KV_SYNTAX, type KvCommandRequest, type KvSettings, type ValueSource } from "../args/kv-arguments.ts";
+import { KV_SYNTAX, type KvCommandRequest, type KvSettings, kvText, type ValueSource } from "../args/kv-arguments.ts";
 import { sourceOf } from "../args/standard-streams.ts";
 import type { ExitCode } from "../command.ts";
 import { type CommandRun, defineCommand } from "../define-command.ts";
+import { ProgressBar } from "../terminal/progress-bar.ts";
 import { thisProcess } from "../this-process.ts";
 import type { KvCommandEnvironment, KvConnection, KvPageOptions, KvStore } from "./kv-environment.ts";
 import { readValue } from "./kv-file/read.ts";
@@ -80,6 +81,10 @@ class KvTask {
         return this.#get(store, request.key);
       case "delete":
         return this.#delete(store, request);
+      case "deletePrefix":
+        return this.#deletePrefix(store, request.prefix);
+      case "increment":
+        return this.#increment(store, request);
       case "cas":
         return this.#cas(store, request, value);
       case "list":
@@ -112,6 +117,23 @@ class KvTask {
     return 0;
   }
 
+  async #deletePrefix(store: KvStore, prefix: string): Promise<ExitCode> {
+    const { language, stderr } = this.#run;
+    const bar = new ProgressBar(stderr, this.#environment.nowMs);
+    const onProgress = (count: number): void => bar.showText(kvText("deleting")(language), String(count));
+    const count = await store.deletePrefix(prefix, { onProgress }).finally(() => bar.clear());
+    this.#run.emitJson("deletePrefix", { prefix, count });
+    this.#run.print(kvText("deleted", { count })(language));
+    return 0;
+  }
+
+  async #increment(store: KvStore, { key, by, ttlMs }: Request<"increment">): Promise<ExitCode> {
+    const value = await store.increment(key, by, ttlMs === null ? undefined : { ttlMs });
+    this.#run.emitJson("increment", { key, value });
+    this.#run.print(String(value));
+    return 0;
+  }
+
   /** `found` is the key's current revision, or null if the key does not exist. */
   #conflict(key: string, found: number | null): ExitCode {
     this.#run.emitJson("conflict", { key, revision: found });
@@ -122,7 +144,8 @@ class KvTask {
   }
 
   async #get(store: KvStore, key: string): Promise<ExitCode> {
-    const item = await store.get(key, this.#settings.consistency);
+    const { consistency } = this.#settings;
+    const item = await (this.#run.json ? store.getWithTtl(key, consistency) : store.get(key, consistency));
     if (item === null) return this.#notFound(key);
     if (this.#run.json) this.#run.emitJson("get", jsonItem(item));
     else this.#environment.stdout.write(item.value);

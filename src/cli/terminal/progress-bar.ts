@@ -19,10 +19,15 @@ export class ProgressBar {
 
   /** Without `totalBytes`, only the label and the bytes are shown. */
   show(label: string, bytes: number, totalBytes: number | null): void {
+    this.showText(label, totalBytes === null ? formatBytes(bytes) : barOf(bytes, totalBytes));
+  }
+
+  /** A new `amount` under the same label is drawn only now and then. */
+  showText(label: string, amount: string): void {
     const atMs = this.#nowMs();
     if (this.#output.isTTY !== true || (this.#drawn?.label === label && atMs - this.#drawn.atMs < REDRAW_MS)) return;
     this.#drawn = { label, atMs };
-    const line = `${label} ${totalBytes === null ? formatBytes(bytes) : barOf(bytes, totalBytes)}`;
+    const line = `${label} ${amount}`;
     // A line that wraps could not be erased.
     this.#output.write(ERASE_LINE + clipText(line, (this.#output.columns || 80) - 1));
   }

@@ -229,7 +229,6 @@ export const EN = {
   "command.help.usage": "Usage: {program} COMMAND [options]",
   "kv.help.command.put": "write a value",
   "kv.help.command.get": "print a value, byte for byte",
-  "kv.help.command.delete": "delete a key",
   "kv.help.command.cas": "write a value if the key is at that revision, or absent",
   "kv.help.command.list": "print the keys that begin with PREFIX",
   "command.help.nats": "NATS servers of the cluster (or NATS_URL)",
@@ -361,6 +360,9 @@ export const EN = {
   "error.SESSION_EXPIRED": "the session of this client has expired; the command was not executed. Try again.",
   "error.LOCK_LOST": "The claim on {name} is over, and another client may hold it.",
   "error.LEASE_EXPIRED": "The client's lease had ended, so nothing was changed. Try again.",
+  "error.INVALID_VALUE": "The value of {key} is not valid ({reason}). Nothing was changed.",
+  "error.notACounter":
+    'The counter {key} must be a whole number from -(2^53 - 1) to 2^53 - 1, and "{counter}" is not. Nothing was changed.',
   "error.memoryAlarm":
     "A node is short of memory, so the store cannot grow by {value} {value|byte|bytes}. Nothing was changed. Delete keys, or give the nodes more memory; graft status names the node.",
   "error.LIMIT_EXCEEDED": "The limit {limit} allows {allowed}, and the request needs {value}. Nothing was changed.",

@@ -1,8 +1,11 @@
-/** English messages of `graft kv watch`, `graft kv import` and `graft kv put --ttl`. */
+/** English messages of `graft kv` for watches, imports, counters, prefixes and TTLs. */
 export const KV_EN = {
   "help.watch": "print the keys that begin with PREFIX, and then each change",
   "help.import": "write the keys that list --json, etcdctl or consul exported; - is standard input",
-  "help.ttl": "make put write a key that is deleted after this time (or GRAFT_KV_TTL)",
+  "help.delete": "delete a key, or with --prefix all keys that begin with it",
+  "help.increment": "add BY (default 1) to a counter and print the sum; a negative BY follows --",
+  "help.prefix": "make delete remove all keys that begin with KEY, in several steps",
+  "help.ttl": "delete the key after this time; increment sets it only on a new key (or GRAFT_KV_TTL)",
   "help.after": "make watch resume from a cursor that watch --json printed",
   "help.duration": "stop watch after this time (default: on Ctrl-C)",
   "help.partial": "make import accept a list from which lines were removed",
@@ -11,10 +14,15 @@ export const KV_EN = {
   "allowed.ttl": "a time from 1ms to 87600h, as in 30s or 24h",
   "allowed.after": "a cursor that watch --json printed",
   "example.ttl": "write a key that lasts five minutes",
+  "example.increment": "count requests, and start over after a minute",
+  "example.prefix": "delete all keys of a prefix",
   "example.watch": "follow the changes of a prefix",
   "example.export": "save all keys",
   "example.import": "write them again",
 
+  deleted: "keys deleted: {count}",
+  deleting: "keys deleted so far:",
+  badBy: "BY is {by}, but must be a whole number from -(2^53 - 1) to 2^53 - 1.",
   checking: "checking",
   measuring: "checking the space",
   progress: "importing",

@@ -216,7 +216,6 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "command.help.usage": "用法：{program} 命令 [选项]",
   "kv.help.command.put": "写入一个值",
   "kv.help.command.get": "按原样输出一个值",
-  "kv.help.command.delete": "删除一个键",
   "kv.help.command.cas": "仅当键处于给定版本或不存在时才写入",
   "kv.help.command.list": "列出以 PREFIX 开头的键",
   "command.help.nats": "集群所用的 NATS 服务器（或用 NATS_URL）",
@@ -336,6 +335,8 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "error.SESSION_EXPIRED": "集群已不再保留此客户端的会话，命令没有执行；请重试。",
   "error.LOCK_LOST": "已不再持有 {name}，它可能已被其他客户端获得。",
   "error.LEASE_EXPIRED": "客户端的租约已经结束，未做任何更改。请重试。",
+  "error.INVALID_VALUE": "{key} 的值无效（{reason}）。未作任何改动。",
+  "error.notACounter": "计数器 {key} 必须是 -(2^53 - 1) 到 2^53 - 1 的整数，而“{counter}”不是。未作任何改动。",
   "error.memoryAlarm":
     "有节点内存不足，存储无法再增加 {value} 字节。未做任何更改。请删除一些键，或给节点更多内存；用 graft status 可以查看是哪个节点。",
   "error.LIMIT_EXCEEDED": "限额 {limit} 为 {allowed}，而该请求需要 {value}。未做任何更改。",

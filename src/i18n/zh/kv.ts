@@ -1,8 +1,11 @@
-/** Chinese messages of `graft kv watch`, `graft kv import` and `graft kv put --ttl`. */
+/** Chinese messages of `graft kv` for watches, imports, counters, prefixes and TTLs. */
 export const KV_ZH = {
   "help.watch": "输出以 PREFIX 开头的键，然后输出每次变更",
   "help.import": "写入 list --json、etcdctl 或 consul 导出的键；- 表示标准输入",
-  "help.ttl": "让 put 写入的键在这段时间后被删除（或 GRAFT_KV_TTL）",
+  "help.delete": "删除一个键；加上 --prefix 则删除以它开头的所有键",
+  "help.increment": "给计数器加上 BY（默认为 1）并输出结果；负数要写在 -- 之后",
+  "help.prefix": "让 delete 分步删除以 KEY 开头的所有键",
+  "help.ttl": "在这段时间后删除该键；increment 只对新建的键设置（或 GRAFT_KV_TTL）",
   "help.after": "让 watch 从 watch --json 输出的游标处继续",
   "help.duration": "在这段时间后结束 watch（默认：按 Ctrl-C 时）",
   "help.partial": "让 import 接受删减过的列表",
@@ -11,10 +14,15 @@ export const KV_ZH = {
   "allowed.ttl": "1ms 到 87600h 的时间，如 30s 或 24h",
   "allowed.after": "watch --json 输出的游标",
   "example.ttl": "写入一个保留五分钟的键",
+  "example.increment": "统计请求数，一分钟后重新计数",
+  "example.prefix": "删除某个前缀下的所有键",
   "example.watch": "跟踪某个前缀的变更",
   "example.export": "保存所有键",
   "example.import": "把它们写回去",
 
+  deleted: "已删除 {count} 个键",
+  deleting: "目前已删除的键数：",
+  badBy: "BY 是 {by}，但必须是 -(2^53 - 1) 到 2^53 - 1 的整数。",
   checking: "正在检查",
   measuring: "正在核对空间",
   progress: "正在导入",

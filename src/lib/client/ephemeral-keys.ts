@@ -65,6 +65,15 @@ export class EphemeralKeys {
     if (kept.length > 0) this.#noteIntent(kept, null, sent, hasChanged);
   }
 
+  /** Notes a deletion of a prefix whose first step has just been sent. */
+  noteDeletion(prefix: string, deleted: Promise<unknown>): void {
+    this.noteWrite(
+      [...this.#intents.keys()].filter((key) => key.startsWith(prefix)),
+      deleted,
+      () => true,
+    );
+  }
+
   #noteIntent<T>(
     keys: readonly string[],
     write: CheckedWrite | null,

@@ -72,7 +72,7 @@ export class Graft {
     const monitor = new ClientMonitor(deps);
     const tracer = new CallTracer(cluster, monitor);
     const context = new ClientContext(store, clock, random, { ...deps, monitor });
-    const kvDeps = { cluster, context, client: storeClientOf(this.#client), ephemeralKeys: new EphemeralKeys(context) };
+    const kvDeps = { context, random, client: storeClientOf(this.#client), ephemeralKeys: new EphemeralKeys(context) };
     this.#context = context;
     this.#tracer = tracer;
     this.#runner = new WorkRunner(context, (claim) => tracer.traced("kv", new Kv(kvDeps, claim)));

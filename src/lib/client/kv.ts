@@ -1,34 +1,53 @@
-/** The key-value store of the coordination client. It adds TTLs, ephemeral keys, transactions, fencing and watches to `KvClient`. */
+/** The key-value store of the coordination client. It adds to `KvClient` the calls that need feature level 2 or 3, and fencing. */
 
-import { optionalOptions } from "../errors.ts";
 import { checkedStoreOptions } from "../platform/unknown-options.ts";
+import type { Consistency } from "../raft/ports/client-listener.ts";
 import { textOf } from "../store/keys/bytes.ts";
 import type { Expectation, KvCommand, KvResult } from "../store/keys/format.ts";
-import { checkedOptions, checkedSignal } from "./arguments.ts";
+import type { InputSchema } from "../store/machine/definition.ts";
+import type { DeletePrefix } from "../wire/store-codec.ts";
+import { checkedFlag, checkedOptions, checkedWhole, checkFunction } from "./arguments.ts";
 import type { Claim } from "./claim.ts";
 import type { ClientContext } from "./context.ts";
+import { type DeletePrefixOptions, deleteInSteps } from "./delete-prefix.ts";
 import type { EphemeralKeys } from "./ephemeral-keys.ts";
 import { interruptible } from "./interruptible.ts";
-import { checkedExpectation, type Value } from "./kv-arguments.ts";
+import { JsonKv } from "./json-kv.ts";
+import { checkedExpectation, checkedKey, checkedText, type Value } from "./kv-arguments.ts";
 import { type CasOutcome, KvClient } from "./kv-client.ts";
-import { type CallOptions, signalIn } from "./session/arguments.ts";
+import { entryOf, type StoredEntry } from "./kv-entry.ts";
+import { type Mirror, type MirrorOptions, openMirror, storedBatches } from "./mirror.ts";
+import { type CallOptions, checkedQueryOptions, type QueryOptions, signalIn } from "./session/arguments.ts";
 import type { CommandClient } from "./session/session-client.ts";
-import { linkSignals } from "./signals.ts";
-import { hasCode, type Result } from "./store-access.ts";
+import { extendedCall, hasCode, type Result } from "./store-access.ts";
 import {
   type CheckedTransaction,
   checkedTransaction,
+  checkedTtlMs,
   type KvCondition,
   type KvTransaction,
   type KvWrite,
   type PutOptions,
   type TransactOutcome,
 } from "./transactions.ts";
+import { update } from "./update.ts";
 import { type WatchBatch, type WatchOptions, watch } from "./watch.ts";
 
+/** The options of `Kv.increment`. */
+export interface IncrementOptions extends CallOptions {
+  /** The TTL of the key, if this call creates it. A key that exists keeps its own TTL, or none. */
+  readonly ttlMs?: number;
+}
+
+/** The options of `Kv.count`. */
+export interface CountOptions extends QueryOptions {
+  /** The default is all keys. */
+  readonly prefix?: string;
+}
+
 export interface KvDeps {
-  readonly cluster: string;
   readonly context: ClientContext;
+  readonly random: () => number;
   /** Reaches the store with commands in the key-value format. */
   readonly client: CommandClient;
   readonly ephemeralKeys: EphemeralKeys;
@@ -106,8 +125,97 @@ export class Kv extends KvClient {
   }
 
   /**
-   * Yields the state of a prefix and then its changes, in order and once each, through any outage. A reset comes whenever changes are
-   * no longer known. The iteration ends when `signal` aborts or the client is closed.
+   * Adds `by` to a counter, exactly once, and returns the new number. A counter is a whole number in decimal digits, and an absent
+   * key counts as 0.
+   * @throws GraftError INVALID_VALUE if the key holds no counter or the sum is no safe integer; FEATURE_NOT_ENABLED; UNCERTAIN
+   * @example
+   * const isAllowed = (await graft.kv.increment("rate/alice", 1, { ttlMs: 60_000 })) <= 100;
+   */
+  async increment(key: string, by = 1, options?: IncrementOptions): Promise<number> {
+    const { ttlMs } = checkedOptions("options", options, ["ttlMs", "signal"]);
+    const signal = signalIn(options);
+    checkedKey(key);
+    checkedWhole("by", by, Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER);
+    const increment = { key, by, ttlMs: checkedTtlMs(ttlMs), fence: this.#claim?.fence() ?? null };
+    const sent = this.#deps.context.store.execute({ increment }, this.#claim?.name, signal);
+    this.#deps.ephemeralKeys.noteWrite([key], sent, () => true);
+    const { counter } = await extendedCall("kv.increment", this.#noticingLoss(sent, signal));
+    return counter?.value ?? 0;
+  }
+
+  /**
+   * Reads a key, and writes what `compute` returns if the key is still unchanged. After a conflict it waits a random time and starts
+   * over, so `compute` may be called again. Returns the new entry.
+   * @throws what `compute` throws; GraftError OVERLOADED after 100 conflicts; the errors of `get` and `compareAndSet`
+   * @example
+   * await graft.kv.update("cart/7", (entry) => JSON.stringify([...(entry?.json<string[]>() ?? []), "tea"]));
+   */
+  async update(
+    key: string,
+    compute: (entry: StoredEntry | null) => Value | Promise<Value>,
+    options?: PutOptions & CallOptions,
+  ): Promise<StoredEntry> {
+    const given = checkedOptions("options", options, PUT_OPTIONS);
+    const signal = signalIn(given);
+    checkFunction("compute", compute);
+    checkedTtlMs(given.ttlMs);
+    checkedFlag("ephemeral", given.ephemeral);
+    const read = (): Promise<StoredEntry | null> => this.get(key, { signal });
+    const write = (expectation: Expectation, value: Value): Promise<CasOutcome> =>
+      this.compareAndSet(key, expectation, value, given);
+    return await update(this.#deps, key, { read, compute, write }, signal);
+  }
+
+  /**
+   * Deletes the keys that begin with `prefix`, and returns their number. It takes one step for every 1000 keys, so it is not atomic.
+   * A key that is written after the first step stays.
+   * @throws GraftError INVALID_OPTION if `prefix` is empty; FEATURE_NOT_ENABLED; UNCERTAIN for any failure after the first step
+   * @example
+   * const count = await graft.kv.deletePrefix("cache/");
+   */
+  async deletePrefix(prefix: string, options?: DeletePrefixOptions): Promise<number> {
+    const { onProgress } = checkedOptions("options", options, ["signal", "onProgress"]);
+    const signal = signalIn(options);
+    checkedKey(prefix, "prefix");
+    if (onProgress !== undefined) checkFunction("onProgress", onProgress);
+    const { context, ephemeralKeys } = this.#deps;
+    const send = (step: DeletePrefix): Promise<Result> => {
+      const deletePrefix = { ...step, fence: this.#claim?.fence() ?? null };
+      return this.#noticingLoss(context.store.execute({ deletePrefix }, this.#claim?.name, signal), signal);
+    };
+    const deleted = deleteInSteps(prefix, send, onProgress);
+    ephemeralKeys.noteDeletion(prefix, deleted);
+    return await extendedCall("kv.deletePrefix", deleted);
+  }
+
+  /**
+   * Returns the number of keys that begin with `prefix`. It is one read, however many there are.
+   * @throws GraftError FEATURE_NOT_ENABLED, and the errors of `get`
+   * @example
+   * const users = await graft.kv.count({ prefix: "users/" });
+   */
+  async count(options?: CountOptions): Promise<number> {
+    const { prefix = "", ...rest } = checkedOptions("options", options, ["prefix", "consistency", "signal"]);
+    checkedText("prefix", prefix);
+    const counted = this.#deps.context.store.query({ countKeys: { prefix } }, checkedQueryOptions(rest));
+    return (await extendedCall("kv.count", counted)).keyCount;
+  }
+
+  /** Works like `get`, and adds what is left of the key's TTL. That is 0 if it has none, or if the leader is too old to say. @internal */
+  async getWithTtl(key: string, consistency: Consistency): Promise<(StoredEntry & { readonly ttlMs?: number }) | null> {
+    checkedKey(key);
+    try {
+      const { entry } = await this.#deps.context.store.query({ get: { key } }, { consistency });
+      return entry && Object.assign(entryOf(key, entry.revision, entry.value), { ttlMs: entry.ttlMs });
+    } catch (error) {
+      if (!hasCode(error, "FEATURE_NOT_ENABLED")) throw error;
+      return await this.get(key, consistency);
+    }
+  }
+
+  /**
+   * Yields the state of a prefix or of one key, and then its changes, in order and once each, through any outage. A reset comes
+   * whenever changes are no longer known. The iteration ends when `signal` aborts or the client is closed.
    * @example
    * for await (const batch of graft.kv.watch({ prefix: "config/", signal })) {
    *   if (batch.type === "reset") replaceAll(batch.entries);
@@ -115,18 +223,29 @@ export class Kv extends KvClient {
    * }
    */
   watch(options?: WatchOptions): AsyncGenerator<WatchBatch, void> {
-    return interruptible((left) => this.#watch(options, left));
+    return interruptible((left) => watch(this.#deps.context, options, { left }));
   }
 
-  async *#watch(options: WatchOptions | undefined, left: AbortSignal): AsyncGenerator<WatchBatch, void> {
-    const given = optionalOptions("options", options, "an object with prefix, after, signal");
-    const { signal, unlink } = linkSignals(checkedSignal(given.signal), left);
-    try {
-      const { prefix = "", after } = given;
-      yield* watch(this.#deps.context, this.#deps.cluster, { ...given, prefix, after, signal });
-    } finally {
-      unlink();
-    }
+  /**
+   * Returns a read-only map that follows a prefix. It resolves when the map has its first state, and waits for that through any
+   * outage, until `signal` aborts.
+   * @example
+   * await using config = await graft.kv.mirror({ prefix: "config/" });
+   * const mode = config.get("config/mode")?.string();
+   */
+  mirror(options?: MirrorOptions): Promise<Mirror<StoredEntry>> {
+    const { context } = this.#deps;
+    return openMirror(context, options, (given, onCurrent) => storedBatches(watch(context, given, { onCurrent })));
+  }
+
+  /**
+   * Returns the keys under `prefix` as JSON values that a Standard Schema types and checks.
+   * @throws GraftError INVALID_OPTION
+   * @example
+   * const flags = graft.kv.json("flags/", z.object({ on: z.boolean() }));
+   */
+  json<Input, Output>(prefix: string, schema: InputSchema<Input, Output>): JsonKv<Input, Output> {
+    return new JsonKv(this, this.#deps.context, prefix, schema);
   }
 
   /** Sends a plain write in the format of version 0.1, which works below feature level 2. That format has no fence. @internal */
@@ -156,11 +275,16 @@ export class Kv extends KvClient {
       : context.store.execute({ transaction }, claim?.name, signal);
     const keys = writes.map(({ key }) => key);
     ephemeralKeys.noteWrite(keys, sent, (result) => outcomeOf(result).done);
+    return await this.#noticingLoss(sent, signal);
+  }
+
+  /** Ends the claim if the store has refused its fence. */
+  async #noticingLoss(sent: Promise<Result>, signal: AbortSignal | undefined): Promise<Result> {
     try {
       return await sent;
     } catch (error) {
       // The signal may be that of another claim, whose loss is its reason.
-      if (hasCode(error, "LOCK_LOST") && error !== signal?.reason) claim?.lose();
+      if (hasCode(error, "LOCK_LOST") && error !== signal?.reason) this.#claim?.lose();
       throw error;
     }
   }

@@ -11,9 +11,9 @@
 import { isGraftError } from "../errors.ts";
 import type { Clock } from "../raft/ports/clock.ts";
 import { WATCH_MANY_PREFIXES_MAX } from "../store/limits.ts";
-import type { Change, Cursor, Decoded, WatchResult } from "../wire/store-codec.ts";
+import type { Change, Decoded, WatchResult } from "../wire/store-codec.ts";
 import { HOLD_MS, type StoreAccess } from "./store-access.ts";
-import { WatchSubscription } from "./watch-subscription.ts";
+import { type SubscriptionStart, WatchSubscription } from "./watch-subscription.ts";
 
 /** Every request repeats the prefixes, so more than this many characters of them get a further read. */
 const PREFIXES_LENGTH_MAX = 32 * 1024;
@@ -42,15 +42,15 @@ export class SharedReads {
   }
 
   /** `hadPlace` says that the watch has waited on the leader before, so that the limit `watchers` does not end it. */
-  subscribe(prefix: string, cursor: Decoded<Cursor>, hadPlace: boolean): WatchSubscription {
-    let read = this.#reads.find((each) => each.hasRoomFor(prefix));
+  subscribe(start: SubscriptionStart): WatchSubscription {
+    let read = this.#reads.find((each) => each.hasRoomFor(start.prefix));
     if (read === undefined) {
       read = new SharedRead(this.#deps, () => {
         this.#refusedUntilMs = this.#deps.clock.nowMs() + REFUSED_MS;
       });
       this.#reads.push(read);
     }
-    return read.subscribe(prefix, cursor, hadPlace);
+    return read.subscribe(start);
   }
 }
 
@@ -77,8 +77,9 @@ class SharedRead {
     );
   }
 
-  subscribe(prefix: string, cursor: Decoded<Cursor>, hadPlace: boolean): WatchSubscription {
-    const subscription = new WatchSubscription({ prefix, cursor, hadPlace }, this.#deps.clock, () => {
+  subscribe(start: SubscriptionStart): WatchSubscription {
+    const { prefix } = start;
+    const subscription = new WatchSubscription(start, this.#deps.clock, () => {
       this.#subscriptions.delete(subscription);
       this.#prefixesLength -= prefix.length;
       if (this.#subscriptions.size === 0) this.#request?.stop.abort();
@@ -113,14 +114,14 @@ class SharedRead {
   async #read(subscriptions: readonly WatchSubscription[], isHeld: boolean, signal: AbortSignal): Promise<void> {
     if (subscriptions.length === 0) return;
     const { store } = this.#deps;
-    const prefixes = subscriptions.map(({ prefix }) => prefix);
-    const query = {
-      watchMany: { id: this.#id, prefixes, after: [...new Set(subscriptions.map(({ cursor }) => cursor))] },
-    };
+    const prefixes = subscriptions.flatMap(({ prefix, isExact }) => (isExact ? [] : prefix));
+    const keys = subscriptions.flatMap(({ prefix, isExact }) => (isExact ? prefix : []));
+    const after = [...new Set(subscriptions.map(({ cursor }) => cursor))];
+    const query = { watchMany: { id: this.#id, prefixes, keys, after } };
     try {
-      const { watch } = await (isHeld ? store.wait(query, signal) : store.read(query, signal));
+      const { watch, sentAtMs } = await (isHeld ? store.wait(query, signal) : store.read(query, signal));
       if (watch === null || watch.reset) for (const subscription of subscriptions) subscription.end();
-      else distribute(watch, subscriptions, isHeld);
+      else distribute(watch, subscriptions, isHeld, sentAtMs);
     } catch (error) {
       if (!signal.aborted) await this.#handleRefusal(error, subscriptions, signal);
     }
@@ -145,15 +146,16 @@ class SharedRead {
 }
 
 function distribute(
-  { changes, cursor }: Decoded<WatchResult>,
+  { changes, cursor, moreChanges }: Decoded<WatchResult>,
   all: readonly WatchSubscription[],
   wasHeld: boolean,
+  sentAtMs: number,
 ): void {
   if (cursor === null) return;
   const byPrefix = changesByPrefix(changes, all);
   for (const subscription of all) {
     subscription.hadPlace ||= wasHeld;
-    subscription.advance(byPrefix.get(subscription.prefix) ?? [], cursor);
+    subscription.advance(byPrefix.get(subscription.prefix) ?? [], cursor, moreChanges ? null : sentAtMs);
   }
 }
 

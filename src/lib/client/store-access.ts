@@ -1,6 +1,14 @@
 /** Sends protobuf commands and queries to the built-in store, and turns its refusals into errors. */
 
-import { type ErrorCode, GraftError, invalidOption, isGraftError, limitExceeded, numberIfNumeric } from "../errors.ts";
+import {
+  type ErrorCode,
+  GraftError,
+  invalidOption,
+  invalidValue,
+  isGraftError,
+  limitExceeded,
+  numberIfNumeric,
+} from "../errors.ts";
 import type { Clock } from "../raft/ports/clock.ts";
 import { EXTENDED_LEVEL, hasExtendedBody } from "../raft/ports/store.ts";
 import { ownProposalOf } from "../wire/client-codec.ts";
@@ -19,6 +27,9 @@ import type { ProposalClient, StoreQueryOptions } from "./session/session-client
 import { abortable, pause } from "./signals.ts";
 
 export type Result = Decoded<StoreResult>;
+
+/** The result of a query. It shows the store as it was at `revision`, and at some time after `sentAtMs`. */
+export type QueryResult = Result & { readonly revision: number; readonly sentAtMs: number };
 
 /** How long the leader holds a query that waits. If the leader's link is dead, the client notices a second after this. */
 export const HOLD_MS = 3000;
@@ -100,11 +111,12 @@ export class StoreAccess {
     return checkedResult(result, "UNCERTAIN", name);
   }
 
-  async query(query: StoreQuery, options?: StoreQueryOptions): Promise<Result> {
+  async query(query: StoreQuery, options?: StoreQueryOptions): Promise<QueryResult> {
+    const sentAtMs = this.#clock.nowMs();
     try {
-      const { result } = await this.#client.queryStore(storeQueries.encode(query), options);
+      const { result, index: revision } = await this.#client.queryStore(storeQueries.encode(query), options);
       this.#outage = null;
-      return checkedResult(result, "INVALID_REQUEST", "");
+      return Object.assign(checkedResult(result, "INVALID_REQUEST", ""), { revision, sentAtMs });
     } catch (error) {
       if (isTemporary(error) && options?.signal?.aborted !== true) this.#outage = error;
       throw error;
@@ -112,7 +124,7 @@ export class StoreAccess {
   }
 
   /** Sends a query that is answered at once, and repeats it through any outage. Rejects with the reason of `signal` when that aborts. */
-  read(query: StoreQuery, signal: AbortSignal): Promise<Result> {
+  read(query: StoreQuery, signal: AbortSignal): Promise<QueryResult> {
     return this.persist(() => this.query(query, { signal }), signal);
   }
 
@@ -120,7 +132,7 @@ export class StoreAccess {
    * Sends a query that the leader may hold, and repeats it through any outage. Rejects with the reason of `signal` when that aborts.
    * A watcher gives up its place at each answer, so one that `hadPlace` waits for a free place instead of failing.
    */
-  async wait(query: StoreQuery, signal: AbortSignal, hadPlace = false): Promise<Result> {
+  async wait(query: StoreQuery, signal: AbortSignal, hadPlace = false): Promise<QueryResult> {
     for (;;) {
       try {
         return await this.persist(() => this.query(query, { waitMs: HOLD_MS, signal }), signal);
@@ -156,6 +168,10 @@ function errorOf({ code, name, value, allowed }: Decoded<Refusal>, lock: string)
       return lockLost(lock);
     case RefusalCode.LIMIT_EXCEEDED:
       return limitExceeded(name, Number(value), Number(allowed));
+    case RefusalCode.NOT_A_COUNTER:
+      return invalidValue(name, `${JSON.stringify(value)} is not a whole number from -(2^53 - 1) to 2^53 - 1`, {
+        counter: value,
+      });
     default: {
       // The store reports numbers as text too, and they must not be shown as strings.
       const given = numberIfNumeric(value);

@@ -89,6 +89,10 @@ function conditionOf(condition: AnyCondition): Condition {
   throw invalidOption("expect", key, "for each key exactly one of revision, absent: true and value");
 }
 
+/** Returns 0 for a key without a TTL. */
+export const checkedTtlMs = (ttlMs: number | undefined): number =>
+  ttlMs === undefined ? 0 : checkedWhole("ttlMs", ttlMs, 1, KEY_TTL_MS_MAX);
+
 function writeOf(write: KvWrite): CheckedWrite {
   if (typeof write === "object" && write !== null && "delete" in write) {
     checkedOptions("write", write, ["delete"]);
@@ -101,7 +105,7 @@ function writeOf(write: KvWrite): CheckedWrite {
     key: write.put,
     // An ephemeral key may be written again later, so the bytes are copied.
     value: new Uint8Array(checkedValue(write.value)),
-    ttlMs: ttlMs === undefined ? 0 : checkedWhole("ttlMs", ttlMs, 1, KEY_TTL_MS_MAX),
+    ttlMs: checkedTtlMs(ttlMs),
     ephemeral: checkedFlag("ephemeral", ephemeral),
   };
 }

@@ -13,6 +13,24 @@ const BUSY_MS_MAX = 60_000;
 /** A consumer that has waited about as long as a read is held gets a batch without changes, which keeps its cursor fresh. */
 const QUIET_MS = 0.8 * HOLD_MS;
 
+/** The keys that a watch follows: those that begin with `prefix`, or with `isExact` only the key that equals it. */
+export interface KeySelection {
+  readonly prefix: string;
+  readonly isExact: boolean;
+}
+
+/** Says that the consumer has handled every change that was made before `sentAtMs`. */
+export type OnCurrent = (sentAtMs: number) => void;
+
+/** Where a watch stands when it joins a shared read. */
+export interface SubscriptionStart extends KeySelection {
+  readonly cursor: Decoded<Cursor>;
+  /** The watch has every change that was made before this time. */
+  readonly currentAtMs: number;
+  readonly hadPlace: boolean;
+  readonly onCurrent: OnCurrent | undefined;
+}
+
 export interface WatchProgress {
   /** Each value is a copy that only this watch has. */
   readonly changes: readonly Decoded<Change>[];
@@ -30,12 +48,17 @@ export const withOwnValue = ({ kind, key, revision, position, value }: Decoded<C
 
 export class WatchSubscription {
   readonly prefix: string;
+  readonly isExact: boolean;
   /** Follows the buffered changes. */
   cursor: Decoded<Cursor>;
   /** The leader has had room for this watch under the limit `watchers`. */
   hadPlace: boolean;
   readonly #clock: Clock;
   readonly #onEnd: () => void;
+  readonly #onCurrent: OnCurrent | undefined;
+  /** The sending of the last read whose answer reached the end of the history: now, and when the consumer last took changes. */
+  #currentAtMs: number;
+  #takenCurrentAtMs: number;
   #buffered: Decoded<Change>[] = [];
   #bufferedBytes = 0;
   /** The position of the last cursor that the consumer has received. */
@@ -46,8 +69,12 @@ export class WatchSubscription {
   #sinceMs: number;
   #ended: { readonly error: unknown } | null = null;
 
-  constructor(start: Pick<WatchSubscription, "prefix" | "cursor" | "hadPlace">, clock: Clock, onEnd: () => void) {
+  constructor(start: SubscriptionStart, clock: Clock, onEnd: () => void) {
     this.prefix = start.prefix;
+    this.isExact = start.isExact;
+    this.#onCurrent = start.onCurrent;
+    this.#currentAtMs = start.currentAtMs;
+    this.#takenCurrentAtMs = start.currentAtMs;
     this.cursor = start.cursor;
     this.hadPlace = start.hadPlace;
     this.#takenPosition = start.cursor.position;
@@ -62,15 +89,21 @@ export class WatchSubscription {
     return this.#bufferedBytes >= BUFFERED_BYTES_MAX || this.#clock.nowMs() - this.#sinceMs >= BUSY_MS_MAX;
   }
 
-  /** Takes the changes of the prefix up to `cursor`. They may begin before this watch's cursor, if another watch is further behind. */
-  advance(changes: readonly Decoded<Change>[], cursor: Decoded<Cursor>): void {
+  /**
+   * Takes the changes of the prefix up to `cursor`. They may begin before this watch's cursor, if another watch is further behind.
+   * `sentAtMs` is when their read was sent, or null if more changes follow.
+   */
+  advance(changes: readonly Decoded<Change>[], cursor: Decoded<Cursor>, sentAtMs: number | null): void {
     if (this.#ended !== null) return;
     for (const change of changes) {
       if (change.position <= this.cursor.position) continue;
+      if (this.isExact && change.key !== this.prefix) continue;
       this.#buffered.push(withOwnValue(change));
       this.#bufferedBytes += change.key.length + change.value.length + CHANGE_OVERHEAD_BYTES;
     }
     if (cursor.position >= this.cursor.position) this.cursor = cursor;
+    this.#currentAtMs = sentAtMs ?? this.#currentAtMs;
+    if (this.#buffered.length === 0 && this.#wake !== null) this.#onCurrent?.(this.#currentAtMs);
     const isStale = this.cursor.position > this.#takenPosition && this.#clock.nowMs() - this.#sinceMs >= QUIET_MS;
     if (this.#buffered.length > 0 || isStale) this.#wake?.();
   }
@@ -85,6 +118,7 @@ export class WatchSubscription {
 
   /** Waits for the next changes. Returns null once the subscription has ended, and the watch must continue from `cursor`. */
   async next(): Promise<WatchProgress | null> {
+    this.#onCurrent?.(this.#buffered.length === 0 ? this.#currentAtMs : this.#takenCurrentAtMs);
     if (this.#buffered.length === 0 && this.#ended === null) {
       this.#sinceMs = this.#clock.nowMs();
       await new Promise<void>((wake) => {
@@ -98,6 +132,7 @@ export class WatchSubscription {
     this.#buffered = [];
     this.#bufferedBytes = 0;
     this.#takenPosition = this.cursor.position;
+    this.#takenCurrentAtMs = this.#currentAtMs;
     this.#sinceMs = this.#clock.nowMs();
     return progress;
   }

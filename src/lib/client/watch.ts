@@ -1,5 +1,5 @@
 /**
- * Watches a prefix by asking the leader for "the changes after this cursor", again and again. A lost message or a new leader therefore
+ * Watches keys by asking the leader for "the changes after this cursor", again and again. A lost message or a new leader therefore
  * costs only a repeated question, and a slow consumer holds nothing up.
  *
  * A watch that has caught up shares one held read with the client's other watches (`shared-read.ts`). It reads by itself to get its
@@ -16,13 +16,16 @@ import type { ClientContext } from "./context.ts";
 import { checkedText } from "./kv-arguments.ts";
 import { entryOf, type StoredEntry, type ValueText, withValueText } from "./kv-entry.ts";
 import { linkSignals, onAbort } from "./signals.ts";
-import { type WatchSubscription, withOwnValue } from "./watch-subscription.ts";
+import type { QueryResult } from "./store-access.ts";
+import { type KeySelection, type OnCurrent, type WatchSubscription, withOwnValue } from "./watch-subscription.ts";
 
 /** The options of `Kv.watch`. */
 export interface WatchOptions {
   /** The default is all keys. */
   readonly prefix?: string;
-  /** The `cursor` of the last batch that was handled, from a watch of the same prefix. Otherwise the watch begins with a reset. */
+  /** Watches this key alone, in place of a prefix. */
+  readonly key?: string;
+  /** The `cursor` of the last batch that was handled, from a watch of the same prefix or key. Otherwise the watch begins with a reset. */
   readonly after?: string | null | undefined;
   /** Ends the iteration. */
   readonly signal?: AbortSignal | undefined;
@@ -46,48 +49,66 @@ export type WatchBatch =
   /** `changes` is empty if only other keys have changed. Such a batch keeps the cursor fresh. */
   | { readonly type: "changes"; readonly changes: readonly KvChange[]; readonly cursor: string };
 
-type Page = Decoded<WatchResult>;
+/** What the features that are built on a watch add to the application's options. */
+export interface WatchHooks {
+  /** Comes before the prefix or the key of the options. */
+  readonly under?: string;
+  /** Aborts when the consumer has left. */
+  readonly left?: AbortSignal;
+  readonly onCurrent?: OnCurrent;
+}
+
+type Page = Decoded<WatchResult> & Pick<QueryResult, "revision" | "sentAtMs">;
 
 /** A batch, and the cursor from which the watch continues after it. */
 interface Step {
   readonly batch: WatchBatch;
   readonly cursor: Page["cursor"];
+  /** With this batch, the consumer has every change that was made before this time. */
+  readonly currentAtMs: number;
 }
 
 export async function* watch(
   context: ClientContext,
-  cluster: string,
-  options?: WatchOptions,
+  options: WatchOptions | undefined,
+  { under = "", left, onCurrent }: WatchHooks,
 ): AsyncGenerator<WatchBatch, void> {
-  const given = checkedOptions("options", options, ["prefix", "after", "signal"]);
-  const { prefix = "" } = given;
-  checkedText("prefix", prefix);
-  const scope = { cluster, prefix };
+  const given = checkedOptions("options", options, ["prefix", "key", "after", "signal"]);
+  const scope = { cluster: context.cluster, ...selectionOf(given, under) };
+  const { prefix, isExact } = scope;
   let hadPlace = false;
   let after = given.after === undefined || given.after === null ? null : parseCursor(scope, given.after);
-  const { signal, unlink } = linkSignals(checkedSignal(given.signal), context.closing);
+  const { signal, unlink } = linkSignals(checkedSignal(given.signal), left, context.closing);
   const { store, sharedReads } = context;
   const request = async (watch: Watch, isHeld = false): Promise<Page> => {
-    const query = { watch: { ...watch, prefix } };
-    const { watch: page } = await (isHeld ? store.wait(query, signal, hadPlace) : store.read(query, signal));
-    return page ?? request(watch, isHeld);
+    const query = { watch: { ...watch, prefix, ...(isExact && { exact: true }) } };
+    const {
+      watch: page,
+      revision,
+      sentAtMs,
+    } = await (isHeld ? store.wait(query, signal, hadPlace) : store.read(query, signal));
+    return page === null ? request(watch, isHeld) : Object.assign(page, { revision, sentAtMs });
   };
   context.monitor.counts.watches += 1;
   try {
-    for (;;) {
+    for (let previous: Pick<Page, "revision" | "sentAtMs"> | null = null; ; ) {
       const isShared = sharedReads.isAvailable;
       const page = await request({ after }, !isShared);
       const isReset = page.reset || page.cursor === null;
-      const { batch, cursor } = isReset ? await readReset(scope, page, request) : changesIn(scope, page);
+      const { batch, cursor, currentAtMs } = isReset
+        ? await readReset(scope, page, request)
+        : changesIn(scope, page, previous);
+      previous = { revision: page.revision, sentAtMs: page.sentAtMs };
       if (isShared && !page.moreChanges && cursor !== null) {
         // Subscribing before the consumer gets the batch lets watches that begin together receive the next change once.
-        const subscription = sharedReads.subscribe(prefix, cursor, hadPlace);
+        const subscription = sharedReads.subscribe({ prefix, isExact, cursor, currentAtMs, hadPlace, onCurrent });
         yield* follow(scope, isReset || page.changes.length > 0 ? batch : null, subscription, signal);
         ({ cursor: after, hadPlace } = subscription);
       } else {
         hadPlace ||= !isShared && !isReset;
         if (isReset || cursor?.position !== after?.position) yield batch;
         after = cursor;
+        onCurrent?.(currentAtMs);
       }
     }
   } catch (error) {
@@ -97,6 +118,19 @@ export async function* watch(
     unlink();
   }
 }
+
+function selectionOf({ prefix, key }: WatchOptions, under: string): KeySelection {
+  const isExact = key !== undefined;
+  if (isExact && prefix !== undefined) throw invalidOption("key", key, "either key or prefix, but not both");
+  const [option, text = ""] = isExact ? ["key", key] : ["prefix", prefix];
+  checkedText(option, text);
+  checkedText(option, under + text, isExact ? 1 : 0);
+  return { prefix: under + text, isExact };
+}
+
+/** A leader of version 0.2 takes a single key for a prefix, and sends the other keys of that prefix too. */
+const selected = <Item extends { readonly key: string }>(scope: Scope, items: readonly Item[]): readonly Item[] =>
+  scope.isExact ? items.filter(({ key }) => key === scope.prefix) : items;
 
 /** Yields `first` if there is one, and then what the subscription brings, until that ends. */
 async function* follow(
@@ -128,15 +162,17 @@ async function readReset(scope: Scope, first: Page, request: (query: Watch) => P
     for (const { kind, key, revision, value } of page.changes)
       if (kind === ChangeKind.PUT) state.set(key, entryOf(key, revision, new Uint8Array(value)));
       else state.delete(key);
-    for (const { key, revision, value } of page.entries) {
+    for (const { key, revision, value } of selected(scope, page.entries)) {
       state.set(key, entryOf(key, revision, new Uint8Array(value)));
       listed = key;
     }
-    if (page.moreEntries) continue;
-    const { cursor } = page;
+    // A key is the first of those that begin with it.
+    if (page.moreEntries && !scope.isExact) continue;
+    const { cursor, sentAtMs: currentAtMs } = page;
     return {
       batch: { type: "reset", entries: byKeyBytes([...state.values()]), cursor: formatCursor(scope, cursor) },
       cursor,
+      currentAtMs,
     };
   }
 }
@@ -147,10 +183,17 @@ const byKeyBytes = (entries: StoredEntry[]): StoredEntry[] =>
     .sort((a, b) => (a.bytes < b.bytes ? -1 : 1))
     .map(({ entry }) => entry);
 
-const changesIn = (scope: Scope, { changes, cursor }: Page): Step => ({
-  batch: batchOf(scope, changes.map(withOwnValue), cursor),
-  cursor,
-});
+/**
+ * A leader of version 0.2 does not say whether further changes follow. They do not if the page is empty. And a change that is newer
+ * than the previous page shows that everything up to that page has arrived.
+ */
+function changesIn(scope: Scope, page: Page, previous: Pick<Page, "revision" | "sentAtMs"> | null): Step {
+  const { changes, cursor } = page;
+  const last = changes.at(-1);
+  const complete = last === undefined ? page : previous !== null && last.revision > previous.revision ? previous : null;
+  const batch = batchOf(scope, selected(scope, changes).map(withOwnValue), cursor);
+  return { batch, cursor, currentAtMs: complete?.sentAtMs ?? Number.NEGATIVE_INFINITY };
+}
 
 const batchOf = (scope: Scope, changes: Page["changes"], cursor: Page["cursor"]): WatchBatch => ({
   type: "changes",
@@ -164,25 +207,28 @@ function changeOf({ kind, key, revision, value }: Page["changes"][number]): KvCh
   return { type: "delete", key, revision, cause };
 }
 
-interface Scope {
+interface Scope extends KeySelection {
   readonly cluster: string;
-  readonly prefix: string;
 }
 
 /** Mixes the prefix into a history's id, and out again. A cursor of another prefix thus names an unknown history, and gives a reset. */
-const mixed = (history: number, prefix: string): number => (history ^ crc32(`/${prefix}`)) >>> 0;
+const mixed = (history: number, { prefix, isExact }: Scope): number =>
+  (history ^ crc32(`${isExact ? "=" : "/"}${prefix}`)) >>> 0;
 
-const formatCursor = ({ cluster, prefix }: Scope, cursor: Decoded<Cursor> | null): string =>
-  [cluster, mixed(cursor?.history ?? 0, prefix).toString(16), cursor?.position, cursor?.digest.toString(16)].join(".");
+const formatCursor = (scope: Scope, cursor: Decoded<Cursor> | null): string =>
+  [scope.cluster, mixed(cursor?.history ?? 0, scope).toString(16), cursor?.position, cursor?.digest.toString(16)].join(
+    ".",
+  );
 
-function parseCursor({ cluster, prefix }: Scope, text: string): Decoded<Cursor> {
+function parseCursor(scope: Scope, text: string): Decoded<Cursor> {
+  const { cluster } = scope;
   const match =
     typeof text === "string" ? /^([\w-]{1,64})\.([0-9a-f]{1,8})\.(\d{1,15})\.([0-9a-f]{1,8})$/.exec(text) : null;
   if (match === null) throw invalidOption("after", text, "the cursor of an earlier batch");
   const [, name, history = "", position, digest = ""] = match;
   if (name !== cluster) throw invalidOption("after", text, `a cursor of the cluster ${cluster}, not of ${name}`);
   return {
-    history: mixed(Number.parseInt(history, 16), prefix),
+    history: mixed(Number.parseInt(history, 16), scope),
     position: Number(position),
     digest: Number.parseInt(digest, 16),
   };

@@ -40,6 +40,13 @@ export class Expiries {
     return this.#byName.get(name) !== null;
   }
 
+  /** Returns what is left of a TTL at `clockMs`, or null if the name has none. It is at least 1 until the name is removed. */
+  remainingMs(name: ByteString, clockMs: number): number | null {
+    const expiry = this.#byName.get(name);
+    if (expiry === null) return null;
+    return expiry.expiresAtMs === 0 ? expiry.ttlMs : Math.max(1, expiry.expiresAtMs - clockMs);
+  }
+
   set(name: ByteString, expiry: Expiry): void {
     this.delete(name);
     this.#byName.set(name, expiry);

@@ -114,13 +114,15 @@ export class History {
   }
 
   /** Returns the positions from `first` to `last`, the end of its block, whose steps may match. */
-  #candidates(first: number, last: number, { sorted }: PrefixSet): number[] {
-    if (last > this.position || sorted.length * SEARCH_STEPS > last - first)
+  #candidates(first: number, last: number, { sorted, keys: exact }: PrefixSet): number[] {
+    if (last > this.position || (sorted.length + exact.size) * SEARCH_STEPS > last - first)
       return Array.from({ length: Math.min(last, this.position) - first + 1 }, (_, offset) => first + offset);
     const { keys, positions } = this.#indexOf(last);
     const found = new Set<number>();
     for (const prefix of sorted)
       for (let at = firstNotBelow(keys, prefix); keys[at]?.startsWith(prefix); at += 1) found.add(positions[at] ?? 0);
+    for (const key of exact)
+      for (let at = firstNotBelow(keys, key); keys[at] === key; at += 1) found.add(positions[at] ?? 0);
     return [...found].filter((position) => position >= first).sort((a, b) => a - b);
   }
 

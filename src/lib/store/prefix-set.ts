@@ -1,4 +1,4 @@
-/** A set of prefixes, against which a key is matched by one binary search. */
+/** A set of prefixes and of single keys, against which a key is matched by one binary search. */
 import type { ByteString } from "./keys/bytes.ts";
 
 /** Returns the index of the first item of `sorted` that is not below `text`, or its length if there is none. */
@@ -15,8 +15,11 @@ export function firstNotBelow(sorted: readonly ByteString[], text: ByteString): 
 export class PrefixSet {
   /** No prefix here begins with another. So the only one that can match a key is the last one that is not above the key. */
   readonly sorted: readonly ByteString[];
+  /** These match only themselves. */
+  readonly keys: ReadonlySet<ByteString>;
 
-  constructor(prefixes: readonly ByteString[]) {
+  constructor(prefixes: readonly ByteString[], keys: readonly ByteString[] = []) {
+    this.keys = new Set(keys);
     const sorted: ByteString[] = [];
     for (const prefix of [...prefixes].sort()) {
       const previous = sorted.at(-1);
@@ -26,6 +29,7 @@ export class PrefixSet {
   }
 
   matches(key: ByteString): boolean {
+    if (this.keys.has(key)) return true;
     const at = firstNotBelow(this.sorted, key);
     const before = this.sorted[at - 1];
     return this.sorted[at] === key || (before !== undefined && key.startsWith(before));

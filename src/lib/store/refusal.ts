@@ -44,6 +44,9 @@ export const lockLostRefusal = (): Refused => new Refused({ code: RefusalCode.LO
 export const limitRefusal = (name: LimitName | "memory" | "namespaces", value: number, allowed: number): Refused =>
   new Refused({ code: RefusalCode.LIMIT_EXCEEDED, name, value: String(value), allowed: String(allowed) });
 
+export const notACounter = (key: string, value: string): Refused =>
+  new Refused({ code: RefusalCode.NOT_A_COUNTER, name: key, value });
+
 export function checkLimit(limits: StoreLimits, name: LimitName, value: number): void {
   if (value > limits[name]) throw limitRefusal(name, value, limits[name]);
 }

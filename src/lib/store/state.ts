@@ -119,6 +119,12 @@ export class StoreState {
     this.#written(effective, revision);
   }
 
+  /** Gives a key that exists a new value. Unlike a write, this keeps its TTL and its lease. */
+  replaceValue(key: ByteString, value: Uint8Array, revision: number): void {
+    this.keys.set(key, value, revision);
+    this.history?.add(revision, [{ kind: ChangeKind.PUT, key, value }]);
+  }
+
   complete(name: ByteString, expiry: Expiry): void {
     this.completions.set(name, expiry);
     this.#completionBytes += storedBytes(name, NOTHING);

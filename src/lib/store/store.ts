@@ -25,12 +25,14 @@ import {
   storeResults,
 } from "../wire/store-codec.ts";
 import { acquire, acquireLocks, listLocks, release } from "./claims.ts";
+import { increment } from "./counters.ts";
 import type { EmitStoreEvent, StoreEvent } from "./events.ts";
 import { textOf } from "./keys/bytes.ts";
 import { encodeResult, isFullResult } from "./keys/format.ts";
 import { LIMIT_RANGES, limitList, type NamedLimit } from "./limits.ts";
 import { type Namespace, Namespaces } from "./namespaces.ts";
 import { changeLimits, checkLimitChanges, executeOperatorCommand } from "./operator-commands.ts";
+import { countKeys, deletePrefix, listKeys } from "./prefixes.ts";
 import { checkedName, invalid, resultOrRefusal } from "./refusal.ts";
 import { decodeStoreSnapshot, encodeStoreSnapshot } from "./snapshot.ts";
 import type { StoreState } from "./state.ts";
@@ -122,11 +124,14 @@ export class Store implements ReplicatedStore, GuardedStore {
     return { bytes: namespaces.sum(({ bytes }) => bytes), heapBytes: namespaces.sum(({ keys }) => keys.heapBytes) };
   }
 
-  /** Answers the queries that need nothing but the state. The coordinator answers the others. */
-  query(query: Uint8Array, name: string = DEFAULT_NAMESPACE): Uint8Array {
+  /**
+   * Answers the queries that need nothing but the state. The coordinator answers the others.
+   * @param unloggedMs The time that has passed since the leader last advanced the store's clock.
+   */
+  query(query: Uint8Array, name: string = DEFAULT_NAMESPACE, unloggedMs = 0): Uint8Array {
     const { state } = this.#reachable(name);
     if (isKvFormat(query)) return state.keys.query(query);
-    return storeResults.encode(resultOrRefusal(() => answer(state, storeQueries.decode(query))));
+    return storeResults.encode(resultOrRefusal(() => answer(state, storeQueries.decode(query), unloggedMs)));
   }
 
   snapshot(): Iterable<Uint8Array> {
@@ -163,6 +168,8 @@ function executeExtended(
   revision: number,
   setLimits: SetLimits,
 ): StoreResult {
+  if (command?.increment) return increment(state, command.increment, revision);
+  if (command?.deletePrefix) return deletePrefix(state, command.deletePrefix, revision);
   if (command?.acquireLocks) return acquireLocks(state, command.acquireLocks, revision);
   return execute(state, command, revision, setLimits);
 }
@@ -190,11 +197,17 @@ const limitsOf = ({ limits, bytes }: StoreState): StoreResult => ({
   limits: { limits: limitList(limits), usedBytes: bytes },
 });
 
-function answer(state: StoreState, query: Decoded<StoreQuery> | null): StoreResult {
+function answer(state: StoreState, query: Decoded<StoreQuery> | null, unloggedMs: number): StoreResult {
   if (query?.listLocks) return listLocks(state, query.listLocks);
   if (query?.getLimits) return limitsOf(state);
+  if (query?.listKeys) return listKeys(state, query.listKeys);
+  if (query?.countKeys) return countKeys(state, query.countKeys);
   if (!query?.get) throw invalid("query", "unknown", "a StoreQuery");
   const key = checkedName("key", query.get.key);
   const stored = state.keys.get(key);
-  return { entry: stored && { key: textOf(key), revision: stored.revision, value: stored.value } };
+  if (stored === null) return {};
+  const ttlMs = state.keyExpiries.remainingMs(key, state.clockMs + unloggedMs);
+  return {
+    entry: { key: textOf(key), revision: stored.revision, value: stored.value, ...(ttlMs !== null && { ttlMs }) },
+  };
 }

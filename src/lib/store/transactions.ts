@@ -35,7 +35,7 @@ export function transact(state: StoreState, transaction: Decoded<Transaction>, r
 }
 
 /** The token is compared too, because after a rollback the same claim can be granted again at another revision. */
-function checkFence({ queues }: StoreState, { leaseId, claim, token }: Decoded<Fence>): void {
+export function checkFence({ queues }: StoreState, { leaseId, claim, token }: Decoded<Fence>): void {
   if (token === 0 || queues.claim(leaseId, claim)?.token !== token) throw lockLostRefusal();
 }
 

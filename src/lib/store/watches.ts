@@ -56,6 +56,13 @@ export const firstPage = (keys: KvMachine, history: History, prefix: ByteString)
   ...page(keys, prefix, "", RESULT_BYTES_MAX),
 });
 
+/** Returns the reset of a watch of one key, which always fits one page. */
+export function onlyPage(keys: KvMachine, history: History, key: ByteString): WatchResult {
+  const stored = keys.get(key);
+  const entries = stored === null ? [] : [{ key: textOf(key), revision: stored.revision, value: stored.value }];
+  return { reset: true, cursor: history.cursorAt(history.position), entries };
+}
+
 export interface Listing {
   readonly prefix: ByteString;
   /** The position of the previous page, which the history must cover. */

@@ -3,7 +3,7 @@ import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { KV_COMMAND } from "../../../src/cli/commands/kv.ts";
 import type { KvCommandEnvironment, KvStore, KvTarget } from "../../../src/cli/commands/kv-environment.ts";
-import { GraftError } from "../../../src/lib/errors.ts";
+import { GraftError, invalidValue } from "../../../src/lib/errors.ts";
 import { NamedStream } from "../../../src/lib/platform/named-stream.ts";
 import { runKvCommand } from "../commands.ts";
 import { FakeStream, jsonLines } from "../fake-environment.ts";
@@ -36,6 +36,16 @@ function storeWith(value: Uint8Array, calls: unknown[]): KvStore {
     compareAndDelete: async (key, { revision }) =>
       key === "k" && revision === 7 ? { done: true, revision } : { done: false, revision: key === "k" ? 7 : null },
     get: async (key, consistency) => (calls.push(["get", key, consistency]) && key === "k" ? item : null),
+    getWithTtl: async (key, consistency) =>
+      calls.push(["get", key, consistency]) && key === "k" ? { ...item, ttlMs: value.length === 0 ? 4200 : 0 } : null,
+    increment: async (key, by, options) => {
+      if (key === "text") throw invalidValue(key, "no counter", { counter: "abc" });
+      return calls.push(["increment", key, by, options]) && 40 + by;
+    },
+    deletePrefix: async (prefix, { onProgress }) => {
+      onProgress(1000);
+      return calls.push(["deletePrefix", prefix]) && 1200;
+    },
     list: async ({ after }) => pages(after),
     listKeys: async ({ after }) => pages(after),
     watch: () => expect.unreachable(),
@@ -85,6 +95,48 @@ describe("the command", () => {
     ]);
     const binary = await run(["get", "k", "--json"], { value: Uint8Array.of(255) });
     expect(jsonLines(binary.out)).toEqual([{ at: 1, type: "get", key: "k", revision: 7, valueBase64: "/w==" }]);
+  });
+
+  test("get --json adds what is left of a key's TTL", async () => {
+    const { out } = await run(["get", "k", "--json"], { value: bytes("") });
+    expect(jsonLines(out)).toEqual([{ at: 1, type: "get", key: "k", revision: 7, value: "", ttlMs: 4200 }]);
+  });
+
+  test("increment adds 1 or BY, passes --ttl on, and prints the sum", async () => {
+    expect(await run(["increment", "n"])).toMatchObject({ out: "41\n", calls: [["increment", "n", 1, undefined]] });
+    expect((await run(["increment", "n", "５"])).out).toBe("45\n");
+    const { out, calls } = await run(["increment", "--ttl", "1m", "--json", "n", "--", "-3"]);
+    expect(calls).toEqual([["increment", "n", -3, { ttlMs: 60_000 }]]);
+    expect(jsonLines(out)).toEqual([{ at: 1, type: "increment", key: "n", value: 37 }]);
+  });
+
+  test.each(["1.5", "1e3", "", "9007199254740992"])("increment by %j exits 2 before it connects", async (by) => {
+    expect(await run(["increment", "n", by])).toMatchObject({
+      exitCode: 2,
+      err: expect.stringContaining(`BY is "${by}"`),
+      targets: [],
+    });
+  });
+
+  test("increment of a key that holds no counter names the key and its value, and exits 2", async () => {
+    expect(await run(["increment", "text", "--lang", "zh"])).toMatchObject({
+      exitCode: 2,
+      err: expect.stringMatching(/计数器 text .*“abc”/),
+    });
+  });
+
+  test("delete --prefix prints the count, and shows its progress only on a terminal", async () => {
+    expect(await run(["delete", "--prefix", "a/"])).toMatchObject({ out: "keys deleted: 1200\n", err: "" });
+    const stderr = Object.assign(new FakeStream(), { isTTY: true });
+    const { out } = await run(["delete", "a/", "--prefix", "--json"], { stderr });
+    expect(jsonLines(out)).toEqual([{ at: 1, type: "deletePrefix", prefix: "a/", count: 1200 }]);
+    expect(stderr.text).toContain("keys deleted so far: 1000");
+  });
+
+  test("delete --prefix refuses an empty prefix and --expect, and no variable turns it on", async () => {
+    expect(await run(["delete", "--prefix", ""])).toMatchObject({ exitCode: 2, targets: [] });
+    expect(await run(["delete", "--prefix", "a/", "--expect", "7"])).toMatchObject({ exitCode: 2, targets: [] });
+    expect(await run(["delete", "k"], { env: { GRAFT_PREFIX: "1" } })).toMatchObject({ exitCode: 0, calls: [] });
   });
 
   test.each([["get"], ["delete"]])("%s of a missing key says so, and exits 3", async (command) => {

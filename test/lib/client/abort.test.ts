@@ -16,6 +16,8 @@ const writes = (client: Client, kv: Kv, signal: AbortSignal): Promise<unknown>[]
   kv.delete("a", { signal }),
   kv.delete("a", { revision: 1, signal }),
   kv.transact({ write: [{ delete: "b" }] }, { signal }),
+  kv.increment("n", 1, { signal }),
+  kv.deletePrefix("p/", { signal }),
   client.limits.set({ watchers: 99 }, { signal }),
 ];
 
@@ -23,6 +25,9 @@ const reads = (client: Client, kv: Kv, signal: AbortSignal): Promise<unknown>[] 
   kv.get("a", { signal }),
   kv.list({ signal }),
   kv.listKeys("a", { signal, consistency: "stale" }),
+  kv.count({ signal }),
+  kv.update("u", () => "1", { signal }),
+  kv.mirror({ signal }),
   client.limits.get({ signal }),
 ];
 

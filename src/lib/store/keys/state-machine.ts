@@ -133,6 +133,12 @@ export class KvMachine implements StateMachine {
     return this.#tree.get(key);
   }
 
+  /** Returns the number of keys that begin with `prefix`, without visiting them. */
+  count(prefix: ByteString): number {
+    // The appended character is higher than any byte.
+    return this.#tree.countBelow(`${prefix}\u0100`) - this.#tree.countBelow(prefix);
+  }
+
   /** Writes a key, or deletes it if `value` is null. The owner is not involved. */
   set(key: ByteString, value: Uint8Array | null, revision: number): void {
     this.#replace(key, this.#tree.get(key), value, revision);

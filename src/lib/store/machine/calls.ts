@@ -8,7 +8,7 @@
  */
 import { Immer } from "immer";
 import { reasonOf } from "../../errors.ts";
-import type { InputSchema, SchemaIssue } from "./definition.ts";
+import { type InputSchema, issuesText } from "./definition.ts";
 import { encodeMachineResult, RESULT_BYTES_MAX, type Rejection, type RejectionCause } from "./format.ts";
 import { hostErrorIn } from "./host-error.ts";
 import { canonicalJson, canonicalOrAbsent, type Json, NotJson } from "./json.ts";
@@ -81,12 +81,7 @@ function synchronous<T>(source: "handler" | "validator", value: T | Promise<T>):
 function validated(schema: InputSchema, input: unknown): unknown {
   const result = synchronous("validator", schema["~standard"].validate(input));
   if (result.issues === undefined) return result.value;
-  throw new Rejected("invalidInput", result.issues.map(issueText).join("; "));
-}
-
-function issueText({ message, path = [] }: SchemaIssue): string {
-  const keys = Array.from(path, (step) => String(typeof step === "object" ? step.key : step));
-  return `${["input", ...keys].join(".")}: ${message}`;
+  throw new Rejected("invalidInput", issuesText("input", result.issues));
 }
 
 function rejectionOf(error: unknown): Rejection {

@@ -18,6 +18,15 @@ export interface SchemaIssue {
   readonly path?: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined;
 }
 
+/** Describes why a value has failed its schema. `name` begins the path of each issue. */
+export function issuesText(name: string, issues: readonly SchemaIssue[]): string {
+  const textOf = ({ message, path = [] }: SchemaIssue): string => {
+    const keys = Array.from(path, (step) => String(typeof step === "object" ? step.key : step));
+    return `${[name, ...keys].join(".")}: ${message}`;
+  };
+  return issues.map(textOf).join("; ");
+}
+
 /** Anything but a promise. */
 // biome-ignore lint/suspicious/noConfusingVoidType: a handler may return nothing
 export type HandlerResult = string | number | boolean | null | undefined | void | (object & { readonly then?: never });

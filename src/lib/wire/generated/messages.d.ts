@@ -3797,11 +3797,17 @@ export namespace graft {
                 /** ExtendedCommand setLimits. */
                 setLimits?: (graft.store.v1.SetLimits.$Properties|null);
 
+                /** ExtendedCommand increment. */
+                increment?: (graft.store.v1.Increment.$Properties|null);
+
+                /** ExtendedCommand deletePrefix. */
+                deletePrefix?: (graft.store.v1.DeletePrefix.$Properties|null);
+
                 /** ExtendedCommand acquireLocks. */
                 acquireLocks?: (graft.store.v1.AcquireLocks.$Properties|null);
 
                 /** ExtendedCommand body. */
-                body?: ("transaction"|"grantLease"|"revokeLease"|"acquire"|"release"|"setLimits"|"acquireLocks");
+                body?: ("transaction"|"grantLease"|"revokeLease"|"acquire"|"release"|"setLimits"|"increment"|"deletePrefix"|"acquireLocks");
 
                 /**
                  * Creates a new ExtendedCommand instance using the specified properties.
@@ -3853,11 +3859,17 @@ export namespace graft {
                     /** ExtendedCommand setLimits */
                     setLimits?: (graft.store.v1.SetLimits.$Properties|null);
 
+                    /** ExtendedCommand increment */
+                    increment?: (graft.store.v1.Increment.$Properties|null);
+
+                    /** ExtendedCommand deletePrefix */
+                    deletePrefix?: (graft.store.v1.DeletePrefix.$Properties|null);
+
                     /** ExtendedCommand acquireLocks */
                     acquireLocks?: (graft.store.v1.AcquireLocks.$Properties|null);
 
                     /** ExtendedCommand body */
-                    body?: ("transaction"|"grantLease"|"revokeLease"|"acquire"|"release"|"setLimits"|"acquireLocks");
+                    body?: ("transaction"|"grantLease"|"revokeLease"|"acquire"|"release"|"setLimits"|"increment"|"deletePrefix"|"acquireLocks");
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -3871,10 +3883,12 @@ export namespace graft {
                   acquire?: graft.store.v1.Acquire.$Shape|null;
                   release?: graft.store.v1.Release.$Shape|null;
                   setLimits?: graft.store.v1.SetLimits.$Shape|null;
+                  increment?: graft.store.v1.Increment.$Shape|null;
+                  deletePrefix?: graft.store.v1.DeletePrefix.$Shape|null;
                   acquireLocks?: graft.store.v1.AcquireLocks.$Shape|null;
                   $unknowns?: Uint8Array[];
                 } & (
-                  ({ body?: undefined; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null; acquireLocks?: null }|{ body?: "transaction"; transaction: graft.store.v1.Transaction.$Shape; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null; acquireLocks?: null }|{ body?: "grantLease"; transaction?: null; grantLease: graft.store.v1.GrantLease.$Shape; revokeLease?: null; acquire?: null; release?: null; setLimits?: null; acquireLocks?: null }|{ body?: "revokeLease"; transaction?: null; grantLease?: null; revokeLease: graft.store.v1.RevokeLease.$Shape; acquire?: null; release?: null; setLimits?: null; acquireLocks?: null }|{ body?: "acquire"; transaction?: null; grantLease?: null; revokeLease?: null; acquire: graft.store.v1.Acquire.$Shape; release?: null; setLimits?: null; acquireLocks?: null }|{ body?: "release"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release: graft.store.v1.Release.$Shape; setLimits?: null; acquireLocks?: null }|{ body?: "setLimits"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits: graft.store.v1.SetLimits.$Shape; acquireLocks?: null }|{ body?: "acquireLocks"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null; acquireLocks: graft.store.v1.AcquireLocks.$Shape })
+                  ({ body?: undefined; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null; increment?: null; deletePrefix?: null; acquireLocks?: null }|{ body?: "transaction"; transaction: graft.store.v1.Transaction.$Shape; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null; increment?: null; deletePrefix?: null; acquireLocks?: null }|{ body?: "grantLease"; transaction?: null; grantLease: graft.store.v1.GrantLease.$Shape; revokeLease?: null; acquire?: null; release?: null; setLimits?: null; increment?: null; deletePrefix?: null; acquireLocks?: null }|{ body?: "revokeLease"; transaction?: null; grantLease?: null; revokeLease: graft.store.v1.RevokeLease.$Shape; acquire?: null; release?: null; setLimits?: null; increment?: null; deletePrefix?: null; acquireLocks?: null }|{ body?: "acquire"; transaction?: null; grantLease?: null; revokeLease?: null; acquire: graft.store.v1.Acquire.$Shape; release?: null; setLimits?: null; increment?: null; deletePrefix?: null; acquireLocks?: null }|{ body?: "release"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release: graft.store.v1.Release.$Shape; setLimits?: null; increment?: null; deletePrefix?: null; acquireLocks?: null }|{ body?: "setLimits"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits: graft.store.v1.SetLimits.$Shape; increment?: null; deletePrefix?: null; acquireLocks?: null }|{ body?: "increment"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null; increment: graft.store.v1.Increment.$Shape; deletePrefix?: null; acquireLocks?: null }|{ body?: "deletePrefix"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null; increment?: null; deletePrefix: graft.store.v1.DeletePrefix.$Shape; acquireLocks?: null }|{ body?: "acquireLocks"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null; increment?: null; deletePrefix?: null; acquireLocks: graft.store.v1.AcquireLocks.$Shape })
                 );
             }
 
@@ -3921,8 +3935,14 @@ export namespace graft {
                 /** StoreQuery watchMany. */
                 watchMany?: (graft.store.v1.WatchMany.$Properties|null);
 
+                /** StoreQuery listKeys. */
+                listKeys?: (graft.store.v1.ListKeys.$Properties|null);
+
+                /** StoreQuery countKeys. */
+                countKeys?: (graft.store.v1.CountKeys.$Properties|null);
+
                 /** StoreQuery body. */
-                body?: ("get"|"watch"|"renewLease"|"awaitClaim"|"observeElection"|"listLocks"|"getLimits"|"watchMany");
+                body?: ("get"|"watch"|"renewLease"|"awaitClaim"|"observeElection"|"listLocks"|"getLimits"|"watchMany"|"listKeys"|"countKeys");
 
                 /**
                  * Creates a new StoreQuery instance using the specified properties.
@@ -3980,8 +4000,14 @@ export namespace graft {
                     /** StoreQuery watchMany */
                     watchMany?: (graft.store.v1.WatchMany.$Properties|null);
 
+                    /** StoreQuery listKeys */
+                    listKeys?: (graft.store.v1.ListKeys.$Properties|null);
+
+                    /** StoreQuery countKeys */
+                    countKeys?: (graft.store.v1.CountKeys.$Properties|null);
+
                     /** StoreQuery body */
-                    body?: ("get"|"watch"|"renewLease"|"awaitClaim"|"observeElection"|"listLocks"|"getLimits"|"watchMany");
+                    body?: ("get"|"watch"|"renewLease"|"awaitClaim"|"observeElection"|"listLocks"|"getLimits"|"watchMany"|"listKeys"|"countKeys");
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -3997,9 +4023,11 @@ export namespace graft {
                   listLocks?: graft.store.v1.ListLocks.$Shape|null;
                   getLimits?: graft.store.v1.GetLimits.$Shape|null;
                   watchMany?: graft.store.v1.WatchMany.$Shape|null;
+                  listKeys?: graft.store.v1.ListKeys.$Shape|null;
+                  countKeys?: graft.store.v1.CountKeys.$Shape|null;
                   $unknowns?: Uint8Array[];
                 } & (
-                  ({ body?: undefined; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null }|{ body?: "get"; get: graft.store.v1.Get.$Shape; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null }|{ body?: "watch"; get?: null; watch: graft.store.v1.Watch.$Shape; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null }|{ body?: "renewLease"; get?: null; watch?: null; renewLease: graft.store.v1.RenewLease.$Shape; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null }|{ body?: "awaitClaim"; get?: null; watch?: null; renewLease?: null; awaitClaim: graft.store.v1.AwaitClaim.$Shape; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null }|{ body?: "observeElection"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection: graft.store.v1.ObserveElection.$Shape; listLocks?: null; getLimits?: null; watchMany?: null }|{ body?: "listLocks"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks: graft.store.v1.ListLocks.$Shape; getLimits?: null; watchMany?: null }|{ body?: "getLimits"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits: graft.store.v1.GetLimits.$Shape; watchMany?: null }|{ body?: "watchMany"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany: graft.store.v1.WatchMany.$Shape })
+                  ({ body?: undefined; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null; listKeys?: null; countKeys?: null }|{ body?: "get"; get: graft.store.v1.Get.$Shape; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null; listKeys?: null; countKeys?: null }|{ body?: "watch"; get?: null; watch: graft.store.v1.Watch.$Shape; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null; listKeys?: null; countKeys?: null }|{ body?: "renewLease"; get?: null; watch?: null; renewLease: graft.store.v1.RenewLease.$Shape; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null; listKeys?: null; countKeys?: null }|{ body?: "awaitClaim"; get?: null; watch?: null; renewLease?: null; awaitClaim: graft.store.v1.AwaitClaim.$Shape; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null; listKeys?: null; countKeys?: null }|{ body?: "observeElection"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection: graft.store.v1.ObserveElection.$Shape; listLocks?: null; getLimits?: null; watchMany?: null; listKeys?: null; countKeys?: null }|{ body?: "listLocks"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks: graft.store.v1.ListLocks.$Shape; getLimits?: null; watchMany?: null; listKeys?: null; countKeys?: null }|{ body?: "getLimits"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits: graft.store.v1.GetLimits.$Shape; watchMany?: null; listKeys?: null; countKeys?: null }|{ body?: "watchMany"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany: graft.store.v1.WatchMany.$Shape; listKeys?: null; countKeys?: null }|{ body?: "listKeys"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null; listKeys: graft.store.v1.ListKeys.$Shape; countKeys?: null }|{ body?: "countKeys"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null; listKeys?: null; countKeys: graft.store.v1.CountKeys.$Shape })
                 );
             }
 
@@ -4048,6 +4076,18 @@ export namespace graft {
 
                 /** StoreResult limits. */
                 limits?: (graft.store.v1.Limits.$Properties|null);
+
+                /** StoreResult counter. */
+                counter?: (graft.store.v1.Counter.$Properties|null);
+
+                /** StoreResult deletion. */
+                deletion?: (graft.store.v1.Deletion.$Properties|null);
+
+                /** StoreResult keys. */
+                keys?: (graft.store.v1.KeyList.$Properties|null);
+
+                /** StoreResult keyCount. */
+                keyCount: number;
 
                 /**
                  * Creates a new StoreResult instance using the specified properties.
@@ -4107,6 +4147,18 @@ export namespace graft {
 
                     /** StoreResult limits */
                     limits?: (graft.store.v1.Limits.$Properties|null);
+
+                    /** StoreResult counter */
+                    counter?: (graft.store.v1.Counter.$Properties|null);
+
+                    /** StoreResult deletion */
+                    deletion?: (graft.store.v1.Deletion.$Properties|null);
+
+                    /** StoreResult keys */
+                    keys?: (graft.store.v1.KeyList.$Properties|null);
+
+                    /** StoreResult keyCount */
+                    keyCount?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -4216,6 +4268,9 @@ export namespace graft {
                     /** LIMIT_EXCEEDED value */
                     LIMIT_EXCEEDED = 4,
 
+                    /** NOT_A_COUNTER value */
+                    NOT_A_COUNTER = 5,
+
                     /** UNKNOWN_NAMESPACE value */
                     UNKNOWN_NAMESPACE = 10,
 
@@ -4320,6 +4375,9 @@ export namespace graft {
                 /** Entry value. */
                 value: Uint8Array;
 
+                /** Entry ttlMs. */
+                ttlMs: number;
+
                 /**
                  * Creates a new Entry instance using the specified properties.
                  * @param [properties] Properties to set
@@ -4361,12 +4419,554 @@ export namespace graft {
                     /** Entry value */
                     value?: (Uint8Array|null);
 
+                    /** Entry ttlMs */
+                    ttlMs?: (number|null);
+
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
                 }
 
                 /** Shape of an Entry. */
                 type $Shape = graft.store.v1.Entry.$Properties;
+            }
+
+            /**
+             * Properties of a ListKeys.
+             * @deprecated Use graft.store.v1.ListKeys.$Properties instead.
+             */
+            interface IListKeys extends graft.store.v1.ListKeys.$Properties {
+            }
+
+            /** Represents a ListKeys. */
+            class ListKeys {
+
+                /**
+                 * Constructs a new ListKeys.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.ListKeys.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ListKeys prefix. */
+                prefix: string;
+
+                /** ListKeys after. */
+                after: string;
+
+                /** ListKeys limit. */
+                limit: number;
+
+                /** ListKeys keysOnly. */
+                keysOnly: boolean;
+
+                /**
+                 * Creates a new ListKeys instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ListKeys instance
+                 */
+                static create(properties: graft.store.v1.ListKeys.$Shape): graft.store.v1.ListKeys & graft.store.v1.ListKeys.$Shape;
+                static create(properties?: graft.store.v1.ListKeys.$Properties): graft.store.v1.ListKeys;
+
+                /**
+                 * Encodes the specified ListKeys message. Does not implicitly {@link graft.store.v1.ListKeys.verify|verify} messages.
+                 * @param message ListKeys message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.ListKeys.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ListKeys message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.ListKeys & graft.store.v1.ListKeys.$Shape} ListKeys
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.ListKeys & graft.store.v1.ListKeys.$Shape;
+            }
+
+            namespace ListKeys {
+
+                /** Properties of a ListKeys. */
+                interface $Properties {
+
+                    /** ListKeys prefix */
+                    prefix?: (string|null);
+
+                    /** ListKeys after */
+                    after?: (string|null);
+
+                    /** ListKeys limit */
+                    limit?: (number|null);
+
+                    /** ListKeys keysOnly */
+                    keysOnly?: (boolean|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ListKeys. */
+                type $Shape = graft.store.v1.ListKeys.$Properties;
+            }
+
+            /**
+             * Properties of a KeyList.
+             * @deprecated Use graft.store.v1.KeyList.$Properties instead.
+             */
+            interface IKeyList extends graft.store.v1.KeyList.$Properties {
+            }
+
+            /** Represents a KeyList. */
+            class KeyList {
+
+                /**
+                 * Constructs a new KeyList.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.KeyList.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** KeyList entries. */
+                entries: graft.store.v1.Entry.$Properties[];
+
+                /** KeyList more. */
+                more: boolean;
+
+                /**
+                 * Creates a new KeyList instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns KeyList instance
+                 */
+                static create(properties: graft.store.v1.KeyList.$Shape): graft.store.v1.KeyList & graft.store.v1.KeyList.$Shape;
+                static create(properties?: graft.store.v1.KeyList.$Properties): graft.store.v1.KeyList;
+
+                /**
+                 * Encodes the specified KeyList message. Does not implicitly {@link graft.store.v1.KeyList.verify|verify} messages.
+                 * @param message KeyList message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.KeyList.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a KeyList message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.KeyList & graft.store.v1.KeyList.$Shape} KeyList
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.KeyList & graft.store.v1.KeyList.$Shape;
+            }
+
+            namespace KeyList {
+
+                /** Properties of a KeyList. */
+                interface $Properties {
+
+                    /** KeyList entries */
+                    entries?: (graft.store.v1.Entry.$Properties[]|null);
+
+                    /** KeyList more */
+                    more?: (boolean|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a KeyList. */
+                type $Shape = graft.store.v1.KeyList.$Properties;
+            }
+
+            /**
+             * Properties of a CountKeys.
+             * @deprecated Use graft.store.v1.CountKeys.$Properties instead.
+             */
+            interface ICountKeys extends graft.store.v1.CountKeys.$Properties {
+            }
+
+            /** Represents a CountKeys. */
+            class CountKeys {
+
+                /**
+                 * Constructs a new CountKeys.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.CountKeys.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** CountKeys prefix. */
+                prefix: string;
+
+                /**
+                 * Creates a new CountKeys instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns CountKeys instance
+                 */
+                static create(properties: graft.store.v1.CountKeys.$Shape): graft.store.v1.CountKeys & graft.store.v1.CountKeys.$Shape;
+                static create(properties?: graft.store.v1.CountKeys.$Properties): graft.store.v1.CountKeys;
+
+                /**
+                 * Encodes the specified CountKeys message. Does not implicitly {@link graft.store.v1.CountKeys.verify|verify} messages.
+                 * @param message CountKeys message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.CountKeys.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a CountKeys message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.CountKeys & graft.store.v1.CountKeys.$Shape} CountKeys
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.CountKeys & graft.store.v1.CountKeys.$Shape;
+            }
+
+            namespace CountKeys {
+
+                /** Properties of a CountKeys. */
+                interface $Properties {
+
+                    /** CountKeys prefix */
+                    prefix?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a CountKeys. */
+                type $Shape = graft.store.v1.CountKeys.$Properties;
+            }
+
+            /**
+             * Properties of an Increment.
+             * @deprecated Use graft.store.v1.Increment.$Properties instead.
+             */
+            interface IIncrement extends graft.store.v1.Increment.$Properties {
+            }
+
+            /** Represents an Increment. */
+            class Increment {
+
+                /**
+                 * Constructs a new Increment.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.Increment.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Increment key. */
+                key: string;
+
+                /** Increment by. */
+                by: number;
+
+                /** Increment ttlMs. */
+                ttlMs: number;
+
+                /** Increment fence. */
+                fence?: (graft.store.v1.Fence.$Properties|null);
+
+                /**
+                 * Creates a new Increment instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Increment instance
+                 */
+                static create(properties: graft.store.v1.Increment.$Shape): graft.store.v1.Increment & graft.store.v1.Increment.$Shape;
+                static create(properties?: graft.store.v1.Increment.$Properties): graft.store.v1.Increment;
+
+                /**
+                 * Encodes the specified Increment message. Does not implicitly {@link graft.store.v1.Increment.verify|verify} messages.
+                 * @param message Increment message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.Increment.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an Increment message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Increment & graft.store.v1.Increment.$Shape} Increment
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.Increment & graft.store.v1.Increment.$Shape;
+            }
+
+            namespace Increment {
+
+                /** Properties of an Increment. */
+                interface $Properties {
+
+                    /** Increment key */
+                    key?: (string|null);
+
+                    /** Increment by */
+                    by?: (number|null);
+
+                    /** Increment ttlMs */
+                    ttlMs?: (number|null);
+
+                    /** Increment fence */
+                    fence?: (graft.store.v1.Fence.$Properties|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an Increment. */
+                type $Shape = graft.store.v1.Increment.$Properties;
+            }
+
+            /**
+             * Properties of a Counter.
+             * @deprecated Use graft.store.v1.Counter.$Properties instead.
+             */
+            interface ICounter extends graft.store.v1.Counter.$Properties {
+            }
+
+            /** Represents a Counter. */
+            class Counter {
+
+                /**
+                 * Constructs a new Counter.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.Counter.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Counter value. */
+                value: number;
+
+                /** Counter revision. */
+                revision: number;
+
+                /**
+                 * Creates a new Counter instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Counter instance
+                 */
+                static create(properties: graft.store.v1.Counter.$Shape): graft.store.v1.Counter & graft.store.v1.Counter.$Shape;
+                static create(properties?: graft.store.v1.Counter.$Properties): graft.store.v1.Counter;
+
+                /**
+                 * Encodes the specified Counter message. Does not implicitly {@link graft.store.v1.Counter.verify|verify} messages.
+                 * @param message Counter message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.Counter.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a Counter message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Counter & graft.store.v1.Counter.$Shape} Counter
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.Counter & graft.store.v1.Counter.$Shape;
+            }
+
+            namespace Counter {
+
+                /** Properties of a Counter. */
+                interface $Properties {
+
+                    /** Counter value */
+                    value?: (number|null);
+
+                    /** Counter revision */
+                    revision?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a Counter. */
+                type $Shape = graft.store.v1.Counter.$Properties;
+            }
+
+            /**
+             * Properties of a DeletePrefix.
+             * @deprecated Use graft.store.v1.DeletePrefix.$Properties instead.
+             */
+            interface IDeletePrefix extends graft.store.v1.DeletePrefix.$Properties {
+            }
+
+            /** Represents a DeletePrefix. */
+            class DeletePrefix {
+
+                /**
+                 * Constructs a new DeletePrefix.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.DeletePrefix.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** DeletePrefix prefix. */
+                prefix: string;
+
+                /** DeletePrefix after. */
+                after: string;
+
+                /** DeletePrefix beforeRevision. */
+                beforeRevision: number;
+
+                /** DeletePrefix fence. */
+                fence?: (graft.store.v1.Fence.$Properties|null);
+
+                /**
+                 * Creates a new DeletePrefix instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DeletePrefix instance
+                 */
+                static create(properties: graft.store.v1.DeletePrefix.$Shape): graft.store.v1.DeletePrefix & graft.store.v1.DeletePrefix.$Shape;
+                static create(properties?: graft.store.v1.DeletePrefix.$Properties): graft.store.v1.DeletePrefix;
+
+                /**
+                 * Encodes the specified DeletePrefix message. Does not implicitly {@link graft.store.v1.DeletePrefix.verify|verify} messages.
+                 * @param message DeletePrefix message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.DeletePrefix.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DeletePrefix message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.DeletePrefix & graft.store.v1.DeletePrefix.$Shape} DeletePrefix
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.DeletePrefix & graft.store.v1.DeletePrefix.$Shape;
+            }
+
+            namespace DeletePrefix {
+
+                /** Properties of a DeletePrefix. */
+                interface $Properties {
+
+                    /** DeletePrefix prefix */
+                    prefix?: (string|null);
+
+                    /** DeletePrefix after */
+                    after?: (string|null);
+
+                    /** DeletePrefix beforeRevision */
+                    beforeRevision?: (number|null);
+
+                    /** DeletePrefix fence */
+                    fence?: (graft.store.v1.Fence.$Properties|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DeletePrefix. */
+                type $Shape = graft.store.v1.DeletePrefix.$Properties;
+            }
+
+            /**
+             * Properties of a Deletion.
+             * @deprecated Use graft.store.v1.Deletion.$Properties instead.
+             */
+            interface IDeletion extends graft.store.v1.Deletion.$Properties {
+            }
+
+            /** Represents a Deletion. */
+            class Deletion {
+
+                /**
+                 * Constructs a new Deletion.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.Deletion.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Deletion count. */
+                count: number;
+
+                /** Deletion more. */
+                more: boolean;
+
+                /** Deletion after. */
+                after: string;
+
+                /** Deletion beforeRevision. */
+                beforeRevision: number;
+
+                /**
+                 * Creates a new Deletion instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Deletion instance
+                 */
+                static create(properties: graft.store.v1.Deletion.$Shape): graft.store.v1.Deletion & graft.store.v1.Deletion.$Shape;
+                static create(properties?: graft.store.v1.Deletion.$Properties): graft.store.v1.Deletion;
+
+                /**
+                 * Encodes the specified Deletion message. Does not implicitly {@link graft.store.v1.Deletion.verify|verify} messages.
+                 * @param message Deletion message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.Deletion.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a Deletion message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Deletion & graft.store.v1.Deletion.$Shape} Deletion
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.Deletion & graft.store.v1.Deletion.$Shape;
+            }
+
+            namespace Deletion {
+
+                /** Properties of a Deletion. */
+                interface $Properties {
+
+                    /** Deletion count */
+                    count?: (number|null);
+
+                    /** Deletion more */
+                    more?: (boolean|null);
+
+                    /** Deletion after */
+                    after?: (string|null);
+
+                    /** Deletion beforeRevision */
+                    beforeRevision?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a Deletion. */
+                type $Shape = graft.store.v1.Deletion.$Properties;
             }
 
             /**
@@ -6030,6 +6630,9 @@ export namespace graft {
                 /** Watch listed. */
                 listed: string;
 
+                /** Watch exact. */
+                exact: boolean;
+
                 /**
                  * Creates a new Watch instance using the specified properties.
                  * @param [properties] Properties to set
@@ -6074,6 +6677,9 @@ export namespace graft {
                     /** Watch listed */
                     listed?: (string|null);
 
+                    /** Watch exact */
+                    exact?: (boolean|null);
+
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
                 }
@@ -6109,6 +6715,9 @@ export namespace graft {
 
                 /** WatchMany id. */
                 id: string;
+
+                /** WatchMany keys. */
+                keys: string[];
 
                 /**
                  * Creates a new WatchMany instance using the specified properties.
@@ -6150,6 +6759,9 @@ export namespace graft {
 
                     /** WatchMany id */
                     id?: (string|null);
+
+                    /** WatchMany keys */
+                    keys?: (string[]|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

@@ -9311,8 +9311,10 @@ export const graft = $root.graft = (() => {
                  * @property {graft.store.v1.Acquire.$Properties|null} [acquire] ExtendedCommand acquire
                  * @property {graft.store.v1.Release.$Properties|null} [release] ExtendedCommand release
                  * @property {graft.store.v1.SetLimits.$Properties|null} [setLimits] ExtendedCommand setLimits
+                 * @property {graft.store.v1.Increment.$Properties|null} [increment] ExtendedCommand increment
+                 * @property {graft.store.v1.DeletePrefix.$Properties|null} [deletePrefix] ExtendedCommand deletePrefix
                  * @property {graft.store.v1.AcquireLocks.$Properties|null} [acquireLocks] ExtendedCommand acquireLocks
-                 * @property {"transaction"|"grantLease"|"revokeLease"|"acquire"|"release"|"setLimits"|"acquireLocks"} [body] ExtendedCommand body
+                 * @property {"transaction"|"grantLease"|"revokeLease"|"acquire"|"release"|"setLimits"|"increment"|"deletePrefix"|"acquireLocks"} [body] ExtendedCommand body
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -9333,10 +9335,12 @@ export const graft = $root.graft = (() => {
                  *   acquire?: graft.store.v1.Acquire.$Shape|null;
                  *   release?: graft.store.v1.Release.$Shape|null;
                  *   setLimits?: graft.store.v1.SetLimits.$Shape|null;
+                 *   increment?: graft.store.v1.Increment.$Shape|null;
+                 *   deletePrefix?: graft.store.v1.DeletePrefix.$Shape|null;
                  *   acquireLocks?: graft.store.v1.AcquireLocks.$Shape|null;
                  *   $unknowns?: Array.<Uint8Array>;
                  * } & (
-                 *   ({ body?: undefined; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null; acquireLocks?: null }|{ body?: "transaction"; transaction: graft.store.v1.Transaction.$Shape; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null; acquireLocks?: null }|{ body?: "grantLease"; transaction?: null; grantLease: graft.store.v1.GrantLease.$Shape; revokeLease?: null; acquire?: null; release?: null; setLimits?: null; acquireLocks?: null }|{ body?: "revokeLease"; transaction?: null; grantLease?: null; revokeLease: graft.store.v1.RevokeLease.$Shape; acquire?: null; release?: null; setLimits?: null; acquireLocks?: null }|{ body?: "acquire"; transaction?: null; grantLease?: null; revokeLease?: null; acquire: graft.store.v1.Acquire.$Shape; release?: null; setLimits?: null; acquireLocks?: null }|{ body?: "release"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release: graft.store.v1.Release.$Shape; setLimits?: null; acquireLocks?: null }|{ body?: "setLimits"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits: graft.store.v1.SetLimits.$Shape; acquireLocks?: null }|{ body?: "acquireLocks"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null; acquireLocks: graft.store.v1.AcquireLocks.$Shape })
+                 *   ({ body?: undefined; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null; increment?: null; deletePrefix?: null; acquireLocks?: null }|{ body?: "transaction"; transaction: graft.store.v1.Transaction.$Shape; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null; increment?: null; deletePrefix?: null; acquireLocks?: null }|{ body?: "grantLease"; transaction?: null; grantLease: graft.store.v1.GrantLease.$Shape; revokeLease?: null; acquire?: null; release?: null; setLimits?: null; increment?: null; deletePrefix?: null; acquireLocks?: null }|{ body?: "revokeLease"; transaction?: null; grantLease?: null; revokeLease: graft.store.v1.RevokeLease.$Shape; acquire?: null; release?: null; setLimits?: null; increment?: null; deletePrefix?: null; acquireLocks?: null }|{ body?: "acquire"; transaction?: null; grantLease?: null; revokeLease?: null; acquire: graft.store.v1.Acquire.$Shape; release?: null; setLimits?: null; increment?: null; deletePrefix?: null; acquireLocks?: null }|{ body?: "release"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release: graft.store.v1.Release.$Shape; setLimits?: null; increment?: null; deletePrefix?: null; acquireLocks?: null }|{ body?: "setLimits"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits: graft.store.v1.SetLimits.$Shape; increment?: null; deletePrefix?: null; acquireLocks?: null }|{ body?: "increment"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null; increment: graft.store.v1.Increment.$Shape; deletePrefix?: null; acquireLocks?: null }|{ body?: "deletePrefix"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null; increment?: null; deletePrefix: graft.store.v1.DeletePrefix.$Shape; acquireLocks?: null }|{ body?: "acquireLocks"; transaction?: null; grantLease?: null; revokeLease?: null; acquire?: null; release?: null; setLimits?: null; increment?: null; deletePrefix?: null; acquireLocks: graft.store.v1.AcquireLocks.$Shape })
                  * )} graft.store.v1.ExtendedCommand.$Shape
                  */
 
@@ -9404,6 +9408,22 @@ export const graft = $root.graft = (() => {
                 ExtendedCommand.prototype.setLimits = null;
 
                 /**
+                 * ExtendedCommand increment.
+                 * @member {graft.store.v1.Increment.$Properties|null|undefined} increment
+                 * @memberof graft.store.v1.ExtendedCommand
+                 * @instance
+                 */
+                ExtendedCommand.prototype.increment = null;
+
+                /**
+                 * ExtendedCommand deletePrefix.
+                 * @member {graft.store.v1.DeletePrefix.$Properties|null|undefined} deletePrefix
+                 * @memberof graft.store.v1.ExtendedCommand
+                 * @instance
+                 */
+                ExtendedCommand.prototype.deletePrefix = null;
+
+                /**
                  * ExtendedCommand acquireLocks.
                  * @member {graft.store.v1.AcquireLocks.$Properties|null|undefined} acquireLocks
                  * @memberof graft.store.v1.ExtendedCommand
@@ -9416,12 +9436,12 @@ export const graft = $root.graft = (() => {
 
                 /**
                  * ExtendedCommand body.
-                 * @member {"transaction"|"grantLease"|"revokeLease"|"acquire"|"release"|"setLimits"|"acquireLocks"|undefined} body
+                 * @member {"transaction"|"grantLease"|"revokeLease"|"acquire"|"release"|"setLimits"|"increment"|"deletePrefix"|"acquireLocks"|undefined} body
                  * @memberof graft.store.v1.ExtendedCommand
                  * @instance
                  */
                 $Object.defineProperty(ExtendedCommand.prototype, "body", {
-                    get: $util.oneOfGetter($oneOfFields = ["transaction", "grantLease", "revokeLease", "acquire", "release", "setLimits", "acquireLocks"]),
+                    get: $util.oneOfGetter($oneOfFields = ["transaction", "grantLease", "revokeLease", "acquire", "release", "setLimits", "increment", "deletePrefix", "acquireLocks"]),
                     set: $util.oneOfSetter($oneOfFields)
                 });
 
@@ -9469,6 +9489,10 @@ export const graft = $root.graft = (() => {
                         $root.graft.store.v1.Release.encode(message.release, writer.uint32(/* id 6, wireType 2 =*/50).fork(), _depth + 1).ldelim();
                     if (message.setLimits != null && $Object.hasOwnProperty.call(message, "setLimits"))
                         $root.graft.store.v1.SetLimits.encode(message.setLimits, writer.uint32(/* id 7, wireType 2 =*/58).fork(), _depth + 1).ldelim();
+                    if (message.increment != null && $Object.hasOwnProperty.call(message, "increment"))
+                        $root.graft.store.v1.Increment.encode(message.increment, writer.uint32(/* id 10, wireType 2 =*/82).fork(), _depth + 1).ldelim();
+                    if (message.deletePrefix != null && $Object.hasOwnProperty.call(message, "deletePrefix"))
+                        $root.graft.store.v1.DeletePrefix.encode(message.deletePrefix, writer.uint32(/* id 11, wireType 2 =*/90).fork(), _depth + 1).ldelim();
                     if (message.acquireLocks != null && $Object.hasOwnProperty.call(message, "acquireLocks"))
                         $root.graft.store.v1.AcquireLocks.encode(message.acquireLocks, writer.uint32(/* id 15, wireType 2 =*/122).fork(), _depth + 1).ldelim();
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
@@ -9557,6 +9581,20 @@ export const graft = $root.graft = (() => {
                                 message.body = "setLimits";
                                 continue;
                             }
+                        case 10: {
+                                if (wireType !== 2)
+                                    break;
+                                message.increment = $root.graft.store.v1.Increment.decode(reader, reader.size(), $undefined, _depth + 1, message.increment);
+                                message.body = "increment";
+                                continue;
+                            }
+                        case 11: {
+                                if (wireType !== 2)
+                                    break;
+                                message.deletePrefix = $root.graft.store.v1.DeletePrefix.decode(reader, reader.size(), $undefined, _depth + 1, message.deletePrefix);
+                                message.body = "deletePrefix";
+                                continue;
+                            }
                         case 15: {
                                 if (wireType !== 2)
                                     break;
@@ -9597,7 +9635,9 @@ export const graft = $root.graft = (() => {
                  * @property {graft.store.v1.ListLocks.$Properties|null} [listLocks] StoreQuery listLocks
                  * @property {graft.store.v1.GetLimits.$Properties|null} [getLimits] StoreQuery getLimits
                  * @property {graft.store.v1.WatchMany.$Properties|null} [watchMany] StoreQuery watchMany
-                 * @property {"get"|"watch"|"renewLease"|"awaitClaim"|"observeElection"|"listLocks"|"getLimits"|"watchMany"} [body] StoreQuery body
+                 * @property {graft.store.v1.ListKeys.$Properties|null} [listKeys] StoreQuery listKeys
+                 * @property {graft.store.v1.CountKeys.$Properties|null} [countKeys] StoreQuery countKeys
+                 * @property {"get"|"watch"|"renewLease"|"awaitClaim"|"observeElection"|"listLocks"|"getLimits"|"watchMany"|"listKeys"|"countKeys"} [body] StoreQuery body
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -9620,9 +9660,11 @@ export const graft = $root.graft = (() => {
                  *   listLocks?: graft.store.v1.ListLocks.$Shape|null;
                  *   getLimits?: graft.store.v1.GetLimits.$Shape|null;
                  *   watchMany?: graft.store.v1.WatchMany.$Shape|null;
+                 *   listKeys?: graft.store.v1.ListKeys.$Shape|null;
+                 *   countKeys?: graft.store.v1.CountKeys.$Shape|null;
                  *   $unknowns?: Array.<Uint8Array>;
                  * } & (
-                 *   ({ body?: undefined; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null }|{ body?: "get"; get: graft.store.v1.Get.$Shape; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null }|{ body?: "watch"; get?: null; watch: graft.store.v1.Watch.$Shape; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null }|{ body?: "renewLease"; get?: null; watch?: null; renewLease: graft.store.v1.RenewLease.$Shape; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null }|{ body?: "awaitClaim"; get?: null; watch?: null; renewLease?: null; awaitClaim: graft.store.v1.AwaitClaim.$Shape; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null }|{ body?: "observeElection"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection: graft.store.v1.ObserveElection.$Shape; listLocks?: null; getLimits?: null; watchMany?: null }|{ body?: "listLocks"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks: graft.store.v1.ListLocks.$Shape; getLimits?: null; watchMany?: null }|{ body?: "getLimits"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits: graft.store.v1.GetLimits.$Shape; watchMany?: null }|{ body?: "watchMany"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany: graft.store.v1.WatchMany.$Shape })
+                 *   ({ body?: undefined; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null; listKeys?: null; countKeys?: null }|{ body?: "get"; get: graft.store.v1.Get.$Shape; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null; listKeys?: null; countKeys?: null }|{ body?: "watch"; get?: null; watch: graft.store.v1.Watch.$Shape; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null; listKeys?: null; countKeys?: null }|{ body?: "renewLease"; get?: null; watch?: null; renewLease: graft.store.v1.RenewLease.$Shape; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null; listKeys?: null; countKeys?: null }|{ body?: "awaitClaim"; get?: null; watch?: null; renewLease?: null; awaitClaim: graft.store.v1.AwaitClaim.$Shape; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null; listKeys?: null; countKeys?: null }|{ body?: "observeElection"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection: graft.store.v1.ObserveElection.$Shape; listLocks?: null; getLimits?: null; watchMany?: null; listKeys?: null; countKeys?: null }|{ body?: "listLocks"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks: graft.store.v1.ListLocks.$Shape; getLimits?: null; watchMany?: null; listKeys?: null; countKeys?: null }|{ body?: "getLimits"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits: graft.store.v1.GetLimits.$Shape; watchMany?: null; listKeys?: null; countKeys?: null }|{ body?: "watchMany"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany: graft.store.v1.WatchMany.$Shape; listKeys?: null; countKeys?: null }|{ body?: "listKeys"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null; listKeys: graft.store.v1.ListKeys.$Shape; countKeys?: null }|{ body?: "countKeys"; get?: null; watch?: null; renewLease?: null; awaitClaim?: null; observeElection?: null; listLocks?: null; getLimits?: null; watchMany?: null; listKeys?: null; countKeys: graft.store.v1.CountKeys.$Shape })
                  * )} graft.store.v1.StoreQuery.$Shape
                  */
 
@@ -9705,17 +9747,33 @@ export const graft = $root.graft = (() => {
                  */
                 StoreQuery.prototype.watchMany = null;
 
+                /**
+                 * StoreQuery listKeys.
+                 * @member {graft.store.v1.ListKeys.$Properties|null|undefined} listKeys
+                 * @memberof graft.store.v1.StoreQuery
+                 * @instance
+                 */
+                StoreQuery.prototype.listKeys = null;
+
+                /**
+                 * StoreQuery countKeys.
+                 * @member {graft.store.v1.CountKeys.$Properties|null|undefined} countKeys
+                 * @memberof graft.store.v1.StoreQuery
+                 * @instance
+                 */
+                StoreQuery.prototype.countKeys = null;
+
                 // OneOf field names bound to virtual getters and setters
                 let $oneOfFields;
 
                 /**
                  * StoreQuery body.
-                 * @member {"get"|"watch"|"renewLease"|"awaitClaim"|"observeElection"|"listLocks"|"getLimits"|"watchMany"|undefined} body
+                 * @member {"get"|"watch"|"renewLease"|"awaitClaim"|"observeElection"|"listLocks"|"getLimits"|"watchMany"|"listKeys"|"countKeys"|undefined} body
                  * @memberof graft.store.v1.StoreQuery
                  * @instance
                  */
                 $Object.defineProperty(StoreQuery.prototype, "body", {
-                    get: $util.oneOfGetter($oneOfFields = ["get", "watch", "renewLease", "awaitClaim", "observeElection", "listLocks", "getLimits", "watchMany"]),
+                    get: $util.oneOfGetter($oneOfFields = ["get", "watch", "renewLease", "awaitClaim", "observeElection", "listLocks", "getLimits", "watchMany", "listKeys", "countKeys"]),
                     set: $util.oneOfSetter($oneOfFields)
                 });
 
@@ -9767,6 +9825,10 @@ export const graft = $root.graft = (() => {
                         $root.graft.store.v1.GetLimits.encode(message.getLimits, writer.uint32(/* id 8, wireType 2 =*/66).fork(), _depth + 1).ldelim();
                     if (message.watchMany != null && $Object.hasOwnProperty.call(message, "watchMany"))
                         $root.graft.store.v1.WatchMany.encode(message.watchMany, writer.uint32(/* id 9, wireType 2 =*/74).fork(), _depth + 1).ldelim();
+                    if (message.listKeys != null && $Object.hasOwnProperty.call(message, "listKeys"))
+                        $root.graft.store.v1.ListKeys.encode(message.listKeys, writer.uint32(/* id 10, wireType 2 =*/82).fork(), _depth + 1).ldelim();
+                    if (message.countKeys != null && $Object.hasOwnProperty.call(message, "countKeys"))
+                        $root.graft.store.v1.CountKeys.encode(message.countKeys, writer.uint32(/* id 11, wireType 2 =*/90).fork(), _depth + 1).ldelim();
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -9867,6 +9929,20 @@ export const graft = $root.graft = (() => {
                                 message.body = "watchMany";
                                 continue;
                             }
+                        case 10: {
+                                if (wireType !== 2)
+                                    break;
+                                message.listKeys = $root.graft.store.v1.ListKeys.decode(reader, reader.size(), $undefined, _depth + 1, message.listKeys);
+                                message.body = "listKeys";
+                                continue;
+                            }
+                        case 11: {
+                                if (wireType !== 2)
+                                    break;
+                                message.countKeys = $root.graft.store.v1.CountKeys.decode(reader, reader.size(), $undefined, _depth + 1, message.countKeys);
+                                message.body = "countKeys";
+                                continue;
+                            }
                         }
                         reader.skipType(wireType, _depth, tag);
                         if (!reader.discardUnknown) {
@@ -9901,6 +9977,10 @@ export const graft = $root.graft = (() => {
                  * @property {graft.store.v1.Claim.$Properties|null} [leader] StoreResult leader
                  * @property {graft.store.v1.LockList.$Properties|null} [locks] StoreResult locks
                  * @property {graft.store.v1.Limits.$Properties|null} [limits] StoreResult limits
+                 * @property {graft.store.v1.Counter.$Properties|null} [counter] StoreResult counter
+                 * @property {graft.store.v1.Deletion.$Properties|null} [deletion] StoreResult deletion
+                 * @property {graft.store.v1.KeyList.$Properties|null} [keys] StoreResult keys
+                 * @property {number|null} [keyCount] StoreResult keyCount
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -10005,6 +10085,38 @@ export const graft = $root.graft = (() => {
                 StoreResult.prototype.limits = null;
 
                 /**
+                 * StoreResult counter.
+                 * @member {graft.store.v1.Counter.$Properties|null|undefined} counter
+                 * @memberof graft.store.v1.StoreResult
+                 * @instance
+                 */
+                StoreResult.prototype.counter = null;
+
+                /**
+                 * StoreResult deletion.
+                 * @member {graft.store.v1.Deletion.$Properties|null|undefined} deletion
+                 * @memberof graft.store.v1.StoreResult
+                 * @instance
+                 */
+                StoreResult.prototype.deletion = null;
+
+                /**
+                 * StoreResult keys.
+                 * @member {graft.store.v1.KeyList.$Properties|null|undefined} keys
+                 * @memberof graft.store.v1.StoreResult
+                 * @instance
+                 */
+                StoreResult.prototype.keys = null;
+
+                /**
+                 * StoreResult keyCount.
+                 * @member {number} keyCount
+                 * @memberof graft.store.v1.StoreResult
+                 * @instance
+                 */
+                StoreResult.prototype.keyCount = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
                  * Creates a new StoreResult instance using the specified properties.
                  * @function create
                  * @memberof graft.store.v1.StoreResult
@@ -10054,6 +10166,14 @@ export const graft = $root.graft = (() => {
                         $root.graft.store.v1.LockList.encode(message.locks, writer.uint32(/* id 9, wireType 2 =*/74).fork(), _depth + 1).ldelim();
                     if (message.limits != null && $Object.hasOwnProperty.call(message, "limits"))
                         $root.graft.store.v1.Limits.encode(message.limits, writer.uint32(/* id 10, wireType 2 =*/82).fork(), _depth + 1).ldelim();
+                    if (message.counter != null && $Object.hasOwnProperty.call(message, "counter"))
+                        $root.graft.store.v1.Counter.encode(message.counter, writer.uint32(/* id 11, wireType 2 =*/90).fork(), _depth + 1).ldelim();
+                    if (message.deletion != null && $Object.hasOwnProperty.call(message, "deletion"))
+                        $root.graft.store.v1.Deletion.encode(message.deletion, writer.uint32(/* id 12, wireType 2 =*/98).fork(), _depth + 1).ldelim();
+                    if (message.keys != null && $Object.hasOwnProperty.call(message, "keys"))
+                        $root.graft.store.v1.KeyList.encode(message.keys, writer.uint32(/* id 13, wireType 2 =*/106).fork(), _depth + 1).ldelim();
+                    if (message.keyCount != null && $Object.hasOwnProperty.call(message, "keyCount") && (typeof message.keyCount === "object" ? message.keyCount.low || message.keyCount.high : message.keyCount !== 0))
+                        writer.uint32(/* id 14, wireType 0 =*/112).uint64(message.keyCount);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -10153,6 +10273,33 @@ export const graft = $root.graft = (() => {
                                 if (wireType !== 2)
                                     break;
                                 message.limits = $root.graft.store.v1.Limits.decode(reader, reader.size(), $undefined, _depth + 1, message.limits);
+                                continue;
+                            }
+                        case 11: {
+                                if (wireType !== 2)
+                                    break;
+                                message.counter = $root.graft.store.v1.Counter.decode(reader, reader.size(), $undefined, _depth + 1, message.counter);
+                                continue;
+                            }
+                        case 12: {
+                                if (wireType !== 2)
+                                    break;
+                                message.deletion = $root.graft.store.v1.Deletion.decode(reader, reader.size(), $undefined, _depth + 1, message.deletion);
+                                continue;
+                            }
+                        case 13: {
+                                if (wireType !== 2)
+                                    break;
+                                message.keys = $root.graft.store.v1.KeyList.decode(reader, reader.size(), $undefined, _depth + 1, message.keys);
+                                continue;
+                            }
+                        case 14: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.keyCount = value;
+                                else
+                                    delete message.keyCount;
                                 continue;
                             }
                         }
@@ -10393,6 +10540,7 @@ export const graft = $root.graft = (() => {
                  * @property {number} LEASE_EXPIRED=2 LEASE_EXPIRED value
                  * @property {number} LOCK_LOST=3 LOCK_LOST value
                  * @property {number} LIMIT_EXCEEDED=4 LIMIT_EXCEEDED value
+                 * @property {number} NOT_A_COUNTER=5 NOT_A_COUNTER value
                  * @property {number} UNKNOWN_NAMESPACE=10 UNKNOWN_NAMESPACE value
                  * @property {number} NAMESPACE_EXISTS=11 NAMESPACE_EXISTS value
                  * @property {number} NAMESPACE_DELETING=12 NAMESPACE_DELETING value
@@ -10404,6 +10552,7 @@ export const graft = $root.graft = (() => {
                     values[valuesById[2] = "LEASE_EXPIRED"] = 2;
                     values[valuesById[3] = "LOCK_LOST"] = 3;
                     values[valuesById[4] = "LIMIT_EXCEEDED"] = 4;
+                    values[valuesById[5] = "NOT_A_COUNTER"] = 5;
                     values[valuesById[10] = "UNKNOWN_NAMESPACE"] = 10;
                     values[valuesById[11] = "NAMESPACE_EXISTS"] = 11;
                     values[valuesById[12] = "NAMESPACE_DELETING"] = 12;
@@ -10573,6 +10722,7 @@ export const graft = $root.graft = (() => {
                  * @property {string|null} [key] Entry key
                  * @property {number|null} [revision] Entry revision
                  * @property {Uint8Array|null} [value] Entry value
+                 * @property {number|null} [ttlMs] Entry ttlMs
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -10629,6 +10779,14 @@ export const graft = $root.graft = (() => {
                 Entry.prototype.value = $util.newBuffer([]);
 
                 /**
+                 * Entry ttlMs.
+                 * @member {number} ttlMs
+                 * @memberof graft.store.v1.Entry
+                 * @instance
+                 */
+                Entry.prototype.ttlMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
                  * Creates a new Entry instance using the specified properties.
                  * @function create
                  * @memberof graft.store.v1.Entry
@@ -10666,6 +10824,8 @@ export const graft = $root.graft = (() => {
                         writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.revision);
                     if (message.value != null && $Object.hasOwnProperty.call(message, "value") && message.value.length)
                         writer.uint32(/* id 3, wireType 2 =*/26).bytes(message.value);
+                    if (message.ttlMs != null && $Object.hasOwnProperty.call(message, "ttlMs") && (typeof message.ttlMs === "object" ? message.ttlMs.low || message.ttlMs.high : message.ttlMs !== 0))
+                        writer.uint32(/* id 4, wireType 0 =*/32).uint64(message.ttlMs);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -10737,6 +10897,15 @@ export const graft = $root.graft = (() => {
                                     delete message.value;
                                 continue;
                             }
+                        case 4: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.ttlMs = value;
+                                else
+                                    delete message.ttlMs;
+                                continue;
+                            }
                         }
                         reader.skipType(wireType, _depth, tag);
                         if (!reader.discardUnknown) {
@@ -10755,6 +10924,1345 @@ export const graft = $root.graft = (() => {
                 };
 
                 return Entry;
+            })();
+
+            v1.ListKeys = (function() {
+
+                /**
+                 * Properties of a ListKeys.
+                 * @typedef {Object} graft.store.v1.ListKeys.$Properties
+                 * @property {string|null} [prefix] ListKeys prefix
+                 * @property {string|null} [after] ListKeys after
+                 * @property {number|null} [limit] ListKeys limit
+                 * @property {boolean|null} [keysOnly] ListKeys keysOnly
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a ListKeys.
+                 * @memberof graft.store.v1
+                 * @interface IListKeys
+                 * @augments graft.store.v1.ListKeys.$Properties
+                 * @deprecated Use graft.store.v1.ListKeys.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a ListKeys.
+                 * @typedef {graft.store.v1.ListKeys.$Properties} graft.store.v1.ListKeys.$Shape
+                 */
+
+                /**
+                 * Constructs a new ListKeys.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a ListKeys.
+                 * @constructor
+                 * @param {graft.store.v1.ListKeys.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const ListKeys = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * ListKeys prefix.
+                 * @member {string} prefix
+                 * @memberof graft.store.v1.ListKeys
+                 * @instance
+                 */
+                ListKeys.prototype.prefix = "";
+
+                /**
+                 * ListKeys after.
+                 * @member {string} after
+                 * @memberof graft.store.v1.ListKeys
+                 * @instance
+                 */
+                ListKeys.prototype.after = "";
+
+                /**
+                 * ListKeys limit.
+                 * @member {number} limit
+                 * @memberof graft.store.v1.ListKeys
+                 * @instance
+                 */
+                ListKeys.prototype.limit = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * ListKeys keysOnly.
+                 * @member {boolean} keysOnly
+                 * @memberof graft.store.v1.ListKeys
+                 * @instance
+                 */
+                ListKeys.prototype.keysOnly = false;
+
+                /**
+                 * Creates a new ListKeys instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.ListKeys
+                 * @static
+                 * @param {graft.store.v1.ListKeys.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.ListKeys} ListKeys instance
+                 * @type {{
+                 *   (properties: graft.store.v1.ListKeys.$Shape): graft.store.v1.ListKeys & graft.store.v1.ListKeys.$Shape;
+                 *   (properties?: graft.store.v1.ListKeys.$Properties): graft.store.v1.ListKeys;
+                 * }}
+                 */
+                ListKeys.create = function(properties) {
+                    return new ListKeys(properties);
+                };
+
+                /**
+                 * Encodes the specified ListKeys message. Does not implicitly {@link graft.store.v1.ListKeys.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.ListKeys
+                 * @static
+                 * @param {graft.store.v1.ListKeys.$Properties} message ListKeys message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                ListKeys.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.prefix != null && $Object.hasOwnProperty.call(message, "prefix") && message.prefix !== "")
+                        writer.uint32(/* id 1, wireType 2 =*/10).string(message.prefix);
+                    if (message.after != null && $Object.hasOwnProperty.call(message, "after") && message.after !== "")
+                        writer.uint32(/* id 2, wireType 2 =*/18).string(message.after);
+                    if (message.limit != null && $Object.hasOwnProperty.call(message, "limit") && (typeof message.limit === "object" ? message.limit.low || message.limit.high : message.limit !== 0))
+                        writer.uint32(/* id 3, wireType 0 =*/24).uint64(message.limit);
+                    if (message.keysOnly != null && $Object.hasOwnProperty.call(message, "keysOnly") && message.keysOnly !== false)
+                        writer.uint32(/* id 4, wireType 0 =*/32).bool(message.keysOnly);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a ListKeys message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.ListKeys
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.ListKeys & graft.store.v1.ListKeys.$Shape} ListKeys
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                ListKeys.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.ListKeys();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.prefix = value;
+                                else
+                                    delete message.prefix;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.after = value;
+                                else
+                                    delete message.after;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.limit = value;
+                                else
+                                    delete message.limit;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.keysOnly = value;
+                                else
+                                    delete message.keysOnly;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return ListKeys;
+            })();
+
+            v1.KeyList = (function() {
+
+                /**
+                 * Properties of a KeyList.
+                 * @typedef {Object} graft.store.v1.KeyList.$Properties
+                 * @property {Array.<graft.store.v1.Entry.$Properties>|null} [entries] KeyList entries
+                 * @property {boolean|null} [more] KeyList more
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a KeyList.
+                 * @memberof graft.store.v1
+                 * @interface IKeyList
+                 * @augments graft.store.v1.KeyList.$Properties
+                 * @deprecated Use graft.store.v1.KeyList.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a KeyList.
+                 * @typedef {graft.store.v1.KeyList.$Properties} graft.store.v1.KeyList.$Shape
+                 */
+
+                /**
+                 * Constructs a new KeyList.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a KeyList.
+                 * @constructor
+                 * @param {graft.store.v1.KeyList.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const KeyList = function (properties) {
+                    this.entries = [];
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * KeyList entries.
+                 * @member {Array.<graft.store.v1.Entry.$Properties>} entries
+                 * @memberof graft.store.v1.KeyList
+                 * @instance
+                 */
+                KeyList.prototype.entries = $util.emptyArray;
+
+                /**
+                 * KeyList more.
+                 * @member {boolean} more
+                 * @memberof graft.store.v1.KeyList
+                 * @instance
+                 */
+                KeyList.prototype.more = false;
+
+                /**
+                 * Creates a new KeyList instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.KeyList
+                 * @static
+                 * @param {graft.store.v1.KeyList.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.KeyList} KeyList instance
+                 * @type {{
+                 *   (properties: graft.store.v1.KeyList.$Shape): graft.store.v1.KeyList & graft.store.v1.KeyList.$Shape;
+                 *   (properties?: graft.store.v1.KeyList.$Properties): graft.store.v1.KeyList;
+                 * }}
+                 */
+                KeyList.create = function(properties) {
+                    return new KeyList(properties);
+                };
+
+                /**
+                 * Encodes the specified KeyList message. Does not implicitly {@link graft.store.v1.KeyList.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.KeyList
+                 * @static
+                 * @param {graft.store.v1.KeyList.$Properties} message KeyList message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                KeyList.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.entries != null && message.entries.length)
+                        for (let i = 0; i < message.entries.length; ++i)
+                            $root.graft.store.v1.Entry.encode(message.entries[i], writer.uint32(/* id 1, wireType 2 =*/10).fork(), _depth + 1).ldelim();
+                    if (message.more != null && $Object.hasOwnProperty.call(message, "more") && message.more !== false)
+                        writer.uint32(/* id 2, wireType 0 =*/16).bool(message.more);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a KeyList message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.KeyList
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.KeyList & graft.store.v1.KeyList.$Shape} KeyList
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                KeyList.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.KeyList();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.entries && message.entries.length))
+                                    message.entries = [];
+                                message.entries.push($root.graft.store.v1.Entry.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.more = value;
+                                else
+                                    delete message.more;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return KeyList;
+            })();
+
+            v1.CountKeys = (function() {
+
+                /**
+                 * Properties of a CountKeys.
+                 * @typedef {Object} graft.store.v1.CountKeys.$Properties
+                 * @property {string|null} [prefix] CountKeys prefix
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a CountKeys.
+                 * @memberof graft.store.v1
+                 * @interface ICountKeys
+                 * @augments graft.store.v1.CountKeys.$Properties
+                 * @deprecated Use graft.store.v1.CountKeys.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a CountKeys.
+                 * @typedef {graft.store.v1.CountKeys.$Properties} graft.store.v1.CountKeys.$Shape
+                 */
+
+                /**
+                 * Constructs a new CountKeys.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a CountKeys.
+                 * @constructor
+                 * @param {graft.store.v1.CountKeys.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const CountKeys = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * CountKeys prefix.
+                 * @member {string} prefix
+                 * @memberof graft.store.v1.CountKeys
+                 * @instance
+                 */
+                CountKeys.prototype.prefix = "";
+
+                /**
+                 * Creates a new CountKeys instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.CountKeys
+                 * @static
+                 * @param {graft.store.v1.CountKeys.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.CountKeys} CountKeys instance
+                 * @type {{
+                 *   (properties: graft.store.v1.CountKeys.$Shape): graft.store.v1.CountKeys & graft.store.v1.CountKeys.$Shape;
+                 *   (properties?: graft.store.v1.CountKeys.$Properties): graft.store.v1.CountKeys;
+                 * }}
+                 */
+                CountKeys.create = function(properties) {
+                    return new CountKeys(properties);
+                };
+
+                /**
+                 * Encodes the specified CountKeys message. Does not implicitly {@link graft.store.v1.CountKeys.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.CountKeys
+                 * @static
+                 * @param {graft.store.v1.CountKeys.$Properties} message CountKeys message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                CountKeys.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.prefix != null && $Object.hasOwnProperty.call(message, "prefix") && message.prefix !== "")
+                        writer.uint32(/* id 1, wireType 2 =*/10).string(message.prefix);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a CountKeys message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.CountKeys
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.CountKeys & graft.store.v1.CountKeys.$Shape} CountKeys
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                CountKeys.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.CountKeys();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.prefix = value;
+                                else
+                                    delete message.prefix;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return CountKeys;
+            })();
+
+            v1.Increment = (function() {
+
+                /**
+                 * Properties of an Increment.
+                 * @typedef {Object} graft.store.v1.Increment.$Properties
+                 * @property {string|null} [key] Increment key
+                 * @property {number|null} [by] Increment by
+                 * @property {number|null} [ttlMs] Increment ttlMs
+                 * @property {graft.store.v1.Fence.$Properties|null} [fence] Increment fence
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of an Increment.
+                 * @memberof graft.store.v1
+                 * @interface IIncrement
+                 * @augments graft.store.v1.Increment.$Properties
+                 * @deprecated Use graft.store.v1.Increment.$Properties instead.
+                 */
+
+                /**
+                 * Shape of an Increment.
+                 * @typedef {graft.store.v1.Increment.$Properties} graft.store.v1.Increment.$Shape
+                 */
+
+                /**
+                 * Constructs a new Increment.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents an Increment.
+                 * @constructor
+                 * @param {graft.store.v1.Increment.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const Increment = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * Increment key.
+                 * @member {string} key
+                 * @memberof graft.store.v1.Increment
+                 * @instance
+                 */
+                Increment.prototype.key = "";
+
+                /**
+                 * Increment by.
+                 * @member {number} by
+                 * @memberof graft.store.v1.Increment
+                 * @instance
+                 */
+                Increment.prototype.by = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+
+                /**
+                 * Increment ttlMs.
+                 * @member {number} ttlMs
+                 * @memberof graft.store.v1.Increment
+                 * @instance
+                 */
+                Increment.prototype.ttlMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Increment fence.
+                 * @member {graft.store.v1.Fence.$Properties|null|undefined} fence
+                 * @memberof graft.store.v1.Increment
+                 * @instance
+                 */
+                Increment.prototype.fence = null;
+
+                /**
+                 * Creates a new Increment instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.Increment
+                 * @static
+                 * @param {graft.store.v1.Increment.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.Increment} Increment instance
+                 * @type {{
+                 *   (properties: graft.store.v1.Increment.$Shape): graft.store.v1.Increment & graft.store.v1.Increment.$Shape;
+                 *   (properties?: graft.store.v1.Increment.$Properties): graft.store.v1.Increment;
+                 * }}
+                 */
+                Increment.create = function(properties) {
+                    return new Increment(properties);
+                };
+
+                /**
+                 * Encodes the specified Increment message. Does not implicitly {@link graft.store.v1.Increment.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.Increment
+                 * @static
+                 * @param {graft.store.v1.Increment.$Properties} message Increment message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                Increment.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.key != null && $Object.hasOwnProperty.call(message, "key") && message.key !== "")
+                        writer.uint32(/* id 1, wireType 2 =*/10).string(message.key);
+                    if (message.by != null && $Object.hasOwnProperty.call(message, "by") && (typeof message.by === "object" ? message.by.low || message.by.high : message.by !== 0))
+                        writer.uint32(/* id 2, wireType 0 =*/16).sint64(message.by);
+                    if (message.ttlMs != null && $Object.hasOwnProperty.call(message, "ttlMs") && (typeof message.ttlMs === "object" ? message.ttlMs.low || message.ttlMs.high : message.ttlMs !== 0))
+                        writer.uint32(/* id 3, wireType 0 =*/24).uint64(message.ttlMs);
+                    if (message.fence != null && $Object.hasOwnProperty.call(message, "fence"))
+                        $root.graft.store.v1.Fence.encode(message.fence, writer.uint32(/* id 4, wireType 2 =*/34).fork(), _depth + 1).ldelim();
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes an Increment message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.Increment
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Increment & graft.store.v1.Increment.$Shape} Increment
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                Increment.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.Increment();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.key = value;
+                                else
+                                    delete message.key;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.sint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.by = value;
+                                else
+                                    delete message.by;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.ttlMs = value;
+                                else
+                                    delete message.ttlMs;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 2)
+                                    break;
+                                message.fence = $root.graft.store.v1.Fence.decode(reader, reader.size(), $undefined, _depth + 1, message.fence);
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return Increment;
+            })();
+
+            v1.Counter = (function() {
+
+                /**
+                 * Properties of a Counter.
+                 * @typedef {Object} graft.store.v1.Counter.$Properties
+                 * @property {number|null} [value] Counter value
+                 * @property {number|null} [revision] Counter revision
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a Counter.
+                 * @memberof graft.store.v1
+                 * @interface ICounter
+                 * @augments graft.store.v1.Counter.$Properties
+                 * @deprecated Use graft.store.v1.Counter.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a Counter.
+                 * @typedef {graft.store.v1.Counter.$Properties} graft.store.v1.Counter.$Shape
+                 */
+
+                /**
+                 * Constructs a new Counter.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a Counter.
+                 * @constructor
+                 * @param {graft.store.v1.Counter.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const Counter = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * Counter value.
+                 * @member {number} value
+                 * @memberof graft.store.v1.Counter
+                 * @instance
+                 */
+                Counter.prototype.value = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+
+                /**
+                 * Counter revision.
+                 * @member {number} revision
+                 * @memberof graft.store.v1.Counter
+                 * @instance
+                 */
+                Counter.prototype.revision = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Creates a new Counter instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.Counter
+                 * @static
+                 * @param {graft.store.v1.Counter.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.Counter} Counter instance
+                 * @type {{
+                 *   (properties: graft.store.v1.Counter.$Shape): graft.store.v1.Counter & graft.store.v1.Counter.$Shape;
+                 *   (properties?: graft.store.v1.Counter.$Properties): graft.store.v1.Counter;
+                 * }}
+                 */
+                Counter.create = function(properties) {
+                    return new Counter(properties);
+                };
+
+                /**
+                 * Encodes the specified Counter message. Does not implicitly {@link graft.store.v1.Counter.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.Counter
+                 * @static
+                 * @param {graft.store.v1.Counter.$Properties} message Counter message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                Counter.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.value != null && $Object.hasOwnProperty.call(message, "value") && (typeof message.value === "object" ? message.value.low || message.value.high : message.value !== 0))
+                        writer.uint32(/* id 1, wireType 0 =*/8).sint64(message.value);
+                    if (message.revision != null && $Object.hasOwnProperty.call(message, "revision") && (typeof message.revision === "object" ? message.revision.low || message.revision.high : message.revision !== 0))
+                        writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.revision);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a Counter message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.Counter
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Counter & graft.store.v1.Counter.$Shape} Counter
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                Counter.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.Counter();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.sint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.value = value;
+                                else
+                                    delete message.value;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.revision = value;
+                                else
+                                    delete message.revision;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return Counter;
+            })();
+
+            v1.DeletePrefix = (function() {
+
+                /**
+                 * Properties of a DeletePrefix.
+                 * @typedef {Object} graft.store.v1.DeletePrefix.$Properties
+                 * @property {string|null} [prefix] DeletePrefix prefix
+                 * @property {string|null} [after] DeletePrefix after
+                 * @property {number|null} [beforeRevision] DeletePrefix beforeRevision
+                 * @property {graft.store.v1.Fence.$Properties|null} [fence] DeletePrefix fence
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a DeletePrefix.
+                 * @memberof graft.store.v1
+                 * @interface IDeletePrefix
+                 * @augments graft.store.v1.DeletePrefix.$Properties
+                 * @deprecated Use graft.store.v1.DeletePrefix.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a DeletePrefix.
+                 * @typedef {graft.store.v1.DeletePrefix.$Properties} graft.store.v1.DeletePrefix.$Shape
+                 */
+
+                /**
+                 * Constructs a new DeletePrefix.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a DeletePrefix.
+                 * @constructor
+                 * @param {graft.store.v1.DeletePrefix.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const DeletePrefix = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * DeletePrefix prefix.
+                 * @member {string} prefix
+                 * @memberof graft.store.v1.DeletePrefix
+                 * @instance
+                 */
+                DeletePrefix.prototype.prefix = "";
+
+                /**
+                 * DeletePrefix after.
+                 * @member {string} after
+                 * @memberof graft.store.v1.DeletePrefix
+                 * @instance
+                 */
+                DeletePrefix.prototype.after = "";
+
+                /**
+                 * DeletePrefix beforeRevision.
+                 * @member {number} beforeRevision
+                 * @memberof graft.store.v1.DeletePrefix
+                 * @instance
+                 */
+                DeletePrefix.prototype.beforeRevision = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * DeletePrefix fence.
+                 * @member {graft.store.v1.Fence.$Properties|null|undefined} fence
+                 * @memberof graft.store.v1.DeletePrefix
+                 * @instance
+                 */
+                DeletePrefix.prototype.fence = null;
+
+                /**
+                 * Creates a new DeletePrefix instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.DeletePrefix
+                 * @static
+                 * @param {graft.store.v1.DeletePrefix.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.DeletePrefix} DeletePrefix instance
+                 * @type {{
+                 *   (properties: graft.store.v1.DeletePrefix.$Shape): graft.store.v1.DeletePrefix & graft.store.v1.DeletePrefix.$Shape;
+                 *   (properties?: graft.store.v1.DeletePrefix.$Properties): graft.store.v1.DeletePrefix;
+                 * }}
+                 */
+                DeletePrefix.create = function(properties) {
+                    return new DeletePrefix(properties);
+                };
+
+                /**
+                 * Encodes the specified DeletePrefix message. Does not implicitly {@link graft.store.v1.DeletePrefix.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.DeletePrefix
+                 * @static
+                 * @param {graft.store.v1.DeletePrefix.$Properties} message DeletePrefix message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                DeletePrefix.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.prefix != null && $Object.hasOwnProperty.call(message, "prefix") && message.prefix !== "")
+                        writer.uint32(/* id 1, wireType 2 =*/10).string(message.prefix);
+                    if (message.after != null && $Object.hasOwnProperty.call(message, "after") && message.after !== "")
+                        writer.uint32(/* id 2, wireType 2 =*/18).string(message.after);
+                    if (message.beforeRevision != null && $Object.hasOwnProperty.call(message, "beforeRevision") && (typeof message.beforeRevision === "object" ? message.beforeRevision.low || message.beforeRevision.high : message.beforeRevision !== 0))
+                        writer.uint32(/* id 3, wireType 0 =*/24).uint64(message.beforeRevision);
+                    if (message.fence != null && $Object.hasOwnProperty.call(message, "fence"))
+                        $root.graft.store.v1.Fence.encode(message.fence, writer.uint32(/* id 4, wireType 2 =*/34).fork(), _depth + 1).ldelim();
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a DeletePrefix message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.DeletePrefix
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.DeletePrefix & graft.store.v1.DeletePrefix.$Shape} DeletePrefix
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                DeletePrefix.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.DeletePrefix();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.prefix = value;
+                                else
+                                    delete message.prefix;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.after = value;
+                                else
+                                    delete message.after;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.beforeRevision = value;
+                                else
+                                    delete message.beforeRevision;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 2)
+                                    break;
+                                message.fence = $root.graft.store.v1.Fence.decode(reader, reader.size(), $undefined, _depth + 1, message.fence);
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return DeletePrefix;
+            })();
+
+            v1.Deletion = (function() {
+
+                /**
+                 * Properties of a Deletion.
+                 * @typedef {Object} graft.store.v1.Deletion.$Properties
+                 * @property {number|null} [count] Deletion count
+                 * @property {boolean|null} [more] Deletion more
+                 * @property {string|null} [after] Deletion after
+                 * @property {number|null} [beforeRevision] Deletion beforeRevision
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a Deletion.
+                 * @memberof graft.store.v1
+                 * @interface IDeletion
+                 * @augments graft.store.v1.Deletion.$Properties
+                 * @deprecated Use graft.store.v1.Deletion.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a Deletion.
+                 * @typedef {graft.store.v1.Deletion.$Properties} graft.store.v1.Deletion.$Shape
+                 */
+
+                /**
+                 * Constructs a new Deletion.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a Deletion.
+                 * @constructor
+                 * @param {graft.store.v1.Deletion.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const Deletion = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * Deletion count.
+                 * @member {number} count
+                 * @memberof graft.store.v1.Deletion
+                 * @instance
+                 */
+                Deletion.prototype.count = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Deletion more.
+                 * @member {boolean} more
+                 * @memberof graft.store.v1.Deletion
+                 * @instance
+                 */
+                Deletion.prototype.more = false;
+
+                /**
+                 * Deletion after.
+                 * @member {string} after
+                 * @memberof graft.store.v1.Deletion
+                 * @instance
+                 */
+                Deletion.prototype.after = "";
+
+                /**
+                 * Deletion beforeRevision.
+                 * @member {number} beforeRevision
+                 * @memberof graft.store.v1.Deletion
+                 * @instance
+                 */
+                Deletion.prototype.beforeRevision = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+
+                /**
+                 * Creates a new Deletion instance using the specified properties.
+                 * @function create
+                 * @memberof graft.store.v1.Deletion
+                 * @static
+                 * @param {graft.store.v1.Deletion.$Properties=} [properties] Properties to set
+                 * @returns {graft.store.v1.Deletion} Deletion instance
+                 * @type {{
+                 *   (properties: graft.store.v1.Deletion.$Shape): graft.store.v1.Deletion & graft.store.v1.Deletion.$Shape;
+                 *   (properties?: graft.store.v1.Deletion.$Properties): graft.store.v1.Deletion;
+                 * }}
+                 */
+                Deletion.create = function(properties) {
+                    return new Deletion(properties);
+                };
+
+                /**
+                 * Encodes the specified Deletion message. Does not implicitly {@link graft.store.v1.Deletion.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.Deletion
+                 * @static
+                 * @param {graft.store.v1.Deletion.$Properties} message Deletion message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                Deletion.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.count != null && $Object.hasOwnProperty.call(message, "count") && (typeof message.count === "object" ? message.count.low || message.count.high : message.count !== 0))
+                        writer.uint32(/* id 1, wireType 0 =*/8).uint64(message.count);
+                    if (message.more != null && $Object.hasOwnProperty.call(message, "more") && message.more !== false)
+                        writer.uint32(/* id 2, wireType 0 =*/16).bool(message.more);
+                    if (message.after != null && $Object.hasOwnProperty.call(message, "after") && message.after !== "")
+                        writer.uint32(/* id 3, wireType 2 =*/26).string(message.after);
+                    if (message.beforeRevision != null && $Object.hasOwnProperty.call(message, "beforeRevision") && (typeof message.beforeRevision === "object" ? message.beforeRevision.low || message.beforeRevision.high : message.beforeRevision !== 0))
+                        writer.uint32(/* id 4, wireType 0 =*/32).uint64(message.beforeRevision);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a Deletion message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.Deletion
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Deletion & graft.store.v1.Deletion.$Shape} Deletion
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                Deletion.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.Deletion();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.count = value;
+                                else
+                                    delete message.count;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.more = value;
+                                else
+                                    delete message.more;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.after = value;
+                                else
+                                    delete message.after;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.beforeRevision = value;
+                                else
+                                    delete message.beforeRevision;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return Deletion;
             })();
 
             v1.Transaction = (function() {
@@ -14794,6 +16302,7 @@ export const graft = $root.graft = (() => {
                  * @property {graft.store.v1.Cursor.$Properties|null} [after] Watch after
                  * @property {boolean|null} [listing] Watch listing
                  * @property {string|null} [listed] Watch listed
+                 * @property {boolean|null} [exact] Watch exact
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -14858,6 +16367,14 @@ export const graft = $root.graft = (() => {
                 Watch.prototype.listed = "";
 
                 /**
+                 * Watch exact.
+                 * @member {boolean} exact
+                 * @memberof graft.store.v1.Watch
+                 * @instance
+                 */
+                Watch.prototype.exact = false;
+
+                /**
                  * Creates a new Watch instance using the specified properties.
                  * @function create
                  * @memberof graft.store.v1.Watch
@@ -14897,6 +16414,8 @@ export const graft = $root.graft = (() => {
                         writer.uint32(/* id 3, wireType 0 =*/24).bool(message.listing);
                     if (message.listed != null && $Object.hasOwnProperty.call(message, "listed") && message.listed !== "")
                         writer.uint32(/* id 4, wireType 2 =*/34).string(message.listed);
+                    if (message.exact != null && $Object.hasOwnProperty.call(message, "exact") && message.exact !== false)
+                        writer.uint32(/* id 5, wireType 0 =*/40).bool(message.exact);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -14974,6 +16493,15 @@ export const graft = $root.graft = (() => {
                                     delete message.listed;
                                 continue;
                             }
+                        case 5: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.exact = value;
+                                else
+                                    delete message.exact;
+                                continue;
+                            }
                         }
                         reader.skipType(wireType, _depth, tag);
                         if (!reader.discardUnknown) {
@@ -15002,6 +16530,7 @@ export const graft = $root.graft = (() => {
                  * @property {Array.<string>|null} [prefixes] WatchMany prefixes
                  * @property {Array.<graft.store.v1.Cursor.$Properties>|null} [after] WatchMany after
                  * @property {string|null} [id] WatchMany id
+                 * @property {Array.<string>|null} [keys] WatchMany keys
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -15029,6 +16558,7 @@ export const graft = $root.graft = (() => {
                 const WatchMany = function (properties) {
                     this.prefixes = [];
                     this.after = [];
+                    this.keys = [];
                     if (properties)
                         for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
                             if (properties[keys[i]] != null && keys[i] !== "__proto__")
@@ -15058,6 +16588,14 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 WatchMany.prototype.id = "";
+
+                /**
+                 * WatchMany keys.
+                 * @member {Array.<string>} keys
+                 * @memberof graft.store.v1.WatchMany
+                 * @instance
+                 */
+                WatchMany.prototype.keys = $util.emptyArray;
 
                 /**
                  * Creates a new WatchMany instance using the specified properties.
@@ -15099,6 +16637,9 @@ export const graft = $root.graft = (() => {
                             $root.graft.store.v1.Cursor.encode(message.after[i], writer.uint32(/* id 2, wireType 2 =*/18).fork(), _depth + 1).ldelim();
                     if (message.id != null && $Object.hasOwnProperty.call(message, "id") && message.id !== "")
                         writer.uint32(/* id 3, wireType 2 =*/26).string(message.id);
+                    if (message.keys != null && message.keys.length)
+                        for (let i = 0; i < message.keys.length; ++i)
+                            writer.uint32(/* id 4, wireType 2 =*/34).string(message.keys[i]);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -15166,6 +16707,14 @@ export const graft = $root.graft = (() => {
                                     message.id = value;
                                 else
                                     delete message.id;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.keys && message.keys.length))
+                                    message.keys = [];
+                                message.keys.push(reader.stringVerify());
                                 continue;
                             }
                         }

@@ -138,9 +138,11 @@ export class StoreCoordinator implements Coordinator {
 
   #answer(query: Uint8Array, name: string): ClientResponse {
     const { host, store } = this.#deps;
-    if (this.#reachable(name) === null) return unknownNamespace(name);
+    const namespace = this.#reachable(name);
+    if (namespace === null) return unknownNamespace(name);
+    const unloggedMs = this.#begunDuties(namespace)?.unloggedMs ?? 0;
     try {
-      return { type: "ok", index: host.appliedIndex(), result: store.query(query, name) };
+      return { type: "ok", index: host.appliedIndex(), result: store.query(query, name, unloggedMs) };
     } catch (error) {
       return failureResponse("INVALID_REQUEST", reasonOf(error));
     }

@@ -50,9 +50,14 @@ export class StoreClock {
     this.#loggedMs = this.#loggedBeforeMs;
   }
 
+  /** Returns the time that has not been logged yet. */
+  unloggedMs(nowMs: number): number {
+    return Math.floor((nowMs - this.#loggedMs) * RATE);
+  }
+
   /** Returns the time since the last call, for an entry that is appended now. */
   takeElapsedMs(nowMs: number): number {
-    const elapsedMs = Math.floor((nowMs - this.#loggedMs) * RATE);
+    const elapsedMs = this.unloggedMs(nowMs);
     this.#loggedBeforeMs = this.#loggedMs;
     this.#loggedMs = nowMs;
     return elapsedMs;

@@ -101,6 +101,11 @@ export class TermDuties {
     return this.#deadlines.deadlineMs(lease);
   }
 
+  /** The time by which the store's clock is behind. */
+  get unloggedMs(): number {
+    return this.#storeClock.unloggedMs(this.#deps.clock.nowMs());
+  }
+
   /** Serves a query that a quorum has confirmed, or that needs no confirmation. */
   serve({ renewLease, watch, watchMany, awaitClaim, observeElection }: Decoded<StoreQuery>, reply: StoreReply): void {
     const checkWatchers = (count = 1): void => checkLimit(this.#state.limits, "watchers", this.watcherCount + count);

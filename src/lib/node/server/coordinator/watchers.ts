@@ -9,7 +9,7 @@ import { WATCH_MANY_PREFIXES_MAX } from "../../../store/limits.ts";
 import { PrefixSet } from "../../../store/prefix-set.ts";
 import { checkedName, checkRange } from "../../../store/refusal.ts";
 import type { StoreState } from "../../../store/state.ts";
-import { changesAfter, firstPage, nextPage } from "../../../store/watches.ts";
+import { changesAfter, firstPage, nextPage, onlyPage } from "../../../store/watches.ts";
 import type { Decoded, Watch, WatchMany, WatchResult } from "../../../wire/store-codec.ts";
 import { HeldQueries, type HeldQuery } from "./held-queries.ts";
 import type { StoreReply } from "./reply.ts";
@@ -36,16 +36,23 @@ const ID_LENGTH_MAX = 64;
 /** The topic under which a WatchMany is found by its id. No key has this first character, so no change wakes the topic. */
 const idTopic = (id: string): string => `\u0100${id}`;
 
+/** The topic of the watchers of one key. It cannot be taken for a prefix either. */
+const keyTopic = (key: string): string => `\u0101${key}`;
+
+const topicsOf = ({ sorted, keys }: PrefixSet): string[] => [...sorted, ...Array.from(keys, keyTopic)];
+
 export class Watchers {
   readonly #state: StoreState;
   readonly #messageBytesMax: () => number;
-  /** By prefix. */
+  /** By prefix or key. */
   readonly #held = new HeldQueries<Watcher>();
   #heldWatches = 0;
   /** The lengths of the prefixes that have been held since none was. */
   readonly #prefixLengths = new Set<number>();
+  /** Whether a watcher of one key has been held since no watcher was. */
+  #hasKeys = false;
   /** The queries that arrived before the history had begun. They have no usable cursor. */
-  #early: { readonly prefix: string; readonly reply: StoreReply }[] = [];
+  #early: { readonly reset: (history: History) => WatchResult; readonly reply: StoreReply }[] = [];
   #scanned = 0;
 
   /** `messageBytesMax` returns the size of the largest result that can be sent. */
@@ -67,56 +74,60 @@ export class Watchers {
   }
 
   serve(query: Decoded<Watch>, reply: StoreReply, nowMs: number, checkRoom: CheckRoom): void {
-    const { after } = query;
+    const { after, exact } = query;
     const { keys, history } = this.#state;
-    const prefix = checkedName("prefix", query.prefix, 0);
+    const prefix = checkedName("prefix", query.prefix, exact ? 1 : 0);
     const listed = query.listing ? checkedName("listed", query.listed, 0) : null;
+    const reset = (begun: History): WatchResult => (exact ? onlyPage : firstPage)(keys, begun, prefix);
     if (history === null) {
       checkRoom(1);
-      return void this.#early.push({ prefix, reply });
+      return void this.#early.push({ reset, reply });
     }
-    if (after === null || !history.accepts(after)) return reply.send({ watch: firstPage(keys, history, prefix) });
+    if (after === null || !history.accepts(after) || (exact && listed !== null))
+      return reply.send({ watch: reset(history) });
     const { position } = after;
     if (listed !== null) {
       const listing = { prefix, position, listed, messageBytesMax: this.#messageBytesMax() };
       return reply.send({ watch: nextPage(keys, history, listing) });
     }
-    const prefixes = new PrefixSet([prefix]);
+    const prefixes = exact ? new PrefixSet([], [prefix]) : new PrefixSet([prefix]);
     const resultFrom = (from: number): WatchResult =>
-      history.covers(from) ? changesAfter(history, from, prefixes, false) : firstPage(keys, history, prefix);
-    const watcher = { topics: [prefix], count: 1, position, resultFrom, untilMs: reply.untilMs, reply };
+      history.covers(from) ? changesAfter(history, from, prefixes, false) : reset(history);
+    const watcher = { topics: topicsOf(prefixes), count: 1, position, resultFrom, untilMs: reply.untilMs, reply };
     this.#answerOrHold(history, watcher, prefixes, nowMs, checkRoom);
   }
 
   serveMany(query: Decoded<WatchMany>, reply: StoreReply, nowMs: number, checkRoom: CheckRoom): void {
     const { after, id } = query;
     const { history } = this.#state;
-    const count = query.prefixes.length;
+    const count = query.prefixes.length + query.keys.length;
     checkRange("the number of prefixes", count, 1, WATCH_MANY_PREFIXES_MAX);
     checkRange("the number of cursors", after.length, 1, count);
     checkRange("the length of id", id.length, 0, ID_LENGTH_MAX);
-    const prefixes = new PrefixSet(query.prefixes.map((prefix) => checkedName("prefix", prefix, 0)));
+    const prefixes = new PrefixSet(
+      query.prefixes.map((prefix) => checkedName("prefix", prefix, 0)),
+      query.keys.map((key) => checkedName("key", key)),
+    );
     // The client has given the earlier request up, so that one is answered without any progress.
     for (const { reply: earlier } of this.#released(this.#held.take(idTopic(id)))) earlier.send({ watch: {} });
     if (history === null || !after.every((cursor) => history.accepts(cursor))) return reply.send({ watch: RESET });
     const resultFrom = (from: number): WatchResult =>
       history.covers(from) ? changesAfter(history, from, prefixes, true) : RESET;
     const position = Math.min(...after.map((cursor) => cursor.position));
-    const topics = id === "" ? prefixes.sorted : [...prefixes.sorted, idTopic(id)];
+    const topics = id === "" ? topicsOf(prefixes) : [...topicsOf(prefixes), idTopic(id)];
     const watcher = { topics, count, position, resultFrom, untilMs: reply.untilMs, reply };
     this.#answerOrHold(history, watcher, prefixes, nowMs, checkRoom);
   }
 
   /** Answers the watchers that have changes, and those whose time is over. */
   poll(nowMs: number): void {
-    const { keys, history } = this.#state;
+    const { history } = this.#state;
     if (history === null) {
       while ((this.#early[0]?.reply.untilMs ?? Number.POSITIVE_INFINITY) + HISTORY_WAIT_MS <= nowMs)
         this.#early.shift()?.reply.retry();
       return;
     }
-    for (const { prefix, reply } of this.#early.splice(0))
-      reply.sendInTurn(() => ({ watch: firstPage(keys, history, prefix) }));
+    for (const { reset, reply } of this.#early.splice(0)) reply.sendInTurn(() => ({ watch: reset(history) }));
     if (this.#held.size > 0 && this.#scanned < history.position) this.#wakeAffected(history);
     this.#scanned = history.position;
     this.#wake(this.#held.takeOverdue(nowMs), 0);
@@ -133,7 +144,9 @@ export class Watchers {
     if (this.#held.size === 0) {
       this.#scanned = history.position;
       this.#prefixLengths.clear();
+      this.#hasKeys = false;
     }
+    this.#hasKeys ||= prefixes.keys.size > 0;
     for (const { length } of prefixes.sorted) this.#prefixLengths.add(length);
     watcher.position = history.position;
     this.#heldWatches += watcher.count;
@@ -143,8 +156,10 @@ export class Watchers {
   #wakeAffected(history: History): void {
     if (!history.covers(this.#scanned)) return this.#wake(this.#held.takeAll(), 0);
     for (const { changes } of history.after(this.#scanned))
-      for (const { key, value } of changes)
+      for (const { key, value } of changes) {
         for (const length of this.#prefixLengths) this.#wake(this.#held.take(key.slice(0, length)), value.length);
+        if (this.#hasKeys) this.#wake(this.#held.take(keyTopic(key)), value.length);
+      }
   }
 
   #wake(watchers: readonly Watcher[], expectedBytes: number): void {

@@ -1,0 +1,51 @@
+/** Lists, counts and deletes the keys of a prefix. Each call does a bounded amount of work, however many keys the prefix has. */
+
+import type { CountKeys, Decoded, DeletePrefix, ListKeys, StoreResult } from "../wire/store-codec.ts";
+import { type ByteString, textOf } from "./keys/bytes.ts";
+import { PAGE_KEYS_MAX } from "./keys/format.ts";
+import { checkedName, checkRange } from "./refusal.ts";
+import type { KeyWrite, StoreState } from "./state.ts";
+import { checkFence } from "./transactions.ts";
+
+/**
+ * One step of a deletion looks at this many keys, with this many bytes, at most. Its changes then fit one result of a watch. All nodes
+ * must delete the same keys, so changing a figure needs a new feature level.
+ */
+const STEP_KEYS_MAX = 1000;
+const STEP_BYTES_MAX = 128 * 1024;
+
+export function listKeys({ keys }: StoreState, query: Decoded<ListKeys>): StoreResult {
+  checkRange("limit", query.limit, 0, PAGE_KEYS_MAX);
+  const { items, more } = keys.list({
+    prefix: checkedName("prefix", query.prefix, 0),
+    after: checkedName("after", query.after, 0),
+    limit: query.limit || PAGE_KEYS_MAX,
+    withValues: !query.keysOnly,
+  });
+  return { keys: { entries: items.map((item) => ({ ...item, key: textOf(item.key) })), more } };
+}
+
+export const countKeys = ({ keys }: StoreState, { prefix }: Decoded<CountKeys>): StoreResult => ({
+  keyCount: keys.count(checkedName("prefix", prefix, 0)),
+});
+
+export function deletePrefix(state: StoreState, command: Decoded<DeletePrefix>, revision: number): StoreResult {
+  if (command.fence !== null) checkFence(state, command.fence);
+  const prefix = checkedName("prefix", command.prefix);
+  const after = checkedName("after", command.after, 0);
+  checkRange("beforeRevision", command.beforeRevision, 0, revision);
+  const beforeRevision = command.beforeRevision || revision;
+  const page = state.keys.list({ prefix, after, limit: STEP_KEYS_MAX, withValues: false });
+  const writes: KeyWrite[] = [];
+  let last: ByteString = "";
+  let bytes = 0;
+  for (const { key, revision: written } of page.items) {
+    bytes += key.length;
+    if (bytes > STEP_BYTES_MAX) break;
+    last = key;
+    if (written < beforeRevision) writes.push({ key, value: null, ttlMs: 0, lease: null });
+  }
+  state.write(writes, revision);
+  const more = page.more || bytes > STEP_BYTES_MAX;
+  return { deletion: { count: writes.length, more, after: more ? textOf(last) : "", beforeRevision } };
+}
