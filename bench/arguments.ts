@@ -4,8 +4,9 @@
  */
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { parseArgs } from "node:util";
-import { normalizeArguments, type OptionKind } from "../src/cli/args/command-line.ts";
+import { plainArguments, typedValues } from "../src/cli/args/arguments.ts";
+import { type Flag, sharedFlags, valueFlag } from "../src/cli/args/flags.ts";
+import { UsageError } from "../src/cli/args/usage.ts";
 import type { Language } from "../src/i18n/language.ts";
 import { parseLanguageTag } from "../src/i18n/language-tag.ts";
 import { suggest } from "../src/i18n/suggest.ts";
@@ -75,31 +76,20 @@ export class BenchUsageError extends Error {
   }
 }
 
-const FLAGS = {
-  trials: { type: "string" },
-  nodes: { type: "string" },
-  broker: { type: "string" },
-  case: { type: "string" },
-  outstanding: { type: "string" },
-  connections: { type: "string" },
-  "value-bytes": { type: "string" },
-  peers: { type: "string" },
-  systems: { type: "string" },
-  lines: { type: "string" },
-  released: { type: "string" },
-  commits: { type: "string" },
-  "snapshot-every": { type: "string" },
-  seconds: { type: "string" },
-  runs: { type: "string" },
-  out: { type: "string" },
-  against: { type: "string" },
-  "cpu-prof": { type: "string" },
-  lang: { type: "string" },
-  json: { type: "boolean", default: false },
-  help: { type: "boolean", short: "h", default: false },
-} as const;
+const OPTIONS = [
+  ...(["trials", "nodes", "broker", "case", "outstanding", "connections", "value-bytes", "peers", "systems"] as const),
+  ...(["lines", "released", "commits", "snapshot-every", "seconds", "runs", "out", "against", "cpu-prof"] as const),
+  "lang",
+] as const;
+const PATH_OPTIONS: readonly string[] = ["out", "against", "cpu-prof", "released"];
 
-type FlagName = keyof typeof FLAGS;
+type FlagName = (typeof OPTIONS)[number] | "json" | "help";
+type Values = Readonly<Partial<Record<FlagName, string>>>;
+
+const FLAGS: readonly Flag[] = [
+  ...OPTIONS.map((name) => ({ ...valueFlag(name, PATH_OPTIONS.includes(name) ? "FILE" : "N"), acceptsEmpty: true })),
+  ...sharedFlags("json", "help"),
+];
 
 /** The benchmarks that accept each option. An option that is not listed applies to all. */
 export const OWNERS: Readonly<Partial<Record<FlagName, readonly string[]>>> = {
@@ -137,9 +127,11 @@ export function parse(
   benches: Readonly<Record<string, Bench>>,
   environment: Language,
 ): Parsed {
-  const { values, positionals, given } = tokens(normalizeBenchArguments(args, Object.keys(benches)));
+  const positionals: string[] = [];
+  const values = valuesOf(normalizeBenchArguments(args, Object.keys(benches)), positionals);
+  const given = Object.keys(values) as FlagName[];
   const language = values.lang === undefined ? environment : languageNamed(values.lang);
-  if (values.help) return { help: true, language };
+  if (given.includes("help")) return { help: true, language };
   const [name, ...more] = positionals;
   if (name === undefined)
     throw new BenchUsageError((translate) => translate("usage.noBench", { known: Object.keys(benches).join(", ") }));
@@ -171,59 +163,35 @@ export function parse(
     seconds: one("seconds", values.seconds, bench.seconds ?? 3, 1, SECONDS_MAX),
     runs: one("runs", values.runs, 1, 1, RUNS_MAX),
   };
-  const { out = null, against = null, "cpu-prof": cpuProf = null, json } = values;
+  const { out = null, against = null, "cpu-prof": cpuProf = null } = values;
   for (const [option, path] of [["out", out] as const, ["against", against] as const, ["cpu-prof", cpuProf] as const])
     if (path === "") throw new BenchUsageError((translate) => translate("usage.badPath", { option: `--${option}` }));
-  return { help: false, name, options, out, against, json, cpuProf, language };
+  return { help: false, name, options, out, against, json: given.includes("json"), cpuProf, language };
 }
 
 /** Returns the cluster size for a benchmark that accepts only one. */
 export const sizeOf = ({ nodes }: BenchOptions): number => nodes[0] ?? 3;
 
-interface Tokens {
-  readonly values: { readonly [Name in Exclude<FlagName, "json" | "help">]?: string } & Record<
-    "json" | "help",
-    boolean
-  >;
-  readonly positionals: readonly string[];
-  readonly given: readonly FlagName[];
-}
-
-const PATH_FLAGS: readonly string[] = ["out", "against", "cpu-prof", "released"];
-
 /** Converts the full-width characters of everything but paths. */
-export function normalizeBenchArguments(args: readonly string[], commands: readonly string[]): string[] {
-  const options = Object.entries(FLAGS).map(([name, { type }]): [string, OptionKind] => {
-    if (type === "boolean") return [name, "switch"];
-    return [name, PATH_FLAGS.includes(name) ? "text" : "syntax"];
-  });
-  return normalizeArguments(args, { options: new Map(options), commands });
-}
+export const normalizeBenchArguments = (args: readonly string[], commands: readonly string[]): string[] =>
+  plainArguments(args, FLAGS, commands);
 
-/** Reports unknown options itself, because Node's messages exist only in English. */
-function tokens(args: readonly string[]): Tokens {
-  const known = Object.keys(FLAGS).map((name) => `--${name}`);
-  const { tokens: found } = parseArgs({ args: [...args], options: FLAGS, strict: false, tokens: true });
-  const given: FlagName[] = [];
-  for (const token of found) {
-    if (token.kind !== "option") continue;
-    const typed = token.rawName.startsWith("--") || args[token.index] === "-h" ? token.name : "";
-    if (!isFlag(typed)) throw unknown("Option", token.rawName, known);
-    if (FLAGS[typed].type === "string" && (token.value === undefined || token.value.startsWith("--")))
-      throw new BenchUsageError((translate) => translate("usage.noValue", { option: token.rawName }));
-    if (FLAGS[typed].type === "boolean" && token.value !== undefined)
-      throw new BenchUsageError((translate) => translate("usage.noValueWanted", { option: token.rawName }));
-    given.push(typed);
+function valuesOf(args: readonly string[], positionals: string[]): Values {
+  try {
+    return Object.fromEntries(typedValues(args, FLAGS, (positional) => positionals.push(positional)));
+  } catch (error) {
+    if (!(error instanceof UsageError && "option" in error.problem)) throw error;
+    const { type, option } = error.problem;
+    if (type === "unknownOption")
+      throw unknown(
+        "Option",
+        option,
+        FLAGS.map(({ name }) => `--${name}`),
+      );
+    const key = type === "missingValue" ? "usage.noValue" : "usage.noValueWanted";
+    throw new BenchUsageError((translate) => translate(key, { option: `--${option}` }));
   }
-  // Each value is joined to its option. Otherwise Node would reject `--trials -5` as ambiguous, in English.
-  const tied = found.flatMap((token) =>
-    token.kind === "option" ? [token.value === undefined ? token.rawName : `${token.rawName}=${token.value}`] : [],
-  );
-  const positionals = found.flatMap((token) => (token.kind === "positional" ? [token.value] : []));
-  return { values: parseArgs({ args: tied, options: FLAGS }).values, positionals, given };
 }
-
-const isFlag = (name: string): name is FlagName => Object.hasOwn(FLAGS, name);
 
 function unknown(kind: "Bench" | "Option", typed: string, known: readonly string[]): BenchUsageError {
   const suggestion = suggest(typed, known);
@@ -255,7 +223,7 @@ function refuseBesidePeers(
       );
 }
 
-function neighbourOptions(values: Tokens["values"]): Pick<BenchOptions, "systems" | "lines" | "released"> {
+function neighbourOptions(values: Values): Pick<BenchOptions, "systems" | "lines" | "released"> {
   const released = values.released === undefined ? null : resolve(values.released, "dist/index.js");
   if (released !== null && !existsSync(released))
     throw new BenchUsageError((translate) => translate("usage.noPackage", { file: released }));

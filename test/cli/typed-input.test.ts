@@ -3,10 +3,11 @@ import { describe, expect, test, vi } from "vitest";
 import { parseArguments } from "../../src/cli/args/cluster-arguments.ts";
 import { parseNatsUrls } from "../../src/cli/args/nats-url.ts";
 import { parseNodeArguments } from "../../src/cli/args/node-arguments.ts";
-import { durationOption, languageOf, plainSimulateArguments } from "../../src/cli/args/simulate-arguments.ts";
+import { describeSimulatorMisuse, durationOption, plainSimulateArguments } from "../../src/cli/args/simulate-arguments.ts";
 import { usageMessage } from "../../src/cli/args/usage.ts";
 import { KV_COMMAND } from "../../src/cli/commands/kv.ts";
 import { MEMBERS_COMMAND } from "../../src/cli/commands/members.ts";
+import { CAMPAIGN_COMMAND } from "../../src/cli/commands/simulate/command.ts";
 import { translatorFor } from "../../src/i18n/messages.ts";
 import { durationOf, LinkFaults, signedDurationOf } from "../../src/lab/cluster/faults/fault-api.ts";
 import { parsePromptLine } from "../../src/lab/console/prompt-grammar.ts";
@@ -102,7 +103,16 @@ describe("a command line", () => {
       "1-3,7",
       "--trace=１，２",
     ]);
-    expect(languageOf("zh-CN")).toBe("zh");
+  });
+
+  test.each([
+    [["--sedes", "3"], "there is no option --sedes; did you mean --seeds?"],
+    [["--seeds"], "--seeds needs a value: N."],
+    [["--lang", "de"], "--lang de: expected one of en, zh"],
+  ])("of the simulator is refused in the project's own words: %j", (args, text) => {
+    const invocation = CAMPAIGN_COMMAND.parse(args, {});
+    if (invocation.type !== "misused") throw new Error("the arguments were accepted");
+    expect(describeSimulatorMisuse(translatorFor("en"), invocation.problem).text).toBe(text);
   });
 });
 

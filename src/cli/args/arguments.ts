@@ -1,5 +1,5 @@
 /**
- * The command-line parser that the commands share. The settings that it returns are valid and complete, so a bad
+ * The command-line parser that the commands and the benchmarks share. The settings that it returns are valid and complete, so a bad
  * argument ends a command before anything is started.
  *
  * Node's `parseArgs` only splits the arguments into tokens. Its strict mode is off, because its errors are English text
@@ -61,7 +61,7 @@ export function parseCommandLine<S>(
   if (isGiven(tokens, "version") || hasShortVersionOption(tokens, args)) return { type: "version" };
   const json = isGiven(tokens, "json") || isSwitchedOn(switchFlag("json"), env);
   try {
-    const given = new GivenValues(typedValues(tokens, args, flags, onPositional), flags, env);
+    const given = new GivenValues(typedValues(args, flags, onPositional), flags, env);
     optional(given, "lang", parseLanguageTag);
     const every = (option: string): string[] => valuesOf(tokens, option);
     return { type: "run", language, json: given.has("json"), settings: settingsOf(given, env, every) };
@@ -125,14 +125,17 @@ function rejectPositional(value: string): never {
   throw new UsageError({ type: "unexpectedArgument", value });
 }
 
-function typedValues(
-  tokens: readonly Token[],
+/**
+ * Returns the value of each option that was typed. `args` are the result of `plainArguments`.
+ * @throws UsageError for an unknown option, a missing value, or a value of a switch
+ */
+export function typedValues(
   args: readonly string[],
   flags: readonly Flag[],
   onPositional: (positional: string) => void,
 ): Map<string, string> {
   const given = new Map<string, string>();
-  for (const token of tokens) {
+  for (const token of tokenize(args, flags)) {
     if (token.kind === "positional") onPositional(token.value);
     if (token.kind === "option") {
       const [name, value] = checkedOption(token, args[token.index] ?? token.rawName, flags);
@@ -143,7 +146,7 @@ function typedValues(
 }
 
 function checkedOption(token: OptionToken, arg: string, flags: readonly Flag[]): readonly [string, string] {
-  const flag = flags.find(({ name }) => name === token.name);
+  const flag = flags.find(({ name }) => name === (arg === "-h" ? "help" : token.name));
   if (flag === undefined) throw new UsageError(unknownOption(arg, flags));
   if (flag.value === null) {
     if (token.value !== undefined) {
@@ -155,7 +158,11 @@ function checkedOption(token: OptionToken, arg: string, flags: readonly Flag[]):
     }
     return [flag.name, ""];
   }
-  if (token.value === undefined || token.value === "" || swallowedOption(token) !== null) {
+  if (
+    token.value === undefined ||
+    (token.value === "" && flag.acceptsEmpty !== true) ||
+    swallowedOption(token) !== null
+  ) {
     throw new UsageError({ type: "missingValue", option: flag.name });
   }
   return [flag.name, token.value];

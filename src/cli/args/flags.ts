@@ -22,6 +22,8 @@ export interface Flag {
   readonly allowed?: Text;
   /** Replaces the environment variable `GRAFT_NAME`. With null, the flag must be typed. */
   readonly variable?: string | null;
+  /** If true, an empty value is not refused as missing, and the command checks it. */
+  readonly acceptsEmpty?: boolean;
 }
 
 export { CLUSTER_SIZE_MAX, LOG_LEVELS };

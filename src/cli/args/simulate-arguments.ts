@@ -1,19 +1,17 @@
 /**
- * Parses the options of the simulator's commands. These commands have their own option names and limits, so they use
- * Node's strict `parseArgs` instead of the table in flags.ts. A rejected value is reported with the allowed values.
+ * The options of the simulator's commands, which have their own limits and messages. A rejected value is reported with the
+ * allowed values.
  */
 
-import { type ParseArgsConfig, parseArgs } from "node:util";
-import { environmentLanguage, LANGUAGES, type Language } from "../../i18n/language.ts";
-import { parseLanguageTag } from "../../i18n/language-tag.ts";
+import { LANGUAGES } from "../../i18n/language.ts";
 import type { Translate } from "../../i18n/messages.ts";
 import { reasonOf } from "../../lib/errors.ts";
 import { parseDurationMs } from "../../lib/platform/duration.ts";
-import { type Invocation, plainArguments } from "./arguments.ts";
+import { type Invocation, parseCommandLine, plainArguments } from "./arguments.ts";
 import { isShortVersionOption } from "./command-line.ts";
 import type { EnvVars } from "./env-vars.ts";
 import { COMMON_FLAGS, type Flag, switchFlag, valueFlag } from "./flags.ts";
-import { GivenValues } from "./given-values.ts";
+import type { GivenValues } from "./given-values.ts";
 import { problemSentence, UsageError, type UsageProblem } from "./usage.ts";
 
 /** The name of the simulator's commands in a checkout. */
@@ -46,7 +44,7 @@ export const describeSimulatorMisuse = (
   translate: Translate,
   problem: UsageProblem,
 ): { text: string; json: string } => ({
-  text: problemSentence(translate, problem),
+  text: simulatorSentence(translate, problem),
   json: "",
 });
 
@@ -54,13 +52,7 @@ export const describeSimulatorMisuse = (
 export const hasVersionOption = (args: readonly string[]): boolean =>
   args.includes("--version") || isShortVersionOption(args[0]);
 
-const COMMON_OPTIONS = {
-  json: { type: "boolean" },
-  lang: { type: "string" },
-  help: { type: "boolean", short: "h" },
-} as const;
-
-type Options = NonNullable<ParseArgsConfig["options"]>;
+type Options = Readonly<Record<string, { readonly type: "string" | "boolean" }>>;
 
 export type OptionValues<Own extends Options> = {
   readonly [Name in keyof Own]?: Own[Name]["type"] extends "string" ? string : boolean;
@@ -71,55 +63,43 @@ export function simulatorParser<const Own extends Options, Settings>(
   syntax: { readonly options: Own; readonly allowPositionals?: boolean },
   settingsOf: (values: OptionValues<Own>, positionals: readonly string[]) => Settings,
 ): (args: readonly string[], env: EnvVars) => Invocation<Settings> {
-  return (typed, env) => {
-    const args = plainSimulateArguments(typed);
-    if (hasVersionOption(args)) return { type: "version" };
-    let language = parseLanguageTag(env.GRAFT_LANG ?? "") ?? environmentLanguage(env);
-    const variables = new Map<string, string>();
-    try {
-      const options = { ...syntax.options, ...COMMON_OPTIONS };
-      const config: ParseArgsConfig = { ...syntax, args, options };
-      const { values, positionals } = parseArgs(config);
-      if (typeof values.lang === "string") language = languageOf(values.lang);
-      if (values.help === true) return { type: "help", language };
-      addVariables(values, options, env, variables);
-      if (typeof values.lang === "string") languageOf(values.lang);
-      const settings = settingsOf(values as OptionValues<Own>, positionals);
-      return { type: "run", language, json: values.json === true, settings };
-    } catch (error) {
-      const { problem } = error instanceof UsageError ? error : optionError(() => reasonOf(error));
-      // A message about an option begins with the option's name.
-      const describe = (translate: Translate): string =>
-        problemSentence(translate, problem).replace(/^--([a-z-]+)/, (flag, option) => variables.get(option) ?? flag);
-      return { type: "misused", language, json: false, problem: { type: "other", describe } };
-    }
+  const own = Object.entries(syntax.options).map(
+    ([name, { type }]): Flag =>
+      type === "boolean" ? switchFlag(name) : { ...valueFlag(name, placeholderOf(name)), acceptsEmpty: true },
+  );
+  return (args, env) => {
+    if (hasVersionOption(plainSimulateArguments(args))) return { type: "version" };
+    const positionals: string[] = [];
+    const onPositional = syntax.allowPositionals === true ? (text: string) => void positionals.push(text) : undefined;
+    const settingsFrom = (given: GivenValues): Settings => {
+      const values = own.flatMap(({ name, value }) =>
+        given.has(name) ? [[name, value === null || given.get(name)]] : [],
+      );
+      try {
+        return settingsOf(Object.fromEntries(values), positionals);
+      } catch (error) {
+        const { problem } = error instanceof UsageError ? error : optionError(() => reasonOf(error));
+        // A message about an option begins with the option's name.
+        throw optionError((translate) =>
+          problemSentence(translate, problem).replace(/^--([a-z-]+)/, (flag, name) => given.variable(name) ?? flag),
+        );
+      }
+    };
+    return parseCommandLine(args, env, [...own, ...COMMON_FLAGS], settingsFrom, onPositional);
   };
 }
 
-/** Completes `values` from the environment, and records the variable of each option that it adds. */
-function addVariables(
-  values: Record<string, unknown>,
-  options: Options,
-  env: EnvVars,
-  variables: Map<string, string>,
-): void {
-  const flags = Object.entries(options)
-    .filter(([name]) => values[name] === undefined)
-    .map(([name, { type }]) => (type === "string" ? valueFlag(name, "TEXT") : switchFlag(name)));
-  const given = new GivenValues(new Map(), flags, env);
-  for (const { name, value } of flags) {
-    const variable = given.variable(name);
-    if (variable === null) continue;
-    variables.set(name, variable);
-    values[name] = value === null ? true : given.get(name);
-  }
-}
+const placeholderOf = (option: string): string => SIMULATE_FLAGS.find(({ name }) => name === option)?.value ?? "TEXT";
 
-export function languageOf(value: string): Language {
-  const language = parseLanguageTag(value);
-  if (language !== null) return language;
-  throw optionError((translate) =>
-    translate("simulate.notOneOf", { option: "lang", value, allowed: LANGUAGES.join(", ") }),
+function simulatorSentence(translate: Translate, problem: UsageProblem): string {
+  if (problem.type === "missingValue")
+    return translate("usage.missingValue", { option: `--${problem.option}`, allowed: placeholderOf(problem.option) });
+  if (problem.type !== "badValue") return problemSentence(translate, problem);
+  // `--lang` is the only value that the shared parser checks.
+  const { option, value, variable = `--${option}` } = problem;
+  return translate("simulate.notOneOf", { option, value, allowed: LANGUAGES.join(", ") }).replace(
+    `--${option}`,
+    variable,
   );
 }
 
