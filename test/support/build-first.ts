@@ -1,9 +1,35 @@
-/** Builds the bundles before the tests run, because the workers that tests start are loaded from dist/. */
+/** Builds the bundles once before a run, if one of its test files may load something from dist/. */
 import { execFileSync } from "node:child_process";
+import { existsSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import type { TestProject } from "vitest/node";
+import { importsOf, withoutComments } from "../style/sources.ts";
 
-export default function buildFirst(): void {
+/** A path into dist/, an import of the package itself, or a child process, which may run anything. */
+const USES_BUNDLES = /["`/]dist["/](?!esm\/)|(from |import\()"graft-ts|node:child_process/;
+
+/** Whether one of the files, or a module that it imports directly or indirectly, may use the bundles. */
+export function needsBundles(paths: readonly string[]): boolean {
+  const reached = new Set(paths);
+  for (const path of reached) {
+    if (!existsSync(path)) continue;
+    const text = readFileSync(path, "utf8");
+    if (USES_BUNDLES.test(withoutComments(text))) return true;
+    for (const { target, typesOnly } of importsOf({ path, text }))
+      if (target !== null && !typesOnly) reached.add(target);
+  }
+  return false;
+}
+
+function buildFor(paths: readonly string[]): void {
+  if (!needsBundles(paths)) return;
   execFileSync(process.execPath, [fileURLToPath(new URL("../../scripts/build.mjs", import.meta.url)), "--bundles"], {
     stdio: ["ignore", "inherit", "inherit"],
   });
+}
+
+export default function buildFirst(project: TestProject): void {
+  buildFor(project.vitest.state.getPaths());
+  // Watch mode and editors start further runs in the same process.
+  project.onTestsRerun((specifications) => buildFor(specifications.map(({ moduleId }) => moduleId)));
 }
