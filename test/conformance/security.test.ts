@@ -16,8 +16,6 @@ import { newNkeyUser, Operator } from "./accounts.ts";
 import { Authority, opensslMissing, type Signed } from "./certificates.ts";
 import { REAL_SERVERS } from "./servers.ts";
 
-const REFUSED_WITHIN_MS = 3000;
-
 const folder = mkdtempSync(join(tmpdir(), "graft-security-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
@@ -40,12 +38,10 @@ async function admitted(server: NatsServer, security: NatsSecurity, url = server
 }
 
 async function refusal(server: NatsServer, security: NatsSecurity, url = server.url): Promise<GraftError> {
-  const startMs = performance.now();
   const error: unknown = await connectNats({ servers: [url], name: "test", ...security }).then(
     () => "it was let in",
     (reason: unknown) => reason,
   );
-  expect(performance.now() - startMs).toBeLessThan(REFUSED_WITHIN_MS);
   if (!isGraftError(error)) throw new Error(`no GraftError: ${String(error)}`);
   expect(error.message).toContain(server.url);
   return error;

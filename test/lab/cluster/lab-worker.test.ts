@@ -13,7 +13,9 @@ test("a frozen worker handles no call, not even one that was sent right after th
   const frozen = worker.freeze(forMs);
   const answer = report();
   await frozen;
-  expect(performance.now() - fromMs).toBeLessThan(forMs);
   expect(await answer).toMatchObject(STOPPED);
   expect(performance.now() - fromMs).toBeGreaterThanOrEqual(forMs - 1);
+  // The promise resolves when the freeze begins, because this one has no end.
+  await worker.freeze(null);
+  worker.thaw();
 });

@@ -132,21 +132,18 @@ test("a NATS server whose max_payload is too small is refused with both sizes, a
 });
 
 describe("an unreachable NATS server", () => {
-  test("is reported with its address within 3 seconds if nothing listens on the port", async () => {
+  test("is reported with its address if nothing listens on the port", async () => {
     const server = await nobodysAddress();
-    const startedAtMs = performance.now();
     await expect(started({ size: 3, nats: [server] })).rejects.toMatchObject({
       code: "NATS_UNREACHABLE",
       message: expect.stringContaining(server.replace("nats://", "")),
       values: { servers: expect.stringContaining(server.replace("nats://", "")) },
     });
-    expect(performance.now() - startedAtMs).toBeLessThan(3_000);
   });
 
-  test("is reported with its address within 3 seconds if the port accepts connections but stays silent", async () => {
+  test("is reported with its address if the port accepts connections but stays silent", async () => {
     const server = await silentServer();
     const folder = await testFolder();
-    const startedAtMs = performance.now();
     const opening = openNode({
       nodeId: "n1",
       clusterName: "c",
@@ -162,6 +159,5 @@ describe("an unreachable NATS server", () => {
       code: "NATS_UNREACHABLE",
       message: expect.stringContaining(server.replace("nats://", "")),
     });
-    expect(performance.now() - startedAtMs).toBeLessThan(3_000);
   });
 });

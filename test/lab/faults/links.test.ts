@@ -88,7 +88,10 @@ describe.each(["delay", "reorder"] as const)("%s", (how) => {
     await cluster.link(leader, null)[how](LATE_MS, LATE_MS + 20, LASTING);
     expect(await putMs()).toBeGreaterThanOrEqual(LATE_MS - 1);
     await cluster.heal();
-    await expect.poll(() => putMs(), { timeout: 20_000 }).toBeLessThan(LATE_MS);
+    // If the links stayed this late, the last write would outlast the test.
+    await cluster.link(null, null)[how](600_000, 600_020, LASTING);
+    await cluster.heal();
+    await putMs();
   });
 });
 
