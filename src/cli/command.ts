@@ -35,7 +35,7 @@ export interface Misuse {
   readonly json: string;
 }
 
-export interface Command<Settings = unknown, Environment extends CommandEnvironment = CommandEnvironment>
+export interface CliCommand<Settings = unknown, Environment extends CommandEnvironment = CommandEnvironment>
   extends CommandSyntax {
   /** The name by which messages refer to the command, unless it was called by another. */
   readonly name: string;
@@ -57,13 +57,13 @@ export interface Command<Settings = unknown, Environment extends CommandEnvironm
 /** A subcommand of `graft`, with the other commands that its options select. */
 export interface LoadedSubcommand {
   readonly name: string;
-  readonly command: Command;
-  readonly modes: readonly Command[];
+  readonly command: CliCommand;
+  readonly modes: readonly CliCommand[];
 }
 
 /** Parses the arguments and runs the command. Nothing is started unless the whole command line is valid. */
 export async function runCommand<Settings, Environment extends CommandEnvironment>(
-  command: Command<Settings, Environment>,
+  command: CliCommand<Settings, Environment>,
   environment: NoInfer<Environment>,
   program: string = command.name,
 ): Promise<ExitCode> {

@@ -16,7 +16,7 @@ import type { EnvVars } from "./args/env-vars.ts";
 import { COMMON_FLAGS } from "./args/flags.ts";
 import { type HelpPage, helpText } from "./args/help.ts";
 import { UsageError } from "./args/usage.ts";
-import { type Command, type CommandRequest, type ExitCode, reportFailure } from "./command.ts";
+import { type CliCommand, type CommandRequest, type ExitCode, reportFailure } from "./command.ts";
 import type { CommandEnvironment } from "./environment.ts";
 import { objectLine } from "./terminal/json-lines.ts";
 
@@ -67,7 +67,7 @@ export interface CommandDefinition<Settings, Environment extends CommandEnvironm
 
 export function defineCommand<Settings, Environment extends CommandEnvironment>(
   definition: CommandDefinition<Settings, Environment>,
-): Command<Settings, Environment> {
+): CliCommand<Settings, Environment> {
   const page = { ...definition, flags: [...definition.flags, ...COMMON_FLAGS] };
   return {
     ...page,

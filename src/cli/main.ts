@@ -4,13 +4,13 @@ import { FULL_WIDTH_SPACE, toHalfWidth } from "../lib/platform/full-width.ts";
 import { firstPositional } from "./args/arguments.ts";
 import { clientFlags } from "./args/client-flags.ts";
 import { COMMON_FLAGS } from "./args/flags.ts";
-import { type Command, runCommand } from "./command.ts";
+import { type CliCommand, runCommand } from "./command.ts";
 import { loadCommand, loadSubcommands, SUBCOMMAND_NAMES, type SubcommandName } from "./subcommands.ts";
 import { exitWith, setSignalDefaults, thisProcess } from "./this-process.ts";
 
 /** A command, with the name by which it was called and the arguments that are left for it. */
 export interface Selection {
-  readonly command: Command;
+  readonly command: CliCommand;
   readonly program: string;
   readonly args: readonly string[];
 }

@@ -8,9 +8,9 @@ import { plainArguments } from "./args/arguments.ts";
 import { hasOption } from "./args/command-line.ts";
 import { FLAGS } from "./args/flags.ts";
 import { plainSimulateArguments } from "./args/simulate-arguments.ts";
-import type { Command, LoadedSubcommand } from "./command.ts";
+import type { CliCommand, LoadedSubcommand } from "./command.ts";
 
-type LoadCommand = () => Promise<Command>;
+type LoadCommand = () => Promise<CliCommand>;
 
 interface Subcommand {
   /** The command that runs if no option selects another. */
@@ -61,7 +61,7 @@ const SUBCOMMANDS = {
 export type SubcommandName = keyof typeof SUBCOMMANDS;
 
 /** Loads the command of a subcommand that the arguments select. */
-export function loadCommand(name: SubcommandName, args: readonly string[]): Promise<Command> {
+export function loadCommand(name: SubcommandName, args: readonly string[]): Promise<CliCommand> {
   const { load, modes = {}, normalize }: Subcommand = SUBCOMMANDS[name];
   const normalized = normalize?.(args) ?? args;
   const [, loadSelected = load] = Object.entries(modes).find(([option]) => hasOption(normalized, option)) ?? [];

@@ -1,6 +1,6 @@
 /** Runs each command as main.ts does, but in an environment that the test provides. */
 
-import { type Command, type ExitCode, runCommand } from "../../src/cli/command.ts";
+import { type CliCommand, type ExitCode, runCommand } from "../../src/cli/command.ts";
 import { CLUSTER_COMMAND } from "../../src/cli/commands/cluster.ts";
 import { KV_COMMAND } from "../../src/cli/commands/kv.ts";
 import { MEMBERS_COMMAND } from "../../src/cli/commands/members.ts";
@@ -31,7 +31,7 @@ type TestEnvironment<Environment> = Omit<Environment, keyof CommandEnvironment> 
 const streamOf = (writer: Writer): Writer => ("on" in writer ? writer : { ...writer, on: () => undefined }) as Writer;
 
 const runnerOf =
-  <Settings, Environment extends CommandEnvironment>(command: Command<Settings, Environment>) =>
+  <Settings, Environment extends CommandEnvironment>(command: CliCommand<Settings, Environment>) =>
   (given: TestEnvironment<Environment>): Promise<ExitCode> => {
     const streams = { stdout: streamOf(given.stdout), stderr: streamOf(given.stderr) };
     const environment = { env: { LANG: given.language }, nowMs: () => 0, ...given, ...streams };

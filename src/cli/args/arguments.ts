@@ -62,7 +62,7 @@ export function parseCommandLine<S>(
   const json = isGiven(tokens, "json") || isSwitchedOn(switchFlag("json"), env);
   try {
     const given = new GivenValues(typedValues(args, flags, onPositional), flags, env);
-    optional(given, "lang", parseLanguageTag);
+    optionalFlag(given, "lang", parseLanguageTag);
     const every = (option: string): string[] => valuesOf(tokens, option);
     return { type: "run", language, json: given.has("json"), settings: settingsOf(given, env, every) };
   } catch (error) {
@@ -186,7 +186,7 @@ export function required<T>(given: GivenValues, option: string, parse: (text: st
   throw new UsageError({ type: "badValue", option, ...(variable === null ? {} : { variable }), value: shown });
 }
 
-export const optional = <T>(given: GivenValues, option: string, parse: (text: string) => T | null): T | null =>
+export const optionalFlag = <T>(given: GivenValues, option: string, parse: (text: string) => T | null): T | null =>
   given.has(option) ? required(given, option, parse) : null;
 
 export const fileName = (text: string): string | null => (text.includes("\0") ? null : text);
@@ -207,7 +207,7 @@ export const wholeNumber =
     return value !== null && value >= least && value <= most ? value : null;
   };
 
-export const oneOf =
+export const parseOneOf =
   <T extends string>(allowed: readonly T[]) =>
   (text: string): T | null =>
     allowed.find((value) => value === text.toLowerCase()) ?? null;

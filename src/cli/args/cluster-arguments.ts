@@ -9,10 +9,10 @@ import {
   fileName,
   type GivenValues,
   type Invocation,
-  oneOf,
-  optional,
+  optionalFlag,
   parseCommandLine,
   parseName,
+  parseOneOf,
   required,
   timingOf,
   wholeNumber,
@@ -70,31 +70,31 @@ function settingsOf(all: GivenValues, env: EnvVars): ClusterCommandSettings {
   if (given.has("nats") && given.has("port")) throw new UsageError({ type: "natsAndPort" });
   return {
     ...natsSourceOf(given, env),
-    size: optional(given, "size", wholeNumber(1, CLUSTER_SIZE_MAX)),
+    size: optionalFlag(given, "size", wholeNumber(1, CLUSTER_SIZE_MAX)),
     name: required(given, "name", parseName),
-    port: optional(given, "port", wholeNumber(0, PORT_MAX)) ?? 0,
+    port: optionalFlag(given, "port", wholeNumber(0, PORT_MAX)) ?? 0,
     ...sharedRaftSettingsOf(given),
-    dataDir: optional(given, "data", fileName),
+    dataDir: optionalFlag(given, "data", fileName),
     timing: timingOf(given),
     chaos: chaosOf(given),
-    dashboardPort: optional(given, "dashboard", wholeNumber(0, PORT_MAX)),
-    durationMs: optional(given, "duration", parseDuration),
+    dashboardPort: optionalFlag(given, "dashboard", wholeNumber(0, PORT_MAX)),
+    durationMs: optionalFlag(given, "duration", parseDuration),
     prompt: !given.has("no-prompt"),
   };
 }
 
 export function natsSourceOf(all: GivenValues, env: EnvVars): ClusterServers {
   const given = all.exclusive("nats", "broker");
-  const source = { nats: accessOf(given, env), broker: required(given, "broker", oneOf(BROKERS)) };
+  const source = { nats: accessOf(given, env), broker: required(given, "broker", parseOneOf(BROKERS)) };
   if (given.has("nats") && given.has("broker")) throw new UsageError({ type: "natsAndBroker" });
   return source;
 }
 
 function chaosOf(given: GivenValues): ChaosFlags | null {
-  const level = optional(given, "chaos", oneOf(CHAOS_LEVELS));
+  const level = optionalFlag(given, "chaos", parseOneOf(CHAOS_LEVELS));
   if (level !== null) {
-    const seed = optional(given, "seed", wholeNumber(0, SEED_MAX));
-    return { level, seed, historyFile: optional(given, "history", fileName) };
+    const seed = optionalFlag(given, "seed", wholeNumber(0, SEED_MAX));
+    return { level, seed, historyFile: optionalFlag(given, "history", fileName) };
   }
   for (const option of ["seed", "history"] as const)
     if (given.typed.has(option)) throw new UsageError({ type: "needsChaos", option });
@@ -102,7 +102,7 @@ function chaosOf(given: GivenValues): ChaosFlags | null {
 }
 
 function accessOf(given: GivenValues, env: EnvVars): NatsAccess | null {
-  const servers = optional(given, "nats", parseNatsUrls);
+  const servers = optionalFlag(given, "nats", parseNatsUrls);
   if (servers !== null) return { servers, ...natsSecurityOf(given, servers, env) };
   for (const option of given.typed.keys()) if (isNatsFlag(option)) throw new UsageError({ type: "needsNats", option });
   return null;

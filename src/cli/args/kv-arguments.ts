@@ -7,7 +7,7 @@ import { KV_ZH } from "../../i18n/zh/kv.ts";
 import { toHalfWidth } from "../../lib/platform/full-width.ts";
 import { KEY_TTL_MS_MAX } from "../../lib/store/limits.ts";
 import type { TypedCommand } from "../define-command.ts";
-import { type GivenValues, oneOf, optional, required } from "./arguments.ts";
+import { type GivenValues, optionalFlag, parseOneOf, required } from "./arguments.ts";
 import { type ClusterTarget, clientFlags, targetOf } from "./client-flags.ts";
 import { durationWithin, parseDuration } from "./duration.ts";
 import { sharedFlags, switchFlag, valueFlag } from "./flags.ts";
@@ -124,7 +124,7 @@ export const KV_SYNTAX = {
   exit: "kv.help.exit",
   settingsOf: (typed: TypedCommand): KvSettings => ({
     ...targetOf(typed),
-    consistency: required(typed.given, "consistency", oneOf(CONSISTENCIES)),
+    consistency: required(typed.given, "consistency", parseOneOf(CONSISTENCIES)),
     request: requestOf(typed),
   }),
 } as const;
@@ -140,7 +140,7 @@ function requestOf({ command, operands, given, badArguments }: TypedCommand): Kv
       type: "watch",
       prefix,
       after: given.get("after") ?? null,
-      durationMs: optional(given, "duration", parseDuration),
+      durationMs: optionalFlag(given, "duration", parseDuration),
     };
   }
   if (first === undefined || first === "") throw bad;
@@ -158,15 +158,16 @@ function requestOf({ command, operands, given, badArguments }: TypedCommand): Kv
       type: "import",
       file: first,
       isPartial: given.has("partial"),
-      leased: optional(given, "leased", oneOf(LEASED)),
+      leased: optionalFlag(given, "leased", parseOneOf(LEASED)),
     };
   if (command === "get") return { type: "get", key: first };
-  if (!given.has("prefix")) return { type: "delete", key: first, revision: optional(given, "expect", parseRevision) };
+  if (!given.has("prefix"))
+    return { type: "delete", key: first, revision: optionalFlag(given, "expect", parseRevision) };
   if (given.has("expect")) throw bad;
   return { type: "deletePrefix", prefix: first };
 }
 
-const ttlOf = (given: GivenValues): number | null => optional(given, "ttl", durationWithin(1, KEY_TTL_MS_MAX));
+const ttlOf = (given: GivenValues): number | null => optionalFlag(given, "ttl", durationWithin(1, KEY_TTL_MS_MAX));
 
 /** Returns null unless exactly one value was given. */
 function valueFrom(operands: readonly string[], file: string | undefined): ValueSource | null {
@@ -177,7 +178,7 @@ function valueFrom(operands: readonly string[], file: string | undefined): Value
 
 function casOf(key: string, value: ValueSource, given: GivenValues, bad: UsageError): KvCommandRequest {
   if (given.has("absent") === given.has("expect")) throw bad;
-  return { type: "cas", key, revision: optional(given, "expect", parseRevision), value };
+  return { type: "cas", key, revision: optionalFlag(given, "expect", parseRevision), value };
 }
 
 function parseBy(typed: string): number {

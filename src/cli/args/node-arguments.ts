@@ -7,10 +7,10 @@ import {
   fileName,
   type GivenValues,
   type Invocation,
-  oneOf,
-  optional,
+  optionalFlag,
   parseCommandLine,
   parseName,
+  parseOneOf,
   required,
   serversOf,
   timingOf,
@@ -82,7 +82,7 @@ function settingsOf(given: GivenValues, env: EnvVars): NodeCommandSettings {
   const of = <T>(option: string, parse: (text: string) => T | null): T => required(given, option, parse);
   if (!given.has("data")) throw new UsageError({ type: "missingValue", option: "data" });
   const servers = serversOf(given, env);
-  const protocol = of("protocol", oneOf(["raft", "graft"] as const));
+  const protocol = of("protocol", parseOneOf(["raft", "graft"] as const));
   return {
     raft: protocol === "raft" ? raftSettingsOf(given) : noneOfRaft(given),
     name: of("name", clusterNameOf(protocol)),
@@ -90,10 +90,10 @@ function settingsOf(given: GivenValues, env: EnvVars): NodeCommandSettings {
     isSizeGiven: given.has("size"),
     nats: { servers, ...natsSecurityOf(given, servers, env) },
     dataDir: of("data", fileName),
-    id: optional(given, "id", parseName),
+    id: optionalFlag(given, "id", parseName),
     timing: timingOf(given),
-    durationMs: optional(given, "duration", parseDuration),
-    listen: protocol === "raft" ? optional(given, "listen", parseListenAddress) : null,
+    durationMs: optionalFlag(given, "duration", parseDuration),
+    listen: protocol === "raft" ? optionalFlag(given, "listen", parseListenAddress) : null,
   };
 }
 

@@ -2,7 +2,7 @@
 
 import type { LogLevel } from "../../lib/node/worker/protocol.ts";
 import { FEATURE_LEVEL_MAX } from "../../lib/raft/core/types.ts";
-import { fileName, type GivenValues, oneOf, optional, required, wholeNumber } from "./arguments.ts";
+import { fileName, type GivenValues, optionalFlag, parseOneOf, required, wholeNumber } from "./arguments.ts";
 import { LOG_LEVELS, SNAPSHOT_EVERY_MAX, SNAPSHOT_EVERY_MIN } from "./flags.ts";
 
 export interface SharedRaftSettings {
@@ -19,10 +19,10 @@ export interface SharedRaftSettings {
 }
 
 export const sharedRaftSettingsOf = (given: GivenValues): SharedRaftSettings => ({
-  clusterKeyFile: optional(given, "cluster-key-file", fileName),
+  clusterKeyFile: optionalFlag(given, "cluster-key-file", fileName),
   ...(given.has("state-machine") ? { stateMachine: required(given, "state-machine", fileName) } : {}),
   snapshotEvery: required(given, "snapshot-every", wholeNumber(SNAPSHOT_EVERY_MIN, SNAPSHOT_EVERY_MAX)),
   featureLevel: required(given, "feature-level", wholeNumber(1, FEATURE_LEVEL_MAX)),
   record: given.has("record"),
-  logLevel: required(given, "log-level", oneOf(LOG_LEVELS)),
+  logLevel: required(given, "log-level", parseOneOf(LOG_LEVELS)),
 });

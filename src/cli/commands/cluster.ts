@@ -6,7 +6,7 @@ import { type ClusterCommandSettings, parseArguments } from "../args/cluster-arg
 import type { EnvVars } from "../args/env-vars.ts";
 import { FLAGS, PROGRAM } from "../args/flags.ts";
 import { type HelpPage, helpText } from "../args/help.ts";
-import type { Command, CommandRequest, ExitCode } from "../command.ts";
+import type { CliCommand, CommandRequest, ExitCode } from "../command.ts";
 import type { ClusterCommandEnvironment } from "../environment.ts";
 import { bothViews } from "../terminal/both-views.ts";
 import type { GuardedOutput } from "../terminal/guarded-output.ts";
@@ -27,7 +27,7 @@ const HELP: HelpPage = {
   exit: "help.exit",
 };
 
-export const CLUSTER_COMMAND: Command<ClusterCommandSettings, ClusterCommandEnvironment> = {
+export const CLUSTER_COMMAND: CliCommand<ClusterCommandSettings, ClusterCommandEnvironment> = {
   name: PROGRAM,
   summary: "summary.cluster",
   flags: FLAGS,

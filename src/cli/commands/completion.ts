@@ -3,13 +3,13 @@ import { COMPLETION_EN } from "../../i18n/en/completion.ts";
 import { createTranslator, textsOf } from "../../i18n/messages.ts";
 import { COMPLETION_ZH } from "../../i18n/zh/completion.ts";
 import { completionScript, SHELLS, type Shell } from "../args/completion-script.ts";
-import type { Command, LoadedSubcommand } from "../command.ts";
+import type { CliCommand, LoadedSubcommand } from "../command.ts";
 import { defineCommand } from "../define-command.ts";
 import { thisProcess } from "../this-process.ts";
 
 const text = textsOf(createTranslator({ en: COMPLETION_EN, zh: COMPLETION_ZH }));
 
-export const completionCommand = (loadSubcommands: () => Promise<LoadedSubcommand[]>): Command =>
+export const completionCommand = (loadSubcommands: () => Promise<LoadedSubcommand[]>): CliCommand =>
   defineCommand({
     name: "graft completion",
     summary: text("summary"),

@@ -7,7 +7,7 @@ import {
   type NatsConfigOptions,
   natsConfig,
 } from "../../lib/operations/nats-config/nats-config.ts";
-import { oneOf, parseName, required } from "../args/arguments.ts";
+import { parseName, parseOneOf, required } from "../args/arguments.ts";
 import { type Flag, sharedFlags, valueFlag } from "../args/flags.ts";
 import { UsageError } from "../args/usage.ts";
 import { defineCommand, type TypedCommand } from "../define-command.ts";
@@ -48,7 +48,7 @@ export const NATS_CONFIG_COMMAND = defineCommand({
       ...(nodes.length === 0 ? {} : { nodes }),
       ...(clients.length === 0 ? {} : { clients }),
       operator: required(typed.given, "operator", parseName),
-      login: required(typed.given, "login", oneOf(["nkey", "password"] as const)),
+      login: required(typed.given, "login", parseOneOf(["nkey", "password"] as const)),
     };
   },
   async perform(run, options) {

@@ -28,7 +28,7 @@ import type { Cause, RoleName } from "../../lib/raft/core/effect.ts";
 import type { NodeReport } from "../../lib/raft/driver/report.ts";
 import { type HelpPage, helpText } from "../args/help.ts";
 import { NODE_FLAGS, NODE_PROGRAM, type NodeCommandSettings, parseNodeArguments } from "../args/node-arguments.ts";
-import type { Command, CommandRequest, ExitCode } from "../command.ts";
+import type { CliCommand, CommandRequest, ExitCode } from "../command.ts";
 import type { StoppableEnvironment, WallClockSource } from "../environment.ts";
 import type { GuardedOutput } from "../terminal/guarded-output.ts";
 import { failureFields, objectLine } from "../terminal/json-lines.ts";
@@ -81,7 +81,7 @@ const HELP: HelpPage = {
   exit: "node.help.exit",
 };
 
-export const NODE_COMMAND: Command<NodeCommandSettings, NodeCommandEnvironment> = {
+export const NODE_COMMAND: CliCommand<NodeCommandSettings, NodeCommandEnvironment> = {
   name: NODE_PROGRAM,
   summary: "summary.node",
   flags: NODE_FLAGS,

@@ -2,12 +2,12 @@
 import { parseCommandLine } from "../args/arguments.ts";
 import { COMMON_FLAGS, type Flag } from "../args/flags.ts";
 import { type HelpPage, helpText } from "../args/help.ts";
-import type { Command, LoadedSubcommand } from "../command.ts";
+import type { CliCommand, LoadedSubcommand } from "../command.ts";
 import { knownCommand } from "../define-command.ts";
 import { thisProcess } from "../this-process.ts";
 
 /** `leadingFlags` are accepted before a subcommand. */
-export function overviewCommand(loaded: readonly LoadedSubcommand[], leadingFlags: readonly Flag[]): Command {
+export function overviewCommand(loaded: readonly LoadedSubcommand[], leadingFlags: readonly Flag[]): CliCommand {
   const subcommands = loaded.map(({ name, command }) => ({
     name,
     synopsis: name,

@@ -7,9 +7,9 @@ import { columns, printable } from "../../i18n/text-width.ts";
 import type { RescuePlan } from "../../lib/node/restore/rescue.ts";
 import { runRescue } from "../../lib/node/restore/rescue-thread.ts";
 import { toHalfWidth } from "../../lib/platform/full-width.ts";
-import { fileName, optional } from "../args/arguments.ts";
+import { fileName, optionalFlag } from "../args/arguments.ts";
 import { switchFlag, valueFlag } from "../args/flags.ts";
-import type { Command } from "../command.ts";
+import type { CliCommand } from "../command.ts";
 import { type CommandRun, defineCommand } from "../define-command.ts";
 import type { CommandEnvironment, InputStream } from "../environment.ts";
 import { ProgressBar } from "../terminal/progress-bar.ts";
@@ -32,7 +32,7 @@ export interface RescueEnvironment extends CommandEnvironment {
   readonly stdin: InputStream;
 }
 
-export const RESCUE_COMMAND: Command<RescueSettings, RescueEnvironment> = defineCommand({
+export const RESCUE_COMMAND: CliCommand<RescueSettings, RescueEnvironment> = defineCommand({
   name: "graft rescue",
   summary: text("rescue.summary"),
   intro: text("rescue.intro"),
@@ -49,7 +49,7 @@ export const RESCUE_COMMAND: Command<RescueSettings, RescueEnvironment> = define
   exit: text("rescue.exit"),
   settingsOf: ({ given }): RescueSettings => ({
     ...folderSettingsOf(given),
-    stateMachine: optional(given, "state-machine", fileName) ?? undefined,
+    stateMachine: optionalFlag(given, "state-machine", fileName) ?? undefined,
     yes: given.has("yes"),
   }),
   async perform(run, settings, { stdin, stdout, nowMs }: RescueEnvironment) {

@@ -7,7 +7,7 @@ import { RESTORE_ZH } from "../../i18n/zh/restore.ts";
 import type { RestoredCluster } from "../../lib/node/restore/successor-folder.ts";
 import { parseDurationMs } from "../../lib/platform/duration.ts";
 import { LEASE_TTL_MS_MAX } from "../../lib/store/limits.ts";
-import { fileName, type GivenValues, optional, required } from "../args/arguments.ts";
+import { fileName, type GivenValues, optionalFlag, required } from "../args/arguments.ts";
 import { valueFlag } from "../args/flags.ts";
 import { UsageError } from "../args/usage.ts";
 import type { CommandRun } from "../define-command.ts";
@@ -27,7 +27,10 @@ export interface FolderSettings {
 
 export function folderSettingsOf(given: GivenValues): FolderSettings {
   if (!given.has("data")) throw new UsageError({ type: "missingValue", option: "data" });
-  return { dataDir: required(given, "data", fileName), maxTtlMs: optional(given, "max-ttl", parseMaxTtl) ?? undefined };
+  return {
+    dataDir: required(given, "data", fileName),
+    maxTtlMs: optionalFlag(given, "max-ttl", parseMaxTtl) ?? undefined,
+  };
 }
 
 /** A number needs a unit, because 30 ms in place of 30 s would let two clients hold one lock. */

@@ -1,16 +1,16 @@
 /** `graft restore`: makes a one-node cluster of a backup. An interruption is harmless, so signals keep their default action. */
 import { restoreBackup } from "../../lib/node/restore/restore.ts";
-import { optional, parseName } from "../args/arguments.ts";
+import { optionalFlag, parseName } from "../args/arguments.ts";
 import { valueFlag } from "../args/flags.ts";
 import { sourceOf } from "../args/standard-streams.ts";
-import type { Command } from "../command.ts";
+import type { CliCommand } from "../command.ts";
 import { defineCommand } from "../define-command.ts";
 import { ProgressBar } from "../terminal/progress-bar.ts";
 import { thisProcess } from "../this-process.ts";
 import { refuseTerminal } from "./backup-report.ts";
 import { folderSettingsOf, MAX_TTL_FLAG, reportCluster, restoreText as text } from "./restore-report.ts";
 
-export const RESTORE_COMMAND: Command = defineCommand({
+export const RESTORE_COMMAND: CliCommand = defineCommand({
   name: "graft restore",
   summary: text("restore.summary"),
   intro: text("restore.intro"),
@@ -28,7 +28,7 @@ export const RESTORE_COMMAND: Command = defineCommand({
   exit: text("restore.exit"),
   settingsOf({ operands: [file, ...more], given, badArguments }) {
     if (file === undefined || more.length > 0) throw badArguments();
-    const [cluster, id] = ["name", "id"].map((option) => optional(given, option, parseName) ?? undefined);
+    const [cluster, id] = ["name", "id"].map((option) => optionalFlag(given, option, parseName) ?? undefined);
     return { file, cluster, id, ...folderSettingsOf(given) };
   },
   async perform(run, { file, ...options }, { nowMs }) {

@@ -18,7 +18,7 @@ import type { Scenario, Statement } from "../../lab/scenario/language/syntax.ts"
 import { type Failure, unfitFor } from "../../lab/scenario/play.ts";
 import { type ErrorCode, isGraftError } from "../../lib/errors.ts";
 import { readTextFile, unreadableReason } from "../../lib/platform/text-file.ts";
-import { fileName, type GivenValues, optional, parseCommandLine, wholeNumber } from "../args/arguments.ts";
+import { fileName, type GivenValues, optionalFlag, parseCommandLine, wholeNumber } from "../args/arguments.ts";
 import { type ClusterServers, natsSourceOf } from "../args/cluster-arguments.ts";
 import type { EnvVars } from "../args/env-vars.ts";
 import { type Flag, PROGRAM, sharedFlags, valueFlag } from "../args/flags.ts";
@@ -26,7 +26,7 @@ import { type HelpPage, helpText } from "../args/help.ts";
 import { NATS_FLAGS } from "../args/nats-flags.ts";
 import { SIMULATE_PROGRAM, simulatorBeside } from "../args/simulate-arguments.ts";
 import { UsageError, usageMessage } from "../args/usage.ts";
-import type { Command, CommandRequest, ExitCode } from "../command.ts";
+import type { CliCommand, CommandRequest, ExitCode } from "../command.ts";
 import type { CommandEnvironment } from "../environment.ts";
 import { exitWith, thisProcess } from "../this-process.ts";
 
@@ -74,7 +74,7 @@ const flagsOf = (backend: ScenarioCommandEnvironment["backend"]): readonly Flag[
 
 export function scenarioCommand(
   backend: ScenarioCommandEnvironment["backend"],
-): Command<ScenarioSettings, ScenarioCommandEnvironment> {
+): CliCommand<ScenarioSettings, ScenarioCommandEnvironment> {
   return {
     name: backend === "live" ? PROGRAM : SIMULATE_PROGRAM,
     parse: (args, env) => parseCommandLine(args, env, flagsOf(backend), settingsOf),
@@ -119,9 +119,9 @@ function helpOf(backend: ScenarioCommandEnvironment["backend"]): HelpPage {
 
 function settingsOf(given: GivenValues, env: EnvVars, every: (option: string) => readonly string[]): ScenarioSettings {
   const files = every("scenario");
-  const trace = optional(given, "trace", fileName);
+  const trace = optionalFlag(given, "trace", fileName);
   if (trace !== null && files.length > 1) throw new UsageError({ type: "traceOfMany" });
-  const seed = optional(given, "seed", wholeNumber(0, SEED_MAX)) ?? 1;
+  const seed = optionalFlag(given, "seed", wholeNumber(0, SEED_MAX)) ?? 1;
   return { ...natsSourceOf(given, env), files, seed, trace };
 }
 

@@ -20,9 +20,9 @@ import {
   clusterNameOf,
   fileName,
   type GivenValues,
-  oneOf,
-  optional,
+  optionalFlag,
   parseCommandLine,
+  parseOneOf,
   required,
 } from "../args/arguments.ts";
 import { parseDuration } from "../args/duration.ts";
@@ -33,7 +33,7 @@ import { NATS_FLAGS } from "../args/nats-flags.ts";
 import { natsSecurityOf } from "../args/nats-security.ts";
 import { parseNatsUrls } from "../args/nats-url.ts";
 import { UsageError } from "../args/usage.ts";
-import { type Command, type CommandRequest, type ExitCode, reportFailure } from "../command.ts";
+import { type CliCommand, type CommandRequest, type ExitCode, reportFailure } from "../command.ts";
 import type { StoppableEnvironment, WallClockSource } from "../environment.ts";
 import type { GuardedOutput } from "../terminal/guarded-output.ts";
 import { objectLine } from "../terminal/json-lines.ts";
@@ -63,7 +63,7 @@ const HELP: HelpPage = {
   exit: "sentinel.exit",
 };
 
-export const SENTINEL_COMMAND: Command<SentinelSettings, SentinelCommandEnvironment> = {
+export const SENTINEL_COMMAND: CliCommand<SentinelSettings, SentinelCommandEnvironment> = {
   name: PROGRAM,
   parse: (args, env) => parseCommandLine(args, env, SENTINEL_FLAGS, settingsOf),
   flags: SENTINEL_FLAGS,
@@ -73,10 +73,10 @@ export const SENTINEL_COMMAND: Command<SentinelSettings, SentinelCommandEnvironm
 };
 
 function settingsOf(given: GivenValues, env: EnvVars): SentinelSettings {
-  const servers = optional(given, "nats", parseNatsUrls);
+  const servers = optionalFlag(given, "nats", parseNatsUrls);
   if (servers === null) throw new UsageError({ type: "missingOption", option: "nats" });
-  const clusterKeyFile = optional(given, "cluster-key-file", fileName);
-  const protocol = required(given, "protocol", oneOf(PROTOCOLS));
+  const clusterKeyFile = optionalFlag(given, "cluster-key-file", fileName);
+  const protocol = required(given, "protocol", parseOneOf(PROTOCOLS));
   if (protocol === "graft" && clusterKeyFile !== null)
     throw new UsageError({ type: "needsRaft", option: "cluster-key-file" });
   return {
@@ -88,7 +88,7 @@ function settingsOf(given: GivenValues, env: EnvVars): SentinelSettings {
       protocol,
       ...(clusterKeyFile === null ? {} : { clusterKeyFile }),
     },
-    durationMs: optional(given, "duration", parseDuration),
+    durationMs: optionalFlag(given, "duration", parseDuration),
   };
 }
 

@@ -1,5 +1,5 @@
 /** Runs the activities of the coordination workload on one live client. Now and then a fault hits the client as a holder. */
-import { onAbort, pause, sharedController } from "../../lib/client/signals.ts";
+import { abortablePause, onAbort, sharedController } from "../../lib/client/signals.ts";
 import type { RecordedClient } from "../scenario/clients/recorded-client.ts";
 import type { Recorder } from "../scenario/clients/recorder.ts";
 import type { Rng } from "../scenario/rng.ts";
@@ -67,7 +67,7 @@ function processOf(client: RecordedClient, rng: Rng): WorkloadProcess {
       return client.hasEnded;
     },
     newId: () => `${name}-${++count}`,
-    sleep: (forMs, signal = new AbortController().signal) => pause(client.process.clock, forMs, signal),
+    sleep: (forMs, signal = new AbortController().signal) => abortablePause(client.process.clock, forMs, signal),
   };
 }
 

@@ -5,7 +5,7 @@
  * run needs no more memory than a short one, and reports a violation soon. Below feature level 2, the cluster refuses
  * all their calls except plain puts.
  */
-import { linkSignals, onAbort, pause, sharedController } from "../../lib/client/signals.ts";
+import { abortablePause, linkSignals, onAbort, sharedController } from "../../lib/client/signals.ts";
 import { within } from "../../lib/platform/deadline.ts";
 import { realClock } from "../../lib/platform/real-clock.ts";
 import type { NatsAccess } from "../../lib/raft/ports/nats.ts";
@@ -83,7 +83,7 @@ export class CoordinationLoad {
     const recorder = new Recorder(realClock, realClock.nowMs() - nowMs(), this.counts);
     const round: Round = { prefix: this.#prefix, recorder, clients: [], over: over.signal };
     const seats = Array.from({ length: Math.min(count, CLIENTS_MAX) }, (_, at) => this.#keepFilled(round, at + 1));
-    await pause(realClock, ROUND_MS, this.#ending.signal);
+    await abortablePause(realClock, ROUND_MS, this.#ending.signal);
     over.abort();
     await Promise.all(seats);
     for (const { checker, what } of recorder.finish()) report(checker, what);
@@ -126,7 +126,7 @@ export class CoordinationLoad {
         return new RecordedClient(await LiveClientProcess.start(started), recorder, options);
       } catch (error) {
         outcomeOfError(error, () => report("client", `${name} threw ${String(error)}`));
-        await pause(realClock, RETRY_MS, signal);
+        await abortablePause(realClock, RETRY_MS, signal);
       }
     }
     return null;
@@ -151,7 +151,9 @@ async function isTaken(client: RecordedClient, lock: string, limit: number, sign
     isGranted = true;
   };
   while (!isGranted && !signal.aborted)
-    await client.graft.locks.request(lock, { limit, signal }, work).catch(() => pause(realClock, RETRY_MS, signal));
+    await client.graft.locks
+      .request(lock, { limit, signal }, work)
+      .catch(() => abortablePause(realClock, RETRY_MS, signal));
   return isGranted;
 }
 

@@ -3,7 +3,7 @@
  * term, the bystander must come to no harm, and a greedy client may be refused only at a stated limit.
  */
 import { connect } from "../../lib/client/connect.ts";
-import { abortable, linkSignals, pause } from "../../lib/client/signals.ts";
+import { abortable, abortablePause, linkSignals } from "../../lib/client/signals.ts";
 import { reasonOf } from "../../lib/errors.ts";
 import { realClock } from "../../lib/platform/real-clock.ts";
 import type { NatsAccess } from "../../lib/raft/ports/nats.ts";
@@ -112,7 +112,7 @@ async function runRound(kind: GreedyKind, deps: GreedyLoadDeps, over: AbortSigna
   unlink();
   await Promise.allSettled(clients.map(async (client) => (await client).close()));
   findings.note({ type: "faultEnded", statement });
-  await pause(realClock, GAP_MS, over);
+  await abortablePause(realClock, GAP_MS, over);
 }
 
 const connectAs = async (name: string, { cluster, nats }: GreedyLoadDeps): Promise<LoadClient> =>

@@ -6,7 +6,7 @@
 import type { Translate } from "../../i18n/messages.ts";
 import { suggest } from "../../i18n/suggest.ts";
 import { clipText, printable, textWidth } from "../../i18n/text-width.ts";
-import type { NodeView, ScenarioAnswer } from "../scenario/backend.ts";
+import type { ScenarioAnswer, ScenarioNode } from "../scenario/backend.ts";
 import type { ClientView } from "../scenario/clients/named-client.ts";
 import type { ExpectedToken, SyntaxProblem } from "../scenario/language/cursor.ts";
 import { MESSAGE_KINDS } from "../scenario/language/kinds.ts";
@@ -135,7 +135,7 @@ function clientLine(translate: Translate, { name, holds, lost }: ClientView): st
   return translate("scenario.client", { client: name, holds: listed(holds), lost: listed(lost) });
 }
 
-function nodeLine(translate: Translate, { id: node, role, stopCode, ...rest }: NodeView): string {
+function nodeLine(translate: Translate, { id: node, role, stopCode, ...rest }: ScenarioNode): string {
   if (role === null)
     return stopCode === null
       ? translate("scenario.nodeDown", { node })

@@ -2,7 +2,7 @@
  * A modest client beside a greedy one. It holds a lock, makes small puts and gets, and watches its own puts. Its calls start at a fixed
  * rate and do not wait for each other, so a stall of the cluster shows in every call that falls into it.
  */
-import { onAbort, pause } from "../../lib/client/signals.ts";
+import { abortablePause, onAbort } from "../../lib/client/signals.ts";
 import { reasonOf } from "../../lib/errors.ts";
 import { within } from "../../lib/platform/deadline.ts";
 import type { Clock } from "../../lib/raft/ports/clock.ts";
@@ -111,7 +111,7 @@ export class Bystander {
     for (let number = 1; !signal.aborted; number++) {
       this.#track(`put ${number}`, this.#put(number));
       if (number % PUTS_PER_GET === 0) this.#track("a get", client.get(this.#key));
-      await pause(clock, intervalMs, signal);
+      await abortablePause(clock, intervalMs, signal);
     }
   }
 

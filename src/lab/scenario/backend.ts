@@ -8,7 +8,7 @@ import type { ClientHost } from "./clients/process.ts";
 import type { MessageType } from "./language/kinds.ts";
 import type { Fault, ScenarioCluster, ScenarioOperation } from "./language/syntax.ts";
 
-export interface NodeView {
+export interface ScenarioNode {
   readonly id: string;
   readonly isRunning: boolean;
   /** null if the node is not running. */
@@ -52,7 +52,7 @@ export interface HeldMessage {
 }
 
 export interface ClusterView {
-  readonly nodes: readonly NodeView[];
+  readonly nodes: readonly ScenarioNode[];
   /** The highest commitIndex of any node. */
   readonly committedIndex: number;
   /** All votes granted since the scenario began. */

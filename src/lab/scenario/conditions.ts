@@ -1,6 +1,6 @@
 /** Evaluates a scenario condition against one view of the cluster. The evaluation keeps no state between views. */
 
-import type { ClusterView, HeldMessage, NodeView, ScenarioAnswer } from "./backend.ts";
+import type { ClusterView, HeldMessage, ScenarioAnswer, ScenarioNode } from "./backend.ts";
 import { MESSAGE_KINDS } from "./language/kinds.ts";
 import type { Compare, Filter, ScenarioCondition, ScenarioRole, TermName, WriteAnswer } from "./language/syntax.ts";
 
@@ -26,7 +26,7 @@ export class UnresolvedName extends Error {
   }
 }
 
-export const leaderOf = ({ nodes }: ClusterView): NodeView | undefined =>
+export const leaderOf = ({ nodes }: ClusterView): ScenarioNode | undefined =>
   nodes.filter(({ role, isRival }) => role === "leader" && isRival !== true).sort((a, b) => b.term - a.term)[0];
 
 /** A condition about the nodes. `clients/named-clients.ts` evaluates the others. */
@@ -42,7 +42,7 @@ export function holds(condition: ClusterCondition, view: ClusterView, bindings: 
 }
 
 function isTrue(condition: ClusterCondition, view: ClusterView, bindings: Bindings): boolean {
-  const nodeOf = (name: string): NodeView => found(view, bindings.node(name));
+  const nodeOf = (name: string): ScenarioNode => found(view, bindings.node(name));
   switch (condition.type) {
     case "led":
       return (leaderOf(view) !== undefined) === condition.is;
@@ -77,7 +77,7 @@ function isTrue(condition: ClusterCondition, view: ClusterView, bindings: Bindin
   }
 }
 
-function found({ nodes }: ClusterView, id: string): NodeView {
+function found({ nodes }: ClusterView, id: string): ScenarioNode {
   const node = nodes.find((one) => one.id === id);
   if (node === undefined) throw new UnresolvedName(id);
   return node;
@@ -89,7 +89,7 @@ function isLeader(view: ClusterView, id: string, compare: "=" | "!="): boolean {
   return leader !== undefined && (leader.id === id) === (compare === "=");
 }
 
-function termOf(name: string | null, { nodes }: ClusterView, nodeOf: (name: string) => NodeView): number {
+function termOf(name: string | null, { nodes }: ClusterView, nodeOf: (name: string) => ScenarioNode): number {
   if (name !== null) return nodeOf(name).term;
   return Math.max(
     0,
@@ -108,7 +108,7 @@ const COMPARISONS: Readonly<Record<Compare, (a: number, b: number) => boolean>> 
 
 const compares = (a: number, compare: Compare, b: number): boolean => COMPARISONS[compare](a, b);
 
-function plays({ isRunning, role }: NodeView, wanted: ScenarioRole): boolean {
+function plays({ isRunning, role }: ScenarioNode, wanted: ScenarioRole): boolean {
   switch (wanted) {
     case "running":
       return isRunning;
@@ -123,10 +123,10 @@ function plays({ isRunning, role }: NodeView, wanted: ScenarioRole): boolean {
   }
 }
 
-const isForming = ({ boundTo, waitsFor }: NodeView, how: "bound" | "waits", other: string): boolean =>
+const isForming = ({ boundTo, waitsFor }: ScenarioNode, how: "bound" | "waits", other: string): boolean =>
   how === "bound" ? boundTo === other : waitsFor.includes(other);
 
-const hasApplied = ({ committedIndex }: ClusterView, { isRunning, appliedIndex }: NodeView): boolean =>
+const hasApplied = ({ committedIndex }: ClusterView, { isRunning, appliedIndex }: ScenarioNode): boolean =>
   isRunning && appliedIndex >= committedIndex;
 
 function allApplied(view: ClusterView): boolean {
@@ -134,10 +134,10 @@ function allApplied(view: ClusterView): boolean {
   return voters.length > 0 && voters.every((node) => hasApplied(view, node));
 }
 
-const isStopped = ({ isRunning, stopCode }: NodeView, code: string | null): boolean =>
+const isStopped = ({ isRunning, stopCode }: ScenarioNode, code: string | null): boolean =>
   !isRunning && stopCode !== null && (code === null || stopCode === code);
 
-const isMember = ({ membership }: NodeView, as: "voter" | "learner" | "member"): boolean =>
+const isMember = ({ membership }: ScenarioNode, as: "voter" | "learner" | "member"): boolean =>
   as === "member" ? membership !== "none" : membership === as;
 
 function hasVoted(

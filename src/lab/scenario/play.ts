@@ -9,8 +9,8 @@ import {
   type Backend,
   type ClusterView,
   type Finding,
-  type NodeView,
   type ScenarioAnswer,
+  type ScenarioNode,
   type ScenarioRequest,
   UnsupportedAction,
 } from "./backend.ts";
@@ -32,7 +32,7 @@ import { type NodeRoster, oneIn, resolvedFault, severalIn } from "./resolve.ts";
 import { WriteHistory } from "./write-history.ts";
 
 export interface ActualState {
-  readonly nodes: readonly NodeView[];
+  readonly nodes: readonly ScenarioNode[];
   /** Absent if the scenario has no named clients. */
   readonly clients?: readonly ClientView[];
 }

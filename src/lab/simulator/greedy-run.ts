@@ -4,7 +4,7 @@
  * client must finish. Computing takes no virtual time, so the run shows how bytes are shared, but not CPU time.
  */
 import { graftOver } from "../../lib/client/graft.ts";
-import { pause, sharedController } from "../../lib/client/signals.ts";
+import { abortablePause, sharedController } from "../../lib/client/signals.ts";
 import { reasonOf } from "../../lib/errors.ts";
 import { TRAILING_ENTRIES } from "../../lib/raft/core/state.ts";
 import { DEFAULT_TIMING, FEATURE_LEVEL_MAX } from "../../lib/raft/core/types.ts";
@@ -164,7 +164,7 @@ export class GreedyRun {
     });
     await bystander.start();
     await this.#runGreedy();
-    await pause(host.clock, AFTERMATH_MS, new AbortController().signal);
+    await abortablePause(host.clock, AFTERMATH_MS, new AbortController().signal);
     await bystander.stop();
     await client.close();
   }
@@ -191,7 +191,9 @@ export class GreedyRun {
       (round) => round(),
       onFailure,
     );
-    await (this.#faultMs === null ? finished : Promise.race([finished, pause(host.clock, this.#faultMs, signal)]));
+    await (this.#faultMs === null
+      ? finished
+      : Promise.race([finished, abortablePause(host.clock, this.#faultMs, signal)]));
     this.#trace.write(`the greedy client closes after ${this.#operations} operations`);
     ending.abort();
     await Promise.all(clients.map((client) => client.close()));

@@ -13,7 +13,7 @@ import {
 import { SNAPSHOT_CHUNK_BYTES } from "../../lib/raft/driver/snapshots/snapshot-manager.ts";
 import type { FormationWait } from "../../lib/raft/ports/formation.ts";
 import { History } from "../checkers/history.ts";
-import type { ClusterView, GrantedVote, NodeView } from "../scenario/backend.ts";
+import type { ClusterView, GrantedVote, ScenarioNode } from "../scenario/backend.ts";
 import type { ScenarioCluster } from "../scenario/language/syntax.ts";
 import { Rng } from "../scenario/rng.ts";
 import { SimulatedBroker } from "./broker.ts";
@@ -196,8 +196,8 @@ export class ScriptEnvironment {
 
   /** Returns the current view. It is requested after every event, so `nodes` is computed lazily. */
   view(): ClusterView {
-    const viewNodes = (): readonly NodeView[] => this.nodes.map((node) => this.#viewOf(node));
-    let nodes: readonly NodeView[] | null = null;
+    const viewNodes = (): readonly ScenarioNode[] => this.nodes.map((node) => this.#viewOf(node));
+    let nodes: readonly ScenarioNode[] | null = null;
     return {
       get nodes() {
         nodes ??= viewNodes();
@@ -209,7 +209,7 @@ export class ScriptEnvironment {
     };
   }
 
-  #viewOf(node: SimulatedNode): NodeView {
+  #viewOf(node: SimulatedNode): ScenarioNode {
     const { name: id, driver, state, stopCode, waitsOn } = node;
     const isRunning = driver !== null && state !== null;
     return {
@@ -233,7 +233,7 @@ export class ScriptEnvironment {
     };
   }
 
-  #membershipOf(node: SimulatedNode): NodeView["membership"] {
+  #membershipOf(node: SimulatedNode): ScenarioNode["membership"] {
     const member = this.cluster.memberOf(node);
     if (member === null) return "none";
     const { voters, learners } = this.#decided();

@@ -7,7 +7,7 @@ import { acquire, type Claim } from "./claim.ts";
 import type { ClientContext } from "./context.ts";
 import { interruptible } from "./interruptible.ts";
 import { checkedValue } from "./kv-arguments.ts";
-import { linkSignals, pause } from "./signals.ts";
+import { abortablePause, linkSignals } from "./signals.ts";
 import { isTemporary } from "./store-access.ts";
 import { checkedDrainMs, type GrantedWork, type WorkOptions, type WorkRunner } from "./work.ts";
 
@@ -78,7 +78,7 @@ export class Election {
         if (claim === null) continue;
         const nextMs = clock.nowMs() + TERM_MS_MIN;
         await this.#lead(claim, work, { stop, drainMs });
-        if (clock.nowMs() < nextMs) await pause(clock, nextMs - clock.nowMs(), stop);
+        if (clock.nowMs() < nextMs) await abortablePause(clock, nextMs - clock.nowMs(), stop);
       }
     } finally {
       unlink();

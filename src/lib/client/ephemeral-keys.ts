@@ -8,7 +8,7 @@
 import { ConditionKind, type Transaction } from "../wire/store-codec.ts";
 import type { ClientContext } from "./context.ts";
 import type { Lease } from "./lease.ts";
-import { pause } from "./signals.ts";
+import { abortablePause } from "./signals.ts";
 import { hasCode, type Result } from "./store-access.ts";
 import type { CheckedWrite } from "./transactions.ts";
 
@@ -122,7 +122,7 @@ export class EphemeralKeys {
   async #restore(): Promise<void> {
     const { store, clock, closing } = this.#context;
     for (let pauseMs = RESTORE_PAUSE_MS_MIN; ; pauseMs = Math.min(2 * pauseMs, RESTORE_PAUSE_MS_MAX)) {
-      await pause(clock, pauseMs, closing);
+      await abortablePause(clock, pauseMs, closing);
       if (closing.aborted || this.#intents.size === 0) break;
       // If another lease ends meanwhile, a write that succeeds may be gone again. It then counts only in this outdated set.
       const lostKeys = this.#lostKeys;

@@ -60,7 +60,7 @@ export function abortable<T>(promise: Promise<T>, signal: AbortSignal | undefine
 }
 
 /** Resolves after `waitMs`, or as soon as `signal` aborts. */
-export function pause(clock: Clock, waitMs: number, signal: AbortSignal): Promise<void> {
+export function abortablePause(clock: Clock, waitMs: number, signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     const timer = clock.at(clock.nowMs() + waitMs, () => {
       cancel();

@@ -16,15 +16,15 @@ import {
   type Decoded,
   type ExtendedCommand,
   extendedCommands,
-  type Refusal,
   RefusalCode,
   type StoreQuery,
+  type StoreRefusal,
   type StoreResult,
   storeQueries,
   storeResults,
 } from "../wire/store-codec.ts";
 import type { ProposalClient, StoreQueryOptions } from "./session/session-client.ts";
-import { abortable, pause } from "./signals.ts";
+import { abortable, abortablePause } from "./signals.ts";
 
 export type Result = Decoded<StoreResult>;
 
@@ -62,7 +62,7 @@ export async function persist<T>(call: () => Promise<T>, clock: Clock, signal: A
     } catch (error) {
       if (!isTemporary(error)) throw error;
     }
-    await pause(clock, RETRY_MS, signal);
+    await abortablePause(clock, RETRY_MS, signal);
   }
 }
 
@@ -148,7 +148,7 @@ export class StoreAccess {
   }
 
   pauseBeforeRetry(signal: AbortSignal): Promise<void> {
-    return pause(this.#clock, RETRY_MS, signal);
+    return abortablePause(this.#clock, RETRY_MS, signal);
   }
 }
 
@@ -160,7 +160,7 @@ function checkedResult(bytes: Uint8Array, ifGarbled: ErrorCode, name: string): R
   return result;
 }
 
-function errorOf({ code, name, value, allowed }: Decoded<Refusal>, lock: string): GraftError {
+function errorOf({ code, name, value, allowed }: Decoded<StoreRefusal>, lock: string): GraftError {
   switch (code) {
     case RefusalCode.LEASE_EXPIRED:
       return new GraftError("LEASE_EXPIRED", "the client's lease has ended");

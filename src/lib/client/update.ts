@@ -5,7 +5,7 @@ import type { ClientContext } from "./context.ts";
 import { checkedValue, type Value } from "./kv-arguments.ts";
 import type { CasOutcome } from "./kv-client.ts";
 import { entryOf, type StoredEntry } from "./kv-entry.ts";
-import { abortable, linkSignals, pause } from "./signals.ts";
+import { abortable, abortablePause, linkSignals } from "./signals.ts";
 
 export const UPDATE_ATTEMPTS_MAX = 100;
 const PAUSE_MS_MIN = 5;
@@ -35,7 +35,7 @@ export async function update(
     // The pause is drawn from its whole range, so that callers who have collided do not collide again.
     const pauseMs = random() * Math.min(PAUSE_MS_MAX, PAUSE_MS_MIN * 2 ** attempts);
     const waiting = linkSignals(signal, context.closed);
-    await pause(context.clock, pauseMs, waiting.signal);
+    await abortablePause(context.clock, pauseMs, waiting.signal);
     waiting.unlink();
   }
 }

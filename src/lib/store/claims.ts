@@ -17,7 +17,7 @@ import { storedBytes } from "./keys/state-machine.ts";
 import { CLAIM_NAMES_MAX, CLAIM_VALUE_BYTES_MAX, KEY_TTL_MS_MAX, SEMAPHORE_LIMIT_MAX } from "./limits.ts";
 import type { Claim, Lock } from "./lock.ts";
 import type { NewClaim } from "./lock-queues.ts";
-import { checkedName, checkLimit, checkRange, checkSize, invalid, lockLostRefusal } from "./refusal.ts";
+import { checkedNameBytes, checkLimit, checkRange, checkSize, invalid, lockLostRefusal } from "./refusal.ts";
 import type { StoreState } from "./state.ts";
 
 const LISTED_CLAIMS_MAX = 100;
@@ -33,13 +33,13 @@ export function statusOf(claim: Claim | null): ClaimStatus {
 }
 
 /** The command of feature level 2. While the store has no claim of level 3, its results must stay as released. */
-export function acquire(state: StoreState, command: Decoded<Acquire>, revision: number): StoreResult {
+export function applyAcquire(state: StoreState, command: Decoded<Acquire>, revision: number): StoreResult {
   const { claim: id, kind, limit, value } = command;
   checkRange("claim", id, 1, Number.MAX_SAFE_INTEGER);
   checkRange("kind", kind, LockKind.LOCK, LockKind.ONCE);
   checkRange("limit", limit, 0, kind === LockKind.LOCK ? SEMAPHORE_LIMIT_MAX : 1);
   checkSize("value", value.length, CLAIM_VALUE_BYTES_MAX);
-  const names = [checkedName("name", command.name)] as const;
+  const names = [checkedNameBytes("name", command.name)] as const;
   const lease = state.leases.require(command.lease);
   const request = { lease, id, kind, names, limit: limit || 1, isStrict: true, value };
   return addClaim(state, request, command.ifAvailable, revision);
@@ -61,7 +61,7 @@ function checkedNames(texts: readonly string[]): NewClaim["names"] {
     throw invalid("names", `${texts.length} names`, `1 to ${CLAIM_NAMES_MAX} names`);
   const names = new Set<ByteString>();
   for (const text of texts) {
-    const name = checkedName("name", text);
+    const name = checkedNameBytes("name", text);
     if (names.has(name)) throw invalid("name", text, "each name at most once");
     names.add(name);
   }
@@ -119,13 +119,13 @@ export function release(
 }
 
 export function leadingClaim({ queues }: StoreState, name: string): Claim | null {
-  const [holder] = queues.lock(LockKind.ELECTION, checkedName("name", name))?.holders ?? [];
+  const [holder] = queues.lock(LockKind.ELECTION, checkedNameBytes("name", name))?.holders ?? [];
   return holder ?? null;
 }
 
 export function listLocks({ queues, pausedMs }: StoreState, query: Decoded<ListLocks>): StoreResult {
-  const prefix = checkedName("prefix", query.prefix, 0);
-  const after = checkedName("after", query.after, 0);
+  const prefix = checkedNameBytes("prefix", query.prefix, 0);
+  const after = checkedNameBytes("after", query.after, 0);
   const locks: LockInfo[] = [];
   let bytes = 0;
   for (const lock of queues.from(query.kind, after > prefix ? after : prefix)) {

@@ -3,7 +3,7 @@
 import type { Decoded, Increment, StoreResult } from "../wire/store-codec.ts";
 import { storedBytes } from "./keys/state-machine.ts";
 import { KEY_TTL_MS_MAX } from "./limits.ts";
-import { checkedName, checkRange, notACounter } from "./refusal.ts";
+import { checkedNameBytes, checkRange, notACounter } from "./refusal.ts";
 import type { StoreState } from "./state.ts";
 import { checkFence } from "./transactions.ts";
 
@@ -15,7 +15,7 @@ const READ_BYTES_MAX = 32;
 export function increment(state: StoreState, command: Decoded<Increment>, revision: number): StoreResult {
   const { by, ttlMs, fence } = command;
   if (fence !== null) checkFence(state, fence);
-  const key = checkedName("key", command.key);
+  const key = checkedNameBytes("key", command.key);
   checkRange("by", by, Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER);
   checkRange("ttlMs", ttlMs, 0, KEY_TTL_MS_MAX);
   const stored = state.keys.get(key);

@@ -12,7 +12,7 @@ import { Tree } from "./keys/tree.ts";
 import { CLIENT_NAME_BYTES_MAX, LEASE_TTL_MS_MAX, LEASE_TTL_MS_MIN, type StoreLimits } from "./limits.ts";
 import { checkLimit, checkRange, checkSize, invalid, leaseExpired } from "./refusal.ts";
 
-export interface Lease extends Decoded<GrantLease> {
+export interface StoredLease extends Decoded<GrantLease> {
   /** Counts the commands that changed the lease's claims or keys. A client that has seen a higher count has outlived a rollback. */
   version: number;
   readonly keys: Set<ByteString>;
@@ -23,7 +23,8 @@ export interface Lease extends Decoded<GrantLease> {
 }
 
 /** Orders leases by their clients' names. The keys of one name begin with the key of its empty id, and no others do. */
-export const leaseOrderKey = ({ client, id }: Pick<Lease, "client" | "id">): string => `${JSON.stringify(client)}${id}`;
+export const leaseOrderKey = ({ client, id }: Pick<StoredLease, "client" | "id">): string =>
+  `${JSON.stringify(client)}${id}`;
 
 const LEASE_ID = /^[\x21-\x7e]{16,64}$/;
 
@@ -31,41 +32,41 @@ const LEASE_ID = /^[\x21-\x7e]{16,64}$/;
 const PRESENCE_SUBJECT = /^(?=.{1,256}$)[^\s.*>\p{Cc}]+(\.[^\s.*>\p{Cc}]+)*$/u;
 
 export class Leases {
-  readonly #byId = new Map<string, Lease>();
-  readonly #byKey = new Map<ByteString, Lease>();
-  readonly #byClient = new Tree<Lease>();
+  readonly #byId = new Map<string, StoredLease>();
+  readonly #byKey = new Map<ByteString, StoredLease>();
+  readonly #byClient = new Tree<StoredLease>();
 
   get size(): number {
     return this.#byId.size;
   }
 
   /** In the order in which they were granted. */
-  all(): IterableIterator<Lease> {
+  all(): IterableIterator<StoredLease> {
     return this.#byId.values();
   }
 
   /** In the order of `leaseOrderKey`, starting at the key `from`. */
-  byClient(from: string): Iterable<readonly [string, Lease]> {
+  byClient(from: string): Iterable<readonly [string, StoredLease]> {
     return this.#byClient.from(from);
   }
 
-  get(id: string): Lease | null {
+  get(id: string): StoredLease | null {
     return this.#byId.get(id) ?? null;
   }
 
   /** Returns null if the lease has ended, or has lost changes that its client has seen. */
-  find(ref: Decoded<LeaseRef> | null): Lease | null {
+  find(ref: Decoded<LeaseRef> | null): StoredLease | null {
     const lease = ref === null ? null : this.get(ref.id);
     return lease !== null && ref !== null && lease.version >= ref.version ? lease : null;
   }
 
-  require(ref: Decoded<LeaseRef> | null): Lease {
+  require(ref: Decoded<LeaseRef> | null): StoredLease {
     const lease = this.find(ref);
     if (lease === null) throw leaseExpired();
     return lease;
   }
 
-  grant(grant: Decoded<GrantLease>, limits: StoreLimits, revision: number): Lease {
+  grant(grant: Decoded<GrantLease>, limits: StoreLimits, revision: number): StoredLease {
     const { id, ttlMs, client, presence } = grant;
     if (!LEASE_ID.test(id)) throw invalid("lease id", id, "16 to 64 printable ASCII characters");
     if (this.#byId.has(id)) throw invalid("lease id", id, "an id that is not in use");
@@ -78,15 +79,15 @@ export class Leases {
     return this.add(grant, 0, revision);
   }
 
-  add({ id, ttlMs, client, presence }: Decoded<GrantLease>, version: number, revision = 0): Lease {
-    const lease: Lease = { id, ttlMs, client, presence, version, keys: new Set(), isEvicted: false, revision };
+  add({ id, ttlMs, client, presence }: Decoded<GrantLease>, version: number, revision = 0): StoredLease {
+    const lease: StoredLease = { id, ttlMs, client, presence, version, keys: new Set(), isEvicted: false, revision };
     this.#byId.set(id, lease);
     this.#byClient.set(leaseOrderKey(lease), lease);
     return lease;
   }
 
   /** Removes a lease, and returns its keys in sorted order, which does not depend on how the state was restored. */
-  remove(lease: Lease): ByteString[] {
+  remove(lease: StoredLease): ByteString[] {
     this.#byId.delete(lease.id);
     this.#byClient.delete(leaseOrderKey(lease));
     for (const key of lease.keys) this.#byKey.delete(key);
@@ -94,7 +95,7 @@ export class Leases {
   }
 
   /** Makes a key ephemeral, or permanent if `lease` is null. */
-  attach(key: ByteString, lease: Lease | null): void {
+  attach(key: ByteString, lease: StoredLease | null): void {
     this.#byKey.get(key)?.keys.delete(key);
     lease?.keys.add(key);
     if (lease === null) this.#byKey.delete(key);

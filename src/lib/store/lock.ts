@@ -8,10 +8,10 @@
 import { LinkedSet } from "../platform/linked-set.ts";
 import type { LockKind } from "../wire/store-codec.ts";
 import type { ByteString } from "./keys/bytes.ts";
-import type { Lease } from "./leases.ts";
+import type { StoredLease } from "./leases.ts";
 
 export interface Claim {
-  readonly lease: Lease;
+  readonly lease: StoredLease;
   /** The client's number for the claim, unique within the lease. */
   readonly id: number;
   /** The claim holds all of these locks, or waits in all their queues. Only a claim of kind LOCK can have more than one. */

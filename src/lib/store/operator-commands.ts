@@ -5,7 +5,7 @@ import {
   type Decoded,
   type DeleteNamespace,
   type EvictClient,
-  type LoggedCommand,
+  type LoggedStoreCommand,
   type NamespaceChange,
   RefusalCode,
   type StoreResult,
@@ -29,7 +29,10 @@ export interface OperatorContext {
   readonly emit: EmitStoreEvent;
 }
 
-export function executeOperatorCommand(context: OperatorContext, command: Decoded<LoggedCommand> | null): StoreResult {
+export function executeOperatorCommand(
+  context: OperatorContext,
+  command: Decoded<LoggedStoreCommand> | null,
+): StoreResult {
   if (command?.createNamespace) return create(context, command.createNamespace);
   if (command?.deleteNamespace) return beginDeletion(context, command.deleteNamespace);
   if (command?.setNamespaceLimits) return setNamespaceLimits(context, command.setNamespaceLimits);

@@ -3,7 +3,7 @@
 import type { CountKeys, Decoded, DeletePrefix, ListKeys, StoreResult } from "../wire/store-codec.ts";
 import { type ByteString, textOf } from "./keys/bytes.ts";
 import { PAGE_KEYS_MAX } from "./keys/format.ts";
-import { checkedName, checkRange } from "./refusal.ts";
+import { checkedNameBytes, checkRange } from "./refusal.ts";
 import type { KeyWrite, StoreState } from "./state.ts";
 import { checkFence } from "./transactions.ts";
 
@@ -17,8 +17,8 @@ const STEP_BYTES_MAX = 128 * 1024;
 export function listKeys({ keys }: StoreState, query: Decoded<ListKeys>): StoreResult {
   checkRange("limit", query.limit, 0, PAGE_KEYS_MAX);
   const { items, more } = keys.list({
-    prefix: checkedName("prefix", query.prefix, 0),
-    after: checkedName("after", query.after, 0),
+    prefix: checkedNameBytes("prefix", query.prefix, 0),
+    after: checkedNameBytes("after", query.after, 0),
     limit: query.limit || PAGE_KEYS_MAX,
     withValues: !query.keysOnly,
   });
@@ -26,13 +26,13 @@ export function listKeys({ keys }: StoreState, query: Decoded<ListKeys>): StoreR
 }
 
 export const countKeys = ({ keys }: StoreState, { prefix }: Decoded<CountKeys>): StoreResult => ({
-  keyCount: keys.count(checkedName("prefix", prefix, 0)),
+  keyCount: keys.count(checkedNameBytes("prefix", prefix, 0)),
 });
 
 export function deletePrefix(state: StoreState, command: Decoded<DeletePrefix>, revision: number): StoreResult {
   if (command.fence !== null) checkFence(state, command.fence);
-  const prefix = checkedName("prefix", command.prefix);
-  const after = checkedName("after", command.after, 0);
+  const prefix = checkedNameBytes("prefix", command.prefix);
+  const after = checkedNameBytes("after", command.after, 0);
   checkRange("beforeRevision", command.beforeRevision, 0, revision);
   const beforeRevision = command.beforeRevision || revision;
   const page = state.keys.list({ prefix, after, limit: STEP_KEYS_MAX, withValues: false });

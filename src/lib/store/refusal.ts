@@ -3,16 +3,16 @@
  * changes nothing.
  */
 
-import { type Refusal, RefusalCode, type StoreResult } from "../wire/store-codec.ts";
+import { RefusalCode, type StoreRefusal, type StoreResult } from "../wire/store-codec.ts";
 import { type ByteString, byteStringOf } from "./keys/bytes.ts";
 import { type LimitName, NAME_BYTES_MAX, type StoreLimits } from "./limits.ts";
 
 const SHOWN_CHARACTERS_MAX = 100;
 
 export class Refused extends Error {
-  readonly refusal: Refusal;
+  readonly refusal: StoreRefusal;
 
-  constructor(refusal: Refusal) {
+  constructor(refusal: StoreRefusal) {
     super("the store refused a request");
     this.refusal = refusal;
   }
@@ -60,7 +60,7 @@ export function checkSize(name: string, bytes: number, max: number): void {
 }
 
 /** Returns the bytes of a key or name. */
-export function checkedName(field: string, text: string, bytesMin = 1): ByteString {
+export function checkedNameBytes(field: string, text: string, bytesMin = 1): ByteString {
   const name = byteStringOf(text);
   if (name.length < bytesMin || name.length > NAME_BYTES_MAX)
     throw invalid(field, text, `${bytesMin} to ${NAME_BYTES_MAX} bytes`);

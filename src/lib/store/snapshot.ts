@@ -17,7 +17,7 @@ import type { Expiry } from "./expiries.ts";
 import { History } from "./history.ts";
 import { type ByteString, byteStringOf, KvWriter, textOf } from "./keys/bytes.ts";
 import { RecordReader, unreadable } from "./keys/snapshot.ts";
-import type { Lease } from "./leases.ts";
+import type { StoredLease } from "./leases.ts";
 import { DEFAULT_LIMITS, DEFAULT_OPERATOR_LIMITS, limitList, withLimits } from "./limits.ts";
 import type { Claim, Lock } from "./lock.ts";
 import { type Namespace, Namespaces } from "./namespaces.ts";
@@ -159,7 +159,7 @@ function loadClaim(state: StoreState, { acquire, token }: Decoded<ClaimRecord>, 
 
 const expiryOf = ({ ttlMs, expiresAtMs }: Expiry): Expiry => ({ ttlMs, expiresAtMs });
 
-function leaseOf(state: StoreState, id: string): Lease {
+function leaseOf(state: StoreState, id: string): StoredLease {
   const lease = state.leases.get(id);
   if (lease === null) throw unreadable("a record names a lease that is missing");
   return lease;

@@ -9,7 +9,7 @@ import { Expiries, type Expiry } from "./expiries.ts";
 import { History, type StoredChange } from "./history.ts";
 import type { ByteString } from "./keys/bytes.ts";
 import { KvMachine, storedBytes } from "./keys/state-machine.ts";
-import { type Lease, Leases } from "./leases.ts";
+import { Leases, type StoredLease } from "./leases.ts";
 import {
   DEFAULT_LIMITS,
   DEFAULT_OPERATOR_LIMITS,
@@ -23,8 +23,8 @@ import { limitRefusal } from "./refusal.ts";
 
 /** Lets the leader react to changes. The methods are called in the middle of a command, so they must not read the state. */
 export interface StoreObserver {
-  leaseGranted(lease: Lease): void;
-  leaseEnded(lease: Lease): void;
+  leaseGranted(lease: StoredLease): void;
+  leaseEnded(lease: StoredLease): void;
   /** The claim was granted or removed. */
   claimChanged(claim: Claim): void;
 }
@@ -41,7 +41,7 @@ export interface KeyWrite {
   readonly value: Uint8Array | null;
   /** 0 means that the key does not expire. */
   readonly ttlMs: number;
-  readonly lease: Lease | null;
+  readonly lease: StoredLease | null;
 }
 
 /** The most keys that one command expires, so that it does not delay heartbeats. The leader repeats the command for the rest. */

@@ -24,7 +24,7 @@ import {
   storeQueries,
   storeResults,
 } from "../wire/store-codec.ts";
-import { acquire, acquireLocks, listLocks, release } from "./claims.ts";
+import { acquireLocks, applyAcquire, listLocks, release } from "./claims.ts";
 import { increment } from "./counters.ts";
 import type { EmitStoreEvent, StoreEvent } from "./events.ts";
 import { textOf } from "./keys/bytes.ts";
@@ -33,7 +33,7 @@ import { LIMIT_RANGES, limitList, type NamedLimit } from "./limits.ts";
 import { type Namespace, Namespaces } from "./namespaces.ts";
 import { changeLimits, checkLimitChanges, executeOperatorCommand } from "./operator-commands.ts";
 import { countKeys, deletePrefix, listKeys } from "./prefixes.ts";
-import { checkedName, invalid, resultOrRefusal } from "./refusal.ts";
+import { checkedNameBytes, invalid, resultOrRefusal } from "./refusal.ts";
 import { decodeStoreSnapshot, encodeStoreSnapshot } from "./snapshot.ts";
 import type { StoreState } from "./state.ts";
 import { transact } from "./transactions.ts";
@@ -182,7 +182,7 @@ function execute(
   setLimits: SetLimits,
 ): StoreResult {
   if (command?.transaction) return transact(state, command.transaction, revision);
-  if (command?.acquire) return acquire(state, command.acquire, revision);
+  if (command?.acquire) return applyAcquire(state, command.acquire, revision);
   if (command?.release) return release(state, command.release, revision);
   if (command?.setLimits) return setLimits(command.setLimits.limits);
   if (command?.grantLease) {
@@ -203,7 +203,7 @@ function answer(state: StoreState, query: Decoded<StoreQuery> | null, unloggedMs
   if (query?.listKeys) return listKeys(state, query.listKeys);
   if (query?.countKeys) return countKeys(state, query.countKeys);
   if (!query?.get) throw invalid("query", "unknown", "a StoreQuery");
-  const key = checkedName("key", query.get.key);
+  const key = checkedNameBytes("key", query.get.key);
   const stored = state.keys.get(key);
   if (stored === null) return {};
   const ttlMs = state.keyExpiries.remainingMs(key, state.clockMs + unloggedMs);

@@ -12,9 +12,9 @@ import {
 import type { ByteString } from "./keys/bytes.ts";
 import { type Expectation, VALUE_BYTES_MAX } from "./keys/format.ts";
 import { isMet, storedBytes } from "./keys/state-machine.ts";
-import type { Lease } from "./leases.ts";
+import type { StoredLease } from "./leases.ts";
 import { KEY_TTL_MS_MAX } from "./limits.ts";
-import { checkedName, checkLimit, checkRange, checkSize, invalid, lockLostRefusal } from "./refusal.ts";
+import { checkedNameBytes, checkLimit, checkRange, checkSize, invalid, lockLostRefusal } from "./refusal.ts";
 import type { KeyWrite, StoreState } from "./state.ts";
 
 export function transact(state: StoreState, transaction: Decoded<Transaction>, revision: number): StoreResult {
@@ -24,7 +24,9 @@ export function transact(state: StoreState, transaction: Decoded<Transaction>, r
   const isEphemeral = transaction.writes.some(({ remove, ephemeral }) => ephemeral && !remove);
   const lease = isEphemeral ? state.leases.require(transaction.lease) : null;
   const writes = checkedWrites(transaction.writes, lease);
-  const conditions = transaction.conditions.map((each) => [checkedName("key", each.key), expectationOf(each)] as const);
+  const conditions = transaction.conditions.map(
+    (each) => [checkedNameBytes("key", each.key), expectationOf(each)] as const,
+  );
   const previous = writes.map(({ key }) => keys.get(key)?.revision ?? 0);
   if (!conditions.every(([key, expectation]) => isMet(expectation, keys.get(key))))
     return { transaction: { done: false, revision, previous } };
@@ -39,10 +41,10 @@ export function checkFence({ queues }: StoreState, { leaseId, claim, token }: De
   if (token === 0 || queues.claim(leaseId, claim)?.token !== token) throw lockLostRefusal();
 }
 
-function checkedWrites(writes: readonly Decoded<Write>[], lease: Lease | null): KeyWrite[] {
+function checkedWrites(writes: readonly Decoded<Write>[], lease: StoredLease | null): KeyWrite[] {
   const seen = new Set<ByteString>();
   return writes.map(({ key: text, remove, value, ttlMs, ephemeral }) => {
-    const key = checkedName("key", text);
+    const key = checkedNameBytes("key", text);
     if (seen.has(key)) throw invalid("key", text, "each key at most once in a transaction's writes");
     seen.add(key);
     if (remove) return { key, value: null, ttlMs: 0, lease: null };
@@ -59,7 +61,7 @@ function expectationOf({ kind, revision, value }: Decoded<Condition>): Expectati
   throw invalid("condition kind", kind, "ABSENT, REVISION, VALUE");
 }
 
-function checkGrowth(state: StoreState, writes: readonly KeyWrite[], lease: Lease | null): void {
+function checkGrowth(state: StoreState, writes: readonly KeyWrite[], lease: StoredLease | null): void {
   const { keys, limits } = state;
   const growth = writes.reduce(
     (sum, { key, value }) => sum + storedBytes(key, value) - storedBytes(key, keys.get(key)?.value),

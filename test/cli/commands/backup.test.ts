@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { type Command, runCommand } from "../../../src/cli/command.ts";
+import { type CliCommand, runCommand } from "../../../src/cli/command.ts";
 import { BACKUP_COMMAND } from "../../../src/cli/commands/backup.ts";
 import { RESTORE_COMMAND } from "../../../src/cli/commands/restore.ts";
 import { VERIFY_COMMAND } from "../../../src/cli/commands/verify.ts";
@@ -14,7 +14,7 @@ import { FakeTerminal } from "../fake-terminal.ts";
 
 const FIXTURE = join(import.meta.dirname, "../../lib/operations/backup/fixtures/version-1.backup");
 
-async function run(command: Command, args: string[], { isTerminal = false, isInterrupted = false } = {}) {
+async function run(command: CliCommand, args: string[], { isTerminal = false, isInterrupted = false } = {}) {
   const [stdout, stderr] = [new FakeStream(), new FakeStream(isTerminal ? { columns: 80, rows: 24 } : null)];
   const onSignal = (_: string, listener: () => void) => {
     if (isInterrupted) queueMicrotask(listener);

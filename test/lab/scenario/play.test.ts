@@ -6,8 +6,8 @@ import type {
   Backend,
   ClusterView,
   Finding,
-  NodeView,
   ScenarioAnswer,
+  ScenarioNode,
   ScenarioRequest,
 } from "../../../src/lab/scenario/backend.ts";
 import type { ClientHost } from "../../../src/lab/scenario/clients/process.ts";
@@ -16,7 +16,7 @@ import type { Fault } from "../../../src/lab/scenario/language/syntax.ts";
 import { play } from "../../../src/lab/scenario/play.ts";
 import { WriteHistory } from "../../../src/lab/scenario/write-history.ts";
 
-const viewed = (id: string, more: Partial<NodeView> = {}): NodeView => ({
+const viewed = (id: string, more: Partial<ScenarioNode> = {}): ScenarioNode => ({
   id,
   isRunning: true,
   role: "follower",

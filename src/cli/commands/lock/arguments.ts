@@ -1,7 +1,7 @@
 /** The flags of `graft lock` and `graft elect`, and the settings that they are parsed to. */
 import type { LockOptions } from "../../../lib/client/lock-arguments.ts";
 import { CLAIM_VALUE_BYTES_MAX, LEASE_TTL_MS_MAX, SEMAPHORE_LIMIT_MAX } from "../../../lib/store/limits.ts";
-import { optional, required, wholeNumber } from "../../args/arguments.ts";
+import { optionalFlag, required, wholeNumber } from "../../args/arguments.ts";
 import { type ClusterTarget, clientFlags, targetOf } from "../../args/client-flags.ts";
 import { durationWithin, parseDuration } from "../../args/duration.ts";
 import { type Flag, switchFlag, valueFlag } from "../../args/flags.ts";
@@ -49,13 +49,13 @@ function holdSettingsOf(typed: TypedCommand): HoldSettings {
     const graceMs = orZero(value);
     return graceMs !== null && graceMs <= ttlMs / 2 ? graceMs : null;
   };
-  const graceMs = optional(given, "grace", parseGrace) ?? ttlMs / 4;
-  return { ...targetOf(typed), claim, argv, ttlMs, graceMs, waitMs: optional(given, "wait", orZero) };
+  const graceMs = optionalFlag(given, "grace", parseGrace) ?? ttlMs / 4;
+  return { ...targetOf(typed), claim, argv, ttlMs, graceMs, waitMs: optionalFlag(given, "wait", orZero) };
 }
 
 export function lockSettingsOf(typed: TypedCommand): HoldSettings & Pick<LockOptions, "mode" | "limit"> {
   const settings = holdSettingsOf(typed);
-  const limit = optional(typed.given, "limit", wholeNumber(1, SEMAPHORE_LIMIT_MAX)) ?? undefined;
+  const limit = optionalFlag(typed.given, "limit", wholeNumber(1, SEMAPHORE_LIMIT_MAX)) ?? undefined;
   if (!typed.given.has("shared")) return { ...settings, limit };
   if (limit !== undefined) throw usageError(text("sharedWithLimit"));
   return { ...settings, mode: "shared" };

@@ -22,7 +22,7 @@ import {
   simulatorParser,
   wholeNumberOption,
 } from "../../args/simulate-arguments.ts";
-import type { Command, CommandRequest, ExitCode } from "../../command.ts";
+import type { CliCommand, CommandRequest, ExitCode } from "../../command.ts";
 import type { CommandEnvironment } from "../../environment.ts";
 import { stopSignal, thisProcess } from "../../this-process.ts";
 import { shrinkAndReport, violationText } from "./shrink-report.ts";
@@ -76,7 +76,7 @@ const OPTIONS = {
 
 const PROFILE_LIST = PROFILE_NAMES.join(", ");
 
-export const CAMPAIGN_COMMAND: Command<CampaignSettings, CampaignCommandEnvironment> = {
+export const CAMPAIGN_COMMAND: CliCommand<CampaignSettings, CampaignCommandEnvironment> = {
   name: SIMULATE_PROGRAM,
   summary: "summary.simulate",
   parse: simulatorParser({ options: OPTIONS }, settingsOf),

@@ -16,7 +16,7 @@ import {
   simulatorParser,
   wholeNumberOption,
 } from "../../args/simulate-arguments.ts";
-import type { Command, CommandRequest, ExitCode } from "../../command.ts";
+import type { CliCommand, CommandRequest, ExitCode } from "../../command.ts";
 import type { CommandEnvironment } from "../../environment.ts";
 import { thisProcess } from "../../this-process.ts";
 
@@ -31,7 +31,7 @@ interface ModelSettings {
   readonly states: number;
 }
 
-export const MODEL_COMMAND: Command<ModelSettings> = {
+export const MODEL_COMMAND: CliCommand<ModelSettings> = {
   name: SIMULATE_PROGRAM,
   parse: simulatorParser(
     { options: { model: { type: "boolean" }, depth: { type: "string" }, states: { type: "string" } } },

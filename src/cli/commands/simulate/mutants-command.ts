@@ -8,7 +8,7 @@ import { existsSync } from "node:fs";
 import { environmentLanguage } from "../../../i18n/language.ts";
 import { parseLanguageTag } from "../../../i18n/language-tag.ts";
 import { hasVersionOption, plainSimulateArguments } from "../../args/simulate-arguments.ts";
-import type { Command } from "../../command.ts";
+import type { CliCommand } from "../../command.ts";
 import type { CommandEnvironment } from "../../environment.ts";
 import { exitWith, thisProcess } from "../../this-process.ts";
 
@@ -17,7 +17,7 @@ export interface MutantsCommandEnvironment extends CommandEnvironment {
   readonly runner: URL;
 }
 
-export const MUTANTS_COMMAND: Command<null, MutantsCommandEnvironment> = {
+export const MUTANTS_COMMAND: CliCommand<null, MutantsCommandEnvironment> = {
   name: "npm run simulate -- --mutants",
   // Every other flag, including --help, is left to the runner.
   parse(typed, env) {

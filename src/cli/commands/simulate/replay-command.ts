@@ -23,7 +23,7 @@ import {
   SIMULATE_PROGRAM,
   simulatorParser,
 } from "../../args/simulate-arguments.ts";
-import type { Command, CommandRequest, ExitCode } from "../../command.ts";
+import type { CliCommand, CommandRequest, ExitCode } from "../../command.ts";
 import type { CommandEnvironment } from "../../environment.ts";
 import { thisProcess } from "../../this-process.ts";
 
@@ -37,7 +37,7 @@ interface ReplaySettings {
   readonly trace: boolean;
 }
 
-export const REPLAY_COMMAND: Command<ReplaySettings, ReplayCommandEnvironment> = {
+export const REPLAY_COMMAND: CliCommand<ReplaySettings, ReplayCommandEnvironment> = {
   name: SIMULATE_PROGRAM,
   parse: simulatorParser(
     { options: { replay: { type: "string" }, trace: { type: "boolean" } } },

@@ -8,7 +8,7 @@ import type { Translate } from "../../../i18n/messages.ts";
 import { reasonOf } from "../../../lib/errors.ts";
 import { RESULT_FILE_BYTES_MAX, readTextFile } from "../../../lib/platform/text-file.ts";
 import { describeSimulatorMisuse, SIMULATE_PROGRAM, simulatorParser } from "../../args/simulate-arguments.ts";
-import type { Command } from "../../command.ts";
+import type { CliCommand } from "../../command.ts";
 import type { CommandEnvironment } from "../../environment.ts";
 import { thisProcess } from "../../this-process.ts";
 import { parseSummary, type Summary, summaryText, summed } from "./summary.ts";
@@ -17,7 +17,7 @@ export interface SumCommandEnvironment extends CommandEnvironment {
   readonly readFile: (path: string) => Promise<string>;
 }
 
-export const SUM_COMMAND: Command<readonly string[], SumCommandEnvironment> = {
+export const SUM_COMMAND: CliCommand<readonly string[], SumCommandEnvironment> = {
   name: SIMULATE_PROGRAM,
   parse: simulatorParser({ options: { sum: { type: "boolean" } }, allowPositionals: true }, (_values, paths) => paths),
   help: (translate, program) => translate("simulate.sumHelp", { program }),

@@ -1,6 +1,6 @@
 /** The named clients of one scenario: starts them, injects their faults, and evaluates conditions about them. */
 import type { LockState } from "../../../lib/client/locks.ts";
-import { pause } from "../../../lib/client/signals.ts";
+import { abortablePause } from "../../../lib/client/signals.ts";
 import { type Backend, type Finding, type ScenarioAnswer, UnsupportedAction } from "../backend.ts";
 import { outcomeOfError } from "../client-call.ts";
 import type { ClientCondition, ClientFaultStep, ClientOperation, ClientStart } from "../language/client-syntax.ts";
@@ -115,7 +115,7 @@ export class NamedClients {
         } catch (error) {
           outcomeOfError(error, this.#onBug);
         }
-        await pause(observer.process.clock, QUERY_GAP_MS, stopped.signal);
+        await abortablePause(observer.process.clock, QUERY_GAP_MS, stopped.signal);
       }
     };
     void poll();

@@ -10,7 +10,7 @@ import type { Index, NodeId, Term } from "../../../lib/raft/core/types.ts";
 import type { NodeReport } from "../../../lib/raft/driver/report.ts";
 import { LeaseWatch } from "../../chaos/lease-watch.ts";
 import type { ClusterEvent } from "../../cluster/events.ts";
-import type { ClusterView, Finding, GrantedVote, NodeView } from "../backend.ts";
+import type { ClusterView, Finding, GrantedVote, ScenarioNode } from "../backend.ts";
 
 /** The subset of a node that the view needs. */
 export interface SeenNode {
@@ -105,7 +105,7 @@ export class LiveView {
     };
   }
 
-  #viewOf(id: NodeId): NodeView {
+  #viewOf(id: NodeId): ScenarioNode {
     const { isRunning, role, term, report, stopCode } = this.#observed(id);
     const node = this.#nodes().find((one) => one.id === id);
     return {
@@ -127,7 +127,7 @@ export class LiveView {
   }
 
   /** Uses the report of the node with the highest term, and prefers a leader. */
-  #membershipOf(id: NodeId): NodeView["membership"] {
+  #membershipOf(id: NodeId): ScenarioNode["membership"] {
     const rank = ({ isRunning, role, term }: ObservedNode): number =>
       isRunning ? 2 * term + (role === "leader" ? 1 : 0) : -1;
     const [knowing] = [...this.#observedNodes.values()]

@@ -15,7 +15,7 @@ import {
   type StoreReadOptions,
   unknownNamespace,
 } from "../../../raft/ports/store.ts";
-import type { Lease } from "../../../store/leases.ts";
+import type { StoredLease } from "../../../store/leases.ts";
 import type { EntryAge } from "../../../store/listings.ts";
 import type { Namespace, Namespaces } from "../../../store/namespaces.ts";
 import { invalid, Refused } from "../../../store/refusal.ts";
@@ -68,7 +68,7 @@ export class StoreCoordinator implements Coordinator {
   }
 
   /** Returns when this leader will end `lease` unless it is renewed, or null if that is not known here. */
-  leaseDeadlineMs(lease: Lease, namespace: Namespace = this.#deps.store.namespaces.default): number | null {
+  leaseDeadlineMs(lease: StoredLease, namespace: Namespace = this.#deps.store.namespaces.default): number | null {
     return this.#begunDuties(namespace)?.leaseDeadlineMs(lease) ?? null;
   }
 

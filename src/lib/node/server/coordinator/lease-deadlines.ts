@@ -6,7 +6,7 @@
  * - Once the leader has decided to end a lease, it renews that lease no more. An acknowledged renewal is therefore never overruled
  *   by this leader. A later leader was elected after the renewal arrived, because a quorum confirmed this leader after that.
  */
-import type { Lease } from "../../../store/leases.ts";
+import type { StoredLease } from "../../../store/leases.ts";
 
 /** Overdue leases are found by a scan, at most this often. */
 const SCAN_GAP_MS = 10;
@@ -16,9 +16,9 @@ const COMMAND_KEYS_MAX = 5000;
 const LEASE_COST = 10;
 
 export class LeaseDeadlines {
-  readonly #deadlines = new Map<Lease, number>();
+  readonly #deadlines = new Map<StoredLease, number>();
   /** The leases whose end is decided, and has not been applied yet. */
-  readonly #ending = new Set<Lease>();
+  readonly #ending = new Set<StoredLease>();
   #scanAtMs = Number.POSITIVE_INFINITY;
 
   /** The time at which `findOverdue` next has work to do, or Infinity. */
@@ -31,7 +31,7 @@ export class LeaseDeadlines {
   }
 
   /** Gives the lease a full TTL from now. Returns false if it is too late for that. */
-  renew(lease: Lease, nowMs: number): boolean {
+  renew(lease: StoredLease, nowMs: number): boolean {
     if (this.#ending.has(lease)) return false;
     this.#deadlines.set(lease, nowMs + lease.ttlMs);
     this.#scanAtMs = Math.min(this.#scanAtMs, nowMs + lease.ttlMs);
@@ -39,16 +39,16 @@ export class LeaseDeadlines {
   }
 
   /** Returns null if the end of the lease is decided. */
-  deadlineMs(lease: Lease): number | null {
+  deadlineMs(lease: StoredLease): number | null {
     return this.#deadlines.get(lease) ?? null;
   }
 
-  end(lease: Lease): void {
+  end(lease: StoredLease): void {
     if (this.#deadlines.delete(lease)) this.#ending.add(lease);
   }
 
   /** Forgets a lease whose end has been applied. */
-  ended(lease: Lease): void {
+  ended(lease: StoredLease): void {
     this.#deadlines.delete(lease);
     this.#ending.delete(lease);
   }

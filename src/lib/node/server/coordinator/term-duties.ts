@@ -7,7 +7,7 @@
 import type { Clock } from "../../../raft/ports/clock.ts";
 import type { NatsLink } from "../../../raft/ports/nats-link.ts";
 import { DEFAULT_NAMESPACE, type LeaderCommand } from "../../../raft/ports/store.ts";
-import type { Lease } from "../../../store/leases.ts";
+import type { StoredLease } from "../../../store/leases.ts";
 import type { Namespace } from "../../../store/namespaces.ts";
 import { checkLimit, leaseExpired } from "../../../store/refusal.ts";
 import type { StoreState } from "../../../store/state.ts";
@@ -97,7 +97,7 @@ export class TermDuties {
     return lease !== null && !lease.isEvicted && this.#deadlines.renew(lease, this.#deps.clock.nowMs());
   }
 
-  leaseDeadlineMs(lease: Lease): number | null {
+  leaseDeadlineMs(lease: StoredLease): number | null {
     return this.#deadlines.deadlineMs(lease);
   }
 

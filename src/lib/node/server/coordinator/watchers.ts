@@ -7,7 +7,7 @@
 import type { History } from "../../../store/history.ts";
 import { WATCH_MANY_PREFIXES_MAX } from "../../../store/limits.ts";
 import { PrefixSet } from "../../../store/prefix-set.ts";
-import { checkedName, checkRange } from "../../../store/refusal.ts";
+import { checkedNameBytes, checkRange } from "../../../store/refusal.ts";
 import type { StoreState } from "../../../store/state.ts";
 import { changesAfter, firstPage, nextPage, onlyPage } from "../../../store/watches.ts";
 import type { Decoded, Watch, WatchMany, WatchResult } from "../../../wire/store-codec.ts";
@@ -76,8 +76,8 @@ export class Watchers {
   serve(query: Decoded<Watch>, reply: StoreReply, nowMs: number, checkRoom: CheckRoom): void {
     const { after, exact } = query;
     const { keys, history } = this.#state;
-    const prefix = checkedName("prefix", query.prefix, exact ? 1 : 0);
-    const listed = query.listing ? checkedName("listed", query.listed, 0) : null;
+    const prefix = checkedNameBytes("prefix", query.prefix, exact ? 1 : 0);
+    const listed = query.listing ? checkedNameBytes("listed", query.listed, 0) : null;
     const reset = (begun: History): WatchResult => (exact ? onlyPage : firstPage)(keys, begun, prefix);
     if (history === null) {
       checkRoom(1);
@@ -105,8 +105,8 @@ export class Watchers {
     checkRange("the number of cursors", after.length, 1, count);
     checkRange("the length of id", id.length, 0, ID_LENGTH_MAX);
     const prefixes = new PrefixSet(
-      query.prefixes.map((prefix) => checkedName("prefix", prefix, 0)),
-      query.keys.map((key) => checkedName("key", key)),
+      query.prefixes.map((prefix) => checkedNameBytes("prefix", prefix, 0)),
+      query.keys.map((key) => checkedNameBytes("key", key)),
     );
     // The client has given the earlier request up, so that one is answered without any progress.
     for (const { reply: earlier } of this.#released(this.#held.take(idTopic(id)))) earlier.send({ watch: {} });

@@ -10,7 +10,7 @@ import { isKvFormat } from "../../../raft/ports/store.ts";
 import type { EntryView, LockView, NodeView, StoreView, Viewer } from "../../../raft/ports/trace.ts";
 import { byteStringOf, textOf } from "../../../store/keys/bytes.ts";
 import { decodeCommand } from "../../../store/keys/format.ts";
-import type { Lease } from "../../../store/leases.ts";
+import type { StoredLease } from "../../../store/leases.ts";
 import type { Lock } from "../../../store/lock.ts";
 import type { Store } from "../../../store/store.ts";
 import { extendedCommands, LockKind } from "../../../wire/store-codec.ts";
@@ -20,7 +20,7 @@ export interface ViewerDeps {
   readonly store: Store;
   readonly clock: Pick<Clock, "nowMs">;
   /** Returns when the leader will end a client's lease, or null if this node does not lead. */
-  readonly leaseDeadlineMs: (lease: Lease) => number | null;
+  readonly leaseDeadlineMs: (lease: StoredLease) => number | null;
 }
 
 const TERMS_MAX = 6;
