@@ -3,7 +3,11 @@ import { describe, expect, test, vi } from "vitest";
 import { parseArguments } from "../../src/cli/args/cluster-arguments.ts";
 import { parseNatsUrls } from "../../src/cli/args/nats-url.ts";
 import { parseNodeArguments } from "../../src/cli/args/node-arguments.ts";
-import { describeSimulatorMisuse, durationOption, plainSimulateArguments } from "../../src/cli/args/simulate-arguments.ts";
+import {
+  describeSimulatorMisuse,
+  durationOption,
+  plainSimulateArguments,
+} from "../../src/cli/args/simulate-arguments.ts";
 import { usageMessage } from "../../src/cli/args/usage.ts";
 import { KV_COMMAND } from "../../src/cli/commands/kv.ts";
 import { MEMBERS_COMMAND } from "../../src/cli/commands/members.ts";
