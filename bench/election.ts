@@ -12,7 +12,7 @@ import { type BenchBroker, sizeOf } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
 import { distributions } from "./picture.ts";
 
-export const election: Bench = {
+export const electionBench: Bench = {
   trials: 40,
   nodes: [3],
   nodesMin: 1,

@@ -5,7 +5,7 @@ import { coordination } from "./coordination.ts";
 import { REPLICA, runReplica } from "./coordination-replica.ts";
 import { DEPLOYED_TURN, serveTurn } from "./deployed/turn.ts";
 import { deployed } from "./deployed.ts";
-import { election } from "./election.ts";
+import { electionBench } from "./election.ts";
 import { endurance } from "./endurance.ts";
 import { serve } from "./endurance-cluster.ts";
 import { failover } from "./failover.ts";
@@ -20,12 +20,12 @@ import { runOwnNode } from "./own-node.ts";
 import { MODEL_NODE, runModelNode } from "./peers/model-node.ts";
 import { scale } from "./scale.ts";
 import { SCALE_CLUSTER, serveScale } from "./scale-cluster.ts";
-import { transfer } from "./transfer.ts";
+import { transferBench } from "./transfer.ts";
 
 export const BENCHES: Readonly<Record<string, Bench>> = {
-  election,
+  election: electionBench,
   failover,
-  transfer,
+  transfer: transferBench,
   heartbeat,
   commit,
   coordination,

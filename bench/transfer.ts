@@ -10,7 +10,7 @@ import { distributions } from "./picture.ts";
 import { WorkerCluster } from "./worker-cluster.ts";
 import { WritingClient } from "./writing-client.ts";
 
-export const transfer: Bench = {
+export const transferBench: Bench = {
   trials: 100,
   nodes: [3],
   nodesMin: 2,

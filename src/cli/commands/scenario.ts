@@ -15,7 +15,7 @@ import { failureText, parseProblemText } from "../../lab/console/scenario-text.t
 import { ParseError } from "../../lab/scenario/language/cursor.ts";
 import { parseScenario } from "../../lab/scenario/language/parse.ts";
 import type { Scenario, Statement } from "../../lab/scenario/language/syntax.ts";
-import { type Failure, unfitFor } from "../../lab/scenario/play.ts";
+import { type ScenarioFailure, unfitFor } from "../../lab/scenario/play.ts";
 import { type ErrorCode, isGraftError } from "../../lib/errors.ts";
 import { readTextFile, unreadableReason } from "../../lib/platform/text-file.ts";
 import { fileName, type GivenValues, optionalFlag, parseCommandLine, wholeNumber } from "../args/arguments.ts";
@@ -32,7 +32,7 @@ import { exitWith, thisProcess } from "../this-process.ts";
 
 export type ScenarioVerdict = {
   readonly seed: number;
-  readonly failure: Failure | null;
+  readonly failure: ScenarioFailure | null;
 } & ({ readonly simulatedMs: number; readonly traceHash: string } | { readonly elapsedMs: number });
 
 export interface ScenarioCommandEnvironment extends CommandEnvironment {

@@ -6,10 +6,10 @@
  */
 
 import { join } from "node:path";
+import { checkFunction } from "../../lib/client/arguments.ts";
 import { type ConnectOptions, connect } from "../../lib/client/connect.ts";
 import type { Graft } from "../../lib/client/graft.ts";
 import { GraftError, invalidOption, isRecord, optionalOptions } from "../../lib/errors.ts";
-import { checkFunction } from "../../lib/node/arguments.ts";
 import { toStderr } from "../../lib/node/json-log.ts";
 import { preferencesOf } from "../../lib/node/options.ts";
 import type { WorkerExit } from "../../lib/node/worker/node-worker.ts";

@@ -11,7 +11,7 @@ import type { ClientView } from "../scenario/clients/named-client.ts";
 import type { ExpectedToken, SyntaxProblem } from "../scenario/language/cursor.ts";
 import { MESSAGE_KINDS } from "../scenario/language/kinds.ts";
 import { STATEMENT_KEYWORDS } from "../scenario/language/parse.ts";
-import type { ActualState, Failure } from "../scenario/play.ts";
+import type { ActualState, ScenarioFailure } from "../scenario/play.ts";
 
 const EXPECTED_MAX = 12;
 const shown = (text: string): string => clipText(printable(text), 300);
@@ -64,13 +64,13 @@ export function oneExpected(translate: Translate, one: ExpectedToken): string {
   return translate("scenario.expected.messageKind", { kinds: Object.keys(MESSAGE_KINDS).join(", ") });
 }
 
-export function failureText(translate: Translate, file: string, failure: Failure): string {
+export function failureText(translate: Translate, file: string, failure: ScenarioFailure): string {
   const { line, text, atMs } = failure;
   const head = translate("scenario.failed", { file, line, seconds: seconds(atMs), text: shown(text) });
   return [head, ...reasonLines(translate, failure).map((one) => `  ${one}`)].join("\n");
 }
 
-function reasonLines(translate: Translate, failure: Failure): string[] {
+function reasonLines(translate: Translate, failure: ScenarioFailure): string[] {
   switch (failure.type) {
     case "notTrue":
       return [translate("scenario.failed.notTrue"), ...actualLines(translate, failure)];
@@ -103,12 +103,15 @@ function reasonLines(translate: Translate, failure: Failure): string[] {
   }
 }
 
-function answerLine(translate: Translate, { answer, withinMs }: Extract<Failure, { type: "answer" }>): string {
+function answerLine(translate: Translate, { answer, withinMs }: Extract<ScenarioFailure, { type: "answer" }>): string {
   if (answer === null) return translate("scenario.failed.noAnswer", { seconds: seconds(withinMs) });
   return translate("scenario.failed.answer", { answer: answerText(translate, answer) });
 }
 
-function noFailureLine(translate: Translate, { answer, code }: Extract<Failure, { type: "noFailure" }>): string {
+function noFailureLine(
+  translate: Translate,
+  { answer, code }: Extract<ScenarioFailure, { type: "noFailure" }>,
+): string {
   const there = answerText(translate, answer);
   if (code === null) return translate("scenario.failed.noFailure", { answer: there });
   return translate("scenario.failed.otherFailure", { code: shown(code), answer: there });

@@ -37,7 +37,7 @@ export interface ActualState {
   readonly clients?: readonly ClientView[];
 }
 
-export type Failure = {
+export type ScenarioFailure = {
   readonly line: number;
   /** The statement, as written. */
   readonly text: string;
@@ -62,7 +62,11 @@ export type Failure = {
   | { readonly type: "onlySimulated" }
 );
 
-type Problem = Failure extends infer One ? (One extends Failure ? Omit<One, "line" | "text" | "atMs"> : never) : never;
+type Problem = ScenarioFailure extends infer One
+  ? One extends ScenarioFailure
+    ? Omit<One, "line" | "text" | "atMs">
+    : never
+  : never;
 
 /** Thrown to end the play. */
 class Failed extends Error {
@@ -85,7 +89,11 @@ export const unfitFor = (kind: Backend["kind"], { simulatorOnly }: Scenario): Un
   kind === "simulator" ? null : simulatorOnly;
 
 /** Returns null if the scenario passed. */
-export async function play(scenario: Scenario, backend: Backend, handlers: PlayHandlers = {}): Promise<Failure | null> {
+export async function play(
+  scenario: Scenario,
+  backend: Backend,
+  handlers: PlayHandlers = {},
+): Promise<ScenarioFailure | null> {
   const unfit = unfitFor(backend.kind, scenario);
   if (unfit !== null) return { line: unfit.line, text: unfit.text, atMs: 0, type: "onlySimulated" };
   await backend.begin(scenario.cluster, scenario.nodes);
@@ -99,7 +107,11 @@ export async function play(scenario: Scenario, backend: Backend, handlers: PlayH
   return failure ?? foundAtTheEnd(scenario, backend, ofClients);
 }
 
-function foundAtTheEnd({ statements }: Scenario, backend: Backend, ofClients: readonly Finding[]): Failure | null {
+function foundAtTheEnd(
+  { statements }: Scenario,
+  backend: Backend,
+  ofClients: readonly Finding[],
+): ScenarioFailure | null {
   const first = backend.found[0] ?? ofClients[0];
   const last = statements.at(-1);
   if (first === undefined) return null;
@@ -128,7 +140,7 @@ class Play {
     this.#handlers = handlers;
   }
 
-  async run(statements: readonly Statement[]): Promise<Failure | null> {
+  async run(statements: readonly Statement[]): Promise<ScenarioFailure | null> {
     for (const statement of statements) {
       const problem = await this.#performed(statement);
       const { line, text } = statement;

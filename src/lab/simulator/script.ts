@@ -6,7 +6,7 @@
 import type { Backend, ClusterView, Finding, ScenarioAnswer, ScenarioRequest } from "../scenario/backend.ts";
 import type { ClientHost } from "../scenario/clients/process.ts";
 import type { Fault, Scenario, ScenarioCluster } from "../scenario/language/syntax.ts";
-import { type Failure, type PlayHandlers, play } from "../scenario/play.ts";
+import { type PlayHandlers, play, type ScenarioFailure } from "../scenario/play.ts";
 import { forbidNondeterminism } from "./determinism-guard.ts";
 import { scriptClientHost } from "./script-clients.ts";
 import { ScriptEnvironment } from "./script-environment.ts";
@@ -22,7 +22,7 @@ export interface ScriptOptions extends PlayHandlers {
 export interface ScriptVerdict {
   readonly seed: number;
   /** null if the scenario passed. */
-  readonly failure: Failure | null;
+  readonly failure: ScenarioFailure | null;
   readonly simulatedMs: number;
   readonly events: number;
   readonly traceHash: string;
@@ -40,7 +40,7 @@ export async function simulateScenario(scenario: Scenario, options: ScriptOption
   }
 }
 
-function reached(caught: readonly string[], { statements }: Scenario): Failure | null {
+function reached(caught: readonly string[], { statements }: Scenario): ScenarioFailure | null {
   const [name] = caught;
   const last = statements.at(-1);
   if (name === undefined) return null;

@@ -11,10 +11,6 @@ import type { MemberChange } from "../raft/core/event.ts";
 import type { ClientRequest } from "../raft/ports/client-listener.ts";
 import { isName } from "../wire/names.ts";
 
-export function checkFunction(name: string, value: unknown): void {
-  if (typeof value !== "function") throw invalidOption(name, value, "a function");
-}
-
 /** Accepts the signals of polyfills and of other realms too. */
 export const isSignal = (value: unknown): value is AbortSignal =>
   isRecord(value) && "aborted" in value && "addEventListener" in value && "throwIfAborted" in value;

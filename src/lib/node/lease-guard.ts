@@ -6,11 +6,12 @@
  * carry the fencing token. Each call yields to the event loop once; otherwise short work in a loop would starve this thread.
  */
 
+import { checkFunction } from "../client/arguments.ts";
 import { GraftError } from "../errors.ts";
 import { callersAmong, callInFrame, type FrameName, newFrameName } from "../platform/call-chain.ts";
 import { within } from "../platform/deadline.ts";
 import type { MemberChange } from "../raft/core/event.ts";
-import { checkFunction, signalOf } from "./arguments.ts";
+import { signalOf } from "./arguments.ts";
 import type { LeaseCell, LeaseReading } from "./lease-cell.ts";
 
 /** The argument that `lead()` and `run()` pass to the work. */

@@ -4,6 +4,7 @@
  */
 
 import { basename, resolve } from "node:path";
+import { checkFunction } from "../client/arguments.ts";
 import { warnOfUnknownNats } from "../client/session/connect.ts";
 import { invalidOption, isRecord, shownValue } from "../errors.ts";
 import { hasEcho } from "../nats/clients.ts";
@@ -23,7 +24,7 @@ import type { FormationWait } from "../raft/ports/formation.ts";
 import type { NatsAccess, NatsSecurity } from "../raft/ports/nats.ts";
 import { isMachineDefinition, type MachineDefinition } from "../store/machine/definition.ts";
 import { isName } from "../wire/names.ts";
-import { checkFunction, checkSignal } from "./arguments.ts";
+import { checkSignal } from "./arguments.ts";
 import type { RecordingSettings } from "./environment.ts";
 import { DRAIN_MS_DEFAULT } from "./lease-guard.ts";
 import { absolutePaths, checkObjectOption, checkWhole, isFolder, isWhole, must } from "./option-checks.ts";

@@ -7,6 +7,7 @@
  */
 
 import { resolve } from "node:path";
+import { checkFunction } from "../client/arguments.ts";
 import { secureRandom } from "../client/connect.ts";
 import { Graft, LEASE_TTL_MS } from "../client/graft.ts";
 import { SessionActivity } from "../client/session/activity.ts";
@@ -34,7 +35,7 @@ import type { Logger } from "../raft/ports/log.ts";
 import type { NatsAccess } from "../raft/ports/nats.ts";
 import type { Formation } from "../raft/ports/storage.ts";
 import { checkedBytes, proposalOf } from "../wire/client-codec.ts";
-import { checkFunction, signalOf } from "./arguments.ts";
+import { signalOf } from "./arguments.ts";
 import type { GraftNodeEvents } from "./compat/graft-node.ts";
 import type { NatsConnection } from "./environment.ts";
 import type { LeadOptions, RunOptions, Work } from "./lease-guard.ts";

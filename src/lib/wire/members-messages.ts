@@ -87,5 +87,5 @@ export function errorAnswer(error: unknown): MembersAnswer {
   return { type: "error", code: "INVARIANT_BROKEN", message, values: { reason: message } };
 }
 
-export const errorOf = ({ code, message, values }: Extract<MembersAnswer, { type: "error" }>): GraftError =>
+export const membersErrorOf = ({ code, message, values }: Extract<MembersAnswer, { type: "error" }>): GraftError =>
   new GraftError(code, message, values);

@@ -19,7 +19,7 @@ import { type CheckedOptions, checkOptions } from "../../cluster/options.ts";
 import type { Backend, ClusterView, Finding, ScenarioAnswer, ScenarioRequest } from "../backend.ts";
 import type { ClientHost } from "../clients/process.ts";
 import type { Fault, Scenario, ScenarioCluster } from "../language/syntax.ts";
-import { type Failure, type PlayHandlers, play } from "../play.ts";
+import { type PlayHandlers, play, type ScenarioFailure } from "../play.ts";
 import { Rng } from "../rng.ts";
 import { LiveClients } from "./clients.ts";
 import { LiveFaults } from "./faults.ts";
@@ -37,7 +37,7 @@ export interface LiveOptions extends PlayHandlers {
 export interface LiveVerdict {
   readonly seed: number;
   /** null if the scenario passed. */
-  readonly failure: Failure | null;
+  readonly failure: ScenarioFailure | null;
   readonly elapsedMs: number;
 }
 

@@ -14,7 +14,7 @@ import { namingCluster } from "../../platform/timeouts.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import type { MembersReport, MembersRequest } from "../../raft/ports/members.ts";
 import type { LinkFrame, NatsLink } from "../../raft/ports/nats-link.ts";
-import { answerFrom, encodeMembersMessage, errorOf, type MembersAnswer } from "../../wire/members-messages.ts";
+import { answerFrom, encodeMembersMessage, type MembersAnswer, membersErrorOf } from "../../wire/members-messages.ts";
 import { isName } from "../../wire/names.ts";
 
 /** A frozen leader never answers, so `list` is retried after this time and can reach the next leader. */
@@ -213,7 +213,7 @@ class Call {
     else if (answer.type !== "error") this.#settle(answer);
     else if (answer.code === "NOT_LEADER") setTimeout(() => this.#retryInDoubt(), RETRY_MS);
     else if (answer.code === "CHANGE_UNDER_WAY" && this.isInDoubt) this.#retry();
-    else this.#fail(errorOf(answer));
+    else this.#fail(membersErrorOf(answer));
   }
 
   /** Another node may be the leader and may still answer, but the wait for that answer is over. */

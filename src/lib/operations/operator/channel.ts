@@ -8,7 +8,7 @@ import { operatorInbox, operatorRequest } from "../../nats/subjects.ts";
 import { within } from "../../platform/deadline.ts";
 import type { NatsClientConnection } from "../../raft/ports/nats-connection.ts";
 import type { LinkFrame, NatsLink } from "../../raft/ports/nats-link.ts";
-import { answerFrom, errorOf } from "../../wire/members-messages.ts";
+import { answerFrom, membersErrorOf } from "../../wire/members-messages.ts";
 
 export interface OperatorOptions extends Omit<NatsOptions, "servers" | "name"> {
   /** The name of the cluster. */
@@ -129,7 +129,7 @@ const ERROR_START = Buffer.from('{"type":"error"');
 /** Returns the error in a reply, or null for any other reply. The binary reply of a verb must not begin like an error. */
 export function errorIn(bytes: Uint8Array): GraftError | null {
   const answer = ERROR_START.equals(bytes.subarray(0, ERROR_START.length)) ? answerFrom(bytes) : null;
-  return answer?.type === "error" ? errorOf(answer) : null;
+  return answer?.type === "error" ? membersErrorOf(answer) : null;
 }
 
 const notListening = (node: string): GraftError =>

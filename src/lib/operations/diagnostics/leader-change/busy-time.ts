@@ -1,6 +1,6 @@
 /** Remembers when the thread did one kind of work, so that its share of any interval in the health window can be computed. */
 import { HEALTH_WINDOW_MS } from "./observation.ts";
-import type { Interval } from "./stalls.ts";
+import type { TimeSpan } from "./stalls.ts";
 
 /** Pieces of work that end within this time of the start of a span are added to it, which limits the number of spans. */
 const SPAN_MS = 50;
@@ -26,7 +26,7 @@ export class BusyTime {
   }
 
   /** Returns the time spent on the work during `time`. */
-  within(time: Interval): number {
+  within(time: TimeSpan): number {
     let busyMs = 0;
     for (const span of this.#spans) {
       const overlapMs = Math.min(span.untilMs, time.untilMs) - Math.max(span.fromMs, time.fromMs);

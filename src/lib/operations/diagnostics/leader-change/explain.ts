@@ -19,7 +19,7 @@ import type { NodeId, Term } from "../../../raft/core/types.ts";
 import type { TransferBy } from "../../../raft/ports/leader-change.ts";
 import { MEMORY_WARNING_PERCENT } from "../../../raft/ports/memory.ts";
 import type { Hint, NodeHealth, Observation, Stall, ThreadLoad } from "./observation.ts";
-import { clipped, type Interval, SLACK_MS, worstStall } from "./stalls.ts";
+import { clipped, SLACK_MS, type TimeSpan, worstStall } from "./stalls.ts";
 
 /** All causes of a leader change. */
 export const WHY_CAUSES = [
@@ -272,7 +272,7 @@ const silenceOf = ({ leads, missed }: Facts, { quorumSilenceMs }: Lost): number 
  * Returns the interval from the old leader's last contact with the followers, or with a majority, until it had stepped
  * down and been replaced.
  */
-function timeMissed({ leads, missed }: Facts, { atMs, quorumSilenceMs }: Lost): Interval {
+function timeMissed({ leads, missed }: Facts, { atMs, quorumSilenceMs }: Lost): TimeSpan {
   const { silenceMs } = leads;
   const since =
     silenceMs === null
@@ -285,7 +285,7 @@ function timeMissed({ leads, missed }: Facts, { atMs, quorumSilenceMs }: Lost): 
 function stallVerdict(
   node: NodeId,
   stops: readonly Stall[],
-  time: Interval,
+  time: TimeSpan,
   leastMs: number,
   lengthMs = 0,
 ): Verdict | null {
@@ -366,7 +366,7 @@ function othersThatFailed(known: Facts, { node, quorumSilenceMs, atMs }: Lost): 
  * Detects that a node ended in the interval, from its supervisor's report, its own report, or a restart. A restart does
  * not count if the previous instance had ended earlier.
  */
-function endWithin(id: NodeId, { fromMs, untilMs }: Interval, { leads, all }: Facts): Verdict | null {
+function endWithin(id: NodeId, { fromMs, untilMs }: TimeSpan, { leads, all }: Facts): Verdict | null {
   const ofNode = all.filter(({ node, atMs }) => node === id && atMs <= leads.atMs).sort((a, b) => a.atMs - b.atMs);
   const wasBack = (end: Observation): boolean =>
     end.atMs < fromMs &&
@@ -385,7 +385,7 @@ function endWithin(id: NodeId, { fromMs, untilMs }: Interval, { leads, all }: Fa
 const isEnd = (one: Observation): boolean =>
   one.type === "ended" || ((one.type === "missed" || one.type === "lost") && one.cause === "closed");
 
-function stallWithin({ node, health }: Leads | Missed, time: Interval): Verdict | null {
+function stallWithin({ node, health }: Leads | Missed, time: TimeSpan): Verdict | null {
   const stops = health.stops.flatMap((stall) => clipped(stall, time));
   return stallVerdict(node, stops, time, OTHERS_SHARE * (time.untilMs - time.fromMs));
 }
@@ -396,7 +396,7 @@ function stallWithin({ node, health }: Leads | Missed, time: Interval): Verdict 
  */
 function ranWithoutContact(
   { boot, atMs, askedMs, silenceMs }: Leads,
-  time: Interval,
+  time: TimeSpan,
   all: readonly Observation[],
 ): boolean {
   if (all.some((one) => one.type === "started" && one.boot === boot && one.atMs > time.fromMs)) return false;

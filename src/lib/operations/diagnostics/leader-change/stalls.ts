@@ -9,20 +9,20 @@ import type { Stall } from "./observation.ts";
 /** The tolerance for differences between wall clocks and for delays in reporting. */
 export const SLACK_MS = 300;
 
-export interface Interval {
+export interface TimeSpan {
   readonly fromMs: number;
   readonly untilMs: number;
 }
 
 /** A stall's `atMs` is its end. */
-const overlapMs = ({ atMs, forMs }: Stall, { fromMs, untilMs }: Interval): number =>
+const overlapMs = ({ atMs, forMs }: Stall, { fromMs, untilMs }: TimeSpan): number =>
   Math.max(0, Math.min(atMs, untilMs) - Math.max(atMs - forMs, fromMs));
 
 /**
  * Returns the stall that overlaps `time` most. Returns null if the stalls around `time` together overlap it by less
  * than `leastMs`, or if their full lengths add up to less than `lengthMs`.
  */
-export function worstStall(stalls: readonly Stall[], time: Interval, leastMs: number, lengthMs: number): Stall | null {
+export function worstStall(stalls: readonly Stall[], time: TimeSpan, leastMs: number, lengthMs: number): Stall | null {
   const about = { fromMs: time.fromMs - SLACK_MS, untilMs: time.untilMs + SLACK_MS };
   const near = stalls.filter((stall) => overlapMs(stall, about) > 0);
   const sum = (msOf: (stall: Stall) => number): number => near.reduce((total, stall) => total + msOf(stall), 0);
@@ -32,7 +32,7 @@ export function worstStall(stalls: readonly Stall[], time: Interval, leastMs: nu
 }
 
 /** Returns the part of the stall that lies within `time`, or an empty list. */
-export function clipped(stall: Stall, time: Interval): Stall[] {
+export function clipped(stall: Stall, time: TimeSpan): Stall[] {
   const forMs = overlapMs(stall, time);
   return forMs > 0 ? [{ ...stall, atMs: Math.min(stall.atMs, time.untilMs), forMs }] : [];
 }
