@@ -1,4 +1,4 @@
-/** Runs a JavaScript program as a process of its own, and collects the lines that it prints. */
+/** Runs a program as a process of its own, and collects the lines that it prints. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { EventEmitter, once } from "node:events";
 import { createInterface } from "node:readline";
@@ -14,9 +14,9 @@ export class Program {
   #hasExited = false;
 
   /** `path` is relative to the repository. The process is killed when the test ends. */
-  constructor(path: string, args: readonly string[], env: NodeJS.ProcessEnv = {}) {
+  constructor(path: string, args: readonly string[], env: NodeJS.ProcessEnv = {}, interpreter = process.execPath) {
     const file = fileURLToPath(new URL(`../../${path}`, import.meta.url));
-    const child = spawn(process.execPath, [file, ...args], {
+    const child = spawn(interpreter, [file, ...args], {
       env: { ...process.env, ...env },
       stdio: ["ignore", "pipe", "inherit"],
     });

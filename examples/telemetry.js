@@ -1,0 +1,79 @@
+/**
+ * Turns the client's calls into OpenTelemetry spans, and its `stats()` into Prometheus metrics. Start `npx graft cluster --port 4222`,
+ * install prom-client and the three packages of OpenTelemetry, then:
+ *
+ *     node examples/telemetry.js
+ */
+import { tracingChannel } from "node:diagnostics_channel";
+import { context, SpanKind, SpanStatusCode, trace } from "@opentelemetry/api";
+import { AsyncLocalStorageContextManager } from "@opentelemetry/context-async-hooks";
+import { BasicTracerProvider, InMemorySpanExporter, SimpleSpanProcessor } from "@opentelemetry/sdk-trace-base";
+import { connect } from "graft-ts/client";
+import { Counter, Gauge, register } from "prom-client";
+
+/** Starts a span for each call. It is the active span during the call, so the spans of a lock's callback become its children. */
+function traceCalls(contextManager) {
+  const tracer = trace.getTracer("graft-ts");
+  const channel = tracingChannel("graft-ts:call");
+  const spans = new WeakMap();
+  // OpenTelemetry has no public name for its AsyncLocalStorage.
+  channel.start.bindStore(contextManager._asyncLocalStorage, (call) => {
+    const attributes = { "graft.cluster": call.cluster, "graft.target": call.target };
+    spans.set(call, tracer.startSpan(call.operation, { kind: SpanKind.CLIENT, attributes }));
+    return trace.setSpan(context.active(), spans.get(call));
+  });
+  channel.error.subscribe((call) => {
+    const type = typeof call.error?.code === "string" ? call.error.code : call.error?.name;
+    spans.get(call)?.setStatus({ code: SpanStatusCode.ERROR }).setAttribute("error.type", type);
+  });
+  channel.asyncEnd.subscribe((call) => spans.get(call)?.end());
+}
+
+/** Registers metrics that read the client's counters at each scrape. */
+function exportStats(graft) {
+  const metric = (Type, name, help, read) =>
+    new Type({
+      name: `graft_client_${name}`,
+      help,
+      labelNames: ["code"],
+      collect() {
+        const value = read(graft.stats());
+        this.reset();
+        if (typeof value === "number") this.inc(value);
+        else for (const [code, count] of Object.entries(value)) this.inc({ code }, count);
+      },
+    });
+  metric(Counter, "calls_total", "Calls of the application.", (stats) => stats.calls);
+  metric(Counter, "retries_total", "Requests that were sent again.", (stats) => stats.retries);
+  metric(Counter, "failures_total", "Calls that failed.", (stats) => stats.failures);
+  metric(Counter, "claims_lost_total", "Claims that were lost.", (stats) => stats.claimsLost);
+  metric(Gauge, "claims", "Claims that are held.", (stats) => stats.claims);
+  metric(Gauge, "watches", "Open watches and mirrors.", (stats) => stats.watches);
+  metric(Gauge, "queued_bytes", "Memory of the requests that wait for an answer.", (stats) => stats.queuedBytes);
+  metric(Gauge, "ready", "1 if the client's state is ready.", () => Number(graft.state === "ready"));
+}
+
+// A real service exports its spans to a collector, and serves `register.metrics()` on /metrics.
+const exporter = new InMemorySpanExporter();
+const provider = new BasicTracerProvider({ spanProcessors: [new SimpleSpanProcessor(exporter)] });
+const contextManager = new AsyncLocalStorageContextManager();
+trace.setGlobalTracerProvider(provider);
+context.setGlobalContextManager(contextManager);
+traceCalls(contextManager);
+
+const graft = await connect({ cluster: "graft" });
+exportStats(graft);
+await trace.getTracer("shop").startActiveSpan("checkout", async (span) => {
+  await graft.locks.request("cart/7", ({ kv }) => kv.put("cart/7/state", "paid"));
+  await graft.kv.put("", "an empty key is refused").catch(() => {});
+  span.end();
+});
+
+await provider.forceFlush();
+const finished = exporter.getFinishedSpans();
+for (const { name, parentSpanContext, attributes } of finished) {
+  const parent = finished.find((span) => span.spanContext().spanId === parentSpanContext?.spanId);
+  console.log(`span ${name} in ${parent?.name ?? "a new trace"}: ${attributes["error.type"] ?? "ok"}`);
+}
+console.log(await register.metrics());
+await graft.close();
