@@ -5,6 +5,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { copyFileSync, cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { checkClient, RUNTIMES } from "./check-client.mjs";
 import { ROOT, readJson, runTool } from "./project.mjs";
 
 const PACKED_BYTES_MAX = 2_500_000;
@@ -41,7 +42,7 @@ function installInto(project, tarball) {
   cpSync(join(ROOT, "test/package"), project, { recursive: true });
   writeFileSync(join(project, "package.json"), JSON.stringify({ private: true }));
   const nodeTypes = `@types/node@${readJson(join(ROOT, "node_modules/@types/node/package.json")).version}`;
-  npm(project, "install", "--prefer-offline", "--no-audit", "--no-fund", tarball, nodeTypes, JEST);
+  npm(project, "install", "--prefer-offline", "--no-audit", "--no-fund", tarball, nodeTypes, JEST, ...RUNTIMES);
 }
 
 function useFromJavaScript(project) {
@@ -103,6 +104,7 @@ try {
   runCluster(project);
   runGraft(project);
   runCronExample(project);
+  await checkClient(project, step);
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }

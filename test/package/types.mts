@@ -2,6 +2,7 @@
 import {
   type Cluster,
   defineMachine,
+  type Graft,
   GraftError,
   type InputSchema,
   type MachineClient,
@@ -9,6 +10,7 @@ import {
   runChaos,
   startNode,
 } from "graft-ts";
+import { type Graft as ClientOnly, connect } from "graft-ts/client";
 import { startCluster } from "graft-ts/lab";
 
 export async function useBothEntries(connection: NatsConnection): Promise<void> {
@@ -17,6 +19,12 @@ export async function useBothEntries(connection: NatsConnection): Promise<void> 
   await startNode({ cluster: { name: "jobs", size: 3 }, dataDir: "n1", thread: "same", nats: { connection } });
   // @ts-expect-error The size is a number. This fails if the declarations have decayed to `any`.
   await startCluster({ size: "3" });
+}
+
+export async function useClientEntry(): Promise<Graft> {
+  await using cluster = await startCluster({ port: 4222 });
+  const clients: ClientOnly[] = [await cluster.connect(), await connect({ cluster: cluster.name })];
+  return clients[1] as ClientOnly;
 }
 
 export const codeOf = (error: unknown): string | null => (error instanceof GraftError ? error.code : null);

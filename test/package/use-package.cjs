@@ -1,7 +1,8 @@
-// Uses both entries of the installed package. `npm run check:package` copies this folder into a new project.
+// Uses all entries of the installed package. `npm run check:package` copies this folder into a new project.
 const assert = require("node:assert/strict");
 
-module.exports = async function usePackage(graft, lab) {
+module.exports = async function usePackage(graft, lab, clientEntry) {
+  assert.equal(clientEntry.GraftError, graft.GraftError);
   // An error from the lab is an instance of the class that the main entry exports.
   await assert.rejects(async () => lab.startCluster({ size: -1 }), graft.GraftError);
   const counter = graft.defineMachine({
@@ -19,7 +20,7 @@ module.exports = async function usePackage(graft, lab) {
       assert.equal(Buffer.from((await client.get("greeting")).value).toString(), "hello");
       await close();
     } finally {
-      await cluster.close();
+      await cluster[Symbol.asyncDispose]();
     }
   }
 };
