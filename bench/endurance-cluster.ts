@@ -4,8 +4,9 @@
  */
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
-import { type Cluster, startCluster } from "../src/lab/cluster/cluster.ts";
+import type { Cluster } from "../src/lab/cluster/cluster.ts";
 import { tuneGarbageCollection } from "../src/lab/cluster/memory.ts";
+import { WorkerCluster } from "./worker-cluster.ts";
 
 export interface ServeOptions {
   readonly nodes: number;
@@ -16,7 +17,7 @@ export interface ServeOptions {
 export type EnduranceCommand = "lose a follower" | "replace it" | "reports" | "close";
 
 export type EnduranceMessage =
-  | { readonly type: "started"; readonly nats: string }
+  | { readonly type: "started"; readonly servers: readonly string[] }
   /** The node is connected, and is about to be caught up. */
   | { readonly type: "nodeStarted" }
   | { readonly type: "lost"; readonly node: string }
@@ -55,18 +56,8 @@ async function reports(cluster: Cluster): Promise<EnduranceMessage> {
 export async function serve({ nodes, snapshotEvery, dataDir }: ServeOptions): Promise<void> {
   tuneGarbageCollection(nodes);
   const send = (message: EnduranceMessage): void => void process.send?.(message);
-  let nats = "";
-  const cluster = await startCluster({
-    size: nodes,
-    name: "bench",
-    dataDir,
-    snapshotEvery,
-    onEvent: (event) => {
-      if (event.type === "clusterStarted") nats = event.nats;
-      if (event.type === "nodeStarted") send({ type: "nodeStarted" });
-    },
-  });
-  await cluster.waitForLeader();
+  const { cluster, servers } = await WorkerCluster.open({ nodes, broker: "embedded", dataDir, snapshotEvery });
+  cluster.observe(({ type }) => type === "nodeStarted" && send({ type }));
   const failed = (error: unknown): void => send({ type: "failed", message: String(error) });
   process.on("message", (command: EnduranceCommand) => {
     if (command === "lose a follower") loseFollower(cluster, dataDir).then(send, failed);
@@ -77,5 +68,5 @@ export async function serve({ nodes, snapshotEvery, dataDir }: ServeOptions): Pr
   const end = (): void => void cluster.close().finally(() => rm(dataDir, { recursive: true, force: true }));
   if (!process.connected) return end();
   process.once("disconnect", end);
-  send({ type: "started", nats });
+  send({ type: "started", servers });
 }

@@ -4,7 +4,7 @@
  */
 import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
+import { mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createRequester, type Requester } from "../src/lib/client/session/requester.ts";
@@ -17,6 +17,7 @@ import { createClientCodec } from "../src/lib/wire/client-codec.ts";
 import { sizeOf } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
 import type { EnduranceCommand, EnduranceMessage, ServeOptions } from "./endurance-cluster.ts";
+import { residentMibOf } from "./peers/scratch.ts";
 import { distributions } from "./picture.ts";
 import { BENCH_PROGRAM } from "./program.ts";
 import { summarise } from "./summary.ts";
@@ -81,8 +82,8 @@ async function benchEndurance(bench: BenchRun): Promise<void> {
 }
 
 async function run(bench: BenchRun, child: ChildProcess, dataDir: string): Promise<void> {
-  const { nats } = await nextMessage(child, "started", bench.signal);
-  const link = await connectNats({ servers: nats.split(","), name: "bench" });
+  const { servers } = await nextMessage(child, "started", bench.signal);
+  const link = await connectNats({ servers: [...servers], name: "bench" });
   const requester = createRequester({ link, clusterName: "bench" });
   try {
     const disk = new Disk(dataDir);
@@ -140,8 +141,7 @@ class Memory {
   }
 
   now(): number {
-    const status = readFileSync(`/proc/${this.#pid}/status`, "utf8");
-    const mib = Number(/VmRSS:\s+(\d+) kB/.exec(status)?.[1]) / 1024 / this.#nodes;
+    const mib = residentMibOf(this.#pid) / this.#nodes;
     this.max = Math.max(this.max, mib);
     return mib;
   }

@@ -10,13 +10,14 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
-import { type Cluster, startCluster } from "../src/lab/cluster/cluster.ts";
+import type { Cluster } from "../src/lab/cluster/cluster.ts";
 import { decodeRecording, type RecordedStep } from "../src/lib/operations/diagnostics/recorder/recording.ts";
 import { DEFAULT_TIMING } from "../src/lib/raft/core/types.ts";
 import { sizeOf } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
-import { CLUSTER, pause } from "./harness.ts";
+import { pause } from "./harness.ts";
 import { distributions } from "./picture.ts";
+import { WorkerCluster } from "./worker-cluster.ts";
 
 const SETTLE_SECONDS = 2;
 /** V8 keeps compiling the code of an idle cluster for about this long. */
@@ -63,11 +64,10 @@ async function benchHeartbeat(run: BenchRun): Promise<void> {
 /** Measures from `settleSeconds` after the first election. `when` describes that moment in the name of the case. */
 async function cpu(run: BenchRun, when: string, settleSeconds: number, second: () => void): Promise<void> {
   const { options, record, signal } = run;
-  const cluster = await startCluster({ size: sizeOf(options), name: CLUSTER, broker: options.broker });
+  const cluster = await WorkerCluster.open({ nodes: sizeOf(options), broker: options.broker });
   const which = `${sizeOf(options)} nodes, ${options.broker}`;
   const used = record.spread(`CPU of an idle cluster ${when}, by the second, ${which}`, "% of a core");
   try {
-    await cluster.waitForLeader();
     for (let left = settleSeconds; left > 0 && !signal.aborted; left -= 1) {
       await pause(SECOND_MS);
       second();
@@ -88,8 +88,8 @@ async function gaps(run: BenchRun, name: Extract<CaseName, "idle" | "busy">, sec
   const { options, record, signal } = run;
   const folder = mkdtempSync(join(tmpdir(), "graft-bench-"));
   const busy = name === "busy" ? takeCores(options.trials) : [];
-  const settings = { size: sizeOf(options), name: CLUSTER, broker: options.broker };
-  const cluster = await startCluster({ ...settings, record: { bytes: RECORD_BYTES, folder } });
+  const settings = { nodes: sizeOf(options), broker: options.broker, record: { bytes: RECORD_BYTES, folder } };
+  const { cluster } = await WorkerCluster.open(settings);
   let changes = 0;
   try {
     const leader = await cluster.waitForLeader();

@@ -3,13 +3,12 @@
  * The process runs one job, sends the result and exits. It also exits when its parent disconnects.
  */
 import { performance } from "node:perf_hooks";
-import type { Cluster } from "../src/lab/cluster/cluster.ts";
 import { tuneGarbageCollection } from "../src/lab/cluster/memory.ts";
 import { pause } from "./harness.ts";
 import { serveJob } from "./job-process.ts";
 import { warmUp } from "./peers/contest.ts";
 import { drive } from "./peers/load.ts";
-import { LONG_WAIT, type Ours, startOurs } from "./peers/ours.ts";
+import { type Ours, startOurs } from "./peers/ours.ts";
 import { residentMibOf } from "./peers/scratch.ts";
 
 export const SCALE_CLUSTER = "scale-cluster";
@@ -54,7 +53,6 @@ const IDLE_MS = 3_000;
 const OUTSTANDING = 1024;
 const VALUE_BYTES = 256;
 const NEVER = 1_000_000_000;
-const POLL_MS = 2;
 const NO_SIGNAL = new AbortController().signal;
 
 /** Runs the job, sends its result to the parent, and exits. */
@@ -73,7 +71,8 @@ async function nodesJob({ nodes, elections, commits }: Extract<ScaleJob, { type:
     const idlePercent = await idle();
     const residentMib = residentMibOf(process.pid);
     const failoverMs: number[] = [];
-    for (let trial = 0; trial < elections; trial += 1) failoverMs.push(await failOver(peer.cluster));
+    for (let trial = 0; trial < elections; trial += 1) failoverMs.push(await peer.cluster.failOver());
+    await peer.cluster.healthy();
     const rate = commits === 0 ? { commitsPerSecond: 0, commitCpuUs: 0 } : await commitRate(peer, commits);
     return { type: "nodes", startMs, idlePercent, residentMib, failoverMs, ...rate };
   } finally {
@@ -88,37 +87,6 @@ async function idle(): Promise<number> {
   await pause(IDLE_MS);
   const { user, system } = process.cpuUsage(before);
   return (user + system) / 10 / (performance.now() - startedMs);
-}
-
-async function failOver(cluster: Cluster): Promise<number> {
-  const leader = await cluster.waitForLeader(LONG_WAIT);
-  const ledMs = momentOfNext(cluster, leader);
-  const startedMs = performance.now();
-  const crashed = cluster.node(leader).crash();
-  const tookMs = (await ledMs) - startedMs;
-  await crashed;
-  await cluster.node(leader).restart();
-  await waitUntilCaughtUp(cluster, leader);
-  return tookMs;
-}
-
-/**
- * Resolves to the time at which another node leads. It uses events, because polling would take a core from the
- * election.
- */
-const momentOfNext = (cluster: Cluster, leader: string): Promise<number> =>
-  new Promise((resolve) => {
-    const stop = cluster.observe((event) => {
-      if (event.type !== "leaderChange" || event.node === leader) return;
-      stop();
-      resolve(performance.now());
-    });
-  });
-
-/** Waits until the node has applied everything that the leader had committed at the time of the call. */
-async function waitUntilCaughtUp(cluster: Cluster, node: string): Promise<void> {
-  const { commitIndex } = await cluster.node(await cluster.waitForLeader(LONG_WAIT)).report();
-  while ((await cluster.node(node).report()).appliedIndex < commitIndex) await pause(POLL_MS);
 }
 
 async function commitRate(peer: Ours, count: number): Promise<Pick<NodesResult, "commitsPerSecond" | "commitCpuUs">> {
@@ -141,19 +109,9 @@ async function logJob(job: Extract<ScaleJob, { type: "log" }>): Promise<LogResul
     await pause(SETTLE_MS);
     const residentMib = residentMibOf(process.pid);
     const restartMs: number[] = [];
-    for (let trial = 0; trial < restarts; trial += 1) restartMs.push(await restartAFollower(peer.cluster));
+    for (let trial = 0; trial < restarts; trial += 1) restartMs.push(await peer.cluster.restartFollower());
     return { type: "log", restartMs, residentMibBefore, residentMib };
   } finally {
     await peer.close();
   }
-}
-
-async function restartAFollower(cluster: Cluster): Promise<number> {
-  const leader = await cluster.waitForLeader(LONG_WAIT);
-  const follower = cluster.nodeIds.find((id) => id !== leader) ?? leader;
-  await cluster.node(follower).crash();
-  const startedMs = performance.now();
-  await cluster.node(follower).restart();
-  await waitUntilCaughtUp(cluster, follower);
-  return performance.now() - startedMs;
 }

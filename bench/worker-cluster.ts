@@ -1,16 +1,23 @@
-/**
- * A trial cluster of worker threads in this process, as `startCluster` creates it. It uses its own broker, or a
- * nats-server without disconnect events. `close` ends both.
- */
+/** The launcher of every benchmark whose nodes are worker threads of one process, as `startCluster` creates them. */
 import { type NatsServer, startNatsServer } from "../src/lab/broker/nats-server.ts";
 import { type Cluster, startChecked } from "../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../src/lab/cluster/events.ts";
-import { checkOptions } from "../src/lab/cluster/options.ts";
-import type { Timing } from "../src/lib/raft/core/types.ts";
+import { type CheckedOptions, type ClusterOptions, checkOptions } from "../src/lab/cluster/options.ts";
 import type { HintSources } from "../src/lib/raft/ports/transport.ts";
-import { CLUSTER, type KnownLeader, type LeaderMoment, type NextLeader, pause, type TrialCluster } from "./harness.ts";
+import {
+  CLUSTER,
+  type KnownLeader,
+  type LeaderMoment,
+  type NextLeader,
+  pause,
+  type TrialCluster,
+  withDeadline,
+} from "./harness.ts";
 
 const POLL_MS = 20;
+const CAUGHT_UP_POLL_MS = 2;
+/** An election takes seconds when dozens of nodes share a few cores. */
+const LONG_WAIT = { timeoutMs: 60_000 };
 
 /** Returns a promise and its resolver. Only the first call of `settle` counts. */
 function newMoment(): { readonly promise: Promise<LeaderMoment>; readonly settle: (moment: LeaderMoment) => void } {
@@ -21,14 +28,12 @@ function newMoment(): { readonly promise: Promise<LeaderMoment>; readonly settle
   return { promise, settle };
 }
 
-export interface WorkerClusterOptions {
+export interface WorkerClusterOptions
+  extends Pick<ClusterOptions, "timing" | "leaseMs" | "snapshotEvery" | "dataDir" | "record"> {
   readonly nodes: number;
-  /** "plain" is a nats-server that does not publish disconnect events. */
-  readonly broker: "embedded" | "nats-server" | "plain";
-  readonly timing?: Partial<Timing>;
+  /** "plain" is a nats-server that does not publish disconnect events. "metered" is one whose `serverPids` are known. */
+  readonly broker: "embedded" | "nats-server" | "plain" | "metered";
   readonly hints?: HintSources;
-  /** The default is that of `startCluster`. */
-  readonly leaseMs?: number;
 }
 
 export class WorkerCluster implements TrialCluster {
@@ -37,55 +42,87 @@ export class WorkerCluster implements TrialCluster {
   readonly heartbeatMs: number;
   readonly leaseMs: number;
   readonly #server: NatsServer | null;
+  readonly #closed = new AbortController();
   /** The highest term in which a leader was observed. */
   #newestTerm = 0;
-  #isClosed = false;
 
-  static async open({ nodes, broker, timing = {}, hints, leaseMs }: WorkerClusterOptions): Promise<WorkerCluster> {
-    const server = broker === "plain" ? await startNatsServer({ configuration: "" }) : null;
-    let nats = "";
-    const checked = checkOptions({
-      size: nodes,
-      name: CLUSTER,
-      timing,
-      logLevel: "silent",
-      // The trial restarts crashed nodes itself.
-      restart: false,
-      onEvent: (event) => {
-        if (event.type === "clusterStarted") nats = event.nats;
-      },
-      ...(leaseMs === undefined ? {} : { leaseMs }),
-      ...(broker === "plain" ? { nats: server === null ? [] : [server.url] } : { broker }),
-    });
+  /** Resolves once the cluster has a leader. */
+  static async open({ nodes, broker, hints, ...options }: WorkerClusterOptions): Promise<WorkerCluster> {
+    const isOwn = broker === "plain" || broker === "metered";
+    const server = isOwn ? await startNatsServer(broker === "plain" ? { configuration: "" } : {}) : null;
+    const nats = isOwn ? { nats: server === null ? [] : [server.url] } : { broker };
+    let cluster: Cluster | undefined;
     try {
-      const cluster = await startChecked({ ...checked, ...(hints === undefined ? {} : { hints }) });
-      const { heartbeatMs } = checked.fullTiming;
-      return new WorkerCluster({ cluster, servers: nats.split(","), heartbeatMs, leaseMs: checked.leaseMs, server });
+      // The benchmarks restart crashed nodes themselves.
+      const checked = checkOptions({
+        ...options,
+        ...nats,
+        size: nodes,
+        name: CLUSTER,
+        logLevel: "silent",
+        restart: false,
+      });
+      cluster = await startChecked({ ...checked, ...(hints === undefined ? {} : { hints }) });
+      await cluster.waitForLeader(LONG_WAIT);
+      return new WorkerCluster(cluster, (await cluster.access()).nats.servers, checked, server);
     } catch (error) {
+      await cluster?.close();
       await server?.close();
       throw error;
     }
   }
 
-  private constructor(deps: {
-    readonly cluster: Cluster;
-    readonly servers: readonly string[];
-    readonly heartbeatMs: number;
-    readonly leaseMs: number;
-    readonly server: NatsServer | null;
-  }) {
-    this.cluster = deps.cluster;
-    this.servers = deps.servers;
-    this.heartbeatMs = deps.heartbeatMs;
-    this.leaseMs = deps.leaseMs;
-    this.#server = deps.server;
-    this.cluster.observe((event) => {
+  private constructor(
+    cluster: Cluster,
+    servers: readonly string[],
+    options: CheckedOptions,
+    server: NatsServer | null,
+  ) {
+    this.cluster = cluster;
+    this.servers = servers;
+    this.heartbeatMs = options.fullTiming.heartbeatMs;
+    this.leaseMs = options.leaseMs;
+    this.#server = server;
+    cluster.observe((event) => {
       if (event.type === "leaderChange") this.#newestTerm = Math.max(this.#newestTerm, event.term);
     });
   }
 
+  get serverPids(): number[] {
+    return this.#server === null ? [] : [this.#server.pid];
+  }
+
+  /** Crashes the leader, returns the time until another node leads, and starts the crashed node again. */
+  async failOver(): Promise<number> {
+    const { signal } = this.#closed;
+    const leader = await withDeadline("a healthy cluster", this.healthy(), signal);
+    const node = this.cluster.node(leader.node);
+    const next = this.next(leader);
+    try {
+      const startedMs = performance.now();
+      const [{ atMs }] = await withDeadline("a new leader", Promise.all([next.led, node.crash()]), signal);
+      await node.restart();
+      return atMs - startedMs;
+    } finally {
+      next.close();
+    }
+  }
+
+  /** Crashes a follower, and returns the time from its next start until it has applied what the leader had committed. */
+  async restartFollower(): Promise<number> {
+    const { cluster } = this;
+    const leader = await cluster.waitForLeader(LONG_WAIT);
+    const follower = cluster.node(cluster.nodeIds.find((id) => id !== leader) ?? leader);
+    await follower.crash();
+    const startedMs = performance.now();
+    await follower.restart();
+    const { commitIndex } = await cluster.node(await cluster.waitForLeader(LONG_WAIT)).report();
+    while ((await follower.report()).appliedIndex < commitIndex) await pause(CAUGHT_UP_POLL_MS);
+    return performance.now() - startedMs;
+  }
+
   async healthy(): Promise<KnownLeader> {
-    while (!this.#isClosed) {
+    while (!this.#closed.signal.aborted) {
       const node = this.cluster.leader;
       const leader = node === null ? null : await this.#healthyUnder(node);
       if (leader !== null) return leader;
@@ -122,7 +159,7 @@ export class WorkerCluster implements TrialCluster {
   }
 
   async close(): Promise<void> {
-    this.#isClosed = true;
+    this.#closed.abort(new Error("the cluster was closed"));
     await this.cluster.close();
     await this.#server?.close();
   }

@@ -6,10 +6,11 @@ import { on } from "node:events";
 import type { Etcd3, IOptions, IWatchResponse } from "etcd3";
 import protobuf from "protobufjs/minimal.js";
 import type { LoadBatch } from "../../src/lab/greedy/load-client.ts";
-import { etcdCommands, etcdProgram } from "../peers/etcd.ts";
 import { framed, GrpcConnection } from "../peers/grpc.ts";
-import { isInstalled, until } from "../peers/scratch.ts";
-import { DIRECT, HEALTHY_MS_MAX, MEMBERS, Members, type StoreClient, type System } from "./system.ts";
+import { BUILT_SERVERS, findProgram, freePorts, isInstalled, until } from "../peers/scratch.ts";
+import { DIRECT, HEALTHY_MS_MAX, MEMBERS, Members, type Route, type StoreClient, type System } from "./system.ts";
+
+const etcdProgram = (): string | null => findProgram("etcd", BUILT_SERVERS);
 
 const LEASE_TTL_S = 5;
 const STATUS_MS_MAX = 1_000;
@@ -25,9 +26,9 @@ export const etcdSystem: System = {
     return isInstalled("etcd3") ? null : "the package etcd3 is not installed";
   },
   connect: async (url) => clientOf(await open(url), new GrpcConnection(url)),
-  async deploy(folder, route = DIRECT) {
+  async deploy(folder, route = DIRECT, size = MEMBERS) {
     // A follower opens the stream on which the leader sends to it, so the entries take the leader's route.
-    const { commands, urls } = await etcdCommands(MEMBERS, folder, route);
+    const { commands, urls } = await commandsOf(size, folder, route);
     const members = new Members(commands);
     const ports = await Promise.all(urls.map((url, member) => route(member, Number(new URL(url).port))));
     const address = (member: number): string => `http://127.0.0.1:${ports[member]}`;
@@ -53,6 +54,27 @@ export const etcdSystem: System = {
     };
   },
 };
+
+/** Returns the command and the client URL of each member of a new cluster. */
+async function commandsOf(
+  size: number,
+  folder: string,
+  route: Route,
+): Promise<{ commands: string[][]; urls: string[] }> {
+  const urlOf = (port: number | undefined): string => `http://127.0.0.1:${port}`;
+  const ports = await freePorts(2 * size);
+  const peerPorts = ports.splice(size);
+  const advertised = await Promise.all(peerPorts.map((port, member) => route(member, port)));
+  const everyone = advertised.map((port, member) => `m${member}=${urlOf(port)}`).join(",");
+  const urls = ports.map(urlOf);
+  const commands = urls.map((url, member) => [
+    ...[etcdProgram() ?? "etcd", "--name", `m${member}`, "--data-dir", `${folder}/m${member}`, "--log-level", "error"],
+    ...["--listen-client-urls", url, "--advertise-client-urls", url],
+    ...["--listen-peer-urls", urlOf(peerPorts[member]), "--initial-advertise-peer-urls", urlOf(advertised[member])],
+    ...["--initial-cluster", everyone, "--initial-cluster-state", "new"],
+  ]);
+  return { commands, urls };
+}
 
 async function open(url: string): Promise<Etcd3> {
   const { Etcd3 } = await import("etcd3");

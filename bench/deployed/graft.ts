@@ -5,8 +5,7 @@ import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { loadClientOf } from "../../src/lab/greedy/load-client.ts";
 import { connect } from "../../src/lib/client/connect.ts";
 import { CLUSTER } from "../harness.ts";
-import { natsServerProgram } from "../peers/jetstream.ts";
-import { until } from "../peers/scratch.ts";
+import { natsServerProgram, until } from "../peers/scratch.ts";
 import { BENCH_PROGRAM } from "../program.ts";
 import { type Deployment, DIRECT, HEALTHY_MS_MAX, MEMBERS, Members, type Route, type System } from "./system.ts";
 

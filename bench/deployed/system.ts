@@ -1,6 +1,6 @@
 /** The interface of a system that is deployed as three processes and called through its own Node client. */
 import type { LoadClient } from "../../src/lab/greedy/load-client.ts";
-import { ServerProcess } from "../peers/scratch.ts";
+import { cpuUsOf, Scratch, ServerProcess } from "../peers/scratch.ts";
 
 export const MEMBERS = 3;
 /** The longest wait for a cluster to become healthy. */
@@ -37,9 +37,28 @@ export interface System {
   /** Resolves to the reason why the system cannot run here, or to null if it can. */
   absent(): Promise<string | null>;
   /** Starts the servers, which keep their data in `folder`. With `route`, all traffic of a member of graft-ts or etcd takes it. */
-  deploy(folder: string, route?: Route): Promise<Deployment>;
+  deploy(folder: string, route?: Route, size?: number): Promise<Deployment>;
   /** Connects a client, which may run in another process than the deployment. */
   connect(address: string): Promise<StoreClient>;
+}
+
+/** Deploys a system for a benchmark that brings its own client. `close` also removes the data. */
+export async function deployInScratch(system: System, size: number): Promise<ServerSet> {
+  const scratch = new Scratch();
+  const deployment = await system.deploy(scratch.path, DIRECT, size);
+  return {
+    leader: deployment.address(await deployment.leader()),
+    cpuUs: () => cpuUsOf(deployment.members.pids),
+    close: () => deployment.close().then(() => scratch.remove()),
+  };
+}
+
+export interface ServerSet {
+  /** The leader's address. */
+  readonly leader: string;
+  /** Returns the CPU time that the servers and this process have used, in microseconds. */
+  cpuUs(): number;
+  close(): Promise<void>;
 }
 
 /** The processes of a cluster's members. */

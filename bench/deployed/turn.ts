@@ -11,11 +11,11 @@ import { etcdSystem } from "./etcd.ts";
 import { longestWait } from "./faults.ts";
 import type { FigureName, Measurement } from "./figures.ts";
 import { graftSystem } from "./graft.ts";
-import { jetstream } from "./jetstream.ts";
+import { jetStreamSystem } from "./jetstream.ts";
 import { type Deployment, MEMBERS, type StoreClient } from "./system.ts";
 
 export const DEPLOYED_TURN = "deployed-turn";
-export const SYSTEMS = { "graft-ts": graftSystem, etcd: etcdSystem, jetstream } as const;
+export const SYSTEMS = { "graft-ts": graftSystem, etcd: etcdSystem, jetstream: jetStreamSystem(true) } as const;
 export type SystemName = keyof typeof SYSTEMS;
 
 export interface TurnJob {

@@ -6,6 +6,7 @@
 import { type BenchBroker, type BenchOptions, sizeOf } from "../arguments.ts";
 import type { BenchRun } from "../bench.ts";
 import { summarise } from "../summary.ts";
+import { WorkerCluster } from "../worker-cluster.ts";
 import {
   DEFAULT_TIMEOUTS,
   ElectionCluster,
@@ -13,9 +14,9 @@ import {
   goGraft,
   graftTs,
   SHORT_TIMEOUTS,
+  settled,
   type Timeouts,
 } from "./elections.ts";
-import { ThreadCluster } from "./threads.ts";
 
 const ROUNDS = 2;
 const IDLE_MS = 5_000;
@@ -43,7 +44,12 @@ const processesOf = (kind: ElectionKind): Contender => ({
 const THREADS: Contender = {
   name: `${graftTs.name} in threads`,
   fault: "crash of the leader's worker",
-  start: (timeouts, nodes, broker) => ThreadCluster.start(timeouts, nodes, broker),
+  start: ({ minMs, maxMs, heartbeatMs }, nodes, broker) =>
+    WorkerCluster.open({
+      nodes,
+      broker,
+      timing: { electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs, heartbeatMs },
+    }),
 };
 
 const OURS = [THREADS, processesOf(graftTs)];
@@ -83,9 +89,13 @@ export async function contestElections(run: BenchRun): Promise<void> {
 async function block(side: Side, timeouts: Timeouts, options: BenchOptions, signal: AbortSignal): Promise<void> {
   const cluster = await side.by.start(timeouts, sizeOf(options), options.broker);
   try {
+    await settled();
     if (cluster.idlePercent !== undefined) side.idlePercents.push(await cluster.idlePercent(IDLE_MS));
     const failovers = Math.ceil(options.trials / ROUNDS);
-    for (let trial = 0; trial < failovers && !signal.aborted; trial += 1) side.tookMs.push(await cluster.failOver());
+    for (let trial = 0; trial < failovers && !signal.aborted; trial += 1) {
+      side.tookMs.push(await cluster.failOver());
+      await settled();
+    }
   } finally {
     await cluster.close();
   }

@@ -161,7 +161,6 @@ export class ElectionCluster {
       for (let number = 0; number < nodes; number += 1) cluster.#nodes.push(cluster.#spawn(number, nodes));
       await Promise.all(cluster.#nodes.map(({ started }) => started));
       await cluster.#ledBy();
-      await settled();
       return cluster;
     } catch (error) {
       await cluster.close();
@@ -181,7 +180,6 @@ export class ElectionCluster {
     const node = this.#spawn(number, this.#nodes.length);
     this.#nodes[number] = node;
     await node.started;
-    await settled();
     return tookMs;
   }
 

@@ -4,14 +4,14 @@
  * Puts use no session, so one client can have many outstanding, as with the other systems. A retried put may be applied
  * twice.
  */
-import { type NatsServer, startNatsServer } from "../../src/lab/broker/nats-server.ts";
-import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
 import { createRequester, type Requester } from "../../src/lib/client/session/requester.ts";
 import { proposals, reads } from "../../src/lib/nats/subjects.ts";
 import type { Consistency } from "../../src/lib/raft/ports/client-listener.ts";
 import type { NatsLink } from "../../src/lib/raft/ports/nats-link.ts";
 import { encodeQuery } from "../../src/lib/store/keys/format.ts";
 import { createClientCodec } from "../../src/lib/wire/client-codec.ts";
+import { CLUSTER } from "../harness.ts";
+import { WorkerCluster } from "../worker-cluster.ts";
 import { openLinks, preparedPuts } from "./over-nats.ts";
 import {
   type Done,
@@ -24,12 +24,8 @@ import {
 } from "./peer.ts";
 import { cpuUsOf, Scratch } from "./scratch.ts";
 
-const CLUSTER = "bench";
 const REQUEST_MS_MAX = 10_000;
 const OVERLOADED_WAIT_MS = 10;
-
-/** An election takes seconds when dozens of nodes share a few cores. */
-export const LONG_WAIT = { timeoutMs: 60_000 };
 
 export interface OursOptions {
   readonly broker: "embedded" | "nats-server";
@@ -47,39 +43,17 @@ export interface StartOptions extends PeerOptions, Partial<OursOptions> {
 }
 
 export async function startOurs(options: StartOptions): Promise<Ours> {
+  const { nodes, connections, snapshotEvery } = options;
   const scratch = new Scratch();
-  // The benchmark starts the server itself, so that it can count the server's CPU time.
-  const server = options.broker === "nats-server" ? await startNatsServer() : null;
-  const { cluster, nats } = await startedCluster(options, scratch.path, server);
-  const links = await openLinks([nats], options.connections);
-  return new Ours({ cluster, links, server, scratch }, options);
-}
-
-async function startedCluster(
-  { nodes, snapshotEvery }: StartOptions,
-  dataDir: string,
-  server: NatsServer | null,
-): Promise<{ cluster: Cluster; nats: string }> {
-  let nats = "";
-  const cluster = await startCluster({
-    size: nodes,
-    name: CLUSTER,
-    dataDir,
-    logLevel: "error",
-    ...(server === null ? {} : { nats: [server.url] }),
-    ...(snapshotEvery === undefined ? {} : { snapshotEvery }),
-    onEvent: (event) => {
-      if (event.type === "clusterStarted") nats = event.nats;
-    },
-  });
-  await cluster.waitForLeader(LONG_WAIT);
-  return { cluster, nats };
+  const broker = options.broker === "nats-server" ? "metered" : "embedded";
+  const snapshots = snapshotEvery === undefined ? {} : { snapshotEvery };
+  const cluster = await WorkerCluster.open({ nodes, broker, dataDir: scratch.path, ...snapshots });
+  return new Ours({ cluster, links: await openLinks(cluster.servers, connections), scratch }, options);
 }
 
 interface OursDeps {
-  readonly cluster: Cluster;
+  readonly cluster: WorkerCluster;
   readonly links: readonly NatsLink[];
-  readonly server: NatsServer | null;
   readonly scratch: Scratch;
 }
 
@@ -87,7 +61,7 @@ export class Ours implements Peer {
   readonly name = "graft-ts";
   readonly sync = "fdatasync on a majority before the answer";
   readonly reads: string;
-  readonly cluster: Cluster;
+  readonly cluster: WorkerCluster;
   readonly connections: readonly PeerConnection[];
   readonly #deps: OursDeps;
   readonly #requesters: readonly Requester[];
@@ -113,16 +87,14 @@ export class Ours implements Peer {
   }
 
   cpuUs(): number {
-    const { server } = this.#deps;
-    return cpuUsOf(server === null ? [] : [server.pid]);
+    return cpuUsOf(this.cluster.serverPids);
   }
 
   async close(): Promise<void> {
-    const { cluster, links, server, scratch } = this.#deps;
+    const { cluster, links, scratch } = this.#deps;
     for (const requester of this.#requesters) requester.close();
     await Promise.all(links.map((link) => link.close()));
     await cluster.close();
-    await server?.close();
     scratch.remove();
   }
 }

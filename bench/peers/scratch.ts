@@ -110,6 +110,8 @@ export function findProgram(name: string, more: readonly string[] = []): string 
 /** A server that was built from its Go module is in this folder. It is preferred, because it is newer than that of most systems. */
 export const BUILT_SERVERS = [".ci/cache"];
 
+export const natsServerProgram = (): string | null => findProgram("nats-server", BUILT_SERVERS);
+
 export function isInstalled(packageName: string): boolean {
   try {
     createRequire(import.meta.url).resolve(packageName);

@@ -7,7 +7,7 @@ import {
   SHORT_TIMEOUTS,
   withTimeouts,
 } from "../../bench/peers/elections.ts";
-import { ThreadCluster } from "../../bench/peers/threads.ts";
+import { WorkerCluster } from "../../bench/worker-cluster.ts";
 
 const CONSTANTS = `package graft
 
@@ -57,7 +57,7 @@ test("our nodes in threads elect a new leader after the leader crashes, twice in
   tags: ["long"],
   timeout: CLUSTER_MS_MAX,
 }, async () => {
-  const cluster = await ThreadCluster.start({ minMs: 150, maxMs: 300, heartbeatMs: 30 }, 3, "embedded");
+  const cluster = await WorkerCluster.open({ nodes: 3, broker: "embedded" });
   try {
     for (let time = 0; time < 2; time += 1) expect(await cluster.failOver()).toBeGreaterThan(0);
   } finally {

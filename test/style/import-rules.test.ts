@@ -17,6 +17,7 @@ const FILE_RULES: Record<string, (from: string, to: string) => boolean> = {
     within(from, "src/lib/", "workers/raft-node.ts") && !within(to, "src/lib/"),
   "the lab does not import the commands": (from, to) =>
     within(from, "src/lab/", "workers/", "src/index.ts") && within(to, "src/cli/"),
+  "only benchmarks import benchmarks": (from, to) => !within(from, "bench/") && within(to, "bench/"),
   "messages import neither the lab nor the commands": (from, to) =>
     within(from, "src/i18n/") && !within(to, "src/i18n/", "src/lib/"),
   "a folder of the library imports only the folders below it": (from, to) =>
@@ -91,7 +92,7 @@ describe("the source", () => {
   });
 
   test("has no import cycle", () => {
-    expect(cycles(sources)).toEqual([]);
+    expect(cycles([...sources, ...sourcesUnder("bench")])).toEqual([]);
   });
 
   test("has at most two files directly in src, and four folders", () => {
