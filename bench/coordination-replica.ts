@@ -5,9 +5,9 @@
 import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
 import { connect } from "../src/lib/client/connect.ts";
-import { CLUSTER, pause } from "./harness.ts";
+import { pause } from "./harness.ts";
 import { sharedMs } from "./own-node.ts";
-import { BENCH_PROGRAM } from "./program.ts";
+import { BENCH_PROGRAM, CLUSTER } from "./program.ts";
 
 export const REPLICA = "coordination-replica";
 

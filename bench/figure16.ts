@@ -23,8 +23,9 @@ import type { Cluster } from "../src/lab/cluster/cluster.ts";
 import { connectKv } from "../src/lib/client/session/connect.ts";
 import { sizeOf } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
-import { CLUSTER, type KnownLeader, pause, withDeadline } from "./harness.ts";
+import { type KnownLeader, pause, withDeadline } from "./harness.ts";
 import { distributionOf, type Mark } from "./picture.ts";
+import { CLUSTER } from "./program.ts";
 import type { Samples } from "./samples.ts";
 import { WorkerCluster } from "./worker-cluster.ts";
 

@@ -7,11 +7,12 @@ import { EventEmitter, once } from "node:events";
 import { connect } from "../src/lib/client/connect.ts";
 import type { Graft } from "../src/lib/client/graft.ts";
 import { type Calls, measureCalls } from "./deployed/calls.ts";
-import { CLUSTER, pause } from "./harness.ts";
+import { pause } from "./harness.ts";
 import { serveJob } from "./job-process.ts";
 import { keyName } from "./peers/peer.ts";
 import { residentMibOf } from "./peers/scratch.ts";
 import { ProcessCluster } from "./process-cluster.ts";
+import { CLUSTER } from "./program.ts";
 
 export const GROWTH = "growth";
 

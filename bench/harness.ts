@@ -8,8 +8,6 @@
  */
 import type { WritingClient } from "./writing-client.ts";
 
-export const CLUSTER = "bench";
-
 export interface KnownLeader {
   readonly node: string;
   readonly term: number;

@@ -4,7 +4,7 @@
  */
 import { once } from "node:events";
 import { startNode } from "../src/lib/node/start-node.ts";
-import { CLUSTER } from "./harness.ts";
+import { CLUSTER } from "./program.ts";
 
 export interface OwnNodeOptions {
   readonly id: string;

@@ -1,5 +1,7 @@
-/** The path of the benchmark program, which some benchmarks start again as a process or thread (`BENCH_PROCESSES`). */
+/** What the processes of a benchmark share: the cluster's name, and the program that starts them (`BENCH_PROCESSES`). */
 import { fileURLToPath } from "node:url";
+
+export const CLUSTER = "bench";
 
 /** Tests run the sources, but must start the built program. */
 export const BENCH_PROGRAM = fileURLToPath(

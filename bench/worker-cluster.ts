@@ -5,7 +5,6 @@ import type { ClusterEvent } from "../src/lab/cluster/events.ts";
 import { type CheckedOptions, type ClusterOptions, checkOptions } from "../src/lab/cluster/options.ts";
 import type { HintSources } from "../src/lib/raft/ports/transport.ts";
 import {
-  CLUSTER,
   type KnownLeader,
   type LeaderMoment,
   type NextLeader,
@@ -13,6 +12,7 @@ import {
   type TrialCluster,
   withDeadline,
 } from "./harness.ts";
+import { CLUSTER } from "./program.ts";
 
 const POLL_MS = 20;
 const CAUGHT_UP_POLL_MS = 2;

@@ -3,10 +3,11 @@
  * unknown outcome, the client moves on to the next one.
  */
 
+import { setTimeout as pause } from "node:timers/promises";
 import type { KvClient } from "../src/lib/client/kv-client.ts";
 import { connectKv } from "../src/lib/client/session/connect.ts";
 import { isGraftError } from "../src/lib/errors.ts";
-import { CLUSTER, pause } from "./harness.ts";
+import { CLUSTER } from "./program.ts";
 import { atShare } from "./summary.ts";
 
 const VALUE = new Uint8Array(256).fill(7);

@@ -4,9 +4,8 @@ import { VERSION } from "../../src/cli/version.ts";
 import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { loadClientOf } from "../../src/lab/greedy/load-client.ts";
 import { connect } from "../../src/lib/client/connect.ts";
-import { CLUSTER } from "../harness.ts";
 import { natsServerProgram, until } from "../peers/scratch.ts";
-import { BENCH_PROGRAM } from "../program.ts";
+import { BENCH_PROGRAM, CLUSTER } from "../program.ts";
 import { type Deployment, DIRECT, HEALTHY_MS_MAX, MEMBERS, Members, type Route, type System } from "./system.ts";
 
 const NODE_PROGRAM = join(dirname(BENCH_PROGRAM), "node.js");

@@ -6,8 +6,9 @@ import type { connect } from "../../src/lib/client/connect.ts";
 import { sharedController } from "../../src/lib/client/signals.ts";
 import { reasonOf } from "../../src/lib/errors.ts";
 import { SYSTEMS, type SystemName } from "../deployed/turn.ts";
-import { CLUSTER, pause } from "../harness.ts";
+import { pause } from "../harness.ts";
 import { serveJob } from "../job-process.ts";
+import { CLUSTER } from "../program.ts";
 
 export const GREEDY_PROCESS = "neighbours-greedy";
 

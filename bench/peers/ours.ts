@@ -10,7 +10,7 @@ import type { Consistency } from "../../src/lib/raft/ports/client-listener.ts";
 import type { NatsLink } from "../../src/lib/raft/ports/nats-link.ts";
 import { encodeQuery } from "../../src/lib/store/keys/format.ts";
 import { createClientCodec } from "../../src/lib/wire/client-codec.ts";
-import { CLUSTER } from "../harness.ts";
+import { CLUSTER } from "../program.ts";
 import { WorkerCluster } from "../worker-cluster.ts";
 import { openLinks, preparedPuts } from "./over-nats.ts";
 import {
