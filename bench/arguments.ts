@@ -10,11 +10,10 @@ import { UsageError } from "../src/cli/args/usage.ts";
 import type { Language } from "../src/i18n/language.ts";
 import { parseLanguageTag } from "../src/i18n/language-tag.ts";
 import { suggest } from "../src/i18n/suggest.ts";
-import type { Bench } from "./bench.ts";
 import { type BenchTranslate, benchTranslatorFor } from "./messages.ts";
 
 export const BENCH_BROKERS = ["embedded", "nats-server"] as const;
-export const PEERS = ["graft", "etcd", "jetstream"] as const;
+export const PEERS = ["graft", "etcd", "jetstream", "redlock"] as const;
 /** "released" is graft-ts with the greedy client of an earlier release. */
 export const NEIGHBOUR_SYSTEMS = ["graft-ts", "released", "etcd", "jetstream"] as const;
 export const LINES = ["loopback", "100mbit"] as const;
@@ -47,6 +46,22 @@ export interface BenchOptions {
   readonly seconds: number;
   /** How many runs the medians are taken from. */
   readonly runs: number;
+}
+
+/** What a benchmark says about its options. */
+export interface BenchDefaults {
+  /** The default of `--trials`, chosen for a run of about a minute. */
+  readonly trials: number;
+  /** The default of `--nodes`. */
+  readonly nodes: readonly number[];
+  /** The smallest cluster that the benchmark can use. */
+  readonly nodesMin: number;
+  /** True if `--nodes` may list several sizes. */
+  readonly acceptsManySizes: boolean;
+  /** The values that `--case` accepts. The list is empty if the benchmark has no cases to select. */
+  readonly cases: readonly string[];
+  /** The default of `--seconds`, if it is not 3. */
+  readonly seconds?: number;
 }
 
 export interface BenchRequest {
@@ -99,7 +114,7 @@ export const OWNERS: Readonly<Partial<Record<FlagName, readonly string[]>>> = {
   outstanding: ["commit"],
   connections: ["commit"],
   "value-bytes": ["commit"],
-  peers: ["failover", "commit", "deployed"],
+  peers: ["failover", "commit", "deployed", "scale"],
   systems: ["neighbours"],
   lines: ["neighbours"],
   released: ["neighbours"],
@@ -124,7 +139,7 @@ const badValue = (option: FlagName, value: string, allowed: string): BenchUsageE
 /** @throws BenchUsageError */
 export function parse(
   args: readonly string[],
-  benches: Readonly<Record<string, Bench>>,
+  benches: Readonly<Record<string, BenchDefaults>>,
   environment: Language,
 ): Parsed {
   const positionals: string[] = [];
@@ -147,7 +162,8 @@ export function parse(
     );
   const valueBytes = list("value-bytes", values["value-bytes"], [256], 1, VALUE_BYTES_MAX);
   const peers = choices("peers", values.peers, PEERS) ?? [];
-  if (peers.length > 0 && name !== "deployed") refuseBesidePeers(given, { nodes, "value-bytes": valueBytes });
+  if (peers.length > 0 && name !== "deployed" && name !== "scale")
+    refuseBesidePeers(given, { nodes, "value-bytes": valueBytes });
   const options: BenchOptions = {
     trials: one("trials", values.trials, bench.trials, 1, 1_000_000),
     nodes,
@@ -209,7 +225,7 @@ function refuseForeign(flag: FlagName, bench: string): void {
   );
 }
 
-/** Except in `deployed`, a comparison with peers uses one cluster size and one value size, and runs all comparable cases. */
+/** In `failover` and `commit`, a comparison with peers uses one cluster size and one value size, and runs all comparable cases. */
 function refuseBesidePeers(
   given: readonly FlagName[],
   sizes: Readonly<Record<"nodes" | "value-bytes", readonly number[]>>,

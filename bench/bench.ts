@@ -2,7 +2,7 @@
  * The interface of a benchmark. A benchmark only measures and records; `command.ts` handles options, progress, output
  * and comparison. Between trials a benchmark checks `signal`, and cleans up if it is aborted.
  */
-import type { BenchOptions } from "./arguments.ts";
+import type { BenchDefaults, BenchOptions } from "./arguments.ts";
 import type { Picture } from "./picture.ts";
 import type { BenchRecorder, Recorded } from "./record.ts";
 
@@ -17,19 +17,7 @@ export interface BenchRun {
   note(line: string): void;
 }
 
-export interface Bench {
-  /** The default of `--trials`, chosen for a run of about a minute. */
-  readonly trials: number;
-  /** The default of `--nodes`. */
-  readonly nodes: readonly number[];
-  /** The smallest cluster that the benchmark can use. */
-  readonly nodesMin: number;
-  /** True if `--nodes` may list several sizes. */
-  readonly acceptsManySizes: boolean;
-  /** The values that `--case` accepts. The list is empty if the benchmark has no cases to select. */
-  readonly cases: readonly string[];
-  /** The default of `--seconds`, if it is not 3. */
-  readonly seconds?: number;
+export interface Bench extends BenchDefaults {
   /** Describes what has been synced to disk when an operation counts as done. */
   readonly sync: string;
   run(run: BenchRun): Promise<void>;

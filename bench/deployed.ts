@@ -1,6 +1,6 @@
 /**
  * Measures what a user gets: three processes on one host, called through the public client with its default options. With `--peers`,
- * etcd and JetStream take turns with graft-ts, each on a fresh cluster (`deployed/turn.ts`).
+ * etcd, JetStream and redlock take turns with graft-ts, each on a fresh cluster (`deployed/turn.ts`).
  *
  * A ratio compares figures of the same run. With several runs, each figure and each ratio is the median of the runs.
  */
@@ -25,7 +25,7 @@ export const deployed: Bench = {
   nodesMin: 3,
   acceptsManySizes: false,
   cases: Object.keys(ROWS),
-  sync: "graft-ts and etcd: fdatasync on a majority before the answer; JetStream: sync_interval always",
+  sync: "graft-ts and etcd: fdatasync on a majority before the answer; JetStream: sync_interval always; Redis: nothing",
   run: benchDeployed,
   picture(recorded) {
     const bars = recorded.flatMap((one) =>

@@ -10,9 +10,9 @@
 
 /** Maps the name of each run, which is also the folder of its results, to its arguments. */
 export const RUNS = {
-  deployed: "deployed --peers etcd,jetstream --runs 3",
+  deployed: "deployed --peers etcd,jetstream,redlock --runs 3",
   neighbours: "neighbours",
-  keys: "scale --case keys --trials 1",
+  keys: "scale --case keys --trials 1 --peers etcd",
   clients: "scale --case clients --trials 1",
   failover: "failover --case crash,kill,pause,cut-out,cut-in,nats-lost,nats-restart --trials 8",
   graft: "failover --peers graft --trials 20",
@@ -32,10 +32,17 @@ const fields = (casePart, ...names) => names.map((name) => [casePart, name]);
 /** @type {(label: Text | string | number, run: Row["run"], cells: Cell[]) => Row} */
 const row = (label, run, cells) => ({ label: Array.isArray(label) ? label : [`${label}`, `${label}`], run, cells });
 
-const PEERS = { etcd: "etcd", jetstream: "JetStream" };
+const PEERS = { etcd: "etcd", jetstream: "JetStream", redlock: "redlock" };
+const STORES = ["etcd", "jetstream"];
 
 /** The end of each figure's title in `deployed/figures.ts`, its label, and the peers that have it. */
 const DEPLOYED = [
+  ["puts by 64 connections", ["puts by 64 connections, one call each, per second", "64 个连接各自逐个写入，每秒"]],
+  [
+    "released by 64 connections",
+    ["free locks taken and released by 64 connections, per second", "64 个连接各自获取并释放空闲的锁，每秒"],
+    ["etcd", "redlock"],
+  ],
   ["256 B, warm", ["256 concurrent puts of 256 B, per second", "256 个并发写入（256 B），每秒"]],
   [
     "right after the start",
@@ -47,13 +54,15 @@ const DEPLOYED = [
   ["64 KiB", ["32 concurrent puts of 64 KiB, per second", "32 个并发写入（64 KiB），每秒"]],
   ["16 clients", ["hand-overs of one lock among 16 clients, per second", "16 个客户端争用一把锁，每秒交接"], ["etcd"]],
   ["largest member", ["memory of the largest member, MiB", "最大成员的内存（MiB）"]],
+  ["an idle member", ["memory of an idle member, MiB", "空闲成员的内存（MiB）"]],
+  ["idle members", ["CPU of three idle members, % of a core", "三个空闲成员的 CPU（单核的百分比）"]],
   ["kill -9, p50", ["a writer's longest wait at `kill -9`, ms", "`kill -9` 时写入方的最长等待（毫秒）"]],
   ["SIGSTOP, p50", ["a writer's longest wait at SIGSTOP, ms", "SIGSTOP 时写入方的最长等待（毫秒）"]],
   ["SIGTERM, p50", ["a writer's longest wait at SIGTERM, ms", "SIGTERM 时写入方的最长等待（毫秒）"]],
   ["lead(), p50", ["planned hand-over of `lead()` work, ms", "`lead()` 工作的计划内交接（毫秒）"], []],
 ];
 
-function deployedRow([title, label, peers = Object.keys(PEERS)]) {
+function deployedRow([title, label, peers = STORES]) {
   const cells = (nameOf) => Object.keys(PEERS).map((peer) => (peers.includes(peer) ? [nameOf(peer), "rate"] : null));
   return row(label, "deployed", [
     [`${title}: graft-ts`, "rate"],
@@ -125,8 +134,8 @@ const spread = (label, run, casePart) => row(label, run, fields(casePart, "n", "
 export const TABLES = {
   deployed: {
     head: [
-      "measure | graft-ts | etcd | JetStream | graft-ts ÷ etcd | graft-ts ÷ JetStream",
-      "指标 | graft-ts | etcd | JetStream | graft-ts ÷ etcd | graft-ts ÷ JetStream",
+      "measure | graft-ts | etcd | JetStream | redlock | ÷ etcd | ÷ JetStream | ÷ redlock",
+      "指标 | graft-ts | etcd | JetStream | redlock | ÷ etcd | ÷ JetStream | ÷ redlock",
     ],
     rows: DEPLOYED.map(deployedRow),
     note: wherePeersWin,
@@ -140,7 +149,7 @@ export const TABLES = {
   },
   "fan-out": {
     head: ["one change to 256 watches, ms | n | p50 | p99", "一次变更送达 256 个监听（毫秒） | n | p50 | p99"],
-    rows: Object.entries({ "graft-ts": "graft-ts", ...PEERS }).map(([system, title]) =>
+    rows: Object.entries({ "graft-ts": "graft-ts", etcd: "etcd", jetstream: "JetStream" }).map(([system, title]) =>
       spread(title, "neighbours", `connections, ${system}: until the last`),
     ),
   },
@@ -151,6 +160,13 @@ export const TABLES = {
     ],
     rows: [
       ...[100_000, 1_000_000].map((size) => growth(size, "keys", "个键")),
+      row(["1,000,000 keys in etcd", "etcd 中 1,000,000 个键"], "keys", [
+        null,
+        null,
+        ["memory of the largest node, 1000000 etcd keys", "rate"],
+        ["restart of a follower, 1000000 etcd keys", "p50"],
+        null,
+      ]),
       ...[100, 1000].map((size) => growth(size, "clients", "个客户端")),
     ],
   },

@@ -7,17 +7,19 @@ import { EventEmitter, once } from "node:events";
 import { connect } from "../src/lib/client/connect.ts";
 import type { Graft } from "../src/lib/client/graft.ts";
 import { type Calls, measureCalls } from "./deployed/calls.ts";
+import { etcdSystem } from "./deployed/etcd.ts";
+import { HEALTHY_MS_MAX } from "./deployed/system.ts";
 import { pause } from "./harness.ts";
 import { serveJob } from "./job-process.ts";
 import { keyName } from "./peers/peer.ts";
-import { residentMibOf } from "./peers/scratch.ts";
+import { residentMibOf, Scratch, until } from "./peers/scratch.ts";
 import { ProcessCluster } from "./process-cluster.ts";
 import { CLUSTER } from "./program.ts";
 
 export const GROWTH = "growth";
 
 export interface GrowthJob {
-  readonly type: "keys" | "clients";
+  readonly type: "keys" | "clients" | "etcd keys";
   readonly size: number;
   /** How many operations are measured. */
   readonly operations: number;
@@ -45,12 +47,14 @@ interface Load {
 const NODES = 3;
 const CONCURRENT_PUTS = 256;
 const CONCURRENT_CHANGES = 32;
+const ETCD_TRANSACTION_KEYS = 125;
 const VALUE = randomBytes(256);
 /** The leases that a leader loses while the cluster forms are not counted. */
 const SETTLE_MS = 1_000;
 
 export const serveGrowth = (job: GrowthJob): Promise<never> =>
   serveJob<GrowthResult>(async (report) => {
+    if (job.type === "etcd keys") return report(await keysInEtcd(job));
     const cluster = await ProcessCluster.open(NODES, "nats-server");
     await cluster.healthy();
     await pause(SETTLE_MS);
@@ -74,6 +78,34 @@ async function manyKeys(cluster: ProcessCluster, { size, operations }: GrowthJob
   const limits = { callers: CONCURRENT_PUTS, count: operations };
   const calls = await measureCalls(cluster.pids, limits, () => put(randomInt(size)));
   return { calls, close: () => graft.close().then(() => 0) };
+}
+
+/** etcd keeps old revisions until they are compacted, so its keys are only written once, and its operations are not measured. */
+async function keysInEtcd({ size, restarts }: GrowthJob): Promise<GrowthResult> {
+  const deployment = await etcdSystem.deploy(new Scratch().path);
+  const client = await deployment.connect(await deployment.leader());
+  await measureCalls([], { callers: 8, count: size / ETCD_TRANSACTION_KEYS }, async (number) => {
+    const keys = Array.from({ length: ETCD_TRANSACTION_KEYS }, (_, at) => keyName(number * ETCD_TRANSACTION_KEYS + at));
+    await client.putAll?.(keys, VALUE);
+  });
+  const residentMib = Math.max(...deployment.members.pids.map(residentMibOf));
+  const restartMs: number[] = [];
+  while (restartMs.length < restarts) {
+    const follower = ((await deployment.leader()) + 1) % NODES;
+    await deployment.members.restart(follower);
+    const startedMs = performance.now();
+    await until("the restart of etcd", HEALTHY_MS_MAX, async () => {
+      const reader = await deployment.connect(follower);
+      return reader
+        .get(keyName(size - 1))
+        .catch(() => null)
+        .finally(() => reader.close());
+    });
+    restartMs.push(performance.now() - startedMs);
+  }
+  await client.close();
+  await deployment.close();
+  return { perSecond: 0, cpuUs: 0, residentMib, restartMs, lostLeases: 0 };
 }
 
 /** An operation is a put that ends when the client which watches the key has seen it. */

@@ -6,6 +6,7 @@
  * describe that many threads, not that many hosts.
  */
 import type { Bench, BenchRun } from "./bench.ts";
+import { etcdSystem } from "./deployed/etcd.ts";
 import { GROWTH, type GrowthJob, type GrowthResult } from "./growth.ts";
 import { runJob } from "./job-process.ts";
 import { linesOf } from "./picture.ts";
@@ -55,6 +56,8 @@ async function benchScale(run: BenchRun): Promise<void> {
     for (const snapshotEvery of [null, SNAPSHOT_EVERY])
       for (const entries of LOG_LENGTHS) jobs.push({ type: "log", entries, snapshotEvery, restarts: trials });
   for (const job of GROWTH_JOBS) if (cases.includes(job.type)) jobs.push({ ...job, restarts: trials });
+  if (cases.includes("keys") && (await hasEtcd(run)))
+    jobs.push({ type: "etcd keys", size: 1_000_000, operations: 0, restarts: trials });
   for (const [done, job] of jobs.entries()) {
     if (run.signal.aborted) return;
     run.progress(done, jobs.length);
@@ -67,12 +70,21 @@ async function benchScale(run: BenchRun): Promise<void> {
   }
 }
 
+async function hasEtcd({ options, note }: BenchRun): Promise<boolean> {
+  for (const peer of options.peers) if (peer !== "etcd") note(`${peer}: skipped, only etcd takes part here`);
+  if (!options.peers.includes("etcd")) return false;
+  const reason = await etcdSystem.absent();
+  if (reason !== null) note(`etcd: skipped, ${reason}`);
+  return reason === null;
+}
+
 function recordGrowth({ record }: BenchRun, { type, size }: GrowthJob, result: GrowthResult): void {
   const name = (title: string): string => `${title}, ${size} ${type}`;
-  record.rate(name("operations"), "/s", result.perSecond, { better: "more" });
-  record.rate(name("CPU of an operation"), "us", result.cpuUs, { better: "less" });
   record.rate(name("memory of the largest node"), "MiB", result.residentMib, { better: "less" });
   record.spread(name("restart of a follower"), "ms").addAll(result.restartMs);
+  if (type === "etcd keys") return;
+  record.rate(name("operations"), "/s", result.perSecond, { better: "more" });
+  record.rate(name("CPU of an operation"), "us", result.cpuUs, { better: "less" });
   record.rate(name("lost leases"), "times", result.lostLeases, { better: "less" });
 }
 

@@ -103,6 +103,8 @@ function clientOf(client: Etcd3, link: GrpcConnection): StoreClient {
         .put(key)
         .value(Buffer.from(value.buffer, value.byteOffset, value.length))
         .exec(),
+    putAll: (keys, value) =>
+      client.kv.txn({ success: keys.map((key) => ({ request_put: { key: Buffer.from(key), value } })) }),
     get: (key) => client.get(key).buffer(),
     watch: (prefix, after, signal) => watch(client, prefix, after, signal),
     async withLock(name, work) {

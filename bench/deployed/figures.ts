@@ -11,12 +11,16 @@ const rate = (title: string): Figure => ({ title, unit: "/s", better: "more" });
 const cost = (title: string, unit = "ms"): Figure => ({ title, unit, better: "less" });
 
 export const FIGURES = {
+  idleCpu: cost("CPU of three idle members", "% of a core"),
+  idleMemory: cost("resident memory of an idle member", "MiB"),
   firstPuts: rate("256 concurrent puts of 256 B, right after the start"),
   puts: rate("256 concurrent puts of 256 B, warm"),
   gets: rate("256 concurrent gets"),
   memory: cost("resident memory of the largest member", "MiB"),
   putP50: cost("one put at a time, p50"),
   putP99: cost("one put at a time, p99"),
+  fleetPuts: rate("puts by 64 connections"),
+  fleetLocks: rate("free locks taken and released by 64 connections"),
   largePuts: rate("32 concurrent puts of 64 KiB"),
   lock: rate("hand-overs of one lock among 16 clients"),
   kill: cost("longest wait at kill -9, p50"),

@@ -7,7 +7,11 @@ export const MEMBERS = 3;
 export const HEALTHY_MS_MAX = 60_000;
 
 /** A system without locks leaves `withLock` out. `get` resolves to null if the key does not exist. */
-export type StoreClient = Omit<LoadClient, "withLock"> & Partial<Pick<LoadClient, "withLock">>;
+export type StoreClient = Omit<LoadClient, "withLock"> &
+  Partial<Pick<LoadClient, "withLock">> & {
+    /** Writes up to 128 keys in one transaction. */
+    putAll?(keys: readonly string[], value: Buffer): Promise<unknown>;
+  };
 
 /** Resolves to a port that leads to `port` over the line of this member's host. */
 export type Route = (member: number, port: number) => Promise<number>;
@@ -34,6 +38,8 @@ export interface Deployment {
 }
 
 export interface System {
+  /** The only rows of the deployed benchmark in which the system takes part. The default is all of them. */
+  readonly rows?: readonly string[];
   /** Resolves to the reason why the system cannot run here, or to null if it can. */
   absent(): Promise<string | null>;
   /** Starts the servers, which keep their data in `folder`. With `route`, all traffic of a member of graft-ts or etcd takes it. */

@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import { pause } from "../harness.ts";
 import { serveJob } from "../job-process.ts";
 import { KEYS, keyName } from "../peers/peer.ts";
-import { residentMibOf, Scratch } from "../peers/scratch.ts";
+import { cpuUsOfOther, residentMibOf, Scratch } from "../peers/scratch.ts";
 import { ProcessCluster } from "../process-cluster.ts";
 import { summarise } from "../summary.ts";
 import { type Calls, type LoadCall, measureCalls } from "./calls.ts";
@@ -12,10 +12,16 @@ import { longestWait } from "./faults.ts";
 import type { FigureName, Measurement } from "./figures.ts";
 import { graftSystem } from "./graft.ts";
 import { jetStreamSystem } from "./jetstream.ts";
+import { redlockSystem } from "./redlock.ts";
 import { type Deployment, MEMBERS, type StoreClient } from "./system.ts";
 
 export const DEPLOYED_TURN = "deployed-turn";
-export const SYSTEMS = { "graft-ts": graftSystem, etcd: etcdSystem, jetstream: jetStreamSystem(true) } as const;
+export const SYSTEMS = {
+  "graft-ts": graftSystem,
+  etcd: etcdSystem,
+  jetstream: jetStreamSystem(true),
+  redlock: redlockSystem,
+} as const;
 export type SystemName = keyof typeof SYSTEMS;
 
 export interface TurnJob {
@@ -38,6 +44,10 @@ const CONCURRENT = 256;
 const LARGE_CONCURRENT = 32;
 const LARGE_KEYS = 256;
 const LOCK_CLIENTS = 16;
+/** So many connections, each with one call at a time, stand for as many processes. */
+const FLEET = 64;
+/** With the default of `--seconds`, an idle cluster is left alone for a minute, and then measured for 15 s. */
+const IDLE_FACTORS = { wait: 20, measure: 5 };
 /** The puts right after the start are measured for this long, or less in a short run. The warm-up then lasts as long again. */
 const FIRST_SECONDS_MAX = 5;
 /** Each other load runs for this share of its time before it is measured. */
@@ -56,6 +66,7 @@ const smallPuts =
 
 /** The values of `--case`, in the order in which they run. */
 export const ROWS: Readonly<Record<string, (turn: Turn) => Promise<void>>> = {
+  idle: measureIdle,
   async puts(turn) {
     const measure = (seconds: number) =>
       measureCalls(pidsOf(turn.deployment), { callers: CONCURRENT, ms: 1000 * seconds }, smallPuts(turn));
@@ -79,6 +90,14 @@ export const ROWS: Readonly<Record<string, (turn: Turn) => Promise<void>>> = {
     turn.report("putP50", p50, { samplesMs: tookMs.kept, cpuUs });
     turn.report("putP99", p99);
   },
+  "fleet-puts": (turn) =>
+    measureClients(turn, "fleetPuts", FLEET, (client, number) => client.put(keyName(number % KEYS), SMALL)),
+  async "fleet-locks"(turn) {
+    if (turn.client.withLock === undefined) return;
+    await measureClients(turn, "fleetLocks", FLEET, async (client, _, caller) =>
+      client.withLock?.(`lock-${caller}`, async () => {}),
+    );
+  },
   async large(turn) {
     const put: LoadCall = (number) => turn.client.put(`large-${number % LARGE_KEYS}`, LARGE);
     reportRate(turn, "largePuts", await afterRunUp(turn, LARGE_CONCURRENT, put));
@@ -92,11 +111,13 @@ export const ROWS: Readonly<Record<string, (turn: Turn) => Promise<void>>> = {
 
 export const serveTurn = (job: TurnJob): Promise<never> =>
   serveJob<Measurement>(async (send) => {
+    const { rows } = SYSTEMS[job.system];
     const deployment = await SYSTEMS[job.system].deploy(new Scratch().path);
     const client = await deployment.connect(await deployment.leader());
     const report: Turn["report"] = (figure, value, details) =>
       send({ figure, title: deployment.title, value, ...details });
-    for (const row of job.rows) await ROWS[row]?.({ ...job, deployment, client, report });
+    for (const row of job.rows)
+      if (rows?.includes(row) ?? true) await ROWS[row]?.({ ...job, deployment, client, report });
     await client.close();
     await deployment.close();
   });
@@ -112,20 +133,40 @@ const reportRate = (turn: Turn, figure: FigureName, { perSecond, tookMs, cpuUs }
 const reportMedian = (turn: Turn, figure: FigureName, samplesMs: readonly number[]): void =>
   turn.report(figure, summarise("", "ms", samplesMs).p50, { samplesMs });
 
-/** Each client has its own connection, and holds the lock for one turn of the event loop. */
+async function measureIdle({ deployment, seconds, report }: Turn): Promise<void> {
+  const { pids } = deployment.members;
+  const usedUs = (): number => pids.reduce((sum, pid) => sum + cpuUsOfOther(pid), 0);
+  await pause(1000 * seconds * IDLE_FACTORS.wait);
+  const [beforeUs, startedMs] = [usedUs(), performance.now()];
+  await pause(1000 * seconds * IDLE_FACTORS.measure);
+  report("idleCpu", (usedUs() - beforeUs) / 10 / (performance.now() - startedMs));
+  report("idleMemory", Math.max(...pids.map(residentMibOf)));
+}
+
+/** Each of `count` clients has its own connection, and makes one call at a time. */
+async function measureClients(
+  turn: Turn,
+  figure: FigureName,
+  count: number,
+  call: (client: StoreClient, number: number, caller: number) => Promise<unknown>,
+): Promise<void> {
+  const leader = await turn.deployment.leader();
+  const clients = await Promise.all(Array.from({ length: count }, () => turn.deployment.connect(leader)));
+  const calls = await afterRunUp(turn, count, (number, caller) => call(clients[caller] ?? turn.client, number, caller));
+  reportRate(turn, figure, calls);
+  await Promise.all(clients.map((client) => client.close()));
+}
+
+/** Each client holds the lock for one turn of the event loop. */
 async function measureLock(turn: Turn): Promise<void> {
   if (turn.client.withLock === undefined) return;
-  const leader = await turn.deployment.leader();
-  const clients = await Promise.all(Array.from({ length: LOCK_CLIENTS }, () => turn.deployment.connect(leader)));
   let holders = 0;
   async function hold(): Promise<void> {
     if (++holders > 1) throw new Error("two clients hold the lock");
     await new Promise(setImmediate);
     holders -= 1;
   }
-  const calls = await afterRunUp(turn, LOCK_CLIENTS, async (_, caller) => clients[caller]?.withLock?.("lock", hold));
-  reportRate(turn, "lock", calls);
-  await Promise.all(clients.map((client) => client.close()));
+  await measureClients(turn, "lock", LOCK_CLIENTS, async (client) => client.withLock?.("lock", hold));
 }
 
 async function measureFault(turn: Turn, figure: FigureName, signal: NodeJS.Signals): Promise<void> {

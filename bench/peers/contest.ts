@@ -112,6 +112,7 @@ async function present({ options, note }: BenchRun, measures: readonly Measure[]
   const kinds: PeerKind[] = [ours({ broker, consistency: "linearizable" }), model(broker)];
   if (peers.includes("etcd")) kinds.push(etcd);
   if (peers.includes("jetstream")) kinds.push(jetStream({ syncAlways: false }), jetStream({ syncAlways: true }));
+  if (peers.includes("redlock")) note("redlock: skipped, it only locks");
   if (peers.includes("graft")) note("Go graft: skipped, it only elects leaders and has no log");
   const contenders: Contender[] = [];
   for (const kind of kinds) {

@@ -20,7 +20,8 @@ describe("the deployed benchmark", () => {
   });
 
   test.for([
-    ["graft-ts", ["memory", "lock", "term"], ["memory", "lock", "term"]],
+    ["graft-ts", ["memory", "fleet-puts", "lock", "term"], ["memory", "fleetPuts", "lock", "term"]],
+    ["redlock", ["memory", "fleet-locks"], ["fleetLocks"]],
     ["etcd", ["latency", "lock"], ["putP50", "putP99", "lock"]],
     ["jetstream", ["large", "lock"], ["largePuts"]],
   ] as const)("deploys %s", { tags: ["long"], timeout: 120_000 }, async ([system, rows, figures], { skip, signal }) => {

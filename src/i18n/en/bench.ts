@@ -2,7 +2,7 @@
 export const BENCH_EN = {
   help: `npm run bench -- NAME [options]
 
-  deployed      three processes and the public client, beside etcd and JetStream
+  deployed      three processes and the public client, beside etcd, JetStream and redlock
   neighbours    a modest client beside a greedy one, compared with etcd; one change to 256 watches
   election      time from the start of the process to the first leader
   failover      time from a fault to the next leader, its lease, and the first acknowledged write
@@ -27,7 +27,8 @@ Common options:
 
 Options of some benchmarks:
   --broker embedded|nats-server      election, failover, transfer, heartbeat, commit, coordination (embedded)
-  --peers graft,etcd,jetstream       failover (graft), commit, deployed: measure these systems too, in turns
+  --peers NAME,NAME                  also measure, in turns: graft (failover); etcd (commit, deployed, scale);
+                                     jetstream (commit, deployed); redlock (deployed)
   --seconds N                        deployed (3), neighbours (5): how long each figure is measured
   --runs N                           deployed, neighbours: combine this many runs (1)
   --systems NAME,NAME                neighbours: graft-ts, released, etcd, jetstream (all)

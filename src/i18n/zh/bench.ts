@@ -4,7 +4,7 @@ import type { BENCH_EN } from "../en/bench.ts";
 export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
   help: `npm run bench -- 名称 [选项]
 
-  deployed      三个进程加公开的客户端，并与 etcd、JetStream 对比
+  deployed      三个进程加公开的客户端，并与 etcd、JetStream、redlock 对比
   neighbours    贪婪客户端旁边的普通客户端，并与 etcd 对比；一次变更送达 256 个监听
   election      从进程启动到选出第一个领导者
   failover      从故障发生到新领导者产生、取得租约、客户端的第一次写入得到确认
@@ -29,7 +29,8 @@ export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
 
 部分项目的选项：
   --broker embedded|nats-server      election、failover、transfer、heartbeat、commit、coordination（embedded）
-  --peers graft,etcd,jetstream       failover（graft）、commit、deployed：与这些系统轮流测量
+  --peers 名称,名称                  轮流测量：graft（failover）；etcd（commit、deployed、scale）；
+                                     jetstream（commit、deployed）；redlock（deployed）
   --seconds 秒数                     deployed（3）、neighbours（5）：每项指标测量多久
   --runs 次数                        deployed、neighbours：运行多次并汇总（1）
   --systems 名称,名称                neighbours：graft-ts、released、etcd、jetstream（全部）
