@@ -189,6 +189,8 @@ export type ErrorCode =
   | "LIMIT_EXCEEDED"
   /** The nodes in `values.nodes` do not support the request yet. Nothing was executed. Upgrade those nodes. */
   | "FEATURE_NOT_ENABLED"
+  /** The namespace `values.namespace` does not exist, or is being deleted. Nothing was executed. Check the name, or create it. */
+  | "UNKNOWN_NAMESPACE"
   /** The operation needs a stopped node, and this node is running. Nothing was changed. Stop the node first. */
   | "NODE_RUNNING"
   /** This incarnation is already a learner or a voter. Nothing was changed, and nothing needs to be done. */

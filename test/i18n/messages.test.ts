@@ -73,6 +73,7 @@ const ERRORS: Readonly<Record<ErrorCode, ErrorValues>> = {
   NO_LEADER: {},
   LOCK_LOST: { name: "invoice/42" },
   LEASE_EXPIRED: {},
+  UNKNOWN_NAMESPACE: { namespace: "shop" },
   INVALID_VALUE: { key: "flags/a", reason: "value.on: expected a boolean" },
   LIMIT_EXCEEDED: { limit: "storeBytes", value: 2000, allowed: 1000 },
   FEATURE_NOT_ENABLED: { nodes: "n2, n3", reason: "the request needs feature level 2" },

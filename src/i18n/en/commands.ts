@@ -359,6 +359,8 @@ export const EN = {
     "the request has {bytes} {bytes|byte|bytes}, but the limit is {allowedBytes}; nothing was executed.",
   "error.SESSION_EXPIRED": "the session of this client has expired; the command was not executed. Try again.",
   "error.LOCK_LOST": "The claim on {name} is over, and another client may hold it.",
+  "error.UNKNOWN_NAMESPACE":
+    "The namespace {namespace} does not exist, or is being deleted. Check the name, or create it.",
   "error.LEASE_EXPIRED": "The client's lease had ended, so nothing was changed. Try again.",
   "error.INVALID_VALUE": "The value of {key} is not valid ({reason}). Nothing was changed.",
   "error.notACounter":

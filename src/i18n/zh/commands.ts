@@ -334,6 +334,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "error.TOO_LARGE": "大小为 {bytes} 字节，超过上限 {allowedBytes} 字节，命令没有执行。",
   "error.SESSION_EXPIRED": "集群已不再保留此客户端的会话，命令没有执行；请重试。",
   "error.LOCK_LOST": "已不再持有 {name}，它可能已被其他客户端获得。",
+  "error.UNKNOWN_NAMESPACE": "命名空间 {namespace} 不存在，或正在删除。请核对名称，或先创建它。",
   "error.LEASE_EXPIRED": "客户端的租约已经结束，未做任何更改。请重试。",
   "error.INVALID_VALUE": "{key} 的值无效（{reason}）。未作任何改动。",
   "error.notACounter": "计数器 {key} 必须是 -(2^53 - 1) 到 2^53 - 1 的整数，而“{counter}”不是。未作任何改动。",

@@ -14,12 +14,18 @@ import { checkedLogger } from "./client-log.ts";
 import { type Graft, graftOver, LEASE_TTL_MS } from "./graft.ts";
 import { checkedText } from "./kv-arguments.ts";
 import { checkClientOptions, OPTIONS } from "./session/connect.ts";
+import { checkedNamespace, checkInboxOwner } from "./session/namespace.ts";
 import { persist } from "./store-access.ts";
 
 /** The options of `connect`. */
 export interface ConnectOptions extends Omit<NatsOptions, "servers" | "name"> {
   /** The name of the cluster. */
   readonly cluster: string;
+  /**
+   * The namespace whose keys, locks and elections the client uses. The operator must have created it. The default is `default`, which
+   * always exists and alone reaches the cluster's state machine.
+   */
+  readonly namespace?: string | undefined;
   /** The NATS servers. The default is the environment variable NATS_URL, or else nats://127.0.0.1:4222. */
   readonly servers?: string | readonly string[] | undefined;
   /** A connection of `nats` 2.x or `@nats-io/transport-node` 3.x, instead of `servers`. The client leaves it open. */
@@ -45,6 +51,7 @@ const { concurrency: _, ...CONNECTION_OPTIONS } = OPTIONS;
 const KNOWN = {
   ...CONNECTION_OPTIONS,
   connection: true,
+  namespace: true,
   ttlMs: true,
   releaseOnDisconnect: true,
   logger: true,
@@ -68,6 +75,7 @@ export async function connect(options: ConnectOptions): Promise<Graft> {
   checkClientOptions(options, KNOWN);
   const {
     cluster,
+    namespace,
     connection,
     ttlMs = LEASE_TTL_MS,
     releaseOnDisconnect,
@@ -83,6 +91,7 @@ export async function connect(options: ConnectOptions): Promise<Graft> {
     throw invalidOption("servers", nats.servers, "either servers or connection");
   const settings = {
     cluster,
+    namespace: checkedNamespace(namespace),
     name,
     ttlMs: checkedWhole("ttlMs", ttlMs, LEASE_TTL_MS_MIN, LEASE_TTL_MS_MAX),
     releaseOnDisconnect: checkedFlag("releaseOnDisconnect", releaseOnDisconnect),
@@ -90,6 +99,7 @@ export async function connect(options: ConnectOptions): Promise<Graft> {
     onUnnoticed: ({ message, code }: GraftError) => process.emitWarning(message, { type: "GraftWarning", code }),
     ...(callTimeoutMs === undefined ? {} : { callTimeoutMs }),
   };
+  checkInboxOwner(cluster, settings.namespace, nats.inboxPrefix);
   const servers = nats.servers ?? (process.env.NATS_URL || "nats://127.0.0.1:4222");
   const link =
     connection === undefined ? await openLink(cluster, { ...nats, servers, name }, signal) : adoptNats(connection);

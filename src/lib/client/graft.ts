@@ -5,6 +5,7 @@ import { within } from "../platform/deadline.ts";
 import { type Listener, listenersFor } from "../platform/listeners.ts";
 import { checkOptionNames } from "../platform/unknown-options.ts";
 import type { LinkWatcher } from "../raft/ports/nats-link.ts";
+import { DEFAULT_NAMESPACE } from "../raft/ports/store.ts";
 import type { MachineDefinition } from "../store/machine/definition.ts";
 import { CallTracer } from "./call-tracer.ts";
 import { ClientContext, type LeaseSettings } from "./context.ts";
@@ -19,6 +20,7 @@ import { type OnceOptions, once } from "./once.ts";
 import { type PingOptions, ping, untilReachable } from "./ping.ts";
 import { SessionActivity } from "./session/activity.ts";
 import { type ClientDeps, commandsOver } from "./session/connect.ts";
+import { newInboxIn } from "./session/namespace.ts";
 import { CALL_TIMEOUT_MS, type ProposalClient, storeClientOf } from "./session/session-client.ts";
 import { StoreAccess } from "./store-access.ts";
 import { checkedDrainMs, type GrantedWork, WorkRunner } from "./work.ts";
@@ -267,7 +269,7 @@ export function graftOver(deps: GraftOverDeps): Graft {
   const common = { ...deps, client, activity, ttlMs, name, watchConnection, closeConnection };
   if (!releaseOnDisconnect) return new Graft({ ...common, presence: "" });
   // The subscription is all that the leader's probes look for.
-  const presence = link.newInbox();
+  const presence = newInboxIn(link, cluster, deps.namespace ?? DEFAULT_NAMESPACE);
   link.subscribe(
     presence,
     () => {},

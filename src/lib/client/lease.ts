@@ -17,6 +17,9 @@ import { hasCode, isTemporary, type Result, type StoreAccess } from "./store-acc
 
 const RENEWALS_PER_TTL = 4;
 
+/** After these refusals, no renewal can succeed. */
+const ENDS_LEASE = ["LEASE_EXPIRED", "FEATURE_NOT_ENABLED", "UNKNOWN_NAMESPACE"] as const;
+
 /** Besides the drift of clocks, the margin allows for a timer that fires late. */
 const TIMER_MARGIN_MS = 25;
 
@@ -150,7 +153,7 @@ export class Lease {
       this.#store.query({ renewLease }, { timeoutMs: this.#ttlMs }).then(
         () => this.#acknowledged(sent),
         (error: unknown) => {
-          if (hasCode(error, "LEASE_EXPIRED") || hasCode(error, "FEATURE_NOT_ENABLED")) this.end();
+          if (ENDS_LEASE.some((code) => hasCode(error, code))) this.end();
         },
       );
     });

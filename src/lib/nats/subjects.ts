@@ -9,6 +9,8 @@
  *     graft.<cluster>.propose, .read            client requests; leaders and candidates subscribe in a queue group
  *     graft.<cluster>.propose.<id>, .read.<id>  client requests for <id>, after it has announced that it listens
  *     graft.<cluster>.who                       discovery; every node that listens to clients replies
+ *     graft.<cluster>.ns.<namespace>.propose    and .read, .propose.<id>, .read.<id>, .who: the same for a namespace's clients
+ *     graft-ns.<cluster>.<namespace>.>          the replies and probes to those clients, and nothing else
  *     graft.<cluster>.members                   administration requests to list and change the members
  *     graft.<cluster>.events.<id>               events of <id>: it listens, roll calls, reasons for leader changes
  *     graft.<cluster>.operator.<verb>[.<id>]    the operator's requests, to all nodes or to <id>
@@ -18,6 +20,7 @@
  * The sender is part of the subject, so that server permissions can stop one node from impersonating another. Only
  * names that pass `isName` become part of a subject.
  */
+import { DEFAULT_NAMESPACE } from "../raft/ports/store.ts";
 import { isName } from "../wire/names.ts";
 
 /** The sender and the receiver that a subject names. */
@@ -74,14 +77,57 @@ export const liveness = (cluster: string, id: string): string =>
 /** All clusters share this subject, so a server that maps its disconnect events here needs no cluster names. */
 export const DISCONNECTS = "graft.disconnect";
 
+/** In place of a namespace, this makes a subject match all namespaces except `default`. */
+export const ANY_NAMESPACE = "*";
+
+function clientRoot(cluster: string, namespace: string): string {
+  if (namespace === DEFAULT_NAMESPACE) return `graft.${checkedName(cluster)}`;
+  return `graft.${checkedName(cluster)}.ns.${namespace === ANY_NAMESPACE ? namespace : checkedName(namespace)}`;
+}
+
 /** The subject on which clients register and propose. */
-export const proposals = (cluster: string): string => `graft.${checkedName(cluster)}.propose`;
+export const proposals = (cluster: string, namespace = DEFAULT_NAMESPACE): string =>
+  `${clientRoot(cluster, namespace)}.propose`;
 
 /** The subject on which clients read. */
-export const reads = (cluster: string): string => `graft.${checkedName(cluster)}.read`;
+export const reads = (cluster: string, namespace = DEFAULT_NAMESPACE): string =>
+  `${clientRoot(cluster, namespace)}.read`;
 
 /** The subject on which clients discover the node that listens to them. */
-export const whoListens = (cluster: string): string => `graft.${checkedName(cluster)}.who`;
+export const whoListens = (cluster: string, namespace = DEFAULT_NAMESPACE): string =>
+  `${clientRoot(cluster, namespace)}.who`;
+
+/** Returns the token after `ns` in the subject of a client's request, or null if the subject has no such part. */
+export function namespaceTokenOf(subject: string): string | null {
+  const at = subject.indexOf(".", "graft.".length);
+  if (!subject.startsWith(".ns.", at)) return null;
+  const start = at + ".ns.".length;
+  return subject.slice(start, subject.indexOf(".", start));
+}
+
+const NAMESPACE_INBOXES = "graft-ns.";
+
+/** The prefix of all subjects on which the clients of a namespace receive replies and probes. It ends with a dot. */
+export const namespaceInboxes = (cluster: string, namespace: string): string =>
+  `${NAMESPACE_INBOXES}${cluster}.${namespace}.`;
+
+export const isNamespaceInbox = (subject: string): boolean => subject.startsWith(NAMESPACE_INBOXES);
+
+/**
+ * Returns whether a node may publish to a subject that a client of `namespace` has named. NATS checks no permission on a reply
+ * subject, so a client could otherwise make a node write into the inboxes of another namespace.
+ */
+export const mayReplyTo = (cluster: string, namespace: string, subject: string): boolean =>
+  namespace === DEFAULT_NAMESPACE
+    ? isInbox(subject) && !isNamespaceInbox(subject)
+    : subject.startsWith(namespaceInboxes(cluster, namespace));
+
+/** Returns whether a node may answer a client's request. NATS also delivers subjects such as `ns.*.read`, which name no namespace. */
+export function isAnswerable(cluster: string, { subject, reply }: { subject: string; reply: string }): boolean {
+  const token = namespaceTokenOf(subject);
+  if (token === null) return mayReplyTo(cluster, DEFAULT_NAMESPACE, reply);
+  return isName(token) && reply.startsWith(namespaceInboxes(cluster, token));
+}
 
 /** The subject for requests to list and change the members. */
 export const members = (cluster: string): string => `graft.${checkedName(cluster)}.members`;
@@ -126,8 +172,8 @@ export const subscriptionToEvents = (cluster: string): string => `graft.${checke
 export const LEADERS = "leader";
 
 /**
- * Returns whether a node may reply to `subject`. A reply must never land on the cluster's own subjects or on system
- * subjects.
+ * Returns whether a node may ever reply to `subject`. A reply must never land on the cluster's own subjects or on system
+ * subjects. The store checks presence subjects with this, so its answers must stay as released. See also `mayReplyTo`.
  */
 export const isInbox = (subject: string): boolean => subject !== "" && !/^(graft|graft-alive|\$[^.]*)\./.test(subject);
 

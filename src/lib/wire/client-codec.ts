@@ -227,6 +227,7 @@ const CODES: readonly ClientErrorCode[] = [
   "NODE_STOPPED",
   "FEATURE_NOT_ENABLED",
   "OUT_OF_ORDER",
+  "UNKNOWN_NAMESPACE",
 ];
 
 function encodeResponse(response: ClientResponse, responseBytesMax: number): Uint8Array {

@@ -13,7 +13,7 @@ import type { NatsLink } from "../../../src/lib/raft/ports/nats-link.ts";
 
 export const TTL_MS = 2000;
 
-interface ClientOptions extends Partial<Pick<GraftOverDeps, "cluster" | "logger" | "onUnnoticed">> {
+interface ClientOptions extends Partial<Pick<GraftOverDeps, "cluster" | "namespace" | "logger" | "onUnnoticed">> {
   ttlMs?: number;
   callTimeoutMs?: number;
   releaseOnDisconnect?: boolean;

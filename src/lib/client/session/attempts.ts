@@ -84,7 +84,7 @@ export function classify(deps: AttemptDeps, reply: Reply, attempt: SentAttempt):
 }
 
 function answerIn({ codec, transport }: AttemptDeps, reply: Reply): Outcome | Failure {
-  if (reply.kind !== "reply") return unanswered(reply);
+  if (reply.kind !== "reply") return unanswered(reply, transport.namespace);
   const decoded = codec.decodeResponse(reply.bytes);
   if (!decoded.ok) return GARBLED;
   const { response } = decoded;
@@ -168,6 +168,12 @@ export const NOT_SENT = failing("TIMED_OUT", "the time was up before it could be
 const GARBLED = failing("TIMED_OUT", "the answer was not understood", true);
 
 const NO_RESPONDERS = failing("NO_LEADER", "nobody leads the cluster", false);
+/** A leader that does not subscribe to the subjects of namespaces looks like no leader. */
+const NAMESPACES_UNSERVED = failing(
+  "NO_LEADER",
+  "nobody serves namespaces: the cluster has no leader, its leader runs version 0.2 or older, or NATS does not let it subscribe",
+  false,
+);
 const NO_ANSWER = failing("TIMED_OUT", "no answer in time", true);
 /** The new leader already listens, so the retry does not wait. */
 const LEADER_CHANGED = failing("TIMED_OUT", "the leader changed before it answered", true);
@@ -184,10 +190,10 @@ function leaderTooOld(leader: string | null | undefined): Failure {
   return { ...failing("FEATURE_NOT_ENABLED", reason, false, true), nodes };
 }
 
-function unanswered(reply: Exclude<Reply, { kind: "reply" }>): Failure {
+function unanswered(reply: Exclude<Reply, { kind: "reply" }>, namespace: string | undefined): Failure {
   switch (reply.kind) {
     case "noResponders":
-      return NO_RESPONDERS;
+      return namespace === undefined ? NO_RESPONDERS : NAMESPACES_UNSERVED;
     case "timedOut":
       return NO_ANSWER;
     case "leaderChanged":
@@ -209,6 +215,7 @@ function refusal(response: Extract<ClientResponse, { type: "error" }>): Failure 
     case "SESSION_EXPIRED":
       return failing(code, message, false, true);
     case "TOO_LARGE":
+    case "UNKNOWN_NAMESPACE":
     case "INVALID_REQUEST":
       return failing(code, message, mayHaveExecuted, true);
     case "FEATURE_NOT_ENABLED": {
@@ -229,12 +236,17 @@ function refusal(response: Extract<ClientResponse, { type: "error" }>): Failure 
 }
 
 /** A failure that is not final ends a call only when its time is over. The error then names the cluster, whose name may be wrong. */
-export function errorOf({ transport: { cluster } }: AttemptDeps, failure: Failure, inDoubt: boolean): GraftError {
+export function errorOf(
+  { transport: { cluster, namespace } }: AttemptDeps,
+  failure: Failure,
+  inDoubt: boolean,
+): GraftError {
   const { code, nodes, command } = failure;
   const named: Record<string, string> = failure.final || cluster === undefined ? {} : { cluster };
   const reason = "cluster" in named ? `${failure.reason} (cluster ${cluster})` : failure.reason;
   const lacking = { ...(nodes === undefined ? {} : { nodes }), ...(command === undefined ? {} : { command }) };
-  const last = new GraftError(code, reason, { reason, ...named, ...lacking });
+  const unknown = code === "UNKNOWN_NAMESPACE" && namespace !== undefined ? { namespace } : {};
+  const last = new GraftError(code, reason, { reason, ...named, ...lacking, ...unknown });
   return inDoubt ? uncertain(reason, named, { cause: last }) : last;
 }
 

@@ -10,6 +10,7 @@ import { realClock } from "../../platform/real-clock.ts";
 import { warnOfIgnored, warnOfUnknown } from "../../platform/unknown-options.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { NatsLink } from "../../raft/ports/nats-link.ts";
+import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { createClientCodec } from "../../wire/client-codec.ts";
 import { isName } from "../../wire/names.ts";
 import { KvClient } from "../kv-client.ts";
@@ -84,6 +85,8 @@ export interface ClientConnection<Client> {
 }
 
 export interface ClientDeps extends Pick<ClientConnectionOptions, "cluster" | "callTimeoutMs" | "concurrency"> {
+  /** The default is `default`. */
+  readonly namespace?: string;
   /** The link is closed together with the client. */
   readonly link: NatsLink;
   readonly clock: Clock;
@@ -191,15 +194,16 @@ export const commandsOver = (deps: ClientDeps): ClientConnection<ProposalClient>
   clientOver(deps, (commands) => commands);
 
 function clientOver<Client>(
-  { cluster, link, clock, random, callTimeoutMs, concurrency, activity }: ClientDeps,
+  { cluster, namespace = DEFAULT_NAMESPACE, link, clock, random, callTimeoutMs, concurrency, activity }: ClientDeps,
   make: (commands: ProposalClient) => Client,
 ): ClientConnection<Client> {
-  const subjects = { propose: proposals(cluster), read: reads(cluster) };
-  const requester = createRequester({ link, clusterName: cluster, clock });
+  const subjects = { propose: proposals(cluster, namespace), read: reads(cluster, namespace) };
+  const requester = createRequester({ link, clusterName: cluster, namespace, clock });
   activity?.reachability.follow(link);
   const deps: SessionClientDeps = {
     transport: {
       cluster,
+      namespace: namespace === DEFAULT_NAMESPACE ? undefined : namespace,
       propose: (bytes, timeoutMs, options) => requester.request(subjects.propose, bytes, timeoutMs, options),
       read: (bytes, timeoutMs, options) => requester.request(subjects.read, bytes, timeoutMs, options),
       onLeader: (callback) => requester.onLeader(callback),

@@ -23,10 +23,12 @@ import { directSubject, eventSender, reads, subscriptionToEvents, whoListens } f
 import { realClock } from "../../platform/real-clock.ts";
 import type { Clock, Timer } from "../../raft/ports/clock.ts";
 import type { LinkFrame, LinkSubscription, NatsLink } from "../../raft/ports/nats-link.ts";
+import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { answersFrom, encodeBatch } from "../../wire/client-batches.ts";
 import { tooLarge } from "../../wire/client-codec.ts";
 import { listenerIn } from "../../wire/listener-events.ts";
 import { copyOf } from "../../wire/schema.ts";
+import { newInboxIn } from "./namespace.ts";
 import { PermissionRefusals } from "./permission-refusals.ts";
 import { RequestBatch } from "./request-batch.ts";
 import type { RequestOptions, RequestOutcome } from "./transport.ts";
@@ -105,16 +107,18 @@ const AFTER_QUEUE_MS = 500;
 export interface RequesterOptions {
   readonly link: NatsLink;
   readonly clusterName: string;
+  /** The default is `default`. The subjects of all requests must be those of this namespace. */
+  readonly namespace?: string;
   /** The default is the real clock. */
   readonly clock?: Clock;
 }
 
-export const createRequester = ({ link, clusterName, clock = realClock }: RequesterOptions): Requester =>
-  new LinkRequester(link, clusterName, clock);
+export const createRequester = (options: RequesterOptions): Requester => new LinkRequester(options);
 
 class LinkRequester implements Requester {
   readonly #link: NatsLink;
-  readonly #clusterName: string;
+  readonly #readSubject: string;
+  readonly #discoverySubject: string;
   readonly #clock: Clock;
   readonly #inbox: string;
   #answers: LinkSubscription;
@@ -142,12 +146,13 @@ class LinkRequester implements Requester {
   #endedBy: GraftError | null = null;
   #isClosed = false;
 
-  constructor(link: NatsLink, clusterName: string, clock: Clock) {
+  constructor({ link, clusterName, namespace = DEFAULT_NAMESPACE, clock = realClock }: RequesterOptions) {
     this.#link = link;
-    this.#clusterName = clusterName;
+    this.#readSubject = reads(clusterName, namespace);
+    this.#discoverySubject = whoListens(clusterName, namespace);
     this.#clock = clock;
     this.#refusals = new PermissionRefusals(clock);
-    this.#inbox = `${link.newInbox()}.`;
+    this.#inbox = `${newInboxIn(link, clusterName, namespace)}.`;
     this.#answers = this.#listen();
     // If the server forbids this subscription, requests rely on their timeouts to notice a new leader.
     this.#events = link.subscribe(
@@ -236,7 +241,7 @@ class LinkRequester implements Requester {
     if (batch?.hasSpaceFor(request) === false) this.#flush(subject);
     batch = this.#batches.get(subject);
     if (batch === undefined) {
-      batch = new RequestBatch(this.#link.payloadBytesMax, subject === reads(this.#clusterName));
+      batch = new RequestBatch(this.#link.payloadBytesMax, subject === this.#readSubject);
       this.#batches.set(subject, batch);
       if (this.#batches.size === 1) this.#clock.afterInput(() => this.#flushAll());
     }
@@ -266,7 +271,7 @@ class LinkRequester implements Requester {
     this.#wakeAt(deadlineMs);
     const settle: Settle = (outcome) => this.#onListener(outcome.kind === "reply" ? listenerIn(outcome.bytes) : null);
     const request = { bytes: NOTHING, deadlineMs, finalDeadlineMs: deadlineMs, pingsLeft: 0, settle };
-    this.#sendTo(null, whoListens(this.#clusterName), [request]);
+    this.#sendTo(null, this.#discoverySubject, [request]);
   }
 
   /** `node` is null if discovery got no answer, or was ended by an announcement. */

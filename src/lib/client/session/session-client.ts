@@ -13,6 +13,7 @@ import { abortable } from "../signals.ts";
 import { type CallOptions, checkedQueryOptions, onlySignalIn } from "./arguments.ts";
 import { type AttemptDeps, type Outcome, retry } from "./attempts.ts";
 import { Fallback } from "./fallback.ts";
+import { machineUnavailable } from "./namespace.ts";
 import { Pipeline } from "./pipeline.ts";
 import { ReadQueue, type ReadRequest } from "./read-queue.ts";
 
@@ -94,21 +95,30 @@ export class SessionClient implements ProposalClient {
   }
 
   submit(proposal: ClientProposal, target: Target = "machine", signal?: AbortSignal): Promise<Outcome> {
-    return this.#pipeline.submit(proposal, target, signal);
+    const { namespace } = this.#deps.transport;
+    if (namespace === undefined) return this.#pipeline.submit(proposal, target, signal);
+    if (target === "machine") return Promise.reject(machineUnavailable(namespace));
+    // Only the envelope of extended commands can name a namespace.
+    return this.#pipeline.submit(proposal, "extended", signal);
   }
 
   async query(query: Uint8Array, given: Consistency, options?: CallOptions): Promise<Outcome> {
     const { consistency, signal = onlySignalIn("query", options) } = checkedQueryOptions(given);
+    const { namespace } = this.#deps.transport;
+    if (namespace !== undefined) throw machineUnavailable(namespace);
     return await this.#reads.read({ type: "read", consistency, query: copiedQuery(query) }, this.#timeoutMs, signal);
   }
 
   async queryStore(query: Uint8Array, options: StoreQueryOptions = {}): Promise<Outcome> {
     const { consistency = "linearizable", waitMs = 0, timeoutMs = this.#timeoutMs, signal } = options;
     const request: ReadRequest = { type: "read", consistency, query, store: { waitMs } };
-    const isUrgent = priorityOf(query) === "renewal";
-    if (isUrgent || waitMs > 0) {
+    const priority = priorityOf(query);
+    const isUrgent = priority === "renewal";
+    // In a namespace, a user who may only read must not be able to keep a lease alive.
+    const subject = priority !== "bulk" && this.#deps.transport.namespace !== undefined ? "propose" : "read";
+    if (isUrgent || waitMs > 0 || subject === "propose") {
       const deadlineMs = this.#deps.clock.nowMs() + waitMs + timeoutMs;
-      const retries = { subject: "read", deadlineMs, holdMs: waitMs, isUrgent, signal } as const;
+      const retries = { subject, deadlineMs, holdMs: waitMs, isUrgent, signal } as const;
       return await retry(this.#deps, this.#deps.codec.encodeRequest(request), retries);
     }
     try {

@@ -48,6 +48,8 @@ export interface ClientTransport {
   readonly listener?: string | null;
   /** The name of the cluster, for error messages. */
   readonly cluster?: string;
+  /** The namespace whose subjects the transport uses. Absent for `default`. */
+  readonly namespace?: string | undefined;
 }
 
 export type SessionCodec = Pick<WholeCodec, "encodeRequest" | "decodeResponse">;

@@ -17,12 +17,24 @@
  * Requests are served only through the leaders' queue group. A request that went to a dead member of that group is
  * answered with UNCERTAIN, so that its client retries at once (`queue-group.ts`).
  *
+ * The namespace of a request is the one in its subject, and its answer goes only to an inbox of that namespace.
+ *
  * The requests of a batch are served individually. The responses that are ready at the end of a turn are sent together.
  * Clients are served in turns (`flow/`).
  */
 
 import { noLog, type OnceLog, onceLog, type TransportLog } from "../../nats/log.ts";
-import { directSubject, events, isInbox, proposals, reads, whoListens } from "../../nats/subjects.ts";
+import {
+  ANY_NAMESPACE,
+  directSubject,
+  events,
+  isAnswerable,
+  isInbox,
+  namespaceTokenOf,
+  proposals,
+  reads,
+  whoListens,
+} from "../../nats/subjects.ts";
 import { realClock } from "../../platform/real-clock.ts";
 import type {
   ClientListener,
@@ -35,6 +47,7 @@ import type { ClientLoad } from "../../raft/ports/client-load.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { DecodeProblem } from "../../raft/ports/codec.ts";
 import type { LinkFrame, LinkSubscription, NatsLink } from "../../raft/ports/nats-link.ts";
+import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { batchFrom } from "../../wire/client-batches.ts";
 import {
   COMMAND_BYTES_MAX,
@@ -51,6 +64,7 @@ import { Uplink } from "./flow/uplink.ts";
 import { QueueGroup } from "./queue-group.ts";
 import { ResponseBatch, type SendAnswers } from "./response-batch.ts";
 import { SeenAttempts } from "./seen-attempts.ts";
+import { type SubjectKind, subjectProblem } from "./subject-rules.ts";
 
 export interface NatsClientListenerOptions {
   readonly link: NatsLink;
@@ -69,7 +83,7 @@ export interface ClientListenerCounters {
   refused: number;
   /** Requests that arrived just after the listener was closed. */
   late: number;
-  /** Requests without a reply subject, or with a reserved one. */
+  /** Requests without a reply subject, or with one that is reserved or belongs to another namespace. */
   unanswerable: number;
   /** Responses that were dropped because NATS was disconnected. */
   droppedDisconnected: number;
@@ -83,8 +97,6 @@ export interface NatsClientListener extends ClientListener {
 export const createNatsClientListener = (options: NatsClientListenerOptions): NatsClientListener =>
   new LinkClientListener(options);
 
-type RequestType = ClientRequest["type"];
-
 /** The way back to the sender of one message. */
 interface Sender {
   readonly client: ClientAccount;
@@ -94,9 +106,10 @@ interface Sender {
 /** The result of a command waits for its turn like the answer to a read if it is larger than this. */
 const PROMPT_RESULT_BYTES_MAX = 4 * 1024;
 
-/** A server may allow a client to read but not to propose, so each subject accepts only its own request types. */
-const PROPOSALS: readonly RequestType[] = ["register", "propose"];
-const READS: readonly RequestType[] = ["read"];
+/** A link repeats a refused subscription every five seconds, and reports only refusals. Silence for this long means success. */
+const REFUSAL_LASTS_MS = 7000;
+
+const NO_NAMESPACES = "NATS does not let this node subscribe to the subjects of namespaces, so it serves only default";
 
 const REPEATED = "a command came again with the same reply subject, and is ignored: each attempt needs its own";
 
@@ -119,7 +132,8 @@ class LinkClientListener implements NatsClientListener {
   readonly #commands: CommandScheduler;
   readonly #reads: ReadScheduler;
   #onRequest: OnRequest | null = null;
-  #whoListens: LinkSubscription | null = null;
+  #whoListens: LinkSubscription[] = [];
+  #namespaceRefusal: { readonly subject: string; readonly untilMs: number } | null = null;
   readonly counters: ClientListenerCounters = {
     requests: 0,
     refused: 0,
@@ -163,9 +177,11 @@ class LinkClientListener implements NatsClientListener {
     this.close();
     this.#onRequest = onRequest;
     this.#reads.open();
-    this.#subscribe(proposals(this.#clusterName), PROPOSALS);
-    this.#subscribe(reads(this.#clusterName), READS);
-    this.#whoListens = this.#answerWhoListens();
+    for (const namespace of [DEFAULT_NAMESPACE, ANY_NAMESPACE]) {
+      this.#subscribe(proposals(this.#clusterName, namespace), "propose");
+      this.#subscribe(reads(this.#clusterName, namespace), "read");
+      this.#whoListens.push(this.#answerWhoListens(whoListens(this.#clusterName, namespace)));
+    }
     this.#link.publish(events(this.#clusterName, this.#nodeId), encodeListensEvent(this.#nodeId));
     this.#uplink.restart();
   }
@@ -175,12 +191,13 @@ class LinkClientListener implements NatsClientListener {
     this.#commands.refuseAll();
     this.#reads.close();
     this.#group.leave();
-    this.#whoListens?.drain();
-    this.#whoListens = null;
+    for (const subscription of this.#whoListens.splice(0)) subscription.drain();
   }
 
   load(): ClientLoad {
+    const refusal = this.#namespaceRefusal;
     return {
+      ...(refusal !== null && this.#clock.nowMs() < refusal.untilMs ? { namespacesRefused: refusal.subject } : {}),
       queued: { commands: this.#commands.queued, ...this.#reads.queued },
       refused: this.#commands.refused + this.#reads.refused,
       busiest: this.#accounts.busiest(this.#clock.nowMs()),
@@ -191,44 +208,54 @@ class LinkClientListener implements NatsClientListener {
    * Subscribes to the subject that all leaders share, and to this node's direct subject. Clients can work without the
    * latter.
    */
-  #subscribe(shared: string, allowed: readonly RequestType[]): void {
-    const listen = (subject: string, refusal: string): void =>
-      this.#group.join(
-        subject,
-        (frame) => this.#receive(frame, allowed),
-        (reason) => this.#logOnce(refusal, subject, { subject, reason }),
-      );
-    listen(shared, "NATS does not let this node serve clients");
-    listen(directSubject(this.#nodeId, shared), "NATS does not let this node subscribe to its direct subject");
-  }
-
-  #answerWhoListens(): LinkSubscription {
-    const subject = whoListens(this.#clusterName);
-    return this.#link.subscribe(
-      subject,
-      ({ reply }) => {
-        if (this.#onRequest !== null && isInbox(reply)) this.#link.publish(reply, encodeListensEvent(this.#nodeId));
-      },
-      (reason) =>
-        this.#logOnce("NATS does not let this node subscribe to the discovery subject", subject, { subject, reason }),
+  #subscribe(shared: string, kind: SubjectKind): void {
+    const listen = (subject: string, onRefused: (reason: string) => void): void =>
+      this.#group.join(subject, (frame) => this.#receive(frame, kind), onRefused);
+    listen(shared, (reason) => {
+      if (namespaceTokenOf(shared) !== null)
+        this.#namespaceRefusal = { subject: shared, untilMs: this.#clock.nowMs() + REFUSAL_LASTS_MS };
+      this.#logRefusal("NATS does not let this node serve clients", shared, reason);
+    });
+    const direct = directSubject(this.#nodeId, shared);
+    listen(direct, (reason) =>
+      this.#logRefusal("NATS does not let this node subscribe to its direct subject", direct, reason),
     );
   }
 
-  #receive({ subject, bytes, reply }: LinkFrame, allowed: readonly RequestType[]): void {
+  #answerWhoListens(subject: string): LinkSubscription {
+    return this.#link.subscribe(
+      subject,
+      (frame) => {
+        if (this.#onRequest !== null && isAnswerable(this.#clusterName, frame))
+          this.#link.publish(frame.reply, encodeListensEvent(this.#nodeId));
+      },
+      (reason) => this.#logRefusal("NATS does not let this node subscribe to the discovery subject", subject, reason),
+    );
+  }
+
+  /** A server configuration from before namespaces refuses all their subjects, which is logged once. */
+  #logRefusal(message: string, subject: string, reason: string): void {
+    if (namespaceTokenOf(subject) === null || this.#namespaceRefusal === null)
+      this.#logOnce(message, subject, { subject, reason });
+    else this.#logOnce(NO_NAMESPACES, "", { subject, reason });
+  }
+
+  #receive({ subject, bytes, reply }: LinkFrame, kind: SubjectKind): void {
     const batch = batchFrom(bytes);
     this.counters.requests += batch?.length ?? 1;
-    if (!isInbox(reply)) {
+    if (!isAnswerable(this.#clusterName, { subject, reply })) {
       this.counters.unanswerable += batch?.length ?? 1;
       return;
     }
     const requests = (batch ?? [bytes]).map((each) => this.#codec.decodeRequest(each));
-    if (this.#seen.isRepeated(reply, requests)) return this.#logOnce(REPEATED, subject, { subject });
-    const client = this.#accounts.of(reply, this.#clock.nowMs());
+    if (this.#seen.isRepeated(reply, requests)) return this.#logOnce(REPEATED, kind, { subject });
+    const token = namespaceTokenOf(subject);
+    const client = this.#accounts.of(reply, this.#clock.nowMs(), token ?? DEFAULT_NAMESPACE);
     client.requests += requests.length;
     client.bytes += bytes.length;
     const sender = { client, answers: this.#answersTo(reply, batch !== null) };
     let position = 0;
-    for (const each of requests) this.#handleRequest(each, subject, allowed, sender, position++);
+    for (const each of requests) this.#handleRequest(each, kind, token, sender, position++);
   }
 
   #answersTo(reply: string, isBatch: boolean): Sender["answers"] {
@@ -243,16 +270,16 @@ class LinkClientListener implements NatsClientListener {
 
   #handleRequest(
     decoded: DecodedRequest,
-    subject: string,
-    allowed: readonly RequestType[],
+    kind: SubjectKind,
+    namespace: string | null,
     sender: Sender,
     position: number,
   ): void {
     if (!decoded.ok) return this.#refuse(sender, position, decodeFailure(decoded.problem));
     const { request } = decoded;
-    if (allowed.includes(request.type)) return this.#serve(request, sender, position);
-    const reason = `a request to ${request.type} does not belong on ${subject}`;
-    this.#refuse(sender, position, invalid(reason));
+    const problem = subjectProblem(request, kind, namespace);
+    if (problem !== null) return this.#refuse(sender, position, invalid(problem));
+    this.#serve(namespace === null ? request : { ...request, namespace }, sender, position);
   }
 
   #serve(request: ClientRequest, sender: Sender, position: number): void {

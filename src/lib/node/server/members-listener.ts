@@ -7,10 +7,11 @@
  */
 
 import { type OnceLog, onceLog, type TransportLog } from "../../nats/log.ts";
-import { isInbox, members } from "../../nats/subjects.ts";
+import { mayReplyTo, members } from "../../nats/subjects.ts";
 import type { ClientListener, OnRequest } from "../../raft/ports/client-listener.ts";
 import type { MembersHost, MembersRequest } from "../../raft/ports/members.ts";
 import type { LinkFrame, LinkSubscription, NatsLink } from "../../raft/ports/nats-link.ts";
+import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { encodeMembersMessage, errorAnswer, type MembersAnswer, requestFrom } from "../../wire/members-messages.ts";
 
 export interface MembersListenerOptions {
@@ -67,7 +68,7 @@ export class MembersListener implements ClientListener {
   }
 
   async #answer({ bytes, reply }: LinkFrame): Promise<void> {
-    if (!isInbox(reply)) return;
+    if (!mayReplyTo(this.#options.clusterName, DEFAULT_NAMESPACE, reply)) return;
     const request = requestFrom(bytes);
     const answer = request === null ? NOT_UNDERSTOOD : await this.#execute(request).catch(errorAnswer);
     this.#options.link.publish(reply, encodeMembersMessage(answer));

@@ -16,7 +16,7 @@
  * when another node announces that it listens.
  */
 
-import { events, isInbox, LEADERS, subscriptionToEvents } from "../../nats/subjects.ts";
+import { events, isAnswerable, LEADERS, subscriptionToEvents } from "../../nats/subjects.ts";
 import type { Clock, Timer } from "../../raft/ports/clock.ts";
 import type { LinkFrame, LinkSubscription, NatsLink } from "../../raft/ports/nats-link.ts";
 import { objectIn } from "../../wire/json.ts";
@@ -142,17 +142,18 @@ export class QueueGroup {
   #observe(membership: Membership): void {
     if (membership.isRefused) return;
     membership.cleanRequests = 0;
-    membership.observer ??= this.#subscribe(membership.subject, ({ reply }) => this.#count(membership, reply, 1));
+    membership.observer ??= this.#subscribe(membership.subject, (frame) => this.#count(membership, frame, 1));
   }
 
   #receive(membership: Membership, frame: LinkFrame): void {
-    if (membership.observer !== null) this.#count(membership, frame.reply, -1);
+    if (membership.observer !== null) this.#count(membership, frame, -1);
     membership.onFrame(frame);
   }
 
   /** The two copies of a request may arrive in either order. */
-  #count(membership: Membership, reply: string, copies: 1 | -1): void {
-    if (membership.observer === null || !isInbox(reply)) return;
+  #count(membership: Membership, frame: LinkFrame, copies: 1 | -1): void {
+    if (membership.observer === null || !isAnswerable(this.#options.clusterName, frame)) return;
+    const { reply } = frame;
     const { unmatched } = membership;
     const balance = (unmatched.get(reply) ?? 0) + copies;
     if (balance === 0) {

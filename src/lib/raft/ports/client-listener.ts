@@ -1,5 +1,5 @@
 /**
- * The port through which client requests arrive, on `graft.<cluster>.propose` and `.read`.
+ * The port through which client requests arrive, on `graft.<cluster>.propose` and `.read`, and on those of namespaces.
  *
  * The leader listens, and so does a candidate. Each subject has a queue group, so only one of an old and a new leader
  * gets a request. A request is size-checked and validated before use, and gets at most one response. A client that
@@ -30,7 +30,12 @@ export interface Pipelining {
   readonly target: Target;
 }
 
-export type ClientRequest =
+export type ClientRequest = RequestBody & {
+  /** The namespace that the request's subject names. It is absent for `default`, and is never taken from the message. */
+  readonly namespace?: string;
+};
+
+type RequestBody =
   /** Creates a session. The response's `index` is the client's id. */
   | { readonly type: "register" }
   /**
@@ -64,7 +69,8 @@ export type ClientErrorCode =
   | "INVALID_REQUEST"
   | "NODE_STOPPED"
   | "FEATURE_NOT_ENABLED"
-  | "OUT_OF_ORDER";
+  | "OUT_OF_ORDER"
+  | "UNKNOWN_NAMESPACE";
 
 export type ClientResponse =
   /** `index` is the executed entry, or the last applied entry that a read saw. For `register` it is the client's id. */

@@ -23,7 +23,7 @@ export const DEFAULT_NAMESPACE = "default";
 /** The response to a request for a namespace that does not exist or is being deleted. */
 export const unknownNamespace = (name: string): ClientResponse => ({
   type: "error",
-  code: "INVALID_REQUEST",
+  code: "UNKNOWN_NAMESPACE",
   message: `the namespace ${name} does not exist, or is being deleted`,
   mayHaveExecuted: false,
   leader: null,

@@ -3637,7 +3637,10 @@ export namespace graft {
                     FEATURE_NOT_ENABLED = 8,
 
                     /** OUT_OF_ORDER value */
-                    OUT_OF_ORDER = 9
+                    OUT_OF_ORDER = 9,
+
+                    /** UNKNOWN_NAMESPACE value */
+                    UNKNOWN_NAMESPACE = 10
                 }
             }
         }

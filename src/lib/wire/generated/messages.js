@@ -8992,6 +8992,7 @@ export const graft = $root.graft = (() => {
                  * @property {number} NODE_STOPPED=7 NODE_STOPPED value
                  * @property {number} FEATURE_NOT_ENABLED=8 FEATURE_NOT_ENABLED value
                  * @property {number} OUT_OF_ORDER=9 OUT_OF_ORDER value
+                 * @property {number} UNKNOWN_NAMESPACE=10 UNKNOWN_NAMESPACE value
                  */
                 Failure.Code = (function() {
                     const valuesById = $Object.create(null), values = $Object.create(valuesById);
@@ -9005,6 +9006,7 @@ export const graft = $root.graft = (() => {
                     values[valuesById[7] = "NODE_STOPPED"] = 7;
                     values[valuesById[8] = "FEATURE_NOT_ENABLED"] = 8;
                     values[valuesById[9] = "OUT_OF_ORDER"] = 9;
+                    values[valuesById[10] = "UNKNOWN_NAMESPACE"] = 10;
                     return values;
                 })();
 

@@ -174,7 +174,7 @@ test("a node that may subscribe only in the queue group serves clients, and does
   const node = await leader("n1", link);
   node.open();
   await settle();
-  expect([await send("graft.zy.propose", 2), refused]).toEqual([{ ok: 2 }, 4]);
+  expect([await send("graft.zy.propose", 2), refused]).toEqual([{ ok: 2 }, 8]);
 });
 
 test("a node that may not subscribe to its own subjects still protects the shared ones", async () => {

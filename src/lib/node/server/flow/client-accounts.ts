@@ -3,6 +3,7 @@
  * its last token, because a NATS client receives all its replies under one prefix.
  */
 import type { ClientUse } from "../../../raft/ports/client-load.ts";
+import { DEFAULT_NAMESPACE } from "../../../raft/ports/store.ts";
 
 /** The busiest clients are reported for the last complete period of this length. */
 const PERIOD_MS = 10_000;
@@ -16,6 +17,7 @@ export const COST_PER_MS = 12_500;
 
 export class ClientAccount {
   readonly id: string;
+  readonly namespace: string;
   /** The reads that have been neither served nor refused. A read that is held until a change no longer counts. */
   waitingReads = 0;
   /** The cost of the commands that wait for their turn. */
@@ -27,8 +29,9 @@ export class ClientAccount {
   bytes = 0;
   cpuMs = 0;
 
-  constructor(id: string) {
+  constructor(id: string, namespace = DEFAULT_NAMESPACE) {
     this.id = id;
+    this.namespace = namespace;
   }
 }
 
@@ -44,12 +47,13 @@ export class ClientAccounts {
     this.#periodStartMs = nowMs;
   }
 
-  of(reply: string, nowMs: number): ClientAccount {
+  /** `reply` must be an inbox of `namespace`, so no two namespaces share an account. */
+  of(reply: string, nowMs: number, namespace = DEFAULT_NAMESPACE): ClientAccount {
     this.#endPeriodIfDue(nowMs);
     const id = reply.slice(0, Math.max(0, reply.lastIndexOf(".")));
     let account = this.#accounts.get(id);
     if (account === undefined) {
-      account = new ClientAccount(id);
+      account = new ClientAccount(id, namespace);
       this.#accounts.set(id, account);
     }
     return account;

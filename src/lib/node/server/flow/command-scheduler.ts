@@ -1,5 +1,5 @@
 /**
- * Admits the commands of many clients to the log in turns.
+ * Admits the commands of many clients to the log in turns: among namespaces first, and then among their clients.
  *
  * The log is first in, first out, and its entries travel on the same connection as the heartbeats. So only as many commands are
  * admitted as the cluster executes in a short time, whether the line, the disk or the state machine limits that. The others wait
@@ -10,11 +10,13 @@
  * - A copy of a command that is refused here was never admitted.
  */
 import { type Flight, FlowWindow } from "../../../platform/flow-window.ts";
+import { FairBudget } from "../../../raft/driver/requests/fair-budget.ts";
 import { atOnce, type ClientRequest, type OnRequest, type Respond } from "../../../raft/ports/client-listener.ts";
 import type { Clock } from "../../../raft/ports/clock.ts";
 import { copyOf } from "../../../wire/schema.ts";
 import type { ClientAccount } from "./client-accounts.ts";
-import { FairQueue, type Job } from "./fair-queue.ts";
+import type { Job } from "./fair-queue.ts";
+import { NamespaceQueue } from "./namespace-queue.ts";
 import { failureResponse, NOT_LEADER } from "./refusals.ts";
 
 const WINDOW = { targetMs: 20, bytesMin: 8 * 1024, bytesMax: 4 * 1024 * 1024 };
@@ -22,13 +24,16 @@ const WINDOW = { targetMs: 20, bytesMin: 8 * 1024, bytesMax: 4 * 1024 * 1024 };
 /** A client may always have this much in the log, so the small commands of a modest client never wait for a turn. */
 const ALLOWANCE_COST = 2 * 1024;
 
+/** What all clients together may have in the log by their allowances. Anybody can pose as many clients. */
+export const ALLOWANCES_COST_MAX = 128 * 1024;
+
 /** Commands that arrive one by one each take a frame to every follower, which is larger than a small command. */
 const FRAME_COST = 256;
 
 /** While commands take longer than this, a second large one would keep heartbeats waiting for too much of the leader's lease. */
 const SECOND_COMMAND_DELAY_MS_MAX = 60;
 
-/** The limits of the commands that wait. A client of version 0.2 has up to 2 MiB in flight. */
+/** The limits of the commands that wait. The namespaces share `all`. A client of version 0.2 has up to 2 MiB in flight. */
 export const QUEUED_COST_MAX = { client: 4 * 1024 * 1024, all: 64 * 1024 * 1024 };
 
 /** The most commands that are admitted from the queue in one turn of the event loop. */
@@ -48,8 +53,9 @@ export class CommandScheduler {
   readonly #clock: Clock;
   readonly #admit: OnRequest;
   readonly #window = new FlowWindow(WINDOW);
-  readonly #queue = new FairQueue<Waiting>();
-  #queuedCost = 0;
+  readonly #queue = new NamespaceQueue<Waiting>();
+  readonly #queuedCost = new FairBudget(QUEUED_COST_MAX.all);
+  readonly #allowances = new FairBudget(ALLOWANCES_COST_MAX);
   /** A command that is larger than the window. The next one may follow it, so that the line is busy while the disks sync. */
   #oversized: Flight | null = null;
   #isTurnRequested = false;
@@ -70,15 +76,17 @@ export class CommandScheduler {
     const cost = FRAME_COST + (command.type === "propose" ? command.command.length : 0);
     const isFree = this.#queue.size === 0 && this.#hasRoom;
     const isModest = client.queuedCommandCost === 0 && client.admittedCommandCost + cost <= ALLOWANCE_COST;
-    if (isFree || isModest) return this.#run({ client, command, respond, expectedCost: cost });
-    if (client.queuedCommandCost >= QUEUED_COST_MAX.client || this.#queuedCost >= QUEUED_COST_MAX.all) {
+    if (isFree) return this.#run({ client, command, respond, expectedCost: cost });
+    if (isModest && !this.#allowances.isUsedUp(client.namespace))
+      return this.#runOnAllowance({ client, command, respond, expectedCost: cost });
+    if (client.queuedCommandCost >= QUEUED_COST_MAX.client || this.#queuedCost.isUsedUp(client.namespace)) {
       this.refused += 1;
       return respond(TOO_MANY);
     }
     client.queuedCommandCost += cost;
-    this.#queuedCost += cost;
+    this.#queuedCost.add(client.namespace, cost);
     const copy = command.type === "propose" ? { ...command, command: copyOf(command.command) } : command;
-    this.#queue.push(client.id, { client, command: copy, respond, expectedCost: cost });
+    this.#queue.push({ client, command: copy, respond, expectedCost: cost });
     this.#requestTurn();
   }
 
@@ -96,10 +104,19 @@ export class CommandScheduler {
   #takeNext(handle: (waiting: Waiting) => void): boolean {
     return this.#queue.runNext((waiting) => {
       waiting.client.queuedCommandCost -= waiting.expectedCost;
-      this.#queuedCost -= waiting.expectedCost;
+      this.#queuedCost.add(waiting.client.namespace, -waiting.expectedCost);
       handle(waiting);
       return waiting.expectedCost;
     });
+  }
+
+  #runOnAllowance({ client, command, respond, expectedCost }: Waiting): void {
+    this.#allowances.add(client.namespace, expectedCost);
+    const answer: Respond = (response) => {
+      this.#allowances.add(client.namespace, -expectedCost);
+      respond(response);
+    };
+    this.#run({ client, command, respond: answer, expectedCost });
   }
 
   #run({ client, command, respond, expectedCost: cost }: Waiting): void {

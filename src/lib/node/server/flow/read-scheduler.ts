@@ -1,15 +1,19 @@
 /**
- * Serves the reads of many clients in turns, by the bytes and the CPU time that they cost.
+ * Serves the reads of many clients in turns, by the bytes and the CPU time that they cost: among namespaces first, and then
+ * among their clients.
  *
  * A read first waits for a majority to confirm the leader, and then here for its turn. Its answer is built only then, so a waiting
  * read holds no value. A read that has waited so long that its client is about to retry is refused, which leaves the line to reads
  * that clients still wait for.
  *
  * Invariants:
- * - Renewals never wait. Answers about claims go before all other reads, and a few of them do not wait for the uplink either.
+ * - Renewals never wait. Answers about claims go before all other reads of their namespace, and take turns with those of other
+ *   namespaces. A few of them do not wait for the uplink either.
  * - Otherwise reads are served only while the uplink has room, so a heartbeat waits behind few answers.
  * - After `TURN_MS` of serving, the event loop gets a turn.
  */
+
+import { FairBudget } from "../../../raft/driver/requests/fair-budget.ts";
 import {
   atOnce,
   type ClientRequest,
@@ -21,7 +25,8 @@ import {
 import type { Clock } from "../../../raft/ports/clock.ts";
 import { priorityOf } from "../../../wire/priority.ts";
 import { type ClientAccount, COST_PER_MS, REQUEST_COST } from "./client-accounts.ts";
-import { FairQueue, type Job } from "./fair-queue.ts";
+import type { Job } from "./fair-queue.ts";
+import { NamespaceQueue } from "./namespace-queue.ts";
 import { failureResponse, NOT_LEADER } from "./refusals.ts";
 
 export const TURN_MS = 2;
@@ -33,10 +38,11 @@ export const SERVED_WITHIN_MS = 500;
 const RESULT_SENT_WITHIN_MS = 4000;
 
 /**
- * The limits of the reads that wait, for one client and for all. The second is well below the core's limit, so renewals always find
- * a place there. A client with fewer than `modest` waiting reads is exempt from it.
+ * The limits of the reads that wait. The namespaces share `all` and `renewals`. A client with fewer than `modest` waiting reads may
+ * exceed `all` by a quarter. Together they are below the core's limit, so the renewals of another namespace find a place there.
  */
-export const WAITING_READS_MAX = { client: 2048, all: 16_384, modest: 8 };
+export const WAITING_READS_MAX = { client: 2048, all: 16_384, modest: 8, renewals: 10_240 };
+const MODEST_FACTOR = 1.25;
 
 /** This many answers about claims may pass a full uplink. Thousands of them are bulk traffic too, and would delay heartbeats. */
 export const CLAIMS_WITHOUT_ROOM_MAX = 16;
@@ -61,9 +67,12 @@ export interface ReadSchedulerDeps {
 
 export class ReadScheduler {
   readonly #deps: ReadSchedulerDeps;
-  readonly #claims = new FairQueue<Waiting>();
-  readonly #bulk = new FairQueue<Waiting>();
-  #waitingReads = 0;
+  readonly #claims = new NamespaceQueue<Waiting>();
+  readonly #bulk = new NamespaceQueue<Waiting>();
+  readonly #waitingReads = new FairBudget(WAITING_READS_MAX.all);
+  readonly #renewals = new FairBudget(WAITING_READS_MAX.renewals);
+  /** The namespace of the read that was served last, if that read was about a claim. */
+  #lastClaimant: string | null = null;
   /** The time spent on serving since this scheduler last gave the event loop a turn. */
   #spentMs = 0;
   /** The reads that were served since the uplink last had room. */
@@ -94,12 +103,9 @@ export class ReadScheduler {
   submit(client: ClientAccount, read: ClientRead, respond: Respond): void {
     const { clock, admit } = this.#deps;
     const priority = read.store === undefined ? "bulk" : priorityOf(read.query);
-    if (priority === "renewal") return admit(read, respond, atOnce);
+    if (priority === "renewal") return this.#renew(client.namespace, read, respond);
     // A client's other reads cannot take all the places of its queries about claims.
-    if (this.#isFull(client, priority === "claim" ? 2 : 1)) {
-      this.refused += 1;
-      return respond(TOO_MANY);
-    }
+    if (this.#isFull(client, priority === "claim" ? 2 : 1)) return this.#refuseAsFull(respond);
     const queue = priority === "claim" ? this.#claims : this.#bulk;
     const deadlineMs = clock.nowMs() + (read.store?.waitMs ?? 0) + SERVED_WITHIN_MS;
     const stopCounting = this.#count(client);
@@ -130,42 +136,62 @@ export class ReadScheduler {
     this.#deps.clock.afterInput(() => {
       this.#spentMs = 0;
       for (let queue = this.#nextQueue; queue !== null && this.#spentMs < TURN_MS; queue = this.#nextQueue)
-        queue.runNext((waiting) => this.#runUnlessLate(waiting));
+        queue.runNext((waiting) => {
+          this.#lastClaimant = queue === this.#claims ? waiting.client.namespace : null;
+          return this.#runUnlessLate(waiting);
+        });
       this.#isTurnRequested = false;
       this.requestTurn();
     });
   }
 
-  #isFull({ waitingReads }: ClientAccount, factor: number): boolean {
-    const { client, all, modest } = WAITING_READS_MAX;
-    return waitingReads >= factor * client || (this.#waitingReads >= all && waitingReads >= modest);
+  #renew(namespace: string, read: ClientRead, respond: Respond): void {
+    if (this.#renewals.isUsedUp(namespace)) return this.#refuseAsFull(respond);
+    this.#renewals.add(namespace, 1);
+    const answer: Respond = (response) => {
+      this.#renewals.add(namespace, -1);
+      respond(response);
+    };
+    this.#deps.admit(read, answer, atOnce);
+  }
+
+  #isFull({ waitingReads, namespace }: ClientAccount, factor: number): boolean {
+    const { client, modest } = WAITING_READS_MAX;
+    const allFactor = waitingReads < modest ? MODEST_FACTOR : 1;
+    return waitingReads >= factor * client || this.#waitingReads.isUsedUp(namespace, allFactor);
+  }
+
+  #refuseAsFull(respond: Respond): void {
+    this.refused += 1;
+    respond(TOO_MANY);
   }
 
   /** Counts a read as waiting, until the returned function is first called. */
   #count(client: ClientAccount): () => void {
     let counted = 1;
     client.waitingReads += 1;
-    this.#waitingReads += 1;
+    this.#waitingReads.add(client.namespace, 1);
     return () => {
       client.waitingReads -= counted;
-      this.#waitingReads -= counted;
+      this.#waitingReads.add(client.namespace, -counted);
       counted = 0;
     };
   }
 
-  get #nextQueue(): FairQueue<Waiting> | null {
-    const queue = this.#claims.size > 0 ? this.#claims : this.#bulk;
+  get #nextQueue(): NamespaceQueue<Waiting> | null {
+    const isTurnOfOthers = this.#lastClaimant !== null && this.#bulk.hasJobsOutside(this.#lastClaimant);
+    const queue = this.#claims.size === 0 || (isTurnOfOthers && this.#deps.uplink.hasRoom) ? this.#bulk : this.#claims;
     return queue.size > 0 && this.#hasRoomFor(queue) ? queue : null;
   }
 
-  #hasRoomFor(queue: FairQueue<Waiting>): boolean {
+  #hasRoomFor(queue: NamespaceQueue<Waiting>): boolean {
     return this.#deps.uplink.hasRoom || (queue === this.#claims && this.#servedWithoutRoom < CLAIMS_WITHOUT_ROOM_MAX);
   }
 
-  #schedule(queue: FairQueue<Waiting>, waiting: Waiting): void {
+  #schedule(queue: NamespaceQueue<Waiting>, waiting: Waiting): void {
     if (!this.#isOpen) return waiting.respond(NOT_LEADER);
     if (this.#hasRoomFor(queue) && queue.size === 0 && this.#spentMs < TURN_MS) return void this.#run(waiting);
-    queue.push(waiting.client.id, waiting);
+    queue.push(waiting);
     this.requestTurn();
   }
 

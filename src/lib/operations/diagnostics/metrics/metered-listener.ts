@@ -11,7 +11,7 @@ export interface EndpointTally {
   answered: number;
   /** The number of error responses. */
   errors: number;
-  /** The last error, or "" if there was none. */
+  /** The last error in the namespace `default`, or "" if there was none. Its clients may read this, so others are left out. */
   lastError: string;
   /** The total time from request to response, over all answered requests. */
   totalMs: number;
@@ -40,7 +40,7 @@ export class MeteredListener implements ClientListener {
       const tally = request.type === "read" ? this.reads : this.proposals;
       // A query that waits for a change would only distort the latency.
       const mayBeHeld = request.type === "read" && (request.store?.waitMs ?? 0) > 0;
-      onRequest(request, mayBeHeld ? respond : this.#metered(tally, respond), inTurn);
+      onRequest(request, mayBeHeld ? respond : this.#metered(tally, respond, request.namespace === undefined), inTurn);
     });
   }
 
@@ -49,7 +49,7 @@ export class MeteredListener implements ClientListener {
     this.#listener.close();
   }
 
-  #metered(tally: EndpointTally, respond: Respond): Respond {
+  #metered(tally: EndpointTally, respond: Respond, showsErrors: boolean): Respond {
     const startMs = this.#clock.nowMs();
     const metrics = tally === this.proposals ? this.#metrics : undefined;
     tally.requests += 1;
@@ -61,7 +61,7 @@ export class MeteredListener implements ClientListener {
       tally.totalMs += afterMs;
       if (response.type === "error") {
         tally.errors += 1;
-        tally.lastError = `${response.code}: ${response.message}`;
+        if (showsErrors) tally.lastError = `${response.code}: ${response.message}`;
       }
       respond(response);
     };

@@ -11,9 +11,10 @@
  */
 
 import { type OnceLog, onceLog, type TransportLog } from "../../../nats/log.ts";
-import { isInbox, LEADERS, proposals, reads } from "../../../nats/subjects.ts";
+import { LEADERS, mayReplyTo, proposals, reads } from "../../../nats/subjects.ts";
 import type { Clock, WallClock } from "../../../raft/ports/clock.ts";
 import type { LinkFrame, NatsLink } from "../../../raft/ports/nats-link.ts";
+import { DEFAULT_NAMESPACE } from "../../../raft/ports/store.ts";
 import type { EndpointTally, MeteredListener } from "./metered-listener.ts";
 
 export interface NatsServiceOptions {
@@ -55,11 +56,11 @@ class Service {
   }
 
   listen(verb: string, answer: () => object): void {
-    const { link, nodeId } = this.#options;
+    const { link, clusterName, nodeId } = this.#options;
     const refused = (reason: string): void =>
       this.#logOnce("NATS does not let this node answer as a service", "", { verb, reason });
     const onFrame = ({ reply }: LinkFrame): void => {
-      if (isInbox(reply)) link.publish(reply, Buffer.from(JSON.stringify(answer())));
+      if (mayReplyTo(clusterName, DEFAULT_NAMESPACE, reply)) link.publish(reply, Buffer.from(JSON.stringify(answer())));
     };
     for (const subject of [`$SRV.${verb}`, `$SRV.${verb}.${this.#name}`, `$SRV.${verb}.${this.#name}.${nodeId}`])
       link.subscribe(subject, onFrame, refused);

@@ -41,6 +41,7 @@ export class NodeMetrics {
     NODE_STOPPED: 0,
     FEATURE_NOT_ENABLED: 0,
     OUT_OF_ORDER: 0,
+    UNKNOWN_NAMESPACE: 0,
   };
   #leaderChangesSeen = 0;
   readonly #leaderChanges: Record<string, number> = Object.fromEntries(WHY_CAUSES.map((cause) => [cause, 0]));

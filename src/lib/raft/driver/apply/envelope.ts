@@ -16,7 +16,8 @@
  *     logged      7 | client id u64 | sequence u64 | floor u64 | namespace length u8 | namespace | LoggedCommand of proto/store.proto
  *
  * A client's ExtendedCommand is the field `client_command` of the LoggedCommand, so its bytes are never read as a command of the
- * leader. The commands of the leader have no session and no namespace, so their header is zero.
+ * leader. A registration in a namespace is the field `register_client`, with sequence and floor 0. The namespace `default` is written
+ * as an empty one. The commands of the leader have no session and no namespace, so their header is zero.
  *
  * Invariant: the meaning of an envelope never changes once it is released. A leader of any version puts a client's bytes into envelope
  * 2, 3 or 5 without parsing them, so whatever a client must not do needs another envelope.
@@ -37,10 +38,12 @@ const PIPELINED_HEADER_BYTES = 26;
 const LOGGED_HEADER_BYTES = 26;
 /** The protobuf tag of `LoggedCommand.client_command`. */
 const CLIENT_COMMAND_TAG = (3 << 3) | 2;
+/** The LoggedCommand whose body is `register_client`. */
+const REGISTER_CLIENT = Uint8Array.of((4 << 3) | 2, 0);
 
 export type Envelope =
   /** At feature level 1 a registration holds no id. */
-  | { readonly type: "register"; readonly clientId: number | null }
+  | { readonly type: "register"; readonly clientId: number | null; readonly namespace?: string }
   | Extract<ClientRequest, { type: "propose" }>
   | { readonly type: "leader" | "logged"; readonly command: Uint8Array };
 
@@ -67,30 +70,36 @@ function paged(bytes: number): Uint8Array {
   return new Uint8Array(page, pageUsed - bytes, bytes);
 }
 
-/** Copies a request into the envelope that the log stores. */
+/** Copies a request into the envelope that the log stores. A request of a namespace must be an extended command. */
 export function encodeEnvelope(request: Exclude<ClientRequest, { type: "read" }>): Uint8Array {
+  if (request.namespace !== undefined && (request.type === "register" || request.pipelining?.target !== "extended"))
+    throw new TypeError("only envelope 7 can hold a namespace");
   if (request.type === "register") return Uint8Array.of(REGISTER);
   const { clientId, sequence, command, pipelining } = request;
   if (pipelining === undefined && clientId === 0) return wrapped(NO_SESSION, 1, command);
   const envelope =
     pipelining === undefined
       ? wrapped(IN_SESSION, IN_SESSION_HEADER_BYTES, command)
-      : wrappedFor(pipelining.target, command);
+      : wrappedFor(pipelining.target, command, request.namespace);
   writeU64(envelope, clientId, 1);
   writeU64(envelope, sequence, 9);
   if (pipelining !== undefined) writeU64(envelope, pipelining.floor, 17);
   return envelope;
 }
 
-function wrappedFor(target: Target, command: Uint8Array): Uint8Array {
-  if (target === "extended") {
-    const head = clientCommandHead(command.length);
-    const envelope = wrapped(LOGGED, LOGGED_HEADER_BYTES + head.length, command);
-    envelope.set(head, LOGGED_HEADER_BYTES);
-    return envelope;
-  }
+function wrappedFor(target: Target, command: Uint8Array, namespace = ""): Uint8Array {
+  if (target === "extended") return logged(namespace, clientCommandHead(command.length), command);
   const envelope = wrapped(PIPELINED, PIPELINED_HEADER_BYTES, command);
   envelope[25] = target === "store" ? 1 : 0;
+  return envelope;
+}
+
+/** Returns envelope 7 without a session. Its LoggedCommand is `head` followed by `rest`. */
+function logged(namespace: string, head: readonly number[], rest: Uint8Array): Uint8Array {
+  const envelope = wrapped(LOGGED, LOGGED_HEADER_BYTES + namespace.length + head.length, rest);
+  envelope[25] = namespace.length;
+  for (let at = 0; at < namespace.length; at += 1) envelope[LOGGED_HEADER_BYTES + at] = namespace.charCodeAt(at);
+  envelope.set(head, LOGGED_HEADER_BYTES + namespace.length);
   return envelope;
 }
 
@@ -104,9 +113,11 @@ function clientCommandHead(commandBytes: number): number[] {
 }
 
 /** The entry that registers a client under `clientId`. */
-export function encodeRegistration(clientId: number): Uint8Array {
-  const envelope = new Uint8Array(REGISTER_WITH_ID_BYTES);
-  envelope[0] = REGISTER_WITH_ID;
+export function encodeRegistration(clientId: number, namespace?: string): Uint8Array {
+  const envelope =
+    namespace === undefined
+      ? new Uint8Array(REGISTER_WITH_ID_BYTES).fill(REGISTER_WITH_ID, 0, 1)
+      : logged(namespace, [], REGISTER_CLIENT);
   writeU64(envelope, clientId, 1);
   return envelope;
 }
@@ -161,24 +172,33 @@ function decodePipelined(envelope: Uint8Array): Envelope | null {
 }
 
 function decodeLogged(envelope: Uint8Array): Envelope | null {
-  if (envelope.length < LOGGED_HEADER_BYTES || envelope[25] !== 0) return null;
+  const bodyAt = LOGGED_HEADER_BYTES + (envelope[25] ?? 0);
+  if (envelope.length < bodyAt) return null;
   const clientId = readU64(envelope, 1);
   const sequence = readU64(envelope, 9);
   const floor = readU64(envelope, 17);
-  const logged = envelope.subarray(LOGGED_HEADER_BYTES);
-  if (logged[0] !== CLIENT_COMMAND_TAG)
-    return clientId === 0 && sequence === 0 && floor === 0 ? { type: "logged", command: logged } : null;
-  const command = clientCommandIn(logged);
-  return command && { type: "propose", clientId, sequence, command, pipelining: { floor, target: "extended" } };
+  const namespace = String.fromCharCode(...envelope.subarray(LOGGED_HEADER_BYTES, bodyAt));
+  const body = envelope.subarray(bodyAt);
+  if (body[0] === CLIENT_COMMAND_TAG) {
+    const command = clientCommandIn(body);
+    if (command === null) return null;
+    const pipelining: Pipelining = { floor, target: "extended" };
+    return namespace === ""
+      ? { type: "propose", clientId, sequence, command, pipelining }
+      : { type: "propose", clientId, sequence, command, pipelining, namespace };
+  }
+  if (sequence !== 0 || floor !== 0) return null;
+  if (namespace === "") return clientId === 0 ? { type: "logged", command: body } : null;
+  return Buffer.compare(body, REGISTER_CLIENT) === 0 ? { type: "register", clientId, namespace } : null;
 }
 
 /** Returns null unless the field `client_command` fills the whole LoggedCommand. */
-function clientCommandIn(logged: Uint8Array): Uint8Array | null {
+function clientCommandIn(body: Uint8Array): Uint8Array | null {
   let at = 1;
   let length = 0;
-  for (let byte = 0x80; byte >= 0x80; at += 1) {
-    byte = logged[at] ?? 0;
-    length += (byte & 0x7f) * 0x80 ** (at - 1);
+  for (let byte = 0x80, weight = 1; byte >= 0x80; at += 1, weight *= 0x80) {
+    byte = body[at] ?? 0;
+    length += (byte & 0x7f) * weight;
   }
-  return length === logged.length - at ? logged.subarray(at) : null;
+  return length === body.length - at ? body.subarray(at) : null;
 }

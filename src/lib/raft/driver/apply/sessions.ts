@@ -6,24 +6,22 @@
  * - Sessions depend only on the log, so all nodes hold the same sessions.
  * - Only a registration entry creates a session. If a command could create one, a late retry from an expired client
  *   would be executed twice.
+ * - A session belongs to one namespace. Its id is unknown in all others, and it ends when its namespace is deleted.
  *
  * A registration entry holds the client's id. At feature level 1 it holds none, and its index serves as the id (see
  * `client-ids.ts`).
  *
- * `session.ts` holds the rules of one session. The least recently used session expires when there are more than
- * SESSIONS_MAX sessions, or when their results take more than RESULTS_BYTES_MAX.
+ * `session.ts` holds the rules of one session, and `session-table.ts` those of their expiry.
  */
 import { GraftError } from "../../../errors.ts";
 import type { ClientRequest, ClientResponse } from "../../ports/client-listener.ts";
 import type { StateMachine } from "../../ports/state-machine.ts";
-import type { ReplicatedStore } from "../../ports/store.ts";
+import { DEFAULT_NAMESPACE, type ReplicatedStore, type SessionLimits, unknownNamespace } from "../../ports/store.ts";
 import { CheckedStateMachine, type SnapshotStream } from "./checked-state-machine.ts";
-import { decodeEnvelope } from "./envelope.ts";
+import { decodeEnvelope, type Envelope } from "./envelope.ts";
 import { Session } from "./session.ts";
+import { SessionTable } from "./session-table.ts";
 import { encodeSessions, encodeStore, SectionReader, type SnapshotVersion } from "./snapshot-sections.ts";
-
-export const SESSIONS_MAX = 10_000;
-export const RESULTS_BYTES_MAX = 64 * 1024 * 1024;
 
 const NOTHING = new Uint8Array();
 
@@ -34,10 +32,9 @@ export class Sessions {
   readonly #stateMachine: CheckedStateMachine;
   readonly #hasOwnMachine: boolean;
   readonly #store: ReplicatedStore;
-  /** The sessions by client id. */
-  #sessions = new Map<number, Session>();
-  /** The total size of the sessions' results. */
-  #resultsBytes = 0;
+  /** The tables by namespace. A namespace gets its table with its first session. */
+  #tables = new Map<string, SessionTable>();
+  /** The version of a snapshot while only `default` has sessions. */
   #snapshotVersion: SnapshotVersion = 1;
 
   constructor(stateMachine: StateMachine | null, store: ReplicatedStore) {
@@ -47,12 +44,16 @@ export class Sessions {
   }
 
   get count(): number {
-    return this.#sessions.size;
+    return [...this.#tables.values()].reduce((sum, { size }) => sum + size, 0);
+  }
+
+  hasNamespace(name: string): boolean {
+    return this.#store.sessionLimits(name) !== null;
   }
 
   /** Returns the response to a command that was already executed or superseded, or null if the command is unknown. */
-  outcomeOf(clientId: number, sequence: number): ClientResponse | null {
-    const session = this.#sessions.get(clientId);
+  outcomeOf(clientId: number, sequence: number, namespace = DEFAULT_NAMESPACE): ClientResponse | null {
+    const session = this.#tables.get(namespace)?.get(clientId);
     return session === undefined || sequence > session.sequence ? null : outcomeIn(session, sequence);
   }
 
@@ -60,11 +61,9 @@ export class Sessions {
   apply(bytes: Uint8Array, index: number): ClientResponse {
     const envelope = decodeEnvelope(bytes);
     if (envelope === null) return NOT_UNDERSTOOD;
-    if (envelope.type === "register") return this.#register(envelope.clientId ?? index, index);
-    if (envelope.type !== "propose" || envelope.pipelining !== undefined) this.#snapshotVersion = 2;
-    if (envelope.type === "propose")
-      return envelope.sequence === 0 ? done(index, this.#execute(envelope, index)) : this.#inSession(envelope, index);
-    if (envelope.type === "logged") return done(index, this.#store.applyLoggedCommand(envelope.command, index));
+    if (envelope.type === "register" || envelope.type === "propose") return this.#applyRequest(envelope, index);
+    this.#snapshotVersion = 2;
+    if (envelope.type === "logged") return done(index, this.#applyLogged(envelope.command, index));
     this.#store.applyLeaderCommand(envelope.command, index);
     return done(index, NOTHING);
   }
@@ -75,14 +74,14 @@ export class Sessions {
 
   /** Captures the sessions, the store and the state machine's state now. The returned stream can be read later. */
   snapshot(): SnapshotStream {
-    const version = this.#snapshotVersion;
-    const leastRecentFirst = [...this.#sessions]
-      .sort(([, a], [, b]) => a.usedAt - b.usedAt)
-      .map(([clientId, { sequence, results }]) => ({ clientId, sequence, results: [...results] }));
+    const tables = new Map([...this.#tables].map(([namespace, table]) => [namespace, table.copy()]));
+    const ofDefault = tables.get(DEFAULT_NAMESPACE) ?? [];
+    tables.delete(DEFAULT_NAMESPACE);
+    const version = tables.size > 0 ? 3 : this.#snapshotVersion;
     const store = version === 1 ? null : new CheckedStateMachine(this.#store).snapshot();
     const stateMachine = version === 1 || this.#hasOwnMachine ? this.#stateMachine.snapshot() : null;
     const chunks = (async function* () {
-      yield* encodeSessions(version, leastRecentFirst);
+      yield* encodeSessions(version, ofDefault, tables);
       if (store !== null) yield* encodeStore(store);
       if (stateMachine !== null) yield* stateMachine;
     })();
@@ -102,45 +101,43 @@ export class Sessions {
   async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
     this.#store.clear();
     const reader = new SectionReader(chunks);
-    const { version, sessions } = await reader.sessions();
-    if (version === 2) await this.#store.restore(reader.store());
+    const { version, tables } = await reader.sessions();
+    if (version > 1) await this.#store.restore(reader.store());
     if (version === 1 || this.#hasOwnMachine) await this.#stateMachine.restore(reader.rest());
     // Reading to the end lets the storage verify its checksum.
     else for await (const _ of reader.rest()) throw machineMissing();
-    this.#snapshotVersion = version;
-    this.#sessions = sessions;
-    this.#resultsBytes = 0;
-    for (const { bytes } of sessions.values()) this.#resultsBytes += bytes;
+    this.#snapshotVersion = version === 1 ? 1 : 2;
+    this.#tables = new Map([...tables].map(([namespace, sessions]) => [namespace, new SessionTable(sessions)]));
   }
 
-  #register(clientId: number, index: number): ClientResponse {
-    if (this.#sessions.has(clientId)) return ID_TAKEN;
-    this.#sessions.set(clientId, new Session(0, [{ index, bytes: NOTHING }], index));
-    this.#expire();
+  /** The sessions of a deleted namespace are dropped as one table, so their number does not matter. */
+  #applyLogged(command: Uint8Array, index: number): Uint8Array {
+    const result = this.#store.applyLoggedCommand(command, index);
+    for (const namespace of this.#tables.keys()) if (!this.hasNamespace(namespace)) this.#tables.delete(namespace);
+    return result;
+  }
+
+  #applyRequest(request: Extract<Envelope, { type: "register" | "propose" }>, index: number): ClientResponse {
+    const { namespace = DEFAULT_NAMESPACE } = request;
+    const limits = this.#store.sessionLimits(namespace);
+    if (limits === null) return unknownNamespace(namespace);
+    if (request.type === "register") return this.#register(namespace, request.clientId ?? index, index, limits);
+    if (request.pipelining !== undefined) this.#snapshotVersion = 2;
+    if (request.sequence === 0) return done(index, this.#execute(request, index));
+    return this.#inSession(this.#tables.get(namespace), request, index, limits);
+  }
+
+  #register(namespace: string, clientId: number, index: number, limits: SessionLimits): ClientResponse {
+    const table = this.#tables.get(namespace) ?? new SessionTable();
+    if (table.get(clientId) !== undefined) return ID_TAKEN;
+    this.#tables.set(namespace, table);
+    table.add(clientId, new Session(0, [{ index, bytes: NOTHING }], index), limits);
     return done(clientId, NOTHING);
   }
 
-  /** Evicts sessions until both limits hold. The current entry's session is the most recently used one, so it stays. */
-  #expire(): void {
-    while (this.#sessions.size > SESSIONS_MAX || (this.#resultsBytes > RESULTS_BYTES_MAX && this.#sessions.size > 1)) {
-      const clientId = this.#leastRecentlyUsed();
-      this.#resultsBytes -= this.#sessions.get(clientId)?.bytes ?? 0;
-      this.#sessions.delete(clientId);
-    }
-  }
-
-  /**
-   * Scans all sessions. Keeping them sorted would add a cost to every command, whereas the scan runs only on eviction.
-   */
-  #leastRecentlyUsed(): number {
-    let least = { clientId: 0, usedAt: Number.POSITIVE_INFINITY };
-    for (const [clientId, { usedAt }] of this.#sessions) if (usedAt < least.usedAt) least = { clientId, usedAt };
-    return least.clientId;
-  }
-
-  #inSession(command: Command, index: number): ClientResponse {
+  #inSession(table: SessionTable | undefined, command: Command, index: number, limits: SessionLimits): ClientResponse {
     const { clientId, sequence, pipelining } = command;
-    const session = this.#sessions.get(clientId);
+    const session = table?.get(clientId);
     if (session === undefined) return SESSION_EXPIRED;
     session.usedAt = index;
     if (sequence <= session.sequence) return outcomeIn(session, sequence);
@@ -149,13 +146,12 @@ export class Sessions {
     session.forgetBelow(floor);
     const isNext = session.isNext(sequence, floor);
     if (isNext) session.executed(sequence, { index, bytes: new Uint8Array(this.#execute(command, index)) });
-    this.#resultsBytes += session.bytes - bytesBefore;
-    this.#expire();
+    table?.resized(session.bytes - bytesBefore, limits);
     return isNext ? outcomeIn(session, sequence) : OUT_OF_ORDER;
   }
 
-  #execute({ command, pipelining }: Command, index: number): Uint8Array {
-    if (pipelining?.target === "extended") return this.#store.applyExtendedCommand(command, index);
+  #execute({ command, pipelining, namespace }: Command, index: number): Uint8Array {
+    if (pipelining?.target === "extended") return this.#store.applyExtendedCommand(command, index, namespace);
     return (pipelining?.target === "store" ? this.#store : this.#stateMachine).apply(command, index);
   }
 }

@@ -5,18 +5,22 @@
  *                 session = client id u64 | sequence u64 | result
  *     version 2   2 | bytes u32 | count u32 | count x session | store | state machine, if the cluster has one
  *                 session = client id u64 | sequence u64 | results u32 | results x result
+ *     version 3   3 | bytes u32 | count u32 | count x session | any number of namespace | 0 u8 | the rest as in version 2
+ *                 namespace = name length u8 | name | bytes u32 | count u32 | count x session
  *
  *     result = index u64 | length u32 | bytes
  *     store  = any number of (length u32 | bytes) | 0 u32
  *
  * The field `bytes` is the length of everything from `count` to the last session. Sessions are stored least recently used first.
- * Version 1 is that of graft-ts 0.1, and is written until the log has held an entry that needs version 2.
+ * Version 1 is that of graft-ts 0.1, and is written until the log has held an entry that needs version 2. Version 3 is written
+ * only while a namespace other than `default` has sessions. Those namespaces are in the order of their names.
  */
 import { GraftError } from "../../../errors.ts";
+import { DEFAULT_NAMESPACE } from "../../ports/store.ts";
 import { readU64, writeU64 } from "./big-endian.ts";
 import { Session, type SessionResult } from "./session.ts";
 
-export type SnapshotVersion = 1 | 2;
+export type SnapshotVersion = 1 | 2 | 3;
 
 /** A session as it was when the snapshot began. */
 export interface SessionCopy {
@@ -25,7 +29,6 @@ export interface SessionCopy {
   readonly results: readonly SessionResult[];
 }
 
-const HEADER_BYTES = 5;
 const LENGTH_BYTES = 4;
 const RESULT_HEADER_BYTES = 12;
 const sessionHeaderBytes = (version: SnapshotVersion): number => (version === 1 ? 16 : 20);
@@ -33,16 +36,33 @@ const sessionHeaderBytes = (version: SnapshotVersion): number => (version === 1 
 /** A chunk ends with the first session that brings it to this size. */
 const CHUNK_BYTES = 64 * 1024;
 
+/** `sessions` are those of `default`, and `namespaces` has those of the others, which need version 3. */
+export function* encodeSessions(
+  version: SnapshotVersion,
+  sessions: readonly SessionCopy[],
+  namespaces: ReadonlyMap<string, readonly SessionCopy[]> = new Map(),
+): Generator<Uint8Array> {
+  yield* encodeTable(version, Uint8Array.of(version), sessions);
+  if (version < 3) return;
+  for (const [name, table] of [...namespaces].sort(([a], [b]) => (a < b ? -1 : 1)))
+    yield* encodeTable(version, Uint8Array.of(name.length, ...Buffer.from(name, "latin1")), table);
+  yield Uint8Array.of(0);
+}
+
 /** Yields a few sessions at a time, because copying all results at once could take longer than a heartbeat interval. */
-export function* encodeSessions(version: SnapshotVersion, sessions: readonly SessionCopy[]): Generator<Uint8Array> {
+function* encodeTable(
+  version: SnapshotVersion,
+  head: Uint8Array,
+  sessions: readonly SessionCopy[],
+): Generator<Uint8Array> {
   const sizeOf = ({ results }: SessionCopy): number =>
     results.reduce((sum, { bytes }) => sum + RESULT_HEADER_BYTES + bytes.length, sessionHeaderBytes(version));
   const sectionBytes = sessions.reduce((sum, session) => sum + sizeOf(session), LENGTH_BYTES);
-  let buffers: Uint8Array[] = [Uint8Array.of(version), u32(sectionBytes), u32(sessions.length)];
-  let bytes = HEADER_BYTES + LENGTH_BYTES;
+  let buffers: Uint8Array[] = [head, u32(sectionBytes), u32(sessions.length)];
+  let bytes = head.length + 2 * LENGTH_BYTES;
   for (const session of sessions) {
     buffers.push(u64(session.clientId), u64(session.sequence));
-    if (version === 2) buffers.push(u32(session.results.length));
+    if (version > 1) buffers.push(u32(session.results.length));
     for (const result of session.results) buffers.push(u64(result.index), u32(result.bytes.length), result.bytes);
     bytes += sizeOf(session);
     if (bytes < CHUNK_BYTES) continue;
@@ -81,23 +101,38 @@ export class SectionReader {
     this.#source = chunks[Symbol.asyncIterator]();
   }
 
-  async sessions(): Promise<{ version: SnapshotVersion; sessions: Map<number, Session> }> {
-    const { version, bytes } = await this.#header();
-    return { version, sessions: decodeSessions(version, await this.#read(bytes, "sessions")) };
+  /** Returns the sessions by namespace and client id. */
+  async sessions(): Promise<{ version: SnapshotVersion; tables: Map<string, Map<number, Session>> }> {
+    const version = await this.#version();
+    const tables = new Map<string, Map<number, Session>>();
+    for await (const { namespace, bytes } of this.#tables(version)) {
+      if (tables.has(namespace)) throw unreadable("it has a namespace twice");
+      tables.set(namespace, decodeSessions(version, await this.#read(bytes, "sessions")));
+    }
+    return { version, tables };
   }
 
   /** Passes over the sessions without holding them in memory, and returns the version. */
   async skipSessions(): Promise<SnapshotVersion> {
-    const { version, bytes } = await this.#header();
-    for (let left = bytes; left > 0; left -= CHUNK_BYTES) await this.#read(Math.min(left, CHUNK_BYTES), "sessions");
+    const version = await this.#version();
+    for await (const { bytes } of this.#tables(version))
+      for (let left = bytes; left > 0; left -= CHUNK_BYTES) await this.#read(Math.min(left, CHUNK_BYTES), "sessions");
     return version;
   }
 
-  async #header(): Promise<{ version: SnapshotVersion; bytes: number }> {
-    const header = await this.#read(HEADER_BYTES, "sessions");
-    const version = header.readUInt8();
-    if (version !== 1 && version !== 2) throw unreadable(`its version ${version} is unknown here`);
-    return { version, bytes: header.readUInt32BE(1) };
+  async #version(): Promise<SnapshotVersion> {
+    const version = (await this.#read(1, "sessions")).readUInt8();
+    if (version !== 1 && version !== 2 && version !== 3) throw unreadable(`its version ${version} is unknown here`);
+    return version;
+  }
+
+  /** The caller must read the `bytes` of each table before it asks for the next. */
+  async *#tables(version: SnapshotVersion): AsyncGenerator<{ namespace: string; bytes: number }> {
+    for (let namespace: string = DEFAULT_NAMESPACE; namespace !== ""; ) {
+      yield { namespace, bytes: (await this.#read(LENGTH_BYTES, "sessions")).readUInt32BE() };
+      const length = version < 3 ? 0 : (await this.#read(1, "sessions")).readUInt8();
+      namespace = (await this.#read(length, "sessions")).toString("latin1");
+    }
   }
 
   async *store(): AsyncGenerator<Uint8Array> {

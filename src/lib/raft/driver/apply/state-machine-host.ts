@@ -100,7 +100,13 @@ export class StateMachineHost {
 
   /** Returns the stored response to a retried command, or null if there is none. */
   outcomeOf(request: WriteRequest): ClientResponse | null {
-    return request.type === "propose" ? this.#stateMachine.outcomeOf(request.clientId, request.sequence) : null;
+    if (request.type !== "propose") return null;
+    return this.#stateMachine.outcomeOf(request.clientId, request.sequence, request.namespace);
+  }
+
+  /** Whether the applied state has the namespace, and is not deleting it. */
+  hasNamespace(name: string): boolean {
+    return this.#stateMachine.hasNamespace(name);
   }
 
   query(query: Uint8Array): ClientResponse {

@@ -14,11 +14,13 @@ import type { ClientRequest, InTurn, Respond } from "../../ports/client-listener
 import type { Clock } from "../../ports/clock.ts";
 import {
   type Coordinator,
+  DEFAULT_NAMESPACE,
   EXTENDED_LEVEL,
   hasExtendedBody,
   isKvFormat,
   STORE_LEVEL,
   type StoreRead,
+  unknownNamespace,
 } from "../../ports/store.ts";
 import { encodeEnvelope, encodeLeaderCommand, encodeLoggedCommand, encodeRegistration } from "../apply/envelope.ts";
 import { SESSION_EXPIRED } from "../apply/sessions.ts";
@@ -28,13 +30,14 @@ import type { MemoryGuard } from "../memory/memory-guard.ts";
 import type { SnapshotManager } from "../snapshots/snapshot-manager.ts";
 import { type ClientIds, RANDOM_IDS_LEVEL } from "./client-ids.ts";
 import type { CommandGate } from "./command-gate.ts";
+import { FairBudget } from "./fair-budget.ts";
 import { levelRefusal, levelUnsettled } from "./level-refusal.ts";
 import { failure, type PendingProposals, refused, type WriteRequest } from "./pending-proposals.ts";
 
 /** The maximum size of a command together with its session header. */
 export const ENVELOPE_BYTES_MAX = 257 * 1024;
 
-/** The maximum total size of waiting queries. The core limits the number of reads, but never sees the queries. */
+/** The maximum total size of waiting queries, which the namespaces share. The core limits the number of reads, but never sees the queries. */
 export const QUERY_BYTES_MAX = 32 * 1024 * 1024;
 
 const NO_SNAPSHOT =
@@ -54,12 +57,23 @@ const LOG_TOO_LONG =
 
 const RESTORING = failure("OVERLOADED", "the node is loading a snapshot: try again later", false, null);
 
+/** The core limits the reads of all namespaces together, and requests for unknown ones must leave room there. */
+const NAMESPACE_REFUSALS_MAX = 1024;
+
+const NAMESPACE_IS_NEW = failure(
+  "OVERLOADED",
+  "this node has only now learned of the namespace: try again",
+  false,
+  null,
+);
+
 const NOTHING: readonly Event[] = [];
 
 type ReadRequest = Extract<ClientRequest, { type: "read" }>;
 
 /** The feature level that a request needs. */
 function levelOf(request: ClientRequest): number {
+  if (request.namespace !== undefined) return EXTENDED_LEVEL;
   if (request.type === "propose" && request.pipelining !== undefined)
     return request.pipelining.target === "extended" ? EXTENDED_LEVEL : STORE_LEVEL;
   if (request.type !== "read" || request.store === undefined || isKvFormat(request.query)) return 1;
@@ -90,7 +104,9 @@ export class Admission {
   #proposals: Proposal[] = [];
   #reads: number[] = [];
   /** The total size of the waiting queries, including those whose reads were already submitted to the core. */
-  #queryBytes = 0;
+  readonly #queryBytes = new FairBudget(QUERY_BYTES_MAX);
+  /** The requests for unknown namespaces whose refusal waits for a quorum. */
+  #refusalsWaiting = 0;
   /** True if a command had waited longer than EXECUTED_WITHIN_MS at the last drain. */
   #isStateMachineSlow = false;
 
@@ -109,12 +125,26 @@ export class Admission {
     const level = levelOf(request);
     const refusal = level > 1 ? levelRefusal(state, level, clock.nowMs()) : null;
     if (refusal !== null) return respond(refusal);
+    if (request.namespace !== undefined && !this.#deps.host.hasNamespace(request.namespace))
+      return this.#refuseNamespace(request.namespace, respond);
     if (request.type === "read") return this.#admitRead(request, respond, inTurn);
     if (request.type === "register") return this.#register(request, respond);
     if (request.clientId === 0) return this.#admitCommand(request, respond);
     const clientId = clientIds.sessionIdOf(request.clientId);
     if (clientId === null) return respond(SESSION_EXPIRED);
     this.#admitCommand(clientId === request.clientId ? request : { ...request, clientId }, respond);
+  }
+
+  /** A new leader may not have applied the creation of the namespace yet, and a deposed one never will. So the refusal is a read. */
+  #refuseNamespace(name: string, respond: Respond): void {
+    const { host, leader } = this.#deps;
+    if (this.#refusalsWaiting >= NAMESPACE_REFUSALS_MAX) return respond(refused("overloaded", leader()));
+    this.#refusalsWaiting += 1;
+    this.readIndex((response) => {
+      this.#refusalsWaiting -= 1;
+      if (response.type === "error") return respond(response);
+      respond(host.hasNamespace(name) || host.restoring !== null ? NAMESPACE_IS_NEW : unknownNamespace(name));
+    });
   }
 
   /**
@@ -124,7 +154,7 @@ export class Admission {
   #register(request: WriteRequest, respond: Respond): void {
     const { state, clock, clientIds, leader } = this.#deps;
     if (enabledFeatureLevel(state) >= RANDOM_IDS_LEVEL)
-      return this.#admitCommand(request, respond, () => encodeRegistration(clientIds.draw()));
+      return this.#admitCommand(request, respond, () => encodeRegistration(clientIds.draw(), request.namespace));
     if (isFeatureLevelImminent(state, RANDOM_IDS_LEVEL, clock.nowMs())) return respond(levelUnsettled(leader()));
     this.#admitCommand(request, clientIds.withOffset(respond));
   }
@@ -160,13 +190,13 @@ export class Admission {
   }
 
   #admitRead(request: ReadRequest, respond: Respond, inTurn: InTurn): void {
-    const { consistency, query } = request;
+    const { consistency, query, namespace = DEFAULT_NAMESPACE } = request;
     const { requests, clock, leader } = this.#deps;
     if (consistency === "stale") return this.#serve(this.#openRead(request, respond, inTurn), respond, inTurn);
-    if (this.#queryBytes >= QUERY_BYTES_MAX) return respond(refused("overloaded", leader()));
-    this.#queryBytes += query.length;
+    if (this.#queryBytes.isUsedUp(namespace)) return respond(refused("overloaded", leader()));
+    this.#queryBytes.add(namespace, query.length);
     const answer: Respond = (response) => {
-      this.#queryBytes -= query.length;
+      this.#queryBytes.add(namespace, -query.length);
       respond(response);
     };
     const read = this.#openRead(request, answer, inTurn);
@@ -184,10 +214,12 @@ export class Admission {
     this.#deps.onWaiting();
   }
 
-  #openRead({ consistency, query, store }: ReadRequest, respond: Respond, inTurn: InTurn): StoreRead {
+  #openRead(request: ReadRequest, respond: Respond, inTurn: InTurn): StoreRead {
+    const { consistency, query, store, namespace = DEFAULT_NAMESPACE } = request;
     const { host, coordinator } = this.#deps;
     if (store === undefined) return { needsQuorum: true, serve: () => respond(host.query(query)) };
-    return coordinator.open(query, { waitMs: store.waitMs, isLinearizable: consistency !== "stale", inTurn }, respond);
+    const options = { namespace, waitMs: store.waitMs, isLinearizable: consistency !== "stale", inTurn };
+    return coordinator.open(query, options, respond);
   }
 
   /** Call this once the applied state is recent enough for the read. */

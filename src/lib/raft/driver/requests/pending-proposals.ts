@@ -33,14 +33,23 @@ interface Pending {
   readonly serve: (() => void) | null;
   /** The term of the command's entry, once the core has accepted the command. */
   term: Term;
-  /** The client id, or 0 if the request is not a command in a session. */
-  readonly clientId: number;
+  /** NO_SESSION if the request is not a command in a session. */
+  readonly session: SessionKey;
   readonly sequence: number;
   /** The callbacks of retries that arrived during the wait, or null if there are none. */
   duplicates: Respond[] | null;
 }
 
+/** Identifies a session among those of all namespaces. A client can send any id, also one that it has seen in another namespace. */
+type SessionKey = number | string;
+
 const NO_SESSION = 0;
+
+function sessionKeyOf(request: WriteRequest | null): SessionKey {
+  if (request?.type !== "propose" || request.clientId === NO_SESSION) return NO_SESSION;
+  return request.namespace === undefined ? request.clientId : `${request.namespace} ${request.clientId}`;
+}
+
 const NONE: ReadonlySet<number> = new Set();
 /** A client normally retries a few times. Retries beyond this limit are answered with UNCERTAIN at once. */
 const DUPLICATES_MAX = 16;
@@ -53,8 +62,8 @@ export class PendingProposals {
   readonly #pending = new NumberedQueue<Pending>();
   /** Commands that the core has accepted, by log index. */
   readonly #accepted = new NumberedQueue<Pending>();
-  /** The commands in `#pending` and `#accepted`, by client id and sequence. */
-  readonly #bySession = new Map<number, Map<number, Pending>>();
+  /** The commands in `#pending` and `#accepted`, by session and sequence. */
+  readonly #bySession = new Map<SessionKey, Map<number, Pending>>();
   #reads: WaitingRead[] = [];
   #appliedIndex: Index;
 
@@ -75,7 +84,7 @@ export class PendingProposals {
       respond,
       serve,
       term: 0,
-      clientId: NO_SESSION,
+      session: NO_SESSION,
       sequence: 0,
       duplicates: null,
     });
@@ -83,17 +92,18 @@ export class PendingProposals {
 
   /** Registers a command and returns its request id. `request` is null for the leader's own commands. */
   openCommand(nowMs: number, respond: Respond, request: WriteRequest | null): number {
-    const { clientId, sequence } = request?.type === "propose" ? request : { clientId: NO_SESSION, sequence: 0 };
-    const pending: Pending = { openedMs: nowMs, respond, serve: null, term: 0, clientId, sequence, duplicates: null };
-    if (clientId !== NO_SESSION)
-      this.#bySession.set(clientId, (this.#bySession.get(clientId) ?? new Map()).set(sequence, pending));
+    const session = sessionKeyOf(request);
+    const sequence = request?.type === "propose" ? request.sequence : 0;
+    const pending: Pending = { openedMs: nowMs, respond, serve: null, term: 0, session, sequence, duplicates: null };
+    if (session !== NO_SESSION)
+      this.#bySession.set(session, (this.#bySession.get(session) ?? new Map()).set(sequence, pending));
     return this.#open(pending);
   }
 
   /** Returns whether the same command is already pending. If so, `respond` will receive that command's answer. */
   joins(request: WriteRequest, respond: Respond): boolean {
     if (request.type !== "propose" || request.clientId === NO_SESSION) return false;
-    const waiting = this.#bySession.get(request.clientId)?.get(request.sequence);
+    const waiting = this.#bySession.get(sessionKeyOf(request))?.get(request.sequence);
     if (waiting === undefined) return false;
     waiting.duplicates ??= [];
     if (waiting.duplicates.length < DUPLICATES_MAX) waiting.duplicates.push(respond);
@@ -111,9 +121,9 @@ export class PendingProposals {
   }
 
   #settle(pending: Pending, response: ClientResponse): void {
-    const session = this.#bySession.get(pending.clientId);
+    const session = this.#bySession.get(pending.session);
     session?.delete(pending.sequence);
-    if (session?.size === 0) this.#bySession.delete(pending.clientId);
+    if (session?.size === 0) this.#bySession.delete(pending.session);
     pending.respond(response);
     if (pending.duplicates !== null) for (const respond of pending.duplicates) respond(response);
   }

@@ -1,10 +1,14 @@
 import fc from "fast-check";
 import { describe, expect, test, vi } from "vitest";
 import { encodeEnvelope } from "../../../../../src/lib/raft/driver/apply/envelope.ts";
-import { RESULTS_BYTES_MAX, SESSIONS_MAX, Sessions } from "../../../../../src/lib/raft/driver/apply/sessions.ts";
+import { Sessions } from "../../../../../src/lib/raft/driver/apply/sessions.ts";
 import type { ClientRequest } from "../../../../../src/lib/raft/ports/client-listener.ts";
 import type { StateMachine } from "../../../../../src/lib/raft/ports/state-machine.ts";
 import { Store } from "../../../../../src/lib/store/store.ts";
+
+/** The limits of the releases. Stored logs apply as they did only while these are the defaults. */
+const SESSIONS_MAX = 10_000;
+const RESULTS_BYTES_MAX = 64 * 1024 * 1024;
 
 /** Remembers all that it was told, so that no difference can hide. */
 class Recorder implements StateMachine {

@@ -1,0 +1,32 @@
+/** What a client does differently in a namespace other than `default`. */
+import { type GraftError, invalidOption } from "../../errors.ts";
+import { isNamespaceInbox, namespaceInboxes } from "../../nats/subjects.ts";
+import type { NatsLink } from "../../raft/ports/nats-link.ts";
+import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
+import { isName } from "../../wire/names.ts";
+
+/** @throws GraftError INVALID_OPTION */
+export function checkedNamespace(namespace: unknown = DEFAULT_NAMESPACE): string {
+  if (!isName(namespace)) throw invalidOption("namespace", namespace, "1 to 64 letters, digits, _ or -");
+  return namespace;
+}
+
+/** @throws GraftError INVALID_OPTION if `inboxPrefix` lies among the inboxes of another namespace, where no node would answer */
+export function checkInboxOwner(cluster: string, namespace: string, inboxPrefix: unknown): void {
+  if (typeof inboxPrefix !== "string" || !isNamespaceInbox(`${inboxPrefix}.`)) return;
+  const own = namespaceInboxes(cluster, namespace);
+  if (namespace === DEFAULT_NAMESPACE)
+    throw invalidOption("inboxPrefix", inboxPrefix, "a subject outside graft-ns.>, unless a namespace is given");
+  if (!`${inboxPrefix}.`.startsWith(own))
+    throw invalidOption("inboxPrefix", inboxPrefix, `a subject under ${own}> or outside graft-ns.>`);
+}
+
+/** Returns a unique subject to which nodes send replies for `namespace`. The link's inbox prefix stays part of it. */
+export function newInboxIn(link: NatsLink, cluster: string, namespace: string): string {
+  const inbox = link.newInbox();
+  const own = namespaceInboxes(cluster, namespace);
+  return namespace === DEFAULT_NAMESPACE || inbox.startsWith(own) ? inbox : own + inbox;
+}
+
+export const machineUnavailable = (namespace: string): GraftError =>
+  invalidOption("namespace", namespace, "default, because only that namespace reaches the state machine");

@@ -1,0 +1,34 @@
+/**
+ * Says which requests belong on which subject. NATS grants permissions by subject, so these rules decide what each user can do.
+ *
+ * Invariants:
+ * - A request on `.read` in a namespace changes nothing and keeps no lease alive.
+ * - A request in a namespace reaches only the built-in store. The state machine belongs to `default`, and so do the keys that stand
+ *   in for it in a cluster without one.
+ */
+import type { ClientRequest } from "../../raft/ports/client-listener.ts";
+import { DEFAULT_NAMESPACE, isKvFormat } from "../../raft/ports/store.ts";
+import { storeQueries } from "../../wire/store-codec.ts";
+
+export type SubjectKind = "propose" | "read";
+
+/** Returns why `request` is refused on a subject, or null. `token` is the namespace in the subject, if it has one. */
+export function subjectProblem(request: ClientRequest, kind: SubjectKind, token: string | null): string | null {
+  if (token === DEFAULT_NAMESPACE) return "the namespace default is reached on the subjects without ns.default";
+  if (token !== null && !isForNamespaces(request))
+    return `the state machine is reached only from the namespace default: in ${token}, use register, submit_extended and store_read`;
+  const changes = request.type !== "read" || (token !== null && concernsLease(request.query));
+  const proper: SubjectKind = changes ? "propose" : "read";
+  return kind === proper ? null : `this request to ${request.type} does not belong on .${kind}, but on .${proper}`;
+}
+
+function isForNamespaces(request: ClientRequest): boolean {
+  if (request.type === "propose") return request.pipelining?.target === "extended";
+  return request.type === "register" || request.store !== undefined;
+}
+
+/** The whole query is decoded, because a renewal can follow another body. */
+function concernsLease(bytes: Uint8Array): boolean {
+  const query = isKvFormat(bytes) ? null : storeQueries.decode(bytes);
+  return Boolean(query?.renewLease ?? query?.awaitClaim);
+}

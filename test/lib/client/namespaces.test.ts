@@ -1,0 +1,148 @@
+/** Clients of several namespaces on one simulated cluster. */
+import { expect, test, vi } from "vitest";
+import { connect } from "../../../src/lib/client/connect.ts";
+import { StoreCoordinator } from "../../../src/lib/node/server/coordinator/coordinator.ts";
+import { type LoggedCommand, loggedCommands } from "../../../src/lib/wire/store-codec.ts";
+import { aborted, type Client, follow, hold, present, type Simulation, simulated, TTL_MS } from "./simulated.ts";
+
+/** Has the leader log one of the operator's commands. */
+async function operate(sim: Simulation, logged: LoggedCommand): Promise<void> {
+  let isDone = false;
+  const respond = ({ type }: { type: string }): void => {
+    isDone ||= type === "ok";
+  };
+  // Each node tries once, and only the leader succeeds.
+  const tried = new Set<unknown>();
+  const { poll } = StoreCoordinator.prototype;
+  const spy = vi.spyOn(StoreCoordinator.prototype, "poll").mockImplementation(function (this: StoreCoordinator) {
+    const isFirst = tried.size < tried.add(this).size;
+    const own = isFirst ? [{ command: loggedCommands.encode(logged), isLogged: true, respond }] : [];
+    return [...poll.call(this), ...own];
+  });
+  await sim.until(() => isDone).finally(() => spy.mockRestore());
+}
+
+const create = (sim: Simulation, namespace: string) => operate(sim, { createNamespace: { namespace } });
+
+/** Collects the subjects and reply subjects of what `client` publishes from now on, without their node ids and counters. */
+function subjectsOf({ link }: Client): Set<string> {
+  const subjects = new Set<string>();
+  const publish = link.publish.bind(link);
+  link.publish = (subject, bytes, reply = "") => {
+    subjects.add(`${subject.replace(/\.n\d$/, "")} ${reply.split(".").slice(0, 3).join(".")}`);
+    return publish(subject, bytes, reply);
+  };
+  return subjects;
+}
+
+test(
+  "namespaces have their own keys, locks and watches, also after a leader change",
+  simulated(async (sim) => {
+    for (const name of ["shop", "bank"]) await create(sim, name);
+    const clients = ["shop", "bank", "default"].map((namespace) => sim.client({ namespace }));
+    const watches = clients.map((client) => follow(client, ""));
+    const holders = clients.map((client) => hold(client, "job"));
+    await sim.until(() => holders.every(({ grant }) => grant) && watches.every(({ cursor }) => cursor));
+    await sim.replaceLeader();
+    for (const client of clients) await client.kv.put("k", client.name);
+    await sim.sleep(2 * TTL_MS);
+    expect(watches.map(({ lines }) => lines)).toEqual(clients.map(({ name }) => ["reset", `k=${name}`]));
+    expect(holders.map(({ grant }) => grant?.lost.aborted)).toEqual([false, false, false]);
+    expect((await sim.client().kv.get("k"))?.string()).toBe("c3");
+    await sim.expectEqualStates();
+  }),
+);
+
+test(
+  "a client that only reads and watches never publishes to .propose, and one that waits for a lock never to .read",
+  simulated(async (sim) => {
+    await create(sim, "shop");
+    const [reader, holder, waiter] = [1, 2, 3].map(() => sim.client({ namespace: "shop" })) as [Client, Client, Client];
+    const [ofReader, ofWaiter] = [subjectsOf(reader), subjectsOf(waiter)];
+    follow(reader, "");
+    await Promise.all([reader.kv.get("k"), reader.kv.list(), reader.locks.query()]);
+    const first = hold(holder, "job");
+    await sim.until(() => first.grant);
+    const second = hold(waiter, "job");
+    await sim.sleep(2 * TTL_MS);
+    first.release();
+    await sim.until(() => second.grant);
+    expect([...ofReader, ...ofWaiter]).toEqual([
+      expect.stringMatching(/^graft\.(\w+)\.ns\.shop\.read graft-ns\.\1\.shop$/),
+      expect.stringMatching(/^graft\.(\w+)\.ns\.shop\.propose graft-ns\.\1\.shop$/),
+    ]);
+  }),
+);
+
+test(
+  "in a namespace, releaseOnDisconnect passes a lock on long before the TTL is over",
+  simulated(async (sim) => {
+    await create(sim, "shop");
+    const holder = sim.client({ namespace: "shop", releaseOnDisconnect: true, ttlMs: 20_000 });
+    const first = hold(holder, "job");
+    await sim.until(() => first.grant);
+    const second = hold(sim.client({ namespace: "shop" }), "job");
+    await sim.sleep(1000);
+    expect(second.grant).toBeNull();
+    holder.kill();
+    await sim.until(() => second.grant, 2000);
+  }),
+);
+
+test(
+  "every call in an unknown namespace is refused with its name, and works once it has been created",
+  simulated(async (sim) => {
+    const client = sim.client({ namespace: "shop" });
+    const calls = [
+      () => client.kv.put("k", "v"),
+      () => client.kv.get("k"),
+      () => client.locks.request("job", () => {}),
+      () => client.kv.watch()[Symbol.asyncIterator]().next(),
+    ];
+    for (const call of calls)
+      await expect(call()).rejects.toMatchObject({ code: "UNKNOWN_NAMESPACE", values: { namespace: "shop" } });
+    await create(sim, "shop");
+    for (const call of calls) await call();
+  }),
+);
+
+test(
+  "when a namespace is deleted, its holder loses the claim at its next renewal, and its waiter is refused",
+  simulated(async (sim) => {
+    await create(sim, "shop");
+    const ttlMs = 20_000;
+    const first = hold(sim.client({ namespace: "shop", ttlMs }), "job");
+    await sim.until(() => first.grant);
+    const second = hold(sim.client({ namespace: "shop", ttlMs }), "job");
+    await sim.sleep(100);
+    await operate(sim, { deleteNamespace: { namespace: "shop" } });
+    const deletedMs = sim.now;
+    await aborted(present(first.grant).lost);
+    expect(sim.now - deletedMs).toBeLessThan(ttlMs / 3);
+    expect(await second.outcome).toBe("UNKNOWN_NAMESPACE");
+  }),
+);
+
+test(
+  "the state machine is refused in a namespace, and nothing is sent",
+  simulated(async (sim) => {
+    const client = sim.client({ namespace: "shop" });
+    const { commands, queries } = client.machine() as never as Record<string, { any(): Promise<unknown> }>;
+    for (const calls of [commands, queries])
+      await expect(calls?.any()).rejects.toMatchObject({ code: "INVALID_OPTION", values: { value: "shop" } });
+    expect(client.traffic.sent).toBe(0);
+  }),
+);
+
+test.each([
+  ["namespace", { namespace: "" }],
+  ["namespace", { namespace: "a.b" }],
+  ["namespace", { namespace: "*" }],
+  ["namespace", { namespace: null as never }],
+  ["inboxPrefix", { inboxPrefix: "graft-ns.c.shop" }],
+  ["inboxPrefix", { inboxPrefix: "graft-ns.c.shop2", namespace: "shop" }],
+])("connect refuses the option %s in %j before it connects", async (option, options) => {
+  // The signal ends a call that wrongly goes on to connect.
+  const connecting = connect({ cluster: "c", signal: AbortSignal.abort(), ...options });
+  await expect(connecting).rejects.toMatchObject({ code: "INVALID_OPTION", values: { option } });
+});

@@ -1,0 +1,107 @@
+/** A namespace that floods the leader, under any number of reply subjects, takes only its share. */
+import { expect, test } from "vitest";
+import { ClientAccount } from "../../../../src/lib/node/server/flow/client-accounts.ts";
+import {
+  ALLOWANCES_COST_MAX,
+  CommandScheduler,
+  QUEUED_COST_MAX,
+} from "../../../../src/lib/node/server/flow/command-scheduler.ts";
+import { NamespaceQueue } from "../../../../src/lib/node/server/flow/namespace-queue.ts";
+import { ReadScheduler, WAITING_READS_MAX } from "../../../../src/lib/node/server/flow/read-scheduler.ts";
+import { READS_MAX } from "../../../../src/lib/raft/core/read-index.ts";
+import type { OnRequest } from "../../../../src/lib/raft/ports/client-listener.ts";
+import { type StoreQuery, storeQueries } from "../../../../src/lib/wire/store-codec.ts";
+import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
+
+let clients = 0;
+const newClient = (namespace: string) => new ClientAccount(`c${++clients}`, namespace);
+
+const GET = { get: { key: "k" } };
+const RENEWAL = { renewLease: { lease: { id: "l" } } };
+const CLAIM = { awaitClaim: { leaseId: "l", claim: 1 } };
+
+test("a namespace with one client gets as many turns as one with a hundred", () => {
+  const queue = new NamespaceQueue<{ client: ClientAccount; expectedCost: number }>();
+  const lone = newClient("shop");
+  for (let at = 0; at < 100; at += 1) queue.push({ client: newClient("flood"), expectedCost: 10 });
+  for (let at = 0; at < 3; at += 1) queue.push({ client: lone, expectedCost: 10 });
+  const order: string[] = [];
+  while (queue.runNext(({ client }) => (order.push(client.namespace) > 0 ? 10 : 0)));
+  expect(order.slice(0, 6)).toEqual(["flood", "shop", "flood", "shop", "flood", "shop"]);
+  expect([order.length, queue.size]).toEqual([103, 0]);
+});
+
+/** The log never executes anything. */
+function commandRig() {
+  const seen = { admitted: 0, refused: [] as string[] };
+  const scheduler = new CommandScheduler(new VirtualClock(), () => {
+    seen.admitted += 1;
+  });
+  const submit = (namespace: string, bytes: number) =>
+    scheduler.submit(
+      newClient(namespace),
+      { type: "propose", clientId: 0, sequence: 0, command: new Uint8Array(bytes) },
+      () => seen.refused.push(namespace),
+    );
+  return { seen, submit };
+}
+
+test("a namespace that has filled the queue of commands is refused, and another namespace is not", () => {
+  const { seen, submit } = commandRig();
+  for (let bytes = 0; bytes < QUEUED_COST_MAX.all + 1_000_000; bytes += 250_000) submit("flood", 250_000);
+  for (let at = 0; at < 20; at += 1) submit("shop", 250_000);
+  expect(new Set(seen.refused)).toEqual(new Set(["flood"]));
+});
+
+test("small commands under ever new reply subjects cannot fill the log, and those of another namespace still enter it", () => {
+  const { seen, submit } = commandRig();
+  for (let at = 0; at < 2000; at += 1) submit("flood", 1024);
+  const { admitted } = seen;
+  expect(admitted * 1024).toBeLessThan(2 * ALLOWANCES_COST_MAX);
+  submit("shop", 100);
+  expect(seen.admitted).toBe(admitted + 1);
+});
+
+function readRig(admit: OnRequest) {
+  const [clock, uplink] = [new VirtualClock(), { hasRoom: false }];
+  const scheduler = new ReadScheduler({ clock, admit, uplink });
+  scheduler.open();
+  const answers: string[] = [];
+  const read = (namespace: string, query: StoreQuery, count = 1) => {
+    const request = {
+      type: "read",
+      consistency: "linearizable",
+      query: storeQueries.encode(query),
+      store: { waitMs: 0 },
+    } as const;
+    for (let at = 0; at < count; at += 1)
+      scheduler.submit(newClient(namespace), request, ({ type }) => answers.push(`${namespace} ${type}`));
+  };
+  return { clock, uplink, scheduler, answers, read };
+}
+
+test("reads and renewals under ever new reply subjects leave the core room for those of another namespace", () => {
+  let waiting = 0;
+  const { answers, read } = readRig(() => {
+    waiting += 1;
+  });
+  read("flood", GET, 2 * WAITING_READS_MAX.all);
+  read("flood", RENEWAL, 2 * WAITING_READS_MAX.renewals);
+  read("shop", GET, 1000);
+  read("shop", RENEWAL, 1000);
+  expect(new Set(answers)).toEqual(new Set(["flood error"]));
+  expect(waiting).toBeLessThan(READS_MAX);
+});
+
+test("a flood of queries about claims does not hold back the reads of another namespace", () => {
+  const { clock, uplink, scheduler, answers, read } = readRig((_, respond, inTurn) =>
+    inTurn(() => respond({ type: "ok", index: 1, result: new Uint8Array() }), respond),
+  );
+  read("flood", CLAIM, 1000);
+  read("shop", GET);
+  answers.length = 0;
+  uplink.hasRoom = true;
+  scheduler.requestTurn();
+  clock.settle();
+  expect(answers.slice(0, 2)).toContain("shop ok");
+});

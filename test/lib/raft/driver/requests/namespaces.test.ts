@@ -1,0 +1,72 @@
+/** How a leader admits the requests of namespaces. The test plays the other members. */
+import { expect, test } from "vitest";
+import { QUERY_BYTES_MAX } from "../../../../../src/lib/raft/driver/requests/admission.ts";
+import { PendingProposals } from "../../../../../src/lib/raft/driver/requests/pending-proposals.ts";
+import { loggedCommands } from "../../../../../src/lib/wire/store-codec.ts";
+import { heartbeatAck, type Rig, readyLeader, TIMING } from "../rig.ts";
+
+const leaderAt = (featureLevel: number) => readyLeader({ featureLevel, preferences: { featureLevel, leaseMs: 0 } });
+
+const create = (rig: Rig, namespace: string) =>
+  rig.store.applyLoggedCommand(loggedCommands.encode({ createNamespace: { namespace } }), 1);
+
+function confirmLeader(rig: Rig): void {
+  rig.clock.pass(TIMING.heartbeatMs);
+  rig.receive("n2", 1, heartbeatAck(rig.sentOf("heartbeat").at(-1)?.body.round ?? 1));
+}
+
+const EXTENDED = {
+  type: "propose",
+  clientId: 0,
+  sequence: 0,
+  command: new Uint8Array(),
+  pipelining: { floor: 0, target: "extended" },
+} as const;
+
+test.each([
+  ["an extended command", EXTENDED],
+  ["a registration in a namespace", { type: "register", namespace: "shop" }],
+  ["a query of level 3", { type: "read", consistency: "stale", query: Uint8Array.of(0x52, 0), store: { waitMs: 0 } }],
+] as const)("at feature level 2, %s is refused and not logged", async (_, request) => {
+  const rig = await leaderAt(2);
+  create(rig, "shop");
+  const { answers } = rig.request(request);
+  rig.clock.settle();
+  expect(answers).toMatchObject([{ code: "FEATURE_NOT_ENABLED", message: expect.stringContaining("level 3") }]);
+  expect(rig.state.log.entries).toHaveLength(1);
+});
+
+test("an unknown namespace is refused by name once a majority has confirmed the leader, and nothing is logged", async () => {
+  const rig = await leaderAt(3);
+  const { answers } = rig.request({ ...EXTENDED, namespace: "shop" });
+  rig.clock.settle();
+  expect(answers).toEqual([]);
+  confirmLeader(rig);
+  expect(answers).toMatchObject([{ code: "UNKNOWN_NAMESPACE", message: expect.stringContaining("shop") }]);
+  expect(rig.state.log.entries).toHaveLength(1);
+});
+
+test("a namespace whose creation the leader applies meanwhile is not reported as unknown", async () => {
+  const rig = await leaderAt(3);
+  const { answers } = rig.request({ type: "register", namespace: "shop" });
+  create(rig, "shop");
+  confirmLeader(rig);
+  expect(answers).toMatchObject([{ code: "OVERLOADED", mayHaveExecuted: false }]);
+});
+
+test("the large queries of one namespace leave room for those of another", async () => {
+  const rig = await leaderAt(3);
+  create(rig, "shop");
+  const read = { type: "read", consistency: "linearizable", query: new Uint8Array(QUERY_BYTES_MAX) } as const;
+  const requests = [read, read, { ...read, namespace: "shop" }].map((request) => rig.request(request));
+  expect(requests.map(({ answers }) => answers.length)).toEqual([0, 1, 0]);
+});
+
+test("a command with the id and sequence of a pending one gets its answer only in the same namespace", () => {
+  let requestId = 0;
+  const pending = new PendingProposals(0, () => ++requestId);
+  const command = { ...EXTENDED, clientId: 7, sequence: 1 };
+  pending.openCommand(0, () => {}, { ...command, namespace: "shop" });
+  const copies = [command, { ...command, namespace: "bank" }, { ...command, namespace: "shop" }];
+  expect(copies.map((copy) => pending.joins(copy, () => {}))).toEqual([false, false, true]);
+});
