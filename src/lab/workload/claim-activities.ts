@@ -1,8 +1,13 @@
 /**
- * The activities that hold claims: a lock, a semaphore and an election. A process has one claim on each at a
- * time. The work writes through its fenced `kv`, and sometimes goes on although its signal has aborted.
+ * The activities that hold claims: locks of each kind, semaphores and an election. A process has one claim in each activity at a
+ * time, and never nests them. The work writes through its fenced `kv`, and sometimes goes on although its signal has aborted.
  */
+import { isLevelRefusal } from "../../lib/client/claim-commands.ts";
+import type { LockOptions } from "../../lib/client/lock-arguments.ts";
+import { hasCode } from "../../lib/client/store-access.ts";
 import type { Grant } from "../../lib/client/work.ts";
+import { SEMAPHORE_LIMIT_MAX } from "../../lib/store/limits.ts";
+import type { Rng } from "../scenario/rng.ts";
 import { type ActivityDeps, type CreateActivity, failed, GIVEN_UP, recordedPut } from "./activity.ts";
 
 const ELECTION = "election";
@@ -16,10 +21,16 @@ export function fenceOf(value: string): { readonly client: string; readonly lock
 }
 
 /** Records the request for a new claim, and returns the claim's id. */
-export function requested({ process, nowMs, record }: ActivityDeps, lock: string, limit = 1): string {
+export function requested(
+  { process, nowMs, record }: ActivityDeps,
+  lock: string,
+  limit = 1,
+  otherLocks: readonly string[] = [],
+): string {
   const claim = process.newId();
   const isFencedOnly = process.releasesOnDisconnect;
-  record({ type: "requested", atMs: nowMs(), claim, client: process.name, lock, limit, isFencedOnly });
+  const others = otherLocks.length === 0 ? {} : { otherLocks };
+  record({ type: "requested", atMs: nowMs(), claim, client: process.name, lock, ...others, limit, isFencedOnly });
   return claim;
 }
 
@@ -79,29 +90,56 @@ export const LOCKS = [
   ["semaphore", 2],
 ] as const;
 
+interface LockCall extends Pick<LockOptions, "mode" | "limit"> {
+  /** Without the prefix. */
+  readonly names: readonly string[];
+}
+
 const locking =
-  ([suffix, limit]: readonly [string, number]): CreateActivity =>
+  (draw: (rng: Rng) => LockCall): CreateActivity =>
   (deps) => ({
     step() {
       const { graft, rng } = deps.process;
-      const name = deps.prefix + suffix;
-      const claim = requested(deps, name, limit);
+      const { names: suffixes, ...kind } = draw(rng);
+      const [name = "", ...others] = suffixes.map((suffix) => deps.prefix + suffix);
+      const limit = kind.mode === "shared" ? SEMAPHORE_LIMIT_MAX : (kind.limit ?? 1);
+      const claim = requested(deps, name, limit, others);
       deps.queues?.requested(name, claim);
       // A query cannot tell a claim that was given up from the next claim of the same client.
       const signal = patience(deps, deps.queues === undefined ? 0.3 : 0);
-      const options = { limit, signal, ifAvailable: !deps.calm.aborted && rng.chance(0.15) };
-      return graft.locks.request(name, options, async (grant) => {
+      const options = { ...kind, signal, ifAvailable: !deps.calm.aborted && rng.chance(0.15) };
+      return graft.locks.request([name, ...others], options, async (grant) => {
         deps.queues?.answered(name, claim);
-        // A semaphore would seldom be full with short work.
+        // Holders would seldom meet with short work.
         if (grant !== null) await work(deps, claim, grant, { longChance: limit > 1 ? 0.7 : 0.1 });
         return grant !== null;
       });
     },
   });
 
-export const lock = locking(LOCKS[0]);
+export const lock = locking(() => ({ names: [LOCKS[0][0]] }));
 
-export const semaphore = locking(LOCKS[1]);
+export const semaphore = locking(() => ({ names: [LOCKS[1][0]], limit: LOCKS[1][1] }));
+
+export const readWrite = locking((rng) => ({ names: ["document"], mode: rng.chance(0.7) ? "shared" : "exclusive" }));
+
+/** Takes one to three of three locks, in any order. */
+export const severalNames = locking((rng) => ({
+  names: rng.shuffled(["account0", "account1", "account2"]).slice(0, rng.pick([1, 2, 2, 3])),
+  mode: rng.chance(0.3) ? "shared" : "exclusive",
+}));
+
+const anyLimit = locking((rng) => ({
+  names: ["pool"],
+  limit: rng.chance(0.15) ? undefined : rng.pick([2, 2, 3, 3, 4]),
+}));
+
+/** Callers disagree about a semaphore's limit, which is refused until the cluster has reached feature level 3. */
+export const mixedLimits: CreateActivity = (deps) => {
+  const { step } = anyLimit(deps);
+  const isTooEarly = (error: Error): boolean => hasCode(error, "INVALID_OPTION") && isLevelRefusal(error.cause);
+  return { step: () => step().catch((error: Error) => (isTooEarly(error) ? false : Promise.reject(error))) };
+};
 
 /** Campaigns until the process has led once after the faults, or has lost its patience. */
 export const election: CreateActivity = (deps) => ({

@@ -83,5 +83,5 @@ function strictFirst(strict: () => Promise<Result>, extended: () => Promise<Resu
 }
 
 /** A command is uncertain if one copy of it went unanswered, even if the next copy was refused for its level. */
-const isLevelRefusal = (error: unknown): boolean =>
+export const isLevelRefusal = (error: unknown): boolean =>
   hasCode(isGraftError(error) && error.code === "UNCERTAIN" ? error.cause : error, "FEATURE_NOT_ENABLED");

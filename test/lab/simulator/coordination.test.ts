@@ -22,7 +22,9 @@ test("twenty seeds use every coordination feature and inject every kind of clien
   }
   const trace = lines.join("\n");
   const expected = [
-    ...["lock", "semaphore", "election", "once0"].map((name) => `"written","changes":[{"key":"fenced/${name}"`),
+    ...["lock", "semaphore", "election", "once0", "document", "pool", "account0"].map(
+      (name) => `"written","changes":[{"key":"fenced/${name}"`,
+    ),
     ...["bank/", "burst/", "member/", "ttl/"].map((prefix) => `"changes":[{"key":"${prefix}`),
     ...['"isExpired":true', '"ran":true', '"ran":false', '"type":"reset"', '"type":"changes"', '"rolled-back"'],
     ...["kill", "close", "pause", "cut", "delay", "disconnect", "clog"].map((fault) => `fault ${fault}Client`),

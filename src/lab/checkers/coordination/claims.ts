@@ -1,5 +1,5 @@
 /** Collects the events of each granted claim into one record, which the checkers of locks read. */
-import type { ClaimRequested, CoordinationEvent } from "./events.ts";
+import { type ClaimRequested, type CoordinationEvent, groupedBy } from "./events.ts";
 
 /** The time from `fromMs` up to, but not including, `untilMs`. */
 export interface Interval {
@@ -10,6 +10,7 @@ export interface Interval {
 export interface GrantedClaim {
   readonly id: string;
   readonly lock: string;
+  readonly otherLocks: readonly string[];
   readonly limit: number;
   readonly isFencedOnly: boolean;
   readonly requestedMs: number;
@@ -37,13 +38,22 @@ export function grantedClaims(events: readonly CoordinationEvent[], reactionMs: 
     const { claim: id, token, atMs: grantedMs } = event;
     const request = requests.get(id);
     if (request === undefined) throw new RangeError(`claim ${id} is granted, but no "requested" event names it`);
-    const { lock, limit = 1, isFencedOnly = false, atMs: requestedMs } = request;
+    const { lock, otherLocks = [], limit = 1, isFencedOnly = false, atMs: requestedMs } = request;
     const whole = { fromMs: grantedMs, untilMs: endedMs.get(id) ?? Number.POSITIVE_INFINITY };
     const held = without(whole, stops.get(request.client) ?? []);
-    claims.set(id, { id, lock, limit, isFencedOnly, requestedMs, grantedMs, token, held });
+    claims.set(id, { id, lock, otherLocks, limit, isFencedOnly, requestedMs, grantedMs, token, held });
   }
   return claims;
 }
+
+/** Returns the claims of each lock. A claim on several names occurs under each of them, with that name as its `lock`. */
+export function claimsByLock(claims: Iterable<GrantedClaim>): GrantedClaim[][] {
+  const places = [...claims].flatMap((claim) => [claim, ...claim.otherLocks.map((lock) => ({ ...claim, lock }))]);
+  return [...groupedBy(places, ({ lock }) => lock).values()];
+}
+
+/** Returns how many holders these claims tolerate together. */
+export const smallestLimit = (claims: readonly GrantedClaim[]): number => Math.min(...claims.map(({ limit }) => limit));
 
 /** Returns the times in which each client did not run, in order. */
 function stopsByClient(events: readonly CoordinationEvent[], reactionMs: number): Map<string, Interval[]> {

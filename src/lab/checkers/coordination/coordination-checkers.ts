@@ -5,9 +5,9 @@
 import { DRIFT_MAX } from "../../../lib/raft/core/types.ts";
 import type { ReportViolation } from "../server-view.ts";
 import { checkCallOrder } from "./call-order.ts";
-import { grantedClaims } from "./claims.ts";
+import { claimsByLock, grantedClaims } from "./claims.ts";
 import { checkEarlyExpiry } from "./early-expiry.ts";
-import { type CoordinationEvent, groupedBy } from "./events.ts";
+import type { CoordinationEvent } from "./events.ts";
 import { checkExclusion } from "./exclusion.ts";
 import { checkFencing } from "./fencing.ts";
 import { checkGrantOrder } from "./grant-order.ts";
@@ -52,7 +52,7 @@ export class CoordinationCheckers {
     const claims = grantedClaims(events, reactionMs);
     const queues = events.filter((event) => event.type === "queue");
     const writes = events.filter((event) => event.type === "fenced-write");
-    for (const ofLock of groupedBy(claims.values(), ({ lock }) => lock).values()) {
+    for (const ofLock of claimsByLock(claims.values())) {
       checkExclusion(ofLock, as("one holder"));
       checkGrantOrder(ofLock, queues, as("grant order"));
       checkTokens(ofLock, as("tokens grow"));

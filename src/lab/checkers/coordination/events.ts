@@ -13,7 +13,9 @@ export interface ClaimRequested {
   readonly client: string;
   /** Locks, elections and `once` need different names here. */
   readonly lock: string;
-  /** Default: 1. */
+  /** The further locks of a claim on several names. */
+  readonly otherLocks?: readonly string[];
+  /** The most holders that the claim tolerates, itself included. Default: 1. A shared claim has the highest limit. */
   readonly limit?: number;
   /** True for a client with `releaseOnDisconnect`, which is not promised exclusion in real time. */
   readonly isFencedOnly?: boolean;

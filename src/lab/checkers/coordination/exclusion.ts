@@ -1,9 +1,9 @@
 /**
- * Checks that a lock has one holder at a time in real time, and a semaphore at most `limit`. Holders with
- * `releaseOnDisconnect` are not counted, because they may learn late that they have lost their claim.
+ * Checks that a lock never has more holders in real time than the smallest limit among them, so a writer has no reader beside it.
+ * Holders with `releaseOnDisconnect` are not counted, because they may learn late that they have lost their claim.
  */
 import type { ReportViolation } from "../server-view.ts";
-import type { GrantedClaim } from "./claims.ts";
+import { type GrantedClaim, smallestLimit } from "./claims.ts";
 
 /** `claims` are the claims of one lock. */
 export function checkExclusion(claims: readonly GrantedClaim[], report: ReportViolation): void {
@@ -14,7 +14,8 @@ export function checkExclusion(claims: readonly GrantedClaim[], report: ReportVi
   let current: typeof holds = [];
   for (const hold of holds) {
     current = [...current.filter(({ untilMs }) => untilMs > hold.fromMs), hold];
-    const { lock, limit } = hold.claim;
+    const { lock } = hold.claim;
+    const limit = smallestLimit(current.map(({ claim }) => claim));
     if (current.length <= limit) continue;
     const holders = current.map(({ claim }) => claim.id).join(" and ");
     return report(`${holders} hold ${lock} together at ${hold.fromMs.toFixed(3)} ms, but its limit is ${limit}`);

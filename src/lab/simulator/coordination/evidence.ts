@@ -4,7 +4,7 @@
  */
 import { ClientOutcomes, type ExecutedWrite } from "../../checkers/client-outcomes.ts";
 import { CoordinationCheckers } from "../../checkers/coordination/coordination-checkers.ts";
-import { type CoordinationEvent, groupedBy, type SeenChange } from "../../checkers/coordination/events.ts";
+import type { CoordinationEvent, SeenChange } from "../../checkers/coordination/events.ts";
 import { withoutLostEvents } from "../../checkers/coordination/rollbacks.ts";
 import { History } from "../../checkers/history.ts";
 import { FENCED_PREFIX, fenceOf } from "../../workload/claim-activities.ts";
@@ -29,6 +29,7 @@ export class Evidence {
     this.#checkers = checkers;
     this.store = new StoreRecorder(() => loop.nowMs);
     this.store.onChanges = (changes) => this.#written(changes);
+    this.store.onClaims = () => this.#checkForDeadlock();
     checkers.onExecuted = (index, command, kind) => this.store.executes(index, command, kind);
   }
 
@@ -70,6 +71,15 @@ export class Evidence {
     }
   }
 
+  /** The oldest waiter is the first in all its queues, so only a holder may keep it waiting. Work that does not nest then ends the wait. */
+  #checkForDeadlock(): void {
+    const claims = this.store.claims.filter(({ endedMs }) => endedMs === Number.POSITIVE_INFINITY);
+    const oldest = claims.find(({ token }) => token === 0);
+    const held = new Set(claims.flatMap(({ token, locks }) => (token === 0 ? [] : locks)));
+    if (oldest === undefined || oldest.locks.some((lock) => held.has(lock))) return;
+    this.#checkers.report("deadlock", `${oldest.client} waits for ${oldest.locks.join(" and ")}, which nobody holds`);
+  }
+
   /** Finds each grant in the log, and returns when the claims ended there and in which order they were queued. */
   #fatesOfClaims(events: readonly CoordinationEvent[]): CoordinationEvent[] {
     const requests = new Map(events.flatMap((event) => (event.type === "requested" ? [[event.claim, event]] : [])));
@@ -85,7 +95,9 @@ export class Evidence {
           `${event.claim} got ${lock} with token ${event.token}, which is not in the log`,
         );
     }
-    const queues = [...groupedBy(this.store.claims, ({ lock }) => lock).values()];
+    const { claims } = this.store;
+    const names = new Set(claims.flatMap(({ locks }) => locks));
+    const queues = [...names].map((name) => claims.filter(({ locks }) => locks.includes(name)));
     const atMs = this.#loop.nowMs;
     return [
       ...[...ids].map(([{ endedMs }, claim]) => ({ type: "revoked" as const, atMs: endedMs, claim })),

@@ -14,7 +14,9 @@ export interface RecordedClaim {
   /** The name of the client process. */
   readonly client: string;
   readonly leaseId: string;
+  /** The first of `locks`. */
   readonly lock: string;
+  readonly locks: readonly string[];
   /** 0 if the claim was never granted. */
   token: number;
   /** Infinity while the claim exists. */
@@ -28,6 +30,8 @@ export class StoreRecorder {
   readonly entries = new Map<string, SeenChange>();
   /** Receives the changes of each command. */
   onChanges: (changes: readonly SeenChange[]) => void = () => undefined;
+  /** Called after each command that has added, granted or removed a claim. */
+  onClaims: () => void = () => undefined;
   /** Each function is called once, when its key is next put. */
   readonly onNextPut = new Map<string, () => void>();
   readonly #nowMs: () => number;
@@ -79,7 +83,9 @@ export class StoreRecorder {
     const decoded = kind === "client" || kind === "extended" ? extendedCommands.decode(command) : null;
     const acquire = decoded?.acquire ?? decoded?.acquireLocks;
     const added = acquire?.lease && this.#store.state.queues.claim(acquire.lease.id, acquire.claim);
-    for (const claim of [...this.#changedClaims.splice(0), ...(added ? [added] : [])]) this.#update(claim);
+    const changed = [...this.#changedClaims.splice(0), ...(added ? [added] : [])];
+    for (const claim of changed) this.#update(claim);
+    if (changed.length > 0) this.onClaims();
     const changes = [...this.#history.after(position)].flatMap((step) =>
       step.changes.map(({ kind, key, value }) => ({
         key: textOf(key),
@@ -97,17 +103,14 @@ export class StoreRecorder {
   }
 
   #update(claim: Claim): void {
-    const {
-      lease,
-      id,
-      locks: [lock],
-      token,
-    } = claim;
+    const { lease, id, locks, token } = claim;
+    const [lock] = locks;
     const exists = this.#store.state.queues.claim(lease.id, id) === claim;
     const recorded = {
       client: lease.client,
       leaseId: lease.id,
       lock: textOf(lock.name),
+      locks: locks.map(({ name }) => textOf(name)),
       token,
       endedMs: exists ? Number.POSITIVE_INFINITY : this.#nowMs(),
       sawCompletion: !exists && token === 0 && this.#store.state.completions.has(lock.name),

@@ -9,7 +9,15 @@ import type { Timing } from "../../../lib/raft/core/types.ts";
 import type { CoordinationEvent } from "../../checkers/coordination/events.ts";
 import type { Rng } from "../../scenario/rng.ts";
 import { type Activity, type CreateActivity, GIVEN_UP, repeat } from "../../workload/activity.ts";
-import { election, lock, observer, semaphore } from "../../workload/claim-activities.ts";
+import {
+  election,
+  lock,
+  mixedLimits,
+  observer,
+  readWrite,
+  semaphore,
+  severalNames,
+} from "../../workload/claim-activities.ts";
 import { BANK_PREFIX, burst, expiring, transfer, watching } from "../../workload/key-activities.ts";
 import type { Checkers } from "../checkers.ts";
 import type { Trace } from "../trace.ts";
@@ -31,6 +39,8 @@ const watcher = watching(["", "", BANK_PREFIX, "ttl/", "burst/", MEMBER_PREFIX])
 
 /** A run has one group of each list, so that the clients meet often in each activity. */
 const CLAIM_GROUPS: readonly Group[] = [[lock], [semaphore], [election, observer], [runOnce]];
+/** These claims need feature level 3. A third of the runs has one of these groups instead. */
+const EXTENDED_CLAIM_GROUPS: readonly Group[] = [[readWrite, mixedLimits], [severalNames]];
 const KEY_GROUPS: readonly Group[] = [[member], [expiring, member, watcher], [burst, watcher], [transfer, watcher]];
 
 const TEND_MS = 100;
@@ -65,9 +75,12 @@ export class CoordinationWorkload {
     this.#deps = deps;
     this.evidence = new Evidence(loop, trace, checkers);
     this.ttlMs = Math.ceil(Math.max(TTL_MS_MIN, timing.electionTimeoutMaxMs * rng.scaled(0.5, 2)));
-    this.#activities = [...rng.pick(CLAIM_GROUPS), ...rng.pick(KEY_GROUPS)];
-    // A semaphore needs more clients than a lock before any of them has to wait.
-    const hosts = 3 + rng.below(2) + (this.#activities.includes(semaphore) ? 2 : 0);
+    const kinds = rng.fork("kinds of claims");
+    const plain = rng.pick(CLAIM_GROUPS);
+    this.#activities = [...(kinds.chance(1 / 3) ? kinds.pick(EXTENDED_CLAIM_GROUPS) : plain), ...rng.pick(KEY_GROUPS)];
+    // A lock with several holders needs more clients before any of them has to wait.
+    const hosts =
+      3 + rng.below(2) + ([semaphore, readWrite, severalNames].some((activity) => this.has(activity)) ? 2 : 0);
     this.#hostNames = Array.from({ length: hosts }, (_, at) => `p${at + 1}`);
   }
 

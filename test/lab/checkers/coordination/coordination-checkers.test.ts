@@ -57,6 +57,19 @@ describe("the checker `one holder`", () => {
     expect(broken([...two, hold("c", 3, 4, 9, { limit: 2 })])).toEqual(["one holder"]);
   });
 
+  it("allows readers beside each other, and reports a reader beside a writer, whichever came first", () => {
+    const shared = { limit: 10_000 };
+    expect(broken([hold("a", 1, 1, 5, shared), hold("b", 2, 2, 9, shared)])).toEqual([]);
+    expect(broken([hold("a", 1, 1, 5), hold("b", 2, 2, 9, shared)])).toEqual(["one holder"]);
+    expect(broken([hold("a", 1, 1, 5, shared), hold("b", 2, 2, 9)])).toEqual(["one holder"]);
+  });
+
+  it("reports an overlap on any name of a claim on several names", () => {
+    const other = hold("b", 2, 4, 9, { lock: "gate" });
+    expect(broken([hold("a", 1, 1, 5, { otherLocks: ["hatch"] }), other])).toEqual([]);
+    expect(broken([hold("a", 1, 1, 5, { otherLocks: ["gate"] }), other])).toEqual(["one holder"]);
+  });
+
   it("does not count a holder that is killed or fenced only", () => {
     expect(broken([hold("a", 1, 1, 9), { type: "killed", atMs: 3, client: "a" }, hold("b", 2, 4, 9)])).toEqual([]);
     expect(broken([hold("a", 1, 1, 9, { isFencedOnly: true }), hold("b", 2, 4, 9)])).toEqual([]);
