@@ -17,7 +17,11 @@ const VARIABLES = {
   definition: 'typeof import("./stock-machine.ts").default',
   signal: "AbortSignal",
   shutdown: "AbortSignal",
-  z: '{ number(): { int(): { positive(): import("graft-ts").InputSchema<number> } } }',
+  z: `{
+    number(): { int(): { positive(): import("graft-ts").InputSchema<number> } };
+    boolean(): boolean;
+    object<Shape>(shape: Shape): import("graft-ts").InputSchema<Shape>;
+  }`,
   cluster: 'import("graft-ts").Cluster',
   graftNode: 'import("graft-ts").GraftNode',
   kv: 'import("graft-ts").KvClient',

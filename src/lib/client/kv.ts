@@ -201,7 +201,7 @@ export class Kv extends KvClient {
     return (await extendedCall("kv.count", counted)).keyCount;
   }
 
-  /** Works like `get`, and adds what is left of the key's TTL. That is 0 if it has none, or if the leader is too old to say. @internal */
+  /** Works like `get`, and adds what is left of the TTL. That is 0 or absent without one, or from an old leader. @internal */
   async getWithTtl(key: string, consistency: Consistency): Promise<(StoredEntry & { readonly ttlMs?: number }) | null> {
     checkedKey(key);
     try {

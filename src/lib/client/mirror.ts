@@ -48,7 +48,7 @@ export interface MirrorEvents<Entry> {
  * A read-only map that follows the store. During an outage it keeps its entries, and `ageMs` grows.
  * @example
  * await using config = await graft.kv.mirror({ prefix: "config/" });
- * config.on("change", () => setMode(config.get("config/mode")?.string()));
+ * config.on("change", () => refreshCache(config.get("config/mode")?.string()));
  */
 export interface Mirror<Entry> extends ReadonlyMap<string, Entry> {
   /** The map shows every change that is older than this many ms. In a healthy cluster the figure reaches about 6000. */
