@@ -13,7 +13,7 @@ import { explainTimeout } from "../platform/timeouts.ts";
 import { ClaimState, type Fence, LockKind } from "../wire/store-codec.ts";
 import type { ClaimCommand, ClaimRequest } from "./claim-commands.ts";
 import type { ClientContext } from "./context.ts";
-import type { Lease } from "./lease.ts";
+import type { ClientLease } from "./lease.ts";
 import { abortable, onAbort, sharedController } from "./signals.ts";
 import { hasCode, isTemporary, lockLost, type Result } from "./store-access.ts";
 
@@ -75,7 +75,7 @@ export class Claim {
   /** True once the cluster has said that the claim must wait. */
   isQueued = false;
   readonly #context: ClientContext;
-  readonly #lease: Lease;
+  readonly #lease: ClientLease;
   readonly #id: number;
   readonly #lost = sharedController();
   /** How many requests for the claim were executed or may still be. */
@@ -222,7 +222,7 @@ const isUncertain = (error: unknown): boolean => hasCode(error, "UNCERTAIN");
 const wasSentAway = (queued: Result, latest: Result): boolean =>
   latest.claim?.state === ClaimState.GONE && latest.leaseVersion > queued.leaseVersion;
 
-function nextChange(lease: Lease, signal: AbortSignal): Promise<void> {
+function nextChange(lease: ClientLease, signal: AbortSignal): Promise<void> {
   let cancel = (): void => {};
   return abortable(new Promise<void>((resolve) => (cancel = lease.onChange(resolve))), signal).finally(cancel);
 }

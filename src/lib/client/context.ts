@@ -2,7 +2,7 @@
 import { GraftError } from "../errors.ts";
 import type { Clock } from "../raft/ports/clock.ts";
 import { ClaimCommands } from "./claim-commands.ts";
-import { Lease } from "./lease.ts";
+import { ClientLease } from "./lease.ts";
 import type { ClientMonitor } from "./monitor.ts";
 import { PendingClaims } from "./pending-claims.ts";
 import { ReleaseRetries } from "./release-retries.ts";
@@ -33,7 +33,7 @@ export class ClientContext {
   readonly #random: () => number;
   readonly #closing = sharedController();
   readonly #closed = sharedController();
-  #lease: Lease | null = null;
+  #lease: ClientLease | null = null;
   #lastClaimId = 0;
 
   constructor(
@@ -64,11 +64,11 @@ export class ClientContext {
   }
 
   /** Returns the client's lease, and requests one if it has none. */
-  lease(): Lease {
+  lease(): ClientLease {
     this.closed.throwIfAborted();
     if (this.#lease === null || this.#lease.hasEnded) {
       const { ttlMs, name: client, presence } = this.#settings;
-      const lease = new Lease({ id: this.#randomId(), ttlMs, client, presence }, this.store, this.clock);
+      const lease = new ClientLease({ id: this.#randomId(), ttlMs, client, presence }, this.store, this.clock);
       lease.onChange(() => {
         if (lease.lacksAnswer) this.monitor.reachability.leaseLapsed();
       });

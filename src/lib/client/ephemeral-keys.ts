@@ -7,7 +7,7 @@
  */
 import { ConditionKind, type Transaction } from "../wire/store-codec.ts";
 import type { ClientContext } from "./context.ts";
-import type { Lease } from "./lease.ts";
+import type { ClientLease } from "./lease.ts";
 import { abortablePause } from "./signals.ts";
 import { hasCode, type Result } from "./store-access.ts";
 import type { CheckedWrite } from "./transactions.ts";
@@ -29,7 +29,7 @@ export class EphemeralKeys {
   readonly #context: ClientContext;
   readonly #intents = new Map<string, Intent>();
   /** The lease whose end is being watched. */
-  #lease: Lease | null = null;
+  #lease: ClientLease | null = null;
   #endedLeaseIds: readonly string[] = [];
   /** The keys that the end of the last lease has deleted, and that are not written again yet. Each end makes a new set. */
   #lostKeys = new Set<string>();
@@ -104,7 +104,7 @@ export class EphemeralKeys {
     return this.#intents.get(key)?.write ?? null;
   }
 
-  #watched(lease: Lease): Lease {
+  #watched(lease: ClientLease): ClientLease {
     if (lease === this.#lease) return lease;
     this.#lease = lease;
     lease.onChange(() => {

@@ -36,7 +36,7 @@ interface Moment {
 
 const NEVER: Moment = { nowMs: Number.NEGATIVE_INFINITY, wallMs: Number.NEGATIVE_INFINITY };
 
-export class Lease {
+export class ClientLease {
   readonly id: string;
   readonly #ttlMs: number;
   readonly #store: StoreAccess;

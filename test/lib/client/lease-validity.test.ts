@@ -1,6 +1,6 @@
 /** The client's view of its lease when its event loop is blocked, so that timers and answers are handled late. */
 import { expect, test } from "vitest";
-import { Lease } from "../../../src/lib/client/lease.ts";
+import { ClientLease } from "../../../src/lib/client/lease.ts";
 import type { StoreAccess } from "../../../src/lib/client/store-access.ts";
 import { VirtualClock } from "../raft/driver/virtual-clock.ts";
 import { deferred } from "./simulated.ts";
@@ -17,7 +17,7 @@ async function renewing() {
     return promise;
   };
   const store = { execute: async () => ({}), query } as unknown as StoreAccess;
-  const lease = new Lease({ id: "a", ttlMs: 1000 }, store, clock);
+  const lease = new ClientLease({ id: "a", ttlMs: 1000 }, store, clock);
   const seen: boolean[] = [];
   lease.onChange(() => seen.push(lease.isValid));
   await microtasks();

@@ -2,11 +2,11 @@
 import { expect, test, vi } from "vitest";
 import { connect } from "../../../src/lib/client/connect.ts";
 import { StoreCoordinator } from "../../../src/lib/node/server/coordinator/coordinator.ts";
-import { type LoggedCommand, loggedCommands } from "../../../src/lib/wire/store-codec.ts";
+import { type LoggedStoreCommand, loggedCommands } from "../../../src/lib/wire/store-codec.ts";
 import { aborted, type Client, follow, hold, present, type Simulation, simulated, TTL_MS } from "./simulated.ts";
 
 /** Has the leader log one of the operator's commands. */
-async function operate(sim: Simulation, logged: LoggedCommand): Promise<void> {
+async function operate(sim: Simulation, logged: LoggedStoreCommand): Promise<void> {
   let isDone = false;
   const respond = ({ type }: { type: string }): void => {
     isDone ||= type === "ok";

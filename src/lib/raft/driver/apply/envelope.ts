@@ -41,7 +41,7 @@ const CLIENT_COMMAND_TAG = (3 << 3) | 2;
 /** The LoggedCommand whose body is `register_client`. */
 const REGISTER_CLIENT = Uint8Array.of((4 << 3) | 2, 0);
 
-export type Envelope =
+export type CommandEnvelope =
   /** At feature level 1 a registration holds no id. */
   | { readonly type: "register"; readonly clientId: number | null; readonly namespace?: string }
   | Extract<ClientRequest, { type: "propose" }>
@@ -134,7 +134,7 @@ function wrapped(kind: number, headerBytes: number, command: Uint8Array): Uint8A
 }
 
 /** Returns null if the envelope has an unknown format. The command is a view of `envelope`. */
-export function decodeEnvelope(envelope: Uint8Array): Envelope | null {
+export function decodeEnvelope(envelope: Uint8Array): CommandEnvelope | null {
   switch (envelope[0]) {
     case REGISTER:
       return envelope.length === 1 ? { type: "register", clientId: null } : null;
@@ -155,7 +155,7 @@ export function decodeEnvelope(envelope: Uint8Array): Envelope | null {
   }
 }
 
-function decodeInSession(envelope: Uint8Array): Envelope | null {
+function decodeInSession(envelope: Uint8Array): CommandEnvelope | null {
   if (envelope.length < IN_SESSION_HEADER_BYTES) return null;
   const clientId = readU64(envelope, 1);
   const sequence = readU64(envelope, 9);
@@ -163,7 +163,7 @@ function decodeInSession(envelope: Uint8Array): Envelope | null {
   return { type: "propose", clientId, sequence, command: envelope.subarray(IN_SESSION_HEADER_BYTES) };
 }
 
-function decodePipelined(envelope: Uint8Array): Envelope | null {
+function decodePipelined(envelope: Uint8Array): CommandEnvelope | null {
   if (envelope.length < PIPELINED_HEADER_BYTES) return null;
   const clientId = readU64(envelope, 1);
   const sequence = readU64(envelope, 9);
@@ -171,7 +171,7 @@ function decodePipelined(envelope: Uint8Array): Envelope | null {
   return { type: "propose", clientId, sequence, command: envelope.subarray(PIPELINED_HEADER_BYTES), pipelining };
 }
 
-function decodeLogged(envelope: Uint8Array): Envelope | null {
+function decodeLogged(envelope: Uint8Array): CommandEnvelope | null {
   const bodyAt = LOGGED_HEADER_BYTES + (envelope[25] ?? 0);
   if (envelope.length < bodyAt) return null;
   const clientId = readU64(envelope, 1);

@@ -18,7 +18,7 @@ import type { ClientRequest, ClientResponse } from "../../ports/client-listener.
 import type { StateMachine } from "../../ports/state-machine.ts";
 import { DEFAULT_NAMESPACE, type ReplicatedStore, type SessionLimits, unknownNamespace } from "../../ports/store.ts";
 import { CheckedStateMachine, type SnapshotStream } from "./checked-state-machine.ts";
-import { decodeEnvelope, type Envelope } from "./envelope.ts";
+import { type CommandEnvelope, decodeEnvelope } from "./envelope.ts";
 import { Session } from "./session.ts";
 import { SessionTable } from "./session-table.ts";
 import { encodeSessions, encodeStore, SectionReader, type SnapshotVersion } from "./snapshot-sections.ts";
@@ -117,7 +117,7 @@ export class Sessions {
     return result;
   }
 
-  #applyRequest(request: Extract<Envelope, { type: "register" | "propose" }>, index: number): ClientResponse {
+  #applyRequest(request: Extract<CommandEnvelope, { type: "register" | "propose" }>, index: number): ClientResponse {
     const { namespace = DEFAULT_NAMESPACE } = request;
     const limits = this.#store.sessionLimits(namespace);
     if (limits === null) return unknownNamespace(namespace);

@@ -8,12 +8,12 @@ import {
   encodeRegistration,
 } from "../../../../../src/lib/raft/driver/apply/envelope.ts";
 import { SectionReader } from "../../../../../src/lib/raft/driver/apply/snapshot-sections.ts";
-import { extendedCommands, type LoggedCommand, loggedCommands } from "../../../../../src/lib/wire/store-codec.ts";
+import { extendedCommands, type LoggedStoreCommand, loggedCommands } from "../../../../../src/lib/wire/store-codec.ts";
 import { Replica } from "../../../node/restore/old-cluster.ts";
 
 const PUT = extendedCommands.encode({ transaction: { writes: [{ key: "k", value: Uint8Array.of(1) }] } });
 
-const operator = (command: LoggedCommand) => encodeLoggedCommand(loggedCommands.encode(command));
+const operator = (command: LoggedStoreCommand) => encodeLoggedCommand(loggedCommands.encode(command));
 const create = (namespace: string, sessions = 10) =>
   operator({ createNamespace: { namespace, limits: [{ name: "sessions", value: sessions }] } });
 
@@ -43,7 +43,7 @@ async function restored(data: Buffer): Promise<Replica> {
   return replica;
 }
 
-test("a registration in a namespace is logged as the field register_client of a LoggedCommand", () => {
+test("a registration in a namespace is logged as the field register_client of a LoggedStoreCommand", () => {
   const body = encodeRegistration(7, "shop").subarray(26 + "shop".length);
   expect(Buffer.compare(body, loggedCommands.encode({ registerClient: {} }))).toBe(0);
 });
