@@ -9,7 +9,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
-import { type Call, History, type KvOperation, operationText } from "../../src/lab/checkers/history.ts";
+import { type Call, KvHistory, type KvOperation, operationText } from "../../src/lab/checkers/history.ts";
 import { linearizabilityViolation } from "../../src/lab/checkers/linearizability.ts";
 import { callKv } from "../../src/lab/scenario/client-call.ts";
 import type { KvClient } from "../../src/lib/client/kv-client.ts";
@@ -74,7 +74,7 @@ async function killAtRandom(nats: ServerCluster, nodes: OwnNodes, untilMs: numbe
 class Client {
   readonly #name: string;
   readonly #kv: KvClient;
-  readonly #history: History;
+  readonly #history: KvHistory;
   readonly #chance: Chance;
   readonly #seen = new Map<string, string | null>();
   #count = 0;
@@ -82,7 +82,7 @@ class Client {
   /** Keys that are written once; acknowledged. */
   readonly kept: string[] = [];
 
-  constructor(name: string, kv: KvClient, history: History, chance: Chance) {
+  constructor(name: string, kv: KvClient, history: KvHistory, chance: Chance) {
     this.#name = name;
     this.#kv = kv;
     this.#history = history;
@@ -182,7 +182,7 @@ test.skipIf(SERVER === null)(
     const nodes = new OwnNodes(NODES, folder, nats.urls);
     onTestFinished(() => nodes.close());
     await expect.poll(() => allEqual(nodes), WITHIN).toBe(true);
-    const history = new History();
+    const history = new KvHistory();
     const client = async (name: string, number: number): Promise<Client> => {
       const options = { servers: nats.urls, name, cluster: "kills", callTimeoutMs: 1_500 };
       const { client: kv, close } = await connectKv(options);

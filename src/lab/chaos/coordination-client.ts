@@ -3,7 +3,7 @@ import { abortablePause, onAbort, sharedController } from "../../lib/client/sign
 import type { RecordedClient } from "../scenario/clients/recorded-client.ts";
 import type { Recorder } from "../scenario/clients/recorder.ts";
 import type { Rng } from "../scenario/rng.ts";
-import { type ActivityDeps, failed, GIVEN_UP, repeat, type WorkloadProcess } from "../workload/activity.ts";
+import { type ActivityDeps, failed, GIVEN_UP, repeatActivity, type WorkloadProcess } from "../workload/activity.ts";
 import { election, lock, semaphore } from "../workload/claim-activities.ts";
 import { burst, expiring, transfer, watching } from "../workload/key-activities.ts";
 
@@ -55,7 +55,7 @@ export function startActivities(options: CoordinationClientOptions): void {
   };
   const watchers = options.isWatcher ? [watching([""])] : [];
   for (const create of [lock, semaphore, election, expiring, burst, transfer, ...watchers])
-    void repeat(create(deps), deps);
+    void repeatActivity(create(deps), deps);
 }
 
 function processOf(client: RecordedClient, rng: Rng): WorkloadProcess {

@@ -5,7 +5,7 @@
  *
  * For a closed key, only the set of possible final values is kept. The key is read once more at the end of the run.
  */
-import { type Call, History, type KvOperation, type KvOutcome } from "../checkers/history.ts";
+import { type Call, KvHistory, type KvOperation, type KvOutcome } from "../checkers/history.ts";
 import { linearizabilityViolation } from "../checkers/linearizability.ts";
 import { lastValues } from "./last-values.ts";
 
@@ -25,7 +25,7 @@ export interface OperationHistoryOptions {
 }
 
 interface KeyHistory {
-  readonly history: History;
+  readonly history: KvHistory;
   begun: number;
   isClosed: boolean;
 }
@@ -102,7 +102,7 @@ export class OperationHistory {
   }
 
   #page(key: string): KeyHistory {
-    const page = this.#histories.get(key) ?? { history: new History(), begun: 0, isClosed: false };
+    const page = this.#histories.get(key) ?? { history: new KvHistory(), begun: 0, isClosed: false };
     this.#histories.set(key, page);
     return page;
   }

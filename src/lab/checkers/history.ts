@@ -36,7 +36,7 @@ export interface KvOperation {
 }
 
 /** Records operations as they begin and end. */
-export class History {
+export class KvHistory {
   readonly #operations: (KvOperation | null)[] = [];
   readonly #open = new Map<number, KvOperation>();
   readonly #rollbacks: { readonly fromMs: number; readonly untilMs: number }[] = [];

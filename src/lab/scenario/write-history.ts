@@ -1,10 +1,10 @@
 /** Records a scenario's writes, to compute the values that each key may hold (see `chaos/last-values.ts`). */
 import { lastValues } from "../chaos/last-values.ts";
-import { History, type KvOutcome } from "../checkers/history.ts";
+import { KvHistory, type KvOutcome } from "../checkers/history.ts";
 import type { ScenarioAnswer } from "./backend.ts";
 
 export class WriteHistory {
-  readonly #history = new History();
+  readonly #history = new KvHistory();
   /** The answer to the most recently started write to each key. */
   readonly #answers = new Map<string, { answer: ScenarioAnswer | null }>();
 

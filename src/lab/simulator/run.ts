@@ -6,7 +6,7 @@
  * The seed and the options determine everything, so two runs have the same trace on any host.
  */
 import { DEFAULT_TIMING, DRIFT_MAX, FEATURE_LEVEL_MAX, type Timing } from "../../lib/raft/core/types.ts";
-import { History } from "../checkers/history.ts";
+import { KvHistory } from "../checkers/history.ts";
 import { Rng } from "../scenario/rng.ts";
 import { SimulatedBroker } from "./broker.ts";
 import { Checkers } from "./checkers.ts";
@@ -103,7 +103,7 @@ class SeedRun {
   readonly checkers: Checkers;
   readonly #seed: number;
   readonly #trace: Trace;
-  readonly #history = new History();
+  readonly #history = new KvHistory();
   readonly #cluster: SimulatedCluster;
   readonly #phases: Phases;
   readonly #faults: Faults;

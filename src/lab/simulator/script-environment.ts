@@ -12,7 +12,7 @@ import {
 } from "../../lib/raft/core/types.ts";
 import { SNAPSHOT_CHUNK_BYTES } from "../../lib/raft/driver/snapshots/snapshot-manager.ts";
 import type { FormationWait } from "../../lib/raft/ports/formation.ts";
-import { History } from "../checkers/history.ts";
+import { KvHistory } from "../checkers/history.ts";
 import type { ClusterView, GrantedVote, ScenarioNode } from "../scenario/backend.ts";
 import type { ScenarioCluster } from "../scenario/language/syntax.ts";
 import { Rng } from "../scenario/rng.ts";
@@ -43,7 +43,7 @@ const MAY_STOP_WITH = new Set([
 
 export class ScriptEnvironment {
   readonly loop = new EventLoop();
-  readonly history = new History();
+  readonly history = new KvHistory();
   readonly rng: Rng;
   readonly checkers: Checkers;
   readonly trace: Trace;

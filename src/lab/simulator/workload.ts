@@ -7,7 +7,7 @@ import type { KvClient } from "../../lib/client/kv-client.ts";
 import { type ClientConnection, kvOver } from "../../lib/client/session/connect.ts";
 import { byteStringOf } from "../../lib/store/keys/bytes.ts";
 import { encodeQuery } from "../../lib/store/keys/format.ts";
-import type { Call, History, KvOutcome } from "../checkers/history.ts";
+import type { Call, KvHistory, KvOutcome } from "../checkers/history.ts";
 import { operationText } from "../checkers/history.ts";
 import { callKv, outcomeOfError, readOutcome } from "../scenario/client-call.ts";
 import type { Rng } from "../scenario/rng.ts";
@@ -24,7 +24,7 @@ export interface SimulatedClientOptions {
   readonly loop: EventLoop;
   readonly broker: SimulatedBroker;
   readonly trace: Trace;
-  readonly history: History;
+  readonly history: KvHistory;
   readonly clusterName: string;
   readonly nodes: readonly SimulatedNode[];
   readonly keys: readonly string[];

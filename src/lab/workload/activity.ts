@@ -92,7 +92,7 @@ export async function recordedPut(
 }
 
 /** Repeats an activity until a step succeeds after the faults, or until the process closes. */
-export async function repeat(activity: Activity, deps: ActivityDeps): Promise<void> {
+export async function repeatActivity(activity: Activity, deps: ActivityDeps): Promise<void> {
   const { process, ttlMs, calm } = deps;
   for (;;) {
     await process.sleep(ttlMs * process.rng.scaled(0.05, 1.5), calm);

@@ -9,7 +9,7 @@ import { randomBytes } from "node:crypto";
 import type { NodeSizes } from "../../../lib/node/environment.ts";
 import { within } from "../../../lib/platform/deadline.ts";
 import type { NatsAccess } from "../../../lib/raft/ports/nats.ts";
-import { History } from "../../checkers/history.ts";
+import { KvHistory } from "../../checkers/history.ts";
 import { linearizabilityViolation } from "../../checkers/linearizability.ts";
 import { type SentinelWatch, watchCluster } from "../../checkers/sentinel/watch.ts";
 import { type Cluster, startChecked } from "../../cluster/cluster.ts";
@@ -65,7 +65,7 @@ interface Begun {
 class LiveBackend implements Backend {
   readonly kind = "live";
   readonly #options: LiveOptions;
-  readonly #history = new History();
+  readonly #history = new KvHistory();
   readonly #wakes = new Set<() => void>();
   readonly #found: Finding[] = [];
   #view: LiveView | null = null;

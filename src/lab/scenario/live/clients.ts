@@ -9,7 +9,7 @@ import { type ClientConnection, connectKv } from "../../../lib/client/session/co
 import { isGraftError } from "../../../lib/errors.ts";
 import { realClock } from "../../../lib/platform/real-clock.ts";
 import type { NatsSecurity } from "../../../lib/raft/ports/nats.ts";
-import type { Call, History, KvOutcome } from "../../checkers/history.ts";
+import type { Call, KvHistory, KvOutcome } from "../../checkers/history.ts";
 import { type Finding, type ScenarioAnswer, UnsupportedAction } from "../backend.ts";
 import { callKv, outcomeOfError } from "../client-call.ts";
 import type { ClientHost } from "../clients/process.ts";
@@ -20,7 +20,7 @@ export interface LiveClientsOptions {
   readonly servers: readonly string[];
   readonly security: NatsSecurity;
   readonly cluster: string;
-  readonly history: History;
+  readonly history: KvHistory;
   readonly nowMs: () => number;
   /** Returns a number in [0, 1). */
   readonly random: () => number;

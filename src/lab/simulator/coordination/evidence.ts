@@ -6,7 +6,7 @@ import { ClientOutcomes, type ExecutedWrite } from "../../checkers/client-outcom
 import { CoordinationCheckers } from "../../checkers/coordination/coordination-checkers.ts";
 import type { CoordinationEvent, SeenChange } from "../../checkers/coordination/events.ts";
 import { withoutLostEvents } from "../../checkers/coordination/rollbacks.ts";
-import { History } from "../../checkers/history.ts";
+import { KvHistory } from "../../checkers/history.ts";
 import { FENCED_PREFIX, fenceOf } from "../../workload/claim-activities.ts";
 import type { Checkers } from "../checkers.ts";
 import type { EventLoop } from "../event-loop.ts";
@@ -16,7 +16,7 @@ import { type RecordedClaim, StoreRecorder } from "./store-record.ts";
 
 export class Evidence {
   readonly store: StoreRecorder;
-  readonly puts = new History();
+  readonly puts = new KvHistory();
   readonly #loop: EventLoop;
   readonly #trace: Trace;
   readonly #checkers: Checkers;

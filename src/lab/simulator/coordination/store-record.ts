@@ -8,7 +8,7 @@ import { textOf } from "../../../lib/store/keys/bytes.ts";
 import type { Claim } from "../../../lib/store/lock.ts";
 import { Store } from "../../../lib/store/store.ts";
 import { ChangeKind, extendedCommands } from "../../../lib/wire/store-codec.ts";
-import type { SeenChange } from "../../checkers/coordination/events.ts";
+import { applyChanges, type SeenChange } from "../../checkers/coordination/events.ts";
 
 export interface RecordedClaim {
   /** The name of the client process. */
@@ -117,10 +117,4 @@ export class StoreRecorder {
     };
     this.#claims.set(claim, Object.assign(this.#claims.get(claim) ?? {}, recorded));
   }
-}
-
-export function applyChanges(entries: Map<string, SeenChange>, changes: readonly SeenChange[]): void {
-  for (const change of changes)
-    if (change.value === null) entries.delete(change.key);
-    else entries.set(change.key, change);
 }

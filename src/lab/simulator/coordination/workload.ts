@@ -8,7 +8,7 @@
 import type { Timing } from "../../../lib/raft/core/types.ts";
 import type { CoordinationEvent } from "../../checkers/coordination/events.ts";
 import type { Rng } from "../../scenario/rng.ts";
-import { type Activity, type CreateActivity, GIVEN_UP, repeat } from "../../workload/activity.ts";
+import { type Activity, type CreateActivity, GIVEN_UP, repeatActivity } from "../../workload/activity.ts";
 import {
   election,
   lock,
@@ -146,7 +146,7 @@ export class CoordinationWorkload {
     const running = { process, calm, activities, unfinished: activities.length };
     this.#running.set(hostName, running);
     for (const activity of activities)
-      void repeat(activity, deps).then(() => {
+      void repeatActivity(activity, deps).then(() => {
         running.unfinished -= 1;
       });
   }

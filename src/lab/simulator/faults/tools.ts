@@ -4,7 +4,7 @@
  */
 import type { Body, Message } from "../../../lib/raft/core/message.ts";
 import { leaseMarginMs, type NodeId, type Timing } from "../../../lib/raft/core/types.ts";
-import type { History } from "../../checkers/history.ts";
+import type { KvHistory } from "../../checkers/history.ts";
 import type { Rng } from "../../scenario/rng.ts";
 import type { SimulatedBroker } from "../broker.ts";
 import type { SimulatedCluster } from "../cluster.ts";
@@ -24,7 +24,7 @@ export interface FaultDeps {
   readonly timing: Timing;
   readonly trace: Trace;
   readonly clients: readonly SimulatedClient[];
-  readonly history: History;
+  readonly history: KvHistory;
   /** null in a run without that workload. */
   readonly coordination: CoordinationWorkload | null;
 }
@@ -53,7 +53,7 @@ export class FaultTools {
   readonly conditions: LinkConditions;
   readonly timing: Timing;
   readonly clients: readonly SimulatedClient[];
-  readonly history: History;
+  readonly history: KvHistory;
   readonly coordination: CoordinationWorkload | null;
   isCalm = false;
   #traps: Trap[] = [];
