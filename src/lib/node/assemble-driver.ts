@@ -97,6 +97,7 @@ export function assembleDriver(
     coordinator: (host) => {
       coordinator = new StoreCoordinator({
         host,
+        clusterName,
         store: node.store,
         link: node.link,
         clock: environment.clock,

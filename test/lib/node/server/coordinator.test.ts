@@ -15,6 +15,7 @@ function needsQuorum(query: StoreQuery, leadingTerm: number | null = 1): boolean
   store.apply(storeCommands.encode({ acquire }), 2);
   const coordinator = new StoreCoordinator({
     store,
+    clusterName: "c",
     host: { leadingTerm: () => leadingTerm, appliedIndex: () => 2, requestPoll: () => {} },
     link: { watch: () => {} } as unknown as NatsLink,
     clock: { nowMs: () => 0 },

@@ -17,14 +17,22 @@ const NOTHING = new Uint8Array();
 export class PresenceProbes {
   readonly #link: NatsLink;
   readonly #state: StoreState;
+  readonly #mayProbe: (subject: string) => boolean;
   readonly #onGone: (leaseId: string) => void;
   /** Opened with the first probe. */
   #inbox: { readonly prefix: string; readonly subscription: LinkSubscription } | null = null;
   #nextMs = 0;
 
-  constructor(link: NatsLink, state: StoreState, onGone: (leaseId: string) => void) {
+  /** A lease whose subject `mayProbe` refuses ends only by its TTL. */
+  constructor(
+    link: NatsLink,
+    state: StoreState,
+    mayProbe: (subject: string) => boolean,
+    onGone: (leaseId: string) => void,
+  ) {
     this.#link = link;
     this.#state = state;
+    this.#mayProbe = mayProbe;
     this.#onGone = onGone;
   }
 
@@ -38,7 +46,8 @@ export class PresenceProbes {
     const blockers = [...this.#state.queues.contended].flatMap((lock) => lock.blockers());
     this.#nextMs = nowMs + Math.max(PROBE_GAP_MS, blockers.length * GAP_MS_PER_HOLDER);
     for (const { id, presence } of new Set(blockers.map(({ lease }) => lease)))
-      if (presence !== "") this.#link.publish(presence, NOTHING, this.#replyPrefix() + Buffer.from(id).toString("hex"));
+      if (this.#mayProbe(presence))
+        this.#link.publish(presence, NOTHING, this.#replyPrefix() + Buffer.from(id).toString("hex"));
   }
 
   close(): void {

@@ -4,6 +4,7 @@
  *
  * The duties begin when the leader has applied an entry of its own term, and so knows all commands of earlier leaders.
  */
+import { mayReplyTo } from "../../../nats/subjects.ts";
 import type { Clock } from "../../../raft/ports/clock.ts";
 import type { NatsLink } from "../../../raft/ports/nats-link.ts";
 import { DEFAULT_NAMESPACE, type LeaderCommand } from "../../../raft/ports/store.ts";
@@ -27,6 +28,7 @@ import { StoreClock } from "./store-clock.ts";
 import { Watchers } from "./watchers.ts";
 
 export interface TermDutiesDeps {
+  readonly clusterName: string;
   readonly link: NatsLink;
   readonly clock: Pick<Clock, "nowMs">;
   /** Returns 16 random bytes in hex. */
@@ -55,7 +57,7 @@ export class TermDuties {
 
   /** `onWork` is called when the duties need a poll for a reason other than an entry, a query or the time. */
   constructor(namespace: Namespace, deps: TermDutiesDeps, onWork: () => void) {
-    const { link, clock, requestPoll } = deps;
+    const { clusterName, link, clock, requestPoll } = deps;
     const { state } = namespace;
     this.#namespace = namespace;
     this.#onWork = onWork;
@@ -67,7 +69,8 @@ export class TermDuties {
       () => Math.min(link.payloadBytesMax, RESPONSE_BYTES_MAX) - RESULT_OVERHEAD_BYTES,
     );
     this.#waiters = new ClaimWaiters(state);
-    this.#probes = new PresenceProbes(link, state, (id) => {
+    const mayProbe = (subject: string): boolean => mayReplyTo(clusterName, namespace.name, subject);
+    this.#probes = new PresenceProbes(link, state, mayProbe, (id) => {
       const lease = state.leases.get(id);
       if (lease !== null) this.#deadlines.end(lease);
       onWork();
