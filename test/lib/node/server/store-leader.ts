@@ -1,0 +1,164 @@
+/** The built-in store and its coordinator without Raft, in virtual time. A command is applied as soon as it is issued. */
+import { StoreCoordinator } from "../../../../src/lib/node/server/coordinator/coordinator.ts";
+import { atOnce, type ClientResponse } from "../../../../src/lib/raft/ports/client-listener.ts";
+import type { NatsLink } from "../../../../src/lib/raft/ports/nats-link.ts";
+import { DEFAULT_NAMESPACE } from "../../../../src/lib/raft/ports/store.ts";
+import { limitList, type NamespaceLimits } from "../../../../src/lib/store/limits.ts";
+import { Store } from "../../../../src/lib/store/store.ts";
+import {
+  type Decoded,
+  type ExtendedCommand,
+  extendedCommands,
+  type LoggedCommand,
+  loggedCommands,
+  type StoreQuery,
+  type StoreResult,
+  storeQueries,
+  storeResults,
+} from "../../../../src/lib/wire/store-codec.ts";
+
+export const leaseId = (name: string): string => name.padEnd(16, "-");
+
+export const snapshotOf = (store: Store): Buffer => Buffer.concat([...store.snapshot()]);
+
+export async function storeFrom(snapshot: Uint8Array): Promise<Store> {
+  const store = new Store();
+  await store.restore(
+    (async function* () {
+      for (let at = 0; at < snapshot.length; at += 101) yield snapshot.subarray(at, at + 101);
+    })(),
+  );
+  return store;
+}
+
+export interface Read {
+  /** Null while the read is held. */
+  response: ClientResponse | null;
+  result: Decoded<StoreResult> | null;
+}
+
+export class StoreLeader {
+  nowMs = 0;
+  /** Null makes the node a follower. */
+  term: number | null = 1;
+  index = 0;
+  /** Gives the index of the next entry for a namespace. */
+  nextIndex: (namespace: string) => number = () => ++this.index;
+  readonly store: Store;
+  readonly coordinator: StoreCoordinator;
+  /** The namespace of each command that the coordinator has issued. */
+  readonly issued: string[] = [];
+  readonly logged: { level: string; message: string; values: object }[] = [];
+  readonly probed: string[] = [];
+  /** Counts the readings of the clock, of which every poll of a namespace makes one. */
+  clockReadings = 0;
+  #draws = 0;
+
+  constructor({ store = new Store(), storedIndex = 0, sameHistoryIds = false } = {}) {
+    this.store = store;
+    const line = (level: string) => (values: object, message: string) => this.logged.push({ level, message, values });
+    const link = {
+      payloadBytesMax: 2 ** 20,
+      newInbox: () => "_INBOX.leader",
+      subscribe: () => ({ drain: () => {} }),
+      publish: (subject: string) => this.probed.push(subject),
+    };
+    const nowMs = (): number => {
+      this.clockReadings += 1;
+      return this.nowMs;
+    };
+    this.coordinator = new StoreCoordinator({
+      store,
+      storedIndex,
+      clusterName: "c",
+      host: { leadingTerm: () => this.term, appliedIndex: () => this.index, requestPoll: () => {} },
+      link: link as unknown as NatsLink,
+      clock: { nowMs },
+      randomHex: () => String(sameHistoryIds ? 7 : ++this.#draws).padStart(8, "0"),
+      log: { debug: line("debug"), info: line("info"), warn: line("warn"), error: line("error") },
+    });
+  }
+
+  operator(command: LoggedCommand): Decoded<StoreResult> | null {
+    const result = this.store.applyLoggedCommand(loggedCommands.encode(command), ++this.index);
+    this.settle();
+    return storeResults.decode(result);
+  }
+
+  create(namespace: string, limits: Partial<NamespaceLimits> = {}): Decoded<StoreResult> | null {
+    return this.operator({ createNamespace: { namespace, limits: limitList(limits) } });
+  }
+
+  execute(namespace: string, command: ExtendedCommand): Decoded<StoreResult> | null {
+    return storeResults.decode(this.executeBytes(namespace, extendedCommands.encode(command)));
+  }
+
+  executeBytes(namespace: string, command: Uint8Array): Uint8Array {
+    const result = this.store.applyExtendedCommand(command, this.nextIndex(namespace), namespace);
+    this.settle();
+    return result;
+  }
+
+  put(namespace: string, key: string, value = "v", ttlMs = 0): Decoded<StoreResult> | null {
+    return this.execute(namespace, { transaction: { writes: [{ key, value: Buffer.from(value), ttlMs }] } });
+  }
+
+  /** Grants `client` a lease of one second, and lets it claim the lock "job". */
+  claim(namespace: string, client: string, presence = ""): Decoded<StoreResult> | null {
+    this.execute(namespace, { grantLease: { id: leaseId(client), ttlMs: 1000, client, presence } });
+    return this.execute(namespace, { acquire: { lease: { id: leaseId(client) }, claim: 1, name: "job" } });
+  }
+
+  renew(namespace: string, client: string): Read {
+    return this.read(namespace, { renewLease: { lease: { id: leaseId(client) } } });
+  }
+
+  read(namespace: string, query: StoreQuery | Uint8Array, waitMs = 0): Read {
+    const read: Read = { response: null, result: null };
+    const bytes = query instanceof Uint8Array ? query : storeQueries.encode(query);
+    const options = { namespace, waitMs, isLinearizable: true, inTurn: atOnce };
+    this.coordinator
+      .open(bytes, options, (response) => {
+        read.response = response;
+        read.result = response.type === "ok" ? storeResults.decode(response.result) : null;
+      })
+      .serve();
+    if (this.coordinator.wakeAtMs <= this.nowMs) this.settle();
+    return read;
+  }
+
+  /** Polls once, and applies the commands that are due. Returns their number. */
+  poll(): number {
+    const commands = this.coordinator.poll();
+    for (const { command, isLogged, respond } of commands) {
+      const namespace = (isLogged && loggedCommands.decode(command)?.namespaceCommand?.namespace) || DEFAULT_NAMESPACE;
+      const index = this.nextIndex(namespace);
+      if (isLogged) this.store.applyLoggedCommand(command, index);
+      else this.store.applyLeaderCommand(command, index);
+      this.issued.push(namespace);
+      respond({ type: "ok", index, result: new Uint8Array() });
+    }
+    return commands.length;
+  }
+
+  /** Polls as the driver does: after entries, and while the coordinator has work. */
+  settle(): void {
+    while (this.poll() > 0 || this.coordinator.wakeAtMs <= this.nowMs);
+  }
+
+  /** Lets time pass in steps of 10 ms, and polls only when the coordinator asks for it. */
+  pass(ms: number): void {
+    for (let left = ms; left > 0; left -= 10) {
+      this.nowMs += 10;
+      if (this.coordinator.wakeAtMs <= this.nowMs) this.settle();
+    }
+  }
+
+  /** Returns the leader of a later term, which has loaded a snapshot of this one's store. */
+  async successor(): Promise<StoreLeader> {
+    const next = new StoreLeader({ store: await storeFrom(snapshotOf(this.store)) });
+    Object.assign(next, { nowMs: this.nowMs, index: this.index });
+    next.settle();
+    return next;
+  }
+}
