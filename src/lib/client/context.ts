@@ -1,6 +1,7 @@
 /** What the features of one client share: its access to the store, its lease, and the signals of its closing. */
 import { GraftError } from "../errors.ts";
 import type { Clock } from "../raft/ports/clock.ts";
+import { CallTracer } from "./call-tracer.ts";
 import { ClaimCommands } from "./claim-commands.ts";
 import { ClientLease } from "./lease.ts";
 import type { ClientMonitor } from "./monitor.ts";
@@ -25,6 +26,7 @@ export class ClientContext {
   readonly store: StoreAccess;
   readonly clock: Clock;
   readonly monitor: ClientMonitor;
+  readonly tracer: CallTracer;
   readonly claimCommands: ClaimCommands;
   readonly pendingClaims = new PendingClaims();
   readonly releases: ReleaseRetries;
@@ -44,6 +46,7 @@ export class ClientContext {
   ) {
     this.cluster = settings.cluster;
     this.monitor = settings.monitor;
+    this.tracer = new CallTracer(settings.cluster, settings.monitor);
     this.store = store;
     this.clock = clock;
     this.claimCommands = new ClaimCommands(clock);

@@ -7,7 +7,6 @@ import { checkOptionNames } from "../platform/unknown-options.ts";
 import type { LinkWatcher } from "../raft/ports/nats-link.ts";
 import { DEFAULT_NAMESPACE } from "../raft/ports/store.ts";
 import type { MachineDefinition } from "../store/machine/definition.ts";
-import { CallTracer } from "./call-tracer.ts";
 import { ClientContext, type LeaseSettings } from "./context.ts";
 import { Election } from "./election.ts";
 import { EphemeralKeys } from "./ephemeral-keys.ts";
@@ -54,7 +53,6 @@ export class Graft {
   readonly #deps: GraftDeps;
   readonly #context: ClientContext;
   readonly #runner: WorkRunner;
-  readonly #tracer: CallTracer;
   /** Reaches the state machine and the store until the client is closed. */
   readonly #client: ProposalClient;
   #unsettledCommands = 0;
@@ -67,16 +65,14 @@ export class Graft {
 
   /** Use `connect`. @internal */
   constructor(deps: GraftDeps) {
-    const { cluster, clock, random } = deps;
+    const { clock, random } = deps;
     this.#deps = deps;
     this.#client = this.#untilClosed(deps.client);
     const store = new StoreAccess(this.#client, clock);
-    const monitor = new ClientMonitor(deps);
-    const tracer = new CallTracer(cluster, monitor);
-    const context = new ClientContext(store, clock, random, { ...deps, monitor });
+    const context = new ClientContext(store, clock, random, { ...deps, monitor: new ClientMonitor(deps) });
+    const { tracer } = context;
     const kvDeps = { context, random, client: storeClientOf(this.#client), ephemeralKeys: new EphemeralKeys(context) };
     this.#context = context;
-    this.#tracer = tracer;
     this.#runner = new WorkRunner(context, (claim) => tracer.traced("kv", new Kv(kvDeps, claim)));
     this.kv = tracer.traced("kv", new Kv(kvDeps, null));
     this.locks = tracer.traced("locks", new Locks(context, this.#runner));
@@ -98,7 +94,7 @@ export class Graft {
   election(name: string, options?: unknown): Election {
     // These are options of `run`. Without `signal`, for example, the campaign would never end.
     checkOptionNames("election", options, [], ["signal", "value", "drainMs"]);
-    return this.#tracer.traced("election", new Election(name, this.#context, this.#runner), name);
+    return this.#context.tracer.traced("election", new Election(name, this.#context, this.#runner), name);
   }
 
   /**
@@ -110,7 +106,7 @@ export class Graft {
    * const { ran } = await graft.once("report/2026-12-26", sendReport, { keepMs: 86_400_000 });
    */
   once(name: string, work: GrantedWork<unknown>, options?: OnceOptions): Promise<{ readonly ran: boolean }> {
-    return this.#tracer.run("once", name, () =>
+    return this.#context.tracer.run("once", name, () =>
       once({ context: this.#context, runner: this.#runner }, name, work, options),
     );
   }
@@ -122,7 +118,7 @@ export class Graft {
    * await stock.commands.take({ item: "tea", n: 2 });
    */
   machine<Definition extends MachineDefinition>(): MachineClient<Definition> {
-    return machineClient(this.#client, this.#tracer);
+    return machineClient(this.#client, this.#context.tracer);
   }
 
   /**
@@ -160,7 +156,7 @@ export class Graft {
    * await graft.ping({ signal: AbortSignal.timeout(2000) });
    */
   ping(options?: PingOptions): Promise<void> {
-    return this.#tracer.run("ping", undefined, () => ping(this.#context, this.#client, options));
+    return this.#context.tracer.run("ping", undefined, () => ping(this.#context, this.#client, options));
   }
 
   /**
@@ -179,7 +175,11 @@ export class Graft {
    * @example
    * process.once("SIGTERM", () => graft.close());
    */
-  async close(options?: ClientCloseOptions): Promise<void> {
+  close(options?: ClientCloseOptions): Promise<void> {
+    return this.#context.tracer.run("close", undefined, () => this.#drainAndClose(options));
+  }
+
+  async #drainAndClose(options: ClientCloseOptions | undefined): Promise<void> {
     // `close` is also used as a listener, which receives the name of a signal or an event.
     const given: ClientCloseOptions = isRecord(options) ? options : {};
     checkOptionNames("close", given, ["drainMs"]);

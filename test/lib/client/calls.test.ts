@@ -16,6 +16,8 @@ function subscribe() {
   return ended;
 }
 
+const ANY_VALUE = { "~standard": { version: 1, vendor: "test", validate: (value: unknown) => ({ value }) } } as const;
+
 const inCluster = (body: Parameters<typeof simulated>[0]) => simulated(body, "cluster of 1");
 
 test(
@@ -32,10 +34,15 @@ test(
     await client.limits.get();
     for await (const _ of client.election("e").observe()) break;
     for await (const _ of client.kv.watch({ prefix: "w/" })) break;
+    await (await client.locks.acquire(["x", "y"])).release();
+    await client.kv.update("n", () => "1");
+    await client.kv.json("j/", ANY_VALUE).put("k", 1);
+    (await client.kv.mirror({ key: "m" })).close();
     await client.close();
     expect(ended.map(({ operation, target }) => `${operation} ${target ?? ""}`.trim())).toEqual([
       ...["ping", "kv.put a", "kv.delete a", "kv.list p/", "kv.put fenced", "locks.request l", "once o"],
-      ...["limits.get", "election.observe e", "kv.watch w/"],
+      ...["limits.get", "election.observe e", "kv.watch w/", "locks.acquire x,y"],
+      ...["kv.update n", "kv.json.put k", "kv.mirror m", "close"],
     ]);
     expect(ended[1]).toEqual({ operation: "kv.put", cluster: "sim", target: "a", result: expect.any(Number) });
     expect(client.stats().calls).toBe(ended.length);
@@ -102,18 +109,20 @@ test(
     const idle = { claims: 0, claimsLost: 0, watches: 0, queuedBytes: 0 };
     const before = client.stats();
     const [holder, watcher] = [hold(client, "a"), follow(client, "w/")];
+    const mirror = await client.kv.mirror();
     await sim.sleep(100);
     const start = sim.stopAll();
     const written = client.kv.put("big", new Uint8Array(100_000));
     await sim.sleep(1500);
-    expect(client.stats()).toMatchObject({ claims: 1, watches: 1 });
+    expect(client.stats()).toMatchObject({ claims: 1, watches: 2 });
     expect(client.stats().queuedBytes).toBeGreaterThan(100_000);
     start();
     await written;
     holder.release();
     watcher.stop();
+    mirror.close();
     await sim.sleep(100);
-    expect(client.stats()).toMatchObject({ ...idle, calls: 3, retries: { NO_LEADER: expect.any(Number) } });
+    expect(client.stats()).toMatchObject({ ...idle, calls: 4, retries: { NO_LEADER: expect.any(Number) } });
     expect(before).toEqual({ ...idle, calls: 0, retries: {}, failures: {} });
   }),
 );

@@ -94,6 +94,20 @@ describe.each(Object.entries(OUTAGES))("when %s", (_, begin) => {
 });
 
 test(
+  "a mirror's client reports a lost majority within 10 s while ageMs grows, and both recover",
+  simulated(async (sim) => {
+    const client = sim.client();
+    const mirror = await client.kv.mirror();
+    await sim.sleep(2900);
+    const end = await present(OUTAGES["all nodes fall silent"])(sim);
+    await sim.until(() => client.state === "noLeader", 10_000);
+    await sim.until(() => mirror.ageMs > 20_000);
+    end();
+    await sim.until(() => client.state === "ready" && mirror.ageMs < 6500, 15_000);
+  }),
+);
+
+test(
   "leader changes in quick succession do not change the state of a holder, a watcher or a writer",
   simulated(async (sim) => {
     const [holder, watcher, writer] = [sim.client({ ttlMs: 5000 }), sim.client(), sim.client()];
