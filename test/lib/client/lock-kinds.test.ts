@@ -187,11 +187,13 @@ describe("at feature level 2", () => {
     "a semaphore is granted in the order of the calls, and a different limit is refused as before",
     atLevel2(async (sim) => {
       const client = sim.client();
+      await client.locks.request("warm", () => {});
       const order: number[] = [];
       const calls = [];
+      // The calls go on while the first ones are refused for their level.
       for (let at = 0; at < 40; at++) {
         calls.push(client.locks.request("api", { limit: 1 }, () => order.push(at)));
-        await sim.sleep(0.5);
+        await sim.sleep(0.1);
       }
       await Promise.all(calls);
       expect(order).toEqual([...calls.keys()]);
