@@ -18,8 +18,7 @@ import { configurationOfVoters } from "../../src/lib/raft/core/types.ts";
 import { encodeSessions } from "../../src/lib/raft/driver/apply/snapshot-sections.ts";
 import { realFileSystem } from "../../src/lib/storage/file-system.ts";
 import { openStorage } from "../../src/lib/storage/open-storage.ts";
-import type { KvItem } from "../../src/lib/store/keys/format.ts";
-import { encodeSnapshot } from "../../src/lib/store/keys/snapshot.ts";
+import { KvMachine } from "../../src/lib/store/keys/state-machine.ts";
 import { natsServerMissing } from "../conformance/servers.ts";
 import { GraftProcess } from "../support/graft-cluster.ts";
 import { STEADY, testFolder } from "../support/live-cluster.ts";
@@ -45,17 +44,15 @@ const keyOf = (count: number): string => `key/${String(count % KEYS).padStart(8,
 async function seedFolders(folder: string): Promise<void> {
   const voters = IDS.map((id, at) => ({ id, incarnation: String(at).repeat(32) }));
   const formation = { clusterId: "c".repeat(32), configuration: configurationOfVoters(voters, TIMING.leaseMs) };
-  function* items(): Generator<KvItem> {
-    for (let count = 0; count < KEYS; count++) yield { key: keyOf(count), revision: count + 1, value: VALUE };
-  }
+  const keys = new KvMachine();
+  for (let count = 0; count < KEYS; count++) keys.set(keyOf(count), VALUE, count + 1);
   for (const { id: nodeId, incarnation } of voters) {
     const identity = { clusterName: "graft", nodeId, makeIncarnation: () => incarnation };
     const storage = await openStorage({ fileSystem: realFileSystem, folder: join(folder, nodeId), ...identity });
     const batch = { formation, hardState: { term: 1, votedFor: null }, entries: [], restartFrom: null };
     await promisify(storage.append.bind(storage))(batch);
     const sink = await storage.snapshots.begin({ index: KEYS, term: 1 }, formation.configuration);
-    for (const part of [encodeSessions(1, []), encodeSnapshot(KEYS, items())])
-      for (const chunk of part) await sink.write(chunk);
+    for (const part of [encodeSessions(1, []), keys.snapshot()]) for (const chunk of part) await sink.write(chunk);
     await sink.commit();
     await storage.close();
   }

@@ -16,6 +16,7 @@ import { type ClaimRecord, type Decoded, LockKind, type StoreRecord, storeRecord
 import type { Expiry } from "./expiries.ts";
 import { History } from "./history.ts";
 import { type ByteString, byteStringOf, KvWriter, textOf } from "./keys/bytes.ts";
+import type { OpenSnapshot } from "./keys/open-snapshot.ts";
 import { RecordReader, unreadable } from "./keys/snapshot.ts";
 import type { StoredLease } from "./leases.ts";
 import { DEFAULT_LIMITS, DEFAULT_OPERATOR_LIMITS, limitList, withLimits } from "./limits.ts";
@@ -25,14 +26,23 @@ import type { StoreState } from "./state.ts";
 
 const CHUNK_BYTES = 64 * 1024;
 
-/** Captures the state now, and encodes it as the result is read. */
+interface Section {
+  readonly records: Iterable<StoreRecord>;
+  readonly keys: OpenSnapshot;
+}
+
+/** Captures the state now, and encodes it as the result is read. The caller must read at least one chunk, and may then stop early. */
 export function encodeStoreSnapshot(namespaces: Namespaces): Iterable<Uint8Array> {
   const others = namespaces.all().slice(1);
   const { node } = namespaces.alarm;
   const shared = [...(node === null ? [] : [{ memoryAlarm: { node } }]), ...others.map(namespaceRecord)];
   const sections = [sectionOf(namespaces.default.state, shared), ...others.map(({ state }) => sectionOf(state, []))];
   return (function* () {
-    for (const section of sections) yield* section;
+    try {
+      for (const section of sections) yield* chunksOf(section);
+    } finally {
+      for (const { keys } of sections) keys.return();
+    }
   })();
 }
 
@@ -47,7 +57,7 @@ const namespaceRecord = ({ name, id, isDeleting, state }: Namespace): StoreRecor
   namespace: { name, id, deleting: isDeleting, keys: state.keys.size },
 });
 
-function sectionOf(state: StoreState, shared: readonly StoreRecord[]): Iterable<Uint8Array> {
+function sectionOf(state: StoreState, shared: readonly StoreRecord[]): Section {
   const { chosenLimits, clockMs, history } = state;
   const operatorLimits = hasOperatorLimits(state) ? state.operatorLimits : null;
   const { pausedUntilMs } = state.queues;
@@ -72,7 +82,7 @@ function sectionOf(state: StoreState, shared: readonly StoreRecord[]): Iterable<
     for (const entry of keyExpiries) yield { keyExpiry: expiryRecord(entry) };
     for (const entry of completions) yield { completion: expiryRecord(entry) };
   }
-  return chunksOf(all(), state.keys.snapshot());
+  return { records: all(), keys: state.keys.snapshot() };
 }
 
 function claimRecord({ kind, name }: Lock, { lease, id, limit, isStrict, value }: Claim, token: number): StoreRecord {
@@ -82,9 +92,9 @@ function claimRecord({ kind, name }: Lock, { lease, id, limit, isStrict, value }
 
 const expiryRecord = ([name, expiry]: readonly [ByteString, Expiry]) => ({ name: textOf(name), ...expiry });
 
-function* chunksOf(all: Iterable<StoreRecord>, keys: Iterable<Uint8Array>): Generator<Uint8Array> {
+function* chunksOf({ records, keys }: Section): Generator<Uint8Array> {
   let chunk = new KvWriter();
-  for (const record of all) {
+  for (const record of records) {
     chunk.value(storeRecords.encode(record));
     if (chunk.length < CHUNK_BYTES) continue;
     yield chunk.bytes();

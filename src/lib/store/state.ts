@@ -86,6 +86,11 @@ export class StoreState {
     return this.keys.bytes + this.#completionBytes;
   }
 
+  /** An estimate of the memory that the data within the quota takes. */
+  get memoryBytes(): number {
+    return this.keys.allocatedBytes + this.#completionBytes;
+  }
+
   /** How much longer no claim is granted, on the store's clock. It is 0 except after a restore or a rescue. */
   get pausedMs(): number {
     return (this.queues.pausedUntilMs ?? this.clockMs) - this.clockMs;
@@ -154,7 +159,7 @@ export class StoreState {
       this.#completionBytes -= storedBytes(name, NOTHING);
   }
 
-  /** One step of a deletion. Keys are removed one by one, because their values share pages with those of other namespaces. */
+  /** One step of a deletion. Keys are removed in steps, because an open snapshot saves each one that it has not read. */
   removeFirstKeys(count: number, revision: number): void {
     const { items } = this.keys.list({ prefix: "", after: "", limit: count, withValues: false });
     for (const { key } of items) this.#remove(key, ChangeKind.DELETED, revision);

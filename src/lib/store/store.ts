@@ -120,8 +120,7 @@ export class Store implements ReplicatedStore, GuardedStore {
 
   /** Counts all namespaces. */
   footprint(): Footprint {
-    const { namespaces } = this;
-    return { bytes: namespaces.sum(({ bytes }) => bytes), heapBytes: namespaces.sum(({ keys }) => keys.heapBytes) };
+    return { bytes: this.namespaces.sum(({ memoryBytes }) => memoryBytes), heapBytes: 0 };
   }
 
   /**

@@ -1,5 +1,5 @@
 /**
- * Encodes and decodes snapshots of the key-value store as streams. Equal states always produce equal bytes.
+ * The format of snapshots of the key-value store, and its decoder. `open-snapshot.ts` writes them. Equal states always produce equal bytes.
  *
  *     snapshot = record(version u8 = 1 | count u64) | count x record(key | revision u64 | value), by key bytes
  *     record   = length u32 | bytes
@@ -9,26 +9,13 @@
  */
 import { GraftError } from "../../errors.ts";
 import { KvReader, KvWriter } from "./bytes.ts";
-import { KEY_BYTES_MAX, type KvItem, putItem, VALUE_BYTES_MAX } from "./format.ts";
+import { KEY_BYTES_MAX, type KvItem, VALUE_BYTES_MAX } from "./format.ts";
 
 const VERSION = 1;
-const CHUNK_BYTES = 64 * 1024;
-/** A chunk ends with the first record that fills it, so its buffer has some space to spare. */
-const CHUNK_SLACK_BYTES = 4096;
-/** The length of the key, the revision, and the length of the value. */
-const ITEM_HEADER_BYTES = 2 + 8 + 4;
 const RECORD_BYTES_MAX = KEY_BYTES_MAX + VALUE_BYTES_MAX + 64;
 
-export function* encodeSnapshot(count: number, items: Iterable<KvItem>): IterableIterator<Uint8Array> {
-  let chunk = new KvWriter().value(new KvWriter().u8(VERSION).u64(count).bytes());
-  for (const item of items) {
-    putItem(chunk.u32(ITEM_HEADER_BYTES + item.key.length + item.value.length), item);
-    if (chunk.length < CHUNK_BYTES) continue;
-    yield chunk.bytes();
-    chunk = new KvWriter(CHUNK_BYTES + CHUNK_SLACK_BYTES);
-  }
-  if (chunk.length > 0) yield chunk.bytes();
-}
+export const encodeHeader = (count: number): Uint8Array =>
+  new KvWriter().value(new KvWriter().u8(VERSION).u64(count).bytes()).bytes();
 
 /**
  * Reads as many items as the snapshot's header announces. The value of an item is a view, which `onItem` must copy.

@@ -7,11 +7,10 @@
  * An invalid command changes nothing and returns "invalid". Such a command is already in the log, so every node must
  * produce the same result for it.
  *
- * The state is a copy-on-write tree. Taking a snapshot is O(1), and later commands do not affect a snapshot that is
- * being read.
+ * Taking a snapshot is O(1), and later commands do not affect a snapshot that is being read.
  *
- * Invariant: a stored value leaves this file only as a copy or in a snapshot. A value that no snapshot shares is
- * overwritten in place by a new value of the same length, which saves garbage collection for frequently written keys.
+ * Invariant: any change may overwrite or move any stored value. A result therefore holds a copy, and whoever gets a view from `get` or
+ * `list` must copy or encode it before the next change.
  */
 import { createHash } from "node:crypto";
 import { invalidOption } from "../../errors.ts";
@@ -27,22 +26,18 @@ import {
   type KvQuery,
   type KvResult,
 } from "./format.ts";
-import { encodeSnapshot, RecordReader, readItems } from "./snapshot.ts";
-import { Tree } from "./tree.ts";
-import { StoredValue } from "./value-pages.ts";
+import { OpenSnapshot } from "./open-snapshot.ts";
+import type { KeyRecord } from "./record.ts";
+import { RecordMap } from "./record-map.ts";
+import { RecordReader, readItems } from "./snapshot.ts";
 
 /** A page ends before the item that would exceed this size, but always holds at least one item. */
 const PAGE_BYTES_MAX = 256 * 1024;
 const ITEM_OVERHEAD_BYTES = 16;
-/** One snapshot moves at most this much out of sparse pages, because the old pages are freed only later. */
-export const REPACK_BYTES_MAX = 16 * 1024 * 1024;
 const NOTHING = new Uint8Array();
 
-/** What a key is taken to cost in memory, besides its bytes and those of its value. */
+/** What the quota charges for a key, besides its bytes and those of its value. All nodes must agree on it. */
 const KEY_OVERHEAD_BYTES = 256;
-
-/** The part of that cost which lies in the heap. */
-const KEY_HEAP_BYTES = 112;
 
 /** The size of a key with its value, as the store's quota counts it. */
 export const storedBytes = (key: ByteString, value: { readonly length: number } | null | undefined): number =>
@@ -58,10 +53,12 @@ export interface KvOwner {
 
 export class KvMachine implements StateMachine {
   readonly #owner: KvOwner | undefined;
-  #tree = new Tree<StoredValue>();
+  #records = new RecordMap();
   #bytes = 0;
-  #keyBytes = 0;
-  #snapshots = 0;
+  /** The number of snapshots that have begun. */
+  #generation = 0;
+  /** The snapshots of `#records` that are being read. */
+  readonly #snapshots = new Set<OpenSnapshot>();
 
   constructor(owner?: KvOwner) {
     this.#owner = owner;
@@ -72,14 +69,16 @@ export class KvMachine implements StateMachine {
     return this.#bytes;
   }
 
-  /** An estimate of the heap that the keys take. The values lie outside the heap. */
-  get heapBytes(): number {
-    return this.#keyBytes + this.size * KEY_HEAP_BYTES;
+  /** The size of the buffers that hold the keys, and the old values that snapshots still need. They lie outside the heap. */
+  get allocatedBytes(): number {
+    let bytes = this.#records.allocatedBytes;
+    for (const snapshot of this.#snapshots) bytes += snapshot.allocatedBytes;
+    return bytes;
   }
 
   /** The number of keys. */
   get size(): number {
-    return this.#tree.size;
+    return this.#records.size;
   }
 
   apply(command: Uint8Array, index: number): Uint8Array {
@@ -93,10 +92,13 @@ export class KvMachine implements StateMachine {
     return encodeResult(decoded.type === "get" ? this.#get(decoded.key) : this.list(decoded));
   }
 
-  snapshot(): Iterable<Uint8Array> {
-    const tree = this.#tree.frozen();
-    this.#snapshots += 1;
-    return encodeSnapshot(tree.size, this.#itemsOf(tree));
+  snapshot(): OpenSnapshot {
+    const snapshot: OpenSnapshot = new OpenSnapshot(this.#records, this.#generation, () =>
+      this.#snapshots.delete(snapshot),
+    );
+    this.#generation += 1;
+    this.#snapshots.add(snapshot);
+    return snapshot;
   }
 
   /** Replaces the state after the whole stream has been read. If reading fails, the old state stays. */
@@ -106,19 +108,17 @@ export class KvMachine implements StateMachine {
 
   /** Works like `restore`, for the next records of `reader`. With `isLast`, no record may follow the keys. */
   async load(reader: RecordReader, isLast: boolean): Promise<void> {
-    const tree = new Tree<StoredValue>();
-    const snapshots = this.#snapshots;
+    const records = new RecordMap();
     let bytes = 0;
-    let keyBytes = 0;
-    await readItems(reader, ({ key, revision, value }) => {
-      tree.set(key, new StoredValue(value, revision, snapshots));
-      bytes += storedBytes(key, value);
-      keyBytes += key.length;
+    await readItems(reader, (item) => {
+      records.set(item, 0);
+      bytes += storedBytes(item.key, item.value);
     });
     if (isLast) await reader.end();
-    this.#tree = tree;
+    this.#records = records;
     this.#bytes = bytes;
-    this.#keyBytes = keyBytes;
+    // Open snapshots go on reading the old map, which no longer changes.
+    this.#snapshots.clear();
   }
 
   /** Returns the SHA-256 of the state in hex. The hash depends only on the keys, values and revisions. */
@@ -130,65 +130,52 @@ export class KvMachine implements StateMachine {
 
   /** The returned value is valid only until the next change. */
   get(key: ByteString): Omit<KvItem, "key"> | null {
-    return this.#tree.get(key);
+    const stored = this.#records.get(key);
+    return stored && { revision: stored.revision, value: stored.value };
   }
 
   /** Returns the number of keys that begin with `prefix`, without visiting them. */
   count(prefix: ByteString): number {
     // The appended character is higher than any byte.
-    return this.#tree.countBelow(`${prefix}\u0100`) - this.#tree.countBelow(prefix);
+    return this.#records.count(prefix, `${prefix}\u0100`);
   }
 
   /** Writes a key, or deletes it if `value` is null. The owner is not involved. */
   set(key: ByteString, value: Uint8Array | null, revision: number): void {
-    this.#replace(key, this.#tree.get(key), value, revision);
+    this.#replace(key, this.#records.get(key), value, revision);
   }
 
   /** `stored` is what the key holds now. */
-  #replace(key: ByteString, stored: StoredValue | null, value: Uint8Array | null, revision: number): void {
-    this.#bytes += storedBytes(key, value) - storedBytes(key, stored);
-    if (value !== null && stored?.snapshots === this.#snapshots && stored.length === value.length)
-      return stored.overwrite(value, revision);
-    stored?.discard();
-    this.#keyBytes += (value === null ? 0 : key.length) - (stored === null ? 0 : key.length);
-    if (value === null) this.#tree.delete(key);
-    else this.#tree.set(key, new StoredValue(value, revision, this.#snapshots));
+  #replace(key: ByteString, stored: KeyRecord | null, value: Uint8Array | null, revision: number): void {
+    this.#bytes += storedBytes(key, value) - storedBytes(key, stored?.value);
+    if (stored !== null) for (const snapshot of this.#snapshots) snapshot.beforeChange(stored);
+    if (value === null) this.#records.delete(key);
+    else this.#records.set({ key, revision, value }, this.#generation);
   }
 
   #execute(command: KvCommand, index: number): KvResult {
     const { key } = command;
-    const stored = this.#tree.get(key);
+    const stored = this.#records.get(key);
+    const revision = stored?.revision ?? 0;
     if ((command.type === "cas" || command.type === "cad") && !isMet(command.expectation, stored))
-      return { type: "conflict", revision: stored?.revision ?? 0 };
+      return { type: "conflict", revision };
     if (command.type === "delete" || command.type === "cad") {
       if (stored !== null) this.#change(key, stored, null, index);
-      return { type: "written", revision: stored?.revision ?? 0 };
+      return { type: "written", revision };
     }
-    const refusal = this.#owner?.refuseGrowth(storedBytes(key, command.value) - storedBytes(key, stored));
+    const refusal = this.#owner?.refuseGrowth(storedBytes(key, command.value) - storedBytes(key, stored?.value));
     if (refusal) return refusal;
     this.#change(key, stored, command.value, index);
     return { type: "written", revision: index };
   }
 
-  #change(key: ByteString, stored: StoredValue | null, value: Uint8Array | null, revision: number): void {
+  #change(key: ByteString, stored: KeyRecord | null, value: Uint8Array | null, revision: number): void {
     this.#replace(key, stored, value, revision);
     this.#owner?.changed(key, value, revision);
   }
 
-  /** Yields the items of a frozen tree, and moves values out of sparse pages on the way. */
-  *#itemsOf(frozen: Tree<StoredValue>): IterableIterator<KvItem> {
-    let movedBytes = 0;
-    for (const [key, stored] of frozen.from("")) {
-      if (movedBytes < REPACK_BYTES_MAX && stored.isInSparsePage && this.#tree.get(key) === stored) {
-        stored.moveToOpenPage();
-        movedBytes += stored.length;
-      }
-      yield { key, revision: stored.revision, value: stored.value };
-    }
-  }
-
   #get(key: ByteString): KvResult {
-    const stored = this.#tree.get(key);
+    const stored = this.#records.get(key);
     return stored === null ? { type: "absent" } : { type: "found", revision: stored.revision, value: stored.value };
   }
 
@@ -201,7 +188,8 @@ export class KvMachine implements StateMachine {
   }: Omit<Extract<KvQuery, { type: "list" }>, "type">): Extract<KvResult, { type: "page" }> {
     const items: KvItem[] = [];
     let bytes = 0;
-    for (const [key, stored] of this.#tree.from(after > prefix ? after : prefix)) {
+    for (const stored of this.#records.from(after > prefix ? after : prefix)) {
+      const { key } = stored;
       if (key === after) continue;
       if (!key.startsWith(prefix)) break;
       const value = withValues ? stored.value : NOTHING;

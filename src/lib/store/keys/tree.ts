@@ -22,8 +22,6 @@ interface Branch<V> {
   /** `keys[n]` separates child `n` from the one before it, whose keys are all lower. `keys[0]` has no meaning. */
   readonly keys: string[];
   readonly items: Node<V>[];
-  /** The number of keys in the leaves below. */
-  size: number;
 }
 
 type Node<V> = Leaf<V> | Branch<V>;
@@ -60,23 +58,13 @@ export class Tree<V> {
     return place >= 0 && node.keys[place] === key ? (node.items[place] ?? null) : null;
   }
 
-  /** Returns the number of keys that are lower than `key`. It follows one path, so it takes no longer for a large result. */
-  countBelow(key: string): number {
-    let count = 0;
-    let node = this.#root;
-    while (!node.isLeaf) {
-      const place = placeOf(node, key);
-      count += sizeOf(node.items.slice(0, place));
-      node = childAt(node, place);
-    }
-    const place = placeOf(node, key);
-    return count + (node.keys[place] === key ? place : place + 1);
-  }
-
   set(key: string, value: V): void {
     const root = this.#owned(this.#root);
     const right = this.#insert(root, key, value);
-    this.#root = right === null ? root : branchOf(this.#generation, ["", firstKey(right)], [root, right]);
+    this.#root =
+      right === null
+        ? root
+        : { generation: this.#generation, isLeaf: false, keys: ["", firstKey(right)], items: [root, right] };
   }
 
   delete(key: string): void {
@@ -109,9 +97,7 @@ export class Tree<V> {
   #insert(node: Node<V>, key: string, value: V): Node<V> | null {
     const place = placeOf(node, key);
     if (!node.isLeaf) {
-      const sizeBefore = this.#size;
       const right = this.#insert(this.#ownedChild(node, place), key, value);
-      node.size += this.#size - sizeBefore;
       if (right !== null) insertAt(node, place + 1, firstKey(right), right);
     } else if (place >= 0 && node.keys[place] === key) node.items[place] = value;
     else {
@@ -127,7 +113,6 @@ export class Tree<V> {
     if (!node.isLeaf) {
       const child = this.#ownedChild(node, place);
       this.#remove(child, key);
-      node.size -= 1;
       if (child.keys.length > 0) return;
     }
     node.keys.splice(place, 1);
@@ -168,17 +153,6 @@ function childAt<V>({ items }: Branch<V>, place: number): Node<V> {
   return child;
 }
 
-const sizeOf = (nodes: readonly Node<unknown>[]): number =>
-  nodes.reduce((sum, node) => sum + (node.isLeaf ? node.keys.length : node.size), 0);
-
-const branchOf = <V>(generation: number, keys: string[], items: Node<V>[]): Branch<V> => ({
-  generation,
-  isLeaf: false,
-  keys,
-  items,
-  size: sizeOf(items),
-});
-
 const firstKey = ({ keys }: Node<unknown>): string => keys[0] ?? "";
 
 function insertAt<Item>(
@@ -196,7 +170,7 @@ function copyOf<V>(node: Node<V>, generation: number, start: number): Node<V> {
   const keys = node.keys.slice(start);
   return node.isLeaf
     ? { generation, isLeaf: true, keys, items: node.items.slice(start) }
-    : branchOf(generation, keys, node.items.slice(start));
+    : { generation, isLeaf: false, keys, items: node.items.slice(start) };
 }
 
 /** Moves the upper half of `node` to a new node. */
@@ -205,7 +179,6 @@ function split<V>(node: Node<V>): Node<V> {
   const right = copyOf(node, node.generation, half);
   node.keys.length = half;
   node.items.length = half;
-  if (!node.isLeaf) node.size = sizeOf(node.items);
   return right;
 }
 

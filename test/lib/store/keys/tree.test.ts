@@ -10,13 +10,11 @@ function expectTree(tree: Tree<number>, items: readonly [string, number][], from
     size: tree.size,
     rest: [...tree.from(from)],
     found: NAMES.map((name) => tree.get(name)),
-    below: NAMES.map((name) => tree.countBelow(name)),
   }).toEqual({
     all: items,
     size: items.length,
     rest: items.filter(([name]) => name >= from),
     found: NAMES.map((name) => new Map(items).get(name) ?? null),
-    below: NAMES.map((name) => items.filter(([key]) => key < name).length),
   });
 }
 

@@ -87,7 +87,10 @@ export class Sessions {
     })();
     return {
       next: () => chunks.next(),
-      return: async () => (await stateMachine?.return()) ?? { done: true, value: undefined },
+      return: async () => {
+        await Promise.all([store?.return(), stateMachine?.return()]);
+        return { done: true, value: undefined };
+      },
       [Symbol.asyncIterator]() {
         return this;
       },

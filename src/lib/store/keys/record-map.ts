@@ -1,0 +1,173 @@
+/**
+ * An ordered map of keys to values that needs no object for each key, so that a garbage collection takes no longer with millions of them.
+ *
+ * The records lie in slabs, in any order. Their addresses are sorted by key, and divided into blocks: a B+ tree of two levels. A block is
+ * split when it is full, and merged with a neighbour when both together fill half a block.
+ */
+import type { ByteString } from "./bytes.ts";
+import type { KvItem } from "./format.ts";
+import { bytesToStore, KeyRecord } from "./record.ts";
+import { type Address, offsetOf, Slabs, slotBytesFor } from "./slabs.ts";
+
+interface Block {
+  /** No key of this block is lower, and all keys of the blocks before it are. */
+  readonly lowerBound: ByteString;
+  readonly addresses: Float64Array;
+  length: number;
+}
+
+/** The place at which a key is, or would be inserted. */
+interface Place {
+  readonly block: Block;
+  readonly blockNumber: number;
+  readonly at: number;
+  /** Null if the key is absent. */
+  readonly address: Address | null;
+}
+
+export class RecordMap {
+  readonly #blockLength: number;
+  readonly #slabs = new Slabs();
+  readonly #blocks: Block[] = [];
+  #size = 0;
+
+  /** `blockLength` is the most keys in one block. */
+  constructor(blockLength = 256) {
+    this.#blockLength = blockLength;
+    this.#addBlock(0, "");
+  }
+
+  get size(): number {
+    return this.#size;
+  }
+
+  /** The size of the buffers that the map has allocated. */
+  get allocatedBytes(): number {
+    return this.#slabs.bytes + this.#blocks.length * this.#blockLength * Float64Array.BYTES_PER_ELEMENT;
+  }
+
+  get(key: ByteString): KeyRecord | null {
+    const { address } = this.#find(key);
+    return address === null ? null : this.#record(address);
+  }
+
+  /** Returns the number of keys that are at least `from` and lower than `to`. It visits their blocks, and not the keys. */
+  count(from: ByteString, to: ByteString): number {
+    const [first, last] = [this.#find(from), this.#find(to)];
+    let count = last.at - first.at;
+    for (let number = first.blockNumber; number < last.blockNumber; number += 1) count += this.#block(number).length;
+    return count;
+  }
+
+  /** Iterates in key order, starting at the first key that is at least `from`. A change to the map invalidates the iterator. */
+  *from(from: ByteString): IterableIterator<KeyRecord> {
+    for (let { blockNumber, at } = this.#find(from); blockNumber < this.#blocks.length; blockNumber += 1, at = 0)
+      for (const block = this.#block(blockNumber); at < block.length; at += 1) yield this.#record(addressAt(block, at));
+  }
+
+  /** Copies `item`, whose value must not be a view of this map. */
+  set(item: KvItem, generation: number): void {
+    const place = this.#find(item.key);
+    const old = place.address;
+    const bytes = bytesToStore(item);
+    const fits = old !== null && this.#slabs.slotBytesAt(old) === slotBytesFor(bytes);
+    const address = fits ? old : this.#slabs.allocate(bytes);
+    this.#record(address).write(item, generation);
+    if (old === null) this.#insert(place, address);
+    else if (!fits) {
+      place.block.addresses[place.at] = address;
+      this.#free(old);
+    }
+  }
+
+  delete(key: ByteString): void {
+    const { block, blockNumber, at, address } = this.#find(key);
+    if (address === null) return;
+    block.addresses.copyWithin(at, at + 1, block.length);
+    block.length -= 1;
+    this.#size -= 1;
+    this.#mergeIfSparse(blockNumber);
+    this.#mergeIfSparse(blockNumber - 1);
+    this.#free(address);
+  }
+
+  #find(key: ByteString): Place {
+    const blockNumber = this.#blockNumberOf(key);
+    const block = this.#block(blockNumber);
+    let low = 0;
+    // A restore adds the keys in order, so the highest key is tried first.
+    let at = block === this.#blocks.at(-1) ? block.length - 1 : block.length >>> 1;
+    for (let high = block.length; low < high; at = (low + high) >>> 1) {
+      const address = addressAt(block, at);
+      const order = this.#record(address).compare(key);
+      if (order === 0) return { block, blockNumber, at, address };
+      if (order < 0) low = at + 1;
+      else high = at;
+    }
+    return { block, blockNumber, at: low, address: null };
+  }
+
+  /** Finds the last block whose lower bound is not above `key`. The last block is tried first. */
+  #blockNumberOf(key: ByteString): number {
+    let low = 0;
+    for (let high = this.#blocks.length - 1, middle = high; low < high; middle = (low + high + 1) >>> 1)
+      if (key < this.#block(middle).lowerBound) high = middle - 1;
+      else low = middle;
+    return low;
+  }
+
+  #insert({ block, blockNumber, at }: Place, address: Address): void {
+    block.addresses.copyWithin(at + 1, at, block.length);
+    block.addresses[at] = address;
+    block.length += 1;
+    this.#size += 1;
+    if (block.length < this.#blockLength) return;
+    // A key above all others leaves the block full, so that a restored map wastes no space.
+    const isHighest = at === block.length - 1 && blockNumber === this.#blocks.length - 1;
+    const kept = isHighest ? at : block.length >>> 1;
+    const lowerBound = this.#record(addressAt(block, kept)).key;
+    moveAddresses(block, kept, this.#addBlock(blockNumber + 1, lowerBound));
+  }
+
+  /** Merges a block with the next one. */
+  #mergeIfSparse(number: number): void {
+    const [left, right] = [this.#blocks[number], this.#blocks[number + 1]];
+    if (left === undefined || right === undefined) return;
+    if (left.length > 0 && right.length > 0 && 2 * (left.length + right.length) > this.#blockLength) return;
+    moveAddresses(right, 0, left);
+    this.#blocks.splice(number + 1, 1);
+  }
+
+  /** No block may hold `address` any more. */
+  #free(address: Address): void {
+    this.#slabs.free(address, (from) => {
+      const { block, at } = this.#find(this.#record(from).key);
+      block.addresses[at] = address;
+    });
+  }
+
+  #addBlock(number: number, lowerBound: ByteString): Block {
+    const block: Block = { lowerBound, addresses: new Float64Array(this.#blockLength), length: 0 };
+    this.#blocks.splice(number, 0, block);
+    return block;
+  }
+
+  #block(number: number): Block {
+    const block = this.#blocks[number];
+    if (block === undefined) throw new RangeError(`the map has no block ${number}`);
+    return block;
+  }
+
+  #record(address: Address): KeyRecord {
+    return new KeyRecord(this.#slabs.pageOf(address), offsetOf(address));
+  }
+}
+
+const addressAt = ({ addresses }: Block, at: number): Address => addresses[at] ?? 0;
+
+/** Moves the addresses of `source` from `start` on to the end of `target`. */
+function moveAddresses(source: Block, start: number, target: Block): void {
+  target.addresses.set(source.addresses.subarray(start, source.length), target.length);
+  target.length += source.length - start;
+  source.length = start;
+}

@@ -1,0 +1,81 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import type { KvItem } from "../../../../src/lib/store/keys/format.ts";
+import { RecordMap } from "../../../../src/lib/store/keys/record-map.ts";
+
+const NAMES = ["\0", "1\0", "\xff", "\xc3\xa9", ...Array.from({ length: 36 }, (_, at) => String(at))];
+const KIB = 1024;
+
+const itemOf = (key: string, bytes: number, revision = 1): KvItem => ({
+  key,
+  revision,
+  value: new Uint8Array(bytes).fill(revision % 251),
+});
+const shown = (item: KvItem | null | undefined): string | null =>
+  item ? `${item.key} ${item.revision} ${Buffer.from(item.value).toString("hex")}` : null;
+const keyAt = (at: number): string => String(at).padStart(6, "0");
+
+test("a record map behaves like a sorted map while values change their sizes", () => {
+  const name = fc.constantFrom(...NAMES);
+  const write = fc.tuple(name, fc.constantFrom(0, 1, 7, 8, 9, 30, 600));
+  // Runs of writes and of deletions split and merge many blocks.
+  const run = fc.record({ isSet: fc.boolean(), writes: fc.array(write, { maxLength: 60, size: "max" }), from: name });
+  fc.assert(
+    fc.property(fc.integer({ min: 2, max: 8 }), fc.array(run, { maxLength: 8 }), (blockLength, runs) => {
+      const model = new Map<string, KvItem>();
+      const map = new RecordMap(blockLength);
+      let revision = 2 ** 32 - 50;
+      for (const { isSet, writes, from } of runs) {
+        for (const [key, bytes] of writes) {
+          const item = itemOf(key, bytes, ++revision);
+          isSet ? model.set(key, item) : model.delete(key);
+          isSet ? map.set(item, 0) : map.delete(key);
+        }
+        const rest = [...model.keys()].sort().filter((key) => key >= from);
+        const ends = NAMES.filter((to) => to >= from);
+        expect(map.size).toBe(model.size);
+        expect(NAMES.map((key) => shown(map.get(key)))).toEqual(NAMES.map((key) => shown(model.get(key))));
+        expect(Array.from(map.from(from), shown)).toEqual(rest.map((key) => shown(model.get(key))));
+        expect(ends.map((to) => map.count(from, to))).toEqual(ends.map((to) => rest.filter((key) => key < to).length));
+      }
+    }),
+    { numRuns: 200 },
+  );
+});
+
+test("a map with a few small keys takes less than 4 KiB", () => {
+  const map = new RecordMap();
+  for (let at = 0; at < 10; at += 1) map.set(itemOf(keyAt(at), 10 * at), 0);
+  expect(map.allocatedBytes).toBeLessThan(4 * KIB);
+});
+
+test("the memory of a map follows its data when every value changes its size", () => {
+  const map = new RecordMap();
+  for (const bytes of [256, 3000, 1000, 256]) {
+    for (let at = 0; at < 3000; at += 1) map.set(itemOf(keyAt((at * 7) % 3000), bytes), 0);
+    expect(map.allocatedBytes).toBeLessThan(1.3 * 3000 * bytes);
+  }
+});
+
+test("deleting all but a few scattered keys frees their pages and blocks", () => {
+  const map = new RecordMap();
+  for (let at = 0; at < 20_000; at += 1) map.set(itemOf(keyAt(at), 100), 0);
+  for (let at = 0; at < 20_000; at += 1) if (at % 200 !== 0) map.delete(keyAt(at));
+  expect(map.size).toBe(100);
+  expect(map.allocatedBytes).toBeLessThan(32 * KIB);
+});
+
+test("keys that arrive in descending order behind a full block share their blocks", () => {
+  const map = new RecordMap();
+  for (let at = 0; at < 255; at += 1) map.set(itemOf(keyAt(at), 0), 0);
+  for (let at = 2255; at >= 255; at -= 1) map.set(itemOf(keyAt(at), 0), 0);
+  expect(map.allocatedBytes).toBeLessThan(200 * KIB);
+});
+
+test("the page of a deleted large value is given up at once, even if something still refers to it", () => {
+  const map = new RecordMap();
+  map.set(itemOf("large", 200 * KIB), 0);
+  const page = map.get("large")?.value.buffer;
+  map.delete("large");
+  expect(page?.byteLength).toBe(0);
+});
