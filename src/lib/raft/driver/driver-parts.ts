@@ -112,6 +112,7 @@ function createDiskParts(deps: DriverDeps, hooks: DriverHooks, host: StateMachin
     missed: (error: GraftError) => log.error({ code: error.code, err: error }, error.message),
     noSpace: (error: GraftError) => log.warn({ code: error.code, err: error }, NO_SPACE_FOR_SNAPSHOT),
     afterInput: (callback: () => void) => clock.afterInput(callback),
+    nowMs: () => clock.nowMs(),
   };
   const snapshots = new SnapshotManager(
     state,

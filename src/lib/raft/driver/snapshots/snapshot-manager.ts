@@ -28,7 +28,7 @@ import type { Clock } from "../../ports/clock.ts";
 import type { PinnedSnapshot, SnapshotSink, SnapshotStore } from "../../ports/snapshots.ts";
 import type { StateMachineHost } from "../apply/state-machine-host.ts";
 import { inTimeSlices } from "../apply/time-slices.ts";
-import { type Applied, SnapshotPace } from "./snapshot-pace.ts";
+import { type Applied, isWritingBehind, SnapshotPace } from "./snapshot-pace.ts";
 
 export const SNAPSHOT_CHUNK_BYTES = 64 * 1024;
 
@@ -47,7 +47,7 @@ interface Receiver {
   readonly sentTo: number;
 }
 
-export interface SnapshotHandlers extends Pick<Clock, "afterInput"> {
+export interface SnapshotHandlers extends Pick<Clock, "afterInput" | "nowMs"> {
   push(event: Event): void;
   send(message: Message): void;
   failed(error: unknown): void;
@@ -120,7 +120,7 @@ export class SnapshotManager {
     this.#enqueue(async () => {
       try {
         if (this.#arriving !== null || (this.#store.latest?.last.index ?? 0) >= index) return;
-        const snapshot = await this.#writeSnapshot(last, configuration, chunks);
+        const snapshot = await this.#writeSnapshot(applied, last, configuration, chunks);
         this.#taken(applied, snapshot);
         this.#handlers.push({ type: "snapshotSaved", snapshot });
       } catch (error) {
@@ -207,14 +207,16 @@ export class SnapshotManager {
   }
 
   async #writeSnapshot(
+    begun: Applied,
     last: LogPosition,
     configuration: Configuration,
     chunks: AsyncIterable<Uint8Array>,
   ): Promise<SnapshotMeta> {
     const sink = await this.#store.begin(last, configuration);
     this.#writing = sink;
+    const isBehind = (): boolean => isWritingBehind(begun, this.#host.applied, sink.offset);
     try {
-      for await (const chunk of inTimeSlices(chunks, this.#handlers)) await sink.write(chunk);
+      for await (const chunk of inTimeSlices(chunks, this.#handlers, isBehind)) await sink.write(chunk);
       return await sink.commit();
     } catch (error) {
       if (isRecoverable(error)) await sink.abort();

@@ -1,13 +1,11 @@
 /**
- * Decides when the next snapshot is due. This file does no I/O.
+ * Decides when the next snapshot is due, and how fast it must be written. This file does no I/O.
  *
- * The snapshot interval limits the log after the latest snapshot both in entries and in bytes, because entries can be
- * large. The byte limit grows with the size of the snapshot (Raft paper §7: "significantly larger than the expected
- * size of a snapshot"). So writing a snapshot costs no more than writing the log did, and both together take a small
- * multiple of the state's size.
+ * The snapshot interval limits the log after the latest snapshot both in entries and in bytes, because entries can be large. Both limits
+ * grow with the size of the snapshot, so that the snapshots' share in the cost of an entry stays the same.
  *
- * The interval in entries also follows the size of the snapshot. It grows with a large state, so that the snapshots' share in the cost
- * of an entry stays the same. A small state is saved early, because the log after its snapshot would take most of the node's memory.
+ * The Raft paper (§7) suggests a log that is larger than the snapshot. Here the log is in memory too, so snapshots come earlier: for a
+ * large state after a part of the interval, and for a small state as soon as its log would take most of the node's memory.
  */
 import type { Index } from "../../core/types.ts";
 
@@ -22,6 +20,10 @@ const BYTES_MIN = 64 * 1024 * 1024;
 const ENTRY_BYTES = 640;
 /** An early snapshot waits for a tenth of the interval, for this many entries, and for a log of twice its size. */
 const EARLY = { fraction: 1 / 10, entriesMin: 10_000, timesSnapshot: 2 };
+/** A large state is saved when its log has reached this share of its size. Its snapshots then write four times as much as the log. */
+const LOG_SHARE = 1 / 4;
+/** A snapshot is written this many times as fast as the log grows, if it can be. */
+const WRITING_TIMES = 16;
 /** A failed snapshot is retried after this fraction of an interval. */
 const RETRY_FRACTION = 1 / 8;
 /**
@@ -32,6 +34,13 @@ const RETRY_FRACTION = 1 / 8;
 const SENT_TIMES = 4;
 /** If snapshots keep failing, the log may grow to this many intervals. */
 const MISSED_TIMES = 4;
+
+/**
+ * Returns whether the log outruns a snapshot that began at `begun`. Until a snapshot is complete, the node keeps the whole log, and the old
+ * values of what the new entries overwrite.
+ */
+export const isWritingBehind = (begun: Applied, now: Applied, writtenBytes: number): boolean =>
+  writtenBytes < WRITING_TIMES * Math.max(now.bytes - begun.bytes, ENTRY_BYTES * (now.index - begun.index));
 
 export class SnapshotPace {
   readonly #every: number;
@@ -77,7 +86,7 @@ export class SnapshotPace {
   isDue(now: Applied): boolean {
     if (this.#missed !== null) return this.#grownSince(this.#missed, now) >= RETRY_FRACTION;
     if (this.#isSent(now)) return this.#bytesSince(this.#taken, now) >= SENT_TIMES;
-    return this.#grownSince(this.#taken, now) >= 1 || this.#isCheap(now);
+    return this.#grownSince(this.#taken, now, LOG_SHARE * this.#bytes) >= 1 || this.#isCheap(now);
   }
 
   #isCheap({ index, bytes }: Applied): boolean {
@@ -95,12 +104,12 @@ export class SnapshotPace {
   }
 
   /** Returns the growth of the log as a fraction of the interval, in entries or in bytes, whichever is greater. */
-  #grownSince(then: Applied, now: Applied): number {
-    const entries = this.#every * Math.max(1, this.#bytes / BYTES_MIN);
-    return Math.max((now.index - then.index) / entries, this.#bytesSince(then, now));
+  #grownSince(then: Applied, now: Applied, logBytes = this.#bytes): number {
+    const entries = this.#every * Math.max(1, logBytes / BYTES_MIN);
+    return Math.max((now.index - then.index) / entries, this.#bytesSince(then, now, logBytes));
   }
 
-  #bytesSince(then: Applied, now: Applied): number {
-    return (now.bytes - then.bytes) / Math.max(BYTES_MIN, this.#bytes, ENTRY_BYTES * this.#every);
+  #bytesSince(then: Applied, now: Applied, logBytes = this.#bytes): number {
+    return (now.bytes - then.bytes) / Math.max(BYTES_MIN, logBytes, ENTRY_BYTES * this.#every);
   }
 }

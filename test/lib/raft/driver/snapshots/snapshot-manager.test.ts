@@ -43,6 +43,7 @@ class Fixture {
   readonly missed: GraftError[] = [];
   readonly noSpace: string[] = [];
   readonly manager: SnapshotManager;
+  nowMs = 0;
 
   constructor({
     every = 10,
@@ -67,6 +68,7 @@ class Fixture {
       missed: (error) => this.missed.push(error),
       noSpace: (error) => this.noSpace.push(error.code),
       afterInput: (callback) => setImmediate(callback),
+      nowMs: () => this.nowMs,
     };
     this.manager = new SnapshotManager(this.state, store, this.host, every, handlers, chunkBytes);
   }
@@ -267,6 +269,25 @@ describe("a local snapshot", () => {
     let turns = 0;
     for (; fixture.store.latest === null; turns += 1) await settled();
     expect(turns).toBeGreaterThan(8);
+  });
+
+  test.each([
+    ["in fewer turns", 0, 1, 8],
+    ["for no more than 10 ms in a turn", 5, 9, 16],
+  ])("that the log outruns is written %s", async (_, chunkMs, turnsMin, turnsMax) => {
+    const fixture = new Fixture({ every: 10, entries: 200 });
+    function* snapshot(): Generator<Uint8Array> {
+      for (let count = 0; count < 20; count += 1) {
+        fixture.nowMs += chunkMs;
+        yield new Uint8Array(CHUNK_BYTES);
+      }
+    }
+    Object.assign(fixture.machine, { snapshot });
+    fixture.applyTo(200);
+    let turns = 0;
+    for (; fixture.store.latest === null; turns += 1) await settled();
+    expect(turns).toBeGreaterThanOrEqual(turnsMin);
+    expect(turns).toBeLessThanOrEqual(turnsMax);
   });
 
   test("is postponed while the previous one is being sent, so that a slow receiver can finish", async () => {

@@ -12,10 +12,10 @@ describe("a snapshot is due", () => {
     expect([at(1_050, 127), at(52, 128)].map((now) => pace.isDue(now))).toEqual([false, true]);
   });
 
-  test("only after the log has grown by the size of the latest snapshot, if that exceeds 64 MiB", () => {
-    const pace = new SnapshotPace(1_000, at(50, 300));
+  test("only after the log has grown by a quarter of the latest snapshot, if that exceeds 64 MiB", () => {
+    const pace = new SnapshotPace(1_000, at(50, 1200));
     expect([at(51, 299), at(51, 300)].map((now) => pace.isDue(now))).toEqual([false, true]);
-    pace.taken(at(51, 300), 100 * MIB);
+    pace.taken(at(51, 300), 400 * MIB);
     expect([at(52, 399), at(52, 400)].map((now) => pace.isDue(now))).toEqual([false, true]);
   });
 
@@ -24,8 +24,8 @@ describe("a snapshot is due", () => {
     expect(new SnapshotPace(Number.POSITIVE_INFINITY, at(0)).isDue(at(10 ** 9, 10 ** 9))).toBe(false);
   });
 
-  test("after proportionally more entries if the latest is larger than 64 MiB", () => {
-    const pace = new SnapshotPace(100_000, at(0, 192));
+  test("after proportionally more entries if the latest is larger than 256 MiB", () => {
+    const pace = new SnapshotPace(100_000, at(0, 768));
     expect([at(299_999, 100), at(300_000, 100)].map((now) => pace.isDue(now))).toEqual([false, true]);
   });
 
@@ -40,6 +40,12 @@ describe("a snapshot is due", () => {
     pace.sent(at(9_500, 250));
     expect([at(10_000, 255), at(10_000, 256)].map((now) => pace.isDue(now))).toEqual([false, true]);
     expect(pace.isDue(at(10_500, 250))).toBe(true);
+  });
+
+  test("only after four times the size of a large snapshot while that is being sent", () => {
+    const pace = new SnapshotPace(1_000, at(0, 1000));
+    pace.sent(at(10, 3500));
+    expect([at(20, 3999), at(20, 4000)].map((now) => pace.isDue(now))).toEqual([false, true]);
   });
 
   test("sooner after a failed attempt, but not at once", () => {
