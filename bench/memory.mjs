@@ -1,25 +1,43 @@
-// Measures how large the store grows under a memory limit before a write is refused. It needs Linux, and nats-server on PATH.
-//   node bench/memory.mjs LIMIT_MIB VALUE_BYTES
-// One node is filled with keys of 32 bytes. It runs as in a container of that limit: its heap is limited to half of it, and
-// `process.constrainedMemory()` reports it. The limit is not enforced, so the peak shows whether the node would have been killed.
+// Fills one node until it refuses a write, overwrites keys, restarts it, and reports its memory. It needs Linux, and nats-server on PATH.
+//   node bench/memory.mjs LIMIT_MIB VALUE_BYTES [--keys COUNT] [--overwrites COUNT]
+// The keys have 32 bytes, and --keys ends the filling early. The node runs as in a container of that limit: its heap is limited to half
+// of it, and `process.constrainedMemory()` reports it. The limit is not enforced, so the peak shows whether the node would have been killed.
 import { spawn } from "node:child_process";
+import { randomInt } from "node:crypto";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { parseArgs } from "node:util";
 import { connect } from "../dist/index.js";
 
 const MIB = 2 ** 20;
 const KEY_BYTES = 32;
 const TRANSACTIONS_IN_FLIGHT = 16;
+const PUTS_IN_FLIGHT_MAX = 256;
+const PUT_BYTES_IN_FLIGHT_MAX = 4 * MIB;
 
-const [limitMib, valueBytes] = process.argv.slice(2).map(Number);
-if (!(limitMib >= 256 && valueBytes >= 1 && valueBytes <= 200_000)) {
+function refuseArguments() {
   process.stderr.write(
-    "usage: node bench/memory.mjs LIMIT_MIB VALUE_BYTES, with at least 256 MiB and 1 to 200000 bytes\n",
+    "usage: node bench/memory.mjs LIMIT_MIB VALUE_BYTES [--keys COUNT] [--overwrites COUNT], with at least 256 MiB and 1 to 204800 bytes\n",
   );
   process.exit(2);
 }
+
+function readArguments() {
+  try {
+    const options = { keys: { type: "string", default: "Infinity" }, overwrites: { type: "string", default: "0" } };
+    const { positionals, values } = parseArgs({ options, allowPositionals: true });
+    return [positionals[0], positionals[1], values.keys, values.overwrites].map(Number);
+  } catch {
+    return refuseArguments();
+  }
+}
+
+const [limitMib, valueBytes, keysMax, overwrites] = readArguments();
+if (!(limitMib >= 256 && valueBytes >= 1 && valueBytes <= 204_800 && keysMax >= 1 && overwrites >= 0))
+  refuseArguments();
+const value = Buffer.alloc(valueBytes, 1);
 
 const folder = mkdtempSync(join(tmpdir(), "graft-memory-"));
 const children = [];
@@ -48,26 +66,69 @@ function startNode(servers) {
   return node;
 }
 
-/** Writes new keys until the store refuses, and returns the name of the limit. */
+const keyOf = (number) => String(number).padStart(KEY_BYTES, "0");
+
+function mibOf({ pid }, field) {
+  const status = readFileSync(`/proc/${pid}/status`, "utf8");
+  return Math.round(new RegExp(`${field}:\\s+(\\d+)`).exec(status)[1] / 1024);
+}
+
+/** The CPU time that a process has used. Linux counts it in hundredths of a second. */
+function cpuMsOf({ pid }) {
+  const [user, system] = readFileSync(`/proc/${pid}/stat`, "utf8").split(") ")[1].split(" ").slice(11);
+  return 10 * (Number(user) + Number(system));
+}
+
+/** Writes new keys until the store refuses. Returns the name of the limit, and a count below which all keys exist. */
 async function fill(graft) {
-  const value = Buffer.alloc(valueBytes, 1);
-  const length = Math.min(128, Math.floor(200_000 / valueBytes));
-  let keys = 0;
-  const put = () => ({ put: String(keys++).padStart(KEY_BYTES, "0"), value });
-  const write = async () => {
-    for (;;) await graft.kv.transact({ write: Array.from({ length }, put) });
-  };
-  const error = await Promise.all(Array.from({ length: TRANSACTIONS_IN_FLIGHT }, write)).catch((reason) => reason);
-  if (error.code !== "LIMIT_EXCEEDED") throw error;
-  return error.values.limit;
+  const lengthMax = Math.min(128, Math.floor(204_800 / valueBytes));
+  let next = 0;
+  const result = { refusedBy: null, keys: keysMax };
+  async function write() {
+    while (next < result.keys) {
+      const first = next;
+      const write = Array.from({ length: Math.min(lengthMax, keysMax - next) }, () => ({ put: keyOf(next++), value }));
+      await graft.kv.transact({ write }).catch((error) => {
+        if (error.code !== "LIMIT_EXCEEDED") throw error;
+        Object.assign(result, { refusedBy: error.values.limit, keys: Math.min(result.keys, first) });
+      });
+    }
+  }
+  await Promise.all(Array.from({ length: TRANSACTIONS_IN_FLIGHT }, write));
+  return result;
+}
+
+/** Puts random ones of the keys, each with an entry of its own. */
+async function overwrite(graft, keys) {
+  let left = overwrites;
+  async function write() {
+    while (left-- > 0) await graft.kv.put(keyOf(randomInt(keys)), value);
+  }
+  await Promise.all(Array.from({ length: Math.min(PUTS_IN_FLIGHT_MAX, PUT_BYTES_IN_FLIGHT_MAX / valueBytes) }, write));
+}
+
+/** Starts the node, and resolves once it has answered a read. */
+async function serving(servers) {
+  const node = startNode(servers);
+  const graft = await connect({ servers, cluster: "graft", callTimeoutMs: 120_000 });
+  await graft.limits.get();
+  return { node, graft };
 }
 
 const servers = await startServer();
-const node = startNode(servers);
-const graft = await connect({ servers, cluster: "graft", callTimeoutMs: 60_000 });
-await graft.limits.get();
-const refusedBy = await fill(graft);
+const { node, graft } = await serving(servers);
+const idleMib = mibOf(node, "VmRSS");
+const { refusedBy, keys } = await fill(graft);
+const [filledPeakMib, filledCpuMs] = [mibOf(node, "VmHWM"), cpuMsOf(node)];
+await overwrite(graft, keys);
 const storeMib = Math.round((await graft.limits.get()).usedBytes / MIB);
-const peakMib = Math.round(/VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${node.pid}/status`, "utf8"))[1] / 1024);
-process.stdout.write(`${JSON.stringify({ limitMib, valueBytes, refusedBy, storeMib, peakMib })}\n`);
+const memory = { idleMib, filledPeakMib, peakMib: mibOf(node, "VmHWM"), endMib: mibOf(node, "VmRSS") };
+const overwriteCpuUs = overwrites === 0 ? null : Math.round((1000 * (cpuMsOf(node) - filledCpuMs)) / overwrites);
+await graft.close();
+node.kill("SIGKILL");
+await once(node, "exit");
+const restarted = (await serving(servers)).node;
+const restart = { restartCpuMs: cpuMsOf(restarted), restartPeakMib: mibOf(restarted, "VmHWM") };
+const result = { limitMib, valueBytes, refusedBy, keys, storeMib, ...memory, overwriteCpuUs, ...restart };
+process.stdout.write(`${JSON.stringify(result)}\n`);
 process.exit(0);
