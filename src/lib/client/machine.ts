@@ -57,10 +57,12 @@ export interface MachineClient<Definition extends MachineDefinition> {
   };
 }
 
+const UNTRACED: Pick<CallTracer, "run"> = { run: (_operation, _subject, call) => call() };
+
 /** Returns typed methods that send their calls through `client`. */
 export function machineClient<Definition extends MachineDefinition>(
   client: CommandClient,
-  tracer: CallTracer,
+  tracer: Pick<CallTracer, "run"> = UNTRACED,
 ): MachineClient<Definition> {
   const commands = methods(tracer, "machine.command", async (name, input, options) => {
     const signal = onlySignalIn("a command", options);
@@ -77,7 +79,7 @@ export function machineClient<Definition extends MachineDefinition>(
 
 /** Returns an object that has a method of every name, because the names of the definition are known only to the compiler. */
 const methods = (
-  tracer: CallTracer,
+  tracer: Pick<CallTracer, "run">,
   operation: string,
   call: (name: string, input: unknown, options?: CallOptions) => Promise<unknown>,
 ): object =>
