@@ -49,11 +49,10 @@ class DiskFile implements File {
   async read(buffer: Uint8Array, position: number): Promise<number> {
     let count = 0;
     while (count < buffer.length) {
-      const length = Math.min(buffer.length - count, COPIED_BYTES_MAX);
-      const bytes = await this.#io("read", this.#open(), length, position + count);
-      if (bytes.length === 0) break;
-      buffer.set(bytes, count);
-      count += bytes.length;
+      const part = buffer.subarray(count, count + COPIED_BYTES_MAX);
+      const read = await this.#io("read", this.#open(), part, position + count);
+      if (read === 0) break;
+      count += read;
     }
     return count;
   }

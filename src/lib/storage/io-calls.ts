@@ -17,8 +17,8 @@ export interface FileStatus {
 export interface IoCalls {
   open(path: string, flags: string, mode?: number): number;
   close(descriptor: number): void;
-  /** Returns up to `length` bytes. */
-  read(descriptor: number, length: number, position: number): Uint8Array;
+  /** Fills the start of `buffer`, and returns the number of bytes. */
+  read(descriptor: number, buffer: Uint8Array, position: number): number;
   fdatasync(descriptor: number): void;
   fsync(descriptor: number): void;
   fstat(descriptor: number): FileStatus;
@@ -41,6 +41,7 @@ export type Io = <Name extends keyof IoCalls>(
 /**
  * An I/O thread sends "ready" once, and then one reply for each `[name, ...args]` that it receives; null stands for a call without a
  * result. A bare descriptor asks for `fdatasync`: every write of the log needs one, and a number is cheaper to send than an array.
+ * A read is sent with the length of its buffer, and the reply holds the bytes.
  */
 export type IoReply = "ready" | null | { readonly value: unknown } | { readonly error: { readonly message: string } };
 

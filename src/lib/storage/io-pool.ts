@@ -25,11 +25,7 @@ const statusOf = (found: fs.BigIntStats): FileStatus => ({
 const calls: AsyncIoCalls = {
   open: promisify(fs.open),
   close: promisify(fs.close),
-  async read(descriptor, length, position) {
-    const bytes = Buffer.allocUnsafe(length);
-    const { bytesRead } = await read(descriptor, bytes, 0, length, position);
-    return bytes.subarray(0, bytesRead);
-  },
+  read: async (descriptor, buffer, position) => (await read(descriptor, buffer, 0, buffer.length, position)).bytesRead,
   fdatasync: promisify(fs.fdatasync),
   fsync: promisify(fs.fsync),
   fstat: async (descriptor) => statusOf(await fstat(descriptor, BIGINT)),

@@ -49,7 +49,8 @@ export class IoThreads {
     new Promise((resolve, reject) => {
       if (this.#failure !== null) throw this.#failure;
       if (this.#threads.length === 0) this.#startThread();
-      this.#queue.push({ name, args, resolve, reject });
+      const call: Call = { name, args, resolve, reject };
+      this.#queue.push(name === "read" ? readByCopy(call) : call);
       this.#dispatch();
     });
 
@@ -133,3 +134,13 @@ export class IoThreads {
 }
 
 const canRunAnywhere = ({ name }: Call): boolean => !FIRST_THREAD_ONLY.has(name);
+
+/** Another thread cannot fill the caller's buffer, so it reads into one of its own. */
+function readByCopy(call: Call): Call {
+  const [descriptor, buffer, position] = call.args as Parameters<IoCalls["read"]>;
+  const resolve = (bytes: Uint8Array): void => {
+    buffer.set(bytes);
+    call.resolve(bytes.length);
+  };
+  return { ...call, args: [descriptor, buffer.length, position], resolve };
+}

@@ -45,7 +45,7 @@ const versionAt = (featureLevel: number): number => featureLevel + 1;
 const TRAILER_BYTES = 22;
 /** The size of the trailer from the crc on. */
 const SEAL_BYTES = 10;
-const READ_BYTES = 256 * 1024;
+const READ_BYTES = 1024 * 1024;
 const SLICE_BYTES_MAX = 256 * 1024;
 /** The file is synced after this many bytes. */
 const UNSYNCED_BYTES_MAX = 4 * 1024 * 1024;
@@ -332,16 +332,20 @@ async function readChecked(file: File): Promise<Found> {
   return { type: "whole", complete: { file, fileBytes, dataCrc, meta: { last, configuration, bytes } } };
 }
 
-async function readAt(file: File, position: number, length: number): Promise<Buffer> {
-  const buffer = Buffer.alloc(length);
-  if (length > 0 && (await file.read(buffer, position)) < length) throw new MalformedBytes("the file is truncated");
+async function readInto(buffer: Buffer, file: File, position: number): Promise<Buffer> {
+  if (buffer.length > 0 && (await file.read(buffer, position)) < buffer.length)
+    throw new MalformedBytes("the file is truncated");
   return buffer;
 }
 
+const readAt = (file: File, position: number, length: number): Promise<Buffer> =>
+  readInto(Buffer.alloc(length), file, position);
+
 /** Continues the checksum `before` over the bytes from `start` to `end`. */
 async function crcOf(file: File, start: number, end: number, before: number): Promise<number> {
+  const buffer = Buffer.alloc(Math.min(READ_BYTES, end - start));
   let crc = before;
   for (let position = start; position < end; position += READ_BYTES)
-    crc = crc32(await readAt(file, position, Math.min(READ_BYTES, end - position)), crc);
+    crc = crc32(await readInto(buffer.subarray(0, end - position), file, position), crc);
   return crc;
 }

@@ -17,8 +17,9 @@ test.each([
   await expect(io("open", file, "r")).rejects.toMatchObject({ code: "ENOENT" });
   writeFileSync(file, "hello");
   const descriptor = await io("open", file, "r+");
-  expect(Buffer.from(await io("read", descriptor, 100, 2)).toString()).toBe("llo");
-  expect(await io("read", descriptor, 100, 5)).toHaveLength(0);
+  const buffer = Buffer.alloc(100);
+  expect(buffer.toString("utf8", 0, await io("read", descriptor, buffer, 2))).toBe("llo");
+  expect(await io("read", descriptor, buffer, 5)).toBe(0);
   await io("fdatasync", descriptor);
   await io("fsync", descriptor);
   const status = await io("fstat", descriptor);

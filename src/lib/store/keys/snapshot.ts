@@ -12,6 +12,7 @@ import { KvReader, KvWriter } from "./bytes.ts";
 import { KEY_BYTES_MAX, type KvItem, VALUE_BYTES_MAX } from "./format.ts";
 
 const VERSION = 1;
+const LENGTH_BYTES = 4;
 const RECORD_BYTES_MAX = KEY_BYTES_MAX + VALUE_BYTES_MAX + 64;
 
 export const encodeHeader = (count: number): Uint8Array =>
@@ -46,25 +47,18 @@ export function recordCountOf(header: Uint8Array): number {
 /** Splits a stream into its records. Its methods throw GraftError SNAPSHOT_UNREADABLE. */
 export class RecordReader {
   readonly #chunks: AsyncIterator<Uint8Array>;
-  #buffered: Buffer = Buffer.alloc(0);
+  /** The latest chunk, of which `#at` bytes have been read. */
+  #chunk: Buffer = Buffer.alloc(0);
   #at = 0;
 
   constructor(chunks: AsyncIterable<Uint8Array>) {
     this.#chunks = chunks[Symbol.asyncIterator]();
   }
 
-  /** Resolves to the next record, or to null at the end of the stream. */
+  /** Resolves to the next record, or to null at the end of the stream. Only a record that spans chunks is copied. */
   async next(): Promise<Uint8Array | null> {
-    for (;;) {
-      const record = this.take();
-      if (record !== null) return record;
-      const chunk = await this.#chunks.next();
-      const rest = this.#buffered.subarray(this.#at);
-      if (chunk.done === true && rest.length > 0) throw unreadable("it ends within a record");
-      if (chunk.done === true) return null;
-      this.#buffered = Buffer.concat([rest, chunk.value]);
-      this.#at = 0;
-    }
+    if (!(await this.#hasMore())) return null;
+    return this.take() ?? this.#copy(checkedLength((await this.#copy(LENGTH_BYTES)).readUInt32BE()));
   }
 
   /** Reads to the end of the stream, which must have no further record. */
@@ -74,14 +68,39 @@ export class RecordReader {
 
   /** Returns the next record if it has already arrived, and otherwise null. A promise for each record would cost more than the record. */
   take(): Uint8Array | null {
-    const start = this.#at + 4;
-    if (start > this.#buffered.length) return null;
-    const length = this.#buffered.readUInt32BE(this.#at);
-    if (length > RECORD_BYTES_MAX) throw unreadable(`a record claims ${length} bytes`);
-    if (start + length > this.#buffered.length) return null;
-    this.#at = start + length;
-    return this.#buffered.subarray(start, this.#at);
+    const start = this.#at + LENGTH_BYTES;
+    if (start > this.#chunk.length) return null;
+    const end = start + checkedLength(this.#chunk.readUInt32BE(this.#at));
+    if (end > this.#chunk.length) return null;
+    this.#at = end;
+    return this.#chunk.subarray(start, end);
   }
+
+  async #copy(length: number): Promise<Buffer> {
+    const bytes = Buffer.allocUnsafe(length);
+    for (let filled = 0; filled < length; ) {
+      if (!(await this.#hasMore())) throw unreadable("it ends within a record");
+      const count = this.#chunk.copy(bytes, filled, this.#at);
+      filled += count;
+      this.#at += count;
+    }
+    return bytes;
+  }
+
+  async #hasMore(): Promise<boolean> {
+    while (this.#at === this.#chunk.length) {
+      const { done, value } = await this.#chunks.next();
+      if (done === true) return false;
+      this.#chunk = Buffer.from(value.buffer, value.byteOffset, value.length);
+      this.#at = 0;
+    }
+    return true;
+  }
+}
+
+function checkedLength(length: number): number {
+  if (length > RECORD_BYTES_MAX) throw unreadable(`a record claims ${length} bytes`);
+  return length;
 }
 
 export const unreadable = (reason: string): GraftError =>

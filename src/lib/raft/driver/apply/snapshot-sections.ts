@@ -76,7 +76,11 @@ function* encodeTable(
 export async function* encodeStore(
   chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
 ): AsyncGenerator<Uint8Array> {
-  for await (const chunk of chunks) if (chunk.length > 0) yield Buffer.concat([u32(chunk.length), chunk]);
+  for await (const chunk of chunks) {
+    // A write of its own for the length costs less than a copy of a large chunk.
+    if (chunk.length >= CHUNK_BYTES) yield* [u32(chunk.length), chunk];
+    else if (chunk.length > 0) yield Buffer.concat([u32(chunk.length), chunk]);
+  }
   yield u32(0);
 }
 
@@ -95,7 +99,7 @@ function u64(value: number): Buffer {
 /** Reads the sections of a snapshot in order. Every method throws GraftError SNAPSHOT_UNREADABLE if the data is malformed. */
 export class SectionReader {
   readonly #source: AsyncIterator<Uint8Array>;
-  #buffered: Buffer = Buffer.alloc(0);
+  #buffered: Uint8Array = new Uint8Array();
 
   constructor(chunks: AsyncIterable<Uint8Array>) {
     this.#source = chunks[Symbol.asyncIterator]();
@@ -135,11 +139,16 @@ export class SectionReader {
     }
   }
 
+  /** Yields views of the source's chunks, so the chunks of `encodeStore` may come in several parts. */
   async *store(): AsyncGenerator<Uint8Array> {
     for (;;) {
-      const length = (await this.#read(LENGTH_BYTES, "store")).readUInt32BE();
-      if (length === 0) return;
-      yield await this.#read(length, "store");
+      let left = (await this.#read(LENGTH_BYTES, "store")).readUInt32BE();
+      if (left === 0) return;
+      while (left > 0) {
+        const part = await this.#readSome(left, "store");
+        left -= part.length;
+        yield part;
+      }
     }
   }
 
@@ -148,18 +157,23 @@ export class SectionReader {
     for (let next = await this.#source.next(); next.done !== true; next = await this.#source.next()) yield next.value;
   }
 
-  /** Concatenates once, which avoids quadratic copying. */
   async #read(length: number, section: string): Promise<Buffer> {
-    const buffers: Uint8Array[] = [this.#buffered];
-    for (let missing = length - this.#buffered.length; missing > 0; ) {
+    const parts: Uint8Array[] = [];
+    for (let left = length; left > 0; left -= parts.at(-1)?.length ?? 0)
+      parts.push(await this.#readSome(left, section));
+    return Buffer.concat(parts);
+  }
+
+  /** Returns a view of 1 to `lengthMax` bytes. */
+  async #readSome(lengthMax: number, section: string): Promise<Uint8Array> {
+    while (this.#buffered.length === 0) {
       const next = await this.#source.next();
       if (next.done === true) throw unreadable(`it ends within the ${section}`);
-      buffers.push(next.value);
-      missing -= next.value.length;
+      this.#buffered = next.value;
     }
-    const bytes = buffers.length === 1 ? this.#buffered : Buffer.concat(buffers);
-    this.#buffered = bytes.subarray(length);
-    return bytes.subarray(0, length);
+    const part = this.#buffered.subarray(0, lengthMax);
+    this.#buffered = this.#buffered.subarray(part.length);
+    return part;
   }
 }
 

@@ -32,6 +32,9 @@ import { type Applied, isWritingBehind, SnapshotPace } from "./snapshot-pace.ts"
 
 export const SNAPSHOT_CHUNK_BYTES = 64 * 1024;
 
+/** A restore reads this much in each turn of the event loop. */
+const RESTORED_CHUNK_BYTES = 256 * 1024;
+
 /** The most chunks in flight to one follower. Its send window may allow fewer and smaller ones. */
 const CHUNKS_IN_FLIGHT_MAX = 8;
 
@@ -327,7 +330,7 @@ const isRecoverable = (error: unknown): error is GraftError =>
 /** Yields the data of the latest snapshot from its beginning. */
 export async function* latestChunks(store: Pick<SnapshotStore, "read">): AsyncIterable<Uint8Array> {
   for (let offset = 0; ; ) {
-    const chunk = await store.read(offset, SNAPSHOT_CHUNK_BYTES);
+    const chunk = await store.read(offset, RESTORED_CHUNK_BYTES);
     if (chunk.length === 0) return;
     yield chunk;
     offset += chunk.length;
