@@ -4,7 +4,7 @@
  */
 
 import type { NodeId } from "../raft/core/types.ts";
-import { ChangeKind, type Decoded, type LeaderCommand } from "../wire/store-codec.ts";
+import { ChangeKind, type Decoded, type LeaderStoreCommand } from "../wire/store-codec.ts";
 import { Expiries, type Expiry } from "./expiries.ts";
 import { History, type StoredChange } from "./history.ts";
 import type { ByteString } from "./keys/bytes.ts";
@@ -147,7 +147,7 @@ export class StoreState {
     }
   }
 
-  applyLeaderCommand({ elapsedMs, expiredLeases, history }: Decoded<LeaderCommand>, revision: number): void {
+  applyLeaderCommand({ elapsedMs, expiredLeases, history }: Decoded<LeaderStoreCommand>, revision: number): void {
     if (history !== 0)
       this.history ??= new History({ history, position: 0, digest: 0 }, this.operatorLimits.historyBytes);
     this.endLeases(expiredLeases, ChangeKind.EXPIRED, revision);
