@@ -48,6 +48,15 @@ export type { BackupInfo } from "./lib/operations/backup/backup-info.ts";
 export type { FolderInfo } from "./lib/operations/backup/verify.ts";
 export type { Why, WhyCause, WhyEvidence } from "./lib/operations/diagnostics/leader-change/explain.ts";
 export type { ThreadLoad } from "./lib/operations/diagnostics/leader-change/observation.ts";
+export type { StoreCapacity } from "./lib/operations/manage/capacity.ts";
+export type { ClientStatus } from "./lib/operations/manage/messages.ts";
+export {
+  type AgedClaim,
+  connectOperator,
+  type DeleteNamespaceOptions,
+  type LockStatus,
+  type Operator,
+} from "./lib/operations/manage/operator.ts";
 export {
   type NamespaceAccess,
   type NatsConfig,
@@ -58,7 +67,13 @@ export {
 export type { NatsPermissions } from "./lib/operations/nats-config/permissions.ts";
 export type { OperatorOptions } from "./lib/operations/operator/channel.ts";
 export type { ClusterState, ClusterStatus, MemberStatus } from "./lib/operations/operator/cluster-status.ts";
-export type { Alarm, NodeStatus, NotReadyReason, StoreUsage } from "./lib/operations/operator/node-status.ts";
+export type {
+  Alarm,
+  NamespacesStatus,
+  NodeStatus,
+  NotReadyReason,
+  StoreUsage,
+} from "./lib/operations/operator/node-status.ts";
 export { clusterStatus } from "./lib/operations/operator/status.ts";
 export { createProbes, type ProbeRequest, type ProbeResponse, type Probes } from "./lib/operations/probes/probes.ts";
 export type { Health } from "./lib/operations/probes/sample.ts";
@@ -67,9 +82,12 @@ export type { MemberChange } from "./lib/raft/core/event.ts";
 export { DEFAULT_TIMING, type Member, type NodeId, type Term, type Timing } from "./lib/raft/core/types.ts";
 export type { StateHash } from "./lib/raft/driver/apply/state-hash.ts";
 export type { NodeReport } from "./lib/raft/driver/report.ts";
+export type { ClientUse } from "./lib/raft/ports/client-load.ts";
 export type { FormationWait } from "./lib/raft/ports/formation.ts";
 export type { MemoryReading, MemoryUsage } from "./lib/raft/ports/memory.ts";
 export type { StateMachine, StateMachineFactory } from "./lib/raft/ports/state-machine.ts";
+export type { NamespaceLimits, OperatorLimits } from "./lib/store/limits.ts";
+export type { EntryAge, ListedClient, ListedNamespace } from "./lib/store/listings.ts";
 export { checkDeterminism, type DeterminismReport, type LoggedCommand } from "./lib/store/machine/check-determinism.ts";
 export { defineMachine, type InputSchema, type MachineDefinition } from "./lib/store/machine/definition.ts";
 

@@ -66,6 +66,13 @@ groups:
         annotations:
           summary: "The store of {{ $labels.job }} uses {{ humanizePercentage $value }} of its limit storeBytes."
 
+      - alert: GraftNamespaceNearQuota
+        expr: max by (job, ns) (graft_namespace_bytes{ns!="default"} / (graft_namespace_quota_bytes > 0)) > 0.8
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The namespace {{ $labels.ns }} of {{ $labels.job }} uses {{ humanizePercentage $value }} of its limit storeBytes."
+
       - alert: GraftLowMemory
         expr: graft_memory_budget_ratio >= 0.8
         for: 5m

@@ -56,6 +56,8 @@ export interface CommandDefinition<Settings, Environment extends CommandEnvironm
   /** The command's line in `graft --help`. */
   readonly summary: Text;
   readonly examples: NonNullable<HelpPage["examples"]>;
+  /** The subcommand that runs if none is typed. */
+  readonly defaultSubcommand?: string;
   /** For each flag that only some subcommands accept, the names of those subcommands. */
   readonly takenBy?: Readonly<Record<string, readonly string[]>>;
   /** @throws UsageError */
@@ -113,7 +115,10 @@ function commandRun(request: CommandRequest<unknown>, environment: CommandEnviro
   return run;
 }
 
-type Syntax = Pick<CommandDefinition<unknown, CommandEnvironment>, "name" | "operands" | "subcommands" | "takenBy">;
+type Syntax = Pick<
+  CommandDefinition<unknown, CommandEnvironment>,
+  "name" | "operands" | "subcommands" | "defaultSubcommand" | "takenBy"
+>;
 
 function typedCommand(
   syntax: Syntax,
@@ -127,7 +132,7 @@ function typedCommand(
     if (operands === "" && positionals.length > 0) throw badArguments();
     return { command: "", operands: positionals, given, badArguments };
   }
-  const [token, ...rest] = positionals;
+  const [token = syntax.defaultSubcommand, ...rest] = positionals;
   const command = knownCommand(
     token,
     subcommands.map((form) => form.name),

@@ -2,7 +2,7 @@
 
 import { FULL_WIDTH_SPACE, toHalfWidth } from "../lib/platform/full-width.ts";
 import { firstPositional } from "./args/arguments.ts";
-import { clientFlags } from "./args/client-flags.ts";
+import { clientFlags, NAMESPACE_FLAG } from "./args/client-flags.ts";
 import { COMMON_FLAGS } from "./args/flags.ts";
 import { type CliCommand, runCommand } from "./command.ts";
 import { loadCommand, loadSubcommands, SUBCOMMAND_NAMES, type SubcommandName } from "./subcommands.ts";
@@ -16,7 +16,7 @@ export interface Selection {
 }
 
 /** The flags that may also come before the subcommand, as in `graft --name orders status`. */
-const LEADING_FLAGS = [...clientFlags(""), ...COMMON_FLAGS];
+const LEADING_FLAGS = [...clientFlags("", NAMESPACE_FLAG), ...COMMON_FLAGS];
 
 /** Loads the command that the arguments of `graft` select. Without a known subcommand, that is the overview. */
 export async function select(args: readonly string[]): Promise<Selection> {

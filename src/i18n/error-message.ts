@@ -83,6 +83,7 @@ const BY_REASON = new Map<string, MessageKey>([
   ["BACKUP_FAILED notPermitted", "backupError.notPermitted"],
   ["CLUSTER_FULL dataLost", "error.memberDataLost"],
   ["CLUSTER_FULL supervised", "error.fullAndSupervised"],
+  ["NAMESPACE_EXISTS deleting", "error.namespaceDeleting"],
   ["DUPLICATE_ID newFolder", "error.idTaken"],
 ]);
 
@@ -90,6 +91,7 @@ const BY_REASON = new Map<string, MessageKey>([
 function keyOf(code: ErrorCode, { reason, limit, operation, counter }: ErrorValues): MessageKey {
   if (code === "LIMIT_EXCEEDED" && limit === "memory") return "error.memoryAlarm";
   if (code === "INVALID_VALUE" && counter !== undefined) return "error.notACounter";
+  if (code === "LIMIT_EXCEEDED" && limit === "namespaces") return "error.tooManyNamespaces";
   if (code === "NODE_STOPPED" && reason !== undefined) return "error.nodeCrashed";
   if (code === "NATS_REFUSED" && operation !== undefined)
     return String(reason).includes("Permissions Violation") ? "error.natsPermission" : "error.natsOperation";

@@ -43,3 +43,16 @@ export function columns(rows: readonly (readonly [string, string])[]): string[] 
   const firstWidth = Math.max(...rows.map(([first]) => textWidth(first)));
   return rows.map(([first, second]) => `  ${padEndTo(first, firstWidth)}  ${second}`);
 }
+
+/** Lays out rows in columns that are each as wide as their widest cell. */
+export function tableLines(rows: readonly (readonly string[])[]): string[] {
+  const widths: number[] = [];
+  for (const row of rows)
+    for (const [at, cell] of row.entries()) widths[at] = Math.max(widths[at] ?? 0, textWidth(cell));
+  return rows.map((row) =>
+    row
+      .map((cell, at) => padEndTo(cell, widths[at] ?? 0))
+      .join("  ")
+      .trimEnd(),
+  );
+}

@@ -184,13 +184,18 @@ export type ErrorCode =
   | "INVALID_VALUE"
   /**
    * The request would exceed the limit `values.limit` of the built-in store. Nothing was changed. Use less, or raise the limit
-   * with `limits.set`. The limit `memory` means that the memory alarm is raised: delete keys, or give the nodes more memory.
+   * with `graft limits set`. The limit `memory` means that the memory alarm is raised: delete keys, or give the nodes more memory.
    */
   | "LIMIT_EXCEEDED"
   /** The nodes in `values.nodes` do not support the request yet. Nothing was executed. Upgrade those nodes. */
   | "FEATURE_NOT_ENABLED"
   /** The namespace `values.namespace` does not exist, or is being deleted. Nothing was executed. Check the name, or create it. */
   | "UNKNOWN_NAMESPACE"
+  /**
+   * The namespace `values.namespace` exists with other limits, or (`values.reason` is "deleting") is still being deleted. Nothing was
+   * changed. Set its limits instead, or wait for the deletion.
+   */
+  | "NAMESPACE_EXISTS"
   /** The operation needs a stopped node, and this node is running. Nothing was changed. Stop the node first. */
   | "NODE_RUNNING"
   /** This incarnation is already a learner or a voter. Nothing was changed, and nothing needs to be done. */
@@ -332,7 +337,7 @@ export function limitExceeded(limit: string, value: number, allowed: number): Gr
   const message =
     limit === "memory"
       ? `A node is short of memory, so the store cannot grow by ${value} bytes. Delete keys, or give the nodes more memory.`
-      : `The limit ${limit} allows ${allowed}, and the request needs ${value}.`;
+      : `The limit ${limit} allows ${allowed}, and the request needs ${value}.${limit === "namespaces" ? "" : " The operator can raise it with graft limits set."}`;
   return new GraftError("LIMIT_EXCEEDED", message, { limit, value, allowed });
 }
 

@@ -78,6 +78,16 @@ const clientOptions = ({ servers, cluster }: Environment): Parameter[] => [
   }),
 ];
 
+const operatorOptions = ({ servers, cluster }: Environment): Parameter[] => [
+  record({
+    ...natsFields(servers),
+    // Without servers, the call would connect to the default address.
+    servers: skipping(text(servers), "undefined", "null"),
+    cluster: text(cluster.name),
+    callTimeoutMs: absent(number()),
+  }),
+];
+
 const coordinationFields = {
   name: absent(text()),
   ttlMs: absent(number()),
@@ -184,15 +194,8 @@ const FUNCTIONS: Methods = {
   connectKv: clientOptions,
   connectClient: clientOptions,
   connectMembers: clientOptions,
-  clusterStatus: ({ servers, cluster }) => [
-    record({
-      ...natsFields(servers),
-      // Without servers, the call would connect to the default address.
-      servers: skipping(text(servers), "undefined", "null"),
-      cluster: text(cluster.name),
-      callTimeoutMs: absent(number()),
-    }),
-  ],
+  clusterStatus: operatorOptions,
+  connectOperator: operatorOptions,
   connect: ({ servers, cluster }) => [
     record({
       ...natsFields(servers),
@@ -376,6 +379,18 @@ export const PUBLIC_API = {
   CommandClient: COMMAND_CLIENT,
   "CommandClient (concurrent)": COMMAND_CLIENT,
   MembersClient: { list: [], remove: [nodeId], lead: [absent(nodeId)] },
+  Operator: {
+    namespaces: [],
+    namespace: [text("default")],
+    createNamespace: [text("shop"), absent(strict({ leases: absent(number()) }))],
+    setLimits: [text("default"), strict({ leases: absent(number()) })],
+    deleteNamespace: [text("shop"), absent(strict({ onProgress: absent(callback()), signal }))],
+    capacity: [],
+    clients: [absent(strict({ namespace: absent(text()), client: absent(text()) }))],
+    evict: [record({ namespace: text("default"), leaseId: text("none") }), absent(strict({ now: absent(flag()) }))],
+    locks: [absent(strict({ namespace: absent(text()), prefix: absent(text()) }))],
+    close: [],
+  },
   ClientConnection: { close: [] },
   GraftNode: { isLeader: [], report: [], on, off, close: [] },
   "RaftNode (worker)": { ...RAFT_NODE, close: [] },

@@ -74,6 +74,7 @@ beforeEach(async () => {
     CommandClient: commands,
     "CommandClient (concurrent)": (await kept(graft.connectClient({ ...access, concurrency: 2 }))).client,
     MembersClient: (await kept(graft.connectMembers(access))).client,
+    Operator: await kept(graft.connectOperator(access)),
     ClientConnection: await kept(graft.connectKv(access)),
     GraftNode: await kept(graft.startNode({ protocol: "graft", ...node("election") })),
     "RaftNode (worker)": await kept(graft.startNode({ ...node("worker"), ...quiet })),

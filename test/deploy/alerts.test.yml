@@ -44,6 +44,8 @@ tests:
       - { series: 'graft_memory_budget_ratio{job="graft",instance="a"}', values: 0.85x40 }
       - { series: 'graft_store_bytes{job="graft",instance="a"}', values: 900x40 }
       - { series: 'graft_store_quota_bytes{job="graft",instance="a"}', values: 1000x40 }
+      - { series: 'graft_namespace_bytes{job="graft",instance="a",ns="shop"}', values: 900x40 }
+      - { series: 'graft_namespace_quota_bytes{job="graft",instance="a",ns="shop"}', values: 1000x40 }
       - { series: 'graft_wal_fsync_duration_seconds_bucket{job="graft",instance="a",le="0.5"}', values: 0+100x40 }
       - { series: 'graft_wal_fsync_duration_seconds_bucket{job="graft",instance="a",le="+Inf"}', values: 0+100x40 }
       - { series: 'graft_event_loop_delay_seconds_bucket{job="graft",instance="a",le="0.5"}', values: 0+100x40 }
@@ -61,6 +63,7 @@ tests:
           - { value: 1, labels: '{alertname="GraftNodeNotReady",instance="a"}' }
           - { value: 1, labels: '{alertname="GraftFrequentLeaderChanges"}' }
           - { value: 1, labels: '{alertname="GraftStoreNearQuota"}' }
+          - { value: 1, labels: '{alertname="GraftNamespaceNearQuota"}' }
           - { value: 1, labels: '{alertname="GraftMemoryAlarm",member="n2"}' }
           - { value: 1, labels: '{alertname="GraftLowMemory",instance="a"}' }
           - { value: 1, labels: '{alertname="GraftSlowDisk",instance="a"}' }

@@ -74,6 +74,7 @@ const ERRORS: Readonly<Record<ErrorCode, ErrorValues>> = {
   LOCK_LOST: { name: "invoice/42" },
   LEASE_EXPIRED: {},
   UNKNOWN_NAMESPACE: { namespace: "shop" },
+  NAMESPACE_EXISTS: { namespace: "shop" },
   INVALID_VALUE: { key: "flags/a", reason: "value.on: expected a boolean" },
   LIMIT_EXCEEDED: { limit: "storeBytes", value: 2000, allowed: 1000 },
   FEATURE_NOT_ENABLED: { nodes: "n2, n3", reason: "the request needs feature level 2" },
@@ -148,7 +149,8 @@ describe("the catalogues", () => {
     const unknown = keys.filter((key) => /^(cause|role|error)\./.test(key) && !named.includes(key));
     expect(unknown).toEqual([
       ...["error.natsPermission", "error.natsOperation"],
-      ...["error.notACounter", "error.memoryAlarm", "error.owner", "error.nodeCrashed"],
+      ...["error.namespaceDeleting", "error.notACounter", "error.memoryAlarm", "error.tooManyNamespaces"],
+      ...["error.owner", "error.nodeCrashed"],
       ...[
         "error.noSuccessor",
         "error.notTakenOver",

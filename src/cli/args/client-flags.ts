@@ -1,5 +1,6 @@
 /** The flags by which a client finds a running cluster, and the settings that they are parsed to. */
 import type { NatsSecurity } from "../../lib/node/options.ts";
+import { DEFAULT_NAMESPACE } from "../../lib/raft/ports/store.ts";
 import { type GivenValues, parseName, required, serversOf } from "./arguments.ts";
 import { parseDuration } from "./duration.ts";
 import type { EnvVars } from "./env-vars.ts";
@@ -41,3 +42,19 @@ export function targetOf({ given, env }: { readonly given: GivenValues; readonly
     timeoutMs: required(given, "timeout", parseDuration),
   };
 }
+
+/** The flag of every command that uses the built-in store. */
+export const NAMESPACE_FLAG: Flag = valueFlag("namespace", "NAME", DEFAULT_NAMESPACE, { allowed: "allowed.name" });
+
+export interface StoreTarget extends ClusterTarget {
+  readonly namespace: string;
+}
+
+/** Parses the values of `clientFlags` and `NAMESPACE_FLAG`. */
+export const storeTargetOf = (typed: Parameters<typeof targetOf>[0]): StoreTarget => ({
+  ...targetOf(typed),
+  namespace: required(typed.given, "namespace", parseName),
+});
+
+/** Returns the options for `connect`. */
+export const storeOptions = (target: StoreTarget) => ({ ...connectionOptions(target), namespace: target.namespace });

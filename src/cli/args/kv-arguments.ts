@@ -8,7 +8,7 @@ import { toHalfWidth } from "../../lib/platform/full-width.ts";
 import { KEY_TTL_MS_MAX } from "../../lib/store/limits.ts";
 import type { TypedCommand } from "../define-command.ts";
 import { type GivenValues, optionalFlag, parseOneOf, required } from "./arguments.ts";
-import { type ClusterTarget, clientFlags, targetOf } from "./client-flags.ts";
+import { clientFlags, NAMESPACE_FLAG, type StoreTarget, storeTargetOf } from "./client-flags.ts";
 import { durationWithin, parseDuration } from "./duration.ts";
 import { sharedFlags, switchFlag, valueFlag } from "./flags.ts";
 import { type UsageError, usageError } from "./usage.ts";
@@ -60,7 +60,7 @@ interface KvOperation {
   readonly consistency: KvConsistency;
 }
 
-export type KvSettings = ClusterTarget & KvOperation;
+export type KvSettings = StoreTarget & KvOperation;
 
 export const KV_SYNTAX = {
   name: "graft-kv",
@@ -82,6 +82,7 @@ export const KV_SYNTAX = {
   ],
   flags: clientFlags(
     "5s",
+    NAMESPACE_FLAG,
     valueFlag("consistency", CONSISTENCIES.join("|"), "linearizable"),
     valueFlag("file", "FILE"),
     valueFlag("expect", "REVISION"),
@@ -123,7 +124,7 @@ export const KV_SYNTAX = {
   flagHelp: { duration: kvText("help.duration") },
   exit: "kv.help.exit",
   settingsOf: (typed: TypedCommand): KvSettings => ({
-    ...targetOf(typed),
+    ...storeTargetOf(typed),
     consistency: required(typed.given, "consistency", parseOneOf(CONSISTENCIES)),
     request: requestOf(typed),
   }),

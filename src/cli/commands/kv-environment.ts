@@ -55,6 +55,7 @@ export interface KvConnection {
 export interface KvTarget extends NatsSecurity {
   readonly servers: readonly string[];
   readonly cluster: string;
+  readonly namespace: string;
   /** The timeout of each call. */
   readonly callTimeoutMs: number;
 }

@@ -10,7 +10,7 @@
 
 import { printable } from "../../i18n/text-width.ts";
 import { connect } from "../../lib/client/connect.ts";
-import { connectionOptions } from "../args/client-flags.ts";
+import { storeOptions } from "../args/client-flags.ts";
 import { KV_SYNTAX, type KvCommandRequest, type KvSettings, kvText, type ValueSource } from "../args/kv-arguments.ts";
 import { sourceOf } from "../args/standard-streams.ts";
 import type { ExitCode } from "../command.ts";
@@ -59,7 +59,7 @@ class KvTask {
   }
 
   async #connected(use: (connection: KvConnection) => Promise<ExitCode>): Promise<ExitCode> {
-    const connection = await this.#environment.connect(connectionOptions(this.#settings));
+    const connection = await this.#environment.connect(storeOptions(this.#settings));
     try {
       return await use(connection);
     } finally {

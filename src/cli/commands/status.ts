@@ -127,7 +127,8 @@ async function nextRound({ language }: CommandRun, source: StatusSource): Promis
       term,
       roles,
       nodes.map(isShortOfMemory),
-      alarms.map(({ type, node }) => [type, node]),
+      nodes.map(({ detail }) => detail?.namespaces?.refusedSubject),
+      alarms.map(({ type, node, values }) => [type, node, values.namespace]),
       lastLeaderChange?.cause,
     ]);
     return { exitCode: exitCodeOf(status), json: ["status", status], lines: statusLines(status, language), essence };

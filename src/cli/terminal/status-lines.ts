@@ -3,23 +3,25 @@ import { STATUS_EN } from "../../i18n/en/status.ts";
 import { formatBytes, formatTime } from "../../i18n/format.ts";
 import type { Language } from "../../i18n/language.ts";
 import { createTranslator, translatorFor } from "../../i18n/messages.ts";
-import { padEndTo, printable, textWidth } from "../../i18n/text-width.ts";
+import { printable, tableLines } from "../../i18n/text-width.ts";
 import { whySentence } from "../../i18n/why-sentence.ts";
 import { STATUS_ZH } from "../../i18n/zh/status.ts";
 import type { ClusterStatus, MemberStatus } from "../../lib/operations/operator/cluster-status.ts";
-import type { Alarm } from "../../lib/operations/operator/node-status.ts";
+import type { Alarm, NodeStatus, StoreUsage } from "../../lib/operations/operator/node-status.ts";
 import { MEMORY_ALARM_LEVEL, MEMORY_WARNING_PERCENT } from "../../lib/raft/ports/memory.ts";
 
 export const statusTranslator = createTranslator({ en: STATUS_EN, zh: STATUS_ZH });
 
 const COLUMNS = ["node", "role", "term", "applied", "lag", "version", "disk", "state"] as const;
+/** `graft namespaces` shows the rest. */
+const NAMESPACES_MAX = 5;
 
 export function statusLines(status: ClusterStatus, language: Language): string[] {
   const { cluster, state, leader, term, nodes } = status;
   const translate = statusTranslator(language);
   const verdict = translate(`state.${state}`, { cluster, leader: leader ?? "", term: term ?? "" });
   const header = COLUMNS.map((column) => translate(`column.${column}`));
-  const table = nodes.length === 0 ? [] : aligned([header, ...nodes.map((node) => cellsOf(node, language))]);
+  const table = nodes.length === 0 ? [] : tableLines([header, ...nodes.map((node) => cellsOf(node, language))]);
   const sections = [[verdict], table, notesOf(status, language)].filter((lines) => lines.length > 0);
   // The notes quote text that came over the network.
   return sections.flatMap((lines, at) => (at === 0 ? lines : ["", ...lines])).map(printable);
@@ -35,24 +37,15 @@ function cellsOf(
   return [id, roleName, term, appliedIndex, lag, version, disk, state].map((cell) => printable(String(cell ?? "-")));
 }
 
-function aligned(rows: readonly (readonly string[])[]): string[] {
-  const widths = COLUMNS.map((_, at) => Math.max(...rows.map((row) => textWidth(row[at] ?? ""))));
-  return rows.map((row) =>
-    row
-      .map((cell, at) => padEndTo(cell, widths[at] ?? 0))
-      .join("  ")
-      .trimEnd(),
-  );
-}
-
 function notesOf({ nodes, alarms, lastLeaderChange: why }: ClusterStatus, language: Language): string[] {
   const translate = statusTranslator(language);
   const notes: string[] = [];
   const members = nodes.filter(({ detail, lag }) => detail !== null && lag !== null);
-  const store = members.sort((a, b) => (a.lag ?? 0) - (b.lag ?? 0))[0]?.detail?.store;
-  if (store !== undefined) {
-    const values = { ...store, size: `${formatBytes(store.bytes)}B`, quota: `${formatBytes(store.quotaBytes)}B` };
-    notes.push(translate(store.quotaBytes === 0 ? "storeWithoutQuota" : "store", values));
+  const latest = members.sort((a, b) => (a.lag ?? 0) - (b.lag ?? 0))[0]?.detail;
+  if (latest) notes.push(...storeNotes(latest, language));
+  for (const { id, detail } of nodes) {
+    const subject = detail?.namespaces?.refusedSubject;
+    if (subject) notes.push(translate("namespacesRefused", { node: id, subject }));
   }
   if (why !== null)
     notes.push(
@@ -62,6 +55,21 @@ function notesOf({ nodes, alarms, lastLeaderChange: why }: ClusterStatus, langua
   if (limited.length > 0) notes.push(translate("limited", { nodes: limited.map(({ id }) => id).join(", ") }));
   notes.push(...nodes.flatMap((node) => memoryWarning(node, language) ?? []));
   return [...notes, ...alarms.map((alarm) => translate("alarm", { text: alarmText(alarm, language) }))];
+}
+
+function storeNotes({ store, namespaces }: NodeStatus, language: Language): string[] {
+  const translate = statusTranslator(language);
+  const usageText = (usage: StoreUsage): string => {
+    const values = { ...usage, size: `${formatBytes(usage.bytes)}B`, quota: `${formatBytes(usage.quotaBytes)}B` };
+    return translate(usage.quotaBytes === 0 ? "usageWithoutQuota" : "usage", values);
+  };
+  if (namespaces === undefined || namespaces.count === 1) return [translate("store", { usage: usageText(store) })];
+  const shown = namespaces.fullest.slice(0, NAMESPACES_MAX);
+  const count = namespaces.count - shown.length;
+  return [
+    ...shown.map((usage) => translate("namespace", { namespace: usage.name, usage: usageText(usage) })),
+    ...(count > 0 ? [translate("moreNamespaces", { count })] : []),
+  ];
 }
 
 /** Whether the node is near the memory alarm, or beyond it. */
@@ -88,7 +96,8 @@ function memoryWarning(member: MemberStatus, language: Language): string | null 
 function alarmText({ type, node, values, message }: Alarm, language: Language): string {
   const translate = statusTranslator(language);
   if (type === "diskFull") return translate("alarm.diskFull", { node: node ?? "" });
-  if (type === "quota") return translate("alarm.quota");
+  if (type === "quota") return translate("alarm.quota", { namespace: values.namespace ?? "default" });
+  if (type === "permissions") return translate("alarm.permissions");
   if (type === "memory") return translate("alarm.memory", { node: node ?? "" });
   if (type === "diverged")
     return translate("alarm.diverged", {

@@ -65,6 +65,7 @@ export const EN = {
   "help.options": "Options:",
   "help.default": " (default {value})",
   "help.size": "number of nodes of a new cluster, 1 to 99",
+  "help.namespace": "namespace of the built-in store",
   "help.name": "name of the cluster",
   "help.nats": "use these NATS servers instead of the embedded broker; NATS_URL is not read",
   "help.user": "user name on these servers (or NATS_USER)",
@@ -361,13 +362,18 @@ export const EN = {
   "error.LOCK_LOST": "The claim on {name} is over, and another client may hold it.",
   "error.UNKNOWN_NAMESPACE":
     "The namespace {namespace} does not exist, or is being deleted. Check the name, or create it.",
+  "error.NAMESPACE_EXISTS": "The namespace {namespace} exists with other limits. Change them with graft limits set.",
+  "error.namespaceDeleting":
+    "The namespace {namespace} is still being deleted. Try again when graft namespaces no longer lists it.",
   "error.LEASE_EXPIRED": "The client's lease had ended, so nothing was changed. Try again.",
   "error.INVALID_VALUE": "The value of {key} is not valid ({reason}). Nothing was changed.",
   "error.notACounter":
     'The counter {key} must be a whole number from -(2^53 - 1) to 2^53 - 1, and "{counter}" is not. Nothing was changed.',
   "error.memoryAlarm":
     "A node is short of memory, so the store cannot grow by {value} {value|byte|bytes}. Nothing was changed. Delete keys, or give the nodes more memory; graft status names the node.",
-  "error.LIMIT_EXCEEDED": "The limit {limit} allows {allowed}, and the request needs {value}. Nothing was changed.",
+  "error.LIMIT_EXCEEDED":
+    "The limit {limit} allows {allowed}, and the request needs {value}. Nothing was changed. The operator can raise it with graft limits set.",
+  "error.tooManyNamespaces": "A cluster has at most {allowed} namespaces besides default. Nothing was changed.",
   "error.FEATURE_NOT_ENABLED": "These nodes do not support the request yet: {nodes}. Upgrade them. ({reason})",
   "error.UNCERTAIN":
     "the outcome is not known: the command may have been executed, or may still be executed later ({reason}).",

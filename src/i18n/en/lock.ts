@@ -54,5 +54,6 @@ export const LOCK_EN = {
   "locks.shared": "{client}, shared",
   "locks.exclusive": "{client}, exclusive",
   "locks.token": "{client}, fencing token {fencingToken}",
+  "locks.age": "{claim}, for {age}",
   "locks.more": "and {count} more",
 } as const;

@@ -44,8 +44,13 @@ export const STATUS_EN = {
 
   limited:
     "No details or alarms from {nodes}: version 0.1 has none, and later versions need the operator's subjects in their NATS permissions.",
-  store: "Store: size {size} of {quota}, keys {keys}, leases {leases}, locks held {holders}",
-  storeWithoutQuota: "Store: size {size}, keys {keys}, leases {leases}, locks held {holders}",
+  store: "Store: {usage}",
+  namespace: "Namespace {namespace}: {usage}",
+  moreNamespaces: "graft namespaces shows {count} more.",
+  namespacesRefused:
+    "Namespaces do not work: NATS does not let {node} subscribe to {subject}. graft nats-config prints the permissions that they need.",
+  usage: "size {size} of {quota}, keys {keys}, leases {leases}, locks held {holders}",
+  usageWithoutQuota: "size {size}, keys {keys}, leases {leases}, locks held {holders}",
   lastChange: "Last leader change: {time}, {why}",
   "memory.warning":
     "WARNING: {node} uses {percent}% of its memory budget (heap {heap} of {heapLimit}, resident {resident} of {residentLimit}). {outlook}",
@@ -53,7 +58,10 @@ export const STATUS_EN = {
   "memory.unguarded": "Below feature level {level} nothing keeps the node from running out of memory.",
   alarm: "ALARM: {text}",
   "alarm.diskFull": "the disk of {node} is full. Free some space there.",
-  "alarm.quota": "the store has nearly reached its quota. Delete keys, or raise the limit storeBytes.",
+  "alarm.quota":
+    "the namespace {namespace} has nearly reached its quota. Delete keys, or run: graft limits set --namespace {namespace} storeBytes=SIZE",
+  "alarm.permissions":
+    "namespaces exist, but their clients cannot reach the leader. Update the NATS server's configuration.",
   "alarm.memory":
     "{node} is short of memory, so the store refuses to grow. Delete keys, or give the nodes more memory.",
   "alarm.diverged": "the replica of {node} differs from that of {others}, first seen at entry {index}.",

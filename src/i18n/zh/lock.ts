@@ -53,5 +53,6 @@ export const LOCK_ZH = {
   "locks.shared": "{client}，共享",
   "locks.exclusive": "{client}，独占",
   "locks.token": "{client}，隔离令牌 {fencingToken}",
+  "locks.age": "{claim}，已持续 {age}",
   "locks.more": "另有 {count} 个",
 } as const;

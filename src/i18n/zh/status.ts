@@ -40,8 +40,12 @@ export const STATUS_ZH = {
   "node.unresponsive": "无响应",
 
   limited: "无法获取 {nodes} 的详情和告警：0.1 版不提供这些信息，更高的版本则需要在 NATS 权限中加入运维主题。",
-  store: "存储：大小 {size}，配额 {quota}，键 {keys} 个，租约 {leases} 个，已持有的锁 {holders} 个",
-  storeWithoutQuota: "存储：大小 {size}，键 {keys} 个，租约 {leases} 个，已持有的锁 {holders} 个",
+  store: "存储：{usage}",
+  namespace: "命名空间 {namespace}：{usage}",
+  moreNamespaces: "其余 {count} 个可用 graft namespaces 查看。",
+  namespacesRefused: "命名空间不可用：NATS 不允许 {node} 订阅 {subject}。所需权限可用 graft nats-config 生成。",
+  usage: "大小 {size}，配额 {quota}，键 {keys} 个，租约 {leases} 个，已持有的锁 {holders} 个",
+  usageWithoutQuota: "大小 {size}，键 {keys} 个，租约 {leases} 个，已持有的锁 {holders} 个",
   lastChange: "最近一次领导者变更：{time}，{why}",
   "memory.warning":
     "注意：{node} 已用掉内存预算的 {percent}%（堆 {heap}，上限 {heapLimit}；常驻内存 {resident}，上限 {residentLimit}）。{outlook}",
@@ -49,7 +53,9 @@ export const STATUS_ZH = {
   "memory.unguarded": "特性级别低于 {level} 时，没有机制能防止该节点耗尽内存。",
   alarm: "告警：{text}",
   "alarm.diskFull": "{node} 的磁盘已满。请释放该节点的磁盘空间。",
-  "alarm.quota": "存储即将达到配额。请删除一些键，或调高 storeBytes 限额。",
+  "alarm.quota":
+    "命名空间 {namespace} 即将达到配额。请删除一些键，或运行：graft limits set --namespace {namespace} storeBytes=SIZE",
+  "alarm.permissions": "已有命名空间，但其客户端无法访问领导者。请更新 NATS 服务器的配置。",
   "alarm.memory": "{node} 内存不足，存储已拒绝增长。请删除一些键，或给节点更多内存。",
   "alarm.diverged": "{node} 的副本与 {others} 不一致，最早发现于第 {index} 条日志。",
 } as const;

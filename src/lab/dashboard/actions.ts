@@ -1,5 +1,6 @@
 /** Checks the body of `POST /action`. */
 import { isRecord } from "../../lib/errors.ts";
+import { isName } from "../../lib/wire/names.ts";
 import { type PageAction, PREFIX_LENGTH_MAX, STORY_STEPS, type StoryName } from "./protocol.ts";
 
 const isStoryName = (name: unknown): name is StoryName => typeof name === "string" && Object.hasOwn(STORY_STEPS, name);
@@ -20,6 +21,7 @@ export function parseAction(body: string): PageAction | null {
   if (type === "next" || type === "endStory") return { type };
   if (type === "story" && isStoryName(name)) return { type, name };
   if (type === "writes" && typeof isOn === "boolean") return { type, isOn };
+  if (type === "namespace" && isName(name)) return { type, name };
   if (type === "prefix" && typeof prefix === "string" && prefix.length <= PREFIX_LENGTH_MAX) return { type, prefix };
   return null;
 }

@@ -53,6 +53,7 @@ export async function attachDashboard(
     onTraced: (isTraced) => observer.setWatched(isTraced),
     greeting: () => observer.feed.greeting(environment.nowMs()),
     onAction(action) {
+      if (action.type === "namespace") observer.namespace = action.name;
       if (action.type === "prefix") observer.prefix = action.prefix;
     },
   });
@@ -71,6 +72,7 @@ type Request = "trace" | "status" | "members";
 class RemoteObserver {
   readonly feed: Feed;
   prefix = "";
+  namespace = "default";
   readonly #channel: OperatorChannel;
   readonly #environment: ObserverEnvironment;
   readonly #server: Dashboard;
@@ -134,6 +136,7 @@ class RemoteObserver {
       sentAtMs: this.#environment.nowMs(),
       storeOf,
       prefix: this.prefix,
+      namespace: this.namespace,
     };
     this.#send("trace", Buffer.from(JSON.stringify(query)), (bytes, atMs) => {
       const reply = traceFrom(bytes);

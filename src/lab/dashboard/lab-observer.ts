@@ -28,6 +28,7 @@ const ANSWER_MS = 500;
 export class LabObserver {
   /** The prefix of the keys that the page lists. */
   prefix = "";
+  namespace = "default";
   readonly #feed: Feed;
   readonly #environment: ObserverEnvironment;
   readonly #originMs: number;
@@ -144,7 +145,7 @@ export class LabObserver {
     if (!handle.running) return;
     // The call fails if the node stops meanwhile, and an event reports that.
     const trace = await handle
-      .trace({ originMs: this.#originMs, storePrefix: withStore ? prefix : null })
+      .trace({ originMs: this.#originMs, storePrefix: withStore ? prefix : null, namespace: this.namespace })
       .catch(() => null);
     if (trace === null) return;
     this.#feed.record(trace.records, trace.entries);

@@ -67,6 +67,7 @@ export class LabSession {
   }
 
   perform(action: PageAction): void {
+    if (action.type === "namespace") this.#observer.namespace = action.name;
     if (action.type === "prefix") this.#observer.prefix = action.prefix;
     if (this.#running === null || !this.#takesCommands) return;
     const { stories } = this.#running;
@@ -76,6 +77,7 @@ export class LabSession {
     if (action.type !== "story") return;
     // Other writes would push the story's entries out of sight, and a filter would hide its keys.
     this.#observer.prefix = "";
+    this.#observer.namespace = "default";
     this.#setWriting(false);
     stories.begin(action.name);
   }

@@ -141,6 +141,7 @@ export type PageAction =
   | { readonly type: "story"; readonly name: StoryName }
   | { readonly type: "next" | "endStory" }
   | { readonly type: "writes"; readonly isOn: boolean }
+  | { readonly type: "namespace"; readonly name: string }
   | { readonly type: "prefix"; readonly prefix: string };
 
 /** How many leaderships, faults, samples and entries the server and the page each keep. */

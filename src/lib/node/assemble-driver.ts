@@ -73,7 +73,7 @@ export function assembleDriver(
     state,
     store: node.store,
     clock: environment.clock,
-    leaseDeadlineMs: (lease) => coordinator?.leaseDeadlineMs(lease) ?? null,
+    leaseDeadlineMs: (lease, namespace) => coordinator?.leaseDeadlineMs(lease, namespace) ?? null,
   });
   const tracing = new Tracing(state, viewer);
   environment.onTracing?.(tracing);

@@ -6,19 +6,27 @@
 import type { Why } from "../operations/diagnostics/leader-change/explain.ts";
 import type { WhyUpdate } from "../operations/diagnostics/leader-change/history.ts";
 import { NodeMetrics } from "../operations/diagnostics/metrics/node-metrics.ts";
-import type { Alarm, NodeStatus, NotReadyReason, StoreUsage } from "../operations/operator/node-status.ts";
+import type {
+  Alarm,
+  NamespacesStatus,
+  NodeStatus,
+  NotReadyReason,
+  StoreUsage,
+} from "../operations/operator/node-status.ts";
 import type { NodeSample } from "../operations/probes/sample.ts";
 import { termAt } from "../raft/core/log.ts";
 import { allMembers, isVoter } from "../raft/core/quorum.ts";
 import { configurationIn, type ServerState } from "../raft/core/state.ts";
 import { type NodeId, sameMember } from "../raft/core/types.ts";
 import type { NodeReport } from "../raft/driver/report.ts";
-import type { ClientLoad } from "../raft/ports/client-load.ts";
 import type { Clock } from "../raft/ports/clock.ts";
 import type { FormationWait } from "../raft/ports/formation.ts";
 import type { MemoryUsage } from "../raft/ports/memory.ts";
 import type { NatsLink } from "../raft/ports/nats-link.ts";
+import type { StoreState } from "../store/state.ts";
 import type { Store } from "../store/store.ts";
+import type { NatsClientListener } from "./server/client-listener.ts";
+import type { StoreCoordinator } from "./server/coordinator/coordinator.ts";
 
 export interface InspectorDeps {
   readonly id: NodeId;
@@ -37,12 +45,14 @@ export interface RunningParts {
 
 /** The store refuses a write that would exceed its quota, so its size seldom reaches the quota itself. */
 const QUOTA_ALARM_SHARE = 0.95;
+/** Bounds the size of a status, and the number of series in the metrics. */
+const REPORTED_NAMESPACES_MAX = 50;
 
 export class NodeInspector {
   readonly metrics: NodeMetrics;
   running: RunningParts | null = null;
-  coordinator: { readonly watcherCount: number } | null = null;
-  listener: { load(): ClientLoad } | null = null;
+  coordinator: StoreCoordinator | null = null;
+  listener: Pick<NatsClientListener, "load" | "useOfLease"> | null = null;
   waitingFor: FormationWait | null = null;
   readonly #deps: InspectorDeps;
   readonly #alarmSources: (() => readonly Alarm[])[] = [];
@@ -73,14 +83,15 @@ export class NodeInspector {
   status(): NodeStatus {
     const { id, version, link } = this.#deps;
     const { running } = this;
-    const store = usageOf(this.#deps.store);
-    const known = { id, version, store, lastLeaderChange: this.#lastLeaderChange };
+    const store = usageOf(this.#deps.store.state);
+    const namespaces = namespacesOf(this.#deps.store, this.listener?.load().namespacesRefused ?? null);
+    const known = { id, version, store, namespaces, lastLeaderChange: this.#lastLeaderChange };
     if (running === null) {
       const notReady = link.isUp ? "forming" : "disconnected";
       return { ...known, notReady, report: null, waitingFor: this.waitingFor, alarms: [] };
     }
     const report = running.report();
-    const own = ownAlarms(report, store, this.#deps.store.memoryAlarm);
+    const own = ownAlarms(report, namespaces, this.#deps.store.memoryAlarm);
     const alarms = [...own, ...this.#alarmSources.flatMap((source) => source())];
     const memory = running.memory();
     const notReady = whyNotReady(running.state, report);
@@ -111,7 +122,14 @@ export function whyNotReady(
 const applyLagOf = ({ commitIndex, appliedIndex, applyLag }: ServerState): number =>
   Math.max(commitIndex, applyLag?.targetIndex ?? 0) - appliedIndex;
 
-function usageOf({ state }: Store): StoreUsage {
+function namespacesOf({ namespaces }: Store, refusedSubject: string | null): NamespacesStatus {
+  const shareOf = ({ bytes, quotaBytes }: StoreUsage): number => (quotaBytes === 0 ? 0 : bytes / quotaBytes);
+  const all = namespaces.all().map(({ name, state }) => ({ name, ...usageOf(state) }));
+  const fullest = all.sort((a, b) => shareOf(b) - shareOf(a) || b.bytes - a.bytes).slice(0, REPORTED_NAMESPACES_MAX);
+  return { count: namespaces.size, fullest, refusedSubject };
+}
+
+function usageOf(state: StoreState): StoreUsage {
   return {
     keys: state.keys.size,
     bytes: state.bytes,
@@ -124,14 +142,19 @@ function usageOf({ state }: Store): StoreUsage {
 
 function ownAlarms(
   { id, diskFull }: NodeReport,
-  { bytes, quotaBytes }: StoreUsage,
+  { count, fullest, refusedSubject }: NamespacesStatus,
   memoryAlarm: NodeId | null,
 ): Alarm[] {
   const alarms: Alarm[] = [];
   if (diskFull) alarms.push({ type: "diskFull", node: id, message: `the disk of ${id} is full`, values: {} });
-  if (quotaBytes > 0 && bytes >= QUOTA_ALARM_SHARE * quotaBytes) {
-    const message = `the store holds ${bytes} bytes, and its limit storeBytes is ${quotaBytes}`;
-    alarms.push({ type: "quota", node: null, message, values: { bytes, quotaBytes } });
+  for (const { name: namespace, bytes, quotaBytes } of fullest) {
+    if (quotaBytes === 0 || bytes < QUOTA_ALARM_SHARE * quotaBytes) continue;
+    const message = `the namespace ${namespace} holds ${bytes} bytes, and its limit storeBytes is ${quotaBytes}: delete keys, or raise it with graft limits set`;
+    alarms.push({ type: "quota", node: null, message, values: { bytes, quotaBytes, namespace } });
+  }
+  if (count > 1 && refusedSubject !== null) {
+    const message = `NATS does not let ${id} subscribe to ${refusedSubject}, so no namespace but default is served`;
+    alarms.push({ type: "permissions", node: id, message, values: { subject: refusedSubject } });
   }
   if (memoryAlarm !== null) {
     const message = `${memoryAlarm} is short of memory, so the store refuses to grow: delete keys, or give the nodes more memory`;

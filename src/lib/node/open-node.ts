@@ -8,6 +8,8 @@ import { GraftError, invalidOption } from "../errors.ts";
 import type { TransportLog } from "../nats/log.ts";
 import { BackupSource } from "../operations/backup/backup-source.ts";
 import type { Tracing } from "../operations/diagnostics/trace/tracing.ts";
+import { type ManagedNode, manageHandler } from "../operations/manage/handler.ts";
+import { MANAGE_VERB } from "../operations/manage/messages.ts";
 import { listenToOperator } from "../operations/operator/listener.ts";
 import { encodeStatus } from "../operations/operator/node-status.ts";
 import { traceHandler } from "../operations/operator/trace.ts";
@@ -117,6 +119,7 @@ export class OpenNode {
       { link: this.#link, clusterName, nodeId, log: this.#warn },
       {
         backup: backups.handle,
+        [MANAGE_VERB]: manageHandler(() => this.#managedNode()),
         status: (_, reply) => reply(encodeStatus(this.inspector.status())),
         trace: traceHandler(() => this.#tracing, this.#environment.clock),
       },
@@ -268,6 +271,18 @@ export class OpenNode {
       );
     const { tornBytes } = this.#storage.recovered;
     if (tornBytes > 0) log.warn({ tornBytes }, "removed an unfinished write from the end of the log");
+  }
+
+  #managedNode(): ManagedNode | null {
+    const { coordinator, listener } = this.inspector;
+    if (this.#driver === null || coordinator === null || listener === null) return null;
+    return {
+      host: this.#driver.operatorHost,
+      store: this.#resources.store,
+      coordinator,
+      useOfLease: (namespace, leaseId) => listener.useOfLease(namespace, leaseId),
+      nowMs: () => this.#environment.clock.nowMs(),
+    };
   }
 
   #membersHost(): MembersHost {

@@ -6,10 +6,12 @@ import type { NamespaceLimits } from "./limits.ts";
 import type { Claim } from "./lock.ts";
 import type { Namespace, Namespaces } from "./namespaces.ts";
 
-/** A page ends with the first item that brings its JSON to this size. One item is at most as large. */
+/** A page ends with the first item that brings its JSON to this size. */
 const PAGE_BYTES = 64 * 1024;
 /** The most holders, and the most waiters, that are listed for one lock. */
-const LISTED_CLAIMS_MAX = 20;
+const LISTED_CLAIMS_MAX = 100;
+/** Names full of control characters end such a list early, so that a page always fits into one NATS message. */
+const LISTED_CLAIMS_BYTES = 96 * 1024;
 
 export interface ListingPage<Item> {
   readonly items: readonly Item[];
@@ -17,6 +19,7 @@ export interface ListingPage<Item> {
   readonly next: string | null;
 }
 
+/** How long ago a lease or a claim began. */
 export interface EntryAge {
   /** A lower bound for the time since the entry was committed. */
   readonly ageMs: number;
@@ -27,6 +30,7 @@ export interface EntryAge {
 /** `revision` is 0 if it is not known. */
 export type AgeOf = (revision: number) => EntryAge;
 
+/** A namespace, with its use and its limits. */
 export interface ListedNamespace {
   readonly name: string;
   /** The index of the entry that created the namespace, or 0 for `default`. */
@@ -45,13 +49,13 @@ export interface ListedNamespace {
   readonly limits: NamespaceLimits;
 }
 
+/** The lease of a client, as the store holds it. */
 export interface ListedClient extends EntryAge {
   readonly namespace: string;
+  /** The option `name` of the client. */
   readonly client: string;
   readonly leaseId: string;
   readonly ttlMs: number;
-  /** The client's presence subject, or "" if it has none. */
-  readonly presence: string;
   /** The claims that hold or wait. */
   readonly claims: number;
   readonly ephemeralKeys: number;
@@ -71,7 +75,7 @@ export interface ListedClaim extends EntryAge {
 export interface ListedLock {
   readonly name: string;
   readonly limit: number;
-  /** The first 20 holders and the first 20 waiters, in the order of the queue. */
+  /** The first 100 holders and the first 100 waiters, in the order of the queue. */
   readonly holders: readonly ListedClaim[];
   readonly waiters: readonly ListedClaim[];
   readonly holderCount: number;
@@ -121,9 +125,9 @@ export function clientPage(
     for (const [key, lease] of state.leases.byClient(query.after > first ? query.after : first)) {
       if (!key.startsWith(first)) return;
       if (key === query.after) continue;
-      const { client, id: leaseId, ttlMs, presence, isEvicted } = lease;
+      const { client, id: leaseId, ttlMs, isEvicted } = lease;
       const use = { claims: state.queues.claimCountOf(leaseId), ephemeralKeys: lease.keys.size };
-      yield [key, { namespace, client, leaseId, ttlMs, presence, ...use, isEvicted, ...ageOf(lease.revision) }];
+      yield [key, { namespace, client, leaseId, ttlMs, ...use, isEvicted, ...ageOf(lease.revision) }];
     }
   }
   return pageOf(items());
@@ -138,9 +142,11 @@ export function lockPage(
   const [prefix, after] = [byteStringOf(query.prefix), byteStringOf(query.after)];
   const listed = (claims: Iterable<Claim>): ListedClaim[] => {
     const first: ListedClaim[] = [];
+    let bytes = 0;
     for (const { lease, token, revision, limit } of claims) {
-      if (first.length === LISTED_CLAIMS_MAX) break;
+      if (first.length === LISTED_CLAIMS_MAX || bytes >= LISTED_CLAIMS_BYTES) break;
       first.push({ client: lease.client, leaseId: lease.id, token, limit, ...ageOf(token || revision) });
+      bytes += Buffer.byteLength(JSON.stringify(first.at(-1)));
     }
     return first;
   };

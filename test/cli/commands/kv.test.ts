@@ -215,7 +215,7 @@ describe("the command", () => {
       "--consistency",
       "stale",
     ]);
-    expect(targets).toEqual([{ servers: ["a:1", "b:2"], cluster: "z", callTimeoutMs: 2000 }]);
+    expect(targets).toEqual([{ servers: ["a:1", "b:2"], cluster: "z", namespace: "default", callTimeoutMs: 2000 }]);
     expect(calls).toEqual([["get", "k", "stale"]]);
   });
 

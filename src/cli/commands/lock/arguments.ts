@@ -2,7 +2,7 @@
 import type { LockOptions } from "../../../lib/client/lock-arguments.ts";
 import { CLAIM_VALUE_BYTES_MAX, LEASE_TTL_MS_MAX, SEMAPHORE_LIMIT_MAX } from "../../../lib/store/limits.ts";
 import { optionalFlag, required, wholeNumber } from "../../args/arguments.ts";
-import { type ClusterTarget, clientFlags, targetOf } from "../../args/client-flags.ts";
+import { clientFlags, NAMESPACE_FLAG, type StoreTarget, storeTargetOf } from "../../args/client-flags.ts";
 import { durationWithin, parseDuration } from "../../args/duration.ts";
 import { type Flag, switchFlag, valueFlag } from "../../args/flags.ts";
 import { usageError } from "../../args/usage.ts";
@@ -10,7 +10,7 @@ import type { TypedCommand } from "../../define-command.ts";
 import type { GuardSettings } from "./guarded-program.ts";
 import { text } from "./text.ts";
 
-export interface HoldSettings extends ClusterTarget, GuardSettings {
+export interface HoldSettings extends StoreTarget, GuardSettings {
   /** The name of the lock or the election. */
   readonly claim: string;
   /** Null waits without a limit. */
@@ -26,7 +26,7 @@ const flag = (
   byDefault: string | null = null,
 ): Flag => valueFlag(name, value, byDefault, { help: text(`help.${name}`), allowed: text(`allowed.${name}`) });
 
-const HOLD_FLAGS = [flag("ttl", "TIME", "10s"), flag("grace", "TIME")];
+const HOLD_FLAGS = [NAMESPACE_FLAG, flag("ttl", "TIME", "10s"), flag("grace", "TIME")];
 export const LOCK_FLAGS = clientFlags(
   "5s",
   ...HOLD_FLAGS,
@@ -50,7 +50,7 @@ function holdSettingsOf(typed: TypedCommand): HoldSettings {
     return graceMs !== null && graceMs <= ttlMs / 2 ? graceMs : null;
   };
   const graceMs = optionalFlag(given, "grace", parseGrace) ?? ttlMs / 4;
-  return { ...targetOf(typed), claim, argv, ttlMs, graceMs, waitMs: optionalFlag(given, "wait", orZero) };
+  return { ...storeTargetOf(typed), claim, argv, ttlMs, graceMs, waitMs: optionalFlag(given, "wait", orZero) };
 }
 
 export function lockSettingsOf(typed: TypedCommand): HoldSettings & Pick<LockOptions, "mode" | "limit"> {

@@ -11,7 +11,7 @@ import type { Graft } from "../../../lib/client/graft.ts";
 import { abortable, linkSignals } from "../../../lib/client/signals.ts";
 import { hasCode, lockLost } from "../../../lib/client/store-access.ts";
 import type { Grant } from "../../../lib/client/work.ts";
-import { connectionOptions } from "../../args/client-flags.ts";
+import { storeOptions } from "../../args/client-flags.ts";
 import type { ExitCode } from "../../command.ts";
 import { type CommandRun, defineCommand } from "../../define-command.ts";
 import { garbledVariables } from "../../inherited/encoding.ts";
@@ -98,7 +98,7 @@ async function holdAndRun(run: CommandRun, settings: HoldSettings, hold: Hold): 
   for (const variable of garbledVariables(process.env))
     run.printError(lockTranslator(run.language)("garbledVariable", { variable: printable(variable) }));
   passOnInterrupt();
-  const graft = await connect({ ...connectionOptions(settings), ttlMs });
+  const graft = await connect({ ...storeOptions(settings), ttlMs });
   const wait = new Wait(run, settings);
   const lost = new AbortController();
   let running = null as Promise<ProgramOutcome> | null;

@@ -1,43 +1,44 @@
 /** `graft locks`: shows who holds and who waits for each lock, election and `once` that is in use. */
 import { formatSpan } from "../../../i18n/format.ts";
 import { columns, printable } from "../../../i18n/text-width.ts";
-import { connect } from "../../../lib/client/connect.ts";
+import type { Graft } from "../../../lib/client/graft.ts";
 import type { LockState } from "../../../lib/client/locks.ts";
+import { CLAIM_KINDS } from "../../../lib/operations/manage/messages.ts";
 import { SEMAPHORE_LIMIT_MAX } from "../../../lib/store/limits.ts";
-import { clientFlags, connectionOptions, targetOf } from "../../args/client-flags.ts";
+import type { EntryAge } from "../../../lib/store/listings.ts";
+import { clientFlags, NAMESPACE_FLAG, storeTargetOf } from "../../args/client-flags.ts";
 import { defineCommand } from "../../define-command.ts";
 import { thisProcess } from "../../this-process.ts";
+import { asOperatorOrClient, formatAge } from "../manage/shared.ts";
 import { lockTranslator, text } from "./text.ts";
 
-const KINDS = ["lock", "election", "once"] as const;
+type FoundLock = LockState & { readonly kind: (typeof CLAIM_KINDS)[number] };
 
 export const LOCKS_COMMAND = defineCommand({
   name: "graft locks",
   summary: text("locks.summary"),
   intro: text("locks.intro"),
   operands: "[PREFIX]",
-  flags: clientFlags("5s"),
+  flags: clientFlags("5s", NAMESPACE_FLAG),
   examples: [["invoice/", text("locks.example")]],
   exit: text("locks.exit"),
   settingsOf(typed) {
     if (typed.operands.length > 1) throw typed.badArguments();
-    return { ...targetOf(typed), prefix: typed.operands[0] ?? "" };
+    return { ...storeTargetOf(typed), prefix: typed.operands[0] ?? "" };
   },
   async perform(run, settings) {
-    const { prefix } = settings;
+    const { namespace, prefix } = settings;
     const translate = lockTranslator(run.language);
-    const graft = await connect(connectionOptions(settings));
-    let count = 0;
-    try {
-      for (const kind of KINDS)
-        for (const lock of await graft.locks.queues(kind, prefix)) {
-          count += 1;
-          run.emitJson("lock", { kind, ...lock });
-          run.print(described(translate, kind, lock).join("\n"));
-        }
-    } finally {
-      await graft.close();
+    const locks = await asOperatorOrClient<readonly FoundLock[]>(
+      settings,
+      (operator) => operator.locks({ namespace, prefix }),
+      (graft) => locksOfClient(graft, prefix),
+    );
+    for (const lock of locks) {
+      run.emitJson("lock", lock);
+      run.print(described(translate, lock).join("\n"));
     }
+    const count = locks.length;
     run.emitJson("locks", { prefix, count });
     if (count === 0 && !run.json) run.printError(translate("locks.none"));
     return 0;
@@ -45,12 +46,18 @@ export const LOCKS_COMMAND = defineCommand({
   processEnvironment: () => thisProcess,
 });
 
-function described(
-  translate: ReturnType<typeof lockTranslator>,
-  kind: (typeof KINDS)[number],
-  lock: LockState,
-): string[] {
-  const { limit, holders, waiters, holderCount, waiterCount, pausedMs } = lock;
+/** Only the operator learns the ages of claims. */
+async function locksOfClient(graft: Graft, prefix: string): Promise<FoundLock[]> {
+  const lists: FoundLock[][] = [];
+  for (const kind of CLAIM_KINDS)
+    lists.push((await graft.locks.queues(kind, prefix)).map((lock) => ({ kind, ...lock })));
+  return lists.flat();
+}
+
+const hasAge = (claim: object): claim is EntryAge => "ageMs" in claim;
+
+function described(translate: ReturnType<typeof lockTranslator>, lock: FoundLock): string[] {
+  const { kind, limit, holders, waiters, holderCount, waiterCount, pausedMs } = lock;
   const rows = (label: "holder" | "waiter", listed: readonly string[], total: number) =>
     [...listed, ...(total > listed.length ? [translate("locks.more", { count: total - listed.length })] : [])].map(
       (cell) => [translate(`locks.${label}`), cell] as const,
@@ -59,10 +66,12 @@ function described(
   const showsModes = [...holders, ...waiters].some(({ mode }) => mode === "shared");
   const who = ({ client, mode }: LockState["waiters"][number]): string =>
     showsModes ? translate(`locks.${mode}`, { client: printable(client) }) : printable(client);
+  const withAge = (one: object, claim: string): string =>
+    hasAge(one) ? translate("locks.age", { claim, age: formatAge(one) }) : claim;
   const withTokens = holders.map((one) =>
-    translate("locks.token", { client: who(one), fencingToken: one.fencingToken }),
+    withAge(one, translate("locks.token", { client: who(one), fencingToken: one.fencingToken })),
   );
-  const waiting = waiters.map(who);
+  const waiting = waiters.map((one) => withAge(one, who(one)));
   const name = printable(lock.name);
   return [
     limit > 1 && limit < SEMAPHORE_LIMIT_MAX

@@ -1,6 +1,6 @@
-/** Shows the built-in store as it is now: locks with their queues, the clients' leases, and keys. */
-import { formatSpan } from "../../../i18n/format.ts";
-import type { KeyView, LeaseView, LockView } from "../../../lib/raft/ports/trace.ts";
+/** Shows the built-in store as it is now, one namespace at a time: locks with their queues, the clients' leases, and keys. */
+import { formatBytes, formatSpan } from "../../../i18n/format.ts";
+import type { KeyView, LeaseView, LockView, NamespaceView } from "../../../lib/raft/ports/trace.ts";
 import { PREFIX_LENGTH_MAX } from "../protocol.ts";
 import type { Context, View } from "./context.ts";
 import { type Child, html, label, named, rebuild, set, setText } from "./dom.ts";
@@ -48,6 +48,12 @@ function keyTable(keys: readonly KeyView[]): HTMLElement {
   return html("table", {}, html("thead", {}, html("tr", {}, ...headings)), html("tbody", {}, ...rows));
 }
 
+const useOf = ({ bytes, quotaBytes }: NamespaceView): string =>
+  t(quotaBytes === 0 ? "store.use" : "store.useOfQuota", {
+    size: `${formatBytes(bytes)}B`,
+    quota: `${formatBytes(quotaBytes)}B`,
+  });
+
 export function storeView({ model, command, act }: Context): View {
   const [locks, leases, keys] = [
     html("div", { id: "locks" }),
@@ -57,6 +63,14 @@ export function storeView({ model, command, act }: Context): View {
   const [count, source] = [html("small"), note("")];
   const prefix = named(html("input", { type: "search", maxlength: PREFIX_LENGTH_MAX }), "store.prefix", "placeholder");
   prefix.addEventListener("input", () => act({ type: "prefix", prefix: prefix.value }));
+  const [choice, use] = [named(html("select"), "store.namespace", "title"), html("small")];
+  choice.addEventListener("change", () => act({ type: "namespace", name: choice.value }));
+  const namespaces = html(
+    "div",
+    { class: "card-head", hidden: true },
+    html("h3", {}, label("store.namespace"), " ", use),
+    choice,
+  );
   const key = named(html("input", { required: true, maxlength: 256, pattern: '[^"]+' }), "store.key", "placeholder");
   const value = named(html("input", { maxlength: 1000 }), "store.value", "placeholder");
   const form = html("form", {}, key, value, html("button", {}, label("store.put")));
@@ -68,6 +82,7 @@ export function storeView({ model, command, act }: Context): View {
   const element = html(
     "div",
     { id: "store" },
+    namespaces,
     html(
       "div",
       { class: "columns" },
@@ -83,11 +98,19 @@ export function storeView({ model, command, act }: Context): View {
   return {
     element,
     show() {
-      set(form, { hidden: model.about?.takesCommands !== true });
+      const { namespace } = model.store?.store ?? {};
+      // The form writes to `default`.
+      set(form, { hidden: model.about?.takesCommands !== true || (namespace?.name ?? "default") !== "default" });
+      set(namespaces, { hidden: namespace === undefined });
       if (model.store === null) return setText(source, t("store.unknown"));
       const { store, node } = model.store;
       // All pages share one filter.
       if (document.activeElement !== prefix) prefix.value = model.store.prefix;
+      if (namespace !== undefined) {
+        rebuild(choice, namespace.all, () => namespace.all.map((name) => html("option", {}, name)));
+        if (document.activeElement !== choice) choice.value = namespace.name;
+        setText(use, useOf(namespace));
+      }
       rebuild(locks, store.locks, () =>
         store.locks.length > 0 ? store.locks.map(lockRow) : [note(t("store.noLocks"))],
       );

@@ -43,7 +43,7 @@ import type {
   OnRequest,
   Respond,
 } from "../../raft/ports/client-listener.ts";
-import type { ClientLoad } from "../../raft/ports/client-load.ts";
+import type { ClientLoad, ClientUse } from "../../raft/ports/client-load.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { DecodeProblem } from "../../raft/ports/codec.ts";
 import type { LinkFrame, LinkSubscription, NatsLink } from "../../raft/ports/nats-link.ts";
@@ -92,6 +92,8 @@ export interface ClientListenerCounters {
 export interface NatsClientListener extends ClientListener {
   readonly counters: Readonly<ClientListenerCounters>;
   load(): ClientLoad;
+  /** Returns the recent use of the client that renews this lease, or null if that is not known. */
+  useOfLease(namespace: string, leaseId: string): ClientUse | null;
 }
 
 export const createNatsClientListener = (options: NatsClientListenerOptions): NatsClientListener =>
@@ -192,6 +194,10 @@ class LinkClientListener implements NatsClientListener {
     this.#reads.close();
     this.#group.leave();
     for (const subscription of this.#whoListens.splice(0)) subscription.drain();
+  }
+
+  useOfLease(namespace: string, leaseId: string): ClientUse | null {
+    return this.#accounts.useOfLease(namespace, leaseId, this.#clock.nowMs());
   }
 
   load(): ClientLoad {

@@ -26,7 +26,8 @@ export interface OperatorListenerOptions {
   readonly log: TransportLog;
 }
 
-const REQUEST_BYTES_MAX = 4096;
+/** A request may hold two names of locks, in which JSON needs up to six bytes for one. */
+const REQUEST_BYTES_MAX = 16 * 1024;
 
 const REFUSED = "NATS does not let this node receive operator requests, so it does not answer status or backup";
 

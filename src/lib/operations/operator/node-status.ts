@@ -22,14 +22,15 @@ import type { Why, WhyCause } from "../diagnostics/leader-change/explain.ts";
 import { isFormationWait, isMemoryUsage, isReport, isWhy } from "./status-checks.ts";
 
 /** All types of alarms. */
-export const ALARM_TYPES = ["diskFull", "quota", "diverged", "memory"] as const;
+export const ALARM_TYPES = ["diskFull", "quota", "diverged", "memory", "permissions"] as const;
 
 /** A condition that needs an operator. Any alarm makes the cluster unhealthy. */
 export interface Alarm {
   /**
-   * `diskFull`: the disk of `node` is full. `quota`: the built-in store has reached 95% of its limit `storeBytes`. `diverged`: the
-   * replica of `node` differs from those of other members, and `values.index` is the first index at which that was seen. `memory`:
-   * `node` has used up its memory budget, so the built-in store refuses to grow.
+   * `diskFull`: the disk of `node` is full. `quota`: the namespace `values.namespace` has reached 95% of its limit `storeBytes`.
+   * `diverged`: the replica of `node` differs from those of other members, and `values.index` is the first index at which that was seen.
+   * `memory`: `node` has used up its memory budget, so the built-in store refuses to grow. `permissions`: namespaces exist, but NATS does
+   * not let the leader `node` serve them.
    */
   readonly type: (typeof ALARM_TYPES)[number];
   /** The node that the alarm is about, which need not be the node that raised it. Null if it is about the whole cluster. */
@@ -39,10 +40,12 @@ export interface Alarm {
   readonly values: ErrorValues;
 }
 
-/** Keeps one alarm for each type and node. Of those that name an index, it keeps the one with the lowest. */
+/** Keeps one alarm for each type, node and namespace. Of those that name an index, it keeps the one with the lowest. */
 export function distinctAlarms(alarms: readonly Alarm[]): Alarm[] {
   const lowestLast = alarms.toSorted((a, b) => Number(b.values.index ?? 0) - Number(a.values.index ?? 0));
-  return [...new Map(lowestLast.map((alarm) => [`${alarm.type} ${alarm.node}`, alarm])).values()];
+  return [
+    ...new Map(lowestLast.map((alarm) => [`${alarm.type} ${alarm.node} ${alarm.values.namespace}`, alarm])).values(),
+  ];
 }
 
 /** Why a node is not ready. docs/monitoring.md explains each reason. */
@@ -57,7 +60,7 @@ export type NotReadyReason =
   | "stopped"
   | "unresponsive";
 
-/** The size of the built-in store, as of the entries that a node has applied. */
+/** The size of one namespace of the built-in store, as of the entries that a node has applied. */
 export interface StoreUsage {
   readonly keys: number;
   /** The size that counts towards the quota. */
@@ -70,6 +73,15 @@ export interface StoreUsage {
   readonly waiters: number;
 }
 
+export interface NamespacesStatus {
+  /** The number of namespaces, `default` included. */
+  readonly count: number;
+  /** Up to 50 namespaces, with those that are nearest to their quota first. */
+  readonly fullest: readonly (StoreUsage & { readonly name: string })[];
+  /** A subject of the namespaces to which NATS does not let this node subscribe, or null. Only a leader finds that out. */
+  readonly refusedSubject: string | null;
+}
+
 export interface NodeStatus {
   readonly id: NodeId;
   /** The version of graft-ts. */
@@ -80,7 +92,10 @@ export interface NodeStatus {
   readonly report: NodeReport | null;
   /** What the node waits for, until it belongs to a cluster. */
   readonly waitingFor: FormationWait | null;
+  /** The namespace `default`. */
   readonly store: StoreUsage;
+  /** Absent if the node runs version 0.2. */
+  readonly namespaces?: NamespacesStatus;
   /** Absent until the node belongs to a cluster, and if it runs version 0.2. */
   readonly memory?: MemoryUsage;
   readonly alarms: readonly Alarm[];
@@ -105,20 +120,29 @@ function withExactCause({ exactCause, ...why }: Why & { readonly exactCause?: un
   return { ...why, cause: LATER_CAUSES.find((cause) => cause === exactCause) ?? why.cause };
 }
 
+const USAGE = {
+  keys: isCount,
+  bytes: isNumber,
+  quotaBytes: isNumber,
+  leases: isCount,
+  holders: isCount,
+  waiters: isCount,
+};
+
 const isStatus = shaped<NodeStatus>({
   id: isName,
   version: isText,
   notReady: orNull(isKnownOrLater<NotReadyReason>),
   report: orNull(isReport),
   waitingFor: orNull(isFormationWait),
-  store: shaped<StoreUsage>({
-    keys: isCount,
-    bytes: isNumber,
-    quotaBytes: isNumber,
-    leases: isCount,
-    holders: isCount,
-    waiters: isCount,
-  }),
+  store: shaped<StoreUsage>(USAGE),
+  namespaces: optional(
+    shaped<NamespacesStatus>({
+      count: isCount,
+      fullest: listOf(shaped<NamespacesStatus["fullest"][number]>({ ...USAGE, name: isName })),
+      refusedSubject: orNull(isText),
+    }),
+  ),
   memory: optional(isMemoryUsage),
   alarms: listOf(shaped<Alarm>({ type: isKnownOrLater, node: orNull(isName), message: isText, values: isValues })),
   lastLeaderChange: orNull(isWhy),

@@ -7,6 +7,7 @@ import type {
   LeaseView,
   LockView,
   MessageView,
+  NamespaceView,
   NodeView,
   StoreView,
   TraceRecord,
@@ -80,6 +81,9 @@ const isLockView = shaped<LockView>({
 });
 
 const isStoreView = shaped<StoreView>({
+  namespace: optional(
+    shaped<NamespaceView>({ name: isName, bytes: isNumber, quotaBytes: isNumber, all: listOf(isName) }),
+  ),
   keyCount: isCount,
   keys: listOf(shaped<KeyView>({ key: isText, text: orNull(isText), bytes: isCount, revision: isCount })),
   locks: listOf(isLockView),

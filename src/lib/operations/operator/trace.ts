@@ -23,6 +23,8 @@ export interface TraceQuery {
   /** The node that should add a view of its store, or null. */
   readonly storeOf: NodeId | null;
   readonly prefix: string;
+  /** The namespace of that view. A dashboard of version 0.2 names none. */
+  readonly namespace?: string;
 }
 
 /** The times of the records, and `nowMs`, are on the node's own clock. */
@@ -43,7 +45,7 @@ export const TRACE_KEEP_MS = 2000;
 export const traceHandler =
   (tracing: () => Tracing | null, clock: Pick<Clock, "nowMs">): OperatorHandler =>
   (request, reply) => {
-    const { observer, sentAtMs, storeOf, prefix } = objectIn(request) ?? {};
+    const { observer, sentAtMs, storeOf, prefix, namespace } = objectIn(request) ?? {};
     if (!isName(observer) || typeof sentAtMs !== "number" || typeof prefix !== "string") {
       const reason = "a trace request is a JSON object with observer, sentAtMs, storeOf and prefix";
       throw new GraftError("INVALID_REQUEST", reason, { reason });
@@ -53,7 +55,7 @@ export const traceHandler =
     const { self, timing } = running.state;
     const trace = running.collect(
       { id: `operator ${observer}`, nowMs: () => clock.nowMs(), keepMs: TRACE_KEEP_MS },
-      { originMs: 0, storePrefix: storeOf === self.id ? prefix : null },
+      { originMs: 0, storePrefix: storeOf === self.id ? prefix : null, ...(isName(namespace) && { namespace }) },
     );
     if (trace === null) return;
     const { voters, outgoing, learners } = configurationIn(running.state);

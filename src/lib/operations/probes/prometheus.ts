@@ -9,7 +9,13 @@ import type { NodeReport } from "../../raft/driver/report.ts";
 import type { ClientLoad, ClientUse } from "../../raft/ports/client-load.ts";
 import type { MemoryUsage } from "../../raft/ports/memory.ts";
 import { BUCKET_BOUNDS_MS, type HistogramCounts } from "../diagnostics/metrics/histogram.ts";
-import { ALARM_TYPES, type Alarm, distinctAlarms, type StoreUsage } from "../operator/node-status.ts";
+import {
+  ALARM_TYPES,
+  type Alarm,
+  distinctAlarms,
+  type NamespacesStatus,
+  type StoreUsage,
+} from "../operator/node-status.ts";
 import type { Health, NodeSample } from "./sample.ts";
 
 interface Series {
@@ -33,6 +39,7 @@ export function formatMetrics(health: Health, sample: NodeSample | null): Promis
     ...(sample === null || report === null
       ? []
       : [...raftMetrics(report, sample), ...storeMetrics(sample.status.store, sample)]),
+    ...(report !== null && sample?.status.namespaces ? namespaceMetrics(sample.status.namespaces) : []),
     ...(sample?.clientLoad ? clientMetrics(sample.clientLoad) : []),
     ...(sample?.status.memory === undefined ? [] : memoryMetrics(sample.status.memory)),
   ];
@@ -104,13 +111,28 @@ function raftMetrics(report: NodeReport, { applyLag }: NodeSample): Metric[] {
 
 function storeMetrics(store: StoreUsage, { watchers }: NodeSample): Metric[] {
   return [
-    gauge("keys", "Keys in the built-in store.", store.keys),
-    gauge("store_bytes", "The size of the built-in store that counts towards its quota.", store.bytes),
+    gauge("keys", "Keys in the namespace default.", store.keys),
+    gauge("store_bytes", "The size of the namespace default that counts towards its quota.", store.bytes),
     gauge("store_quota_bytes", "The limit storeBytes, or 0 if there is none.", store.quotaBytes),
     gauge("leases", "Clients that have a lease.", store.leases),
     gauge("locks_held", "Claims that hold a lock, an election or a once.", store.holders),
     gauge("lock_waiters", "Claims that wait for a lock, an election or a once.", store.waiters),
     gauge("watchers", "Watches and election observers that wait on this node.", watchers),
+  ];
+}
+
+/** The label is not called `namespace`, because Prometheus gives that label to every target in Kubernetes. */
+function namespaceMetrics({ count, fullest }: NamespacesStatus): Metric[] {
+  const ofFullest = (field: keyof StoreUsage): Series[] =>
+    fullest.map((usage) => ({ labels: { ns: usage.name }, value: usage[field] }));
+  return [
+    gauge("namespaces", "Namespaces, default included.", count),
+    gauge("namespace_keys", "Keys in each of the fullest namespaces.", ofFullest("keys")),
+    gauge("namespace_bytes", "The size of the namespace that counts towards its quota.", ofFullest("bytes")),
+    gauge("namespace_quota_bytes", "The namespace's limit storeBytes, or 0 if there is none.", ofFullest("quotaBytes")),
+    gauge("namespace_leases", "Clients of the namespace that have a lease.", ofFullest("leases")),
+    gauge("namespace_locks_held", "Claims of the namespace that hold.", ofFullest("holders")),
+    gauge("namespace_lock_waiters", "Claims of the namespace that wait.", ofFullest("waiters")),
   ];
 }
 

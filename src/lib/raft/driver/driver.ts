@@ -32,6 +32,7 @@ import type { TransferBy } from "../ports/leader-change.ts";
 import type { MemoryUsage } from "../ports/memory.ts";
 import type { SnapshotSupplier } from "../ports/snapshots.ts";
 import type { Formation } from "../ports/storage.ts";
+import type { OperatorHost } from "../ports/store.ts";
 import { hashOf, type StateHash } from "./apply/state-hash.ts";
 import type { Announcement, DriverDeps } from "./driver-deps.ts";
 import { duplicateId, notLeader, notRecording, withErrorCode } from "./driver-errors.ts";
@@ -39,7 +40,7 @@ import { createDriverParts, type DriverParts } from "./driver-parts.ts";
 import { type Drained, Inbox } from "./inbox.ts";
 import { type MembersReport, reportOfMembers } from "./members-report.ts";
 import { NodeCounters, type NodeReport } from "./report.ts";
-import { STOPPED } from "./requests/pending-proposals.ts";
+import { refused, STOPPED } from "./requests/pending-proposals.ts";
 import { SettingsLog } from "./settings-log.ts";
 import { SleepWatch } from "./sleep-watch.ts";
 import { snapshotSupplier } from "./snapshots/snapshot-supplier.ts";
@@ -461,6 +462,19 @@ export class Driver {
     return snapshotSupplier(this.#parts.snapshots, (respond) =>
       this.#stopping === null ? this.#parts.admission.readIndex(respond) : respond(STOPPED),
     );
+  }
+
+  get operatorHost(): OperatorHost {
+    const { admission } = this.#parts;
+    const ifLeading = (respond: Respond, serve: () => void): void =>
+      this.#stopping === null && this.#deps.state.role.name === "leader"
+        ? serve()
+        : respond(refused("notLeader", null));
+    return {
+      // A follower's read is confirmed too, but a follower knows no deadlines of leases and no load.
+      confirmLeader: (respond) => ifLeading(respond, () => admission.readIndex(respond)),
+      logCommand: (command, respond) => ifLeading(respond, () => admission.logCommand(command, respond)),
+    };
   }
 
   /** Returns a hash of the replicated state. The hash is equal on all nodes that have applied the same entries. */

@@ -102,3 +102,11 @@ export interface CoordinatorHost {
   /** Asks for a call of `poll` soon. */
   requestPoll(): void;
 }
+
+/** What the driver offers to the operator's requests. Only the leader serves them. */
+export interface OperatorHost {
+  /** Responds once this node is confirmed as the leader, and has applied every write that was acknowledged before. */
+  confirmLeader(respond: Respond): void;
+  /** Appends a LoggedCommand, and responds with its result. */
+  logCommand(command: Uint8Array, respond: Respond): void;
+}

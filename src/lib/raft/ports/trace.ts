@@ -75,8 +75,19 @@ export interface LeaseView {
   readonly leftMs: number | null;
 }
 
-/** The first keys, locks and leases of the built-in store. */
+export interface NamespaceView {
+  readonly name: string;
+  readonly bytes: number;
+  /** 0 means no limit. */
+  readonly quotaBytes: number;
+  /** The names of all namespaces. */
+  readonly all: readonly string[];
+}
+
+/** The first keys, locks and leases of one namespace of the built-in store. */
 export interface StoreView {
+  /** Absent if `default` is the only namespace. */
+  readonly namespace?: NamespaceView;
   readonly keyCount: number;
   readonly keys: readonly KeyView[];
   readonly locks: readonly LockView[];
@@ -89,8 +100,8 @@ export interface Viewer {
   view(): NodeView;
   /** Returns the last entries of the log. */
   entries(): EntryView[];
-  /** Lists only the keys that begin with `prefix`. */
-  store(prefix: string): StoreView;
+  /** Lists only the keys that begin with `prefix`. In place of a namespace that does not exist, it shows `default`. */
+  store(prefix: string, namespace?: string): StoreView;
 }
 
 export type MessageKind = Body["type"];

@@ -34,7 +34,7 @@ test("a request reaches the node that it names, and errors come back typed", asy
   expect(await ask("echo", "n1", Uint8Array.of(7))).toEqual(Uint8Array.of(7));
   await expect(ask("fail")).rejects.toMatchObject({ code: "OVERLOADED" });
   await expect(ask("constructor")).rejects.toMatchObject({ code: "INVALID_REQUEST" });
-  await expect(ask("echo", "n1", new Uint8Array(4097))).rejects.toMatchObject({ code: "INVALID_REQUEST" });
+  await expect(ask("echo", "n1", new Uint8Array(16 * 1024 + 1))).rejects.toMatchObject({ code: "INVALID_REQUEST" });
   await expect(ask("status", "n9")).rejects.toMatchObject({ code: "NODE_STOPPED" });
   await expect(ask("wait", "n1", EMPTY, 1)).rejects.toMatchObject({ code: "TIMED_OUT" });
   const open = expect(ask("wait")).rejects.toMatchObject({ code: "CLIENT_CLOSED" });

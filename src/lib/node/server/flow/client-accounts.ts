@@ -24,6 +24,8 @@ export class ClientAccount {
   queuedCommandCost = 0;
   /** The cost of the commands that were admitted and not answered. */
   admittedCommandCost = 0;
+  /** The lease that the client has renewed last, or null. */
+  leaseId: string | null = null;
   /** The use in the current period. */
   requests = 0;
   bytes = 0;
@@ -42,6 +44,8 @@ export class ClientAccounts {
   readonly #accounts = new Map<string, ClientAccount>();
   #periodStartMs: number;
   #busiest: readonly ClientUse[] = [];
+  /** The use in the last complete period, by namespace and lease. */
+  #byLease = new Map<string, ClientUse>();
 
   constructor(nowMs: number) {
     this.#periodStartMs = nowMs;
@@ -65,20 +69,29 @@ export class ClientAccounts {
     return this.#busiest;
   }
 
+  /** Returns null unless the lease's client was active in the last complete period, and had renewed the lease by then. */
+  useOfLease(namespace: string, leaseId: string, nowMs: number): ClientUse | null {
+    this.#endPeriodIfDue(nowMs);
+    return this.#byLease.get(`${namespace} ${leaseId}`) ?? null;
+  }
+
   #endPeriodIfDue(nowMs: number): void {
     if (nowMs - this.#periodStartMs < PERIOD_MS) return;
     const seconds = (nowMs - this.#periodStartMs) / 1000;
     this.#periodStartMs = nowMs;
     const active = [...this.#accounts.values()].filter((account) => costOf(account) > 0);
+    const useOf = ({ id, requests, bytes, cpuMs }: ClientAccount): ClientUse => ({
+      client: id,
+      requestsPerSecond: requests / seconds,
+      bytesPerSecond: bytes / seconds,
+      cpuRatio: cpuMs / 1000 / seconds,
+    });
     this.#busiest = active
       .sort((a, b) => costOf(b) - costOf(a))
       .slice(0, REPORTED_CLIENTS_MAX)
-      .map(({ id, requests, bytes, cpuMs }) => ({
-        client: id,
-        requestsPerSecond: requests / seconds,
-        bytesPerSecond: bytes / seconds,
-        cpuRatio: cpuMs / 1000 / seconds,
-      }));
+      .map(useOf);
+    const renewing = active.filter(({ leaseId }) => leaseId !== null);
+    this.#byLease = new Map(renewing.map((account) => [`${account.namespace} ${account.leaseId}`, useOf(account)]));
     for (const account of this.#accounts.values()) {
       const { id, waitingReads, queuedCommandCost, admittedCommandCost } = account;
       if (costOf(account) + waitingReads + queuedCommandCost + admittedCommandCost === 0) this.#accounts.delete(id);

@@ -24,6 +24,7 @@ import {
 } from "../../../raft/ports/client-listener.ts";
 import type { Clock } from "../../../raft/ports/clock.ts";
 import { priorityOf } from "../../../wire/priority.ts";
+import { storeQueries } from "../../../wire/store-codec.ts";
 import { type ClientAccount, COST_PER_MS, REQUEST_COST } from "./client-accounts.ts";
 import type { Job } from "./fair-queue.ts";
 import { NamespaceQueue } from "./namespace-queue.ts";
@@ -65,6 +66,12 @@ export interface ReadSchedulerDeps {
   readonly uplink: { readonly hasRoom: boolean };
 }
 
+/** A valid renewal is shorter, so the id in a longer one is not worth keeping. */
+const RENEWAL_BYTES_MAX = 256;
+
+const renewedLeaseId = (query: Uint8Array): string | null =>
+  query.length > RENEWAL_BYTES_MAX ? null : (storeQueries.decode(query)?.renewLease?.lease?.id ?? null);
+
 export class ReadScheduler {
   readonly #deps: ReadSchedulerDeps;
   readonly #claims = new NamespaceQueue<Waiting>();
@@ -103,6 +110,7 @@ export class ReadScheduler {
   submit(client: ClientAccount, read: ClientRead, respond: Respond): void {
     const { clock, admit } = this.#deps;
     const priority = read.store === undefined ? "bulk" : priorityOf(read.query);
+    if (priority === "renewal") client.leaseId = renewedLeaseId(read.query);
     if (priority === "renewal") return this.#renew(client.namespace, read, respond);
     // A client's other reads cannot take all the places of its queries about claims.
     if (this.#isFull(client, priority === "claim" ? 2 : 1)) return this.#refuseAsFull(respond);

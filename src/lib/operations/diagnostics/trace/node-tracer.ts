@@ -14,6 +14,8 @@ export interface TraceRequest {
   readonly originMs: number;
   /** Requests the keys with this prefix, and the locks and leases. Null requests no view of the store. */
   readonly storePrefix: string | null;
+  /** The namespace of that view. */
+  readonly namespace?: string;
 }
 
 export interface NodeTrace {
@@ -71,7 +73,7 @@ export class NodeTracer implements StepTracer {
   }
 
   /** Returns what has been recorded since the last call. */
-  collect({ originMs, storePrefix }: TraceRequest): NodeTrace {
+  collect({ originMs, storePrefix, namespace }: TraceRequest): NodeTrace {
     const { self, role, log, writeId } = this.#state;
     const isFirst = !this.#wasCollected;
     if (isFirst) {
@@ -94,7 +96,7 @@ export class NodeTracer implements StepTracer {
       records: recorded.map((record) => ({ ...record, atMs: Math.round((record.atMs - originMs) * 1000) / 1000 })),
       entries: hasNewEntries ? this.#viewer.entries() : [],
       measurements,
-      store: storePrefix === null ? null : this.#viewer.store(storePrefix),
+      store: storePrefix === null ? null : this.#viewer.store(storePrefix, namespace),
     };
   }
 

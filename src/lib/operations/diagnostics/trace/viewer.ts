@@ -12,6 +12,7 @@ import { byteStringOf, textOf } from "../../../store/keys/bytes.ts";
 import { decodeCommand } from "../../../store/keys/format.ts";
 import type { StoredLease } from "../../../store/leases.ts";
 import type { Lock } from "../../../store/lock.ts";
+import type { Namespace } from "../../../store/namespaces.ts";
 import type { Store } from "../../../store/store.ts";
 import { extendedCommands, LockKind } from "../../../wire/store-codec.ts";
 
@@ -20,7 +21,7 @@ export interface ViewerDeps {
   readonly store: Store;
   readonly clock: Pick<Clock, "nowMs">;
   /** Returns when the leader will end a client's lease, or null if this node does not lead. */
-  readonly leaseDeadlineMs: (lease: StoredLease) => number | null;
+  readonly leaseDeadlineMs: (lease: StoredLease, namespace: Namespace) => number | null;
 }
 
 const TERMS_MAX = 6;
@@ -34,7 +35,7 @@ const TEXT_LENGTH_MAX = 120;
 export const createViewer = (deps: ViewerDeps): Viewer => ({
   view: () => viewOf(deps.state, deps.clock.nowMs()),
   entries: () => deps.state.log.entries.slice(-ENTRIES_MAX).map(entryView),
-  store: (prefix) => storeView(deps, prefix),
+  store: (prefix, namespace = "") => storeView(deps, prefix, namespace),
 });
 
 function viewOf(state: ServerState, nowMs: number): NodeView {
@@ -117,11 +118,22 @@ function firstOf<Item>(items: Iterable<Item>, count: number): Item[] {
   return first;
 }
 
-function storeView({ store: { state }, clock, leaseDeadlineMs }: ViewerDeps, prefix: string): StoreView {
+function storeView(
+  { store: { namespaces }, clock, leaseDeadlineMs }: ViewerDeps,
+  prefix: string,
+  wanted: string,
+): StoreView {
+  const namespace = namespaces.get(wanted) ?? namespaces.default;
+  const { name, state } = namespace;
+  const all = namespaces
+    .all()
+    .map((each) => each.name)
+    .sort();
   const { items } = state.keys.list({ prefix: byteStringOf(prefix), after: "", limit: KEYS_MAX, withValues: false });
   const locks = firstOf(state.queues.from(LockKind.LOCK, ""), ROWS_MAX + 1);
   const leases = firstOf(state.leases.all(), ROWS_MAX + 1);
   return {
+    ...(all.length > 1 && { namespace: { name, bytes: state.bytes, quotaBytes: state.limits.storeBytes, all } }),
     keyCount: state.keys.size,
     keys: items.map(({ key, revision }) => {
       const value = state.keys.get(key)?.value ?? new Uint8Array();
@@ -129,7 +141,7 @@ function storeView({ store: { state }, clock, leaseDeadlineMs }: ViewerDeps, pre
     }),
     locks: locks.slice(0, ROWS_MAX).map(lockView),
     leases: leases.slice(0, ROWS_MAX).map((lease) => {
-      const deadlineMs = leaseDeadlineMs(lease);
+      const deadlineMs = leaseDeadlineMs(lease, namespace);
       const leftMs = deadlineMs === null ? null : Math.max(0, Math.round(deadlineMs - clock.nowMs()));
       return { client: clipped(lease.client), ttlMs: lease.ttlMs, leftMs };
     }),

@@ -214,6 +214,16 @@ export class Admission {
     this.#deps.onWaiting();
   }
 
+  /** Admits a LoggedCommand of the operator. It goes first, because the operator may be about to evict the client that fills the log. */
+  logCommand(command: Uint8Array, respond: Respond): void {
+    const { state, clock } = this.#deps;
+    // An older node would skip the entry.
+    const tooEarly = levelRefusal(state, EXTENDED_LEVEL, clock.nowMs());
+    if (tooEarly !== null) return respond(tooEarly);
+    this.#logFirst(command, respond, clock.nowMs());
+    this.#deps.onWaiting();
+  }
+
   #openRead(request: ReadRequest, respond: Respond, inTurn: InTurn): StoreRead {
     const { consistency, query, store, namespace = DEFAULT_NAMESPACE } = request;
     const { host, coordinator } = this.#deps;
@@ -270,12 +280,15 @@ export class Admission {
 
   /** The alarm goes before the clients' commands, which would otherwise take all the space for uncommitted entries. */
   #pollMemory(nowMs: number): void {
-    const { memory, requests, diskSpace } = this.#deps;
-    const due = memory?.poll(nowMs) ?? null;
-    if (due === null) return;
-    if (diskSpace.full) return due.respond(diskSpace.refusal(null));
-    const requestId = requests.openCommand(nowMs, due.respond, null);
-    this.#proposals.unshift({ requestId, command: encodeLoggedCommand(due.command) });
+    const due = this.#deps.memory?.poll(nowMs) ?? null;
+    if (due !== null) this.#logFirst(due.command, due.respond, nowMs);
+  }
+
+  #logFirst(command: Uint8Array, respond: Respond, nowMs: number): void {
+    const { requests, diskSpace } = this.#deps;
+    if (diskSpace.full) return respond(diskSpace.refusal(null));
+    const requestId = requests.openCommand(nowMs, respond, null);
+    this.#proposals.unshift({ requestId, command: encodeLoggedCommand(command) });
   }
 
   /**

@@ -1,0 +1,102 @@
+/** `graft clients`: lists the clients that have a lease, and evicts one. */
+import { formatSpan } from "../../../i18n/format.ts";
+import { printable, tableLines } from "../../../i18n/text-width.ts";
+import type { ClientStatus } from "../../../lib/operations/manage/messages.ts";
+import type { Operator } from "../../../lib/operations/manage/operator.ts";
+import { optionalFlag, parseName } from "../../args/arguments.ts";
+import { clientFlags, NAMESPACE_FLAG, targetOf } from "../../args/client-flags.ts";
+import { switchFlag } from "../../args/flags.ts";
+import { formatSize } from "../../args/limit-values.ts";
+import type { ExitCode } from "../../command.ts";
+import { type CommandRun, defineCommand } from "../../define-command.ts";
+import { thisProcess } from "../../this-process.ts";
+import { asOperator, formatAge, manageTranslator, shownOperand, manageText as text } from "./shared.ts";
+
+const COLUMNS = ["client", "namespace", "ttl", "age", "claims", "requests", "traffic", "lease"] as const;
+
+export const CLIENTS_COMMAND = defineCommand({
+  name: "graft clients",
+  summary: text("clients.summary"),
+  intro: text("clients.intro"),
+  subcommands: [
+    { name: "list", synopsis: "list", help: text("clients.list") },
+    { name: "evict", synopsis: "evict CLIENT|LEASE [--now]", help: text("clients.evict") },
+  ],
+  defaultSubcommand: "list",
+  flags: clientFlags(
+    "10s",
+    { ...NAMESPACE_FLAG, default: null, help: text("help.namespace") },
+    // It gives up the exclusion of a lock, so it must be typed.
+    switchFlag("now", { help: text("help.now"), variable: null }),
+  ),
+  takenBy: { now: ["evict"] },
+  examples: [["evict web-1:4107", text("clients.example")]],
+  exit: text("clients.exit"),
+  settingsOf(typed) {
+    const { command, operands, given } = typed;
+    if (operands.length !== (command === "evict" ? 1 : 0)) throw typed.badArguments();
+    const namespace = optionalFlag(given, "namespace", parseName);
+    return {
+      ...targetOf(typed),
+      scope: namespace === null ? {} : { namespace },
+      evicted: operands[0],
+      now: given.has("now"),
+    };
+  },
+  perform: (run, settings) =>
+    asOperator(settings, async (operator) => {
+      const { scope, evicted, now } = settings;
+      const clients = await operator.clients(scope);
+      if (evicted !== undefined) return evict(run, operator, clients, evicted, now);
+      for (const client of clients) run.emitJson("client", client);
+      run.emitJson("clients", { count: clients.length });
+      if (clients.length > 0) run.print(table(run, clients).join("\n"));
+      else if (!run.json) run.printError(manageTranslator(run.language)("clients.none"));
+      return 0;
+    }),
+  processEnvironment: () => thisProcess,
+});
+
+function table({ language }: CommandRun, clients: readonly ClientStatus[]): string[] {
+  const translate = manageTranslator(language);
+  const rows = clients.map(({ client, namespace, ttlMs, claims, load, leaseId, isEvicted, ...age }) => [
+    printable(client),
+    namespace,
+    formatSpan(ttlMs),
+    formatAge(age),
+    String(claims),
+    load === null ? "-" : `${load.requestsPerSecond.toFixed(1)}/s`,
+    load === null ? "-" : `${formatSize(Math.round(load.bytesPerSecond))}/s`,
+    printable(leaseId),
+    isEvicted ? translate("clients.isEvicted") : "",
+  ]);
+  return tableLines([COLUMNS.map((column) => translate(`column.${column}`)), ...rows]);
+}
+
+/** Clients choose their own names and lease ids, so any of them may be another's too. Then nobody is evicted. */
+async function evict(
+  run: CommandRun,
+  operator: Operator,
+  clients: readonly ClientStatus[],
+  wanted: string,
+  now: boolean,
+): Promise<ExitCode> {
+  const matching = clients.filter(({ client, leaseId }) => client === wanted || leaseId === wanted);
+  const [found] = matching;
+  const values = { client: shownOperand(wanted), count: matching.length };
+  if (found === undefined) {
+    run.fail("UNKNOWN_CLIENT", text("clients.unknown", values), { client: wanted });
+    return 3;
+  }
+  if (matching.length > 1) {
+    run.print(table(run, matching).join("\n"));
+    run.fail("INVALID_OPTION", text("clients.ambiguous", values), { option: "client", value: wanted });
+    return 2;
+  }
+  await operator.evict(found, { now });
+  const { client, namespace, leaseId, ttlMs } = found;
+  run.emitJson("evicted", { client, namespace, leaseId, now });
+  const shown = { client: printable(client), namespace, ttl: formatSpan(ttlMs) };
+  run.print(manageTranslator(run.language)(now ? "clients.ended" : "clients.evicted", shown));
+  return 0;
+}

@@ -1,0 +1,141 @@
+/**
+ * Sends the operator's requests to the leader, and repeats them until one is answered or the time is up.
+ *
+ * Invariant: a change is reported as not executed only if no copy of it can have been. The caller makes sure that a second copy does
+ * no harm.
+ */
+
+import { abortablePause } from "../../client/signals.ts";
+import { GraftError, isGraftError } from "../../errors.ts";
+import { within } from "../../platform/deadline.ts";
+import { realClock } from "../../platform/real-clock.ts";
+import type { NodeId } from "../../raft/core/types.ts";
+import type { LinkFrame } from "../../raft/ports/nats-link.ts";
+import type { OperatorChannel } from "../operator/channel.ts";
+import { statusFrom } from "../operator/node-status.ts";
+import { requestStatus } from "../operator/status.ts";
+import { MANAGE_VERB } from "./messages.ts";
+
+/** A frozen leader never answers, so each attempt ends after this time. Each further attempt gets twice as long. */
+const FIRST_ATTEMPT_MS = 1000;
+const SEARCH_MS = 500;
+const RETRY_MS = 100;
+
+/** After these errors the request was certainly not executed, and may succeed later. */
+const NOT_EXECUTED: readonly string[] = ["NOT_LEADER", "NO_LEADER", "OVERLOADED", "NODE_STOPPED"];
+const IN_DOUBT: readonly string[] = ["TIMED_OUT", "UNCERTAIN", "NATS_UNREACHABLE"];
+/** These errors describe the state after all earlier copies of the request, and the caller knows what they mean. */
+const ABOUT_THE_STATE: readonly string[] = ["NAMESPACE_EXISTS", "UNKNOWN_NAMESPACE"];
+
+export class LeaderRequests {
+  readonly #channel: OperatorChannel;
+  readonly #timeoutMs: number;
+  readonly #closing = new AbortController();
+  #leader: NodeId | null = null;
+
+  constructor(channel: OperatorChannel, timeoutMs: number) {
+    this.#channel = channel;
+    this.#timeoutMs = timeoutMs;
+  }
+
+  /**
+   * @throws GraftError UNCERTAIN if a change may have been executed; otherwise NO_LEADER, FEATURE_NOT_ENABLED, NATS_REFUSED,
+   * NATS_UNREACHABLE, CLIENT_CLOSED or the leader's error
+   */
+  async send(bytes: Uint8Array, kind: "read" | "change"): Promise<Uint8Array> {
+    const endsAtMs = performance.now() + this.#timeoutMs;
+    const leftMs = (): number => Math.max(1, Math.ceil(endsAtMs - performance.now()));
+    let isInDoubt = false;
+    for (let attemptMs = FIRST_ATTEMPT_MS; ; ) {
+      let isSent = false;
+      try {
+        this.#checkOpen();
+        const leader = this.#leader ?? (await this.#findLeader(leftMs));
+        this.#checkOpen();
+        this.#leader = leader;
+        isSent = true;
+        return await this.#channel
+          .request(MANAGE_VERB, leader, bytes, Math.min(attemptMs, leftMs()))
+          .catch(byName(leader));
+      } catch (error) {
+        if (!isGraftError(error) || ABOUT_THE_STATE.includes(error.code)) throw error;
+        const { code, values } = error;
+        this.#leader = null;
+        if (code === "TIMED_OUT") attemptMs *= 2;
+        isInDoubt ||= kind === "change" && isSent && (IN_DOUBT.includes(code) || code === "CLIENT_CLOSED");
+        const mayPass = (NOT_EXECUTED.includes(code) || IN_DOUBT.includes(code)) && values.reason !== NO_CLUSTER;
+        if (!mayPass || leftMs() <= RETRY_MS) throw isInDoubt ? uncertain(error) : this.#final(error);
+      }
+      await this.sleep(RETRY_MS);
+    }
+  }
+
+  /** Ends early when the channel is closed. */
+  sleep(ms: number): Promise<void> {
+    return abortablePause(realClock, ms, this.#closing.signal);
+  }
+
+  async close(): Promise<void> {
+    this.#closing.abort();
+    await this.#channel.close();
+  }
+
+  #checkOpen(): void {
+    const reason = "the client was closed";
+    if (this.#closing.signal.aborted) throw new GraftError("CLIENT_CLOSED", reason, { reason });
+  }
+
+  /** The first node that says that it leads is taken at its word. A deposed leader then refuses the request. */
+  async #findLeader(leftMs: () => number): Promise<NodeId> {
+    let end = (): void => undefined;
+    const found = new Promise<NodeId | null>((resolve, onError) => {
+      const onReply = ({ bytes, isNoResponders }: LinkFrame): void => {
+        const status = statusFrom(bytes);
+        if (isNoResponders) resolve(null);
+        else if (status?.report?.role === "leader") resolve(status.id);
+      };
+      end = this.#channel.send("status", null, new Uint8Array(), { onReply, onError });
+    });
+    const first = await within(
+      found.then((id) => ({ id })),
+      Math.min(SEARCH_MS, leftMs()),
+    ).finally(end);
+    if (first !== "late" && first.id !== null) return first.id;
+    // The whole status also finds a leader that does not receive the operator's requests.
+    this.#checkOpen();
+    const { state, leader, nodes } = await requestStatus(this.#channel, Math.min(2 * SEARCH_MS, leftMs()));
+    if (leader === null) throw noLeader(this.#channel.cluster, state === "noCluster" ? NO_CLUSTER : state);
+    if (nodes.some(({ id, detail }) => id === leader && detail !== null)) return leader;
+    throw notSupported(leader, "the leader runs version 0.1, or NATS does not let it receive the operator's requests");
+  }
+
+  #final(error: GraftError): GraftError {
+    const isLeaderless = ["NOT_LEADER", "NODE_STOPPED", "TIMED_OUT"].includes(error.code);
+    return isLeaderless ? noLeader(this.#channel.cluster, error.message) : error;
+  }
+}
+
+const NO_CLUSTER = "no node subscribes to the operator's requests";
+
+/** Whether `error` means that this user or this cluster cannot use the operator's requests at all. Nothing was executed. */
+export const isChannelUnusable = (error: unknown): boolean =>
+  isGraftError(error) &&
+  (["NATS_REFUSED", "FEATURE_NOT_ENABLED"].includes(error.code) || error.values.reason === NO_CLUSTER);
+
+/** A node of version 0.2 lists the verbs that it knows. */
+const byName =
+  (leader: NodeId) =>
+  (error: unknown): never => {
+    const isUnknown =
+      isGraftError(error) && error.code === "INVALID_REQUEST" && error.message.includes("knows the verbs");
+    throw isUnknown ? notSupported(leader, "the leader runs version 0.2") : error;
+  };
+
+const notSupported = (nodes: NodeId, reason: string): GraftError =>
+  new GraftError("FEATURE_NOT_ENABLED", `${nodes} does not support the request: ${reason}`, { nodes, reason });
+
+const noLeader = (cluster: string, reason: string): GraftError =>
+  new GraftError("NO_LEADER", `no leader of the cluster ${cluster} answers: ${reason}`, { cluster, reason });
+
+const uncertain = ({ message: reason }: GraftError): GraftError =>
+  new GraftError("UNCERTAIN", `the change may have been made, or may still be: ${reason}`, { reason });

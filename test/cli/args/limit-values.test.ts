@@ -1,0 +1,28 @@
+/** How the values of limits are typed and shown. */
+import { expect, test } from "vitest";
+import { formatLimitValue, parseLimitValue } from "../../../src/cli/args/limit-values.ts";
+
+test.each([
+  ["storeBytes", "4GiB", 4 * 2 ** 30],
+  ["storeBytes", "1.5g", 1.5 * 2 ** 30],
+  ["storeBytes", "512Mi", 2 ** 29],
+  ["storeBytes", "１０２５", 1025],
+  ["storeBytes", "0.1B", 1],
+  ["storeBytes", "0", 0],
+  ["leaseTtlMs", "1m30s", 90_000],
+  ["leaseTtlMs", "250", 250],
+  ["leases", "500", 500],
+])("%s=%s means %i, and is shown in a form that means the same", (limit, text, value) => {
+  expect(parseLimitValue(limit, text)).toBe(value);
+  expect(parseLimitValue(limit, formatLimitValue(limit, value))).toBe(value);
+});
+
+test.each([
+  ["storeBytes", "4GB"],
+  ["storeBytes", ""],
+  ["storeBytes", "-1"],
+  ["leaseTtlMs", "1GiB"],
+  ["leases", "1K"],
+])("%s=%s is refused", (limit, text) => {
+  expect(parseLimitValue(limit, text)).toBeNull();
+});
