@@ -73,9 +73,9 @@ async function deadMember(subject: string) {
 }
 
 /** Sends `count` requests without a session and lets a roll call pass. Counts the requests by the answers that each received. */
-async function send(subject: string, count: number): Promise<Record<string, number>> {
+async function send(subject: string, count: number, inboxPrefix = ""): Promise<Record<string, number>> {
   const link = await connect();
-  const inbox = link.newInbox();
+  const inbox = inboxPrefix + link.newInbox();
   const answers = new Map(Array.from({ length: count }, (_, i) => [`${inbox}.${i}`, [] as string[]]));
   link.subscribe(
     `${inbox}.*`,
@@ -159,6 +159,14 @@ test("a leader that has stopped checking for dead members resumes when another n
   (await leader("n2")).listener.close();
   await deadMember("graft.zy.propose");
   expect(await send("graft.zy.propose", 20)).toEqual({ ok: 10, "UNCERTAIN:true": 10 });
+});
+
+test("the client of a missed request in a namespace is told to retry only under the inboxes of that namespace", async () => {
+  const subject = "graft.zy.ns.shop.propose";
+  await deadMember(subject);
+  await leader("n1");
+  expect(await send(subject, 20, "graft-ns.zy.bank.")).toEqual({ none: 20 });
+  expect(await send(subject, 20, "graft-ns.zy.shop.")).toMatchObject({ "UNCERTAIN:true": 10 });
 });
 
 test("a node that may subscribe only in the queue group serves clients, and does not retry the other subscriptions", async () => {

@@ -35,15 +35,22 @@ describe.each(REAL_SERVERS)("$name", ({ executable }) => {
     expect(log).toEqual([]);
   });
 
-  test.skipIf(executable === null)("nodes run under the released configuration, and log one line each", async () => {
-    const { log, as } = await clusterUnder(RELEASED, executable);
-    const { client, close } = await connectKv(as("client"));
-    onTestFinished(close);
-    await client.put("k", Buffer.from("v"));
-    expect(await client.get("k")).toMatchObject({ key: "k" });
-    await expect(clusterStatus(as("admin"))).rejects.toMatchObject({ code: "NATS_REFUSED" });
-    await expect(backup(join(await testFolder(), "backup"), as("admin"))).rejects.toMatchObject(NO_BACKUP);
-    expect(log.map(({ node }) => node).sort()).toEqual(["n1", "n2", "n3"]);
-    for (const { msg } of log) expect(msg).toMatch(/does not let this node receive operator requests/);
-  });
+  test.skipIf(executable === null)(
+    "nodes run under the released configuration, and log each missing feature once",
+    async () => {
+      const { log, as } = await clusterUnder(RELEASED, executable);
+      const { client, close } = await connectKv(as("client"));
+      onTestFinished(close);
+      await client.put("k", Buffer.from("v"));
+      expect(await client.get("k")).toMatchObject({ key: "k" });
+      await expect(clusterStatus(as("admin"))).rejects.toMatchObject({ code: "NATS_REFUSED" });
+      await expect(backup(join(await testFolder(), "backup"), as("admin"))).rejects.toMatchObject(NO_BACKUP);
+      const nodesThatLogged = (text: string) => log.filter(({ msg }) => msg.includes(text)).map(({ node }) => node);
+      expect(nodesThatLogged("does not let this node receive operator requests").sort()).toEqual(["n1", "n2", "n3"]);
+      // Only a node that has campaigned or led has tried the subjects of namespaces.
+      const listeners = nodesThatLogged("subscribe to the subjects of namespaces");
+      expect(listeners).not.toEqual([]);
+      expect(log).toHaveLength(3 + new Set(listeners).size);
+    },
+  );
 });

@@ -54,6 +54,14 @@ test("a namespace whose creation the leader applies meanwhile is not reported as
   expect(answers).toMatchObject([{ code: "OVERLOADED", mayHaveExecuted: false }]);
 });
 
+test("only a limited number of requests for unknown namespaces wait for a majority", async () => {
+  const rig = await leaderAt(3);
+  const requests = Array.from({ length: 1025 }, () => rig.request({ type: "register", namespace: "shop" }));
+  expect(requests.flatMap(({ answers }) => answers)).toMatchObject([{ code: "OVERLOADED" }]);
+  confirmLeader(rig);
+  expect(rig.request({ type: "register", namespace: "shop" }).answers).toEqual([]);
+});
+
 test("the large queries of one namespace leave room for those of another", async () => {
   const rig = await leaderAt(3);
   create(rig, "shop");
