@@ -40,7 +40,8 @@ export class OpenSnapshot implements IterableIterator<Uint8Array> {
 
   /** Must be called before a record of the live map is overwritten or deleted. */
   beforeChange(record: KeyRecord): void {
-    if (this.#includes(record) && record.compare(this.#unreadFrom) >= 0) this.#saved?.set(record, this.#generation);
+    if (record.generation <= this.#generation && record.compare(this.#unreadFrom) >= 0)
+      this.#saved?.set(record, this.#generation);
   }
 
   next(): IteratorResult<Uint8Array> {
@@ -62,19 +63,15 @@ export class OpenSnapshot implements IterableIterator<Uint8Array> {
     return this;
   }
 
-  #includes(record: KeyRecord): boolean {
-    return record.generation <= this.#generation;
-  }
-
   /** Merges the live records with the saved ones. Returns false if both end before the chunk is full. */
   #fill(chunk: KvWriter, saved: RecordMap): boolean {
-    const liveRecords = this.#live.from(this.#unreadFrom);
+    const liveRecords = this.#live.from(this.#unreadFrom, this.#generation);
     let live = nextOf(liveRecords);
     let old = nextOf(saved.from(""));
     for (let oldKey = old?.key ?? ""; ; ) {
-      const record = old !== null && (live === null || live.compare(oldKey) >= 0) ? old : live;
+      const record = old !== null && (live === null || live.compare(oldKey) > 0) ? old : live;
       if (record === null) return false;
-      if (this.#includes(record)) chunk.raw(record.encoded);
+      chunk.raw(record.encoded);
       const isFull = chunk.length >= CHUNK_BYTES;
       if (isFull) this.#unreadFrom = `${record.key}\0`;
       if (record === old) {

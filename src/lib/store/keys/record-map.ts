@@ -14,6 +14,8 @@ interface Block {
   readonly lowerBound: ByteString;
   readonly addresses: Float64Array;
   length: number;
+  /** No record of this block has an earlier generation. */
+  generationMin: number;
 }
 
 /** The place at which a key is, or would be inserted. */
@@ -59,10 +61,19 @@ export class RecordMap {
     return count;
   }
 
-  /** Iterates in key order, starting at the first key that is at least `from`. A change to the map invalidates the iterator. */
-  *from(from: ByteString): IterableIterator<KeyRecord> {
-    for (let { blockNumber, at } = this.#find(from); blockNumber < this.#blocks.length; blockNumber += 1, at = 0)
-      for (const block = this.#block(blockNumber); at < block.length; at += 1) yield this.#record(addressAt(block, at));
+  /**
+   * Iterates in key order, starting at the first key that is at least `from`. A change to the map invalidates the iterator.
+   * Records of a generation after `generationMax` are left out, by whole blocks where possible, so that many new keys cost little time.
+   */
+  *from(from: ByteString, generationMax = Number.POSITIVE_INFINITY): IterableIterator<KeyRecord> {
+    for (let { blockNumber, at } = this.#find(from); blockNumber < this.#blocks.length; blockNumber += 1, at = 0) {
+      const block = this.#block(blockNumber);
+      if (block.generationMin > generationMax) continue;
+      for (; at < block.length; at += 1) {
+        const record = this.#record(addressAt(block, at));
+        if (record.generation <= generationMax) yield record;
+      }
+    }
   }
 
   /** Copies `item`, whose value must not be a view of this map. */
@@ -73,6 +84,7 @@ export class RecordMap {
     const fits = old !== null && this.#slabs.slotBytesAt(old) === slotBytesFor(bytes);
     const address = fits ? old : this.#slabs.allocate(bytes);
     this.#record(address).write(item, generation);
+    place.block.generationMin = Math.min(place.block.generationMin, generation);
     if (old === null) this.#insert(place, address);
     else if (!fits) {
       place.block.addresses[place.at] = address;
@@ -126,7 +138,15 @@ export class RecordMap {
     const isHighest = at === block.length - 1 && blockNumber === this.#blocks.length - 1;
     const kept = isHighest ? at : block.length >>> 1;
     const lowerBound = this.#record(addressAt(block, kept)).key;
-    moveAddresses(block, kept, this.#addBlock(blockNumber + 1, lowerBound));
+    const right = this.#addBlock(blockNumber + 1, lowerBound);
+    moveAddresses(block, kept, right);
+    for (const half of [block, right]) half.generationMin = this.#generationMinOf(half);
+  }
+
+  #generationMinOf(block: Block): number {
+    let least = Number.POSITIVE_INFINITY;
+    for (let at = 0; at < block.length; at += 1) least = Math.min(least, this.#record(addressAt(block, at)).generation);
+    return least;
   }
 
   /** Merges a block with the next one. */
@@ -135,6 +155,7 @@ export class RecordMap {
     if (left === undefined || right === undefined) return;
     if (left.length > 0 && right.length > 0 && 2 * (left.length + right.length) > this.#blockLength) return;
     moveAddresses(right, 0, left);
+    left.generationMin = Math.min(left.generationMin, right.generationMin);
     this.#blocks.splice(number + 1, 1);
   }
 
@@ -147,7 +168,8 @@ export class RecordMap {
   }
 
   #addBlock(number: number, lowerBound: ByteString): Block {
-    const block: Block = { lowerBound, addresses: new Float64Array(this.#blockLength), length: 0 };
+    const addresses = new Float64Array(this.#blockLength);
+    const block: Block = { lowerBound, addresses, length: 0, generationMin: Number.POSITIVE_INFINITY };
     this.#blocks.splice(number, 0, block);
     return block;
   }

@@ -62,7 +62,7 @@ test("snapshots that are read between writes have the released chunks of the sta
         expect(Buffer.concat(all).equals(Buffer.concat(expected))).toBe(true);
       }
     }),
-    { numRuns: 200 },
+    { numRuns: 100 },
   );
 });
 

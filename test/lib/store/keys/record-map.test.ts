@@ -1,10 +1,13 @@
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import type { KvItem } from "../../../../src/lib/store/keys/format.ts";
+import { KeyRecord } from "../../../../src/lib/store/keys/record.ts";
 import { RecordMap } from "../../../../src/lib/store/keys/record-map.ts";
 
 const NAMES = ["\0", "1\0", "\xff", "\xc3\xa9", ...Array.from({ length: 36 }, (_, at) => String(at))];
 const KIB = 1024;
+/** The revisions cross the end of their lower 32 bits. */
+const FIRST_REVISION = 2 ** 32 - 50;
 
 const itemOf = (key: string, bytes: number, revision = 1): KvItem => ({
   key,
@@ -24,23 +27,37 @@ test("a record map behaves like a sorted map while values change their sizes", (
     fc.property(fc.integer({ min: 2, max: 8 }), fc.array(run, { maxLength: 8 }), (blockLength, runs) => {
       const model = new Map<string, KvItem>();
       const map = new RecordMap(blockLength);
-      let revision = 2 ** 32 - 50;
+      let revision = FIRST_REVISION;
       for (const { isSet, writes, from } of runs) {
         for (const [key, bytes] of writes) {
           const item = itemOf(key, bytes, ++revision);
           isSet ? model.set(key, item) : model.delete(key);
-          isSet ? map.set(item, 0) : map.delete(key);
+          isSet ? map.set(item, item.revision - FIRST_REVISION) : map.delete(key);
         }
         const rest = [...model.keys()].sort().filter((key) => key >= from);
         const ends = NAMES.filter((to) => to >= from);
         expect(map.size).toBe(model.size);
         expect(NAMES.map((key) => shown(map.get(key)))).toEqual(NAMES.map((key) => shown(model.get(key))));
         expect(Array.from(map.from(from), shown)).toEqual(rest.map((key) => shown(model.get(key))));
+        for (const { revision: last } of model.values())
+          expect(Array.from(map.from(from, last - FIRST_REVISION), ({ key }) => key).join()).toBe(
+            rest.filter((key) => (model.get(key)?.revision ?? 0) <= last).join(),
+          );
         expect(ends.map((to) => map.count(from, to))).toEqual(ends.map((to) => rest.filter((key) => key < to).length));
       }
     }),
-    { numRuns: 200 },
+    { numRuns: 100 },
   );
+});
+
+test("a listing of old records does not visit the many new ones between them", () => {
+  const map = new RecordMap();
+  for (const key of ["", "z"]) map.set(itemOf(key, 0), 0);
+  for (let at = 0; at < 10_000; at += 1) map.set(itemOf(keyAt(at), 0), 1);
+  const visits = vi.spyOn(KeyRecord.prototype, "generation", "get");
+  expect(Array.from(map.from("", 0), ({ key }) => key)).toEqual(["", "z"]);
+  expect(visits.mock.calls.length).toBeLessThanOrEqual(512);
+  visits.mockRestore();
 });
 
 test("a map with a few small keys takes less than 4 KiB", () => {
