@@ -1,0 +1,26 @@
+/** The current code applies the logged increments and deletions of prefixes as they were first applied. The fixture must never change. */
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { Store } from "../../src/lib/store/store.ts";
+import { storeQueries, storeResults } from "../../src/lib/wire/store-codec.ts";
+import { fromHex, toHex } from "../lib/wire/bytes.ts";
+
+/** The entries from index 1 on, in hex. */
+const log: readonly { readonly command: string; readonly result: string }[] = JSON.parse(
+  readFileSync(new URL("fixtures/level-3-keys.json", import.meta.url), "utf8"),
+);
+
+test("logged increments and deletions of prefixes give their recorded results, and leave the same keys", () => {
+  const store = new Store();
+  const results = log.map(({ command }, at) => toHex(store.applyExtendedCommand(fromHex(command), at + 1)));
+  expect(results).toEqual(log.map(({ result }) => result));
+  const { entries = [] } = storeResults.decode(store.query(storeQueries.encode({ listKeys: {} })))?.keys ?? {};
+  expect(entries.map(({ key, revision, value }) => `${key} ${revision} ${Buffer.from(value)}`)).toEqual([
+    "max 3 9007199254740991",
+    "p/a 5 text",
+    "p/d 8 text",
+    "q 5 text",
+    "计数 2 -2",
+  ]);
+  expect(storeResults.decode(store.query(storeQueries.encode({ get: { key: "计数" } })))?.entry?.ttlMs).toBe(60_000);
+});
