@@ -11,7 +11,9 @@ import type { CoordinationEvent } from "./events.ts";
 import { checkExclusion } from "./exclusion.ts";
 import { checkFencing } from "./fencing.ts";
 import { checkGrantOrder } from "./grant-order.ts";
+import { checkIncrements } from "./increments.ts";
 import { checkOnce } from "./once.ts";
+import { checkPrefixDeletes } from "./prefix-deletes.ts";
 import { withoutLostEvents } from "./rollbacks.ts";
 import { checkTokens } from "./tokens.ts";
 import { checkWatches } from "./watches.ts";
@@ -60,6 +62,8 @@ export class CoordinationCheckers {
     }
     checkOnce(events, claims, DRIFT_MAX, as("once"));
     checkCallOrder(events, as("call order"));
+    if (areAllWritesReported) checkIncrements(events, as("increments"));
+    checkPrefixDeletes(events, as("prefix deletes"));
     checkWatches(events, areAllWritesReported, as("watch"));
     checkEarlyExpiry(events, claims, { driftMax: DRIFT_MAX, areAllWritesReported }, as("early expiry"));
     return found;

@@ -107,6 +107,36 @@ export interface SeenBatch {
   readonly revision?: number;
 }
 
+/** A client is about to call `increment`. No other call of the run has the same amount. */
+export interface IncrementCalled {
+  readonly type: "increment";
+  readonly atMs: number;
+  readonly key: string;
+  readonly by: number;
+}
+
+/** A call of `increment` has ended with a known outcome. */
+export interface IncrementEnded extends Omit<IncrementCalled, "type"> {
+  readonly type: "incremented";
+  readonly calledMs: number;
+  /** null if the call was refused. */
+  readonly sum: number | null;
+}
+
+/** A client has filled a prefix of its own from `calledMs` on, called `deletePrefix` and then `put`, and read what is left. */
+export interface PrefixDeleted {
+  readonly type: "prefix-deleted";
+  readonly atMs: number;
+  readonly calledMs: number;
+  readonly prefix: string;
+  /** The count that the call returned, or how it failed. */
+  readonly outcome: number | "refused" | "uncertain";
+  /** The number of keys before the call and after it, without the key of the later put. */
+  readonly before: number;
+  readonly left: number;
+  readonly hasLaterKey: boolean;
+}
+
 /** The work of `once` has returned without an error. */
 export interface WorkFinished {
   readonly type: "finished";
@@ -142,6 +172,9 @@ export type CoordinationEvent =
   | FencedWrite
   | ClientFault
   | PutCalled
+  | IncrementCalled
+  | IncrementEnded
+  | PrefixDeleted
   | Written
   | SeenBatch;
 

@@ -5,6 +5,8 @@
  * time that is lost, so its token may repeat and it may overlap with another. All other claims keep all promises,
  * among each other and across the restore.
  *
+ * The outcome of an increment or a deletion that overlaps the lost time may be lost with it.
+ *
  * A batch that a watcher asked for before the restore may hold lost changes. It is dropped if a reset follows. If
  * changes follow instead, the cluster has accepted the batch's cursor, so the batch is checked like any other.
  */
@@ -25,6 +27,7 @@ export function withoutLostEvents(events: readonly CoordinationEvent[]): readonl
     if (isWatchBatch(event)) return !batches.has(event);
     if (event.type === "granted" || event.type === "fenced-write" || event.type === "once")
       return !claims.has(event.claim);
+    if ("calledMs" in event) return !overlaps(event.calledMs, event.atMs);
     return event.type !== "rolled-back";
   });
 }

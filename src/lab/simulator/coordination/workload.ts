@@ -18,6 +18,7 @@ import {
   semaphore,
   severalNames,
 } from "../../workload/claim-activities.ts";
+import { counting, sweeping } from "../../workload/extended-key-activities.ts";
 import { BANK_PREFIX, burst, expiring, transfer, watching } from "../../workload/key-activities.ts";
 import type { Checkers } from "../checkers.ts";
 import type { Trace } from "../trace.ts";
@@ -42,6 +43,8 @@ const CLAIM_GROUPS: readonly Group[] = [[lock], [semaphore], [election, observer
 /** These claims need feature level 3. A third of the runs has one of these groups instead. */
 const EXTENDED_CLAIM_GROUPS: readonly Group[] = [[readWrite, mixedLimits], [severalNames]];
 const KEY_GROUPS: readonly Group[] = [[member], [expiring, member, watcher], [burst, watcher], [transfer, watcher]];
+/** These calls need feature level 3. A quarter of the runs has them in place of a key group. */
+const EXTENDED_KEY_GROUP: Group = [counting, sweeping, watcher];
 
 const TEND_MS = 100;
 /** A shorter lease would often run out on a healthy cluster with slow disks. */
@@ -77,7 +80,11 @@ export class CoordinationWorkload {
     this.ttlMs = Math.ceil(Math.max(TTL_MS_MIN, timing.electionTimeoutMaxMs * rng.scaled(0.5, 2)));
     const kinds = rng.fork("kinds of claims");
     const plain = rng.pick(CLAIM_GROUPS);
-    this.#activities = [...(kinds.chance(1 / 3) ? kinds.pick(EXTENDED_CLAIM_GROUPS) : plain), ...rng.pick(KEY_GROUPS)];
+    const plainKeys = rng.pick(KEY_GROUPS);
+    this.#activities = [
+      ...(kinds.chance(1 / 3) ? kinds.pick(EXTENDED_CLAIM_GROUPS) : plain),
+      ...(rng.fork("kinds of keys").chance(1 / 4) ? EXTENDED_KEY_GROUP : plainKeys),
+    ];
     // A lock with several holders needs more clients before any of them has to wait.
     const hosts =
       3 + rng.below(2) + ([semaphore, readWrite, severalNames].some((activity) => this.has(activity)) ? 2 : 0);

@@ -270,3 +270,49 @@ describe("a rollback from 10 to 20 ms", () => {
     expect(broken([start, at(22, batch(kept))], options)).toEqual(["watch"]);
   });
 });
+
+describe("increments", () => {
+  const call = (by: number, sum?: number | null): CoordinationEvent[] => [
+    { type: "increment", atMs: 0, key: "n", by },
+    ...(sum === undefined ? [] : [{ type: "incremented", atMs: 9, calledMs: 0, key: "n", by, sum } as const]),
+  ];
+  const values = (...sums: number[]) => sums.map((sum, at) => written({ key: "n", revision: at + 1, value: `${sum}` }));
+  const brokenBy = (...events: Events) => broken(events, { areAllWritesReported: true });
+
+  it("accepts calls that counted once, and uncertain calls that counted once or never", () => {
+    expect(brokenBy(call(1, 1), call(10), call(100), call(1000, null), values(1, 11))).toEqual([]);
+  });
+
+  it("accepts an acknowledged call that a rollback has undone", () => {
+    expect(brokenBy(call(1, 1), { type: "rolled-back", atMs: 20, fromMs: 5 })).toEqual([]);
+  });
+
+  it.each<[string, Events]>([
+    ["counted twice", [call(1), values(1, 2)]],
+    ["was acknowledged and lost", [call(1, 1)]],
+    ["overwrote another", [call(1, 1), call(10, 10), values(1, 10)]],
+    ["returned another sum than it wrote", [call(1, 2), values(1)]],
+    ["was refused and counted", [call(1, null), values(1)]],
+  ])("reports an increment that %s", (_, events) => {
+    expect(brokenBy(...events)).toEqual(["increments"]);
+  });
+});
+
+describe("prefix deletes", () => {
+  const deletion = (outcome: number | "refused" | "uncertain", left: number, hasLaterKey = true): Events => [
+    { type: "prefix-deleted", atMs: 9, calledMs: 0, prefix: "p/", before: 5, outcome, left, hasLaterKey },
+  ];
+
+  it("accepts a complete deletion, a refused one that took nothing, and an uncertain one that took a part", () => {
+    expect(broken([...deletion(5, 0), ...deletion("refused", 5), ...deletion("uncertain", 2)])).toEqual([]);
+  });
+
+  it.each<[string, Events]>([
+    ["left a key", deletion(5, 1)],
+    ["returned a wrong count", deletion(4, 0)],
+    ["was refused and took a key", deletion("refused", 4)],
+    ["took a later key", deletion("uncertain", 0, false)],
+  ])("reports a deletion that %s", (_, events) => {
+    expect(broken(events)).toEqual(["prefix deletes"]);
+  });
+});
