@@ -56,3 +56,4 @@ export type { NatsAccess, NatsSecurity, NatsTls } from "./lib/raft/ports/nats.ts
 export type { NatsClientConnection } from "./lib/raft/ports/nats-connection.ts";
 export type { Expectation } from "./lib/store/keys/format.ts";
 export type { StoreLimits } from "./lib/store/limits.ts";
+export type { InputSchema } from "./lib/store/machine/definition.ts";

@@ -89,7 +89,7 @@ export type { StateMachine, StateMachineFactory } from "./lib/raft/ports/state-m
 export type { NamespaceLimits, OperatorLimits } from "./lib/store/limits.ts";
 export type { EntryAge, ListedClient, ListedNamespace } from "./lib/store/listings.ts";
 export { checkDeterminism, type DeterminismReport, type LoggedCommand } from "./lib/store/machine/check-determinism.ts";
-export { defineMachine, type InputSchema, type MachineDefinition } from "./lib/store/machine/definition.ts";
+export { defineMachine, type MachineDefinition } from "./lib/store/machine/definition.ts";
 
 /**
  * Starts a cluster of `size` nodes in this process, and resolves once all nodes are connected. `waitForLeader` waits for the

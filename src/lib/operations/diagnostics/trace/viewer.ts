@@ -106,6 +106,8 @@ function describeStoreCommand(bytes: Uint8Array): Description {
   const command = extendedCommands.decode(bytes);
   const write = command?.transaction?.writes[0];
   if (write) return [write.remove ? "delete" : "put", write.key];
+  if (command?.increment) return ["put", command.increment.key];
+  if (command?.deletePrefix) return ["delete", `${command.deletePrefix.prefix}*`];
   if (command?.grantLease) return ["lease", command.grantLease.client];
   if (command?.acquire) return ["acquire", command.acquire.name];
   if (command?.acquireLocks) return ["acquire", command.acquireLocks.names.join(", ")];
