@@ -1,25 +1,14 @@
 /** Clients of several namespaces on one simulated cluster. */
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { connect } from "../../../src/lib/client/connect.ts";
-import { StoreCoordinator } from "../../../src/lib/node/server/coordinator/coordinator.ts";
 import { type LoggedStoreCommand, loggedCommands } from "../../../src/lib/wire/store-codec.ts";
 import { aborted, type Client, follow, hold, present, type Simulation, simulated, TTL_MS } from "./simulated.ts";
 
 /** Has the leader log one of the operator's commands. */
 async function operate(sim: Simulation, logged: LoggedStoreCommand): Promise<void> {
-  let isDone = false;
-  const respond = ({ type }: { type: string }): void => {
-    isDone ||= type === "ok";
-  };
-  // Each node tries once, and only the leader succeeds.
-  const tried = new Set<unknown>();
-  const { poll } = StoreCoordinator.prototype;
-  const spy = vi.spyOn(StoreCoordinator.prototype, "poll").mockImplementation(function (this: StoreCoordinator) {
-    const isFirst = tried.size < tried.add(this).size;
-    const own = isFirst ? [{ command: loggedCommands.encode(logged), isLogged: true, respond }] : [];
-    return [...poll.call(this), ...own];
-  });
-  await sim.until(() => isDone).finally(() => spy.mockRestore());
+  const host = present((await sim.leader()).driver).operatorHost;
+  const response = await new Promise((respond) => host.logCommand(loggedCommands.encode(logged), respond));
+  expect(response).toMatchObject({ type: "ok" });
 }
 
 const create = (sim: Simulation, namespace: string) => operate(sim, { createNamespace: { namespace } });
