@@ -48,8 +48,6 @@ export interface LockState {
 
 const KINDS = { lock: LockKind.LOCK, election: LockKind.ELECTION, once: LockKind.ONCE } as const;
 
-type Names = string | readonly string[];
-type WaitingOptions = LockOptions & { readonly ifAvailable?: false };
 type Callback<T> = (lock: LockGrant) => T | Promise<T>;
 type CallbackIfAvailable<T> = (lock: LockGrant | null) => T | Promise<T>;
 
@@ -78,10 +76,18 @@ export class Locks {
    *   if (lock) await sweep(lock.signal);
    * });
    */
-  request<T>(name: Names, callback: Callback<T>): Promise<T>;
-  request<T>(name: Names, options: WaitingOptions, callback: Callback<T>): Promise<T>;
-  request<T>(name: Names, options: LockOptions, callback: CallbackIfAvailable<T>): Promise<T>;
-  async request<T>(name: Names, second: LockOptions | Callback<T>, third?: Callback<T>): Promise<T> {
+  request<T>(name: string | readonly string[], callback: Callback<T>): Promise<T>;
+  request<T>(
+    name: string | readonly string[],
+    options: LockOptions & { readonly ifAvailable?: false },
+    callback: Callback<T>,
+  ): Promise<T>;
+  request<T>(name: string | readonly string[], options: LockOptions, callback: CallbackIfAvailable<T>): Promise<T>;
+  async request<T>(
+    name: string | readonly string[],
+    second: LockOptions | Callback<T>,
+    third?: Callback<T>,
+  ): Promise<T> {
     const [given, callback] = typeof second === "function" ? [undefined, second] : [second, third];
     if (typeof second === "function" && third !== undefined)
       throw invalidOption("options", third, "the options before the callback");
@@ -107,9 +113,12 @@ export class Locks {
    * await using lock = await graft.locks.acquire("invoice/42", { signal: AbortSignal.timeout(2000) });
    * await lock.kv.put("invoice/42/state", "paid");
    */
-  acquire(name: Names, options?: WaitingOptions): Promise<HeldLock>;
-  acquire(name: Names, options: LockOptions): Promise<HeldLock | null>;
-  async acquire(name: Names, options?: LockOptions): Promise<HeldLock | null> {
+  acquire(
+    name: string | readonly string[],
+    options?: LockOptions & { readonly ifAvailable?: false },
+  ): Promise<HeldLock>;
+  acquire(name: string | readonly string[], options: LockOptions): Promise<HeldLock | null>;
+  async acquire(name: string | readonly string[], options?: LockOptions): Promise<HeldLock | null> {
     const request = checkedLockRequest("locks.acquire", name, options);
     const claim = await this.#claim(request);
     if (claim === null) return null;
