@@ -49,7 +49,7 @@ test("the operator creates a namespace, finds and evicts its holder, and deletes
   expect((await run("limits --namespace shop")).stdout).toMatch(/storeBytes +1TiB +1007B\nleaseTtlMs +1m\n/);
 
   const holder = await client({ ...access, namespace: "shop", name: "web", ttlMs: 60_000 });
-  await holder.locks.acquire("job");
+  await holder.locks.acquire("job", { drainMs: 0 });
   expect((await run("locks --namespace shop")).stdout).toMatch(/holder {2}web, fencing token \d+, for [\d.]+ m?s/);
   expect((await run("locks")).stdout).toBe("");
   expect(jsonLines((await run("clients --json")).stdout)).toMatchObject([
@@ -100,7 +100,9 @@ describe("on larger or older clusters", { tags: ["long"] }, () => {
     );
     expect(refusal).toContain("nowhere");
     for (const name of ["a", "b"])
-      await (await client({ ...access, namespace: "shop", name: "web", ttlMs: 3000 })).locks.acquire(name);
+      await (await client({ ...access, namespace: "shop", name: "web", ttlMs: 3000 })).locks.acquire(name, {
+        drainMs: 0,
+      });
     expect(await run("clients evict web")).toMatchObject({ exitCode: 2 });
     expect(await operator.clients()).toMatchObject([{ isEvicted: false }, { isEvicted: false }]);
     const { exitCode, stderr } = await run("namespaces delete shop --yes", { terminal: { columns: 100, rows: 24 } });
@@ -129,7 +131,7 @@ describe("on larger or older clusters", { tags: ["long"] }, () => {
   test.skipIf(executable === null)("each user of the example configuration can do its part, and no more", async () => {
     const { as, run } = await under(EXAMPLE);
     expect(await run("admin", "namespaces create shop")).toMatchObject({ exitCode: 0 });
-    await (await client({ ...as("shop"), namespace: "shop" })).locks.acquire("job");
+    await (await client({ ...as("shop"), namespace: "shop" })).locks.acquire("job", { drainMs: 0 });
     for (const [user, line, exitCode] of [
       ["shop", "kv put a 1 --namespace shop", 0],
       ["shop-reader", "kv get a --namespace shop", 0],

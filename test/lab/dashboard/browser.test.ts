@@ -13,6 +13,7 @@ import { startDashboardCluster } from "../../../scripts/dashboard-cluster.mjs";
 import { openDashboard } from "../../../src/lab/dashboard/server.ts";
 import { connect } from "../../../src/lib/client/connect.ts";
 import type { Graft } from "../../../src/lib/client/graft.ts";
+import { connectOperator } from "../../../src/lib/operations/manage/operator.ts";
 import { type OperatorChannel, openOperatorChannel } from "../../../src/lib/operations/operator/channel.ts";
 import { requestStatus } from "../../../src/lib/operations/operator/status.ts";
 import { Running } from "../../e2e/run-cluster.ts";
@@ -246,6 +247,23 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await count("#writes[aria-pressed=false]").toBe(1);
       expect(Number(await value("demo/b"))).toBeGreaterThan(0);
       await heal();
+    });
+
+    test("the store shows the namespace that is chosen, and default again once that is deleted", async () => {
+      const access = { servers: cluster.nats, cluster: "graft" };
+      const [admin, shop] = await Promise.all([connectOperator(access), connect({ ...access, namespace: "shop" })]);
+      onTestFinished(async () => void (await Promise.all([admin.close(), shop.close()])));
+      await admin.createNamespace("shop", { storeBytes: 1024 });
+      await shop.kv.put("cart", "full");
+      await tab("Store");
+      await page.getByLabel("Namespace").selectOption("shop");
+      await shows("#keys td").toMatch(/^cart\|full\|\d+$/);
+      await shows("#store h3").toContain("264B of 1.0KB");
+      await count("#store form:visible").toBe(0);
+      await expectAccessible();
+      await admin.deleteNamespace("shop");
+      await count("#store select:visible").toBe(0);
+      await count("#store form:visible").toBe(1);
     });
 
     test("the store and the prompt show keys, values and names as text", async () => {
