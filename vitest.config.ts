@@ -13,7 +13,7 @@ export const settings = {
   maxWorkers: Math.max(3, availableParallelism() - 1),
   tags: TAGS,
   // The generated code is large plain JavaScript, which Node loads faster by itself.
-  server: { deps: { external: [/wire\/generated\/messages\.js$/] as RegExp[] } },
+  server: { deps: { external: [/wire\/generated\/[\w-]+\.js$/] as RegExp[] } },
 } as const;
 
 /** These tests start no cluster. They share their worker's modules, because loading takes longer than the tests do. */

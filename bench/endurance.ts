@@ -13,7 +13,7 @@ import { proposals } from "../src/lib/nats/subjects.ts";
 import { TRAILING_ENTRIES } from "../src/lib/raft/core/state.ts";
 import { SNAPSHOT_NAME } from "../src/lib/storage/snapshots.ts";
 import { encodeCommand } from "../src/lib/store/keys/format.ts";
-import { createClientCodec } from "../src/lib/wire/client-codec.ts";
+import { createClientCodec } from "../src/lib/wire/listener-codec.ts";
 import { sizeOf } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
 import type { EnduranceCommand, EnduranceMessage, ServeOptions } from "./endurance-cluster.ts";

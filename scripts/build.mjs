@@ -4,11 +4,11 @@
 //   node scripts/build.mjs --proto         generates src/lib/wire/generated from proto/
 //   node scripts/build.mjs --check-proto   fails if the generated code is out of date
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
-import { basename, dirname, join, relative } from "node:path";
+import { dirname, join, relative } from "node:path";
 import { bundleViolations } from "./bundle-rules.mjs";
 import { bundleCommonJs, bundleModules, bundleNodeWorker, bundlePage, PACKAGE_ENTRIES } from "./bundles.mjs";
 import { thirdPartyNotices } from "./notices.mjs";
-import { ROOT, readJson, runTool, withScratchFolder } from "./project.mjs";
+import { ROOT, readJson, withScratchFolder } from "./project.mjs";
 import { compactSourceMap } from "./source-maps.mjs";
 
 const DIST = join(ROOT, "dist");
@@ -17,15 +17,11 @@ const CHUNK = /-[A-Z0-9]{8}\.js(\.map)?$/;
 
 const { version } = readJson(join(ROOT, "package.json"));
 
-function generateProto(folder) {
-  const pbjsArguments = readJson(join(ROOT, "src/lib/wire/generate-arguments.json"));
-  // The last argument names the file that pbjs writes.
-  const output = pbjsArguments.pop();
-  runTool("protobufjs-cli", "pbjs", [...pbjsArguments, join(folder, basename(output))]);
-}
+/** Only these tasks load the generator. */
+const generateProto = async (folder) => (await import("./proto.mjs")).generateProto(folder);
 
-function checkProto(folder) {
-  generateProto(folder);
+async function checkProto(folder) {
+  await generateProto(folder);
   for (const name of readdirSync(folder)) {
     if (readFileSync(join(folder, name), "utf8") === readFileSync(join(GENERATED, name), "utf8")) continue;
     process.stderr.write(`src/lib/wire/generated/${name} does not match proto/. Run "npm run proto".\n`);
@@ -89,6 +85,6 @@ async function build({ isWholePackage }) {
 }
 
 const [task] = process.argv.slice(2);
-if (task === "--proto") generateProto(GENERATED);
+if (task === "--proto") await generateProto(GENERATED);
 else if (task === "--check-proto") await withScratchFolder(checkProto);
 else await build({ isWholePackage: task !== "--bundles" });

@@ -21,7 +21,9 @@ const labFilesIn = (outputs, entry, importKinds) =>
 const nodeFilesInClient = (outputs) =>
   sourcesLoadedBy(outputs, "dist/client.js", ["import-statement", "dynamic-import"])
     .filter((source) =>
-      /^src\/(lab|cli|lib\/(node|operations|storage|raft\/driver))\/|node_modules\/pino\//.test(source),
+      /^src\/(lab|cli|lib\/(node|operations|storage|raft\/driver))\/|node_modules\/pino\/|generated\/messages/.test(
+        source,
+      ),
     )
     .map((source) => `dist/client.js loads ${source}, which only a node needs.`);
 

@@ -10,8 +10,8 @@ import { parentPort, workerData } from "node:worker_threads";
 import { connectNats } from "../../src/lib/nats/connection.ts";
 import { ResponseBatch } from "../../src/lib/node/server/response-batch.ts";
 import type { LinkFrame, NatsLink } from "../../src/lib/raft/ports/nats-link.ts";
-import { batchFrom, encodeBatch } from "../../src/lib/wire/client-batches.ts";
-import { createClientCodec } from "../../src/lib/wire/client-codec.ts";
+import { encodeBatch } from "../../src/lib/wire/client-batches.ts";
+import { batchFrom, createClientCodec } from "../../src/lib/wire/listener-codec.ts";
 
 export const MODEL_NODE = "model-node";
 export const PROPOSE = "graft.model.propose";

@@ -11,7 +11,7 @@ import { openBroker } from "../../src/lab/cluster/broker-handle.ts";
 import { createRequester, type Requester } from "../../src/lib/client/session/requester.ts";
 import { WORKER_LIMITS } from "../../src/lib/node/worker/worker-file.ts";
 import type { NatsLink } from "../../src/lib/raft/ports/nats-link.ts";
-import { createClientCodec } from "../../src/lib/wire/client-codec.ts";
+import { createClientCodec } from "../../src/lib/wire/listener-codec.ts";
 import type { BenchBroker } from "../arguments.ts";
 import { BENCH_PROGRAM } from "../program.ts";
 import { MODEL_NODE, type ModelNodeData, PROPOSE } from "./model-node.ts";

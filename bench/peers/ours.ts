@@ -9,7 +9,7 @@ import { proposals, reads } from "../../src/lib/nats/subjects.ts";
 import type { Consistency } from "../../src/lib/raft/ports/client-listener.ts";
 import type { NatsLink } from "../../src/lib/raft/ports/nats-link.ts";
 import { encodeQuery } from "../../src/lib/store/keys/format.ts";
-import { createClientCodec } from "../../src/lib/wire/client-codec.ts";
+import { createClientCodec } from "../../src/lib/wire/listener-codec.ts";
 import { CLUSTER } from "../program.ts";
 import { WorkerCluster } from "../worker-cluster.ts";
 import { openLinks, preparedPuts } from "./over-nats.ts";

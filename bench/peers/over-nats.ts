@@ -3,7 +3,7 @@
 import { connectNats } from "../../src/lib/nats/connection.ts";
 import type { NatsLink } from "../../src/lib/raft/ports/nats-link.ts";
 import { encodeCommand } from "../../src/lib/store/keys/format.ts";
-import { createClientCodec } from "../../src/lib/wire/client-codec.ts";
+import { createClientCodec } from "../../src/lib/wire/listener-codec.ts";
 import { filledValue, keyName, prepared } from "./peer.ts";
 
 export const openLinks = (servers: readonly string[], connections: number): Promise<NatsLink[]> =>

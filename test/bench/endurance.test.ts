@@ -10,7 +10,7 @@ import type { BenchRun } from "../../bench/bench.ts";
 import { catchUp } from "../../bench/endurance.ts";
 import { BenchRecorder } from "../../bench/record.ts";
 import type { Requester } from "../../src/lib/client/session/requester.ts";
-import { createClientCodec } from "../../src/lib/wire/client-codec.ts";
+import { createClientCodec } from "../../src/lib/wire/listener-codec.ts";
 
 const OK = createClientCodec().encodeResponse({ type: "ok", index: 1, result: new Uint8Array() });
 

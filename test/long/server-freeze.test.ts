@@ -11,7 +11,7 @@ import { newFormation } from "../../src/lab/cluster/formation.ts";
 import { connectKv, connectMembers } from "../../src/lib/client/session/connect.ts";
 import { openNode } from "../../src/lib/node/open-node.ts";
 import { DEFAULT_TIMING } from "../../src/lib/raft/core/types.ts";
-import { createClientCodec } from "../../src/lib/wire/client-codec.ts";
+import { createClientCodec } from "../../src/lib/wire/listener-codec.ts";
 import { REAL_SERVERS } from "../conformance/servers.ts";
 import { EXAMPLE, withNewKeys } from "../support/nats-keys.ts";
 import { ServerCluster } from "./server-routes.ts";

@@ -4,7 +4,7 @@ import { basename, join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { connect } from "nats";
 import { onTestFinished } from "vitest";
-import { createClientCodec } from "../../src/lib/wire/client-codec.ts";
+import { createClientCodec } from "../../src/lib/wire/listener-codec.ts";
 import { fromHex, toHex } from "../lib/wire/bytes.ts";
 import { testFolder } from "../support/live-cluster.ts";
 

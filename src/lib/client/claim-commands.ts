@@ -7,7 +7,7 @@
 import { GraftError, isGraftError } from "../errors.ts";
 import type { Clock } from "../raft/ports/clock.ts";
 import { EXTENDED_LEVEL } from "../raft/ports/store.ts";
-import type { Acquire, ExtendedCommand, LeaseRef, LockKind } from "../wire/store-codec.ts";
+import type { Acquire, ExtendedCommand, LeaseRef, LockKind } from "../wire/store-messages.ts";
 import { extendedCall, hasCode, type Result } from "./store-access.ts";
 
 export interface ClaimRequest extends Pick<Acquire, "ifAvailable" | "value"> {

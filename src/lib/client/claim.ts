@@ -10,7 +10,7 @@
 
 import { GraftError, reasonOf } from "../errors.ts";
 import { explainTimeout } from "../platform/timeouts.ts";
-import { ClaimState, type Fence, LockKind } from "../wire/store-codec.ts";
+import { ClaimState, type Fence, LockKind } from "../wire/store-messages.ts";
 import type { ClaimCommand, ClaimRequest } from "./claim-commands.ts";
 import type { ClientContext } from "./context.ts";
 import type { ClientLease } from "./lease.ts";

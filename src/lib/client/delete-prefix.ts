@@ -1,6 +1,6 @@
 /** Deletes the keys of a prefix, with one command after another (`DeletePrefix` in proto/store.proto). */
 import { GraftError, reasonOf } from "../errors.ts";
-import type { DeletePrefix } from "../wire/store-codec.ts";
+import type { DeletePrefix } from "../wire/store-messages.ts";
 import type { CallOptions } from "./session/arguments.ts";
 import type { Result } from "./store-access.ts";
 

@@ -1,7 +1,7 @@
 /** Elections among clients. An election is a lock that its candidates request again and again, and that others can observe. */
 
 import { CLAIM_VALUE_BYTES_MAX } from "../store/limits.ts";
-import { LockKind } from "../wire/store-codec.ts";
+import { LockKind } from "../wire/store-messages.ts";
 import { checkedClaimName, checkedOptions, checkedSignal, checkFunction } from "./arguments.ts";
 import { acquire, type Claim } from "./claim.ts";
 import type { ClientContext } from "./context.ts";

@@ -5,7 +5,7 @@
  * Only a key from a plain `put` is written again, and only if it is absent. A key that was written under a condition, under a claim or
  * with a TTL is not, because the reason for writing it may be gone.
  */
-import { ConditionKind, type Transaction } from "../wire/store-codec.ts";
+import { ConditionKind, type Transaction } from "../wire/store-messages.ts";
 import type { ClientContext } from "./context.ts";
 import type { ClientLease } from "./lease.ts";
 import { abortablePause } from "./signals.ts";

@@ -5,7 +5,7 @@ import type { Consistency } from "../raft/ports/client-listener.ts";
 import { textOf } from "../store/keys/bytes.ts";
 import type { Expectation, KvCommand, KvResult } from "../store/keys/format.ts";
 import type { InputSchema } from "../store/machine/definition.ts";
-import type { DeletePrefix } from "../wire/store-codec.ts";
+import type { DeletePrefix } from "../wire/store-messages.ts";
 import { checkedFlag, checkedOptions, checkedWhole, checkFunction } from "./arguments.ts";
 import type { Claim } from "./claim.ts";
 import type { ClientContext } from "./context.ts";

@@ -12,7 +12,7 @@
  */
 import { leaseMarginMs } from "../raft/core/types.ts";
 import type { Clock, Timer, WallClock } from "../raft/ports/clock.ts";
-import type { ExtendedCommand, GrantLease, LeaseRef } from "../wire/store-codec.ts";
+import type { ExtendedCommand, GrantLease, LeaseRef } from "../wire/store-messages.ts";
 import { hasCode, isTemporary, type Result, type StoreAccess } from "./store-access.ts";
 
 const RENEWALS_PER_TTL = 4;

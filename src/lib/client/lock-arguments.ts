@@ -1,7 +1,7 @@
 /** Checks the names and the options of a request for a lock, and turns them into the request for a claim. */
 import { invalidOption } from "../errors.ts";
 import { CLAIM_NAMES_MAX, SEMAPHORE_LIMIT_MAX } from "../store/limits.ts";
-import { LockKind } from "../wire/store-codec.ts";
+import { LockKind } from "../wire/store-messages.ts";
 import { checkedClaimName, checkedFlag, checkedOptions, checkedSignal, checkedWhole } from "./arguments.ts";
 import type { ClaimRequest } from "./claim-commands.ts";
 import { checkedDrainMs } from "./work.ts";

@@ -1,6 +1,6 @@
 /** Locks and semaphores, in the words of the Web Locks API. */
 import { invalidOption } from "../errors.ts";
-import { type Decoded, type LockInfo, LockKind } from "../wire/store-codec.ts";
+import { type Decoded, type LockInfo, LockKind } from "../wire/store-messages.ts";
 import { checkedOptions, checkFunction } from "./arguments.ts";
 import { acquire, type Claim } from "./claim.ts";
 import type { ClientContext } from "./context.ts";

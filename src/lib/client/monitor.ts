@@ -3,7 +3,7 @@ import { type ErrorCode, type GraftError, isGraftError, reasonOf } from "../erro
 import { Listeners, type ListenersOf } from "../platform/listeners.ts";
 import type { Clock } from "../raft/ports/clock.ts";
 import type { Logger } from "../raft/ports/log.ts";
-import { LockKind } from "../wire/store-codec.ts";
+import { LockKind } from "../wire/store-messages.ts";
 import { ClientLog } from "./client-log.ts";
 import type { SessionActivity } from "./session/activity.ts";
 import type { Reachability } from "./session/reachability.ts";

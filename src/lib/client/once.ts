@@ -1,6 +1,6 @@
 /** Lets one of all replicas run the work for a name. It is a lock whose holder records that the work is complete. */
 import { KEY_TTL_MS_MAX } from "../store/limits.ts";
-import { LockKind } from "../wire/store-codec.ts";
+import { LockKind } from "../wire/store-messages.ts";
 import { checkedClaimName, checkedOptions, checkedSignal, checkedWhole, checkFunction } from "./arguments.ts";
 import { acquire } from "./claim.ts";
 import type { ClientContext } from "./context.ts";

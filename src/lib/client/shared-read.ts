@@ -11,7 +11,7 @@
 import { isGraftError } from "../errors.ts";
 import type { Clock } from "../raft/ports/clock.ts";
 import { WATCH_MANY_PREFIXES_MAX } from "../store/limits.ts";
-import type { Change, Decoded, WatchResult } from "../wire/store-codec.ts";
+import type { Change, Decoded, WatchResult } from "../wire/store-messages.ts";
 import { HOLD_MS, type StoreAccess } from "./store-access.ts";
 import { type SubscriptionStart, WatchSubscription } from "./watch-subscription.ts";
 

@@ -14,15 +14,15 @@ import { EXTENDED_LEVEL, hasExtendedBody } from "../raft/ports/store.ts";
 import { ownProposalOf } from "../wire/client-codec.ts";
 import {
   type Decoded,
+  decodeStoreResult,
   type ExtendedCommand,
-  extendedCommands,
+  encodeStoreCommand,
+  encodeStoreQuery,
   RefusalCode,
   type StoreQuery,
   type StoreRefusal,
   type StoreResult,
-  storeQueries,
-  storeResults,
-} from "../wire/store-codec.ts";
+} from "../wire/store-messages.ts";
 import type { ProposalClient, StoreQueryOptions } from "./session/session-client.ts";
 import { abortable, abortablePause } from "./signals.ts";
 
@@ -105,7 +105,7 @@ export class StoreAccess {
    * A body of StoreCommand is sent as one, so that it also reaches a cluster at feature level 2.
    */
   async execute(command: ExtendedCommand, name = "", signal?: AbortSignal): Promise<Result> {
-    const bytes = extendedCommands.encode(command);
+    const bytes = encodeStoreCommand(command);
     const target = hasExtendedBody(bytes) ? "extended" : "store";
     const { result } = await this.#client.submit(ownProposalOf(bytes), target, signal);
     return checkedResult(result, "UNCERTAIN", name);
@@ -114,7 +114,7 @@ export class StoreAccess {
   async query(query: StoreQuery, options?: StoreQueryOptions): Promise<QueryResult> {
     const sentAtMs = this.#clock.nowMs();
     try {
-      const { result, index: revision } = await this.#client.queryStore(storeQueries.encode(query), options);
+      const { result, index: revision } = await this.#client.queryStore(encodeStoreQuery(query), options);
       this.#outage = null;
       return Object.assign(checkedResult(result, "INVALID_REQUEST", ""), { revision, sentAtMs });
     } catch (error) {
@@ -153,7 +153,7 @@ export class StoreAccess {
 }
 
 function checkedResult(bytes: Uint8Array, ifGarbled: ErrorCode, name: string): Result {
-  const result = storeResults.decode(bytes);
+  const result = decodeStoreResult(bytes);
   const reason = "the answer is not a result of the built-in store";
   if (result === null) throw new GraftError(ifGarbled, reason, { reason });
   if (result.refusal !== null) throw errorOf(result.refusal, name);

@@ -1,7 +1,7 @@
 /** The transactions that users write, and their translation into the store's. */
 import { invalidOption } from "../errors.ts";
 import { KEY_TTL_MS_MAX } from "../store/limits.ts";
-import { type Condition, ConditionKind, type Write } from "../wire/store-codec.ts";
+import { type Condition, ConditionKind, type Write } from "../wire/store-messages.ts";
 import { checkedFlag, checkedOptions, checkedWhole } from "./arguments.ts";
 import { checkedKey, checkedValue, type Value } from "./kv-arguments.ts";
 

@@ -1,6 +1,6 @@
 /** One watch's part of a shared read: its cursor, and the changes that its consumer has not taken yet. */
 import type { Clock } from "../raft/ports/clock.ts";
-import type { Change, Cursor, Decoded } from "../wire/store-codec.ts";
+import type { Change, Cursor, Decoded } from "../wire/store-messages.ts";
 import { HOLD_MS } from "./store-access.ts";
 
 /** A watch that has this much waiting for its consumer is dropped from the shared read. */

@@ -10,7 +10,7 @@
 import { crc32 } from "node:zlib";
 import { invalidOption } from "../errors.ts";
 import { byteStringOf } from "../store/keys/bytes.ts";
-import { ChangeKind, type Cursor, type Decoded, type Watch, type WatchResult } from "../wire/store-codec.ts";
+import { ChangeKind, type Cursor, type Decoded, type Watch, type WatchResult } from "../wire/store-messages.ts";
 import { checkedOptions, checkedSignal } from "./arguments.ts";
 import type { ClientContext } from "./context.ts";
 import { checkedText } from "./kv-arguments.ts";

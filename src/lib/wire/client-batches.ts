@@ -1,18 +1,16 @@
 /**
- * Encodes and decodes batches: several client requests in one NATS message, and their answers (`ClientRequest.batch` and
+ * A client's side of batches: several client requests in one NATS message, and their answers (`ClientRequest.batch` and
  * `ClientResponse.answers` in raft.proto).
  *
  * The requests and answers stay encoded here. `client-codec.ts` decodes each one separately, so that a bad one does not affect the
  * others. Decoding returns views of the input.
  */
 import { boundsProblem } from "./bounds.ts";
-import { bytesFrom, ClientRequest, ClientResponse, tryDecode } from "./schema.ts";
-import { BATCH_REQUESTS_MAX, CLIENT_ANSWERS, CLIENT_BATCH } from "./shapes.ts";
+import { requestEncoder, responseDecoder } from "./client-schema.ts";
+import { bytesFrom, tryDecode } from "./protobuf.ts";
+import { BATCH_REQUESTS_MAX, CLIENT_ANSWERS } from "./shapes.ts";
 
 export { BATCH_REQUESTS_MAX };
-
-/** An upper bound for the tags, lengths and position that a batch adds to one response. */
-export const ANSWER_OVERHEAD_BYTES = 16;
 
 export interface BatchAnswer {
   /** The position of the request in its batch, starting at 0. */
@@ -25,22 +23,12 @@ export interface BatchAnswer {
 export function encodeBatch(requests: readonly Uint8Array[]): Uint8Array {
   if (requests.length < 1 || requests.length > BATCH_REQUESTS_MAX)
     throw new RangeError(`${requests.length} requests: allowed are 1 to ${BATCH_REQUESTS_MAX}`);
-  return ClientRequest.encode({ batch: { requests: [...requests] } }).finish(true);
+  return requestEncoder.encode({ batch: { requests: [...requests] } }).finish(true);
 }
-
-/** Returns the requests of a batch, or null if `bytes` are not a valid batch. */
-export function batchFrom(bytes: Uint8Array): readonly Uint8Array[] | null {
-  if (boundsProblem(bytes, CLIENT_BATCH) !== null) return null;
-  const requests = tryDecode(ClientRequest, bytes)?.batch?.requests ?? [];
-  return requests.length === 0 ? null : requests;
-}
-
-export const encodeAnswers = (answers: readonly BatchAnswer[]): Uint8Array =>
-  ClientResponse.encode({ answers: { answers: [...answers] } }).finish(true);
 
 /** Returns the answers to a batch, or null if `bytes` are not a valid list of answers. */
 export function answersFrom(bytes: Uint8Array): readonly BatchAnswer[] | null {
   if (boundsProblem(bytes, CLIENT_ANSWERS) !== null) return null;
-  const answers = tryDecode(ClientResponse, bytes)?.answers?.answers;
+  const answers = tryDecode(responseDecoder, bytes)?.answers?.answers;
   return answers?.map(({ position, response }) => ({ position: position ?? 0, response: bytesFrom(response) })) ?? null;
 }

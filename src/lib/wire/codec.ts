@@ -23,7 +23,8 @@ import { envelopeOf, FRAME_BYTES_MAX, frameOf } from "./frame.ts";
 import { type Head, KnownHeads, OwnHead } from "./heads.ts";
 import { HotReader, HotWriter } from "./hot-frames.ts";
 import { checkedName, isName } from "./names.ts";
-import { Envelope, tryDecode, type WireEnvelope } from "./schema.ts";
+import { tryDecode } from "./protobuf.ts";
+import { Envelope, type WireEnvelope } from "./schema.ts";
 import { type KeySource, noKeys, sign, tagProblem } from "./signature.ts";
 
 export interface CodecOptions {

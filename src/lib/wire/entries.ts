@@ -13,7 +13,8 @@ import type { LogPosition, Term } from "../raft/core/types.ts";
 import type { DecodeProblem } from "../raft/ports/codec.ts";
 import { configurationFrom, wireConfiguration } from "./configurations.ts";
 import { checkedCount, isCount } from "./counts.ts";
-import { bytesFrom, Configuration, type WireEntry } from "./schema.ts";
+import { bytesFrom } from "./protobuf.ts";
+import { Configuration, type WireEntry } from "./schema.ts";
 import { ENTRIES_MAX } from "./shapes.ts";
 
 /** A tag is the field number * 8 + the wire type. */

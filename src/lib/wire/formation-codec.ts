@@ -13,7 +13,8 @@ import { membersFrom, wireMembers } from "./configurations.ts";
 import { checkedCount, isCount } from "./counts.ts";
 import { envelopeOf } from "./frame.ts";
 import { checkedName, isName } from "./names.ts";
-import { FormationMessage as Schema, tryDecode, type WireFormationMessage, type WireMember } from "./schema.ts";
+import { tryDecode } from "./protobuf.ts";
+import { FormationMessage as Schema, type WireFormationMessage, type WireMember } from "./schema.ts";
 import { FORMATION_MESSAGE } from "./shapes.ts";
 import { type KeySource, signed, tagProblem } from "./signature.ts";
 

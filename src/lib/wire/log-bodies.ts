@@ -26,7 +26,8 @@ import type { DecodeProblem } from "../raft/ports/codec.ts";
 import { configurationFrom, wireConfiguration } from "./configurations.ts";
 import { checkedCount, isCount, positionFrom } from "./counts.ts";
 import { entriesFrom } from "./entries.ts";
-import { bytesFrom, type WireEnvelope } from "./schema.ts";
+import { bytesFrom } from "./protobuf.ts";
+import type { WireEnvelope } from "./schema.ts";
 
 type ElectionBody =
   | PreVoteRequest

@@ -1,7 +1,7 @@
 /** Holds a client's command from the moment of the call until a session is free to send it. */
 import type { Pipelining } from "../raft/ports/client-listener.ts";
+import { requestEncoder } from "./client-schema.ts";
 import { checkedCount } from "./counts.ts";
-import { ClientRequest } from "./schema.ts";
 
 export class ClientProposal {
   readonly command: Uint8Array;
@@ -17,11 +17,11 @@ export class ClientProposal {
     checkedCount(clientId, "clientId");
     checkedCount(sequence, "sequence");
     if (pipelining === undefined)
-      return ClientRequest.encode({ propose: { clientId, sequence, command } }).finish(true);
+      return requestEncoder.encode({ propose: { clientId, sequence, command } }).finish(true);
     const floor = checkedCount(pipelining.floor, "floor");
     if (pipelining.target === "extended")
-      return ClientRequest.encode({ submitExtended: { clientId, sequence, floor, command } }).finish(true);
+      return requestEncoder.encode({ submitExtended: { clientId, sequence, floor, command } }).finish(true);
     const store = pipelining.target === "store";
-    return ClientRequest.encode({ submit: { clientId, sequence, floor, store, command } }).finish(true);
+    return requestEncoder.encode({ submit: { clientId, sequence, floor, store, command } }).finish(true);
   }
 }

@@ -8,7 +8,8 @@ import { Sessions } from "../../../src/lib/raft/driver/apply/sessions.ts";
 import type { ClientErrorCode, ClientResponse } from "../../../src/lib/raft/ports/client-listener.ts";
 import { encodeCommand, VALUE_BYTES_MAX } from "../../../src/lib/store/keys/format.ts";
 import { Store } from "../../../src/lib/store/store.ts";
-import { COMMAND_BYTES_MAX, createClientCodec } from "../../../src/lib/wire/client-codec.ts";
+import { COMMAND_BYTES_MAX } from "../../../src/lib/wire/client-codec.ts";
+import { createClientCodec } from "../../../src/lib/wire/listener-codec.ts";
 import { VirtualClock } from "../raft/driver/virtual-clock.ts";
 
 /** What becomes of one request: executed and answered, or one of the ways to fail. */

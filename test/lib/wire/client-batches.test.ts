@@ -1,15 +1,13 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { answersFrom, BATCH_REQUESTS_MAX, encodeBatch } from "../../../src/lib/wire/client-batches.ts";
+import { graft } from "../../../src/lib/wire/generated/messages.js";
 import {
   ANSWER_OVERHEAD_BYTES,
-  answersFrom,
-  BATCH_REQUESTS_MAX,
   batchFrom,
+  createClientCodec,
   encodeAnswers,
-  encodeBatch,
-} from "../../../src/lib/wire/client-batches.ts";
-import { createClientCodec } from "../../../src/lib/wire/client-codec.ts";
-import { graft } from "../../../src/lib/wire/generated/messages.js";
+} from "../../../src/lib/wire/listener-codec.ts";
 import { request } from "./arbitraries.ts";
 import { bytesField, toHex, varintField } from "./bytes.ts";
 

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { createClientCodec, type DecodedRequest, proposalOf } from "../../../src/lib/wire/client-codec.ts";
+import { proposalOf } from "../../../src/lib/wire/client-codec.ts";
+import { createClientCodec, type DecodedRequest } from "../../../src/lib/wire/listener-codec.ts";
 import { ClientProposal } from "../../../src/lib/wire/proposal.ts";
 import { request, response } from "./arbitraries.ts";
 import { bytesField, textField, toHex, varintField } from "./bytes.ts";

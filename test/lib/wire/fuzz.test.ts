@@ -10,8 +10,8 @@ import type { AppendEntries, Body, InstallSnapshot } from "../../../src/lib/raft
 import type { Configuration, Member } from "../../../src/lib/raft/core/types.ts";
 import type { ClientRequest, ClientResponse } from "../../../src/lib/raft/ports/client-listener.ts";
 import type { Frame } from "../../../src/lib/raft/ports/codec.ts";
-import { createClientCodec } from "../../../src/lib/wire/client-codec.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
+import { createClientCodec } from "../../../src/lib/wire/listener-codec.ts";
 import { toHex } from "./bytes.ts";
 
 const SEED = Number(process.env.FUZZ_SEED ?? (Date.now() ^ (process.pid << 16)) >>> 0) >>> 0;

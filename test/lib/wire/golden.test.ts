@@ -7,8 +7,8 @@ import type { Entry } from "../../../src/lib/raft/core/entry.ts";
 import type { Body } from "../../../src/lib/raft/core/message.ts";
 import type { ClientRequest, ClientResponse } from "../../../src/lib/raft/ports/client-listener.ts";
 import type { Frame } from "../../../src/lib/raft/ports/codec.ts";
-import { createClientCodec } from "../../../src/lib/wire/client-codec.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
+import { createClientCodec } from "../../../src/lib/wire/listener-codec.ts";
 import { fromHex, toHex } from "./bytes.ts";
 
 const codec = createCodec();

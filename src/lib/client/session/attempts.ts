@@ -9,13 +9,14 @@ import { type ErrorCode, GraftError, reasonOf } from "../../errors.ts";
 import { explainTimeout } from "../../platform/timeouts.ts";
 import type { ClientResponse } from "../../raft/ports/client-listener.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
+import type { CallerCodec } from "../../wire/client-codec.ts";
 import type { SessionActivity } from "./activity.ts";
 import type { SentAttempt } from "./reachability.ts";
-import type { ClientTransport, Reply, SessionCodec } from "./transport.ts";
+import type { ClientTransport, Reply } from "./transport.ts";
 
 export interface AttemptDeps {
   readonly transport: ClientTransport;
-  readonly codec: SessionCodec;
+  readonly codec: CallerCodec;
   readonly clock: Clock;
   /** Returns a number in [0, 1). It spreads the retries of many clients over time. */
   readonly random: () => number;

@@ -11,7 +11,7 @@ import { warnOfIgnored, warnOfUnknown } from "../../platform/unknown-options.ts"
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { NatsLink } from "../../raft/ports/nats-link.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
-import { createClientCodec } from "../../wire/client-codec.ts";
+import { createCallerCodec } from "../../wire/client-codec.ts";
 import { isName } from "../../wire/names.ts";
 import { KvClient } from "../kv-client.ts";
 import type { SessionActivity } from "./activity.ts";
@@ -214,7 +214,7 @@ function clientOver<Client>(
         return requester.listener;
       },
     },
-    codec: createClientCodec(),
+    codec: createCallerCodec(),
     clock,
     random,
     activity,

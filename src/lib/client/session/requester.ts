@@ -27,7 +27,7 @@ import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { answersFrom, encodeBatch } from "../../wire/client-batches.ts";
 import { tooLarge } from "../../wire/client-codec.ts";
 import { listenerIn } from "../../wire/listener-events.ts";
-import { copyOf } from "../../wire/schema.ts";
+import { copyOf } from "../../wire/protobuf.ts";
 import { newInboxIn } from "./namespace.ts";
 import { PermissionRefusals } from "./permission-refusals.ts";
 import { RequestBatch } from "./request-batch.ts";

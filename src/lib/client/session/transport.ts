@@ -6,8 +6,6 @@
  * sent.
  */
 
-import type { ClientCodec as WholeCodec } from "../../wire/client-codec.ts";
-
 export type RequestOutcome =
   /** `bytes` is an encoded ClientResponse. */
   | { readonly kind: "reply"; readonly bytes: Uint8Array }
@@ -51,5 +49,3 @@ export interface ClientTransport {
   /** The namespace whose subjects the transport uses. Absent for `default`. */
   readonly namespace?: string | undefined;
 }
-
-export type SessionCodec = Pick<WholeCodec, "encodeRequest" | "decodeResponse">;

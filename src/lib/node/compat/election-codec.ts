@@ -13,7 +13,8 @@ import type { DecodeProblem } from "../../raft/ports/codec.ts";
 import { boundsProblem } from "../../wire/bounds.ts";
 import { checkedCount, isCount } from "../../wire/counts.ts";
 import { checkedName, isName } from "../../wire/names.ts";
-import { bytesFrom, copyOf, GoHeartbeat, GoVoteRequest, GoVoteResponse } from "../../wire/schema.ts";
+import { bytesFrom, copyOf } from "../../wire/protobuf.ts";
+import { GoHeartbeat, GoVoteRequest, GoVoteResponse } from "../../wire/schema.ts";
 import { GO_HEARTBEAT, GO_VOTE_REQUEST, GO_VOTE_RESPONSE, type Shape } from "../../wire/shapes.ts";
 import type { ElectionMessage } from "./ports.ts";
 

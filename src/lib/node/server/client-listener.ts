@@ -48,13 +48,8 @@ import type { Clock } from "../../raft/ports/clock.ts";
 import type { DecodeProblem } from "../../raft/ports/codec.ts";
 import type { LinkFrame, LinkSubscription, NatsLink } from "../../raft/ports/nats-link.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
-import { batchFrom } from "../../wire/client-batches.ts";
-import {
-  COMMAND_BYTES_MAX,
-  createClientCodec,
-  type DecodedRequest,
-  RESPONSE_BYTES_MAX,
-} from "../../wire/client-codec.ts";
+import { COMMAND_BYTES_MAX, RESPONSE_BYTES_MAX } from "../../wire/client-codec.ts";
+import { batchFrom, createClientCodec, type DecodedRequest } from "../../wire/listener-codec.ts";
 import { encodeListensEvent } from "../../wire/listener-events.ts";
 import { type ClientAccount, ClientAccounts } from "./flow/client-accounts.ts";
 import { CommandScheduler } from "./flow/command-scheduler.ts";

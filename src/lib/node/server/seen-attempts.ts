@@ -8,7 +8,7 @@
  *
  * Invariant: the last `ATTEMPTS_KEPT` attempts are remembered, and never more than twice as many.
  */
-import type { DecodedRequest } from "../../wire/client-codec.ts";
+import type { DecodedRequest } from "../../wire/listener-codec.ts";
 
 export const ATTEMPTS_KEPT = 2048;
 

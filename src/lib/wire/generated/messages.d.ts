@@ -39,14 +39,6 @@ export namespace graft {
                 CurrentState: Uint8Array;
 
                 /**
-                 * Creates a new VoteRequest instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns VoteRequest instance
-                 */
-                static create(properties: graft.compat.v1.VoteRequest.$Shape): graft.compat.v1.VoteRequest & graft.compat.v1.VoteRequest.$Shape;
-                static create(properties?: graft.compat.v1.VoteRequest.$Properties): graft.compat.v1.VoteRequest;
-
-                /**
                  * Encodes the specified VoteRequest message. Does not implicitly {@link graft.compat.v1.VoteRequest.verify|verify} messages.
                  * @param message VoteRequest message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -116,14 +108,6 @@ export namespace graft {
                 voter: string;
 
                 /**
-                 * Creates a new VoteResponse instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns VoteResponse instance
-                 */
-                static create(properties: graft.compat.v1.VoteResponse.$Shape): graft.compat.v1.VoteResponse & graft.compat.v1.VoteResponse.$Shape;
-                static create(properties?: graft.compat.v1.VoteResponse.$Properties): graft.compat.v1.VoteResponse;
-
-                /**
                  * Encodes the specified VoteResponse message. Does not implicitly {@link graft.compat.v1.VoteResponse.verify|verify} messages.
                  * @param message VoteResponse message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -188,14 +172,6 @@ export namespace graft {
 
                 /** Heartbeat Leader. */
                 Leader: string;
-
-                /**
-                 * Creates a new Heartbeat instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Heartbeat instance
-                 */
-                static create(properties: graft.compat.v1.Heartbeat.$Shape): graft.compat.v1.Heartbeat & graft.compat.v1.Heartbeat.$Shape;
-                static create(properties?: graft.compat.v1.Heartbeat.$Properties): graft.compat.v1.Heartbeat;
 
                 /**
                  * Encodes the specified Heartbeat message. Does not implicitly {@link graft.compat.v1.Heartbeat.verify|verify} messages.
@@ -330,14 +306,6 @@ export namespace graft {
 
                 /** Envelope body. */
                 body?: ("presence"|"preVoteRequest"|"preVoteResponse"|"voteRequest"|"voteResponse"|"heartbeat"|"heartbeatAck"|"timeoutNow"|"appendEntries"|"appendAck"|"appendRefusal"|"installSnapshot"|"snapshotAck"|"readIndexRequest"|"readIndexResponse");
-
-                /**
-                 * Creates a new Envelope instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Envelope instance
-                 */
-                static create(properties: graft.raft.v1.Envelope.$Shape): graft.raft.v1.Envelope & graft.raft.v1.Envelope.$Shape;
-                static create(properties?: graft.raft.v1.Envelope.$Properties): graft.raft.v1.Envelope;
 
                 /**
                  * Encodes the specified Envelope message. Does not implicitly {@link graft.raft.v1.Envelope.verify|verify} messages.
@@ -489,14 +457,6 @@ export namespace graft {
                 answers: string;
 
                 /**
-                 * Creates a new Presence instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Presence instance
-                 */
-                static create(properties: graft.raft.v1.Presence.$Shape): graft.raft.v1.Presence & graft.raft.v1.Presence.$Shape;
-                static create(properties?: graft.raft.v1.Presence.$Properties): graft.raft.v1.Presence;
-
-                /**
                  * Encodes the specified Presence message. Does not implicitly {@link graft.raft.v1.Presence.verify|verify} messages.
                  * @param message Presence message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -564,14 +524,6 @@ export namespace graft {
 
                 /** PreVoteRequest tiebreaker. */
                 tiebreaker: number;
-
-                /**
-                 * Creates a new PreVoteRequest instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns PreVoteRequest instance
-                 */
-                static create(properties: graft.raft.v1.PreVoteRequest.$Shape): graft.raft.v1.PreVoteRequest & graft.raft.v1.PreVoteRequest.$Shape;
-                static create(properties?: graft.raft.v1.PreVoteRequest.$Properties): graft.raft.v1.PreVoteRequest;
 
                 /**
                  * Encodes the specified PreVoteRequest message. Does not implicitly {@link graft.raft.v1.PreVoteRequest.verify|verify} messages.
@@ -646,14 +598,6 @@ export namespace graft {
                 granted: boolean;
 
                 /**
-                 * Creates a new PreVoteResponse instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns PreVoteResponse instance
-                 */
-                static create(properties: graft.raft.v1.PreVoteResponse.$Shape): graft.raft.v1.PreVoteResponse & graft.raft.v1.PreVoteResponse.$Shape;
-                static create(properties?: graft.raft.v1.PreVoteResponse.$Properties): graft.raft.v1.PreVoteResponse;
-
-                /**
                  * Encodes the specified PreVoteResponse message. Does not implicitly {@link graft.raft.v1.PreVoteResponse.verify|verify} messages.
                  * @param message PreVoteResponse message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -718,14 +662,6 @@ export namespace graft {
 
                 /** VoteRequest transfer. */
                 transfer: boolean;
-
-                /**
-                 * Creates a new VoteRequest instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns VoteRequest instance
-                 */
-                static create(properties: graft.raft.v1.VoteRequest.$Shape): graft.raft.v1.VoteRequest & graft.raft.v1.VoteRequest.$Shape;
-                static create(properties?: graft.raft.v1.VoteRequest.$Properties): graft.raft.v1.VoteRequest;
 
                 /**
                  * Encodes the specified VoteRequest message. Does not implicitly {@link graft.raft.v1.VoteRequest.verify|verify} messages.
@@ -795,14 +731,6 @@ export namespace graft {
 
                 /** VoteResponse waivesLease. */
                 waivesLease: boolean;
-
-                /**
-                 * Creates a new VoteResponse instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns VoteResponse instance
-                 */
-                static create(properties: graft.raft.v1.VoteResponse.$Shape): graft.raft.v1.VoteResponse & graft.raft.v1.VoteResponse.$Shape;
-                static create(properties?: graft.raft.v1.VoteResponse.$Properties): graft.raft.v1.VoteResponse;
 
                 /**
                  * Encodes the specified VoteResponse message. Does not implicitly {@link graft.raft.v1.VoteResponse.verify|verify} messages.
@@ -875,14 +803,6 @@ export namespace graft {
 
                 /** Heartbeat connection. */
                 connection: string;
-
-                /**
-                 * Creates a new Heartbeat instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Heartbeat instance
-                 */
-                static create(properties: graft.raft.v1.Heartbeat.$Shape): graft.raft.v1.Heartbeat & graft.raft.v1.Heartbeat.$Shape;
-                static create(properties?: graft.raft.v1.Heartbeat.$Properties): graft.raft.v1.Heartbeat;
 
                 /**
                  * Encodes the specified Heartbeat message. Does not implicitly {@link graft.raft.v1.Heartbeat.verify|verify} messages.
@@ -978,14 +898,6 @@ export namespace graft {
                 memoryPercent: number;
 
                 /**
-                 * Creates a new HeartbeatAck instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns HeartbeatAck instance
-                 */
-                static create(properties: graft.raft.v1.HeartbeatAck.$Shape): graft.raft.v1.HeartbeatAck & graft.raft.v1.HeartbeatAck.$Shape;
-                static create(properties?: graft.raft.v1.HeartbeatAck.$Properties): graft.raft.v1.HeartbeatAck;
-
-                /**
                  * Encodes the specified HeartbeatAck message. Does not implicitly {@link graft.raft.v1.HeartbeatAck.verify|verify} messages.
                  * @param message HeartbeatAck message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -1067,14 +979,6 @@ export namespace graft {
                 $unknowns?: Uint8Array[];
 
                 /**
-                 * Creates a new TimeoutNow instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns TimeoutNow instance
-                 */
-                static create(properties: graft.raft.v1.TimeoutNow.$Shape): graft.raft.v1.TimeoutNow & graft.raft.v1.TimeoutNow.$Shape;
-                static create(properties?: graft.raft.v1.TimeoutNow.$Properties): graft.raft.v1.TimeoutNow;
-
-                /**
                  * Encodes the specified TimeoutNow message. Does not implicitly {@link graft.raft.v1.TimeoutNow.verify|verify} messages.
                  * @param message TimeoutNow message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -1130,14 +1034,6 @@ export namespace graft {
 
                 /** Member incarnation. */
                 incarnation: string;
-
-                /**
-                 * Creates a new Member instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Member instance
-                 */
-                static create(properties: graft.raft.v1.Member.$Shape): graft.raft.v1.Member & graft.raft.v1.Member.$Shape;
-                static create(properties?: graft.raft.v1.Member.$Properties): graft.raft.v1.Member;
 
                 /**
                  * Encodes the specified Member message. Does not implicitly {@link graft.raft.v1.Member.verify|verify} messages.
@@ -1213,14 +1109,6 @@ export namespace graft {
 
                 /** Configuration nextLeaseMs. */
                 nextLeaseMs?: (number|null);
-
-                /**
-                 * Creates a new Configuration instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Configuration instance
-                 */
-                static create(properties: graft.raft.v1.Configuration.$Shape): graft.raft.v1.Configuration & graft.raft.v1.Configuration.$Shape;
-                static create(properties?: graft.raft.v1.Configuration.$Properties): graft.raft.v1.Configuration;
 
                 /**
                  * Encodes the specified Configuration message. Does not implicitly {@link graft.raft.v1.Configuration.verify|verify} messages.
@@ -1307,14 +1195,6 @@ export namespace graft {
                 kind?: ("noOp"|"command"|"configuration");
 
                 /**
-                 * Creates a new Entry instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Entry instance
-                 */
-                static create(properties: graft.raft.v1.Entry.$Shape): graft.raft.v1.Entry & graft.raft.v1.Entry.$Shape;
-                static create(properties?: graft.raft.v1.Entry.$Properties): graft.raft.v1.Entry;
-
-                /**
                  * Encodes the specified Entry message. Does not implicitly {@link graft.raft.v1.Entry.verify|verify} messages.
                  * @param message Entry message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -1389,14 +1269,6 @@ export namespace graft {
                 $unknowns?: Uint8Array[];
 
                 /**
-                 * Creates a new NoOp instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns NoOp instance
-                 */
-                static create(properties: graft.raft.v1.NoOp.$Shape): graft.raft.v1.NoOp & graft.raft.v1.NoOp.$Shape;
-                static create(properties?: graft.raft.v1.NoOp.$Properties): graft.raft.v1.NoOp;
-
-                /**
                  * Encodes the specified NoOp message. Does not implicitly {@link graft.raft.v1.NoOp.verify|verify} messages.
                  * @param message NoOp message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -1458,14 +1330,6 @@ export namespace graft {
 
                 /** AppendEntries entries. */
                 entries: graft.raft.v1.Entry.$Properties[];
-
-                /**
-                 * Creates a new AppendEntries instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns AppendEntries instance
-                 */
-                static create(properties: graft.raft.v1.AppendEntries.$Shape): graft.raft.v1.AppendEntries & graft.raft.v1.AppendEntries.$Shape;
-                static create(properties?: graft.raft.v1.AppendEntries.$Properties): graft.raft.v1.AppendEntries;
 
                 /**
                  * Encodes the specified AppendEntries message. Does not implicitly {@link graft.raft.v1.AppendEntries.verify|verify} messages.
@@ -1540,14 +1404,6 @@ export namespace graft {
                 matchIndex: number;
 
                 /**
-                 * Creates a new AppendAck instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns AppendAck instance
-                 */
-                static create(properties: graft.raft.v1.AppendAck.$Shape): graft.raft.v1.AppendAck & graft.raft.v1.AppendAck.$Shape;
-                static create(properties?: graft.raft.v1.AppendAck.$Properties): graft.raft.v1.AppendAck;
-
-                /**
                  * Encodes the specified AppendAck message. Does not implicitly {@link graft.raft.v1.AppendAck.verify|verify} messages.
                  * @param message AppendAck message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -1609,14 +1465,6 @@ export namespace graft {
 
                 /** AppendRefusal hintTerm. */
                 hintTerm: number;
-
-                /**
-                 * Creates a new AppendRefusal instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns AppendRefusal instance
-                 */
-                static create(properties: graft.raft.v1.AppendRefusal.$Shape): graft.raft.v1.AppendRefusal & graft.raft.v1.AppendRefusal.$Shape;
-                static create(properties?: graft.raft.v1.AppendRefusal.$Properties): graft.raft.v1.AppendRefusal;
 
                 /**
                  * Encodes the specified AppendRefusal message. Does not implicitly {@link graft.raft.v1.AppendRefusal.verify|verify} messages.
@@ -1697,14 +1545,6 @@ export namespace graft {
                 data: Uint8Array;
 
                 /**
-                 * Creates a new InstallSnapshot instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns InstallSnapshot instance
-                 */
-                static create(properties: graft.raft.v1.InstallSnapshot.$Shape): graft.raft.v1.InstallSnapshot & graft.raft.v1.InstallSnapshot.$Shape;
-                static create(properties?: graft.raft.v1.InstallSnapshot.$Properties): graft.raft.v1.InstallSnapshot;
-
-                /**
                  * Encodes the specified InstallSnapshot message. Does not implicitly {@link graft.raft.v1.InstallSnapshot.verify|verify} messages.
                  * @param message InstallSnapshot message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -1783,14 +1623,6 @@ export namespace graft {
                 installed: boolean;
 
                 /**
-                 * Creates a new SnapshotAck instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns SnapshotAck instance
-                 */
-                static create(properties: graft.raft.v1.SnapshotAck.$Shape): graft.raft.v1.SnapshotAck & graft.raft.v1.SnapshotAck.$Shape;
-                static create(properties?: graft.raft.v1.SnapshotAck.$Properties): graft.raft.v1.SnapshotAck;
-
-                /**
                  * Encodes the specified SnapshotAck message. Does not implicitly {@link graft.raft.v1.SnapshotAck.verify|verify} messages.
                  * @param message SnapshotAck message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -1854,14 +1686,6 @@ export namespace graft {
                 requestId: number;
 
                 /**
-                 * Creates a new ReadIndexRequest instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns ReadIndexRequest instance
-                 */
-                static create(properties: graft.raft.v1.ReadIndexRequest.$Shape): graft.raft.v1.ReadIndexRequest & graft.raft.v1.ReadIndexRequest.$Shape;
-                static create(properties?: graft.raft.v1.ReadIndexRequest.$Properties): graft.raft.v1.ReadIndexRequest;
-
-                /**
                  * Encodes the specified ReadIndexRequest message. Does not implicitly {@link graft.raft.v1.ReadIndexRequest.verify|verify} messages.
                  * @param message ReadIndexRequest message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -1920,14 +1744,6 @@ export namespace graft {
 
                 /** ReadIndexResponse index. */
                 index: number;
-
-                /**
-                 * Creates a new ReadIndexResponse instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns ReadIndexResponse instance
-                 */
-                static create(properties: graft.raft.v1.ReadIndexResponse.$Shape): graft.raft.v1.ReadIndexResponse & graft.raft.v1.ReadIndexResponse.$Shape;
-                static create(properties?: graft.raft.v1.ReadIndexResponse.$Properties): graft.raft.v1.ReadIndexResponse;
 
                 /**
                  * Encodes the specified ReadIndexResponse message. Does not implicitly {@link graft.raft.v1.ReadIndexResponse.verify|verify} messages.
@@ -2024,14 +1840,6 @@ export namespace graft {
 
                 /** FormationMessage body. */
                 body?: ("free"|"bound"|"proposing"|"formed"|"abandoned"|"joining");
-
-                /**
-                 * Creates a new FormationMessage instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns FormationMessage instance
-                 */
-                static create(properties: graft.raft.v1.FormationMessage.$Shape): graft.raft.v1.FormationMessage & graft.raft.v1.FormationMessage.$Shape;
-                static create(properties?: graft.raft.v1.FormationMessage.$Properties): graft.raft.v1.FormationMessage;
 
                 /**
                  * Encodes the specified FormationMessage message. Does not implicitly {@link graft.raft.v1.FormationMessage.verify|verify} messages.
@@ -2140,14 +1948,6 @@ export namespace graft {
                 $unknowns?: Uint8Array[];
 
                 /**
-                 * Creates a new FormationFree instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns FormationFree instance
-                 */
-                static create(properties: graft.raft.v1.FormationFree.$Shape): graft.raft.v1.FormationFree & graft.raft.v1.FormationFree.$Shape;
-                static create(properties?: graft.raft.v1.FormationFree.$Properties): graft.raft.v1.FormationFree;
-
-                /**
                  * Encodes the specified FormationFree message. Does not implicitly {@link graft.raft.v1.FormationFree.verify|verify} messages.
                  * @param message FormationFree message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -2203,14 +2003,6 @@ export namespace graft {
 
                 /** FormationJoining featureLevel. */
                 featureLevel: number;
-
-                /**
-                 * Creates a new FormationJoining instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns FormationJoining instance
-                 */
-                static create(properties: graft.raft.v1.FormationJoining.$Shape): graft.raft.v1.FormationJoining & graft.raft.v1.FormationJoining.$Shape;
-                static create(properties?: graft.raft.v1.FormationJoining.$Properties): graft.raft.v1.FormationJoining;
 
                 /**
                  * Encodes the specified FormationJoining message. Does not implicitly {@link graft.raft.v1.FormationJoining.verify|verify} messages.
@@ -2276,14 +2068,6 @@ export namespace graft {
                 proposer?: (graft.raft.v1.Member.$Properties|null);
 
                 /**
-                 * Creates a new FormationBound instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns FormationBound instance
-                 */
-                static create(properties: graft.raft.v1.FormationBound.$Shape): graft.raft.v1.FormationBound & graft.raft.v1.FormationBound.$Shape;
-                static create(properties?: graft.raft.v1.FormationBound.$Properties): graft.raft.v1.FormationBound;
-
-                /**
                  * Encodes the specified FormationBound message. Does not implicitly {@link graft.raft.v1.FormationBound.verify|verify} messages.
                  * @param message FormationBound message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -2345,14 +2129,6 @@ export namespace graft {
 
                 /** FormationProposal members. */
                 members: graft.raft.v1.Member.$Properties[];
-
-                /**
-                 * Creates a new FormationProposal instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns FormationProposal instance
-                 */
-                static create(properties: graft.raft.v1.FormationProposal.$Shape): graft.raft.v1.FormationProposal & graft.raft.v1.FormationProposal.$Shape;
-                static create(properties?: graft.raft.v1.FormationProposal.$Properties): graft.raft.v1.FormationProposal;
 
                 /**
                  * Encodes the specified FormationProposal message. Does not implicitly {@link graft.raft.v1.FormationProposal.verify|verify} messages.
@@ -2433,14 +2209,6 @@ export namespace graft {
                 mustStay: string;
 
                 /**
-                 * Creates a new FormationFormed instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns FormationFormed instance
-                 */
-                static create(properties: graft.raft.v1.FormationFormed.$Shape): graft.raft.v1.FormationFormed & graft.raft.v1.FormationFormed.$Shape;
-                static create(properties?: graft.raft.v1.FormationFormed.$Properties): graft.raft.v1.FormationFormed;
-
-                /**
                  * Encodes the specified FormationFormed message. Does not implicitly {@link graft.raft.v1.FormationFormed.verify|verify} messages.
                  * @param message FormationFormed message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -2514,14 +2282,6 @@ export namespace graft {
 
                 /** FormationAbandoned clusterId. */
                 clusterId: string;
-
-                /**
-                 * Creates a new FormationAbandoned instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns FormationAbandoned instance
-                 */
-                static create(properties: graft.raft.v1.FormationAbandoned.$Shape): graft.raft.v1.FormationAbandoned & graft.raft.v1.FormationAbandoned.$Shape;
-                static create(properties?: graft.raft.v1.FormationAbandoned.$Properties): graft.raft.v1.FormationAbandoned;
 
                 /**
                  * Encodes the specified FormationAbandoned message. Does not implicitly {@link graft.raft.v1.FormationAbandoned.verify|verify} messages.
@@ -2600,14 +2360,6 @@ export namespace graft {
 
                 /** ClientRequest body. */
                 body?: ("register"|"propose"|"read"|"batch"|"submit"|"storeRead"|"submitExtended");
-
-                /**
-                 * Creates a new ClientRequest instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns ClientRequest instance
-                 */
-                static create(properties: graft.raft.v1.ClientRequest.$Shape): graft.raft.v1.ClientRequest & graft.raft.v1.ClientRequest.$Shape;
-                static create(properties?: graft.raft.v1.ClientRequest.$Properties): graft.raft.v1.ClientRequest;
 
                 /**
                  * Encodes the specified ClientRequest message. Does not implicitly {@link graft.raft.v1.ClientRequest.verify|verify} messages.
@@ -2699,14 +2451,6 @@ export namespace graft {
                 requests: Uint8Array[];
 
                 /**
-                 * Creates a new Batch instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Batch instance
-                 */
-                static create(properties: graft.raft.v1.Batch.$Shape): graft.raft.v1.Batch & graft.raft.v1.Batch.$Shape;
-                static create(properties?: graft.raft.v1.Batch.$Properties): graft.raft.v1.Batch;
-
-                /**
                  * Encodes the specified Batch message. Does not implicitly {@link graft.raft.v1.Batch.verify|verify} messages.
                  * @param message Batch message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -2759,14 +2503,6 @@ export namespace graft {
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
-
-                /**
-                 * Creates a new Register instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Register instance
-                 */
-                static create(properties: graft.raft.v1.Register.$Shape): graft.raft.v1.Register & graft.raft.v1.Register.$Shape;
-                static create(properties?: graft.raft.v1.Register.$Properties): graft.raft.v1.Register;
 
                 /**
                  * Encodes the specified Register message. Does not implicitly {@link graft.raft.v1.Register.verify|verify} messages.
@@ -2827,14 +2563,6 @@ export namespace graft {
 
                 /** Propose command. */
                 command: Uint8Array;
-
-                /**
-                 * Creates a new Propose instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Propose instance
-                 */
-                static create(properties: graft.raft.v1.Propose.$Shape): graft.raft.v1.Propose & graft.raft.v1.Propose.$Shape;
-                static create(properties?: graft.raft.v1.Propose.$Properties): graft.raft.v1.Propose;
 
                 /**
                  * Encodes the specified Propose message. Does not implicitly {@link graft.raft.v1.Propose.verify|verify} messages.
@@ -2910,14 +2638,6 @@ export namespace graft {
 
                 /** Submit command. */
                 command: Uint8Array;
-
-                /**
-                 * Creates a new Submit instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Submit instance
-                 */
-                static create(properties: graft.raft.v1.Submit.$Shape): graft.raft.v1.Submit & graft.raft.v1.Submit.$Shape;
-                static create(properties?: graft.raft.v1.Submit.$Properties): graft.raft.v1.Submit;
 
                 /**
                  * Encodes the specified Submit message. Does not implicitly {@link graft.raft.v1.Submit.verify|verify} messages.
@@ -2998,14 +2718,6 @@ export namespace graft {
                 command: Uint8Array;
 
                 /**
-                 * Creates a new SubmitExtended instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns SubmitExtended instance
-                 */
-                static create(properties: graft.raft.v1.SubmitExtended.$Shape): graft.raft.v1.SubmitExtended & graft.raft.v1.SubmitExtended.$Shape;
-                static create(properties?: graft.raft.v1.SubmitExtended.$Properties): graft.raft.v1.SubmitExtended;
-
-                /**
                  * Encodes the specified SubmitExtended message. Does not implicitly {@link graft.raft.v1.SubmitExtended.verify|verify} messages.
                  * @param message SubmitExtended message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -3081,14 +2793,6 @@ export namespace graft {
                 resultBytesMax: number;
 
                 /**
-                 * Creates a new StoreRead instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns StoreRead instance
-                 */
-                static create(properties: graft.raft.v1.StoreRead.$Shape): graft.raft.v1.StoreRead & graft.raft.v1.StoreRead.$Shape;
-                static create(properties?: graft.raft.v1.StoreRead.$Properties): graft.raft.v1.StoreRead;
-
-                /**
                  * Encodes the specified StoreRead message. Does not implicitly {@link graft.raft.v1.StoreRead.verify|verify} messages.
                  * @param message StoreRead message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -3161,14 +2865,6 @@ export namespace graft {
                 resultBytesMax: number;
 
                 /**
-                 * Creates a new Read instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Read instance
-                 */
-                static create(properties: graft.raft.v1.Read.$Shape): graft.raft.v1.Read & graft.raft.v1.Read.$Shape;
-                static create(properties?: graft.raft.v1.Read.$Properties): graft.raft.v1.Read;
-
-                /**
                  * Encodes the specified Read message. Does not implicitly {@link graft.raft.v1.Read.verify|verify} messages.
                  * @param message Read message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -3239,14 +2935,6 @@ export namespace graft {
 
                 /** ClientResponse body. */
                 body?: ("done"|"failure"|"answers");
-
-                /**
-                 * Creates a new ClientResponse instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns ClientResponse instance
-                 */
-                static create(properties: graft.raft.v1.ClientResponse.$Shape): graft.raft.v1.ClientResponse & graft.raft.v1.ClientResponse.$Shape;
-                static create(properties?: graft.raft.v1.ClientResponse.$Properties): graft.raft.v1.ClientResponse;
 
                 /**
                  * Encodes the specified ClientResponse message. Does not implicitly {@link graft.raft.v1.ClientResponse.verify|verify} messages.
@@ -3322,14 +3010,6 @@ export namespace graft {
                 answers: graft.raft.v1.Answer.$Properties[];
 
                 /**
-                 * Creates a new Answers instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Answers instance
-                 */
-                static create(properties: graft.raft.v1.Answers.$Shape): graft.raft.v1.Answers & graft.raft.v1.Answers.$Shape;
-                static create(properties?: graft.raft.v1.Answers.$Properties): graft.raft.v1.Answers;
-
-                /**
                  * Encodes the specified Answers message. Does not implicitly {@link graft.raft.v1.Answers.verify|verify} messages.
                  * @param message Answers message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -3388,14 +3068,6 @@ export namespace graft {
 
                 /** Answer response. */
                 response: Uint8Array;
-
-                /**
-                 * Creates a new Answer instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Answer instance
-                 */
-                static create(properties: graft.raft.v1.Answer.$Shape): graft.raft.v1.Answer & graft.raft.v1.Answer.$Shape;
-                static create(properties?: graft.raft.v1.Answer.$Properties): graft.raft.v1.Answer;
 
                 /**
                  * Encodes the specified Answer message. Does not implicitly {@link graft.raft.v1.Answer.verify|verify} messages.
@@ -3459,14 +3131,6 @@ export namespace graft {
 
                 /** Done result. */
                 result: Uint8Array;
-
-                /**
-                 * Creates a new Done instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Done instance
-                 */
-                static create(properties: graft.raft.v1.Done.$Shape): graft.raft.v1.Done & graft.raft.v1.Done.$Shape;
-                static create(properties?: graft.raft.v1.Done.$Properties): graft.raft.v1.Done;
 
                 /**
                  * Encodes the specified Done message. Does not implicitly {@link graft.raft.v1.Done.verify|verify} messages.
@@ -3545,14 +3209,6 @@ export namespace graft {
 
                 /** Failure resultBytes. */
                 resultBytes: number;
-
-                /**
-                 * Creates a new Failure instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Failure instance
-                 */
-                static create(properties: graft.raft.v1.Failure.$Shape): graft.raft.v1.Failure & graft.raft.v1.Failure.$Shape;
-                static create(properties?: graft.raft.v1.Failure.$Properties): graft.raft.v1.Failure;
 
                 /**
                  * Encodes the specified Failure message. Does not implicitly {@link graft.raft.v1.Failure.verify|verify} messages.
@@ -3693,14 +3349,6 @@ export namespace graft {
                 body?: ("transaction"|"grantLease"|"revokeLease"|"acquire"|"release"|"setLimits");
 
                 /**
-                 * Creates a new StoreCommand instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns StoreCommand instance
-                 */
-                static create(properties: graft.store.v1.StoreCommand.$Shape): graft.store.v1.StoreCommand & graft.store.v1.StoreCommand.$Shape;
-                static create(properties?: graft.store.v1.StoreCommand.$Properties): graft.store.v1.StoreCommand;
-
-                /**
                  * Encodes the specified StoreCommand message. Does not implicitly {@link graft.store.v1.StoreCommand.verify|verify} messages.
                  * @param message StoreCommand message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -3811,14 +3459,6 @@ export namespace graft {
 
                 /** ExtendedCommand body. */
                 body?: ("transaction"|"grantLease"|"revokeLease"|"acquire"|"release"|"setLimits"|"increment"|"deletePrefix"|"acquireLocks");
-
-                /**
-                 * Creates a new ExtendedCommand instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns ExtendedCommand instance
-                 */
-                static create(properties: graft.store.v1.ExtendedCommand.$Shape): graft.store.v1.ExtendedCommand & graft.store.v1.ExtendedCommand.$Shape;
-                static create(properties?: graft.store.v1.ExtendedCommand.$Properties): graft.store.v1.ExtendedCommand;
 
                 /**
                  * Encodes the specified ExtendedCommand message. Does not implicitly {@link graft.store.v1.ExtendedCommand.verify|verify} messages.
@@ -3946,14 +3586,6 @@ export namespace graft {
 
                 /** StoreQuery body. */
                 body?: ("get"|"watch"|"renewLease"|"awaitClaim"|"observeElection"|"listLocks"|"getLimits"|"watchMany"|"listKeys"|"countKeys");
-
-                /**
-                 * Creates a new StoreQuery instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns StoreQuery instance
-                 */
-                static create(properties: graft.store.v1.StoreQuery.$Shape): graft.store.v1.StoreQuery & graft.store.v1.StoreQuery.$Shape;
-                static create(properties?: graft.store.v1.StoreQuery.$Properties): graft.store.v1.StoreQuery;
 
                 /**
                  * Encodes the specified StoreQuery message. Does not implicitly {@link graft.store.v1.StoreQuery.verify|verify} messages.
@@ -4093,14 +3725,6 @@ export namespace graft {
                 keyCount: number;
 
                 /**
-                 * Creates a new StoreResult instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns StoreResult instance
-                 */
-                static create(properties: graft.store.v1.StoreResult.$Shape): graft.store.v1.StoreResult & graft.store.v1.StoreResult.$Shape;
-                static create(properties?: graft.store.v1.StoreResult.$Properties): graft.store.v1.StoreResult;
-
-                /**
                  * Encodes the specified StoreResult message. Does not implicitly {@link graft.store.v1.StoreResult.verify|verify} messages.
                  * @param message StoreResult message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -4203,14 +3827,6 @@ export namespace graft {
                 allowed: string;
 
                 /**
-                 * Creates a new Refusal instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Refusal instance
-                 */
-                static create(properties: graft.store.v1.Refusal.$Shape): graft.store.v1.Refusal & graft.store.v1.Refusal.$Shape;
-                static create(properties?: graft.store.v1.Refusal.$Properties): graft.store.v1.Refusal;
-
-                /**
                  * Encodes the specified Refusal message. Does not implicitly {@link graft.store.v1.Refusal.verify|verify} messages.
                  * @param message Refusal message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -4308,14 +3924,6 @@ export namespace graft {
                 key: string;
 
                 /**
-                 * Creates a new Get instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Get instance
-                 */
-                static create(properties: graft.store.v1.Get.$Shape): graft.store.v1.Get & graft.store.v1.Get.$Shape;
-                static create(properties?: graft.store.v1.Get.$Properties): graft.store.v1.Get;
-
-                /**
                  * Encodes the specified Get message. Does not implicitly {@link graft.store.v1.Get.verify|verify} messages.
                  * @param message Get message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -4380,14 +3988,6 @@ export namespace graft {
 
                 /** Entry ttlMs. */
                 ttlMs: number;
-
-                /**
-                 * Creates a new Entry instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Entry instance
-                 */
-                static create(properties: graft.store.v1.Entry.$Shape): graft.store.v1.Entry & graft.store.v1.Entry.$Shape;
-                static create(properties?: graft.store.v1.Entry.$Properties): graft.store.v1.Entry;
 
                 /**
                  * Encodes the specified Entry message. Does not implicitly {@link graft.store.v1.Entry.verify|verify} messages.
@@ -4465,14 +4065,6 @@ export namespace graft {
                 keysOnly: boolean;
 
                 /**
-                 * Creates a new ListKeys instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns ListKeys instance
-                 */
-                static create(properties: graft.store.v1.ListKeys.$Shape): graft.store.v1.ListKeys & graft.store.v1.ListKeys.$Shape;
-                static create(properties?: graft.store.v1.ListKeys.$Properties): graft.store.v1.ListKeys;
-
-                /**
                  * Encodes the specified ListKeys message. Does not implicitly {@link graft.store.v1.ListKeys.verify|verify} messages.
                  * @param message ListKeys message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -4542,14 +4134,6 @@ export namespace graft {
                 more: boolean;
 
                 /**
-                 * Creates a new KeyList instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns KeyList instance
-                 */
-                static create(properties: graft.store.v1.KeyList.$Shape): graft.store.v1.KeyList & graft.store.v1.KeyList.$Shape;
-                static create(properties?: graft.store.v1.KeyList.$Properties): graft.store.v1.KeyList;
-
-                /**
                  * Encodes the specified KeyList message. Does not implicitly {@link graft.store.v1.KeyList.verify|verify} messages.
                  * @param message KeyList message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -4608,14 +4192,6 @@ export namespace graft {
 
                 /** CountKeys prefix. */
                 prefix: string;
-
-                /**
-                 * Creates a new CountKeys instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns CountKeys instance
-                 */
-                static create(properties: graft.store.v1.CountKeys.$Shape): graft.store.v1.CountKeys & graft.store.v1.CountKeys.$Shape;
-                static create(properties?: graft.store.v1.CountKeys.$Properties): graft.store.v1.CountKeys;
 
                 /**
                  * Encodes the specified CountKeys message. Does not implicitly {@link graft.store.v1.CountKeys.verify|verify} messages.
@@ -4682,14 +4258,6 @@ export namespace graft {
 
                 /** Increment fence. */
                 fence?: (graft.store.v1.Fence.$Properties|null);
-
-                /**
-                 * Creates a new Increment instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Increment instance
-                 */
-                static create(properties: graft.store.v1.Increment.$Shape): graft.store.v1.Increment & graft.store.v1.Increment.$Shape;
-                static create(properties?: graft.store.v1.Increment.$Properties): graft.store.v1.Increment;
 
                 /**
                  * Encodes the specified Increment message. Does not implicitly {@link graft.store.v1.Increment.verify|verify} messages.
@@ -4761,14 +4329,6 @@ export namespace graft {
                 revision: number;
 
                 /**
-                 * Creates a new Counter instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Counter instance
-                 */
-                static create(properties: graft.store.v1.Counter.$Shape): graft.store.v1.Counter & graft.store.v1.Counter.$Shape;
-                static create(properties?: graft.store.v1.Counter.$Properties): graft.store.v1.Counter;
-
-                /**
                  * Encodes the specified Counter message. Does not implicitly {@link graft.store.v1.Counter.verify|verify} messages.
                  * @param message Counter message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -4836,14 +4396,6 @@ export namespace graft {
 
                 /** DeletePrefix fence. */
                 fence?: (graft.store.v1.Fence.$Properties|null);
-
-                /**
-                 * Creates a new DeletePrefix instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns DeletePrefix instance
-                 */
-                static create(properties: graft.store.v1.DeletePrefix.$Shape): graft.store.v1.DeletePrefix & graft.store.v1.DeletePrefix.$Shape;
-                static create(properties?: graft.store.v1.DeletePrefix.$Properties): graft.store.v1.DeletePrefix;
 
                 /**
                  * Encodes the specified DeletePrefix message. Does not implicitly {@link graft.store.v1.DeletePrefix.verify|verify} messages.
@@ -4921,14 +4473,6 @@ export namespace graft {
                 beforeRevision: number;
 
                 /**
-                 * Creates a new Deletion instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Deletion instance
-                 */
-                static create(properties: graft.store.v1.Deletion.$Shape): graft.store.v1.Deletion & graft.store.v1.Deletion.$Shape;
-                static create(properties?: graft.store.v1.Deletion.$Properties): graft.store.v1.Deletion;
-
-                /**
                  * Encodes the specified Deletion message. Does not implicitly {@link graft.store.v1.Deletion.verify|verify} messages.
                  * @param message Deletion message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -5004,14 +4548,6 @@ export namespace graft {
                 fence?: (graft.store.v1.Fence.$Properties|null);
 
                 /**
-                 * Creates a new Transaction instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Transaction instance
-                 */
-                static create(properties: graft.store.v1.Transaction.$Shape): graft.store.v1.Transaction & graft.store.v1.Transaction.$Shape;
-                static create(properties?: graft.store.v1.Transaction.$Properties): graft.store.v1.Transaction;
-
-                /**
                  * Encodes the specified Transaction message. Does not implicitly {@link graft.store.v1.Transaction.verify|verify} messages.
                  * @param message Transaction message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -5085,14 +4621,6 @@ export namespace graft {
 
                 /** Condition value. */
                 value: Uint8Array;
-
-                /**
-                 * Creates a new Condition instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Condition instance
-                 */
-                static create(properties: graft.store.v1.Condition.$Shape): graft.store.v1.Condition & graft.store.v1.Condition.$Shape;
-                static create(properties?: graft.store.v1.Condition.$Properties): graft.store.v1.Condition;
 
                 /**
                  * Encodes the specified Condition message. Does not implicitly {@link graft.store.v1.Condition.verify|verify} messages.
@@ -5189,14 +4717,6 @@ export namespace graft {
                 ephemeral: boolean;
 
                 /**
-                 * Creates a new Write instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Write instance
-                 */
-                static create(properties: graft.store.v1.Write.$Shape): graft.store.v1.Write & graft.store.v1.Write.$Shape;
-                static create(properties?: graft.store.v1.Write.$Properties): graft.store.v1.Write;
-
-                /**
                  * Encodes the specified Write message. Does not implicitly {@link graft.store.v1.Write.verify|verify} messages.
                  * @param message Write message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -5272,14 +4792,6 @@ export namespace graft {
                 token: number;
 
                 /**
-                 * Creates a new Fence instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Fence instance
-                 */
-                static create(properties: graft.store.v1.Fence.$Shape): graft.store.v1.Fence & graft.store.v1.Fence.$Shape;
-                static create(properties?: graft.store.v1.Fence.$Properties): graft.store.v1.Fence;
-
-                /**
                  * Encodes the specified Fence message. Does not implicitly {@link graft.store.v1.Fence.verify|verify} messages.
                  * @param message Fence message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -5347,14 +4859,6 @@ export namespace graft {
 
                 /** TransactionResult previous. */
                 previous: number[];
-
-                /**
-                 * Creates a new TransactionResult instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns TransactionResult instance
-                 */
-                static create(properties: graft.store.v1.TransactionResult.$Shape): graft.store.v1.TransactionResult & graft.store.v1.TransactionResult.$Shape;
-                static create(properties?: graft.store.v1.TransactionResult.$Properties): graft.store.v1.TransactionResult;
 
                 /**
                  * Encodes the specified TransactionResult message. Does not implicitly {@link graft.store.v1.TransactionResult.verify|verify} messages.
@@ -5429,14 +4933,6 @@ export namespace graft {
                 presence: string;
 
                 /**
-                 * Creates a new GrantLease instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns GrantLease instance
-                 */
-                static create(properties: graft.store.v1.GrantLease.$Shape): graft.store.v1.GrantLease & graft.store.v1.GrantLease.$Shape;
-                static create(properties?: graft.store.v1.GrantLease.$Properties): graft.store.v1.GrantLease;
-
-                /**
                  * Encodes the specified GrantLease message. Does not implicitly {@link graft.store.v1.GrantLease.verify|verify} messages.
                  * @param message GrantLease message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -5503,14 +4999,6 @@ export namespace graft {
                 id: string;
 
                 /**
-                 * Creates a new RevokeLease instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns RevokeLease instance
-                 */
-                static create(properties: graft.store.v1.RevokeLease.$Shape): graft.store.v1.RevokeLease & graft.store.v1.RevokeLease.$Shape;
-                static create(properties?: graft.store.v1.RevokeLease.$Properties): graft.store.v1.RevokeLease;
-
-                /**
                  * Encodes the specified RevokeLease message. Does not implicitly {@link graft.store.v1.RevokeLease.verify|verify} messages.
                  * @param message RevokeLease message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -5571,14 +5059,6 @@ export namespace graft {
                 version: number;
 
                 /**
-                 * Creates a new LeaseRef instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns LeaseRef instance
-                 */
-                static create(properties: graft.store.v1.LeaseRef.$Shape): graft.store.v1.LeaseRef & graft.store.v1.LeaseRef.$Shape;
-                static create(properties?: graft.store.v1.LeaseRef.$Properties): graft.store.v1.LeaseRef;
-
-                /**
                  * Encodes the specified LeaseRef message. Does not implicitly {@link graft.store.v1.LeaseRef.verify|verify} messages.
                  * @param message LeaseRef message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -5637,14 +5117,6 @@ export namespace graft {
 
                 /** RenewLease lease. */
                 lease?: (graft.store.v1.LeaseRef.$Properties|null);
-
-                /**
-                 * Creates a new RenewLease instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns RenewLease instance
-                 */
-                static create(properties: graft.store.v1.RenewLease.$Shape): graft.store.v1.RenewLease & graft.store.v1.RenewLease.$Shape;
-                static create(properties?: graft.store.v1.RenewLease.$Properties): graft.store.v1.RenewLease;
 
                 /**
                  * Encodes the specified RenewLease message. Does not implicitly {@link graft.store.v1.RenewLease.verify|verify} messages.
@@ -5735,14 +5207,6 @@ export namespace graft {
                 value: Uint8Array;
 
                 /**
-                 * Creates a new Acquire instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Acquire instance
-                 */
-                static create(properties: graft.store.v1.Acquire.$Shape): graft.store.v1.Acquire & graft.store.v1.Acquire.$Shape;
-                static create(properties?: graft.store.v1.Acquire.$Properties): graft.store.v1.Acquire;
-
-                /**
                  * Encodes the specified Acquire message. Does not implicitly {@link graft.store.v1.Acquire.verify|verify} messages.
                  * @param message Acquire message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -5830,14 +5294,6 @@ export namespace graft {
                 ifAvailable: boolean;
 
                 /**
-                 * Creates a new AcquireLocks instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns AcquireLocks instance
-                 */
-                static create(properties: graft.store.v1.AcquireLocks.$Shape): graft.store.v1.AcquireLocks & graft.store.v1.AcquireLocks.$Shape;
-                static create(properties?: graft.store.v1.AcquireLocks.$Properties): graft.store.v1.AcquireLocks;
-
-                /**
                  * Encodes the specified AcquireLocks message. Does not implicitly {@link graft.store.v1.AcquireLocks.verify|verify} messages.
                  * @param message AcquireLocks message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -5913,14 +5369,6 @@ export namespace graft {
                 keepMs: number;
 
                 /**
-                 * Creates a new Release instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Release instance
-                 */
-                static create(properties: graft.store.v1.Release.$Shape): graft.store.v1.Release & graft.store.v1.Release.$Shape;
-                static create(properties?: graft.store.v1.Release.$Properties): graft.store.v1.Release;
-
-                /**
                  * Encodes the specified Release message. Does not implicitly {@link graft.store.v1.Release.verify|verify} messages.
                  * @param message Release message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -5987,14 +5435,6 @@ export namespace graft {
                 claim: number;
 
                 /**
-                 * Creates a new AwaitClaim instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns AwaitClaim instance
-                 */
-                static create(properties: graft.store.v1.AwaitClaim.$Shape): graft.store.v1.AwaitClaim & graft.store.v1.AwaitClaim.$Shape;
-                static create(properties?: graft.store.v1.AwaitClaim.$Properties): graft.store.v1.AwaitClaim;
-
-                /**
                  * Encodes the specified AwaitClaim message. Does not implicitly {@link graft.store.v1.AwaitClaim.verify|verify} messages.
                  * @param message AwaitClaim message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -6056,14 +5496,6 @@ export namespace graft {
 
                 /** ClaimStatus token. */
                 token: number;
-
-                /**
-                 * Creates a new ClaimStatus instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns ClaimStatus instance
-                 */
-                static create(properties: graft.store.v1.ClaimStatus.$Shape): graft.store.v1.ClaimStatus & graft.store.v1.ClaimStatus.$Shape;
-                static create(properties?: graft.store.v1.ClaimStatus.$Properties): graft.store.v1.ClaimStatus;
 
                 /**
                  * Encodes the specified ClaimStatus message. Does not implicitly {@link graft.store.v1.ClaimStatus.verify|verify} messages.
@@ -6148,14 +5580,6 @@ export namespace graft {
                 knownToken: number;
 
                 /**
-                 * Creates a new ObserveElection instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns ObserveElection instance
-                 */
-                static create(properties: graft.store.v1.ObserveElection.$Shape): graft.store.v1.ObserveElection & graft.store.v1.ObserveElection.$Shape;
-                static create(properties?: graft.store.v1.ObserveElection.$Properties): graft.store.v1.ObserveElection;
-
-                /**
                  * Encodes the specified ObserveElection message. Does not implicitly {@link graft.store.v1.ObserveElection.verify|verify} messages.
                  * @param message ObserveElection message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -6223,14 +5647,6 @@ export namespace graft {
 
                 /** Claim limit. */
                 limit: number;
-
-                /**
-                 * Creates a new Claim instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Claim instance
-                 */
-                static create(properties: graft.store.v1.Claim.$Shape): graft.store.v1.Claim & graft.store.v1.Claim.$Shape;
-                static create(properties?: graft.store.v1.Claim.$Properties): graft.store.v1.Claim;
 
                 /**
                  * Encodes the specified Claim message. Does not implicitly {@link graft.store.v1.Claim.verify|verify} messages.
@@ -6305,14 +5721,6 @@ export namespace graft {
                 after: string;
 
                 /**
-                 * Creates a new ListLocks instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns ListLocks instance
-                 */
-                static create(properties: graft.store.v1.ListLocks.$Shape): graft.store.v1.ListLocks & graft.store.v1.ListLocks.$Shape;
-                static create(properties?: graft.store.v1.ListLocks.$Properties): graft.store.v1.ListLocks;
-
-                /**
                  * Encodes the specified ListLocks message. Does not implicitly {@link graft.store.v1.ListLocks.verify|verify} messages.
                  * @param message ListLocks message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -6380,14 +5788,6 @@ export namespace graft {
 
                 /** LockList pausedMs. */
                 pausedMs: number;
-
-                /**
-                 * Creates a new LockList instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns LockList instance
-                 */
-                static create(properties: graft.store.v1.LockList.$Shape): graft.store.v1.LockList & graft.store.v1.LockList.$Shape;
-                static create(properties?: graft.store.v1.LockList.$Properties): graft.store.v1.LockList;
 
                 /**
                  * Encodes the specified LockList message. Does not implicitly {@link graft.store.v1.LockList.verify|verify} messages.
@@ -6468,14 +5868,6 @@ export namespace graft {
                 waiterCount: number;
 
                 /**
-                 * Creates a new Lock instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Lock instance
-                 */
-                static create(properties: graft.store.v1.Lock.$Shape): graft.store.v1.Lock & graft.store.v1.Lock.$Shape;
-                static create(properties?: graft.store.v1.Lock.$Properties): graft.store.v1.Lock;
-
-                /**
                  * Encodes the specified Lock message. Does not implicitly {@link graft.store.v1.Lock.verify|verify} messages.
                  * @param message Lock message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -6554,14 +5946,6 @@ export namespace graft {
                 digest: number;
 
                 /**
-                 * Creates a new Cursor instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Cursor instance
-                 */
-                static create(properties: graft.store.v1.Cursor.$Shape): graft.store.v1.Cursor & graft.store.v1.Cursor.$Shape;
-                static create(properties?: graft.store.v1.Cursor.$Properties): graft.store.v1.Cursor;
-
-                /**
                  * Encodes the specified Cursor message. Does not implicitly {@link graft.store.v1.Cursor.verify|verify} messages.
                  * @param message Cursor message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -6635,14 +6019,6 @@ export namespace graft {
 
                 /** Watch exact. */
                 exact: boolean;
-
-                /**
-                 * Creates a new Watch instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Watch instance
-                 */
-                static create(properties: graft.store.v1.Watch.$Shape): graft.store.v1.Watch & graft.store.v1.Watch.$Shape;
-                static create(properties?: graft.store.v1.Watch.$Properties): graft.store.v1.Watch;
 
                 /**
                  * Encodes the specified Watch message. Does not implicitly {@link graft.store.v1.Watch.verify|verify} messages.
@@ -6721,14 +6097,6 @@ export namespace graft {
 
                 /** WatchMany keys. */
                 keys: string[];
-
-                /**
-                 * Creates a new WatchMany instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns WatchMany instance
-                 */
-                static create(properties: graft.store.v1.WatchMany.$Shape): graft.store.v1.WatchMany & graft.store.v1.WatchMany.$Shape;
-                static create(properties?: graft.store.v1.WatchMany.$Properties): graft.store.v1.WatchMany;
 
                 /**
                  * Encodes the specified WatchMany message. Does not implicitly {@link graft.store.v1.WatchMany.verify|verify} messages.
@@ -6810,14 +6178,6 @@ export namespace graft {
 
                 /** WatchResult moreChanges. */
                 moreChanges: boolean;
-
-                /**
-                 * Creates a new WatchResult instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns WatchResult instance
-                 */
-                static create(properties: graft.store.v1.WatchResult.$Shape): graft.store.v1.WatchResult & graft.store.v1.WatchResult.$Shape;
-                static create(properties?: graft.store.v1.WatchResult.$Properties): graft.store.v1.WatchResult;
 
                 /**
                  * Encodes the specified WatchResult message. Does not implicitly {@link graft.store.v1.WatchResult.verify|verify} messages.
@@ -6904,14 +6264,6 @@ export namespace graft {
                 position: number;
 
                 /**
-                 * Creates a new Change instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Change instance
-                 */
-                static create(properties: graft.store.v1.Change.$Shape): graft.store.v1.Change & graft.store.v1.Change.$Shape;
-                static create(properties?: graft.store.v1.Change.$Properties): graft.store.v1.Change;
-
-                /**
                  * Encodes the specified Change message. Does not implicitly {@link graft.store.v1.Change.verify|verify} messages.
                  * @param message Change message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -6994,14 +6346,6 @@ export namespace graft {
                 $unknowns?: Uint8Array[];
 
                 /**
-                 * Creates a new GetLimits instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns GetLimits instance
-                 */
-                static create(properties: graft.store.v1.GetLimits.$Shape): graft.store.v1.GetLimits & graft.store.v1.GetLimits.$Shape;
-                static create(properties?: graft.store.v1.GetLimits.$Properties): graft.store.v1.GetLimits;
-
-                /**
                  * Encodes the specified GetLimits message. Does not implicitly {@link graft.store.v1.GetLimits.verify|verify} messages.
                  * @param message GetLimits message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -7054,14 +6398,6 @@ export namespace graft {
 
                 /** SetLimits limits. */
                 limits: graft.store.v1.Limit.$Properties[];
-
-                /**
-                 * Creates a new SetLimits instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns SetLimits instance
-                 */
-                static create(properties: graft.store.v1.SetLimits.$Shape): graft.store.v1.SetLimits & graft.store.v1.SetLimits.$Shape;
-                static create(properties?: graft.store.v1.SetLimits.$Properties): graft.store.v1.SetLimits;
 
                 /**
                  * Encodes the specified SetLimits message. Does not implicitly {@link graft.store.v1.SetLimits.verify|verify} messages.
@@ -7122,14 +6458,6 @@ export namespace graft {
 
                 /** Limits usedBytes. */
                 usedBytes: number;
-
-                /**
-                 * Creates a new Limits instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Limits instance
-                 */
-                static create(properties: graft.store.v1.Limits.$Shape): graft.store.v1.Limits & graft.store.v1.Limits.$Shape;
-                static create(properties?: graft.store.v1.Limits.$Properties): graft.store.v1.Limits;
 
                 /**
                  * Encodes the specified Limits message. Does not implicitly {@link graft.store.v1.Limits.verify|verify} messages.
@@ -7193,14 +6521,6 @@ export namespace graft {
 
                 /** Limit value. */
                 value: number;
-
-                /**
-                 * Creates a new Limit instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns Limit instance
-                 */
-                static create(properties: graft.store.v1.Limit.$Shape): graft.store.v1.Limit & graft.store.v1.Limit.$Shape;
-                static create(properties?: graft.store.v1.Limit.$Properties): graft.store.v1.Limit;
 
                 /**
                  * Encodes the specified Limit message. Does not implicitly {@link graft.store.v1.Limit.verify|verify} messages.
@@ -7267,14 +6587,6 @@ export namespace graft {
 
                 /** LeaderCommand history. */
                 history: number;
-
-                /**
-                 * Creates a new LeaderCommand instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns LeaderCommand instance
-                 */
-                static create(properties: graft.store.v1.LeaderCommand.$Shape): graft.store.v1.LeaderCommand & graft.store.v1.LeaderCommand.$Shape;
-                static create(properties?: graft.store.v1.LeaderCommand.$Properties): graft.store.v1.LeaderCommand;
 
                 /**
                  * Encodes the specified LeaderCommand message. Does not implicitly {@link graft.store.v1.LeaderCommand.verify|verify} messages.
@@ -7365,14 +6677,6 @@ export namespace graft {
 
                 /** LoggedCommand body. */
                 body?: ("raiseMemoryAlarm"|"endMemoryAlarm"|"clientCommand"|"registerClient"|"namespaceCommand"|"createNamespace"|"deleteNamespace"|"setNamespaceLimits"|"evictClient");
-
-                /**
-                 * Creates a new LoggedCommand instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns LoggedCommand instance
-                 */
-                static create(properties: graft.store.v1.LoggedCommand.$Shape): graft.store.v1.LoggedCommand & graft.store.v1.LoggedCommand.$Shape;
-                static create(properties?: graft.store.v1.LoggedCommand.$Properties): graft.store.v1.LoggedCommand;
 
                 /**
                  * Encodes the specified LoggedCommand message. Does not implicitly {@link graft.store.v1.LoggedCommand.verify|verify} messages.
@@ -7469,14 +6773,6 @@ export namespace graft {
                 $unknowns?: Uint8Array[];
 
                 /**
-                 * Creates a new RegisterClient instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns RegisterClient instance
-                 */
-                static create(properties: graft.store.v1.RegisterClient.$Shape): graft.store.v1.RegisterClient & graft.store.v1.RegisterClient.$Shape;
-                static create(properties?: graft.store.v1.RegisterClient.$Properties): graft.store.v1.RegisterClient;
-
-                /**
                  * Encodes the specified RegisterClient message. Does not implicitly {@link graft.store.v1.RegisterClient.verify|verify} messages.
                  * @param message RegisterClient message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -7535,14 +6831,6 @@ export namespace graft {
 
                 /** NamespaceCommand command. */
                 command?: (graft.store.v1.LeaderCommand.$Properties|null);
-
-                /**
-                 * Creates a new NamespaceCommand instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns NamespaceCommand instance
-                 */
-                static create(properties: graft.store.v1.NamespaceCommand.$Shape): graft.store.v1.NamespaceCommand & graft.store.v1.NamespaceCommand.$Shape;
-                static create(properties?: graft.store.v1.NamespaceCommand.$Properties): graft.store.v1.NamespaceCommand;
 
                 /**
                  * Encodes the specified NamespaceCommand message. Does not implicitly {@link graft.store.v1.NamespaceCommand.verify|verify} messages.
@@ -7611,14 +6899,6 @@ export namespace graft {
                 limits: graft.store.v1.Limit.$Properties[];
 
                 /**
-                 * Creates a new NamespaceChange instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns NamespaceChange instance
-                 */
-                static create(properties: graft.store.v1.NamespaceChange.$Shape): graft.store.v1.NamespaceChange & graft.store.v1.NamespaceChange.$Shape;
-                static create(properties?: graft.store.v1.NamespaceChange.$Properties): graft.store.v1.NamespaceChange;
-
-                /**
                  * Encodes the specified NamespaceChange message. Does not implicitly {@link graft.store.v1.NamespaceChange.verify|verify} messages.
                  * @param message NamespaceChange message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -7680,14 +6960,6 @@ export namespace graft {
 
                 /** DeleteNamespace id. */
                 id: number;
-
-                /**
-                 * Creates a new DeleteNamespace instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns DeleteNamespace instance
-                 */
-                static create(properties: graft.store.v1.DeleteNamespace.$Shape): graft.store.v1.DeleteNamespace & graft.store.v1.DeleteNamespace.$Shape;
-                static create(properties?: graft.store.v1.DeleteNamespace.$Properties): graft.store.v1.DeleteNamespace;
 
                 /**
                  * Encodes the specified DeleteNamespace message. Does not implicitly {@link graft.store.v1.DeleteNamespace.verify|verify} messages.
@@ -7756,14 +7028,6 @@ export namespace graft {
                 now: boolean;
 
                 /**
-                 * Creates a new EvictClient instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns EvictClient instance
-                 */
-                static create(properties: graft.store.v1.EvictClient.$Shape): graft.store.v1.EvictClient & graft.store.v1.EvictClient.$Shape;
-                static create(properties?: graft.store.v1.EvictClient.$Properties): graft.store.v1.EvictClient;
-
-                /**
                  * Encodes the specified EvictClient message. Does not implicitly {@link graft.store.v1.EvictClient.verify|verify} messages.
                  * @param message EvictClient message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -7827,14 +7091,6 @@ export namespace graft {
                 node: string;
 
                 /**
-                 * Creates a new MemoryAlarm instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns MemoryAlarm instance
-                 */
-                static create(properties: graft.store.v1.MemoryAlarm.$Shape): graft.store.v1.MemoryAlarm & graft.store.v1.MemoryAlarm.$Shape;
-                static create(properties?: graft.store.v1.MemoryAlarm.$Properties): graft.store.v1.MemoryAlarm;
-
-                /**
                  * Encodes the specified MemoryAlarm message. Does not implicitly {@link graft.store.v1.MemoryAlarm.verify|verify} messages.
                  * @param message MemoryAlarm message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -7887,14 +7143,6 @@ export namespace graft {
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
-
-                /**
-                 * Creates a new EndMemoryAlarm instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns EndMemoryAlarm instance
-                 */
-                static create(properties: graft.store.v1.EndMemoryAlarm.$Shape): graft.store.v1.EndMemoryAlarm & graft.store.v1.EndMemoryAlarm.$Shape;
-                static create(properties?: graft.store.v1.EndMemoryAlarm.$Properties): graft.store.v1.EndMemoryAlarm;
 
                 /**
                  * Encodes the specified EndMemoryAlarm message. Does not implicitly {@link graft.store.v1.EndMemoryAlarm.verify|verify} messages.
@@ -7985,14 +7233,6 @@ export namespace graft {
 
                 /** StoreRecord body. */
                 body?: ("settings"|"lease"|"claim"|"ephemeral"|"keyExpiry"|"completion"|"pause"|"memoryAlarm"|"namespace"|"operatorLimits"|"eviction"|"extendedClaim");
-
-                /**
-                 * Creates a new StoreRecord instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns StoreRecord instance
-                 */
-                static create(properties: graft.store.v1.StoreRecord.$Shape): graft.store.v1.StoreRecord & graft.store.v1.StoreRecord.$Shape;
-                static create(properties?: graft.store.v1.StoreRecord.$Properties): graft.store.v1.StoreRecord;
 
                 /**
                  * Encodes the specified StoreRecord message. Does not implicitly {@link graft.store.v1.StoreRecord.verify|verify} messages.
@@ -8104,14 +7344,6 @@ export namespace graft {
                 untilMs: number;
 
                 /**
-                 * Creates a new PauseRecord instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns PauseRecord instance
-                 */
-                static create(properties: graft.store.v1.PauseRecord.$Shape): graft.store.v1.PauseRecord & graft.store.v1.PauseRecord.$Shape;
-                static create(properties?: graft.store.v1.PauseRecord.$Properties): graft.store.v1.PauseRecord;
-
-                /**
                  * Encodes the specified PauseRecord message. Does not implicitly {@link graft.store.v1.PauseRecord.verify|verify} messages.
                  * @param message PauseRecord message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -8176,14 +7408,6 @@ export namespace graft {
 
                 /** NamespaceRecord keys. */
                 keys: number;
-
-                /**
-                 * Creates a new NamespaceRecord instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns NamespaceRecord instance
-                 */
-                static create(properties: graft.store.v1.NamespaceRecord.$Shape): graft.store.v1.NamespaceRecord & graft.store.v1.NamespaceRecord.$Shape;
-                static create(properties?: graft.store.v1.NamespaceRecord.$Properties): graft.store.v1.NamespaceRecord;
 
                 /**
                  * Encodes the specified NamespaceRecord message. Does not implicitly {@link graft.store.v1.NamespaceRecord.verify|verify} messages.
@@ -8252,14 +7476,6 @@ export namespace graft {
                 leaseId: string;
 
                 /**
-                 * Creates a new EvictionRecord instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns EvictionRecord instance
-                 */
-                static create(properties: graft.store.v1.EvictionRecord.$Shape): graft.store.v1.EvictionRecord & graft.store.v1.EvictionRecord.$Shape;
-                static create(properties?: graft.store.v1.EvictionRecord.$Properties): graft.store.v1.EvictionRecord;
-
-                /**
                  * Encodes the specified EvictionRecord message. Does not implicitly {@link graft.store.v1.EvictionRecord.verify|verify} messages.
                  * @param message EvictionRecord message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -8321,14 +7537,6 @@ export namespace graft {
 
                 /** SettingsRecord cursor. */
                 cursor?: (graft.store.v1.Cursor.$Properties|null);
-
-                /**
-                 * Creates a new SettingsRecord instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns SettingsRecord instance
-                 */
-                static create(properties: graft.store.v1.SettingsRecord.$Shape): graft.store.v1.SettingsRecord & graft.store.v1.SettingsRecord.$Shape;
-                static create(properties?: graft.store.v1.SettingsRecord.$Properties): graft.store.v1.SettingsRecord;
 
                 /**
                  * Encodes the specified SettingsRecord message. Does not implicitly {@link graft.store.v1.SettingsRecord.verify|verify} messages.
@@ -8397,14 +7605,6 @@ export namespace graft {
                 version: number;
 
                 /**
-                 * Creates a new LeaseRecord instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns LeaseRecord instance
-                 */
-                static create(properties: graft.store.v1.LeaseRecord.$Shape): graft.store.v1.LeaseRecord & graft.store.v1.LeaseRecord.$Shape;
-                static create(properties?: graft.store.v1.LeaseRecord.$Properties): graft.store.v1.LeaseRecord;
-
-                /**
                  * Encodes the specified LeaseRecord message. Does not implicitly {@link graft.store.v1.LeaseRecord.verify|verify} messages.
                  * @param message LeaseRecord message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -8468,14 +7668,6 @@ export namespace graft {
                 token: number;
 
                 /**
-                 * Creates a new ClaimRecord instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns ClaimRecord instance
-                 */
-                static create(properties: graft.store.v1.ClaimRecord.$Shape): graft.store.v1.ClaimRecord & graft.store.v1.ClaimRecord.$Shape;
-                static create(properties?: graft.store.v1.ClaimRecord.$Properties): graft.store.v1.ClaimRecord;
-
-                /**
                  * Encodes the specified ClaimRecord message. Does not implicitly {@link graft.store.v1.ClaimRecord.verify|verify} messages.
                  * @param message ClaimRecord message or plain object to encode
                  * @param [writer] Writer to encode to
@@ -8537,14 +7729,6 @@ export namespace graft {
 
                 /** EphemeralRecord leaseId. */
                 leaseId: string;
-
-                /**
-                 * Creates a new EphemeralRecord instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns EphemeralRecord instance
-                 */
-                static create(properties: graft.store.v1.EphemeralRecord.$Shape): graft.store.v1.EphemeralRecord & graft.store.v1.EphemeralRecord.$Shape;
-                static create(properties?: graft.store.v1.EphemeralRecord.$Properties): graft.store.v1.EphemeralRecord;
 
                 /**
                  * Encodes the specified EphemeralRecord message. Does not implicitly {@link graft.store.v1.EphemeralRecord.verify|verify} messages.
@@ -8611,14 +7795,6 @@ export namespace graft {
 
                 /** ExpiryRecord expiresAtMs. */
                 expiresAtMs: number;
-
-                /**
-                 * Creates a new ExpiryRecord instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns ExpiryRecord instance
-                 */
-                static create(properties: graft.store.v1.ExpiryRecord.$Shape): graft.store.v1.ExpiryRecord & graft.store.v1.ExpiryRecord.$Shape;
-                static create(properties?: graft.store.v1.ExpiryRecord.$Properties): graft.store.v1.ExpiryRecord;
 
                 /**
                  * Encodes the specified ExpiryRecord message. Does not implicitly {@link graft.store.v1.ExpiryRecord.verify|verify} messages.

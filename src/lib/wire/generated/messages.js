@@ -99,22 +99,6 @@ export const graft = $root.graft = (() => {
                 VoteRequest.prototype.CurrentState = $util.newBuffer([]);
 
                 /**
-                 * Creates a new VoteRequest instance using the specified properties.
-                 * @function create
-                 * @memberof graft.compat.v1.VoteRequest
-                 * @static
-                 * @param {graft.compat.v1.VoteRequest.$Properties=} [properties] Properties to set
-                 * @returns {graft.compat.v1.VoteRequest} VoteRequest instance
-                 * @type {{
-                 *   (properties: graft.compat.v1.VoteRequest.$Shape): graft.compat.v1.VoteRequest & graft.compat.v1.VoteRequest.$Shape;
-                 *   (properties?: graft.compat.v1.VoteRequest.$Properties): graft.compat.v1.VoteRequest;
-                 * }}
-                 */
-                VoteRequest.create = function(properties) {
-                    return new VoteRequest(properties);
-                };
-
-                /**
                  * Encodes the specified VoteRequest message. Does not implicitly {@link graft.compat.v1.VoteRequest.verify|verify} messages.
                  * @function encode
                  * @memberof graft.compat.v1.VoteRequest
@@ -291,22 +275,6 @@ export const graft = $root.graft = (() => {
                 VoteResponse.prototype.voter = "";
 
                 /**
-                 * Creates a new VoteResponse instance using the specified properties.
-                 * @function create
-                 * @memberof graft.compat.v1.VoteResponse
-                 * @static
-                 * @param {graft.compat.v1.VoteResponse.$Properties=} [properties] Properties to set
-                 * @returns {graft.compat.v1.VoteResponse} VoteResponse instance
-                 * @type {{
-                 *   (properties: graft.compat.v1.VoteResponse.$Shape): graft.compat.v1.VoteResponse & graft.compat.v1.VoteResponse.$Shape;
-                 *   (properties?: graft.compat.v1.VoteResponse.$Properties): graft.compat.v1.VoteResponse;
-                 * }}
-                 */
-                VoteResponse.create = function(properties) {
-                    return new VoteResponse(properties);
-                };
-
-                /**
                  * Encodes the specified VoteResponse message. Does not implicitly {@link graft.compat.v1.VoteResponse.verify|verify} messages.
                  * @function encode
                  * @memberof graft.compat.v1.VoteResponse
@@ -472,22 +440,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 Heartbeat.prototype.Leader = "";
-
-                /**
-                 * Creates a new Heartbeat instance using the specified properties.
-                 * @function create
-                 * @memberof graft.compat.v1.Heartbeat
-                 * @static
-                 * @param {graft.compat.v1.Heartbeat.$Properties=} [properties] Properties to set
-                 * @returns {graft.compat.v1.Heartbeat} Heartbeat instance
-                 * @type {{
-                 *   (properties: graft.compat.v1.Heartbeat.$Shape): graft.compat.v1.Heartbeat & graft.compat.v1.Heartbeat.$Shape;
-                 *   (properties?: graft.compat.v1.Heartbeat.$Properties): graft.compat.v1.Heartbeat;
-                 * }}
-                 */
-                Heartbeat.create = function(properties) {
-                    return new Heartbeat(properties);
-                };
 
                 /**
                  * Encodes the specified Heartbeat message. Does not implicitly {@link graft.compat.v1.Heartbeat.verify|verify} messages.
@@ -891,22 +843,6 @@ export const graft = $root.graft = (() => {
                 });
 
                 /**
-                 * Creates a new Envelope instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.Envelope
-                 * @static
-                 * @param {graft.raft.v1.Envelope.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.Envelope} Envelope instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.Envelope.$Shape): graft.raft.v1.Envelope & graft.raft.v1.Envelope.$Shape;
-                 *   (properties?: graft.raft.v1.Envelope.$Properties): graft.raft.v1.Envelope;
-                 * }}
-                 */
-                Envelope.create = function(properties) {
-                    return new Envelope(properties);
-                };
-
-                /**
                  * Encodes the specified Envelope message. Does not implicitly {@link graft.raft.v1.Envelope.verify|verify} messages.
                  * @function encode
                  * @memberof graft.raft.v1.Envelope
@@ -1244,22 +1180,6 @@ export const graft = $root.graft = (() => {
                 Presence.prototype.answers = "";
 
                 /**
-                 * Creates a new Presence instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.Presence
-                 * @static
-                 * @param {graft.raft.v1.Presence.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.Presence} Presence instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.Presence.$Shape): graft.raft.v1.Presence & graft.raft.v1.Presence.$Shape;
-                 *   (properties?: graft.raft.v1.Presence.$Properties): graft.raft.v1.Presence;
-                 * }}
-                 */
-                Presence.create = function(properties) {
-                    return new Presence(properties);
-                };
-
-                /**
                  * Encodes the specified Presence message. Does not implicitly {@link graft.raft.v1.Presence.verify|verify} messages.
                  * @function encode
                  * @memberof graft.raft.v1.Presence
@@ -1430,22 +1350,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 PreVoteRequest.prototype.tiebreaker = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
-
-                /**
-                 * Creates a new PreVoteRequest instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.PreVoteRequest
-                 * @static
-                 * @param {graft.raft.v1.PreVoteRequest.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.PreVoteRequest} PreVoteRequest instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.PreVoteRequest.$Shape): graft.raft.v1.PreVoteRequest & graft.raft.v1.PreVoteRequest.$Shape;
-                 *   (properties?: graft.raft.v1.PreVoteRequest.$Properties): graft.raft.v1.PreVoteRequest;
-                 * }}
-                 */
-                PreVoteRequest.create = function(properties) {
-                    return new PreVoteRequest(properties);
-                };
 
                 /**
                  * Encodes the specified PreVoteRequest message. Does not implicitly {@link graft.raft.v1.PreVoteRequest.verify|verify} messages.
@@ -1637,22 +1541,6 @@ export const graft = $root.graft = (() => {
                 PreVoteResponse.prototype.granted = false;
 
                 /**
-                 * Creates a new PreVoteResponse instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.PreVoteResponse
-                 * @static
-                 * @param {graft.raft.v1.PreVoteResponse.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.PreVoteResponse} PreVoteResponse instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.PreVoteResponse.$Shape): graft.raft.v1.PreVoteResponse & graft.raft.v1.PreVoteResponse.$Shape;
-                 *   (properties?: graft.raft.v1.PreVoteResponse.$Properties): graft.raft.v1.PreVoteResponse;
-                 * }}
-                 */
-                PreVoteResponse.create = function(properties) {
-                    return new PreVoteResponse(properties);
-                };
-
-                /**
                  * Encodes the specified PreVoteResponse message. Does not implicitly {@link graft.raft.v1.PreVoteResponse.verify|verify} messages.
                  * @function encode
                  * @memberof graft.raft.v1.PreVoteResponse
@@ -1816,22 +1704,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 VoteRequest.prototype.transfer = false;
-
-                /**
-                 * Creates a new VoteRequest instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.VoteRequest
-                 * @static
-                 * @param {graft.raft.v1.VoteRequest.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.VoteRequest} VoteRequest instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.VoteRequest.$Shape): graft.raft.v1.VoteRequest & graft.raft.v1.VoteRequest.$Shape;
-                 *   (properties?: graft.raft.v1.VoteRequest.$Properties): graft.raft.v1.VoteRequest;
-                 * }}
-                 */
-                VoteRequest.create = function(properties) {
-                    return new VoteRequest(properties);
-                };
 
                 /**
                  * Encodes the specified VoteRequest message. Does not implicitly {@link graft.raft.v1.VoteRequest.verify|verify} messages.
@@ -2008,22 +1880,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 VoteResponse.prototype.waivesLease = false;
-
-                /**
-                 * Creates a new VoteResponse instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.VoteResponse
-                 * @static
-                 * @param {graft.raft.v1.VoteResponse.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.VoteResponse} VoteResponse instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.VoteResponse.$Shape): graft.raft.v1.VoteResponse & graft.raft.v1.VoteResponse.$Shape;
-                 *   (properties?: graft.raft.v1.VoteResponse.$Properties): graft.raft.v1.VoteResponse;
-                 * }}
-                 */
-                VoteResponse.create = function(properties) {
-                    return new VoteResponse(properties);
-                };
 
                 /**
                  * Encodes the specified VoteResponse message. Does not implicitly {@link graft.raft.v1.VoteResponse.verify|verify} messages.
@@ -2209,22 +2065,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 Heartbeat.prototype.connection = "";
-
-                /**
-                 * Creates a new Heartbeat instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.Heartbeat
-                 * @static
-                 * @param {graft.raft.v1.Heartbeat.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.Heartbeat} Heartbeat instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.Heartbeat.$Shape): graft.raft.v1.Heartbeat & graft.raft.v1.Heartbeat.$Shape;
-                 *   (properties?: graft.raft.v1.Heartbeat.$Properties): graft.raft.v1.Heartbeat;
-                 * }}
-                 */
-                Heartbeat.create = function(properties) {
-                    return new Heartbeat(properties);
-                };
 
                 /**
                  * Encodes the specified Heartbeat message. Does not implicitly {@link graft.raft.v1.Heartbeat.verify|verify} messages.
@@ -2477,22 +2317,6 @@ export const graft = $root.graft = (() => {
                 HeartbeatAck.prototype.memoryPercent = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
 
                 /**
-                 * Creates a new HeartbeatAck instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.HeartbeatAck
-                 * @static
-                 * @param {graft.raft.v1.HeartbeatAck.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.HeartbeatAck} HeartbeatAck instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.HeartbeatAck.$Shape): graft.raft.v1.HeartbeatAck & graft.raft.v1.HeartbeatAck.$Shape;
-                 *   (properties?: graft.raft.v1.HeartbeatAck.$Properties): graft.raft.v1.HeartbeatAck;
-                 * }}
-                 */
-                HeartbeatAck.create = function(properties) {
-                    return new HeartbeatAck(properties);
-                };
-
-                /**
                  * Encodes the specified HeartbeatAck message. Does not implicitly {@link graft.raft.v1.HeartbeatAck.verify|verify} messages.
                  * @function encode
                  * @memberof graft.raft.v1.HeartbeatAck
@@ -2719,22 +2543,6 @@ export const graft = $root.graft = (() => {
                 };
 
                 /**
-                 * Creates a new TimeoutNow instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.TimeoutNow
-                 * @static
-                 * @param {graft.raft.v1.TimeoutNow.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.TimeoutNow} TimeoutNow instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.TimeoutNow.$Shape): graft.raft.v1.TimeoutNow & graft.raft.v1.TimeoutNow.$Shape;
-                 *   (properties?: graft.raft.v1.TimeoutNow.$Properties): graft.raft.v1.TimeoutNow;
-                 * }}
-                 */
-                TimeoutNow.create = function(properties) {
-                    return new TimeoutNow(properties);
-                };
-
-                /**
                  * Encodes the specified TimeoutNow message. Does not implicitly {@link graft.raft.v1.TimeoutNow.verify|verify} messages.
                  * @function encode
                  * @memberof graft.raft.v1.TimeoutNow
@@ -2864,22 +2672,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 Member.prototype.incarnation = "";
-
-                /**
-                 * Creates a new Member instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.Member
-                 * @static
-                 * @param {graft.raft.v1.Member.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.Member} Member instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.Member.$Shape): graft.raft.v1.Member & graft.raft.v1.Member.$Shape;
-                 *   (properties?: graft.raft.v1.Member.$Properties): graft.raft.v1.Member;
-                 * }}
-                 */
-                Member.create = function(properties) {
-                    return new Member(properties);
-                };
 
                 /**
                  * Encodes the specified Member message. Does not implicitly {@link graft.raft.v1.Member.verify|verify} messages.
@@ -3084,22 +2876,6 @@ export const graft = $root.graft = (() => {
                     get: $util.oneOfGetter($oneOfFields = ["nextLeaseMs"]),
                     set: $util.oneOfSetter($oneOfFields)
                 });
-
-                /**
-                 * Creates a new Configuration instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.Configuration
-                 * @static
-                 * @param {graft.raft.v1.Configuration.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.Configuration} Configuration instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.Configuration.$Shape): graft.raft.v1.Configuration & graft.raft.v1.Configuration.$Shape;
-                 *   (properties?: graft.raft.v1.Configuration.$Properties): graft.raft.v1.Configuration;
-                 * }}
-                 */
-                Configuration.create = function(properties) {
-                    return new Configuration(properties);
-                };
 
                 /**
                  * Encodes the specified Configuration message. Does not implicitly {@link graft.raft.v1.Configuration.verify|verify} messages.
@@ -3341,22 +3117,6 @@ export const graft = $root.graft = (() => {
                 });
 
                 /**
-                 * Creates a new Entry instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.Entry
-                 * @static
-                 * @param {graft.raft.v1.Entry.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.Entry} Entry instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.Entry.$Shape): graft.raft.v1.Entry & graft.raft.v1.Entry.$Shape;
-                 *   (properties?: graft.raft.v1.Entry.$Properties): graft.raft.v1.Entry;
-                 * }}
-                 */
-                Entry.create = function(properties) {
-                    return new Entry(properties);
-                };
-
-                /**
                  * Encodes the specified Entry message. Does not implicitly {@link graft.raft.v1.Entry.verify|verify} messages.
                  * @function encode
                  * @memberof graft.raft.v1.Entry
@@ -3508,22 +3268,6 @@ export const graft = $root.graft = (() => {
                         for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
                             if (properties[keys[i]] != null && keys[i] !== "__proto__")
                                 this[keys[i]] = properties[keys[i]];
-                };
-
-                /**
-                 * Creates a new NoOp instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.NoOp
-                 * @static
-                 * @param {graft.raft.v1.NoOp.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.NoOp} NoOp instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.NoOp.$Shape): graft.raft.v1.NoOp & graft.raft.v1.NoOp.$Shape;
-                 *   (properties?: graft.raft.v1.NoOp.$Properties): graft.raft.v1.NoOp;
-                 * }}
-                 */
-                NoOp.create = function(properties) {
-                    return new NoOp(properties);
                 };
 
                 /**
@@ -3681,22 +3425,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 AppendEntries.prototype.entries = $util.emptyArray;
-
-                /**
-                 * Creates a new AppendEntries instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.AppendEntries
-                 * @static
-                 * @param {graft.raft.v1.AppendEntries.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.AppendEntries} AppendEntries instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.AppendEntries.$Shape): graft.raft.v1.AppendEntries & graft.raft.v1.AppendEntries.$Shape;
-                 *   (properties?: graft.raft.v1.AppendEntries.$Properties): graft.raft.v1.AppendEntries;
-                 * }}
-                 */
-                AppendEntries.create = function(properties) {
-                    return new AppendEntries(properties);
-                };
 
                 /**
                  * Encodes the specified AppendEntries message. Does not implicitly {@link graft.raft.v1.AppendEntries.verify|verify} messages.
@@ -3868,22 +3596,6 @@ export const graft = $root.graft = (() => {
                 AppendAck.prototype.matchIndex = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
 
                 /**
-                 * Creates a new AppendAck instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.AppendAck
-                 * @static
-                 * @param {graft.raft.v1.AppendAck.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.AppendAck} AppendAck instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.AppendAck.$Shape): graft.raft.v1.AppendAck & graft.raft.v1.AppendAck.$Shape;
-                 *   (properties?: graft.raft.v1.AppendAck.$Properties): graft.raft.v1.AppendAck;
-                 * }}
-                 */
-                AppendAck.create = function(properties) {
-                    return new AppendAck(properties);
-                };
-
-                /**
                  * Encodes the specified AppendAck message. Does not implicitly {@link graft.raft.v1.AppendAck.verify|verify} messages.
                  * @function encode
                  * @memberof graft.raft.v1.AppendAck
@@ -4036,22 +3748,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 AppendRefusal.prototype.hintTerm = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
-
-                /**
-                 * Creates a new AppendRefusal instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.AppendRefusal
-                 * @static
-                 * @param {graft.raft.v1.AppendRefusal.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.AppendRefusal} AppendRefusal instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.AppendRefusal.$Shape): graft.raft.v1.AppendRefusal & graft.raft.v1.AppendRefusal.$Shape;
-                 *   (properties?: graft.raft.v1.AppendRefusal.$Properties): graft.raft.v1.AppendRefusal;
-                 * }}
-                 */
-                AppendRefusal.create = function(properties) {
-                    return new AppendRefusal(properties);
-                };
 
                 /**
                  * Encodes the specified AppendRefusal message. Does not implicitly {@link graft.raft.v1.AppendRefusal.verify|verify} messages.
@@ -4255,22 +3951,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 InstallSnapshot.prototype.data = $util.newBuffer([]);
-
-                /**
-                 * Creates a new InstallSnapshot instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.InstallSnapshot
-                 * @static
-                 * @param {graft.raft.v1.InstallSnapshot.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.InstallSnapshot} InstallSnapshot instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.InstallSnapshot.$Shape): graft.raft.v1.InstallSnapshot & graft.raft.v1.InstallSnapshot.$Shape;
-                 *   (properties?: graft.raft.v1.InstallSnapshot.$Properties): graft.raft.v1.InstallSnapshot;
-                 * }}
-                 */
-                InstallSnapshot.create = function(properties) {
-                    return new InstallSnapshot(properties);
-                };
 
                 /**
                  * Encodes the specified InstallSnapshot message. Does not implicitly {@link graft.raft.v1.InstallSnapshot.verify|verify} messages.
@@ -4479,22 +4159,6 @@ export const graft = $root.graft = (() => {
                 SnapshotAck.prototype.installed = false;
 
                 /**
-                 * Creates a new SnapshotAck instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.SnapshotAck
-                 * @static
-                 * @param {graft.raft.v1.SnapshotAck.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.SnapshotAck} SnapshotAck instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.SnapshotAck.$Shape): graft.raft.v1.SnapshotAck & graft.raft.v1.SnapshotAck.$Shape;
-                 *   (properties?: graft.raft.v1.SnapshotAck.$Properties): graft.raft.v1.SnapshotAck;
-                 * }}
-                 */
-                SnapshotAck.create = function(properties) {
-                    return new SnapshotAck(properties);
-                };
-
-                /**
                  * Encodes the specified SnapshotAck message. Does not implicitly {@link graft.raft.v1.SnapshotAck.verify|verify} messages.
                  * @function encode
                  * @memberof graft.raft.v1.SnapshotAck
@@ -4653,22 +4317,6 @@ export const graft = $root.graft = (() => {
                 ReadIndexRequest.prototype.requestId = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
 
                 /**
-                 * Creates a new ReadIndexRequest instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.ReadIndexRequest
-                 * @static
-                 * @param {graft.raft.v1.ReadIndexRequest.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.ReadIndexRequest} ReadIndexRequest instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.ReadIndexRequest.$Shape): graft.raft.v1.ReadIndexRequest & graft.raft.v1.ReadIndexRequest.$Shape;
-                 *   (properties?: graft.raft.v1.ReadIndexRequest.$Properties): graft.raft.v1.ReadIndexRequest;
-                 * }}
-                 */
-                ReadIndexRequest.create = function(properties) {
-                    return new ReadIndexRequest(properties);
-                };
-
-                /**
                  * Encodes the specified ReadIndexRequest message. Does not implicitly {@link graft.raft.v1.ReadIndexRequest.verify|verify} messages.
                  * @function encode
                  * @memberof graft.raft.v1.ReadIndexRequest
@@ -4812,22 +4460,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 ReadIndexResponse.prototype.index = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
-
-                /**
-                 * Creates a new ReadIndexResponse instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.ReadIndexResponse
-                 * @static
-                 * @param {graft.raft.v1.ReadIndexResponse.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.ReadIndexResponse} ReadIndexResponse instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.ReadIndexResponse.$Shape): graft.raft.v1.ReadIndexResponse & graft.raft.v1.ReadIndexResponse.$Shape;
-                 *   (properties?: graft.raft.v1.ReadIndexResponse.$Properties): graft.raft.v1.ReadIndexResponse;
-                 * }}
-                 */
-                ReadIndexResponse.create = function(properties) {
-                    return new ReadIndexResponse(properties);
-                };
 
                 /**
                  * Encodes the specified ReadIndexResponse message. Does not implicitly {@link graft.raft.v1.ReadIndexResponse.verify|verify} messages.
@@ -5107,22 +4739,6 @@ export const graft = $root.graft = (() => {
                 });
 
                 /**
-                 * Creates a new FormationMessage instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.FormationMessage
-                 * @static
-                 * @param {graft.raft.v1.FormationMessage.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.FormationMessage} FormationMessage instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.FormationMessage.$Shape): graft.raft.v1.FormationMessage & graft.raft.v1.FormationMessage.$Shape;
-                 *   (properties?: graft.raft.v1.FormationMessage.$Properties): graft.raft.v1.FormationMessage;
-                 * }}
-                 */
-                FormationMessage.create = function(properties) {
-                    return new FormationMessage(properties);
-                };
-
-                /**
                  * Encodes the specified FormationMessage message. Does not implicitly {@link graft.raft.v1.FormationMessage.verify|verify} messages.
                  * @function encode
                  * @memberof graft.raft.v1.FormationMessage
@@ -5359,22 +4975,6 @@ export const graft = $root.graft = (() => {
                 };
 
                 /**
-                 * Creates a new FormationFree instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.FormationFree
-                 * @static
-                 * @param {graft.raft.v1.FormationFree.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.FormationFree} FormationFree instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.FormationFree.$Shape): graft.raft.v1.FormationFree & graft.raft.v1.FormationFree.$Shape;
-                 *   (properties?: graft.raft.v1.FormationFree.$Properties): graft.raft.v1.FormationFree;
-                 * }}
-                 */
-                FormationFree.create = function(properties) {
-                    return new FormationFree(properties);
-                };
-
-                /**
                  * Encodes the specified FormationFree message. Does not implicitly {@link graft.raft.v1.FormationFree.verify|verify} messages.
                  * @function encode
                  * @memberof graft.raft.v1.FormationFree
@@ -5504,22 +5104,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 FormationJoining.prototype.featureLevel = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
-
-                /**
-                 * Creates a new FormationJoining instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.FormationJoining
-                 * @static
-                 * @param {graft.raft.v1.FormationJoining.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.FormationJoining} FormationJoining instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.FormationJoining.$Shape): graft.raft.v1.FormationJoining & graft.raft.v1.FormationJoining.$Shape;
-                 *   (properties?: graft.raft.v1.FormationJoining.$Properties): graft.raft.v1.FormationJoining;
-                 * }}
-                 */
-                FormationJoining.create = function(properties) {
-                    return new FormationJoining(properties);
-                };
 
                 /**
                  * Encodes the specified FormationJoining message. Does not implicitly {@link graft.raft.v1.FormationJoining.verify|verify} messages.
@@ -5678,22 +5262,6 @@ export const graft = $root.graft = (() => {
                 FormationBound.prototype.proposer = null;
 
                 /**
-                 * Creates a new FormationBound instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.FormationBound
-                 * @static
-                 * @param {graft.raft.v1.FormationBound.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.FormationBound} FormationBound instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.FormationBound.$Shape): graft.raft.v1.FormationBound & graft.raft.v1.FormationBound.$Shape;
-                 *   (properties?: graft.raft.v1.FormationBound.$Properties): graft.raft.v1.FormationBound;
-                 * }}
-                 */
-                FormationBound.create = function(properties) {
-                    return new FormationBound(properties);
-                };
-
-                /**
                  * Encodes the specified FormationBound message. Does not implicitly {@link graft.raft.v1.FormationBound.verify|verify} messages.
                  * @function encode
                  * @memberof graft.raft.v1.FormationBound
@@ -5846,22 +5414,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 FormationProposal.prototype.members = $util.emptyArray;
-
-                /**
-                 * Creates a new FormationProposal instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.FormationProposal
-                 * @static
-                 * @param {graft.raft.v1.FormationProposal.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.FormationProposal} FormationProposal instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.FormationProposal.$Shape): graft.raft.v1.FormationProposal & graft.raft.v1.FormationProposal.$Shape;
-                 *   (properties?: graft.raft.v1.FormationProposal.$Properties): graft.raft.v1.FormationProposal;
-                 * }}
-                 */
-                FormationProposal.create = function(properties) {
-                    return new FormationProposal(properties);
-                };
 
                 /**
                  * Encodes the specified FormationProposal message. Does not implicitly {@link graft.raft.v1.FormationProposal.verify|verify} messages.
@@ -6067,22 +5619,6 @@ export const graft = $root.graft = (() => {
                 FormationFormed.prototype.mustStay = "";
 
                 /**
-                 * Creates a new FormationFormed instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.FormationFormed
-                 * @static
-                 * @param {graft.raft.v1.FormationFormed.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.FormationFormed} FormationFormed instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.FormationFormed.$Shape): graft.raft.v1.FormationFormed & graft.raft.v1.FormationFormed.$Shape;
-                 *   (properties?: graft.raft.v1.FormationFormed.$Properties): graft.raft.v1.FormationFormed;
-                 * }}
-                 */
-                FormationFormed.create = function(properties) {
-                    return new FormationFormed(properties);
-                };
-
-                /**
                  * Encodes the specified FormationFormed message. Does not implicitly {@link graft.raft.v1.FormationFormed.verify|verify} messages.
                  * @function encode
                  * @memberof graft.raft.v1.FormationFormed
@@ -6283,22 +5819,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 FormationAbandoned.prototype.clusterId = "";
-
-                /**
-                 * Creates a new FormationAbandoned instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.FormationAbandoned
-                 * @static
-                 * @param {graft.raft.v1.FormationAbandoned.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.FormationAbandoned} FormationAbandoned instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.FormationAbandoned.$Shape): graft.raft.v1.FormationAbandoned & graft.raft.v1.FormationAbandoned.$Shape;
-                 *   (properties?: graft.raft.v1.FormationAbandoned.$Properties): graft.raft.v1.FormationAbandoned;
-                 * }}
-                 */
-                FormationAbandoned.create = function(properties) {
-                    return new FormationAbandoned(properties);
-                };
 
                 /**
                  * Encodes the specified FormationAbandoned message. Does not implicitly {@link graft.raft.v1.FormationAbandoned.verify|verify} messages.
@@ -6517,22 +6037,6 @@ export const graft = $root.graft = (() => {
                 });
 
                 /**
-                 * Creates a new ClientRequest instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.ClientRequest
-                 * @static
-                 * @param {graft.raft.v1.ClientRequest.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.ClientRequest} ClientRequest instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.ClientRequest.$Shape): graft.raft.v1.ClientRequest & graft.raft.v1.ClientRequest.$Shape;
-                 *   (properties?: graft.raft.v1.ClientRequest.$Properties): graft.raft.v1.ClientRequest;
-                 * }}
-                 */
-                ClientRequest.create = function(properties) {
-                    return new ClientRequest(properties);
-                };
-
-                /**
                  * Encodes the specified ClientRequest message. Does not implicitly {@link graft.raft.v1.ClientRequest.verify|verify} messages.
                  * @function encode
                  * @memberof graft.raft.v1.ClientRequest
@@ -6722,22 +6226,6 @@ export const graft = $root.graft = (() => {
                 Batch.prototype.requests = $util.emptyArray;
 
                 /**
-                 * Creates a new Batch instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.Batch
-                 * @static
-                 * @param {graft.raft.v1.Batch.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.Batch} Batch instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.Batch.$Shape): graft.raft.v1.Batch & graft.raft.v1.Batch.$Shape;
-                 *   (properties?: graft.raft.v1.Batch.$Properties): graft.raft.v1.Batch;
-                 * }}
-                 */
-                Batch.create = function(properties) {
-                    return new Batch(properties);
-                };
-
-                /**
                  * Encodes the specified Batch message. Does not implicitly {@link graft.raft.v1.Batch.verify|verify} messages.
                  * @function encode
                  * @memberof graft.raft.v1.Batch
@@ -6862,22 +6350,6 @@ export const graft = $root.graft = (() => {
                         for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
                             if (properties[keys[i]] != null && keys[i] !== "__proto__")
                                 this[keys[i]] = properties[keys[i]];
-                };
-
-                /**
-                 * Creates a new Register instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.Register
-                 * @static
-                 * @param {graft.raft.v1.Register.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.Register} Register instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.Register.$Shape): graft.raft.v1.Register & graft.raft.v1.Register.$Shape;
-                 *   (properties?: graft.raft.v1.Register.$Properties): graft.raft.v1.Register;
-                 * }}
-                 */
-                Register.create = function(properties) {
-                    return new Register(properties);
                 };
 
                 /**
@@ -7019,22 +6491,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 Propose.prototype.command = $util.newBuffer([]);
-
-                /**
-                 * Creates a new Propose instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.Propose
-                 * @static
-                 * @param {graft.raft.v1.Propose.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.Propose} Propose instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.Propose.$Shape): graft.raft.v1.Propose & graft.raft.v1.Propose.$Shape;
-                 *   (properties?: graft.raft.v1.Propose.$Properties): graft.raft.v1.Propose;
-                 * }}
-                 */
-                Propose.create = function(properties) {
-                    return new Propose(properties);
-                };
 
                 /**
                  * Encodes the specified Propose message. Does not implicitly {@link graft.raft.v1.Propose.verify|verify} messages.
@@ -7229,22 +6685,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 Submit.prototype.command = $util.newBuffer([]);
-
-                /**
-                 * Creates a new Submit instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.Submit
-                 * @static
-                 * @param {graft.raft.v1.Submit.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.Submit} Submit instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.Submit.$Shape): graft.raft.v1.Submit & graft.raft.v1.Submit.$Shape;
-                 *   (properties?: graft.raft.v1.Submit.$Properties): graft.raft.v1.Submit;
-                 * }}
-                 */
-                Submit.create = function(properties) {
-                    return new Submit(properties);
-                };
 
                 /**
                  * Encodes the specified Submit message. Does not implicitly {@link graft.raft.v1.Submit.verify|verify} messages.
@@ -7454,22 +6894,6 @@ export const graft = $root.graft = (() => {
                 SubmitExtended.prototype.command = $util.newBuffer([]);
 
                 /**
-                 * Creates a new SubmitExtended instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.SubmitExtended
-                 * @static
-                 * @param {graft.raft.v1.SubmitExtended.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.SubmitExtended} SubmitExtended instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.SubmitExtended.$Shape): graft.raft.v1.SubmitExtended & graft.raft.v1.SubmitExtended.$Shape;
-                 *   (properties?: graft.raft.v1.SubmitExtended.$Properties): graft.raft.v1.SubmitExtended;
-                 * }}
-                 */
-                SubmitExtended.create = function(properties) {
-                    return new SubmitExtended(properties);
-                };
-
-                /**
                  * Encodes the specified SubmitExtended message. Does not implicitly {@link graft.raft.v1.SubmitExtended.verify|verify} messages.
                  * @function encode
                  * @memberof graft.raft.v1.SubmitExtended
@@ -7666,22 +7090,6 @@ export const graft = $root.graft = (() => {
                 StoreRead.prototype.resultBytesMax = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
 
                 /**
-                 * Creates a new StoreRead instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.StoreRead
-                 * @static
-                 * @param {graft.raft.v1.StoreRead.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.StoreRead} StoreRead instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.StoreRead.$Shape): graft.raft.v1.StoreRead & graft.raft.v1.StoreRead.$Shape;
-                 *   (properties?: graft.raft.v1.StoreRead.$Properties): graft.raft.v1.StoreRead;
-                 * }}
-                 */
-                StoreRead.create = function(properties) {
-                    return new StoreRead(properties);
-                };
-
-                /**
                  * Encodes the specified StoreRead message. Does not implicitly {@link graft.raft.v1.StoreRead.verify|verify} messages.
                  * @function encode
                  * @memberof graft.raft.v1.StoreRead
@@ -7867,22 +7275,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 Read.prototype.resultBytesMax = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
-
-                /**
-                 * Creates a new Read instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.Read
-                 * @static
-                 * @param {graft.raft.v1.Read.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.Read} Read instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.Read.$Shape): graft.raft.v1.Read & graft.raft.v1.Read.$Shape;
-                 *   (properties?: graft.raft.v1.Read.$Properties): graft.raft.v1.Read;
-                 * }}
-                 */
-                Read.create = function(properties) {
-                    return new Read(properties);
-                };
 
                 /**
                  * Encodes the specified Read message. Does not implicitly {@link graft.raft.v1.Read.verify|verify} messages.
@@ -8083,22 +7475,6 @@ export const graft = $root.graft = (() => {
                 });
 
                 /**
-                 * Creates a new ClientResponse instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.ClientResponse
-                 * @static
-                 * @param {graft.raft.v1.ClientResponse.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.ClientResponse} ClientResponse instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.ClientResponse.$Shape): graft.raft.v1.ClientResponse & graft.raft.v1.ClientResponse.$Shape;
-                 *   (properties?: graft.raft.v1.ClientResponse.$Properties): graft.raft.v1.ClientResponse;
-                 * }}
-                 */
-                ClientResponse.create = function(properties) {
-                    return new ClientResponse(properties);
-                };
-
-                /**
                  * Encodes the specified ClientResponse message. Does not implicitly {@link graft.raft.v1.ClientResponse.verify|verify} messages.
                  * @function encode
                  * @memberof graft.raft.v1.ClientResponse
@@ -8250,22 +7626,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 Answers.prototype.answers = $util.emptyArray;
-
-                /**
-                 * Creates a new Answers instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.Answers
-                 * @static
-                 * @param {graft.raft.v1.Answers.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.Answers} Answers instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.Answers.$Shape): graft.raft.v1.Answers & graft.raft.v1.Answers.$Shape;
-                 *   (properties?: graft.raft.v1.Answers.$Properties): graft.raft.v1.Answers;
-                 * }}
-                 */
-                Answers.create = function(properties) {
-                    return new Answers(properties);
-                };
 
                 /**
                  * Encodes the specified Answers message. Does not implicitly {@link graft.raft.v1.Answers.verify|verify} messages.
@@ -8422,22 +7782,6 @@ export const graft = $root.graft = (() => {
                 });
 
                 /**
-                 * Creates a new Answer instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.Answer
-                 * @static
-                 * @param {graft.raft.v1.Answer.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.Answer} Answer instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.Answer.$Shape): graft.raft.v1.Answer & graft.raft.v1.Answer.$Shape;
-                 *   (properties?: graft.raft.v1.Answer.$Properties): graft.raft.v1.Answer;
-                 * }}
-                 */
-                Answer.create = function(properties) {
-                    return new Answer(properties);
-                };
-
-                /**
                  * Encodes the specified Answer message. Does not implicitly {@link graft.raft.v1.Answer.verify|verify} messages.
                  * @function encode
                  * @memberof graft.raft.v1.Answer
@@ -8590,22 +7934,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 Done.prototype.result = $util.newBuffer([]);
-
-                /**
-                 * Creates a new Done instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.Done
-                 * @static
-                 * @param {graft.raft.v1.Done.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.Done} Done instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.Done.$Shape): graft.raft.v1.Done & graft.raft.v1.Done.$Shape;
-                 *   (properties?: graft.raft.v1.Done.$Properties): graft.raft.v1.Done;
-                 * }}
-                 */
-                Done.create = function(properties) {
-                    return new Done(properties);
-                };
 
                 /**
                  * Encodes the specified Done message. Does not implicitly {@link graft.raft.v1.Done.verify|verify} messages.
@@ -8807,22 +8135,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 Failure.prototype.resultBytes = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
-
-                /**
-                 * Creates a new Failure instance using the specified properties.
-                 * @function create
-                 * @memberof graft.raft.v1.Failure
-                 * @static
-                 * @param {graft.raft.v1.Failure.$Properties=} [properties] Properties to set
-                 * @returns {graft.raft.v1.Failure} Failure instance
-                 * @type {{
-                 *   (properties: graft.raft.v1.Failure.$Shape): graft.raft.v1.Failure & graft.raft.v1.Failure.$Shape;
-                 *   (properties?: graft.raft.v1.Failure.$Properties): graft.raft.v1.Failure;
-                 * }}
-                 */
-                Failure.create = function(properties) {
-                    return new Failure(properties);
-                };
 
                 /**
                  * Encodes the specified Failure message. Does not implicitly {@link graft.raft.v1.Failure.verify|verify} messages.
@@ -9153,22 +8465,6 @@ export const graft = $root.graft = (() => {
                 });
 
                 /**
-                 * Creates a new StoreCommand instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.StoreCommand
-                 * @static
-                 * @param {graft.store.v1.StoreCommand.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.StoreCommand} StoreCommand instance
-                 * @type {{
-                 *   (properties: graft.store.v1.StoreCommand.$Shape): graft.store.v1.StoreCommand & graft.store.v1.StoreCommand.$Shape;
-                 *   (properties?: graft.store.v1.StoreCommand.$Properties): graft.store.v1.StoreCommand;
-                 * }}
-                 */
-                StoreCommand.create = function(properties) {
-                    return new StoreCommand(properties);
-                };
-
-                /**
                  * Encodes the specified StoreCommand message. Does not implicitly {@link graft.store.v1.StoreCommand.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.StoreCommand
@@ -9446,22 +8742,6 @@ export const graft = $root.graft = (() => {
                     get: $util.oneOfGetter($oneOfFields = ["transaction", "grantLease", "revokeLease", "acquire", "release", "setLimits", "increment", "deletePrefix", "acquireLocks"]),
                     set: $util.oneOfSetter($oneOfFields)
                 });
-
-                /**
-                 * Creates a new ExtendedCommand instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.ExtendedCommand
-                 * @static
-                 * @param {graft.store.v1.ExtendedCommand.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.ExtendedCommand} ExtendedCommand instance
-                 * @type {{
-                 *   (properties: graft.store.v1.ExtendedCommand.$Shape): graft.store.v1.ExtendedCommand & graft.store.v1.ExtendedCommand.$Shape;
-                 *   (properties?: graft.store.v1.ExtendedCommand.$Properties): graft.store.v1.ExtendedCommand;
-                 * }}
-                 */
-                ExtendedCommand.create = function(properties) {
-                    return new ExtendedCommand(properties);
-                };
 
                 /**
                  * Encodes the specified ExtendedCommand message. Does not implicitly {@link graft.store.v1.ExtendedCommand.verify|verify} messages.
@@ -9778,22 +9058,6 @@ export const graft = $root.graft = (() => {
                     get: $util.oneOfGetter($oneOfFields = ["get", "watch", "renewLease", "awaitClaim", "observeElection", "listLocks", "getLimits", "watchMany", "listKeys", "countKeys"]),
                     set: $util.oneOfSetter($oneOfFields)
                 });
-
-                /**
-                 * Creates a new StoreQuery instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.StoreQuery
-                 * @static
-                 * @param {graft.store.v1.StoreQuery.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.StoreQuery} StoreQuery instance
-                 * @type {{
-                 *   (properties: graft.store.v1.StoreQuery.$Shape): graft.store.v1.StoreQuery & graft.store.v1.StoreQuery.$Shape;
-                 *   (properties?: graft.store.v1.StoreQuery.$Properties): graft.store.v1.StoreQuery;
-                 * }}
-                 */
-                StoreQuery.create = function(properties) {
-                    return new StoreQuery(properties);
-                };
 
                 /**
                  * Encodes the specified StoreQuery message. Does not implicitly {@link graft.store.v1.StoreQuery.verify|verify} messages.
@@ -10119,22 +9383,6 @@ export const graft = $root.graft = (() => {
                 StoreResult.prototype.keyCount = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
 
                 /**
-                 * Creates a new StoreResult instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.StoreResult
-                 * @static
-                 * @param {graft.store.v1.StoreResult.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.StoreResult} StoreResult instance
-                 * @type {{
-                 *   (properties: graft.store.v1.StoreResult.$Shape): graft.store.v1.StoreResult & graft.store.v1.StoreResult.$Shape;
-                 *   (properties?: graft.store.v1.StoreResult.$Properties): graft.store.v1.StoreResult;
-                 * }}
-                 */
-                StoreResult.create = function(properties) {
-                    return new StoreResult(properties);
-                };
-
-                /**
                  * Encodes the specified StoreResult message. Does not implicitly {@link graft.store.v1.StoreResult.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.StoreResult
@@ -10397,22 +9645,6 @@ export const graft = $root.graft = (() => {
                 Refusal.prototype.allowed = "";
 
                 /**
-                 * Creates a new Refusal instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.Refusal
-                 * @static
-                 * @param {graft.store.v1.Refusal.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.Refusal} Refusal instance
-                 * @type {{
-                 *   (properties: graft.store.v1.Refusal.$Shape): graft.store.v1.Refusal & graft.store.v1.Refusal.$Shape;
-                 *   (properties?: graft.store.v1.Refusal.$Properties): graft.store.v1.Refusal;
-                 * }}
-                 */
-                Refusal.create = function(properties) {
-                    return new Refusal(properties);
-                };
-
-                /**
                  * Encodes the specified Refusal message. Does not implicitly {@link graft.store.v1.Refusal.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.Refusal
@@ -10610,22 +9842,6 @@ export const graft = $root.graft = (() => {
                 Get.prototype.key = "";
 
                 /**
-                 * Creates a new Get instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.Get
-                 * @static
-                 * @param {graft.store.v1.Get.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.Get} Get instance
-                 * @type {{
-                 *   (properties: graft.store.v1.Get.$Shape): graft.store.v1.Get & graft.store.v1.Get.$Shape;
-                 *   (properties?: graft.store.v1.Get.$Properties): graft.store.v1.Get;
-                 * }}
-                 */
-                Get.create = function(properties) {
-                    return new Get(properties);
-                };
-
-                /**
                  * Encodes the specified Get message. Does not implicitly {@link graft.store.v1.Get.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.Get
@@ -10787,22 +10003,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 Entry.prototype.ttlMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
-
-                /**
-                 * Creates a new Entry instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.Entry
-                 * @static
-                 * @param {graft.store.v1.Entry.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.Entry} Entry instance
-                 * @type {{
-                 *   (properties: graft.store.v1.Entry.$Shape): graft.store.v1.Entry & graft.store.v1.Entry.$Shape;
-                 *   (properties?: graft.store.v1.Entry.$Properties): graft.store.v1.Entry;
-                 * }}
-                 */
-                Entry.create = function(properties) {
-                    return new Entry(properties);
-                };
 
                 /**
                  * Encodes the specified Entry message. Does not implicitly {@link graft.store.v1.Entry.verify|verify} messages.
@@ -11001,22 +10201,6 @@ export const graft = $root.graft = (() => {
                 ListKeys.prototype.keysOnly = false;
 
                 /**
-                 * Creates a new ListKeys instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.ListKeys
-                 * @static
-                 * @param {graft.store.v1.ListKeys.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.ListKeys} ListKeys instance
-                 * @type {{
-                 *   (properties: graft.store.v1.ListKeys.$Shape): graft.store.v1.ListKeys & graft.store.v1.ListKeys.$Shape;
-                 *   (properties?: graft.store.v1.ListKeys.$Properties): graft.store.v1.ListKeys;
-                 * }}
-                 */
-                ListKeys.create = function(properties) {
-                    return new ListKeys(properties);
-                };
-
-                /**
                  * Encodes the specified ListKeys message. Does not implicitly {@link graft.store.v1.ListKeys.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.ListKeys
@@ -11196,22 +10380,6 @@ export const graft = $root.graft = (() => {
                 KeyList.prototype.more = false;
 
                 /**
-                 * Creates a new KeyList instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.KeyList
-                 * @static
-                 * @param {graft.store.v1.KeyList.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.KeyList} KeyList instance
-                 * @type {{
-                 *   (properties: graft.store.v1.KeyList.$Shape): graft.store.v1.KeyList & graft.store.v1.KeyList.$Shape;
-                 *   (properties?: graft.store.v1.KeyList.$Properties): graft.store.v1.KeyList;
-                 * }}
-                 */
-                KeyList.create = function(properties) {
-                    return new KeyList(properties);
-                };
-
-                /**
                  * Encodes the specified KeyList message. Does not implicitly {@link graft.store.v1.KeyList.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.KeyList
@@ -11357,22 +10525,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 CountKeys.prototype.prefix = "";
-
-                /**
-                 * Creates a new CountKeys instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.CountKeys
-                 * @static
-                 * @param {graft.store.v1.CountKeys.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.CountKeys} CountKeys instance
-                 * @type {{
-                 *   (properties: graft.store.v1.CountKeys.$Shape): graft.store.v1.CountKeys & graft.store.v1.CountKeys.$Shape;
-                 *   (properties?: graft.store.v1.CountKeys.$Properties): graft.store.v1.CountKeys;
-                 * }}
-                 */
-                CountKeys.create = function(properties) {
-                    return new CountKeys(properties);
-                };
 
                 /**
                  * Encodes the specified CountKeys message. Does not implicitly {@link graft.store.v1.CountKeys.verify|verify} messages.
@@ -11536,22 +10688,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 Increment.prototype.fence = null;
-
-                /**
-                 * Creates a new Increment instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.Increment
-                 * @static
-                 * @param {graft.store.v1.Increment.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.Increment} Increment instance
-                 * @type {{
-                 *   (properties: graft.store.v1.Increment.$Shape): graft.store.v1.Increment & graft.store.v1.Increment.$Shape;
-                 *   (properties?: graft.store.v1.Increment.$Properties): graft.store.v1.Increment;
-                 * }}
-                 */
-                Increment.create = function(properties) {
-                    return new Increment(properties);
-                };
 
                 /**
                  * Encodes the specified Increment message. Does not implicitly {@link graft.store.v1.Increment.verify|verify} messages.
@@ -11729,22 +10865,6 @@ export const graft = $root.graft = (() => {
                 Counter.prototype.revision = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
 
                 /**
-                 * Creates a new Counter instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.Counter
-                 * @static
-                 * @param {graft.store.v1.Counter.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.Counter} Counter instance
-                 * @type {{
-                 *   (properties: graft.store.v1.Counter.$Shape): graft.store.v1.Counter & graft.store.v1.Counter.$Shape;
-                 *   (properties?: graft.store.v1.Counter.$Properties): graft.store.v1.Counter;
-                 * }}
-                 */
-                Counter.create = function(properties) {
-                    return new Counter(properties);
-                };
-
-                /**
                  * Encodes the specified Counter message. Does not implicitly {@link graft.store.v1.Counter.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.Counter
@@ -11917,22 +11037,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 DeletePrefix.prototype.fence = null;
-
-                /**
-                 * Creates a new DeletePrefix instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.DeletePrefix
-                 * @static
-                 * @param {graft.store.v1.DeletePrefix.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.DeletePrefix} DeletePrefix instance
-                 * @type {{
-                 *   (properties: graft.store.v1.DeletePrefix.$Shape): graft.store.v1.DeletePrefix & graft.store.v1.DeletePrefix.$Shape;
-                 *   (properties?: graft.store.v1.DeletePrefix.$Properties): graft.store.v1.DeletePrefix;
-                 * }}
-                 */
-                DeletePrefix.create = function(properties) {
-                    return new DeletePrefix(properties);
-                };
 
                 /**
                  * Encodes the specified DeletePrefix message. Does not implicitly {@link graft.store.v1.DeletePrefix.verify|verify} messages.
@@ -12126,22 +11230,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 Deletion.prototype.beforeRevision = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
-
-                /**
-                 * Creates a new Deletion instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.Deletion
-                 * @static
-                 * @param {graft.store.v1.Deletion.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.Deletion} Deletion instance
-                 * @type {{
-                 *   (properties: graft.store.v1.Deletion.$Shape): graft.store.v1.Deletion & graft.store.v1.Deletion.$Shape;
-                 *   (properties?: graft.store.v1.Deletion.$Properties): graft.store.v1.Deletion;
-                 * }}
-                 */
-                Deletion.create = function(properties) {
-                    return new Deletion(properties);
-                };
 
                 /**
                  * Encodes the specified Deletion message. Does not implicitly {@link graft.store.v1.Deletion.verify|verify} messages.
@@ -12342,22 +11430,6 @@ export const graft = $root.graft = (() => {
                 Transaction.prototype.fence = null;
 
                 /**
-                 * Creates a new Transaction instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.Transaction
-                 * @static
-                 * @param {graft.store.v1.Transaction.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.Transaction} Transaction instance
-                 * @type {{
-                 *   (properties: graft.store.v1.Transaction.$Shape): graft.store.v1.Transaction & graft.store.v1.Transaction.$Shape;
-                 *   (properties?: graft.store.v1.Transaction.$Properties): graft.store.v1.Transaction;
-                 * }}
-                 */
-                Transaction.create = function(properties) {
-                    return new Transaction(properties);
-                };
-
-                /**
                  * Encodes the specified Transaction message. Does not implicitly {@link graft.store.v1.Transaction.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.Transaction
@@ -12546,22 +11618,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 Condition.prototype.value = $util.newBuffer([]);
-
-                /**
-                 * Creates a new Condition instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.Condition
-                 * @static
-                 * @param {graft.store.v1.Condition.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.Condition} Condition instance
-                 * @type {{
-                 *   (properties: graft.store.v1.Condition.$Shape): graft.store.v1.Condition & graft.store.v1.Condition.$Shape;
-                 *   (properties?: graft.store.v1.Condition.$Properties): graft.store.v1.Condition;
-                 * }}
-                 */
-                Condition.create = function(properties) {
-                    return new Condition(properties);
-                };
 
                 /**
                  * Encodes the specified Condition message. Does not implicitly {@link graft.store.v1.Condition.verify|verify} messages.
@@ -12787,22 +11843,6 @@ export const graft = $root.graft = (() => {
                 Write.prototype.ephemeral = false;
 
                 /**
-                 * Creates a new Write instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.Write
-                 * @static
-                 * @param {graft.store.v1.Write.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.Write} Write instance
-                 * @type {{
-                 *   (properties: graft.store.v1.Write.$Shape): graft.store.v1.Write & graft.store.v1.Write.$Shape;
-                 *   (properties?: graft.store.v1.Write.$Properties): graft.store.v1.Write;
-                 * }}
-                 */
-                Write.create = function(properties) {
-                    return new Write(properties);
-                };
-
-                /**
                  * Encodes the specified Write message. Does not implicitly {@link graft.store.v1.Write.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.Write
@@ -13001,22 +12041,6 @@ export const graft = $root.graft = (() => {
                 Fence.prototype.token = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
 
                 /**
-                 * Creates a new Fence instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.Fence
-                 * @static
-                 * @param {graft.store.v1.Fence.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.Fence} Fence instance
-                 * @type {{
-                 *   (properties: graft.store.v1.Fence.$Shape): graft.store.v1.Fence & graft.store.v1.Fence.$Shape;
-                 *   (properties?: graft.store.v1.Fence.$Properties): graft.store.v1.Fence;
-                 * }}
-                 */
-                Fence.create = function(properties) {
-                    return new Fence(properties);
-                };
-
-                /**
                  * Encodes the specified Fence message. Does not implicitly {@link graft.store.v1.Fence.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.Fence
@@ -13192,22 +12216,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 TransactionResult.prototype.previous = $util.emptyArray;
-
-                /**
-                 * Creates a new TransactionResult instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.TransactionResult
-                 * @static
-                 * @param {graft.store.v1.TransactionResult.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.TransactionResult} TransactionResult instance
-                 * @type {{
-                 *   (properties: graft.store.v1.TransactionResult.$Shape): graft.store.v1.TransactionResult & graft.store.v1.TransactionResult.$Shape;
-                 *   (properties?: graft.store.v1.TransactionResult.$Properties): graft.store.v1.TransactionResult;
-                 * }}
-                 */
-                TransactionResult.create = function(properties) {
-                    return new TransactionResult(properties);
-                };
 
                 /**
                  * Encodes the specified TransactionResult message. Does not implicitly {@link graft.store.v1.TransactionResult.verify|verify} messages.
@@ -13400,22 +12408,6 @@ export const graft = $root.graft = (() => {
                 GrantLease.prototype.presence = "";
 
                 /**
-                 * Creates a new GrantLease instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.GrantLease
-                 * @static
-                 * @param {graft.store.v1.GrantLease.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.GrantLease} GrantLease instance
-                 * @type {{
-                 *   (properties: graft.store.v1.GrantLease.$Shape): graft.store.v1.GrantLease & graft.store.v1.GrantLease.$Shape;
-                 *   (properties?: graft.store.v1.GrantLease.$Properties): graft.store.v1.GrantLease;
-                 * }}
-                 */
-                GrantLease.create = function(properties) {
-                    return new GrantLease(properties);
-                };
-
-                /**
                  * Encodes the specified GrantLease message. Does not implicitly {@link graft.store.v1.GrantLease.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.GrantLease
@@ -13585,22 +12577,6 @@ export const graft = $root.graft = (() => {
                 RevokeLease.prototype.id = "";
 
                 /**
-                 * Creates a new RevokeLease instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.RevokeLease
-                 * @static
-                 * @param {graft.store.v1.RevokeLease.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.RevokeLease} RevokeLease instance
-                 * @type {{
-                 *   (properties: graft.store.v1.RevokeLease.$Shape): graft.store.v1.RevokeLease & graft.store.v1.RevokeLease.$Shape;
-                 *   (properties?: graft.store.v1.RevokeLease.$Properties): graft.store.v1.RevokeLease;
-                 * }}
-                 */
-                RevokeLease.create = function(properties) {
-                    return new RevokeLease(properties);
-                };
-
-                /**
                  * Encodes the specified RevokeLease message. Does not implicitly {@link graft.store.v1.RevokeLease.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.RevokeLease
@@ -13744,22 +12720,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 LeaseRef.prototype.version = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
-
-                /**
-                 * Creates a new LeaseRef instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.LeaseRef
-                 * @static
-                 * @param {graft.store.v1.LeaseRef.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.LeaseRef} LeaseRef instance
-                 * @type {{
-                 *   (properties: graft.store.v1.LeaseRef.$Shape): graft.store.v1.LeaseRef & graft.store.v1.LeaseRef.$Shape;
-                 *   (properties?: graft.store.v1.LeaseRef.$Properties): graft.store.v1.LeaseRef;
-                 * }}
-                 */
-                LeaseRef.create = function(properties) {
-                    return new LeaseRef(properties);
-                };
 
                 /**
                  * Encodes the specified LeaseRef message. Does not implicitly {@link graft.store.v1.LeaseRef.verify|verify} messages.
@@ -13907,22 +12867,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 RenewLease.prototype.lease = null;
-
-                /**
-                 * Creates a new RenewLease instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.RenewLease
-                 * @static
-                 * @param {graft.store.v1.RenewLease.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.RenewLease} RenewLease instance
-                 * @type {{
-                 *   (properties: graft.store.v1.RenewLease.$Shape): graft.store.v1.RenewLease & graft.store.v1.RenewLease.$Shape;
-                 *   (properties?: graft.store.v1.RenewLease.$Properties): graft.store.v1.RenewLease;
-                 * }}
-                 */
-                RenewLease.create = function(properties) {
-                    return new RenewLease(properties);
-                };
 
                 /**
                  * Encodes the specified RenewLease message. Does not implicitly {@link graft.store.v1.RenewLease.verify|verify} messages.
@@ -14126,22 +13070,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 Acquire.prototype.value = $util.newBuffer([]);
-
-                /**
-                 * Creates a new Acquire instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.Acquire
-                 * @static
-                 * @param {graft.store.v1.Acquire.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.Acquire} Acquire instance
-                 * @type {{
-                 *   (properties: graft.store.v1.Acquire.$Shape): graft.store.v1.Acquire & graft.store.v1.Acquire.$Shape;
-                 *   (properties?: graft.store.v1.Acquire.$Properties): graft.store.v1.Acquire;
-                 * }}
-                 */
-                Acquire.create = function(properties) {
-                    return new Acquire(properties);
-                };
 
                 /**
                  * Encodes the specified Acquire message. Does not implicitly {@link graft.store.v1.Acquire.verify|verify} messages.
@@ -14380,22 +13308,6 @@ export const graft = $root.graft = (() => {
                 AcquireLocks.prototype.ifAvailable = false;
 
                 /**
-                 * Creates a new AcquireLocks instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.AcquireLocks
-                 * @static
-                 * @param {graft.store.v1.AcquireLocks.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.AcquireLocks} AcquireLocks instance
-                 * @type {{
-                 *   (properties: graft.store.v1.AcquireLocks.$Shape): graft.store.v1.AcquireLocks & graft.store.v1.AcquireLocks.$Shape;
-                 *   (properties?: graft.store.v1.AcquireLocks.$Properties): graft.store.v1.AcquireLocks;
-                 * }}
-                 */
-                AcquireLocks.create = function(properties) {
-                    return new AcquireLocks(properties);
-                };
-
-                /**
                  * Encodes the specified AcquireLocks message. Does not implicitly {@link graft.store.v1.AcquireLocks.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.AcquireLocks
@@ -14591,22 +13503,6 @@ export const graft = $root.graft = (() => {
                 Release.prototype.keepMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
 
                 /**
-                 * Creates a new Release instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.Release
-                 * @static
-                 * @param {graft.store.v1.Release.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.Release} Release instance
-                 * @type {{
-                 *   (properties: graft.store.v1.Release.$Shape): graft.store.v1.Release & graft.store.v1.Release.$Shape;
-                 *   (properties?: graft.store.v1.Release.$Properties): graft.store.v1.Release;
-                 * }}
-                 */
-                Release.create = function(properties) {
-                    return new Release(properties);
-                };
-
-                /**
                  * Encodes the specified Release message. Does not implicitly {@link graft.store.v1.Release.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.Release
@@ -14771,22 +13667,6 @@ export const graft = $root.graft = (() => {
                 AwaitClaim.prototype.claim = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
 
                 /**
-                 * Creates a new AwaitClaim instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.AwaitClaim
-                 * @static
-                 * @param {graft.store.v1.AwaitClaim.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.AwaitClaim} AwaitClaim instance
-                 * @type {{
-                 *   (properties: graft.store.v1.AwaitClaim.$Shape): graft.store.v1.AwaitClaim & graft.store.v1.AwaitClaim.$Shape;
-                 *   (properties?: graft.store.v1.AwaitClaim.$Properties): graft.store.v1.AwaitClaim;
-                 * }}
-                 */
-                AwaitClaim.create = function(properties) {
-                    return new AwaitClaim(properties);
-                };
-
-                /**
                  * Encodes the specified AwaitClaim message. Does not implicitly {@link graft.store.v1.AwaitClaim.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.AwaitClaim
@@ -14941,22 +13821,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 ClaimStatus.prototype.token = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
-
-                /**
-                 * Creates a new ClaimStatus instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.ClaimStatus
-                 * @static
-                 * @param {graft.store.v1.ClaimStatus.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.ClaimStatus} ClaimStatus instance
-                 * @type {{
-                 *   (properties: graft.store.v1.ClaimStatus.$Shape): graft.store.v1.ClaimStatus & graft.store.v1.ClaimStatus.$Shape;
-                 *   (properties?: graft.store.v1.ClaimStatus.$Properties): graft.store.v1.ClaimStatus;
-                 * }}
-                 */
-                ClaimStatus.create = function(properties) {
-                    return new ClaimStatus(properties);
-                };
 
                 /**
                  * Encodes the specified ClaimStatus message. Does not implicitly {@link graft.store.v1.ClaimStatus.verify|verify} messages.
@@ -15135,22 +13999,6 @@ export const graft = $root.graft = (() => {
                 ObserveElection.prototype.knownToken = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
 
                 /**
-                 * Creates a new ObserveElection instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.ObserveElection
-                 * @static
-                 * @param {graft.store.v1.ObserveElection.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.ObserveElection} ObserveElection instance
-                 * @type {{
-                 *   (properties: graft.store.v1.ObserveElection.$Shape): graft.store.v1.ObserveElection & graft.store.v1.ObserveElection.$Shape;
-                 *   (properties?: graft.store.v1.ObserveElection.$Properties): graft.store.v1.ObserveElection;
-                 * }}
-                 */
-                ObserveElection.create = function(properties) {
-                    return new ObserveElection(properties);
-                };
-
-                /**
                  * Encodes the specified ObserveElection message. Does not implicitly {@link graft.store.v1.ObserveElection.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.ObserveElection
@@ -15323,22 +14171,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 Claim.prototype.limit = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
-
-                /**
-                 * Creates a new Claim instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.Claim
-                 * @static
-                 * @param {graft.store.v1.Claim.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.Claim} Claim instance
-                 * @type {{
-                 *   (properties: graft.store.v1.Claim.$Shape): graft.store.v1.Claim & graft.store.v1.Claim.$Shape;
-                 *   (properties?: graft.store.v1.Claim.$Properties): graft.store.v1.Claim;
-                 * }}
-                 */
-                Claim.create = function(properties) {
-                    return new Claim(properties);
-                };
 
                 /**
                  * Encodes the specified Claim message. Does not implicitly {@link graft.store.v1.Claim.verify|verify} messages.
@@ -15528,22 +14360,6 @@ export const graft = $root.graft = (() => {
                 ListLocks.prototype.after = "";
 
                 /**
-                 * Creates a new ListLocks instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.ListLocks
-                 * @static
-                 * @param {graft.store.v1.ListLocks.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.ListLocks} ListLocks instance
-                 * @type {{
-                 *   (properties: graft.store.v1.ListLocks.$Shape): graft.store.v1.ListLocks & graft.store.v1.ListLocks.$Shape;
-                 *   (properties?: graft.store.v1.ListLocks.$Properties): graft.store.v1.ListLocks;
-                 * }}
-                 */
-                ListLocks.create = function(properties) {
-                    return new ListLocks(properties);
-                };
-
-                /**
                  * Encodes the specified ListLocks message. Does not implicitly {@link graft.store.v1.ListLocks.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.ListLocks
@@ -15719,22 +14535,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 LockList.prototype.pausedMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
-
-                /**
-                 * Creates a new LockList instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.LockList
-                 * @static
-                 * @param {graft.store.v1.LockList.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.LockList} LockList instance
-                 * @type {{
-                 *   (properties: graft.store.v1.LockList.$Shape): graft.store.v1.LockList & graft.store.v1.LockList.$Shape;
-                 *   (properties?: graft.store.v1.LockList.$Properties): graft.store.v1.LockList;
-                 * }}
-                 */
-                LockList.create = function(properties) {
-                    return new LockList(properties);
-                };
 
                 /**
                  * Encodes the specified LockList message. Does not implicitly {@link graft.store.v1.LockList.verify|verify} messages.
@@ -15940,22 +14740,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 Lock.prototype.waiterCount = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
-
-                /**
-                 * Creates a new Lock instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.Lock
-                 * @static
-                 * @param {graft.store.v1.Lock.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.Lock} Lock instance
-                 * @type {{
-                 *   (properties: graft.store.v1.Lock.$Shape): graft.store.v1.Lock & graft.store.v1.Lock.$Shape;
-                 *   (properties?: graft.store.v1.Lock.$Properties): graft.store.v1.Lock;
-                 * }}
-                 */
-                Lock.create = function(properties) {
-                    return new Lock(properties);
-                };
 
                 /**
                  * Encodes the specified Lock message. Does not implicitly {@link graft.store.v1.Lock.verify|verify} messages.
@@ -16167,22 +14951,6 @@ export const graft = $root.graft = (() => {
                 Cursor.prototype.digest = 0;
 
                 /**
-                 * Creates a new Cursor instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.Cursor
-                 * @static
-                 * @param {graft.store.v1.Cursor.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.Cursor} Cursor instance
-                 * @type {{
-                 *   (properties: graft.store.v1.Cursor.$Shape): graft.store.v1.Cursor & graft.store.v1.Cursor.$Shape;
-                 *   (properties?: graft.store.v1.Cursor.$Properties): graft.store.v1.Cursor;
-                 * }}
-                 */
-                Cursor.create = function(properties) {
-                    return new Cursor(properties);
-                };
-
-                /**
                  * Encodes the specified Cursor message. Does not implicitly {@link graft.store.v1.Cursor.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.Cursor
@@ -16375,22 +15143,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 Watch.prototype.exact = false;
-
-                /**
-                 * Creates a new Watch instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.Watch
-                 * @static
-                 * @param {graft.store.v1.Watch.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.Watch} Watch instance
-                 * @type {{
-                 *   (properties: graft.store.v1.Watch.$Shape): graft.store.v1.Watch & graft.store.v1.Watch.$Shape;
-                 *   (properties?: graft.store.v1.Watch.$Properties): graft.store.v1.Watch;
-                 * }}
-                 */
-                Watch.create = function(properties) {
-                    return new Watch(properties);
-                };
 
                 /**
                  * Encodes the specified Watch message. Does not implicitly {@link graft.store.v1.Watch.verify|verify} messages.
@@ -16598,22 +15350,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 WatchMany.prototype.keys = $util.emptyArray;
-
-                /**
-                 * Creates a new WatchMany instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.WatchMany
-                 * @static
-                 * @param {graft.store.v1.WatchMany.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.WatchMany} WatchMany instance
-                 * @type {{
-                 *   (properties: graft.store.v1.WatchMany.$Shape): graft.store.v1.WatchMany & graft.store.v1.WatchMany.$Shape;
-                 *   (properties?: graft.store.v1.WatchMany.$Properties): graft.store.v1.WatchMany;
-                 * }}
-                 */
-                WatchMany.create = function(properties) {
-                    return new WatchMany(properties);
-                };
 
                 /**
                  * Encodes the specified WatchMany message. Does not implicitly {@link graft.store.v1.WatchMany.verify|verify} messages.
@@ -16830,22 +15566,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 WatchResult.prototype.moreChanges = false;
-
-                /**
-                 * Creates a new WatchResult instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.WatchResult
-                 * @static
-                 * @param {graft.store.v1.WatchResult.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.WatchResult} WatchResult instance
-                 * @type {{
-                 *   (properties: graft.store.v1.WatchResult.$Shape): graft.store.v1.WatchResult & graft.store.v1.WatchResult.$Shape;
-                 *   (properties?: graft.store.v1.WatchResult.$Properties): graft.store.v1.WatchResult;
-                 * }}
-                 */
-                WatchResult.create = function(properties) {
-                    return new WatchResult(properties);
-                };
 
                 /**
                  * Encodes the specified WatchResult message. Does not implicitly {@link graft.store.v1.WatchResult.verify|verify} messages.
@@ -17072,22 +15792,6 @@ export const graft = $root.graft = (() => {
                 Change.prototype.position = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
 
                 /**
-                 * Creates a new Change instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.Change
-                 * @static
-                 * @param {graft.store.v1.Change.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.Change} Change instance
-                 * @type {{
-                 *   (properties: graft.store.v1.Change.$Shape): graft.store.v1.Change & graft.store.v1.Change.$Shape;
-                 *   (properties?: graft.store.v1.Change.$Properties): graft.store.v1.Change;
-                 * }}
-                 */
-                Change.create = function(properties) {
-                    return new Change(properties);
-                };
-
-                /**
                  * Encodes the specified Change message. Does not implicitly {@link graft.store.v1.Change.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.Change
@@ -17277,22 +15981,6 @@ export const graft = $root.graft = (() => {
                 };
 
                 /**
-                 * Creates a new GetLimits instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.GetLimits
-                 * @static
-                 * @param {graft.store.v1.GetLimits.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.GetLimits} GetLimits instance
-                 * @type {{
-                 *   (properties: graft.store.v1.GetLimits.$Shape): graft.store.v1.GetLimits & graft.store.v1.GetLimits.$Shape;
-                 *   (properties?: graft.store.v1.GetLimits.$Properties): graft.store.v1.GetLimits;
-                 * }}
-                 */
-                GetLimits.create = function(properties) {
-                    return new GetLimits(properties);
-                };
-
-                /**
                  * Encodes the specified GetLimits message. Does not implicitly {@link graft.store.v1.GetLimits.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.GetLimits
@@ -17414,22 +16102,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 SetLimits.prototype.limits = $util.emptyArray;
-
-                /**
-                 * Creates a new SetLimits instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.SetLimits
-                 * @static
-                 * @param {graft.store.v1.SetLimits.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.SetLimits} SetLimits instance
-                 * @type {{
-                 *   (properties: graft.store.v1.SetLimits.$Shape): graft.store.v1.SetLimits & graft.store.v1.SetLimits.$Shape;
-                 *   (properties?: graft.store.v1.SetLimits.$Properties): graft.store.v1.SetLimits;
-                 * }}
-                 */
-                SetLimits.create = function(properties) {
-                    return new SetLimits(properties);
-                };
 
                 /**
                  * Encodes the specified SetLimits message. Does not implicitly {@link graft.store.v1.SetLimits.verify|verify} messages.
@@ -17576,22 +16248,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 Limits.prototype.usedBytes = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
-
-                /**
-                 * Creates a new Limits instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.Limits
-                 * @static
-                 * @param {graft.store.v1.Limits.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.Limits} Limits instance
-                 * @type {{
-                 *   (properties: graft.store.v1.Limits.$Shape): graft.store.v1.Limits & graft.store.v1.Limits.$Shape;
-                 *   (properties?: graft.store.v1.Limits.$Properties): graft.store.v1.Limits;
-                 * }}
-                 */
-                Limits.create = function(properties) {
-                    return new Limits(properties);
-                };
 
                 /**
                  * Encodes the specified Limits message. Does not implicitly {@link graft.store.v1.Limits.verify|verify} messages.
@@ -17748,22 +16404,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 Limit.prototype.value = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
-
-                /**
-                 * Creates a new Limit instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.Limit
-                 * @static
-                 * @param {graft.store.v1.Limit.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.Limit} Limit instance
-                 * @type {{
-                 *   (properties: graft.store.v1.Limit.$Shape): graft.store.v1.Limit & graft.store.v1.Limit.$Shape;
-                 *   (properties?: graft.store.v1.Limit.$Properties): graft.store.v1.Limit;
-                 * }}
-                 */
-                Limit.create = function(properties) {
-                    return new Limit(properties);
-                };
 
                 /**
                  * Encodes the specified Limit message. Does not implicitly {@link graft.store.v1.Limit.verify|verify} messages.
@@ -17930,22 +16570,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 LeaderCommand.prototype.history = 0;
-
-                /**
-                 * Creates a new LeaderCommand instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.LeaderCommand
-                 * @static
-                 * @param {graft.store.v1.LeaderCommand.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.LeaderCommand} LeaderCommand instance
-                 * @type {{
-                 *   (properties: graft.store.v1.LeaderCommand.$Shape): graft.store.v1.LeaderCommand & graft.store.v1.LeaderCommand.$Shape;
-                 *   (properties?: graft.store.v1.LeaderCommand.$Properties): graft.store.v1.LeaderCommand;
-                 * }}
-                 */
-                LeaderCommand.create = function(properties) {
-                    return new LeaderCommand(properties);
-                };
 
                 /**
                  * Encodes the specified LeaderCommand message. Does not implicitly {@link graft.store.v1.LeaderCommand.verify|verify} messages.
@@ -18206,22 +16830,6 @@ export const graft = $root.graft = (() => {
                 });
 
                 /**
-                 * Creates a new LoggedCommand instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.LoggedCommand
-                 * @static
-                 * @param {graft.store.v1.LoggedCommand.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.LoggedCommand} LoggedCommand instance
-                 * @type {{
-                 *   (properties: graft.store.v1.LoggedCommand.$Shape): graft.store.v1.LoggedCommand & graft.store.v1.LoggedCommand.$Shape;
-                 *   (properties?: graft.store.v1.LoggedCommand.$Properties): graft.store.v1.LoggedCommand;
-                 * }}
-                 */
-                LoggedCommand.create = function(properties) {
-                    return new LoggedCommand(properties);
-                };
-
-                /**
                  * Encodes the specified LoggedCommand message. Does not implicitly {@link graft.store.v1.LoggedCommand.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.LoggedCommand
@@ -18419,22 +17027,6 @@ export const graft = $root.graft = (() => {
                 };
 
                 /**
-                 * Creates a new RegisterClient instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.RegisterClient
-                 * @static
-                 * @param {graft.store.v1.RegisterClient.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.RegisterClient} RegisterClient instance
-                 * @type {{
-                 *   (properties: graft.store.v1.RegisterClient.$Shape): graft.store.v1.RegisterClient & graft.store.v1.RegisterClient.$Shape;
-                 *   (properties?: graft.store.v1.RegisterClient.$Properties): graft.store.v1.RegisterClient;
-                 * }}
-                 */
-                RegisterClient.create = function(properties) {
-                    return new RegisterClient(properties);
-                };
-
-                /**
                  * Encodes the specified RegisterClient message. Does not implicitly {@link graft.store.v1.RegisterClient.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.RegisterClient
@@ -18573,22 +17165,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 NamespaceCommand.prototype.command = null;
-
-                /**
-                 * Creates a new NamespaceCommand instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.NamespaceCommand
-                 * @static
-                 * @param {graft.store.v1.NamespaceCommand.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.NamespaceCommand} NamespaceCommand instance
-                 * @type {{
-                 *   (properties: graft.store.v1.NamespaceCommand.$Shape): graft.store.v1.NamespaceCommand & graft.store.v1.NamespaceCommand.$Shape;
-                 *   (properties?: graft.store.v1.NamespaceCommand.$Properties): graft.store.v1.NamespaceCommand;
-                 * }}
-                 */
-                NamespaceCommand.create = function(properties) {
-                    return new NamespaceCommand(properties);
-                };
 
                 /**
                  * Encodes the specified NamespaceCommand message. Does not implicitly {@link graft.store.v1.NamespaceCommand.verify|verify} messages.
@@ -18756,22 +17332,6 @@ export const graft = $root.graft = (() => {
                 NamespaceChange.prototype.limits = $util.emptyArray;
 
                 /**
-                 * Creates a new NamespaceChange instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.NamespaceChange
-                 * @static
-                 * @param {graft.store.v1.NamespaceChange.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.NamespaceChange} NamespaceChange instance
-                 * @type {{
-                 *   (properties: graft.store.v1.NamespaceChange.$Shape): graft.store.v1.NamespaceChange & graft.store.v1.NamespaceChange.$Shape;
-                 *   (properties?: graft.store.v1.NamespaceChange.$Properties): graft.store.v1.NamespaceChange;
-                 * }}
-                 */
-                NamespaceChange.create = function(properties) {
-                    return new NamespaceChange(properties);
-                };
-
-                /**
                  * Encodes the specified NamespaceChange message. Does not implicitly {@link graft.store.v1.NamespaceChange.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.NamespaceChange
@@ -18926,22 +17486,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 DeleteNamespace.prototype.id = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
-
-                /**
-                 * Creates a new DeleteNamespace instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.DeleteNamespace
-                 * @static
-                 * @param {graft.store.v1.DeleteNamespace.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.DeleteNamespace} DeleteNamespace instance
-                 * @type {{
-                 *   (properties: graft.store.v1.DeleteNamespace.$Shape): graft.store.v1.DeleteNamespace & graft.store.v1.DeleteNamespace.$Shape;
-                 *   (properties?: graft.store.v1.DeleteNamespace.$Properties): graft.store.v1.DeleteNamespace;
-                 * }}
-                 */
-                DeleteNamespace.create = function(properties) {
-                    return new DeleteNamespace(properties);
-                };
 
                 /**
                  * Encodes the specified DeleteNamespace message. Does not implicitly {@link graft.store.v1.DeleteNamespace.verify|verify} messages.
@@ -19109,22 +17653,6 @@ export const graft = $root.graft = (() => {
                 EvictClient.prototype.now = false;
 
                 /**
-                 * Creates a new EvictClient instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.EvictClient
-                 * @static
-                 * @param {graft.store.v1.EvictClient.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.EvictClient} EvictClient instance
-                 * @type {{
-                 *   (properties: graft.store.v1.EvictClient.$Shape): graft.store.v1.EvictClient & graft.store.v1.EvictClient.$Shape;
-                 *   (properties?: graft.store.v1.EvictClient.$Properties): graft.store.v1.EvictClient;
-                 * }}
-                 */
-                EvictClient.create = function(properties) {
-                    return new EvictClient(properties);
-                };
-
-                /**
                  * Encodes the specified EvictClient message. Does not implicitly {@link graft.store.v1.EvictClient.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.EvictClient
@@ -19283,22 +17811,6 @@ export const graft = $root.graft = (() => {
                 MemoryAlarm.prototype.node = "";
 
                 /**
-                 * Creates a new MemoryAlarm instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.MemoryAlarm
-                 * @static
-                 * @param {graft.store.v1.MemoryAlarm.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.MemoryAlarm} MemoryAlarm instance
-                 * @type {{
-                 *   (properties: graft.store.v1.MemoryAlarm.$Shape): graft.store.v1.MemoryAlarm & graft.store.v1.MemoryAlarm.$Shape;
-                 *   (properties?: graft.store.v1.MemoryAlarm.$Properties): graft.store.v1.MemoryAlarm;
-                 * }}
-                 */
-                MemoryAlarm.create = function(properties) {
-                    return new MemoryAlarm(properties);
-                };
-
-                /**
                  * Encodes the specified MemoryAlarm message. Does not implicitly {@link graft.store.v1.MemoryAlarm.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.MemoryAlarm
@@ -19423,22 +17935,6 @@ export const graft = $root.graft = (() => {
                         for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
                             if (properties[keys[i]] != null && keys[i] !== "__proto__")
                                 this[keys[i]] = properties[keys[i]];
-                };
-
-                /**
-                 * Creates a new EndMemoryAlarm instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.EndMemoryAlarm
-                 * @static
-                 * @param {graft.store.v1.EndMemoryAlarm.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.EndMemoryAlarm} EndMemoryAlarm instance
-                 * @type {{
-                 *   (properties: graft.store.v1.EndMemoryAlarm.$Shape): graft.store.v1.EndMemoryAlarm & graft.store.v1.EndMemoryAlarm.$Shape;
-                 *   (properties?: graft.store.v1.EndMemoryAlarm.$Properties): graft.store.v1.EndMemoryAlarm;
-                 * }}
-                 */
-                EndMemoryAlarm.create = function(properties) {
-                    return new EndMemoryAlarm(properties);
                 };
 
                 /**
@@ -19694,22 +18190,6 @@ export const graft = $root.graft = (() => {
                 });
 
                 /**
-                 * Creates a new StoreRecord instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.StoreRecord
-                 * @static
-                 * @param {graft.store.v1.StoreRecord.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.StoreRecord} StoreRecord instance
-                 * @type {{
-                 *   (properties: graft.store.v1.StoreRecord.$Shape): graft.store.v1.StoreRecord & graft.store.v1.StoreRecord.$Shape;
-                 *   (properties?: graft.store.v1.StoreRecord.$Properties): graft.store.v1.StoreRecord;
-                 * }}
-                 */
-                StoreRecord.create = function(properties) {
-                    return new StoreRecord(properties);
-                };
-
-                /**
                  * Encodes the specified StoreRecord message. Does not implicitly {@link graft.store.v1.StoreRecord.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.StoreRecord
@@ -19943,22 +18423,6 @@ export const graft = $root.graft = (() => {
                 PauseRecord.prototype.untilMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
 
                 /**
-                 * Creates a new PauseRecord instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.PauseRecord
-                 * @static
-                 * @param {graft.store.v1.PauseRecord.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.PauseRecord} PauseRecord instance
-                 * @type {{
-                 *   (properties: graft.store.v1.PauseRecord.$Shape): graft.store.v1.PauseRecord & graft.store.v1.PauseRecord.$Shape;
-                 *   (properties?: graft.store.v1.PauseRecord.$Properties): graft.store.v1.PauseRecord;
-                 * }}
-                 */
-                PauseRecord.create = function(properties) {
-                    return new PauseRecord(properties);
-                };
-
-                /**
                  * Encodes the specified PauseRecord message. Does not implicitly {@link graft.store.v1.PauseRecord.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.PauseRecord
@@ -20120,22 +18584,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 NamespaceRecord.prototype.keys = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
-
-                /**
-                 * Creates a new NamespaceRecord instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.NamespaceRecord
-                 * @static
-                 * @param {graft.store.v1.NamespaceRecord.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.NamespaceRecord} NamespaceRecord instance
-                 * @type {{
-                 *   (properties: graft.store.v1.NamespaceRecord.$Shape): graft.store.v1.NamespaceRecord & graft.store.v1.NamespaceRecord.$Shape;
-                 *   (properties?: graft.store.v1.NamespaceRecord.$Properties): graft.store.v1.NamespaceRecord;
-                 * }}
-                 */
-                NamespaceRecord.create = function(properties) {
-                    return new NamespaceRecord(properties);
-                };
 
                 /**
                  * Encodes the specified NamespaceRecord message. Does not implicitly {@link graft.store.v1.NamespaceRecord.verify|verify} messages.
@@ -20307,22 +18755,6 @@ export const graft = $root.graft = (() => {
                 EvictionRecord.prototype.leaseId = "";
 
                 /**
-                 * Creates a new EvictionRecord instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.EvictionRecord
-                 * @static
-                 * @param {graft.store.v1.EvictionRecord.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.EvictionRecord} EvictionRecord instance
-                 * @type {{
-                 *   (properties: graft.store.v1.EvictionRecord.$Shape): graft.store.v1.EvictionRecord & graft.store.v1.EvictionRecord.$Shape;
-                 *   (properties?: graft.store.v1.EvictionRecord.$Properties): graft.store.v1.EvictionRecord;
-                 * }}
-                 */
-                EvictionRecord.create = function(properties) {
-                    return new EvictionRecord(properties);
-                };
-
-                /**
                  * Encodes the specified EvictionRecord message. Does not implicitly {@link graft.store.v1.EvictionRecord.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.EvictionRecord
@@ -20476,22 +18908,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 SettingsRecord.prototype.cursor = null;
-
-                /**
-                 * Creates a new SettingsRecord instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.SettingsRecord
-                 * @static
-                 * @param {graft.store.v1.SettingsRecord.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.SettingsRecord} SettingsRecord instance
-                 * @type {{
-                 *   (properties: graft.store.v1.SettingsRecord.$Shape): graft.store.v1.SettingsRecord & graft.store.v1.SettingsRecord.$Shape;
-                 *   (properties?: graft.store.v1.SettingsRecord.$Properties): graft.store.v1.SettingsRecord;
-                 * }}
-                 */
-                SettingsRecord.create = function(properties) {
-                    return new SettingsRecord(properties);
-                };
 
                 /**
                  * Encodes the specified SettingsRecord message. Does not implicitly {@link graft.store.v1.SettingsRecord.verify|verify} messages.
@@ -20658,22 +19074,6 @@ export const graft = $root.graft = (() => {
                 LeaseRecord.prototype.version = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
 
                 /**
-                 * Creates a new LeaseRecord instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.LeaseRecord
-                 * @static
-                 * @param {graft.store.v1.LeaseRecord.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.LeaseRecord} LeaseRecord instance
-                 * @type {{
-                 *   (properties: graft.store.v1.LeaseRecord.$Shape): graft.store.v1.LeaseRecord & graft.store.v1.LeaseRecord.$Shape;
-                 *   (properties?: graft.store.v1.LeaseRecord.$Properties): graft.store.v1.LeaseRecord;
-                 * }}
-                 */
-                LeaseRecord.create = function(properties) {
-                    return new LeaseRecord(properties);
-                };
-
-                /**
                  * Encodes the specified LeaseRecord message. Does not implicitly {@link graft.store.v1.LeaseRecord.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.LeaseRecord
@@ -20827,22 +19227,6 @@ export const graft = $root.graft = (() => {
                 ClaimRecord.prototype.token = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
 
                 /**
-                 * Creates a new ClaimRecord instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.ClaimRecord
-                 * @static
-                 * @param {graft.store.v1.ClaimRecord.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.ClaimRecord} ClaimRecord instance
-                 * @type {{
-                 *   (properties: graft.store.v1.ClaimRecord.$Shape): graft.store.v1.ClaimRecord & graft.store.v1.ClaimRecord.$Shape;
-                 *   (properties?: graft.store.v1.ClaimRecord.$Properties): graft.store.v1.ClaimRecord;
-                 * }}
-                 */
-                ClaimRecord.create = function(properties) {
-                    return new ClaimRecord(properties);
-                };
-
-                /**
                  * Encodes the specified ClaimRecord message. Does not implicitly {@link graft.store.v1.ClaimRecord.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.ClaimRecord
@@ -20994,22 +19378,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 EphemeralRecord.prototype.leaseId = "";
-
-                /**
-                 * Creates a new EphemeralRecord instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.EphemeralRecord
-                 * @static
-                 * @param {graft.store.v1.EphemeralRecord.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.EphemeralRecord} EphemeralRecord instance
-                 * @type {{
-                 *   (properties: graft.store.v1.EphemeralRecord.$Shape): graft.store.v1.EphemeralRecord & graft.store.v1.EphemeralRecord.$Shape;
-                 *   (properties?: graft.store.v1.EphemeralRecord.$Properties): graft.store.v1.EphemeralRecord;
-                 * }}
-                 */
-                EphemeralRecord.create = function(properties) {
-                    return new EphemeralRecord(properties);
-                };
 
                 /**
                  * Encodes the specified EphemeralRecord message. Does not implicitly {@link graft.store.v1.EphemeralRecord.verify|verify} messages.
@@ -21175,22 +19543,6 @@ export const graft = $root.graft = (() => {
                  * @instance
                  */
                 ExpiryRecord.prototype.expiresAtMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
-
-                /**
-                 * Creates a new ExpiryRecord instance using the specified properties.
-                 * @function create
-                 * @memberof graft.store.v1.ExpiryRecord
-                 * @static
-                 * @param {graft.store.v1.ExpiryRecord.$Properties=} [properties] Properties to set
-                 * @returns {graft.store.v1.ExpiryRecord} ExpiryRecord instance
-                 * @type {{
-                 *   (properties: graft.store.v1.ExpiryRecord.$Shape): graft.store.v1.ExpiryRecord & graft.store.v1.ExpiryRecord.$Shape;
-                 *   (properties?: graft.store.v1.ExpiryRecord.$Properties): graft.store.v1.ExpiryRecord;
-                 * }}
-                 */
-                ExpiryRecord.create = function(properties) {
-                    return new ExpiryRecord(properties);
-                };
 
                 /**
                  * Encodes the specified ExpiryRecord message. Does not implicitly {@link graft.store.v1.ExpiryRecord.verify|verify} messages.

@@ -9,7 +9,7 @@ import {
   kvOver,
 } from "../../../../src/lib/client/session/connect.ts";
 import type { LinkFrame } from "../../../../src/lib/raft/ports/nats-link.ts";
-import { createClientCodec } from "../../../../src/lib/wire/client-codec.ts";
+import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";
 import { nobodysAddress } from "../../../support/live-cluster.ts";
 import { MemoryNats } from "../../../support/memory-nats.ts";
 import { VirtualClock } from "../../raft/driver/virtual-clock.ts";

@@ -4,7 +4,8 @@ import { SessionClient, storeClientOf } from "../../../../src/lib/client/session
 import type { Reply } from "../../../../src/lib/client/session/transport.ts";
 import type { ClientErrorCode, ClientRequest } from "../../../../src/lib/raft/ports/client-listener.ts";
 import { encodeCommand, encodeQuery, encodeResult } from "../../../../src/lib/store/keys/format.ts";
-import { createClientCodec, ownProposalOf } from "../../../../src/lib/wire/client-codec.ts";
+import { ownProposalOf } from "../../../../src/lib/wire/client-codec.ts";
+import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";
 import { storeCommands } from "../../../../src/lib/wire/store-codec.ts";
 import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
 

@@ -5,7 +5,7 @@ import { connectNats, type NatsLink } from "../../../../src/lib/nats/connection.
 import { createNatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
 import type { ClientRequest, ClientResponse, Respond } from "../../../../src/lib/raft/ports/client-listener.ts";
 import { encodeBatch } from "../../../../src/lib/wire/client-batches.ts";
-import { createClientCodec } from "../../../../src/lib/wire/client-codec.ts";
+import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";
 import { VirtualClock } from "../transport/virtual-clock.ts";
 import { WeakLine } from "../transport/weak-line.ts";
 

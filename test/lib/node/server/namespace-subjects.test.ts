@@ -9,7 +9,7 @@ import { atOnce, type ClientRequest, type OnRequest } from "../../../../src/lib/
 import type { NatsLink } from "../../../../src/lib/raft/ports/nats-link.ts";
 import { unknownNamespace } from "../../../../src/lib/raft/ports/store.ts";
 import { encodeBatch } from "../../../../src/lib/wire/client-batches.ts";
-import { createClientCodec } from "../../../../src/lib/wire/client-codec.ts";
+import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";
 import { type StoreQuery, storeQueries } from "../../../../src/lib/wire/store-codec.ts";
 import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
 

@@ -6,7 +6,7 @@ import { LEADERS } from "../../../../src/lib/nats/subjects.ts";
 import { createNatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
 import { CLEAN_REQUESTS, EXTRA_MEMBERS, ROLL_CALL_MS } from "../../../../src/lib/node/server/queue-group.ts";
 import type { NatsLink } from "../../../../src/lib/raft/ports/nats-link.ts";
-import { createClientCodec } from "../../../../src/lib/wire/client-codec.ts";
+import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";
 import { VirtualClock } from "../transport/virtual-clock.ts";
 
 const codec = createClientCodec();

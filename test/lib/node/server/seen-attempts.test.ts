@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { ATTEMPTS_KEPT, SeenAttempts } from "../../../../src/lib/node/server/seen-attempts.ts";
-import type { DecodedRequest } from "../../../../src/lib/wire/client-codec.ts";
+import type { DecodedRequest } from "../../../../src/lib/wire/listener-codec.ts";
 
 const command = (clientId: number, sequence: number): DecodedRequest => ({
   ok: true,

@@ -4,8 +4,8 @@ import { createRequester, type RequestOutcome } from "../../../../src/lib/client
 import { connectNats, type NatsLink } from "../../../../src/lib/nats/connection.ts";
 import { createNatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
 import type { ClientRequest, ClientResponse, Respond } from "../../../../src/lib/raft/ports/client-listener.ts";
-import { answersFrom, batchFrom, encodeAnswers, encodeBatch } from "../../../../src/lib/wire/client-batches.ts";
-import { createClientCodec } from "../../../../src/lib/wire/client-codec.ts";
+import { answersFrom, encodeBatch } from "../../../../src/lib/wire/client-batches.ts";
+import { batchFrom, createClientCodec, encodeAnswers } from "../../../../src/lib/wire/listener-codec.ts";
 import { VirtualClock } from "./virtual-clock.ts";
 import { WeakLine } from "./weak-line.ts";
 

@@ -4,7 +4,7 @@ import { directSubject, events, LEADERS, whoListens } from "../../../../src/lib/
 import { createNatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
 import type { LinkWatcher } from "../../../../src/lib/raft/ports/nats-link.ts";
 import { RETRY_WAIT_MS } from "../../../../src/lib/raft/ports/nats-link.ts";
-import { createClientCodec } from "../../../../src/lib/wire/client-codec.ts";
+import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";
 import { MemoryLink, MemoryNats } from "../../../support/memory-nats.ts";
 import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
 

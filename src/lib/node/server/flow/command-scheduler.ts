@@ -13,7 +13,7 @@ import { type Flight, FlowWindow } from "../../../platform/flow-window.ts";
 import { FairBudget } from "../../../raft/driver/requests/fair-budget.ts";
 import { atOnce, type ClientRequest, type OnRequest, type Respond } from "../../../raft/ports/client-listener.ts";
 import type { Clock } from "../../../raft/ports/clock.ts";
-import { copyOf } from "../../../wire/schema.ts";
+import { copyOf } from "../../../wire/protobuf.ts";
 import type { ClientAccount } from "./client-accounts.ts";
 import type { Job } from "./fair-queue.ts";
 import { NamespaceQueue } from "./namespace-queue.ts";

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { announcementOf } from "../../../../../src/lib/store/machine/announcement.ts";
 import { defineMachine } from "../../../../../src/lib/store/machine/definition.ts";
 import { TypedMachine } from "../../../../../src/lib/store/machine/typed-machine.ts";
-import { createClientCodec } from "../../../../../src/lib/wire/client-codec.ts";
+import { createClientCodec } from "../../../../../src/lib/wire/listener-codec.ts";
 import {
   candidate,
   follower,

@@ -1,0 +1,1 @@
+export { graft } from "./messages.js";
