@@ -58,7 +58,7 @@ test(
     await expect(client.kv.put("", "1")).rejects.toMatchObject(invalid);
     await expect(client.kv.watch({ after: "nonsense" }).next()).rejects.toMatchObject(invalid);
     await expect(client.locks.request("l", () => Promise.reject(new Error("own")))).rejects.toThrow("own");
-    await expect(client.machine().commands.add?.(1n)).rejects.toMatchObject(invalid);
+    await expect(Reflect.get(client.machine().commands, "add")(1n)).rejects.toMatchObject(invalid);
     expect(ended).toMatchObject([
       { operation: "kv.put", error: invalid },
       { operation: "kv.watch", error: invalid },

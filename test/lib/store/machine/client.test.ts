@@ -16,7 +16,7 @@ function answering(answer: string) {
     sent.push(`${Buffer.from(bytes)} ${consistency}`.trim());
     return { index: 1, result: Buffer.from(answer) };
   };
-  const client: CommandClient = { execute: send, query: send };
+  const client: CommandClient = { execute: (bytes) => send(bytes), query: send };
   return { sent, client: machineClient<typeof definition>(client) };
 }
 
