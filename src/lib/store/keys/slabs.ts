@@ -81,7 +81,7 @@ export class Slabs {
   /** The first page of a slab has one slot and each further page twice as many, so that a small store stays small. */
   #addPage(slotBytes: number): Page {
     const slab = this.#slabs.get(slotBytes) ?? [];
-    const slots = Math.max(1, Math.min(2 ** slab.length, Math.floor(PAGE_BYTES_MAX / slotBytes)));
+    const slots = Math.max(1, Math.min(1 << Math.min(slab.length, 30), Math.floor(PAGE_BYTES_MAX / slotBytes)));
     const number = this.#unusedNumbers.pop() ?? this.#pages.length;
     const page: Page = { number, bytes: Buffer.allocUnsafeSlow(slots * slotBytes), slotBytes, usedBytes: 0 };
     slab.push(page);
