@@ -13,7 +13,7 @@ import { WhyLineFilter } from "../../i18n/why-sentence.ts";
 import { chaosLines } from "../../lab/console/chaos-text.ts";
 import { connectLine, eventLine, noteLine, summaryLine } from "../../lab/console/event-line.ts";
 import { FaultWatch, faultsLine } from "../../lab/console/fault-watch.ts";
-import { tableLines } from "../../lab/console/node-table.ts";
+import { nodeTableLines } from "../../lab/console/node-table.ts";
 import { NodeWatch, POLL_PERIOD_MS } from "../../lab/console/node-watch.ts";
 import { clipSpans, type Span, span } from "../../lab/console/span.ts";
 import type { ConsoleView, TypedLine } from "../../lab/console/view.ts";
@@ -60,7 +60,7 @@ export function liveView(
     const content = { ...cluster, rows: nodes.rows, runningMs: environment.nowMs() - cluster.startedAtMs };
     const { columns, rows } = terminalSize(stdout);
     const under = below();
-    return [...tableLines(translate, content, { columns, rows: rows - under.length }), ...under];
+    return [...nodeTableLines(translate, content, { columns, rows: rows - under.length }), ...under];
   };
   const inputLine = (): InputLine | null =>
     typed === null ? null : inputLineOf(typed.line, terminalSize(stdout).columns);

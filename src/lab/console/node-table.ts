@@ -58,7 +58,7 @@ const NONE = "-";
  * Returns a blank line, the cluster summary, a blank line, the headings and the nodes. The last row is left for the
  * cursor.
  */
-export function tableLines(translate: Translate, content: TableContent, size: TerminalSize): Span[][] {
+export function nodeTableLines(translate: Translate, content: TableContent, size: TerminalSize): Span[][] {
   const available = Math.max(1, size.rows - 1);
   const lines = [
     [],

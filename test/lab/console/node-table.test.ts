@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { translatorFor } from "../../../src/i18n/messages.ts";
-import { type NodeRow, tableLines } from "../../../src/lab/console/node-table.ts";
+import { type NodeRow, nodeTableLines } from "../../../src/lab/console/node-table.ts";
 import { spansText, spansWidth } from "../../../src/lab/console/span.ts";
 import { reportOf } from "../../cli/fake-environment.ts";
 
@@ -26,7 +26,7 @@ const ROWS: readonly NodeRow[] = [
 const content = { name: "graft", nats: "nats://127.0.0.1:4222", rows: ROWS, runningMs: 12_345 };
 
 const drawn = (language: "en" | "zh", size: { columns: number; rows: number }, rows = ROWS): string =>
-  tableLines(translatorFor(language), { ...content, rows }, size)
+  nodeTableLines(translatorFor(language), { ...content, rows }, size)
     .map((line) => spansText(line, false).trimEnd())
     .join("\n");
 
@@ -126,7 +126,7 @@ describe("the node table", () => {
     for (const language of ["en", "zh"] as const) {
       for (let rows = 1; rows < 14; rows += 1) {
         for (let columns = 1; columns < 90; columns += 1) {
-          const lines = tableLines(translatorFor(language), content, { columns, rows });
+          const lines = nodeTableLines(translatorFor(language), content, { columns, rows });
           expect(lines.length).toBeLessThanOrEqual(Math.max(1, rows - 1));
           for (const line of lines) expect(spansWidth(line)).toBeLessThan(columns);
         }
