@@ -28,7 +28,7 @@ export async function acquire(
   context: ClientContext,
   request: ClaimRequest,
   signal: AbortSignal,
-): Promise<Claim | null> {
+): Promise<ClientClaim | null> {
   signal.throwIfAborted();
   const answered = context.pendingClaims.begin();
   try {
@@ -43,9 +43,9 @@ async function requestUntilDecided(
   request: ClaimRequest,
   signal: AbortSignal,
   onQueued: () => void,
-): Promise<Claim | null> {
+): Promise<ClientClaim | null> {
   for (let wasQueued = false; !signal.aborted; ) {
-    const claim = new Claim(context, request.name);
+    const claim = new ClientClaim(context, request.name);
     const giveUp = (): void => void claim.release();
     // The release leaves in the turn of the abort, so that it precedes the caller's next request.
     const cancel = onAbort(signal, giveUp);
@@ -68,7 +68,7 @@ async function requestUntilDecided(
   throw abortReason(context, request.name, false, signal);
 }
 
-export class Claim {
+export class ClientClaim {
   readonly name: string;
   /** 0 until the claim is granted. */
   token = 0;

@@ -3,7 +3,7 @@
 import { CLAIM_VALUE_BYTES_MAX } from "../store/limits.ts";
 import { LockKind } from "../wire/store-messages.ts";
 import { checkedClaimName, checkedOptions, checkedSignal, checkFunction } from "./arguments.ts";
-import { acquire, type Claim } from "./claim.ts";
+import { acquire, type ClientClaim } from "./claim.ts";
 import type { ClientContext } from "./context.ts";
 import { interruptible } from "./interruptible.ts";
 import { checkedValue } from "./kv-arguments.ts";
@@ -125,7 +125,7 @@ export class Election {
   }
 
   /** After a loss the client does not campaign before the work has returned, so it never runs the work twice at once. */
-  async #lead(claim: Claim, work: GrantedWork<unknown>, options: WorkOptions): Promise<void> {
+  async #lead(claim: ClientClaim, work: GrantedWork<unknown>, options: WorkOptions): Promise<void> {
     const { signal, result, drained } = this.#runner.start(claim, work, options);
     // Work that passes its signal on ends with an error when that aborts, which is no failure.
     const failure = result.catch((error: unknown) => (signal.aborted ? undefined : Promise.reject(error)));

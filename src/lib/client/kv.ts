@@ -7,7 +7,7 @@ import type { Expectation, KvCommand, KvResult } from "../store/keys/format.ts";
 import type { InputSchema } from "../store/machine/definition.ts";
 import type { DeletePrefix } from "../wire/store-messages.ts";
 import { checkedFlag, checkedOptions, checkedWhole, checkFunction } from "./arguments.ts";
-import type { Claim } from "./claim.ts";
+import type { ClientClaim } from "./claim.ts";
 import type { ClientContext } from "./context.ts";
 import { type DeletePrefixOptions, deleteInSteps } from "./delete-prefix.ts";
 import type { EphemeralKeys } from "./ephemeral-keys.ts";
@@ -63,10 +63,10 @@ export interface KvDeps {
 export class Kv extends KvClient {
   readonly #deps: KvDeps;
   /** The claim that fences all writes. */
-  readonly #claim: Claim | null;
+  readonly #claim: ClientClaim | null;
 
   /** Use `graft.kv`. @internal */
-  constructor(deps: KvDeps, claim: Claim | null) {
+  constructor(deps: KvDeps, claim: ClientClaim | null) {
     super(deps.client);
     this.#deps = deps;
     this.#claim = claim;

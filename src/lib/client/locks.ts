@@ -2,7 +2,7 @@
 import { invalidOption } from "../errors.ts";
 import { type Decoded, type LockInfo, LockKind } from "../wire/store-messages.ts";
 import { checkedOptions, checkFunction } from "./arguments.ts";
-import { acquire, type Claim } from "./claim.ts";
+import { acquire, type ClientClaim } from "./claim.ts";
 import type { ClientContext } from "./context.ts";
 import { checkedText } from "./kv-arguments.ts";
 import {
@@ -164,12 +164,12 @@ export class Locks {
     return all;
   }
 
-  #claim({ claim, signal }: LockRequest): Promise<Claim | null> {
+  #claim({ claim, signal }: LockRequest): Promise<ClientClaim | null> {
     const waiting = linkSignals(signal, this.#context.closing);
     return acquire(this.#context, claim, waiting.signal).finally(waiting.unlink);
   }
 
-  #run<T>(claim: Claim, { names, mode, drainMs }: LockRequest, work: Callback<T>): Promise<T> {
+  #run<T>(claim: ClientClaim, { names, mode, drainMs }: LockRequest, work: Callback<T>): Promise<T> {
     const options = { stop: this.#context.closing, drainMs };
     return this.#runner.start(claim, (grant) => work(Object.assign(grant, { names, mode })), options).result;
   }

@@ -7,7 +7,7 @@ import { callersAmong, callInFrame, type FrameName, newFrameName } from "../plat
 import { WAIT_MS_MAX } from "../raft/core/types.ts";
 import type { Timer } from "../raft/ports/clock.ts";
 import { checkedWhole } from "./arguments.ts";
-import type { Claim } from "./claim.ts";
+import type { ClientClaim } from "./claim.ts";
 import type { ClientContext } from "./context.ts";
 import type { Kv } from "./kv.ts";
 import { linkSignals, onAbort } from "./signals.ts";
@@ -64,7 +64,7 @@ const DRAIN_MS = 10_000;
 export const checkedDrainMs = (drainMs: number | undefined): number =>
   checkedWhole("drainMs", drainMs ?? DRAIN_MS, 0, WAIT_MS_MAX);
 
-const claims = new WeakMap<Grant, Claim>();
+const claims = new WeakMap<Grant, ClientClaim>();
 
 /** Returns for how long the claim of a grant surely holds, even if this process stops now. */
 export const remainingMsOf = (grant: Grant): number => claims.get(grant)?.remainingMs ?? 0;
@@ -80,16 +80,16 @@ interface Job {
 
 export class WorkRunner {
   readonly #context: ClientContext;
-  readonly #fencedKv: (claim: Claim) => Kv;
+  readonly #fencedKv: (claim: ClientClaim) => Kv;
   readonly #jobs = new Set<Job>();
 
-  constructor(context: ClientContext, fencedKv: (claim: Claim) => Kv) {
+  constructor(context: ClientContext, fencedKv: (claim: ClientClaim) => Kv) {
     this.#context = context;
     this.#fencedKv = fencedKv;
   }
 
   /** The caller releases the claim. */
-  start<T>(claim: Claim, work: GrantedWork<T>, options: WorkOptions): RunningWork<T> {
+  start<T>(claim: ClientClaim, work: GrantedWork<T>, options: WorkOptions): RunningWork<T> {
     const { name, lost, token: fencingToken } = claim;
     const { signal, unlink } = linkSignals(lost, options.letFinish ? undefined : options.stop);
     const grant: Grant = { name, signal, lost, fencingToken, kv: this.#fencedKv(claim) };
