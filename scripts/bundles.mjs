@@ -15,6 +15,9 @@ const PAGE = "src/lab/dashboard/page";
 
 const PLATFORM = join(ROOT, "src/lib/platform");
 
+/** The CommonJS files repeat the code of the ES modules, so they are kept small. All names stay, for stack traces. */
+const COMPACT = { minifyWhitespace: true, lineLimit: 200 };
+
 const workerEntries = () =>
   readdirSync(`${ROOT}/workers`)
     .filter((file) => file.endsWith(".ts") && `workers/${file}` !== NODE_WORKER)
@@ -127,6 +130,7 @@ export const bundleNodeWorker = (version, options) =>
   build({
     ...moduleOptions(version),
     entryPoints: [NODE_WORKER],
+    ...COMPACT,
     format: "cjs",
     banner: { js: '"use strict";' },
     sourcemap: "linked",
@@ -165,9 +169,7 @@ export function bundleCommonJs(version, options) {
     ...shared,
     stdin: { contents: entries.join("\n"), resolveDir: ROOT },
     format: "cjs",
-    // This file repeats the code of the ES modules, so it is kept small. All names stay, for stack traces.
-    minifyWhitespace: true,
-    lineLimit: 200,
+    ...COMPACT,
     define: { ...shared.define, "import.meta.url": "__url" },
     banner: { js: '"use strict"; const __url = require("node:url").pathToFileURL(__filename).href;' },
     metafile: true,
