@@ -30,6 +30,7 @@ describe("valid cluster options", () => {
       nats: [],
       security: {},
       broker: "embedded",
+      port: 0,
       logLevel: "warn",
       snapshotEvery: 100_000,
       restart: { max: 3, withinMs: 60_000 },
