@@ -7,6 +7,7 @@ import type { Message } from "../../lib/raft/core/message.ts";
 import type { ServerState } from "../../lib/raft/core/state.ts";
 import type { Index, LogPosition, Member, Timing } from "../../lib/raft/core/types.ts";
 import type { Recovered } from "../../lib/raft/ports/storage.ts";
+import { DEFAULT_NAMESPACE } from "../../lib/raft/ports/store.ts";
 import { textOf } from "../../lib/store/keys/bytes.ts";
 import { decodeCommand, decodeResult } from "../../lib/store/keys/format.ts";
 import { ClientOutcomes, type ExecutedWrite } from "../checkers/client-outcomes.ts";
@@ -40,13 +41,20 @@ export interface Violation {
   readonly what: string;
 }
 
+export interface ExecutedCommand {
+  readonly index: Index;
+  readonly command: Uint8Array;
+  readonly kind: "client" | "extended" | "leader" | "logged";
+  /** That of the envelope. A logged command names its namespace itself. */
+  readonly namespace: string;
+}
+
 export class Checkers {
   readonly violations: Violation[] = [];
   readonly ledger = new Ledger();
   readonly durable = new DurableState();
-  /** Called for each command that any node executes. */
-  onExecuted: (index: Index, command: Uint8Array, kind: "client" | "extended" | "leader" | "logged") => void = () =>
-    undefined;
+  /** These are called for each command that any node executes. */
+  readonly onExecuted: ((executed: ExecutedCommand) => void)[] = [];
   readonly #lastChecked = new LastChecked();
   readonly #nowMs: () => number;
   readonly #quorumContact: QuorumContact;
@@ -136,15 +144,16 @@ export class Checkers {
     command: Uint8Array,
     result: Uint8Array,
     kind: "client" | "extended" = "client",
+    namespace: string = DEFAULT_NAMESPACE,
   ): void {
     this.#machines.executes(instance, index, command, result);
-    this.onExecuted(index, command, kind);
+    for (const listener of this.onExecuted) listener({ index, command, kind, namespace });
   }
 
   /** A leader's own command for the store has no result. */
   executesLeaderCommand(instance: string, index: number, command: Uint8Array, kind: "leader" | "logged"): void {
     this.#machines.executes(instance, index, command, new Uint8Array());
-    this.onExecuted(index, command, kind);
+    for (const listener of this.onExecuted) listener({ index, command, kind, namespace: DEFAULT_NAMESPACE });
   }
 
   restored(instance: string): void {

@@ -47,7 +47,7 @@ export class Faults {
     this.#plan = plan;
     const tools = new FaultTools(options);
     this.#tools = tools;
-    const ofClients = options.coordination === null ? {} : clientFaults(tools, options.coordination);
+    const ofClients = clientFaults(tools);
     this.#faultTable = {
       ...machineFaults(tools),
       ...networkFaults(tools),

@@ -77,7 +77,7 @@ export const observedStore = (store: ReplicatedStore, instance: string, checkers
   kv: observedStateMachine(store.kv, instance, checkers),
   applyExtendedCommand: (command, index, namespace) => {
     const result = store.applyExtendedCommand(command, index, namespace);
-    checkers.executes(instance, index, command, result, "extended");
+    checkers.executes(instance, index, command, result, "extended", namespace);
     return result;
   },
   applyLeaderCommand: (command, index) => {

@@ -11,6 +11,7 @@ import { Rng } from "../scenario/rng.ts";
 import { SimulatedBroker } from "./broker.ts";
 import { Checkers } from "./checkers.ts";
 import { SimulatedCluster } from "./cluster.ts";
+import { createNamespaces, drawNamespaces } from "./coordination/namespaces.ts";
 import { CoordinationWorkload } from "./coordination/workload.ts";
 import { forbidNondeterminism } from "./determinism-guard.ts";
 import { EventLoop } from "./event-loop.ts";
@@ -108,7 +109,7 @@ class SeedRun {
   readonly #phases: Phases;
   readonly #faults: Faults;
   readonly #clients: readonly SimulatedClient[];
-  readonly #coordination: CoordinationWorkload | null;
+  readonly #coordination: readonly CoordinationWorkload[];
   readonly #reader: LocalReader;
   readonly voters: number;
   readonly #leaseMs: number;
@@ -169,9 +170,10 @@ class SeedRun {
     const callTimeoutMs = Math.max(callTimeoutMinMs, scale.pick([1_000, 3_000, 8_000]));
     const shared = { loop, broker, trace, history: this.#history, clusterName, nodes: this.#cluster.nodes, keys };
     const onBug = (error: unknown): void => checkers.report("client", `a client threw ${String(error)}`);
-    this.#coordination = hasCoordination
-      ? new CoordinationWorkload({ ...shared, rng: rng.fork("coordination"), timing, checkers, callTimeoutMs })
-      : null;
+    this.#coordination = (hasCoordination ? drawNamespaces(rng.fork("namespaces")) : []).map((namespace, at) => {
+      const own = rng.fork(at === 0 ? "coordination" : namespace);
+      return new CoordinationWorkload({ ...shared, namespace, rng: own, timing, checkers, callTimeoutMs });
+    });
     // The coordination workload replaces most of the plain clients, which limits the cost of a run.
     const clients = 2 + scale.below(5);
     this.#clients = Array.from({ length: hasCoordination ? 1 : clients }, (_, at) => {
@@ -193,7 +195,8 @@ class SeedRun {
     const leasePart = scale.pick(isTight ? [1] : [0, 0.5, 0.9, 1]);
     this.#leaseMs = Math.max(0, Math.ceil(timing.electionTimeoutMinMs * leasePart) - 1);
     const drawnMs = Math.max(3_000, timing.electionTimeoutMaxMs * scale.between(6, 20));
-    this.#featureLevel = 1 + rng.fork("feature level").below(FEATURE_LEVEL_MAX);
+    this.#featureLevel =
+      this.#coordination.length > 1 ? FEATURE_LEVEL_MAX : 1 + rng.fork("feature level").below(FEATURE_LEVEL_MAX);
     this.#faultMs = faultMs ?? drawnMs;
     this.#phases = new Phases(loop, checkers, this.#cluster);
     loop.afterEvent = () => this.#cluster.check();
@@ -206,8 +209,10 @@ class SeedRun {
   async run(): Promise<void> {
     await this.#phases.form(this.voters, this.#leaseMs, this.#featureLevel);
     this.#tend(false);
+    if (!(await createNamespaces(this.#coordination, this.#cluster, this.#phases)))
+      return this.checkers.report("formation", "the namespaces were not created");
     for (const client of this.#clients) client.start();
-    this.#coordination?.start();
+    for (const workload of this.#coordination) workload.start();
     this.#reader.start();
     this.#faults.start();
     await this.#phases.pass(this.#faultMs, () => false);
@@ -215,7 +220,7 @@ class SeedRun {
     await this.#phases.compareStates();
     for (const node of this.#cluster.nodes) node.reportLease();
     this.checkers.finish(this.#history.operations());
-    this.#coordination?.evidence.finish();
+    for (const { evidence } of this.#coordination) evidence.finish();
   }
 
   async #recover(): Promise<void> {
@@ -225,7 +230,7 @@ class SeedRun {
     this.#faults.calm();
     this.#reader.end();
     for (const client of this.#clients) client.end();
-    this.#coordination?.end();
+    for (const workload of this.#coordination) workload.end();
     this.#tend(true);
     await this.#phases.pass(CALM_MS_MAX, () => this.#clients.every(({ isDone }) => isDone) && this.#missing() === null);
     this.#recoveryMs = loop.nowMs - calmAtMs;
@@ -246,7 +251,8 @@ class SeedRun {
     const behind = this.#cluster.voters().find(({ state }) => state === null || state.appliedIndex < lastIndex);
     if (behind !== undefined) return `${behind.id} has not caught up`;
     if (this.#cluster.voters().length < voters.length) return "a voter has not been replaced";
-    return this.#history.underWay > 0 ? "a client waits" : (this.#coordination?.missing ?? null);
+    if (this.#history.underWay > 0) return "a client waits";
+    return this.#coordination.find(({ missing }) => missing !== null)?.missing ?? null;
   }
 
   #tend(soon: boolean): void {

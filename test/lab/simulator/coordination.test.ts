@@ -7,7 +7,7 @@ test("a run with the coordination workload has the same trace each time", async 
   const lines: string[] = [];
   const first = await simulate({ ...options, onLine: (line) => lines.push(line) });
   expect(first.violations).toEqual([]);
-  expect(lines).toContainEqual(expect.stringMatching(/ p1#\d+ starts/));
+  expect(lines).toContainEqual(expect.stringMatching(/ (p|shop)1#\d+ starts/));
   expect(await simulate(options)).toEqual(first);
 });
 
@@ -28,7 +28,7 @@ test("twenty seeds use every coordination feature and inject every kind of clien
     ...["bank/", "burst/", "member/", "ttl/"].map((prefix) => `"changes":[{"key":"${prefix}`),
     ...['"isExpired":true', '"ran":true', '"ran":false', '"type":"reset"', '"type":"changes"', '"rolled-back"'],
     ...["kill", "close", "pause", "cut", "delay", "disconnect", "clog"].map((fault) => `fault ${fault}Client`),
-    ...["fault cutClientTwice", "fault deafenAtCompletion", "/status"],
+    ...["fault cutClientTwice", "fault deafenAtCompletion", "/status", "fault evictClient", " shop1#", " billing1#"],
     "with releaseOnDisconnect",
   ];
   expect(expected.filter((text) => !trace.includes(text))).toEqual([]);

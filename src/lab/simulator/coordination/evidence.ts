@@ -1,5 +1,5 @@
 /**
- * Gives the coordination checkers what the clients saw and what the store really did. It also checks the things that
+ * Gives the coordination checkers what the clients saw and what the store really did in one namespace. It also checks the things that
  * only a simulation can know: that every grant, acknowledgement and fenced write agrees with the log.
  */
 import { ClientOutcomes, type ExecutedWrite } from "../../checkers/client-outcomes.ts";
@@ -23,14 +23,14 @@ export class Evidence {
   readonly #events: CoordinationEvent[] = [];
   readonly #writes: ExecutedWrite[] = [];
 
-  constructor(loop: EventLoop, trace: Trace, checkers: Checkers) {
+  constructor(loop: EventLoop, trace: Trace, checkers: Checkers, namespace: string) {
     this.#loop = loop;
     this.#trace = trace;
     this.#checkers = checkers;
-    this.store = new StoreRecorder(() => loop.nowMs);
+    this.store = new StoreRecorder(() => loop.nowMs, namespace);
     this.store.onChanges = (changes) => this.#written(changes);
     this.store.onClaims = () => this.#checkForDeadlock();
-    checkers.onExecuted = (index, command, kind) => this.store.executes(index, command, kind);
+    checkers.onExecuted.push((executed) => this.store.executes(executed));
   }
 
   record(event: CoordinationEvent): void {

@@ -4,6 +4,7 @@
  */
 import { type Graft, graftOver } from "../../../lib/client/graft.ts";
 import { DRIFT_MAX } from "../../../lib/raft/core/types.ts";
+import { DEFAULT_NAMESPACE } from "../../../lib/raft/ports/store.ts";
 import type { CoordinationEvent } from "../../checkers/coordination/events.ts";
 import type { Rng } from "../../scenario/rng.ts";
 import type { ActivityDeps, WorkloadProcess } from "../../workload/activity.ts";
@@ -17,6 +18,7 @@ export interface ProcessDeps {
   readonly loop: EventLoop;
   readonly broker: SimulatedBroker;
   readonly clusterName: string;
+  readonly namespace: string;
   readonly ttlMs: number;
   readonly callTimeoutMs: number;
   readonly record: (event: CoordinationEvent) => void;
@@ -52,7 +54,7 @@ export class ClientProcess implements WorkloadProcess {
   busyUntilMs = 0;
 
   constructor(hostName: string, number: number, rng: Rng, deps: ProcessDeps) {
-    const { loop, broker, clusterName: cluster, ttlMs, callTimeoutMs } = deps;
+    const { loop, broker, clusterName: cluster, namespace, ttlMs, callTimeoutMs } = deps;
     this.hostName = hostName;
     this.name = `${hostName}#${number}`;
     this.rng = rng;
@@ -62,6 +64,7 @@ export class ClientProcess implements WorkloadProcess {
     this.releasesOnDisconnect = rng.chance(0.2);
     this.graft = graftOver({
       cluster,
+      ...(namespace === DEFAULT_NAMESPACE ? {} : { namespace }),
       link: this.link,
       clock: this.#host.clock,
       random: () => rng.unit(),

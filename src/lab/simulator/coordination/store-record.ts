@@ -1,14 +1,17 @@
 /**
- * What really happened in the built-in store. Each command is applied to a store of its own when the first node
- * executes it, so the checkers also learn of changes and grants that no client heard of.
+ * What really happened in one namespace of the built-in store. Each command is applied to a store of its own when the first node
+ * executes it, so the checkers also learn of changes and grants that no client heard of. That store gets no command of a client of
+ * another namespace, so anything that leaks between namespaces contradicts it.
  */
 
 import { History } from "../../../lib/store/history.ts";
 import { textOf } from "../../../lib/store/keys/bytes.ts";
 import type { Claim } from "../../../lib/store/lock.ts";
+import type { StoreState } from "../../../lib/store/state.ts";
 import { Store } from "../../../lib/store/store.ts";
 import { ChangeKind, extendedCommands } from "../../../lib/wire/store-codec.ts";
 import { applyChanges, type SeenChange } from "../../checkers/coordination/events.ts";
+import type { ExecutedCommand } from "../checkers.ts";
 
 export interface RecordedClaim {
   /** The name of the client process. */
@@ -35,21 +38,24 @@ export class StoreRecorder {
   /** Each function is called once, when its key is next put. */
   readonly onNextPut = new Map<string, () => void>();
   readonly #nowMs: () => number;
+  readonly #namespace: string;
   readonly #store = new Store();
+  /** Null until the namespace is created. */
+  #state: StoreState | null = null;
   readonly #history = new History({ history: 1, position: 0, digest: 0 });
   /** In the order in which they joined their queues. */
   readonly #claims = new Map<Claim, RecordedClaim>();
   readonly #changedClaims: Claim[] = [];
   #index = 0;
 
-  constructor(nowMs: () => number) {
+  constructor(nowMs: () => number, namespace: string) {
     this.#nowMs = nowMs;
-    this.#store.state.history = this.#history;
-    this.#store.state.observer = {
-      leaseGranted: () => undefined,
-      leaseEnded: () => undefined,
-      claimChanged: (claim) => this.#changedClaims.push(claim),
-    };
+    this.#namespace = namespace;
+    this.#observe();
+  }
+
+  get exists(): boolean {
+    return this.#state !== null;
   }
 
   /** All claims so far, in the order in which they joined their queues. */
@@ -58,12 +64,17 @@ export class StoreRecorder {
   }
 
   get leaseCount(): number {
-    return [...this.#store.state.leases.all()].length;
+    return this.#state?.leases.size ?? 0;
   }
 
   get hasKeysWithTtl(): boolean {
-    const { keyExpiries } = this.#store.state;
+    if (this.#state === null) return false;
+    const { keyExpiries } = this.#state;
     return keyExpiries.hasNotBegun || keyExpiries.nextMs < Number.POSITIVE_INFINITY;
+  }
+
+  leaseIdsOf(client: string): string[] {
+    return [...(this.#state?.leases.all() ?? [])].flatMap((lease) => (lease.client === client ? lease.id : []));
   }
 
   /** Returns the claim that was granted to `client` with `token`, or null. */
@@ -72,17 +83,18 @@ export class StoreRecorder {
   }
 
   /** Called for each command that any node executes. */
-  executes(index: number, command: Uint8Array, kind: "client" | "extended" | "leader" | "logged"): void {
-    if (index <= this.#index) return;
+  executes({ index, command, kind, namespace }: ExecutedCommand): void {
+    if (index <= this.#index || (kind !== "logged" && namespace !== this.#namespace)) return;
     this.#index = index;
     const { position } = this.#history;
     if (kind === "leader") this.#store.applyLeaderCommand(command, index);
     else if (kind === "logged") this.#store.applyLoggedCommand(command, index);
-    else if (kind === "extended") this.#store.applyExtendedCommand(command, index);
+    else if (kind === "extended") this.#store.applyExtendedCommand(command, index, namespace);
     else this.#store.apply(command, index);
+    if (this.#state === null) this.#observe();
     const decoded = kind === "client" || kind === "extended" ? extendedCommands.decode(command) : null;
     const acquire = decoded?.acquire ?? decoded?.acquireLocks;
-    const added = acquire?.lease && this.#store.state.queues.claim(acquire.lease.id, acquire.claim);
+    const added = acquire?.lease && this.#state?.queues.claim(acquire.lease.id, acquire.claim);
     const changed = [...this.#changedClaims.splice(0), ...(added ? [added] : [])];
     for (const claim of changed) this.#update(claim);
     if (changed.length > 0) this.onClaims();
@@ -102,10 +114,21 @@ export class StoreRecorder {
     }
   }
 
+  #observe(): void {
+    this.#state = this.#store.namespaces.get(this.#namespace)?.state ?? null;
+    if (this.#state === null) return;
+    this.#state.history = this.#history;
+    this.#state.observer = {
+      leaseGranted: () => undefined,
+      leaseEnded: () => undefined,
+      claimChanged: (claim) => this.#changedClaims.push(claim),
+    };
+  }
+
   #update(claim: Claim): void {
     const { lease, id, locks, token } = claim;
     const [lock] = locks;
-    const exists = this.#store.state.queues.claim(lease.id, id) === claim;
+    const exists = this.#state?.queues.claim(lease.id, id) === claim;
     const recorded = {
       client: lease.client,
       leaseId: lease.id,
@@ -113,7 +136,7 @@ export class StoreRecorder {
       locks: locks.map(({ name }) => textOf(name)),
       token,
       endedMs: exists ? Number.POSITIVE_INFINITY : this.#nowMs(),
-      sawCompletion: !exists && token === 0 && this.#store.state.completions.has(lock.name),
+      sawCompletion: !exists && token === 0 && this.#state?.completions.has(lock.name) === true,
     };
     this.#claims.set(claim, Object.assign(this.#claims.get(claim) ?? {}, recorded));
   }

@@ -1,11 +1,12 @@
 /**
- * The coordination workload: a few client processes that use locks, elections, TTLs, transactions and watches, and are
- * restarted when they die. The seed chooses the activities of a run.
+ * The coordination workload of one namespace: a few client processes that use locks, elections, TTLs, transactions and
+ * watches, and are restarted when they die. The seed chooses the activities of a run.
  *
  * After the faults, each activity must succeed once more. Then, while the clients still renew their leases, no claim
  * may remain and every watcher must catch up. At last the clients close, and no lease may remain.
  */
 import type { Timing } from "../../../lib/raft/core/types.ts";
+import { DEFAULT_NAMESPACE } from "../../../lib/raft/ports/store.ts";
 import type { CoordinationEvent } from "../../checkers/coordination/events.ts";
 import type { Rng } from "../../scenario/rng.ts";
 import { type Activity, type CreateActivity, GIVEN_UP, repeatActivity } from "../../workload/activity.ts";
@@ -27,7 +28,8 @@ import { MEMBER_PREFIX, member } from "./member-activity.ts";
 import { runOnce } from "./once-activity.ts";
 import { ClientProcess, type ProcessDeps, type SimulatedActivityDeps } from "./process.ts";
 
-export interface WorkloadDeps extends Pick<ProcessDeps, "loop" | "broker" | "clusterName" | "callTimeoutMs"> {
+export interface WorkloadDeps
+  extends Pick<ProcessDeps, "loop" | "broker" | "clusterName" | "namespace" | "callTimeoutMs"> {
   readonly rng: Rng;
   readonly timing: Timing;
   readonly trace: Trace;
@@ -59,6 +61,7 @@ interface Running {
 }
 
 export class CoordinationWorkload {
+  readonly namespace: string;
   readonly evidence: Evidence;
   readonly ttlMs: number;
   /** Describes what has not recovered yet. It is null once the run is complete. */
@@ -74,9 +77,10 @@ export class CoordinationWorkload {
   #phase: "faults" | "calm" | "closing" = "faults";
 
   constructor(deps: WorkloadDeps) {
-    const { rng, timing, loop, trace, checkers } = deps;
+    const { rng, timing, loop, trace, checkers, namespace } = deps;
     this.#deps = deps;
-    this.evidence = new Evidence(loop, trace, checkers);
+    this.namespace = namespace;
+    this.evidence = new Evidence(loop, trace, checkers, namespace);
     this.ttlMs = Math.ceil(Math.max(TTL_MS_MIN, timing.electionTimeoutMaxMs * rng.scaled(0.5, 2)));
     const kinds = rng.fork("kinds of claims");
     const plain = rng.pick(CLAIM_GROUPS);
@@ -88,7 +92,8 @@ export class CoordinationWorkload {
     // A lock with several holders needs more clients before any of them has to wait.
     const hosts =
       3 + rng.below(2) + ([semaphore, readWrite, severalNames].some((activity) => this.has(activity)) ? 2 : 0);
-    this.#hostNames = Array.from({ length: hosts }, (_, at) => `p${at + 1}`);
+    const prefix = namespace === DEFAULT_NAMESPACE ? "p" : namespace;
+    this.#hostNames = Array.from({ length: hosts }, (_, at) => `${prefix}${at + 1}`);
   }
 
   /** The processes that a fault can strike. */

@@ -1,13 +1,22 @@
 /** Faults of the processes of the coordination workload. Their durations are drawn around the TTL of a lease. */
 
 import { MEMBER_PREFIX, member } from "../coordination/member-activity.ts";
+import { sendOperatorCommand } from "../coordination/namespaces.ts";
 import { runOnce } from "../coordination/once-activity.ts";
 import type { ClientProcess } from "../coordination/process.ts";
 import type { CoordinationWorkload } from "../coordination/workload.ts";
 import { cutLink } from "../link-conditions.ts";
 import type { FaultTable, FaultTools } from "./tools.ts";
 
-export function clientFaults(tools: FaultTools, workload: CoordinationWorkload): FaultTable {
+/** Each fault strikes one of the namespaces whose workload it suits. */
+export function clientFaults(tools: FaultTools): FaultTable {
+  const tables = tools.coordination.map((workload) => faultsOf(tools, workload));
+  if (tables.length < 2) return tables[0] ?? {};
+  const strike = (kind: string) => (): string | null => tools.rng.pick(tables.flatMap((table) => table[kind] ?? []))();
+  return Object.fromEntries(tables.flatMap(Object.keys).map((kind) => [kind, strike(kind)]));
+}
+
+function faultsOf(tools: FaultTools, workload: CoordinationWorkload): FaultTable {
   const { rng, loop } = tools;
 
   /** Strikes a process, with a bias towards those that hold a claim. */
@@ -68,6 +77,20 @@ export function clientFaults(tools: FaultTools, workload: CoordinationWorkload):
     tools.later(forMs / 2, () => tools.applyRules([cutLink(victim.hostName, null)], 2 * workload.ttlMs));
   }
 
+  /** Only a client whose work is fenced is evicted at once. The leader is sometimes replaced before the lease has run out. */
+  function evict({ name, releasesOnDisconnect }: ClientProcess, forMs: number): boolean {
+    const { cluster } = tools;
+    const { namespace, evidence } = workload;
+    const leaseId = evidence.store.leaseIdsOf(name).at(-1);
+    const now = releasesOnDisconnect && rng.chance(0.5);
+    if (leaseId === undefined || !sendOperatorCommand(cluster, { evictClient: { namespace, leaseId, now } }))
+      return false;
+    const transfer = ({ leader } = cluster): void =>
+      leader?.host?.input(() => void leader.driver?.transferLeadership(null).catch(() => undefined));
+    if (rng.chance(0.4)) tools.later(rng.scaled(0.1, forMs / 3), () => transfer());
+    return true;
+  }
+
   return {
     killClient: onVictim((victim, forMs) => (rng.chance(0.7) ? victim.die(0.1, false) : victim.die(forMs, true))),
     closeClient: onVictim((victim) => victim.close()),
@@ -76,6 +99,8 @@ export function clientFaults(tools: FaultTools, workload: CoordinationWorkload):
     delayClient: onVictim(delay),
     disconnectClient: onVictim(({ link }, forMs) => link.lose(rng.scaled(0.1, forMs), forMs)),
     clogClient: onVictim(({ link }, forMs) => link.clog(forMs)),
+    // These runs are sure to be at feature level 3.
+    ...(tools.coordination.length > 1 ? { evictClient: onVictim(evict) } : {}),
     ...(workload.has(member) ? { cutClientTwice: onVictim(cutTwice) } : {}),
     ...(workload.has(runOnce) ? { deafenAtCompletion } : {}),
   };

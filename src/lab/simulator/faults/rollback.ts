@@ -38,7 +38,7 @@ export function rollbackFaults(tools: FaultTools): FaultTable {
         node.discardCopy();
       }
       history.rollBack(backupAtMs, loop.nowMs);
-      tools.coordination?.evidence.rollBack(backupAtMs);
+      for (const { evidence } of tools.coordination) evidence.rollBack(backupAtMs);
       for (const client of late) client.restartSoon();
       for (const node of cluster.nodes) cluster.restart(node);
     });

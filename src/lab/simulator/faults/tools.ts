@@ -25,8 +25,8 @@ export interface FaultDeps {
   readonly trace: Trace;
   readonly clients: readonly SimulatedClient[];
   readonly history: KvHistory;
-  /** null in a run without that workload. */
-  readonly coordination: CoordinationWorkload | null;
+  /** One for each namespace, and none in a run without that workload. */
+  readonly coordination: readonly CoordinationWorkload[];
 }
 
 /**
@@ -54,7 +54,7 @@ export class FaultTools {
   readonly timing: Timing;
   readonly clients: readonly SimulatedClient[];
   readonly history: KvHistory;
-  readonly coordination: CoordinationWorkload | null;
+  readonly coordination: readonly CoordinationWorkload[];
   isCalm = false;
   #traps: Trap[] = [];
   /** Ends the fault that runs alone; null if there is none. */
