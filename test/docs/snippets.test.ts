@@ -23,6 +23,7 @@ const VARIABLES = {
     object<Shape>(shape: Shape): import("graft-ts").InputSchema<Shape>;
   }`,
   cluster: 'import("graft-ts").Cluster',
+  operator: 'import("graft-ts").Operator',
   graftNode: 'import("graft-ts").GraftNode',
   kv: 'import("graft-ts").KvClient',
   client: 'import("graft-ts").CommandClient & import("graft-ts").MembersClient',

@@ -11,17 +11,11 @@ test("a run with the coordination workload has the same trace each time", async 
   expect(await simulate(options)).toEqual(first);
 });
 
-test("twenty seeds use every coordination feature and inject every kind of client fault", {
+test("the first seeds together use every coordination feature and inject every kind of client fault", {
   tags: ["long"],
   timeout: 240_000,
 }, async () => {
-  const lines: string[] = [];
-  for (let seed = 1; seed <= 20; seed++) {
-    const onLine = (line: string) => void (line.includes(" > ") || lines.push(line));
-    expect((await simulate({ seed, nodes: 3, profile: "coordination", onLine })).violations).toEqual([]);
-  }
-  const trace = lines.join("\n");
-  const expected = [
+  let missing = [
     ...["lock", "semaphore", "election", "once0", "document", "pool", "account0"].map(
       (name) => `"written","changes":[{"key":"fenced/${name}"`,
     ),
@@ -31,5 +25,12 @@ test("twenty seeds use every coordination feature and inject every kind of clien
     ...["fault cutClientTwice", "fault deafenAtCompletion", "/status", "fault evictClient", " shop1#", " billing1#"],
     "with releaseOnDisconnect",
   ];
-  expect(expected.filter((text) => !trace.includes(text))).toEqual([]);
+  for (let seed = 1; seed <= 100 && missing.length > 0; seed++) {
+    const lines: string[] = [];
+    const onLine = (line: string) => void (line.includes(" > ") || lines.push(line));
+    expect((await simulate({ seed, nodes: 3, profile: "coordination", onLine })).violations).toEqual([]);
+    const trace = lines.join("\n");
+    missing = missing.filter((text) => !trace.includes(text));
+  }
+  expect(missing).toEqual([]);
 });

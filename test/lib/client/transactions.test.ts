@@ -182,7 +182,7 @@ test(
       ["name", "\ud800", () => client.once("\ud800", work)],
       ["limit", 0, () => locks.request("a", { limit: 0 }, work)],
       ["callback", "undefined", () => locks.request("a", {}, untyped(undefined))],
-      ["options", "mode", () => locks.request("a", untyped({ mode: "shared" }), work)],
+      ["mode", "both", () => locks.request("a", untyped({ mode: "both" }), work)],
       ["signal", "an object", () => locks.request("a", { signal: untyped(new AbortController()) }, work)],
       ["drainMs", -1, () => client.election("a").run(work, { drainMs: -1 })],
       ["keepMs", 0, () => client.once("a", work, { keepMs: 0 })],
