@@ -12,7 +12,7 @@ import { natsConfig } from "../../../../src/lib/operations/nats-config/nats-conf
 import type { ClientRequest, ClientResponse, Target } from "../../../../src/lib/raft/ports/client-listener.ts";
 import { encodeCommand, encodeQuery } from "../../../../src/lib/store/keys/format.ts";
 import { encodeBatch } from "../../../../src/lib/wire/client-batches.ts";
-import { createClientCodec } from "../../../../src/lib/wire/client-codec.ts";
+import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";
 import {
   type Cursor,
   type ExtendedCommand,

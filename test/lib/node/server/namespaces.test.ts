@@ -115,7 +115,7 @@ describe("the operator's commands", () => {
 test("the memory alarm and the footprint cover all namespaces", async () => {
   const leader = withShop();
   for (const namespace of ["default", "shop"]) leader.put(namespace, "k");
-  expect(leader.store.footprint().bytes).toBe(2 * leader.store.state.bytes);
+  expect(leader.store.footprint().bytes).toBe(2 * leader.store.state.memoryBytes);
   leader.operator({ raiseMemoryAlarm: { node: "n1" } });
   for (const each of [leader, await leader.successor()]) expect(each.put("shop", "more")?.refusal?.name).toBe("memory");
 });
@@ -206,7 +206,7 @@ describe("the deletion of a namespace", () => {
     expect([next.issued, next.store.namespaces.get("shop"), next.store.footprint().bytes]).toEqual([
       ["shop", "shop"],
       null,
-      0,
+      next.store.state.memoryBytes,
     ]);
   });
 

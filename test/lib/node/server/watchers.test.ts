@@ -23,7 +23,7 @@ function rig() {
     return cursor();
   };
   const ask = (prefixes: string[], after: Decoded<Cursor>[], id = "") =>
-    watchers.serveMany({ prefixes, after, id }, reply, 0, () => {});
+    watchers.serveMany({ prefixes, keys: [], after, id }, reply, 0, () => {});
   const changes = () => results.map(({ watch }) => watch?.changes?.map(({ key, position }) => `${position} ${key}`));
   return { watchers, turns, results, cursor, put, ask, changes };
 }
