@@ -108,7 +108,7 @@ test("locks shows the holder and the waiter, --wait gives up, and a stop signal 
       .poll(async () => (await client.locks.query({ prefix: "busy" }))[0]?.waiterCount, { timeout: 30_000 })
       .toBe(1);
     const listed = new RegExp(
-      `^lock busy\n  holder  tester, fencing token ${fencingToken}\n  waiter  .+:${waiter.child.pid}\n$`,
+      `^lock busy\n  holder  tester, fencing token ${fencingToken}, for .+\n  waiter  .+:${waiter.child.pid}, for .+\n$`,
     );
     expect((await cluster.run("locks", "bu")).stdout).toMatch(listed);
     expect((await waiter.kill("SIGINT")).code).toBe("SIGINT");
@@ -123,7 +123,9 @@ test("lock --shared runs its program beside a shared holder, and locks shows the
   await client.locks.query();
   expect([shared.code, (await cluster.run("locks", "doc")).stdout]).toEqual([
     0,
-    `lock doc\n  holder  tester, shared, fencing token ${reader.fencingToken}\n  waiter  tester, exclusive\n`,
+    expect.stringMatching(
+      `^lock doc\n  holder  tester, shared, fencing token ${reader.fencingToken}, for .+\n  waiter  tester, exclusive, for .+\n$`,
+    ),
   ]);
   await Promise.all([reader.release(), written]);
 });
