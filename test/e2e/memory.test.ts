@@ -9,6 +9,8 @@ import { connect } from "../../src/index.ts";
 import { GraftCluster } from "../support/graft-cluster.ts";
 
 const BATCH = 500;
+/** Keys and values lie outside the heap, but the index of TTLs does not. */
+const TTL = { ttlMs: 3_600_000 };
 const keyOf = (number: number): string => String(number).padEnd(1000, ".");
 
 test("a node whose heap fills up refuses growth, can be backed up, and accepts writes again after deletes", {
@@ -27,7 +29,7 @@ test("a node whose heap fills up refuses growth, can be backed up, and accepts w
   let written = 0;
   let refusal: PromiseRejectedResult | undefined;
   for (; refusal === undefined; written += BATCH)
-    refusal = (await batch(written, (key) => graft.kv.put(key, "v"))).find((one) => one.status === "rejected");
+    refusal = (await batch(written, (key) => graft.kv.put(key, "v", TTL))).find((one) => one.status === "rejected");
   expect(refusal.reason).toMatchObject({ code: "LIMIT_EXCEEDED", values: { limit: "memory" } });
   const metrics = await (await fetch(`http://${address}/metrics`)).text();
   expect(metrics).toContain('graft_alarm{type="memory",member="n1"} 1');
