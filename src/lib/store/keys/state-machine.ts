@@ -9,7 +9,7 @@
  *
  * Taking a snapshot is O(1), and later commands do not affect a snapshot that is being read.
  *
- * Invariant: any change may overwrite or move any stored value. A result therefore holds a copy, and whoever gets a view from `get` or
+ * Invariant: any change may overwrite or move any stored value. A result therefore holds a copy, and a caller that gets a view from `get` or
  * `list` must copy or encode it before the next change.
  */
 import { createHash } from "node:crypto";
