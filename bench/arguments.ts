@@ -40,6 +40,8 @@ export interface BenchOptions {
   readonly lines: readonly LineName[];
   /** The entry file of an earlier release's package, or null. */
   readonly released: string | null;
+  /** The sizes of the store. */
+  readonly keys: readonly number[];
   readonly commits: number;
   readonly snapshotEvery: number;
   /** How long each rate is measured. */
@@ -94,7 +96,7 @@ export class BenchUsageError extends Error {
 const OPTIONS = [
   ...(["trials", "nodes", "broker", "case", "outstanding", "connections", "value-bytes", "peers", "systems"] as const),
   ...(["lines", "released", "commits", "snapshot-every", "seconds", "runs", "out", "against", "cpu-prof"] as const),
-  "lang",
+  ...(["keys", "lang"] as const),
 ] as const;
 const PATH_OPTIONS: readonly string[] = ["out", "against", "cpu-prof", "released"];
 
@@ -119,7 +121,8 @@ export const OWNERS: Readonly<Partial<Record<FlagName, readonly string[]>>> = {
   lines: ["neighbours"],
   released: ["neighbours"],
   seconds: ["deployed", "neighbours"],
-  runs: ["deployed", "neighbours"],
+  runs: ["deployed", "neighbours", "scale"],
+  keys: ["scale"],
   commits: ["endurance"],
   "snapshot-every": ["endurance"],
 };
@@ -130,6 +133,8 @@ const SNAPSHOT_EVERY_MIN = 100;
 /** A longer load of large values could fill the 2 GiB that etcd allows by default. */
 const SECONDS_MAX = 20;
 const RUNS_MAX = 99;
+/** These fit the default quota. */
+const KEYS_MAX = 2_000_000;
 
 const badValue = (option: FlagName, value: string, allowed: string): BenchUsageError =>
   new BenchUsageError((translate) =>
@@ -174,6 +179,7 @@ export function parse(
     valueBytes,
     peers,
     ...neighbourOptions(values),
+    keys: list("keys", values.keys, [100_000, 1_000_000], 1, KEYS_MAX),
     commits: one("commits", values.commits, 2_000_000, 1, 1_000_000_000),
     snapshotEvery: one("snapshot-every", values["snapshot-every"], 100_000, SNAPSHOT_EVERY_MIN, 1_000_000_000),
     seconds: one("seconds", values.seconds, bench.seconds ?? 3, 1, SECONDS_MAX),

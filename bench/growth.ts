@@ -32,6 +32,8 @@ export interface GrowthResult {
   readonly cpuUs: number;
   /** The resident memory of the largest node. */
   readonly residentMib: number;
+  /** The same before the load. */
+  readonly idleMib: number;
   /** The times from the start of a killed follower until it has caught up. */
   readonly restartMs: readonly number[];
   /** How often a leader or a client lost its lease. */
@@ -47,7 +49,9 @@ interface Load {
 const NODES = 3;
 const CONCURRENT_PUTS = 256;
 const CONCURRENT_CHANGES = 32;
-const ETCD_TRANSACTION_KEYS = 125;
+const CONCURRENT_TRANSACTIONS = 8;
+/** By default, etcd and graft-ts both allow 128 writes in a transaction. */
+const TRANSACTION_KEYS = 125;
 const VALUE = randomBytes(256);
 /** The leases that a leader loses while the cluster forms are not counted. */
 const SETTLE_MS = 1_000;
@@ -59,36 +63,52 @@ export const serveGrowth = (job: GrowthJob): Promise<never> =>
     await cluster.healthy();
     await pause(SETTLE_MS);
     const lostBefore = cluster.endedLeases;
+    const idleMib = largestMibOf(cluster.pids);
     const { calls, close } = await (job.type === "keys" ? manyKeys(cluster, job) : manyClients(cluster, job));
-    const residentMib = Math.max(...cluster.pids.map(residentMibOf));
+    const residentMib = largestMibOf(cluster.pids);
     const restartMs: number[] = [];
     while (restartMs.length < job.restarts) restartMs.push(await cluster.restartFollower());
     const lostLeases = (await close()) + cluster.endedLeases - lostBefore;
     await cluster.close();
-    report({ perSecond: calls.perSecond, cpuUs: calls.cpuUs, residentMib, restartMs, lostLeases });
+    report({ perSecond: calls.perSecond, cpuUs: calls.cpuUs, residentMib, idleMib, restartMs, lostLeases });
   });
+
+const largestMibOf = (pids: readonly number[]): number => Math.max(...pids.map(residentMibOf));
+
+/** The size of the keys and values of a store with `size` keys. */
+export function dataMibOf(size: number): number {
+  let bytes = 0;
+  for (let key = 0; key < size; key += 1) bytes += keyName(key).length + VALUE.length;
+  return bytes / 2 ** 20;
+}
+
+/** Writes each of `size` keys once, in transactions. */
+async function fill(size: number, putAll: (keys: readonly string[]) => Promise<unknown>): Promise<void> {
+  await measureCalls([], { callers: CONCURRENT_TRANSACTIONS, count: size / TRANSACTION_KEYS }, (number) => {
+    const first = number * TRANSACTION_KEYS;
+    return putAll(Array.from({ length: Math.min(TRANSACTION_KEYS, size - first) }, (_, at) => keyName(first + at)));
+  });
+}
 
 const connectTo = ({ servers }: ProcessCluster): Promise<Graft> => connect({ cluster: CLUSTER, servers });
 
 /** An operation is a put to a random one of the keys. */
 async function manyKeys(cluster: ProcessCluster, { size, operations }: GrowthJob): Promise<Load> {
   const graft = await connectTo(cluster);
-  const put = (key: number) => graft.kv.put(keyName(key), VALUE);
-  await measureCalls([], { callers: CONCURRENT_PUTS, count: size }, put);
+  await fill(size, (keys) => graft.kv.transact({ write: keys.map((put) => ({ put, value: VALUE })) }));
   const limits = { callers: CONCURRENT_PUTS, count: operations };
-  const calls = await measureCalls(cluster.pids, limits, () => put(randomInt(size)));
+  const calls = await measureCalls(cluster.pids, limits, () => graft.kv.put(keyName(randomInt(size)), VALUE));
   return { calls, close: () => graft.close().then(() => 0) };
 }
 
 /** etcd keeps old revisions until they are compacted, so its keys are only written once, and its operations are not measured. */
 async function keysInEtcd({ size, restarts }: GrowthJob): Promise<GrowthResult> {
-  const deployment = await etcdSystem.deploy(new Scratch().path);
+  const scratch = new Scratch();
+  const deployment = await etcdSystem.deploy(scratch.path);
   const client = await deployment.connect(await deployment.leader());
-  await measureCalls([], { callers: 8, count: size / ETCD_TRANSACTION_KEYS }, async (number) => {
-    const keys = Array.from({ length: ETCD_TRANSACTION_KEYS }, (_, at) => keyName(number * ETCD_TRANSACTION_KEYS + at));
-    await client.putAll?.(keys, VALUE);
-  });
-  const residentMib = Math.max(...deployment.members.pids.map(residentMibOf));
+  const idleMib = largestMibOf(deployment.members.pids);
+  await fill(size, async (keys) => client.putAll?.(keys, VALUE));
+  const residentMib = largestMibOf(deployment.members.pids);
   const restartMs: number[] = [];
   while (restartMs.length < restarts) {
     const follower = ((await deployment.leader()) + 1) % NODES;
@@ -105,7 +125,8 @@ async function keysInEtcd({ size, restarts }: GrowthJob): Promise<GrowthResult> 
   }
   await client.close();
   await deployment.close();
-  return { perSecond: 0, cpuUs: 0, residentMib, restartMs, lostLeases: 0 };
+  scratch.remove();
+  return { perSecond: 0, cpuUs: 0, residentMib, idleMib, restartMs, lostLeases: 0 };
 }
 
 /** An operation is a put that ends when the client which watches the key has seen it. */

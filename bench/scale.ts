@@ -7,23 +7,22 @@
  */
 import type { Bench, BenchRun } from "./bench.ts";
 import { etcdSystem } from "./deployed/etcd.ts";
-import { GROWTH, type GrowthJob, type GrowthResult } from "./growth.ts";
+import { dataMibOf, GROWTH, type GrowthJob, type GrowthResult } from "./growth.ts";
 import { runJob } from "./job-process.ts";
 import { linesOf } from "./picture.ts";
 import { type LogResult, type NodesResult, SCALE_CLUSTER, type ScaleJob, type ScaleResult } from "./scale-cluster.ts";
+import { type Better, summarise } from "./summary.ts";
 
 /** Throughput is not measured in larger clusters, where it would only show the lack of cores. */
 const COMMITS_UP_TO_NODES = 9;
 const COMMITS = 40_000;
 const LOG_LENGTHS = [1_000, 10_000, 100_000, 300_000];
 const SNAPSHOT_EVERY = 100_000;
-/** With a million keys, the operations span one interval between two snapshots. */
-const GROWTH_JOBS: readonly Omit<GrowthJob, "restarts">[] = [
-  { type: "keys", size: 100_000, operations: 500_000 },
-  { type: "keys", size: 1_000_000, operations: 500_000 },
-  { type: "clients", size: 100, operations: 30_000 },
-  { type: "clients", size: 1_000, operations: 30_000 },
-];
+/** With a million keys, these puts span several snapshots. */
+const PUTS_MAX = 500_000;
+const PUTS_PER_KEY = 5;
+const CLIENTS = [100, 1_000];
+const CLIENT_OPERATIONS = 30_000;
 
 export const scale: Bench = {
   trials: 5,
@@ -55,19 +54,37 @@ async function benchScale(run: BenchRun): Promise<void> {
   if (cases.includes("log"))
     for (const snapshotEvery of [null, SNAPSHOT_EVERY])
       for (const entries of LOG_LENGTHS) jobs.push({ type: "log", entries, snapshotEvery, restarts: trials });
-  for (const job of GROWTH_JOBS) if (cases.includes(job.type)) jobs.push({ ...job, restarts: trials });
-  if (cases.includes("keys") && (await hasEtcd(run)))
-    jobs.push({ type: "etcd keys", size: 1_000_000, operations: 0, restarts: trials });
+  jobs.push(...(await growthJobs(run)));
+  const growthResults = new Map<GrowthJob, GrowthResult[]>();
   for (const [done, job] of jobs.entries()) {
     if (run.signal.aborted) return;
     run.progress(done, jobs.length);
-    if ("size" in job) await runJob<GrowthResult>(GROWTH, job, run.signal, (result) => recordGrowth(run, job, result));
+    if ("size" in job)
+      await runJob<GrowthResult>(GROWTH, job, run.signal, (result) => {
+        const results = [...(growthResults.get(job) ?? []), result];
+        growthResults.set(job, results);
+        recordGrowth(run, job, results);
+      });
     else
       await runJob<ScaleResult>(SCALE_CLUSTER, job, run.signal, (result) => {
         if (result.type === "nodes" && job.type === "nodes") recordNodes(run, job.nodes, result);
         if (result.type === "log" && job.type === "log") recordLog(run, job, result);
       });
   }
+}
+
+/** A job is listed once for each run. etcd takes long to fill, so it runs once, at the largest size, with the restarts of all runs. */
+async function growthJobs(run: BenchRun): Promise<GrowthJob[]> {
+  const { cases, keys, runs, trials: restarts } = run.options;
+  const putsAt = (size: number): number => Math.min(PUTS_MAX, PUTS_PER_KEY * size);
+  const ours: GrowthJob[] = [
+    ...keys.map((size) => ({ type: "keys", size, operations: putsAt(size), restarts }) as const),
+    ...CLIENTS.map((size) => ({ type: "clients", size, operations: CLIENT_OPERATIONS, restarts }) as const),
+  ];
+  const jobs = ours.filter(({ type }) => cases.includes(type)).flatMap((job) => Array<GrowthJob>(runs).fill(job));
+  if (cases.includes("keys") && (await hasEtcd(run)))
+    jobs.push({ type: "etcd keys", size: Math.max(...keys), operations: 0, restarts: runs * restarts });
+  return jobs;
 }
 
 async function hasEtcd({ options, note }: BenchRun): Promise<boolean> {
@@ -78,14 +95,23 @@ async function hasEtcd({ options, note }: BenchRun): Promise<boolean> {
   return reason === null;
 }
 
-function recordGrowth({ record }: BenchRun, { type, size }: GrowthJob, result: GrowthResult): void {
+/** Called after each run, with all runs so far. The figures are their medians, and the lost leases their sum. */
+function recordGrowth({ record }: BenchRun, { type, size }: GrowthJob, results: readonly GrowthResult[]): void {
   const name = (title: string): string => `${title}, ${size} ${type}`;
-  record.rate(name("memory of the largest node"), "MiB", result.residentMib, { better: "less" });
-  record.spread(name("restart of a follower"), "ms").addAll(result.restartMs);
+  const median = (title: string, unit: string, of: (result: GrowthResult) => number, better: Better = "less"): void =>
+    record.rate(name(title), unit, summarise("", "", results.map(of)).p50, { better });
+  median("memory of the largest node", "MiB", ({ residentMib }) => residentMib);
+  median("memory of an idle node", "MiB", ({ idleMib }) => idleMib);
+  if (type !== "clients") {
+    const dataMib = dataMibOf(size);
+    median("memory beyond that", "times the keys and values", (each) => (each.residentMib - each.idleMib) / dataMib);
+  }
+  record.spread(name("restart of a follower"), "ms").addAll(results.at(-1)?.restartMs ?? []);
   if (type === "etcd keys") return;
-  record.rate(name("operations"), "/s", result.perSecond, { better: "more" });
-  record.rate(name("CPU of an operation"), "us", result.cpuUs, { better: "less" });
-  record.rate(name("lost leases"), "times", result.lostLeases, { better: "less" });
+  median("operations", "/s", ({ perSecond }) => perSecond, "more");
+  median("CPU of an operation", "us", ({ cpuUs }) => cpuUs);
+  const lostLeases = results.reduce((sum, each) => sum + each.lostLeases, 0);
+  record.rate(name("lost leases"), "times", lostLeases, { better: "less" });
 }
 
 function recordNodes({ record }: BenchRun, nodes: number, result: NodesResult): void {

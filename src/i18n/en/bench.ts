@@ -30,7 +30,8 @@ Options of some benchmarks:
   --peers NAME,NAME                  also measure, in turns: graft (failover); etcd (commit, deployed, scale);
                                      jetstream (commit, deployed); redlock (deployed)
   --seconds N                        deployed (3), neighbours (5): how long each figure is measured
-  --runs N                           deployed, neighbours: combine this many runs (1)
+  --runs N                           deployed, neighbours, scale (keys, clients): combine this many runs (1)
+  --keys N,N                         scale: sizes of the store (100000,1000000)
   --systems NAME,NAME                neighbours: graft-ts, released, etcd, jetstream (all)
   --lines loopback,100mbit           neighbours: the line of each member (both)
   --released DIR                     neighbours: also run the greedy client of the built package in DIR

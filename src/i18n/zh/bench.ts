@@ -32,7 +32,8 @@ export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
   --peers 名称,名称                  轮流测量：graft（failover）；etcd（commit、deployed、scale）；
                                      jetstream（commit、deployed）；redlock（deployed）
   --seconds 秒数                     deployed（3）、neighbours（5）：每项指标测量多久
-  --runs 次数                        deployed、neighbours：运行多次并汇总（1）
+  --runs 次数                        deployed、neighbours、scale（keys、clients）：运行多次并汇总（1）
+  --keys 数目,数目                   scale：存储中有多少个键（100000,1000000）
   --systems 名称,名称                neighbours：graft-ts、released、etcd、jetstream（全部）
   --lines loopback,100mbit           neighbours：每个成员的线路（两种都测）
   --released 目录                    neighbours：再用该目录下已构建的包作为贪婪客户端测一遍
