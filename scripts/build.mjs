@@ -6,7 +6,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { bundleViolations } from "./bundle-rules.mjs";
-import { bundleCommonJs, bundleModules, bundleNodeWorker, bundlePage, PACKAGE_ENTRIES } from "./bundles.mjs";
+import { bundleClusterWorkers, bundleCommonJs, bundleModules, bundlePage, PACKAGE_ENTRIES } from "./bundles.mjs";
 import { thirdPartyNotices } from "./notices.mjs";
 import { ROOT, readJson, withScratchFolder } from "./project.mjs";
 import { compactSourceMap } from "./source-maps.mjs";
@@ -34,16 +34,16 @@ const filesOf = ({ outputFiles }) =>
   outputFiles.map(({ path, text }) => [relative(DIST, path), path.endsWith(".map") ? compactSourceMap(text) : text]);
 
 /** Returns the files that only users of the package need: the CommonJS entries, the declarations and the licence notices. */
-async function packageFiles(metafile, pageMetafile) {
+async function packageFiles(outputs) {
   // api-extractor takes a second to load, which the quick build should not pay.
   const { declarationFiles } = await import("./declarations.mjs");
   const entries = Object.keys(PACKAGE_ENTRIES);
-  const valueNames = Object.fromEntries(entries.map((name) => [name, metafile.outputs[`dist/${name}.js`].exports]));
+  const valueNames = Object.fromEntries(entries.map((name) => [name, outputs[`dist/${name}.js`].exports]));
   return [
     ...filesOf(await bundleCommonJs(version, { outfile: join(DIST, "entries.cjs"), write: false })),
     ...entries.map((name) => [`${name}.cjs`, commonJsEntry(name, valueNames[name])]),
     ...(await declarationFiles(valueNames)),
-    ["THIRD-PARTY-NOTICES.txt", thirdPartyNotices({ outputs: { ...metafile.outputs, ...pageMetafile.outputs } })],
+    ["THIRD-PARTY-NOTICES.txt", thirdPartyNotices({ outputs })],
   ];
 }
 
@@ -75,12 +75,14 @@ function install(files, isOwned) {
 
 async function build({ isWholePackage }) {
   const modules = await bundleModules(version, { outdir: DIST, write: false });
-  const nodeWorker = await bundleNodeWorker(version, { outfile: join(DIST, "workers/raft-node.cjs"), write: false });
+  const workers = await bundleClusterWorkers(version, { outdir: DIST, write: false });
   const page = await bundlePage({ outdir: join(DIST, "dashboard"), write: false });
-  const violations = bundleViolations({ ...modules.metafile.outputs, ...nodeWorker.metafile.outputs });
+  const results = [modules, ...workers, page];
+  const outputs = Object.assign({}, ...results.map(({ metafile }) => metafile.outputs));
+  const violations = bundleViolations(outputs);
   if (violations.length > 0) throw new Error(`The bundles break the import rules:\n${violations.join("\n")}`);
-  const files = [...filesOf(modules), ...filesOf(nodeWorker), ...filesOf(page)];
-  if (isWholePackage) install([...files, ...(await packageFiles(modules.metafile, page.metafile))], () => true);
+  const files = results.flatMap(filesOf);
+  if (isWholePackage) install([...files, ...(await packageFiles(outputs))], () => true);
   else install(files, (name) => CHUNK.test(name));
 }
 

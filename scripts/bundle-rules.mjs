@@ -54,11 +54,12 @@ const misplacedFiles = (outputs) =>
 
 /** Returns one sentence for each violation. */
 export const bundleViolations = (outputs) => [
-  ...labFilesIn(outputs, "dist/workers/raft-node.cjs", ["import-statement", "dynamic-import"]),
+  ...labFilesIn(outputs, "dist/workers/raft-node.cjs", []),
+  ...labFilesIn(outputs, "dist/workers/node-library.cjs", []),
   ...labFilesIn(outputs, "dist/index.js", ["import-statement"]),
   ...nodeFilesInClient(outputs),
   ...eagerImmer(outputs),
   ...eagerPromClient(outputs, "dist/index.js", ["import-statement"]),
-  ...eagerPromClient(outputs, "dist/workers/raft-node.cjs", ["import-statement", "dynamic-import"]),
+  ...eagerPromClient(outputs, "dist/workers/node-library.cjs", []),
   ...misplacedFiles(outputs),
 ];

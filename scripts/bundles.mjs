@@ -1,6 +1,5 @@
 // The esbuild configuration. The build uses it, and so does the mutant runner, which adds a plugin that changes the sources.
-import { readdirSync } from "node:fs";
-import { basename, join } from "node:path";
+import { join, sep } from "node:path";
 import { build } from "esbuild";
 import { ROOT } from "./project.mjs";
 
@@ -9,19 +8,19 @@ export const PACKAGE_ENTRIES = { index: "src/index.ts", client: "src/client.ts",
 
 const COMMANDS = ["graft", "cluster", "node", "kv", "members", "simulate"];
 
-const NODE_WORKER = "workers/raft-node.ts";
-
 const PAGE = "src/lab/dashboard/page";
 
-const PLATFORM = join(ROOT, "src/lib/platform");
+const LIBRARY = join(ROOT, "src/lib");
 
-/** The CommonJS files repeat the code of the ES modules, so they are kept small. All names stay, for stack traces. */
-const COMPACT = { minifyWhitespace: true, lineLimit: 200 };
+const PLATFORM = join(LIBRARY, "platform");
 
-const workerEntries = () =>
-  readdirSync(`${ROOT}/workers`)
-    .filter((file) => file.endsWith(".ts") && `workers/${file}` !== NODE_WORKER)
-    .map((file) => [`workers/${basename(file, ".ts")}`, `workers/${file}`]);
+/** The file in dist/workers that holds the library code of both kinds of node worker. */
+const NODE_LIBRARY = "node-library.cjs";
+
+/** Every thread parses its code at the start and keeps the text in memory. All names stay, for stack traces. */
+const COMPACT = { minifyWhitespace: true, minifySyntax: true, lineLimit: 200 };
+
+const MAPPED = { sourcemap: "linked", sourcesContent: false };
 
 /**
  * Leaves out what the package does not use, and every thread would load: JetStream, services and the benchmark, which are half of the
@@ -96,7 +95,7 @@ export const moduleOptions = (version, plugins = []) => ({
 });
 
 /**
- * Bundles the package entries, commands and workers as ES modules that share chunks, so that a thread has one copy of each class.
+ * Bundles the package entries, commands and other workers as ES modules that share chunks, so that a thread has one copy of each class.
  * All chunks lie directly in `outdir`, because the code finds workers and assets relative to `import.meta.url`.
  * `options` are further esbuild options and include `outdir`. Returns esbuild's result.
  */
@@ -107,37 +106,64 @@ export function bundleModules(version, { plugins = [], ...options }) {
     entryPoints: {
       ...PACKAGE_ENTRIES,
       ...Object.fromEntries(COMMANDS.map((command) => [command, `launcher:${command}`])),
-      ...Object.fromEntries(workerEntries()),
+      "workers/rescue": "workers/rescue.ts",
+      "workers/simulation": "workers/simulation.ts",
       watchdog: "src/cli/bin/watchdog.ts",
       bench: "bench/main.ts",
       "examples/graft-example": "examples/graft-example.ts",
     },
     splitting: true,
     chunkNames: "[name]-[hash]",
-    sourcemap: "linked",
-    sourcesContent: false,
+    ...COMPACT,
+    ...MAPPED,
     metafile: true,
     plugins: [...shared.plugins, launchers],
     ...options,
   });
 }
 
+/** Turns every import from src/lib into one of NODE_LIBRARY, and adds the imported file to `files`. */
+const fromNodeLibrary = (files) => ({
+  name: "from-node-library",
+  setup: (bundler) =>
+    bundler.onResolve({ filter: /^\./ }, ({ path, resolveDir }) => {
+      const file = join(resolveDir, path);
+      if (!file.startsWith(LIBRARY + sep)) return undefined;
+      files.add(file);
+      return { path: `./${NODE_LIBRARY}`, external: true };
+    }),
+});
+
 /**
- * Bundles the worker of `startNode` as one CommonJS file. Node reads ES modules through libuv's thread pool, so an ES module
- * could not start while the application keeps that pool busy.
+ * Bundles the workers of a cluster as CommonJS into the folder `workers` of `outdir`. Returns a list of esbuild's results.
+ *
+ * Node reads ES modules through libuv's thread pool, so an ES module could not start while the application keeps that pool busy.
+ * One CommonJS file also loads in about half the time of the chunks.
  */
-export const bundleNodeWorker = (version, options) =>
-  build({
-    ...moduleOptions(version),
-    entryPoints: [NODE_WORKER],
-    ...COMPACT,
-    format: "cjs",
-    banner: { js: '"use strict";' },
-    sourcemap: "linked",
-    sourcesContent: false,
-    metafile: true,
-    ...options,
+export async function bundleClusterWorkers(version, { plugins = [], outdir, ...options }) {
+  const bundle = (input, ...morePlugins) =>
+    build({
+      ...moduleOptions(version, [...plugins, ...morePlugins]),
+      ...COMPACT,
+      ...MAPPED,
+      format: "cjs",
+      banner: { js: '"use strict";' },
+      metafile: true,
+      ...input,
+      ...options,
+    });
+  const folder = join(outdir, "workers");
+  const workers = (...names) => ({
+    entryPoints: names.map((name) => `workers/${name}.ts`),
+    outdir: folder,
+    outExtension: { ".js": ".cjs" },
   });
+  const files = new Set();
+  const nodes = await bundle(workers("raft-node", "lab-node"), fromNodeLibrary(files));
+  const contents = [...files].sort().map((file) => `export * from ${JSON.stringify(file)};`);
+  const library = { stdin: { contents: contents.join("\n"), resolveDir: ROOT }, outfile: join(folder, NODE_LIBRARY) };
+  return [await bundle(library), await bundle(workers("broker")), nodes];
+}
 
 /** Bundles the dashboard's script and style sheet for browsers, and copies its HTML. */
 export const bundlePage = (options) =>

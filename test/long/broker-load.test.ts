@@ -47,7 +47,7 @@ class Counter {
 test(`${MESSAGES} messages of 128 bytes all arrive through the broker, with bounded memory`, {
   timeout: 600_000,
 }, async () => {
-  const worker = new Worker(fileURLToPath(new URL("../../dist/workers/broker.js", import.meta.url)), {
+  const worker = new Worker(fileURLToPath(new URL("../../dist/workers/broker.cjs", import.meta.url)), {
     workerData: { options: {} },
   });
   const [message]: BrokerMessage[] = await once(worker, "message");

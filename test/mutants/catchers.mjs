@@ -5,7 +5,7 @@
 import { mkdtempSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "esbuild";
-import { bundleModules, moduleOptions } from "../../scripts/bundles.mjs";
+import { bundleClusterWorkers, bundleModules, moduleOptions } from "../../scripts/bundles.mjs";
 import { ROOT } from "../../scripts/project.mjs";
 import { applyEdits } from "./catalogue.mjs";
 import { lastJsonLine, runNode } from "./processes.mjs";
@@ -114,7 +114,8 @@ export class Catchers {
 
   async #runChaos(mutant, ranges) {
     const outdir = this.#newFolder();
-    await bundleModules("mutant", { outdir, plugins: [mutatingPlugin(mutant)], sourcemap: false });
+    for (const bundle of [bundleModules, bundleClusterWorkers])
+      await bundle("mutant", { outdir, plugins: [mutatingPlugin(mutant)], sourcemap: false });
     const command = [join(outdir, "cluster.js"), ...CHAOS_FLAGS.split(" "), "--duration", this.#options.duration];
     const seeds = ranges.flatMap(([first, count]) => Array.from({ length: count }, (_, index) => first + index));
     for (const [index, seed] of seeds.entries()) {

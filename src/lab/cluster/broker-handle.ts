@@ -71,7 +71,7 @@ async function startEmbedded(port: number): Promise<RunningBroker> {
   const cell = new FreezeCell(freeze);
   const workerData: BrokerWorkerData = { options: { port }, freeze };
   const hasStarted = threadStarts();
-  const worker = new Worker(workerFile("broker.js"), { workerData, name: "broker", resourceLimits: WORKER_LIMITS });
+  const worker = new Worker(workerFile("broker.cjs"), { workerData, name: "broker", resourceLimits: WORKER_LIMITS });
   const ended = endOf(worker);
   const send = (type: BrokerRequest["type"]): void => worker.postMessage({ type } satisfies BrokerRequest);
   const message = await nextMessage(worker).finally(hasStarted);

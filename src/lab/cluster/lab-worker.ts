@@ -16,7 +16,7 @@ export class LabWorker extends NodeWorker<NodeApi & FaultApi & TraceApi> {
   constructor(options: NodeWorkerOptions, onEvent: (event: NodeEvent) => void, onTorn: () => void = () => undefined) {
     const freeze = newFreezeBuffer();
     const onStarted = threadStarts();
-    super(options, onEvent, { file: "lab-node.js", data: { freeze } });
+    super(options, onEvent, { file: "lab-node.cjs", data: { freeze } });
     this.#freezeCell = new FreezeCell(freeze);
     this.#onStarted = onStarted;
     this.#onTorn = onTorn;
