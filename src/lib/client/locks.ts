@@ -125,10 +125,11 @@ export class Locks {
     return new Promise((handOver) => {
       const holdUntilReleased = (grant: LockGrant): Promise<void> =>
         new Promise((finish) => {
-          const release = (): Promise<void> => {
-            finish();
-            return claim.release();
-          };
+          const release = (): Promise<void> =>
+            this.#context.tracer.run("locks.release", name, () => {
+              finish();
+              return claim.release();
+            });
           handOver(Object.assign(grant, { release, [Symbol.asyncDispose]: release }));
         });
       void this.#run(claim, request, holdUntilReleased);
