@@ -88,10 +88,11 @@ const BY_REASON = new Map<string, MessageKey>([
 ]);
 
 /** NODE_STOPPED has a `reason` when it reports a crashed worker, and none when it rejects a call. */
-function keyOf(code: ErrorCode, { reason, limit, operation, counter }: ErrorValues): MessageKey {
+function keyOf(code: ErrorCode, { reason, limit, operation, counter, namespace }: ErrorValues): MessageKey {
   if (code === "LIMIT_EXCEEDED" && limit === "memory") return "error.memoryAlarm";
   if (code === "INVALID_VALUE" && counter !== undefined) return "error.notACounter";
   if (code === "LIMIT_EXCEEDED" && limit === "namespaces") return "error.tooManyNamespaces";
+  if (code === "NO_LEADER" && namespace !== undefined) return "error.namespaceUnserved";
   if (code === "NODE_STOPPED" && reason !== undefined) return "error.nodeCrashed";
   if (code === "NATS_REFUSED" && operation !== undefined)
     return String(reason).includes("Permissions Violation") ? "error.natsPermission" : "error.natsOperation";

@@ -378,6 +378,8 @@ export const EN = {
   "error.UNCERTAIN":
     "the outcome is not known: the command may have been executed, or may still be executed later ({reason}).",
   "error.CLIENT_CLOSED": "the client was closed; nothing was executed.",
+  "error.namespaceUnserved":
+    "no leader serves the namespace {namespace}; nothing was executed. The cluster may be down or have another name, its leader may run version 0.2 or older, or NATS may not let it subscribe. graft status says which.",
   "error.NO_LEADER": "the cluster has no leader; nothing was executed. Is it running under this name?",
   "error.INVALID_REQUEST": "the cluster did not understand the request ({reason}); nothing was executed.",
   "error.SNAPSHOT_UNREADABLE": "a snapshot cannot be read ({reason}); nothing was changed.",

@@ -349,6 +349,8 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "error.FEATURE_NOT_ENABLED": "以下节点尚不支持该请求：{nodes}。请先升级这些节点。（{reason}）",
   "error.UNCERTAIN": "结果未知：命令可能已经执行，也可能稍后才会执行（{reason}）。",
   "error.CLIENT_CLOSED": "客户端已关闭，命令没有执行。",
+  "error.namespaceUnserved":
+    "没有领导者为命名空间 {namespace} 提供服务，命令没有执行。可能是集群未运行或名称不对、领导者仍是 0.2 或更早的版本，或者 NATS 不允许它订阅；可用 graft status 查明原因。",
   "error.NO_LEADER": "集群目前没有领导者，命令没有执行；请确认该名称的集群正在运行。",
   "error.INVALID_REQUEST": "集群无法理解该请求（{reason}），命令没有执行。",
   "error.SNAPSHOT_UNREADABLE": "无法读取快照（{reason}）；未作任何改动。",

@@ -1,5 +1,6 @@
 /** Clients of several namespaces on one simulated cluster. */
 import { expect, test } from "vitest";
+import { failureMessage } from "../../../src/i18n/error-message.ts";
 import { connect } from "../../../src/lib/client/connect.ts";
 import { type LoggedStoreCommand, loggedCommands } from "../../../src/lib/wire/store-codec.ts";
 import { aborted, type Client, follow, hold, present, type Simulation, simulated, TTL_MS } from "./simulated.ts";
@@ -92,6 +93,18 @@ test(
       await expect(call()).rejects.toMatchObject({ code: "UNKNOWN_NAMESPACE", values: { namespace: "shop" } });
     await create(sim, "shop");
     for (const call of calls) await call();
+  }),
+);
+
+test(
+  "a call that no leader receives fails with the namespace's name and the likely causes, also on a command line",
+  simulated(async (sim) => {
+    const client = sim.client({ namespace: "shop" });
+    sim.stopAll();
+    const error = await client.kv.get("k").catch((failure: unknown) => failure);
+    expect(error).toMatchObject({ code: "NO_LEADER", values: { namespace: "shop" } });
+    for (const message of [String(error), failureMessage("en", error), failureMessage("zh", error)])
+      expect(message).toMatch(/ shop.* 0\.2 .*NATS/);
   }),
 );
 

@@ -170,11 +170,12 @@ const GARBLED = failing("TIMED_OUT", "the answer was not understood", true);
 
 const NO_RESPONDERS = failing("NO_LEADER", "nobody leads the cluster", false);
 /** A leader that does not subscribe to the subjects of namespaces looks like no leader. */
-const NAMESPACES_UNSERVED = failing(
-  "NO_LEADER",
-  "nobody serves namespaces: the cluster has no leader, its leader runs version 0.2 or older, or NATS does not let it subscribe",
-  false,
-);
+const unserved = (namespace: string): Failure =>
+  failing(
+    "NO_LEADER",
+    `nobody serves the namespace ${namespace}: the cluster has no leader, its leader runs version 0.2 or older, or NATS does not let it subscribe`,
+    false,
+  );
 const NO_ANSWER = failing("TIMED_OUT", "no answer in time", true);
 /** The new leader already listens, so the retry does not wait. */
 const LEADER_CHANGED = failing("TIMED_OUT", "the leader changed before it answered", true);
@@ -194,7 +195,7 @@ function leaderTooOld(leader: string | null | undefined): Failure {
 function unanswered(reply: Exclude<Reply, { kind: "reply" }>, namespace: string | undefined): Failure {
   switch (reply.kind) {
     case "noResponders":
-      return namespace === undefined ? NO_RESPONDERS : NAMESPACES_UNSERVED;
+      return namespace === undefined ? NO_RESPONDERS : unserved(namespace);
     case "timedOut":
       return NO_ANSWER;
     case "leaderChanged":
@@ -246,8 +247,8 @@ export function errorOf(
   const named: Record<string, string> = failure.final || cluster === undefined ? {} : { cluster };
   const reason = "cluster" in named ? `${failure.reason} (cluster ${cluster})` : failure.reason;
   const lacking = { ...(nodes === undefined ? {} : { nodes }), ...(command === undefined ? {} : { command }) };
-  const unknown = code === "UNKNOWN_NAMESPACE" && namespace !== undefined ? { namespace } : {};
-  const last = new GraftError(code, reason, { reason, ...named, ...lacking, ...unknown });
+  const scope = (code === "UNKNOWN_NAMESPACE" || code === "NO_LEADER") && namespace !== undefined ? { namespace } : {};
+  const last = new GraftError(code, reason, { reason, ...named, ...lacking, ...scope });
   return inDoubt ? uncertain(reason, named, { cause: last }) : last;
 }
 
