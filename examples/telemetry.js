@@ -4,20 +4,32 @@
  *
  *     node examples/telemetry.js
  */
+import { AsyncLocalStorage } from "node:async_hooks";
 import { tracingChannel } from "node:diagnostics_channel";
-import { context, SpanKind, SpanStatusCode, trace } from "@opentelemetry/api";
+import { context, ROOT_CONTEXT, SpanKind, SpanStatusCode, trace } from "@opentelemetry/api";
 import { AsyncLocalStorageContextManager } from "@opentelemetry/context-async-hooks";
 import { BasicTracerProvider, InMemorySpanExporter, SimpleSpanProcessor } from "@opentelemetry/sdk-trace-base";
 import { connect } from "graft-ts/client";
 import { Counter, Gauge, register } from "prom-client";
 
+const storage = new AsyncLocalStorage();
+
+/** A tracing channel needs the storage of the active context, and OpenTelemetry's manager keeps its own private. */
+class ContextManager extends AsyncLocalStorageContextManager {
+  active() {
+    return storage.getStore() ?? ROOT_CONTEXT;
+  }
+  with(active, work, self, ...args) {
+    return storage.run(active, () => work.apply(self, args));
+  }
+}
+
 /** Starts a span for each call. It is the active span during the call, so the spans of a lock's callback become its children. */
-function traceCalls(contextManager) {
+function traceCalls() {
   const tracer = trace.getTracer("graft-ts");
   const channel = tracingChannel("graft-ts:call");
   const spans = new WeakMap();
-  // OpenTelemetry has no public name for its AsyncLocalStorage.
-  channel.start.bindStore(contextManager._asyncLocalStorage, (call) => {
+  channel.start.bindStore(storage, (call) => {
     const attributes = { "graft.cluster": call.cluster, "graft.target": call.target };
     spans.set(call, tracer.startSpan(call.operation, { kind: SpanKind.CLIENT, attributes }));
     return trace.setSpan(context.active(), spans.get(call));
@@ -56,10 +68,9 @@ function exportStats(graft) {
 // A real service exports its spans to a collector, and serves `register.metrics()` on /metrics.
 const exporter = new InMemorySpanExporter();
 const provider = new BasicTracerProvider({ spanProcessors: [new SimpleSpanProcessor(exporter)] });
-const contextManager = new AsyncLocalStorageContextManager();
 trace.setGlobalTracerProvider(provider);
-context.setGlobalContextManager(contextManager);
-traceCalls(contextManager);
+context.setGlobalContextManager(new ContextManager());
+traceCalls();
 
 const graft = await connect({ cluster: "graft" });
 exportStats(graft);
