@@ -149,6 +149,18 @@ describe.each(["same", "worker"] as const)("node.client, thread: %s", (thread) =
     await expect(node.client.kv.get("state")).rejects.toMatchObject({ code: "CLIENT_CLOSED" });
   });
 
+  test("serves the calls of feature level 3", async () => {
+    const broker = await startBroker();
+    onTestFinished(() => broker.close());
+    const { kv, locks } = (await soleNode(broker.url, thread)).client;
+    const mirror = await kv.mirror({ prefix: "n/" });
+    const lock = await locks.acquire(["a", "b"], { mode: "shared" });
+    expect([await lock.kv.increment("n/1", 2), await kv.increment("n/2")]).toEqual([2, 1]);
+    await lock.release();
+    await expect.poll(() => mirror.get("n/1")?.string()).toBe("2");
+    expect([await kv.count({ prefix: "n/" }), await kv.deletePrefix("n/"), await kv.count()]).toEqual([2, 2, 0]);
+  });
+
   test("serves lead() work that first uses it during the drain", async () => {
     const broker = await startBroker();
     onTestFinished(() => broker.close());

@@ -1,6 +1,7 @@
 /** What `graft backup` and `graft verify` print. test/e2e/backup.test.ts runs them against a cluster. */
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { gunzipSync } from "node:zlib";
 import { expect, onTestFinished, test } from "vitest";
 import { type CliCommand, runCommand } from "../../../src/cli/command.ts";
 import { BACKUP_COMMAND } from "../../../src/cli/commands/backup.ts";
@@ -13,6 +14,7 @@ import { FakeStream } from "../fake-environment.ts";
 import { FakeTerminal } from "../fake-terminal.ts";
 
 const FIXTURE = join(import.meta.dirname, "../../lib/operations/backup/fixtures/version-1.backup");
+const NAMESPACES_FIXTURE = join(import.meta.dirname, "../../released/fixtures/namespaces/fixture.backup.gz");
 
 async function run(command: CliCommand, args: string[], { isTerminal = false, isInterrupted = false } = {}) {
   const [stdout, stderr] = [new FakeStream(), new FakeStream(isTerminal ? { columns: 80, rows: 24 } : null)];
@@ -72,6 +74,18 @@ test("a terminal is refused as the source or the destination of a backup, with e
 test("restore reports a single key in the singular", async () => {
   const { stdout } = await run(RESTORE_COMMAND, [await backupOf(busyReplica()), "--data", await testFolder()]);
   expect(stdout).toContain("with 1 key. ");
+});
+
+test.each([
+  ["en", /^ {2}namespaces +1 besides default$/m, "It has 1 namespace besides default."],
+  ["zh", /^ {2}命名空间 +除 default 外有 1 个$/m, "除 default 外，集群还有 2 个命名空间。"],
+])("verify and restore count the namespaces of a backup, in the language %s", async (language, row, sentence) => {
+  const folder = await testFolder();
+  const file = join(folder, "namespaces.backup");
+  writeFileSync(file, gunzipSync(readFileSync(NAMESPACES_FIXTURE)));
+  expect((await run(VERIFY_COMMAND, [file, "--lang", language])).stdout).toMatch(row);
+  const restored = await run(RESTORE_COMMAND, [file, "--data", join(folder, "data"), "--lang", language]);
+  expect(restored.stdout).toContain(sentence);
 });
 
 test("a signal ends the command with 130", async () => {
