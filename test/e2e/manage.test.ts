@@ -70,6 +70,7 @@ test("the operator creates a namespace, finds and evicts its holder, and deletes
 
 test.each([
   ["namespaces delete shop", "--yes"],
+  ["namespaces delete default", "cannot be deleted"],
   ["namespaces create a.b", '"a.b"'],
   ["namespaces --yes", "--yes"],
   ["limits set", "set LIMIT=VALUE"],

@@ -144,6 +144,7 @@ function requestOf({ command, operands, given, badArguments }: TypedCommand): Kv
       durationMs: optionalFlag(given, "duration", parseDuration),
     };
   }
+  if (first === "" && given.has("prefix")) throw usageError(kvText("emptyPrefix"));
   if (first === undefined || first === "") throw bad;
   if (command === "put" || command === "cas") {
     const value = valueFrom(rest, (rest.length > 0 ? given.typed : given).get("file"));

@@ -9,6 +9,7 @@ import { STATUS_ZH } from "../../i18n/zh/status.ts";
 import type { ClusterStatus, MemberStatus } from "../../lib/operations/operator/cluster-status.ts";
 import type { Alarm, NodeStatus, StoreUsage } from "../../lib/operations/operator/node-status.ts";
 import { MEMORY_ALARM_LEVEL, MEMORY_WARNING_PERCENT } from "../../lib/raft/ports/memory.ts";
+import { formatSize } from "../args/limit-values.ts";
 
 export const statusTranslator = createTranslator({ en: STATUS_EN, zh: STATUS_ZH });
 
@@ -60,7 +61,7 @@ function notesOf({ nodes, alarms, lastLeaderChange: why }: ClusterStatus, langua
 function storeNotes({ store, namespaces }: NodeStatus, language: Language): string[] {
   const translate = statusTranslator(language);
   const usageText = (usage: StoreUsage): string => {
-    const values = { ...usage, size: `${formatBytes(usage.bytes)}B`, quota: `${formatBytes(usage.quotaBytes)}B` };
+    const values = { ...usage, size: formatSize(usage.bytes), quota: formatSize(usage.quotaBytes) };
     return translate(usage.quotaBytes === 0 ? "usageWithoutQuota" : "usage", values);
   };
   if (namespaces === undefined || namespaces.count === 1) return [translate("store", { usage: usageText(store) })];
@@ -79,16 +80,15 @@ export const isShortOfMemory = ({ detail }: MemberStatus): boolean =>
 function memoryWarning(member: MemberStatus, language: Language): string | null {
   const { memory, report } = member.detail ?? {};
   if (memory === undefined || !isShortOfMemory(member)) return null;
-  const size = (bytes: number): string => `${formatBytes(bytes)}B`;
   const translate = statusTranslator(language);
   const isGuarded = (report?.featureLevel ?? 1) >= MEMORY_ALARM_LEVEL;
   return translate("memory.warning", {
     node: member.id,
     percent: memory.budgetPercent,
-    heap: size(memory.heapBytes),
-    heapLimit: size(memory.heapLimitBytes),
-    resident: size(memory.residentBytes),
-    residentLimit: size(memory.residentLimitBytes),
+    heap: formatSize(memory.heapBytes),
+    heapLimit: formatSize(memory.heapLimitBytes),
+    resident: formatSize(memory.residentBytes),
+    residentLimit: formatSize(memory.residentLimitBytes),
     outlook: isGuarded ? translate("memory.guarded") : translate("memory.unguarded", { level: MEMORY_ALARM_LEVEL }),
   });
 }

@@ -22,6 +22,7 @@ export const KV_EN = {
 
   deleted: "keys deleted: {count}",
   deleting: "keys deleted so far:",
+  emptyPrefix: "an empty prefix would delete every key, and is refused.",
   badBy: "BY is {by}, but must be a whole number from -(2^53 - 1) to 2^53 - 1.",
   checking: "checking",
   measuring: "checking the space",

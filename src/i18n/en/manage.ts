@@ -8,6 +8,7 @@ export const MANAGE_EN = {
   "namespaces.example": "a namespace that may hold 256 MiB",
   "namespaces.exit": "Exit codes: 0 success, 1 failure, 2 wrong usage, 130 stopped while waiting.",
   "namespaces.needsYes": "this would delete all keys and locks of {namespace}; add --yes to confirm.",
+  "namespaces.keepsDefault": "the namespace default cannot be deleted.",
   "namespaces.created": "The namespace {namespace} is ready.",
   "namespaces.deleted": "The namespace {namespace} is deleted.",
   "namespaces.deleting": "being deleted",

@@ -22,6 +22,7 @@ export const KV_ZH = {
 
   deleted: "已删除 {count} 个键",
   deleting: "目前已删除的键数：",
+  emptyPrefix: "空前缀会删除所有键，因此不被接受。",
   badBy: "BY 是 {by}，但必须是 -(2^53 - 1) 到 2^53 - 1 的整数。",
   checking: "正在检查",
   measuring: "正在核对空间",

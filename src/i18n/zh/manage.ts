@@ -8,6 +8,7 @@ export const MANAGE_ZH = {
   "namespaces.example": "一个最多存放 256 MiB 的命名空间",
   "namespaces.exit": "退出码：0 成功，1 失败，2 用法错误，130 等待时被中止。",
   "namespaces.needsYes": "这会删除 {namespace} 的所有键和锁；请加上 --yes 确认。",
+  "namespaces.keepsDefault": "命名空间 default 不能删除。",
   "namespaces.created": "命名空间 {namespace} 已就绪。",
   "namespaces.deleted": "命名空间 {namespace} 已删除。",
   "namespaces.deleting": "正在删除",

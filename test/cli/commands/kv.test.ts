@@ -134,7 +134,11 @@ describe("the command", () => {
   });
 
   test("delete --prefix refuses an empty prefix and --expect, and no variable turns it on", async () => {
-    expect(await run(["delete", "--prefix", ""])).toMatchObject({ exitCode: 2, targets: [] });
+    expect(await run(["delete", "--prefix", ""])).toMatchObject({
+      exitCode: 2,
+      targets: [],
+      err: expect.stringContaining("empty prefix"),
+    });
     expect(await run(["delete", "--prefix", "a/", "--expect", "7"])).toMatchObject({ exitCode: 2, targets: [] });
     expect(await run(["delete", "k"], { env: { GRAFT_PREFIX: "1" } })).toMatchObject({ exitCode: 0, calls: [] });
   });

@@ -34,7 +34,7 @@ test("the table shows every member, and the exit code is 3 unless the cluster is
     "n2    follower  2     7        3    0.2.0    2.0K  ready",
     "n3    -         -     -        -    -        -     no answer",
     "",
-    "Store: size 900B of 1.0GB, keys 3, leases 1, locks held 2",
+    "Store: size 900B of 1GiB, keys 3, leases 1, locks held 2",
     "ALARM: the disk of n2 is full. Free some space there.",
     "",
   ]);
@@ -61,7 +61,7 @@ test.each([
     const { fake, exitCode } = start({}, judged(statuses));
     expect(await exitCode).toBe(0);
     expect(fake.stdout.text.match(/WARNING.*/g)).toEqual([
-      `WARNING: n2 uses 80% of its memory budget (heap 256MB of 512MB, resident 700MB of 1.0GB). ${outlook}`,
+      `WARNING: n2 uses 80% of its memory budget (heap 256MiB of 512MiB, resident 700MiB of 1GiB). ${outlook}`,
     ]);
   },
 );

@@ -1,6 +1,7 @@
 /** `graft namespaces`: lists, creates and deletes namespaces. */
 import { tableLines } from "../../../i18n/text-width.ts";
 import type { Operator } from "../../../lib/operations/manage/operator.ts";
+import { DEFAULT_NAMESPACE } from "../../../lib/raft/ports/store.ts";
 import type { NamespaceLimits } from "../../../lib/store/limits.ts";
 import { parseName } from "../../args/arguments.ts";
 import { type ClusterTarget, clientFlags, targetOf } from "../../args/client-flags.ts";
@@ -67,6 +68,7 @@ function requestOf({ command, operands, given, badArguments }: TypedCommand): Re
   if (parseName(namespace) === null) throw usageError(text("badNamespace", { value: shownOperand(namespace) }));
   if (command === "create") return { type: "create", namespace, limits: limitOperands(rest) };
   if (rest.length > 0) throw badArguments();
+  if (namespace === DEFAULT_NAMESPACE) throw usageError(text("namespaces.keepsDefault"));
   if (!given.has("yes")) throw usageError(text("namespaces.needsYes", { namespace }));
   return { type: "delete", namespace };
 }
