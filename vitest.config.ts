@@ -3,6 +3,10 @@ import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
 import { filesWhere, TAGS } from "./test/support/tags.ts";
 
+// Node reads these certificates at every start, which takes 0.1 s, and the tests start thousands of processes that use none.
+process.env.GRAFT_NPM_CA_CERTS ??= process.env.NODE_EXTRA_CA_CERTS ?? "";
+delete process.env.NODE_EXTRA_CA_CERTS;
+
 /** The settings that all test runs share. */
 export const settings = {
   // The limits are generous, so that a busy machine does not fail a test.
@@ -12,6 +16,8 @@ export const settings = {
   // Live clusters mostly wait for their timers, so two cores can serve three workers.
   maxWorkers: Math.max(3, availableParallelism() - 1),
   tags: TAGS,
+  // Without this cache, each project transforms the sources again.
+  experimental: { fsModuleCache: true },
   // The generated code is large plain JavaScript, which Node loads faster by itself.
   server: { deps: { external: [/wire\/generated\/[\w-]+\.js$/] as RegExp[] } },
 } as const;

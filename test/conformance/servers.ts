@@ -8,6 +8,7 @@
 import { fileURLToPath } from "node:url";
 import { findNatsServer, openAccounts, startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { startBroker } from "../../src/lab/broker/server.ts";
+import { repeats } from "../support/repeats.ts";
 
 export interface TestServer {
   readonly port: number;
@@ -83,3 +84,8 @@ export const SERVER_KINDS: readonly ServerKind[] = [
 
 /** nats-servers only. */
 export const REAL_SERVERS = SERVER_KINDS.filter(({ embedded }) => !embedded);
+
+/** For slow tests: the newest nats-server that is there, or all of them with GRAFT_FULL=1. */
+export const SAMPLED_SERVERS = REAL_SERVERS.toSorted((a, b) => Number(b.missing) - Number(a.missing)).slice(
+  -repeats(1, REAL_SERVERS.length),
+);

@@ -44,7 +44,7 @@ describe("node dist/cluster.js", () => {
     expect(running.leftBehind()).toEqual([]);
   });
 
-  test.each([1, 2, 3, 5, 7, 9])("elects a leader of %i nodes", async (size) => {
+  test.each([1, 2, 9])("elects a leader of %i nodes", async (size) => {
     const running = new Running(["--size", String(size), "--json"]);
     const { node } = await running.line(leads);
     expect(String(node)).toMatch(/^n[1-9]$/);

@@ -15,6 +15,7 @@ import type { KvClient } from "../../src/lib/client/kv-client.ts";
 import { connectKv } from "../../src/lib/client/session/connect.ts";
 import { isGraftError } from "../../src/lib/errors.ts";
 import { STEADY } from "../support/live-cluster.ts";
+import { repeats } from "../support/repeats.ts";
 import { Running } from "./run-cluster.ts";
 
 const run = promisify(execFile);
@@ -70,7 +71,7 @@ test("no acknowledged write is lost while the leader crashes again and again und
     }
   };
   const writing = writer();
-  for (let crash = 0; crash < 8; crash++) {
+  for (let crash = 0; crash < repeats(4, 20); crash++) {
     const leader = await cluster.waitForLeader();
     await cluster.node(leader).crash();
     await cluster.waitForLeader();
@@ -88,7 +89,7 @@ test("a killed process comes back with all that it had acknowledged", async () =
   const data = mkdtempSync(join(tmpdir(), "graft-data-"));
   onTestFinished(() => rmSync(data, { recursive: true, force: true }));
   let total = 0;
-  for (let round = 0; round < 3; round++) {
+  for (let round = 0; round < repeats(2, 5); round++) {
     const running = new Running(["--data", data, "--json", "--election-timeout", "150-300", "--heartbeat", "30"]);
     const { nats } = await running.line(({ type }) => type === "clusterStarted");
     await running.line(({ type }) => type === "leaderChange");

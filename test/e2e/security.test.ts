@@ -15,7 +15,7 @@ import { startCluster } from "../../src/lab/cluster/cluster.ts";
 import { connectKv, connectMembers } from "../../src/lib/client/session/connect.ts";
 import { newNkeyUser, Operator } from "../conformance/accounts.ts";
 import { Authority, opensslMissing } from "../conformance/certificates.ts";
-import { REAL_SERVERS } from "../conformance/servers.ts";
+import { SAMPLED_SERVERS } from "../conformance/servers.ts";
 import { STEADY } from "../support/live-cluster.ts";
 import { EXAMPLE, withNewKeys } from "../support/nats-keys.ts";
 import { Running } from "./run-cluster.ts";
@@ -121,7 +121,7 @@ function tlsMode(): Mode {
 
 const MODES = modes();
 
-for (const kind of REAL_SERVERS) {
+for (const kind of SAMPLED_SERVERS) {
   describe.skipIf(kind.missing)(kind.name, () => {
     test.each(MODES)(
       "the commands connect with $name, report wrong credentials, and print no secret",

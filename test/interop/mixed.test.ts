@@ -14,11 +14,12 @@ import { findNatsServer, type NatsServer, startNatsServer } from "../../src/lab/
 import type { SentinelViolation } from "../../src/lab/checkers/sentinel/invariants.ts";
 import { type SentinelWatch, watchCluster } from "../../src/lab/checkers/sentinel/watch.ts";
 import { startNode } from "../../src/lib/node/start-node.ts";
+import { repeats } from "../support/repeats.ts";
 import { type Mix, MixedCluster } from "./mixed-cluster.ts";
 import { Observer } from "./observer.ts";
 import { buildGoNode, findGo, startGo, startOurs } from "./processes.ts";
 
-const KILLS = Number(process.env.INTEROP_KILLS ?? 10);
+const KILLS = Number(process.env.INTEROP_KILLS ?? repeats(3, 10));
 
 const print = (line: string): void => void process.stdout.write(`interop: ${line}\n`);
 

@@ -1,5 +1,5 @@
 /**
- * Four million messages of 128 bytes through the embedded broker in its worker, as fast as they go: all arrive, once, in
+ * Millions of messages of 128 bytes through the embedded broker in its worker, as fast as they go: all arrive, once, in
  * order, and what the broker holds stays bounded. The rate is printed; it is the machine's as much as the broker's.
  */
 import { once } from "node:events";
@@ -8,8 +8,9 @@ import { Worker } from "node:worker_threads";
 import { expect, test } from "vitest";
 import type { BrokerMessage } from "../../src/lab/broker/protocol.ts";
 import { CONNECT, RawClient } from "../conformance/raw-client.ts";
+import { repeats } from "../support/repeats.ts";
 
-const MESSAGES = Number(process.env.LOAD_MESSAGES ?? 4_000_000);
+const MESSAGES = Number(process.env.LOAD_MESSAGES ?? repeats(2_000_000, 4_000_000));
 const BATCH = 500;
 const DIGITS = 9;
 const HEAD = "MSG load 1 128\r\n";

@@ -1,11 +1,12 @@
 /**
- * Chaos on five nodes, as a user starts it: rough, then brutal, each for half of GRAFT_CHAOS_SECONDS (default 30). GRAFT_SEED
+ * Chaos on five nodes, as a user starts it: rough, then brutal, each for half of GRAFT_CHAOS_SECONDS (default 20). GRAFT_SEED
  * plans the same faults again.
  */
 import { expect, test } from "vitest";
 import { Running } from "../e2e/run-cluster.ts";
+import { repeats } from "../support/repeats.ts";
 
-const SECONDS = Number(process.env.GRAFT_CHAOS_SECONDS ?? 30) / 2;
+const SECONDS = Number(process.env.GRAFT_CHAOS_SECONDS ?? repeats(20, 120)) / 2;
 const SEED = String(process.env.GRAFT_SEED ?? Math.floor(Math.random() * 1e9));
 
 test.each(["rough", "brutal"])(

@@ -2,7 +2,7 @@
  * The whole cluster is one process, and that is killed (SIGKILL) under load, again and again, and started on the same data:
  * what any of its runs has acknowledged is there in the last.
  *
- * GRAFT_KILLS: how often (default 6; 30 with GRAFT_FULL=1).
+ * GRAFT_KILLS: how often (default 3; 30 with GRAFT_FULL=1).
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -15,7 +15,7 @@ import { Running } from "../e2e/run-cluster.ts";
 import { random, Writer } from "../e2e/workload.ts";
 import { repeats } from "../support/repeats.ts";
 
-const KILLS = Number(process.env.GRAFT_KILLS ?? repeats(6, 30));
+const KILLS = Number(process.env.GRAFT_KILLS ?? repeats(3, 30));
 const SEED = Number(process.env.GRAFT_SEED ?? Math.floor(Math.random() * 2 ** 31));
 const WRITERS = 8;
 const LOAD_MS_MIN = 100;

@@ -1,5 +1,5 @@
 /**
- * Plays every scenario that a live cluster supports on worker threads, with the embedded broker and with a real nats-server. The
+ * Plays the scenarios that a live cluster supports on worker threads, with the embedded broker and with a real nats-server. The
  * same files are tested in the simulator elsewhere.
  */
 import { execFile } from "node:child_process";
@@ -19,8 +19,8 @@ const SCENARIOS_MIN = 25;
 /** This scenario takes minutes of real time. */
 const TOO_LONG = ["20-leader-flap.scenario"];
 const AT_ONCE = 4;
-/** With nats-server only every third scenario is played, or all of them with GRAFT_FULL=1. */
-const NATS_SERVER_STRIDE = repeats(3, 1);
+/** Each broker plays another quarter of the scenarios, or all of them with GRAFT_FULL=1. */
+const STRIDE = repeats(4, 1);
 
 interface Result {
   readonly path: string;
@@ -51,9 +51,8 @@ function play(path: string, broker: string): Promise<Result> {
   });
 }
 
-async function playAll(broker: string): Promise<Result[]> {
-  const stride = broker === "embedded" ? 1 : NATS_SERVER_STRIDE;
-  const waiting = [fromDocs, ...supported.filter((_, at) => at % stride === 0)];
+async function playAll(broker: (typeof BROKERS)[number]): Promise<Result[]> {
+  const waiting = [fromDocs, ...supported.filter((_, at) => (at + BROKERS.indexOf(broker)) % STRIDE === 0)];
   const results: Result[] = [];
   const work = async (): Promise<void> => {
     for (let path = waiting.shift(); path !== undefined; path = waiting.shift()) results.push(await play(path, broker));

@@ -86,7 +86,9 @@ async function install(sources: string, names: readonly string[]): Promise<void>
   const manifest = JSON.parse(await readFile(file, "utf8"));
   const devDependencies = Object.fromEntries(names.map((name) => [name, manifest.devDependencies[name]]));
   await writeFile(file, JSON.stringify({ ...manifest, devDependencies }));
-  await run("npm", ["ci", "--include=dev", "--ignore-scripts", "--prefer-offline"], { cwd: sources });
+  // The registry may need the certificates that vitest.config.ts keeps from the other processes.
+  const env = { ...process.env, NODE_EXTRA_CA_CERTS: process.env.GRAFT_NPM_CA_CERTS };
+  await run("npm", ["ci", "--include=dev", "--ignore-scripts", "--prefer-offline"], { cwd: sources, env });
 }
 
 /** The build is renamed into place, so the cache never holds half of one. */

@@ -15,7 +15,7 @@ import { DEFAULT_TIMING } from "../../src/lib/raft/core/types.ts";
 import type { Driver } from "../../src/lib/raft/driver/driver.ts";
 import type { Announcement } from "../../src/lib/raft/driver/driver-deps.ts";
 import type { NodeReport } from "../../src/lib/raft/driver/report.ts";
-import { REAL_SERVERS } from "../conformance/servers.ts";
+import { SAMPLED_SERVERS } from "../conformance/servers.ts";
 import { ServerCluster } from "./server-routes.ts";
 
 const NODES = ["n1", "n2", "n3", "n4", "n5"];
@@ -100,7 +100,7 @@ async function written(client: KvClient, key: string): Promise<void> {
   await expect.poll(put, WITHIN).toBe(true);
 }
 
-for (const kind of REAL_SERVERS) {
+for (const kind of SAMPLED_SERVERS) {
   describe.skipIf(kind.missing)(kind.name, () => {
     async function setup(): Promise<Environment> {
       const nats = await ServerCluster.start(kind.executable ?? "", 3);

@@ -12,7 +12,7 @@ import { connectKv, connectMembers } from "../../src/lib/client/session/connect.
 import { openNode } from "../../src/lib/node/open-node.ts";
 import { DEFAULT_TIMING } from "../../src/lib/raft/core/types.ts";
 import { createClientCodec } from "../../src/lib/wire/listener-codec.ts";
-import { REAL_SERVERS } from "../conformance/servers.ts";
+import { SAMPLED_SERVERS } from "../conformance/servers.ts";
 import { EXAMPLE, withNewKeys } from "../support/nats-keys.ts";
 import { ServerCluster } from "./server-routes.ts";
 
@@ -53,7 +53,7 @@ async function startNodes(nats: ServerCluster, folder: string) {
 }
 
 describe("a frozen server", () => {
-  for (const kind of REAL_SERVERS)
+  for (const kind of SAMPLED_SERVERS)
     test.skipIf(kind.missing)(`keeps no request waiting: ${kind.name}`, { timeout: 120_000 }, async () => {
       const folder = mkdtempSync(join(tmpdir(), "graft-freeze-"));
       onTestFinished(() => rmSync(folder, { recursive: true }));

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { Running } from "../e2e/run-cluster.ts";
 import { repeats } from "../support/repeats.ts";
 
-const SECONDS = repeats(20, 60);
+const SECONDS = repeats(10, 60);
 const BURN = `const end = Date.now() + ${SECONDS + 2} * 1000; while (Date.now() < end);`;
 
 test(`a steady cluster of 3 keeps its leader for ${SECONDS} s while both cores are busy`, async () => {

@@ -12,15 +12,31 @@ const QUIET = ["namespaces", "backup-cost", "server-cluster", "why"];
 /** These tests only compute. Nothing disturbs them, and the gate runs them at a low priority beside the others. */
 const COMPUTED = ["broker-fuzz", "scenarios", "seeds"];
 
-const files = (names: readonly string[]): string[] => names.map((name) => `test/long/${name}.test.ts`);
+/** So do the tagged tests of these files. */
+const COMPUTES =
+  /^test\/(lab\/simulator\/|lib\/(raft\/core\/|wire\/|storage\/(log-)?crash|node\/restore\/interruption))/;
 
-/** Each project starts when the one before it has ended. */
-const projects = [
-  { name: "tagged", include: FILES_WITH_LONG_TESTS, tagsFilter: ["long && !sample"], maxWorkers: 2 },
-  { name: "alone", include: files(ALONE), maxWorkers: 1 },
-  { name: "beside", include: files(["*"]), exclude: files([...ALONE, ...QUIET, ...COMPUTED]), maxWorkers: 2 },
-  { name: "quiet", include: files(QUIET), maxWorkers: 2 },
-  { name: "computed", include: files(COMPUTED), maxWorkers: 2 },
+const files = (names: readonly string[]): string[] => names.map((name) => `test/long/${name}.test.ts`);
+const tagged = (include: string[]) => ({ include, tagsFilter: ["long && !sample"] });
+
+/** Each group starts when the one before it has ended. The projects of a group share its workers. */
+const groups = [
+  {
+    maxWorkers: 3,
+    projects: [
+      { name: "beside", include: files(["*"]), exclude: files([...ALONE, ...QUIET, ...COMPUTED]) },
+      { name: "tagged", ...tagged(FILES_WITH_LONG_TESTS.filter((file) => !COMPUTES.test(file))) },
+    ],
+  },
+  { maxWorkers: 3, projects: [{ name: "quiet", include: files(QUIET) }] },
+  { maxWorkers: 1, projects: [{ name: "alone", include: files(ALONE) }] },
+  {
+    maxWorkers: 2,
+    projects: [
+      { name: "computed", include: files(COMPUTED) },
+      { name: "computed-tagged", ...tagged(FILES_WITH_LONG_TESTS.filter((file) => COMPUTES.test(file))) },
+    ],
+  },
 ];
 
 export default defineConfig({
@@ -28,8 +44,8 @@ export default defineConfig({
   test: {
     ...settings,
     globalSetup: ["test/support/build-first.ts"],
-    projects: projects.map((project, groupOrder) => ({
-      test: { ...settings, ...project, sequence: { groupOrder } },
-    })),
+    projects: groups.flatMap(({ maxWorkers, projects }, groupOrder) =>
+      projects.map((project) => ({ test: { ...settings, ...project, maxWorkers, sequence: { groupOrder } } })),
+    ),
   },
 });

@@ -59,7 +59,9 @@ test("a node with a flipped bit in its log may refuse to start, and then gets a 
   timeout: 120_000,
 }, async () => {
   const lines: string[] = [];
-  for (let seed = 1; seed <= 12; seed++) {
+  const isShown = () =>
+    [/fault damagedLog: /, /does not start: LOG_DAMAGED/].every((form) => lines.some((line) => form.test(line)));
+  for (let seed = 1; seed <= 30 && !isShown(); seed++) {
     const verdict = await simulate({ seed, nodes: 3, profile: "disks", onLine: (line) => lines.push(line) });
     expect(verdict.violations).toEqual([]);
   }

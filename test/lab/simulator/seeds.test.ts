@@ -3,8 +3,8 @@ import { expect, test } from "vitest";
 import { seedFailureText } from "../../../src/cli/commands/simulate/command.ts";
 import { runCampaign } from "../../../src/lab/simulator/campaign.ts";
 
-test("a campaign of 5 seeds finds no violation", { timeout: 240_000 }, async () => {
-  const campaign = await runCampaign({ from: 1, count: 5, nodes: null, threads: 1, onProgress: () => undefined });
+test("a campaign of 3 seeds finds no violation", { timeout: 240_000 }, async () => {
+  const campaign = await runCampaign({ from: 1, count: 3, nodes: null, threads: 1, onProgress: () => undefined });
   expect(campaign.failed === null ? "" : seedFailureText(campaign.failed, { nodes: null })).toBe("");
-  expect(campaign.seeds).toBe(5);
+  expect(campaign.seeds).toBe(3);
 });

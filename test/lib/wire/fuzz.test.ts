@@ -12,10 +12,11 @@ import type { ClientRequest, ClientResponse } from "../../../src/lib/raft/ports/
 import type { Frame } from "../../../src/lib/raft/ports/codec.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
 import { createClientCodec } from "../../../src/lib/wire/listener-codec.ts";
+import { repeats } from "../../support/repeats.ts";
 import { toHex } from "./bytes.ts";
 
 const SEED = Number(process.env.FUZZ_SEED ?? (Date.now() ^ (process.pid << 16)) >>> 0) >>> 0;
-const FRAMES = Number(process.env.FUZZ_FRAMES ?? 1_000_000);
+const FRAMES = Number(process.env.FUZZ_FRAMES ?? repeats(200_000, 1_000_000));
 
 /** xorshift32; state is never 0. */
 function randomOf(seed: number): (bound: number) => number {
