@@ -43,8 +43,8 @@ export interface Campaign {
   readonly traceHash: string;
 }
 
-/** Tasks are small enough to stop early and balance the load, and large enough for a thread to warm up. */
-const TASK_SEEDS = 10;
+/** A seed takes about a second. Tasks are small, so that progress shows and Ctrl-C is answered soon. */
+const TASK_SEEDS = 2;
 
 /**
  * The young generation of each thread. A run lasts a few hundred ms, so with this size most objects die before they are

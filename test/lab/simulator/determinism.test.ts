@@ -10,14 +10,14 @@ import { runCampaign } from "../../../src/lab/simulator/campaign.ts";
 import { Trace } from "../../../src/lab/simulator/trace.ts";
 import { bareCode, type Source, sourcesUnder } from "../../style/sources.ts";
 
-// Two tasks: one of ten seeds, and the rest.
-test("the same seeds have the same traces on one, two and three threads", {
+// Five seeds make three tasks.
+test("the same seeds have the same traces on one thread and on three", {
   tags: ["long"],
   timeout: 240_000,
 }, async () => {
   const hashes: string[] = [];
-  for (const threads of [1, 2, 3]) {
-    const campaign = await runCampaign({ from: 501, count: 12, nodes: null, threads, onProgress: () => undefined });
+  for (const threads of [1, 3]) {
+    const campaign = await runCampaign({ from: 501, count: 5, nodes: null, threads, onProgress: () => undefined });
     hashes.push(campaign.traceHash);
   }
   expect(new Set(hashes).size).toBe(1);

@@ -105,7 +105,7 @@ describe("the simulate command", () => {
     const requested = setup("--minutes", "1", "--json", "--threads", "1");
     expect(await runSimulateCommand(requested)).toBe(0);
     // Each look at the clock takes 20 s: the third task would begin after a minute.
-    expect(JSON.parse(requested.out.join(""))).toMatchObject({ seeds: 20 });
+    expect(JSON.parse(requested.out.join(""))).toMatchObject({ seeds: 4 });
     expect(requested.errors).toEqual([]);
   });
 
@@ -113,9 +113,9 @@ describe("the simulate command", () => {
     tags: ["long"],
     timeout: 180_000,
   }, async () => {
-    const requested = setup("--seeds", "20", "--threads", "1");
+    const requested = setup("--seeds", "4", "--threads", "1");
     expect(await runSimulateCommand({ ...requested, stderr: { ...requested.stderr, isTTY: true } })).toBe(0);
-    expect(requested.errors[0]).toMatch(/^\r\[#{10}\.{10}\] 10 seeds, \d+\.\d a second, \d+\.\d{3} h simulated$/);
+    expect(requested.errors[0]).toMatch(/^\r\[#{10}\.{10}\] 2 seeds, \d+\.\d a second, \d+\.\d{3} h simulated$/);
     expect(requested.out.join("")).toMatch(/longest outage in a calm phase: \d+\.\d s/);
     expect(requested.out.join("")).toMatch(/seeds a second: .* times real time, .* times on each core/);
   });
