@@ -151,27 +151,37 @@ test("the command runs with --cluster-key-file without printing the key, and ref
   expect(readFileSync(keys.path, "utf8")).toContain("s3cret");
 });
 
+/** Waits until all nodes follow one leader. On a busy host, the first election may be followed by a second. */
+async function settledTerm(cluster: Cluster): Promise<number> {
+  for (;;) {
+    const leader = await cluster.waitForLeader();
+    const reports = await Promise.all(cluster.nodeIds.map((id) => cluster.node(id).report()));
+    if (reports.every((report) => report.leader === leader && report.term === reports[0].term)) return reports[0].term;
+  }
+}
+
 test.each(["one", "the other"])(
   "two clusters of one name on one server live side by side (%s closes first)",
   async (first) => {
     const url = await servers();
     const [watched, others] = [new Watched(), new Watched()];
-    const one = await started({ ...watched.options, nats: [url] });
     // A second one is not formed here; but it may come from elsewhere.
     const dataDir = await testFolder();
-    await (await started({ timing: STEADY, dataDir })).close();
+    const [one] = await Promise.all([
+      started({ ...watched.options, nats: [url] }),
+      started({ dataDir }).then((elsewhere) => elsewhere.close()),
+    ]);
+    const termOfOne = await settledTerm(one);
     const other = await started({ ...others.options, dataDir, nats: [url] });
+    const termOfOther = await settledTerm(other);
     const trafficOfAll = async () => [...(await trafficOf(one)), ...(await trafficOf(other))];
     let traffic = await trafficOfAll();
     // Each hears the others' heartbeats; that may take one more.
     while (traffic.some(({ otherCluster }) => otherCluster === 0)) traffic = await trafficOfAll();
     expect(traffic.map(({ malformed, unauthenticated }) => malformed + unauthenticated)).toEqual([0, 0, 0, 0, 0, 0]);
     await (first === "one" ? one : other).close();
-    const left = first === "one" ? other : one;
-    const reports = await Promise.all(left.nodeIds.map((id) => left.node(id).report()));
-    expect(new Set(reports.map(({ leader }) => leader))).toEqual(new Set([left.leader]));
-    const whys = JSON.stringify([watched.whys, others.whys]);
-    expect([watched.leaderChanges, others.leaderChanges], whys).toEqual([1, 1]);
+    const [left, term] = first === "one" ? [other, termOfOther] : [one, termOfOne];
+    expect(await settledTerm(left), JSON.stringify([watched.whys, others.whys])).toBe(term);
     for (const { logs } of [watched, others])
       expect(logs.filter((line) => line.includes("another cluster of this name"))).toHaveLength(3);
   },

@@ -2,7 +2,7 @@
  * Five nodes, clients that write all the time, and a node crashed at random every 200 ms: real workers, disks and messages.
  * What was acknowledged is there in the end, all machines are equal, and no term had two leaders.
  *
- * GRAFT_CRASH_SECONDS: how long (default 15; 60 with GRAFT_FULL=1). GRAFT_SEED: replays the choices of a run, though not its timing.
+ * GRAFT_CRASHES: how many (default 40; 300 with GRAFT_FULL=1). GRAFT_SEED: replays the choices of a run, though not its timing.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
@@ -14,9 +14,11 @@ import type { NodeId, Term } from "../../src/lib/raft/core/types.ts";
 import { random, Writer } from "../e2e/workload.ts";
 import { repeats } from "../support/repeats.ts";
 
-const SECONDS = Number(process.env.GRAFT_CRASH_SECONDS ?? repeats(15, 60));
+const CRASHES = Number(process.env.GRAFT_CRASHES ?? repeats(40, 300));
 const SEED = Number(process.env.GRAFT_SEED ?? Math.floor(Math.random() * 2 ** 31));
 const CRASH_EVERY_MS = 200;
+/** On a slow host nodes start more slowly than they crash, so after this many crashes the next waits for new writes. */
+const CRASHES_IN_A_ROW = 8;
 const DOWN_MS_MAX = 100;
 const WRITERS = 16;
 const TIMING = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 300, heartbeatMs: 30 };
@@ -51,14 +53,11 @@ async function restarted(cluster: Cluster, id: NodeId): Promise<void> {
 }
 
 /** One crash each period, whoever it hits: also one that is only starting, and also where the rest is no majority. */
-async function crashAtRandom(
-  cluster: Cluster,
-  isOver: (crashes: number) => boolean,
-  chance: () => number,
-): Promise<number> {
+async function crashAtRandom(cluster: Cluster, countAcknowledged: () => number, chance: () => number): Promise<void> {
   const restarting = new Set<Promise<void>>();
-  let crashes = 0;
-  while (!isOver(crashes)) {
+  for (let crashes = 0; crashes < CRASHES; ) {
+    if (crashes % CRASHES_IN_A_ROW === 0)
+      await expect.poll(countAcknowledged, { timeout: 60_000 }).toBeGreaterThan(countAcknowledged() + 2 * WRITERS);
     await pause(CRASH_EVERY_MS);
     const up = cluster.nodeIds.filter((id) => cluster.node(id).running);
     const victim = up[Math.floor(chance() * up.length)];
@@ -74,7 +73,6 @@ async function crashAtRandom(
     restarting.add(instance);
   }
   await Promise.all(restarting);
-  return crashes;
 }
 
 /** All have applied the same, as far as the leader's log goes: their hashes, asked for again until they are of one index. */
@@ -89,8 +87,8 @@ async function finalHashes(cluster: Cluster): Promise<string[]> {
   }
 }
 
-test(`seed ${SEED}: with a random crash every 200 ms for ${SECONDS} s nothing acknowledged is lost`, {
-  timeout: (SECONDS + 120) * 1000,
+test(`seed ${SEED}: nothing acknowledged is lost in ${CRASHES} random crashes that are 200 ms apart`, {
+  timeout: (CRASHES + 120) * 1000,
 }, async () => {
   process.stdout.write(`GRAFT_SEED=${SEED}\n`);
   const leaders = new Leaders();
@@ -115,20 +113,14 @@ test(`seed ${SEED}: with a random crash every 200 ms for ${SECONDS} s nothing ac
   }
   const writing = Promise.all(writers.map((writer) => writer.run()));
   const countAcknowledged = () => writers.reduce((sum, writer) => sum + writer.acknowledged, 0);
-  const untilMs = performance.now() + SECONDS * 1000;
-  // A busy host needs longer for enough crashes and writes, so it gets up to a minute more.
-  const isEnough = (crashes: number) => crashes > SECONDS * 3 && countAcknowledged() > SECONDS * 10;
-  const isOver = (crashes: number) => performance.now() >= untilMs + (isEnough(crashes) ? 0 : 60_000);
-  const crashes = await crashAtRandom(cluster, isOver, random(SEED));
+  await crashAtRandom(cluster, countAcknowledged, random(SEED));
   for (const writer of writers) writer.stop();
   await writing;
   const acknowledged = countAcknowledged();
   const uncertain = writers.reduce((sum, writer) => sum + writer.uncertain, 0);
-  process.stdout.write(`${crashes} crashes, ${leaders.terms} terms, ${acknowledged} writes, ${uncertain} uncertain\n`);
+  process.stdout.write(`${CRASHES} crashes, ${leaders.terms} terms, ${acknowledged} writes, ${uncertain} uncertain\n`);
   const lost = await Promise.all(writers.map((writer) => writer.violations()));
   expect(lost.flat(), `seed ${SEED}`).toEqual([]);
   expect(new Set(await finalHashes(cluster)).size, `seed ${SEED}`).toBe(1);
   expect(leaders.violations, `seed ${SEED}`).toEqual([]);
-  expect(crashes).toBeGreaterThan(SECONDS * 3);
-  expect(acknowledged).toBeGreaterThan(SECONDS * 10);
 });
