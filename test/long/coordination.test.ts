@@ -1,10 +1,8 @@
-import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { type Graft, type KvChange, startNode } from "../../src/index.ts";
 import { natsServerMissing, skipNote } from "../conformance/servers.ts";
-import { testFolder } from "../support/live-cluster.ts";
-import { EXAMPLE, withNewKeys } from "../support/nats-keys.ts";
+import { EXAMPLE } from "../support/nats-keys.ts";
 import { Program } from "../support/program.ts";
 import { repeats } from "../support/repeats.ts";
 import { CLUSTER, eventually, MixedCluster } from "./upgrade-cluster.ts";
@@ -67,13 +65,10 @@ const upTo = (count: number): number[] => Array.from({ length: count }, (_, at) 
 
 describe.skipIf(natsServerMissing)(`coordination${skipNote}`, { timeout: repeats(180_000, 900_000) }, () => {
   test("ten replicas run one job through every fault, under examples/nats-server.conf", async () => {
-    const keys = await testFolder();
-    const cluster = await MixedCluster.open(withNewKeys(EXAMPLE, keys));
-    const loginAs = (user: string) => ({ servers: cluster.url, nkeyFile: join(keys, `${user}.nk`) });
-    const startNodeProcess = (id: string) =>
-      cluster.start(id, "current", { nats: loginAs(id), snapshotEvery: 100_000 });
+    const cluster = await MixedCluster.open(EXAMPLE);
+    const startNodeProcess = (id: string) => cluster.start(id, "current", { snapshotEvery: 100_000 });
     await Promise.all(IDS.map(startNodeProcess));
-    const graft = await cluster.connect(loginAs("client"));
+    const graft = await cluster.connect();
 
     const steps: Step[] = [];
     /** Maps each other key to "put", or to the cause of its deletion. */
@@ -97,7 +92,14 @@ describe.skipIf(natsServerMissing)(`coordination${skipNote}`, { timeout: repeats
 
     const replicas = new Map<string, Program>();
     const startReplica = (name: string, options: object = {}): Promise<void> => {
-      const all = { ...loginAs("client"), cluster: CLUSTER, name, ttlMs: 2000, callTimeoutMs: 30_000, ...options };
+      const all = {
+        ...cluster.login("client"),
+        cluster: CLUSTER,
+        name,
+        ttlMs: 2000,
+        callTimeoutMs: 30_000,
+        ...options,
+      };
       replicas.set(name, new Program("test/long/coordination-replica.mjs", [JSON.stringify(all)]));
       return untilKey(`replicas/${name}`, "put");
     };

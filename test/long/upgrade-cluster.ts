@@ -15,6 +15,7 @@ import {
 import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { FEATURE_LEVEL_MAX } from "../../src/lib/raft/core/types.ts";
 import { testFolder } from "../support/live-cluster.ts";
+import { withNewKeys } from "../support/nats-keys.ts";
 import { libraryUrl, releasedLibrary, type Version } from "./released.ts";
 
 const PROGRAM = fileURLToPath(new URL("upgrade-node.mjs", import.meta.url));
@@ -57,9 +58,9 @@ export class NodeProcess {
   #lastCallId = 0;
   #isKilled = false;
 
-  constructor(version: Version, library: string, options: RaftNodeOptions) {
+  constructor(version: Version, library: string, options: RaftNodeOptions, execArgv: string[]) {
     this.version = version;
-    this.#child = fork(PROGRAM, [JSON.stringify({ library, options })], { execArgv: [] });
+    this.#child = fork(PROGRAM, [JSON.stringify({ library, options })], { execArgv });
     this.exited = once(this.#child, "close").then(([code, signal]) => {
       if (!this.#isKilled) this.failure ??= new Error(`${options.id} exited with ${code ?? signal}`);
     });
@@ -111,18 +112,27 @@ export class NodeProcess {
   }
 }
 
+/** The calls of one feature, which a test makes at each stage of an upgrade from version 0.2.0. */
+export interface UpgradeChecks {
+  /** `oldNode` is the last node of version 0.2.0. */
+  whileMixed(oldNode: string, isLeader: boolean): Promise<void>;
+  afterwards(): Promise<void>;
+}
+
 /** Everything that it starts is stopped and removed when the test ends. */
 export class MixedCluster {
   readonly url: string;
   readonly #folder: string;
+  readonly #hasUsers: boolean;
   readonly #nodes = new Map<string, NodeProcess>();
   readonly #processes: NodeProcess[] = [];
 
   /** Starts the nats-server, and no node yet. Without `configuration`, the server asks for no credentials. */
-  static async open(configuration?: string): Promise<MixedCluster> {
+  static async open(configuration?: URL): Promise<MixedCluster> {
     const folder = await testFolder();
-    const server = await startNatsServer(configuration === undefined ? {} : { configuration });
-    const cluster = new MixedCluster(server.url, folder);
+    const hasUsers = configuration !== undefined;
+    const server = await startNatsServer(hasUsers ? { configuration: withNewKeys(configuration, folder) } : {});
+    const cluster = new MixedCluster(server.url, folder, hasUsers);
     onTestFinished(async () => {
       await Promise.all(cluster.#processes.map((node) => node.kill()));
       await server.close();
@@ -130,9 +140,15 @@ export class MixedCluster {
     return cluster;
   }
 
-  private constructor(url: string, folder: string) {
+  private constructor(url: string, folder: string, hasUsers: boolean) {
     this.url = url;
     this.#folder = folder;
+    this.#hasUsers = hasUsers;
+  }
+
+  /** Returns the options with which a user of the server's configuration connects. A node's user is its id. */
+  login(user: string): { servers: string; nkeyFile?: string } {
+    return { servers: this.url, ...(this.#hasUsers && { nkeyFile: join(this.#folder, `${user}.nk`) }) };
   }
 
   /** The errors of all node processes that failed to start or stopped by themselves. */
@@ -152,15 +168,21 @@ export class MixedCluster {
   }
 
   /** Starts a node of a three-node cluster on the folder of its id. `options` override the defaults and travel as JSON. */
-  async start(id: string, version: Version, options: Partial<RaftNodeOptions> = {}): Promise<NodeProcess> {
-    const node = new NodeProcess(version, await libraryUrl(version), {
+  async start(
+    id: string,
+    version: Version,
+    options: Partial<RaftNodeOptions> = {},
+    execArgv: string[] = [],
+  ): Promise<NodeProcess> {
+    const all = {
       id,
       cluster: { name: CLUSTER, size: 3 },
-      nats: { servers: this.url },
+      nats: this.login(id),
       dataDir: this.dataDir(id),
       snapshotEvery: 200,
       ...options,
-    });
+    };
+    const node = new NodeProcess(version, await libraryUrl(version), all, execArgv);
     this.#nodes.set(id, node);
     this.#processes.push(node);
     await node.started;
@@ -215,7 +237,7 @@ export class MixedCluster {
     const library = version === "current" ? { connect } : await releasedLibrary(version);
     const graft = await library.connect({
       cluster: CLUSTER,
-      servers: this.url,
+      ...this.login("client"),
       callTimeoutMs: PATIENCE_MS,
       ...options,
     });

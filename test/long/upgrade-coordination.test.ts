@@ -1,15 +1,22 @@
-/** A cluster of version 0.2.0 is upgraded one node at a time, while clients of both versions hold locks, ephemeral keys and watches. */
+/**
+ * A cluster of version 0.2.0, under the server configuration of that release, is upgraded one node at a time. Meanwhile clients of both
+ * versions hold locks, ephemeral keys and watches, and the current client tries the calls that the release lacks.
+ */
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { beforeAll, describe, expect, test } from "vitest";
-import { clusterStatus, type Graft, restore } from "../../src/index.ts";
+import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { clusterStatus, connectOperator, type Graft, type Operator, restore } from "../../src/index.ts";
 import { testFolder } from "../support/live-cluster.ts";
 import { distOf, releasedLibrary, releasedMissing, releasedSkipNote } from "./released.ts";
 import { CLUSTER, eventually, MixedCluster } from "./upgrade-cluster.ts";
+import { extendedChecks } from "./upgrade-extended.ts";
 import { Holder } from "./upgrade-holder.ts";
+import { keyChecks } from "./upgrade-keys.ts";
 import { Load } from "./upgrade-load.ts";
+import { lockChecks } from "./upgrade-locks.ts";
 
-const IDS = ["a", "b", "c"];
+const CONFIGURATION = new URL("../released/fixtures/nats-server-d01bc547.conf", import.meta.url);
+const IDS = ["n1", "n2", "n3"];
 const VERSIONS = ["0.2.0", "current"] as const;
 /** The writes of each client between two steps. */
 const ROUNDS = 10;
@@ -39,19 +46,29 @@ const entriesOf = async ({ kv }: Graft): Promise<string[]> =>
   (await kv.list()).items.map((entry) => `${entry.key} ${entry.revision} ${entry.string()}`);
 
 /** The operator's tools of both versions must understand the nodes of both. */
-async function expectHealthyAtLevel2({ url }: MixedCluster): Promise<void> {
+async function expectHealthyAtLevel2(cluster: MixedCluster): Promise<void> {
   for (const library of [{ clusterStatus }, await releasedLibrary("0.2.0")])
     await eventually(async () => {
-      const { state, nodes } = await library.clusterStatus({ cluster: CLUSTER, servers: url });
+      const { state, nodes } = await library.clusterStatus({ cluster: CLUSTER, ...cluster.login("admin") });
       expect([state, ...nodes.map(({ detail }) => detail?.report?.featureLevel)]).toEqual(["healthy", 2, 2, 2]);
     });
+}
+
+/** Checks that the operator finds `default` alone, and that it has all the keys that a client of that namespace sees. */
+async function expectAllInDefault(cluster: MixedCluster): Promise<Operator> {
+  const operator = await connectOperator({ cluster: CLUSTER, ...cluster.login("admin"), callTimeoutMs: 30_000 });
+  onTestFinished(() => operator.close());
+  const keys = await (await cluster.connect({ namespace: "default" })).kv.count();
+  expect(keys).toBeGreaterThan(0);
+  expect(await operator.namespaces()).toMatchObject([{ name: "default", keys }]);
+  return operator;
 }
 
 describe.skipIf(releasedMissing)(`an upgrade from version 0.2.0${releasedSkipNote}`, { timeout: 180_000 }, () => {
   beforeAll(() => distOf("0.2.0"), 180_000);
 
-  test("costs no client its lock, its place in a queue, its ephemeral key or a change of its watch", async () => {
-    const cluster = await MixedCluster.open();
+  test("costs no client its lock, its place in a queue, its ephemeral key or a change of its watch, and enables the new calls at its end", async () => {
+    const cluster = await MixedCluster.open(CONFIGURATION);
     await Promise.all(IDS.map((id) => cluster.start(id, "0.2.0")));
     const [old, current] = await Promise.all([
       Holder.start(await cluster.connect({ ttlMs: LONG_TTL_MS }, "0.2.0"), "old"),
@@ -65,6 +82,9 @@ describe.skipIf(releasedMissing)(`an upgrade from version 0.2.0${releasedSkipNot
     const expectWaiting = async (): Promise<void> =>
       expect(await old.graft.locks.query({ prefix: old.name })).toMatchObject(waiting);
     await eventually(expectWaiting);
+    const features = await Promise.all(
+      [keyChecks, lockChecks, extendedChecks].map((checksOf) => checksOf(current.graft, old.graft)),
+    );
     const load = new Load([old.graft.kv, current.graft.kv]);
     await load.progress(ROUNDS);
     // The upgraded nodes must find the leases and the claims in a snapshot that the old version wrote.
@@ -74,21 +94,27 @@ describe.skipIf(releasedMissing)(`an upgrade from version 0.2.0${releasedSkipNot
 
     const steps: Record<string, () => Promise<unknown>> = {
       "a follower is upgraded": async () => {
-        await cluster.makeLeader("c");
-        await cluster.restartAs("a", "current");
+        await cluster.makeLeader("n3");
+        await cluster.restartAs("n1", "current");
       },
-      "the upgraded node leads two old ones": () => cluster.makeLeader("a").then(() => expectRenewals(cluster)),
-      "it is rolled back while the others are still old": () => cluster.restartAs("a", "0.2.0"),
-      "it is upgraded again": () => cluster.restartAs("a", "current"),
-      "a second node is upgraded": () => cluster.restartAs("b", "current"),
+      "the upgraded node leads two old ones": () => cluster.makeLeader("n1").then(() => expectRenewals(cluster)),
+      "it is rolled back while the others are still old": () => cluster.restartAs("n1", "0.2.0"),
+      "it is upgraded again": () => cluster.restartAs("n1", "current"),
+      "a second node is upgraded": () => cluster.restartAs("n2", "current"),
       "the last old node leads two upgraded ones": async () => {
-        await cluster.makeLeader("c");
-        await Promise.all([expectRenewals(cluster), expectHealthyAtLevel2(cluster)]);
+        await cluster.makeLeader("n3");
+        const checks = features.map((feature) => feature.whileMixed("n3", true));
+        await Promise.all([expectRenewals(cluster), expectHealthyAtLevel2(cluster), ...checks]);
       },
-      "that leader is upgraded": async () => {
-        await cluster.restartAs("c", "current");
+      "an upgraded node leads the last old one": async () => {
+        await cluster.makeLeader("n1");
+        await Promise.all(features.map((feature) => feature.whileMixed("n3", false)));
+      },
+      "the last old node is upgraded while it leads": async () => {
+        await cluster.makeLeader("n3");
+        await cluster.restartAs("n3", "current");
         await cluster.atNewestLevel(IDS);
-        await expectRenewals(cluster);
+        await Promise.all([expectRenewals(cluster), ...features.map((feature) => feature.afterwards())]);
       },
     };
     for (const [name, step] of Object.entries(steps)) {
@@ -107,6 +133,8 @@ describe.skipIf(releasedMissing)(`an upgrade from version 0.2.0${releasedSkipNot
       await holder.sees({ revision: written });
       load.verifyWatched(holder.changes);
     }
+    const operator = await expectAllInDefault(cluster);
+    expect(await operator.locks({ namespace: "default", prefix: old.name })).toMatchObject(waiting);
     await old.graft.close();
     expect(await nextToken).toBeGreaterThan(written);
     await current.sees({ key: old.name, cause: "closed" });
@@ -117,10 +145,10 @@ describe.skipIf(releasedMissing)(`an upgrade from version 0.2.0${releasedSkipNot
     expect(cluster.failures).toEqual([]);
   });
 
-  test("restores a backup that version 0.2.0 wrote, and serves the clients of both versions from it", async () => {
-    const cluster = await MixedCluster.open();
+  test("restores a backup that version 0.2.0 wrote as the namespace default, and serves the clients of both versions from it", async () => {
+    const cluster = await MixedCluster.open(CONFIGURATION);
     const alone = { cluster: { name: CLUSTER, size: 1 } };
-    await cluster.start("a", "0.2.0", alone);
+    await cluster.start("n1", "0.2.0", alone);
     const old = await cluster.connect({}, "0.2.0");
     await old.kv.put("配置/plain", "kept");
     await old.kv.put("with-ttl", "kept", { ttlMs: 3_600_000 });
@@ -130,17 +158,19 @@ describe.skipIf(releasedMissing)(`an upgrade from version 0.2.0${releasedSkipNot
     const holder = await Holder.start(await cluster.connect({}, "0.2.0"), "ephemeral");
     const file = join(await testFolder(), "old.backup");
     const { backup } = await releasedLibrary("0.2.0");
-    expect(await backup(file, { cluster: CLUSTER, servers: cluster.url, callTimeoutMs: 30_000 })).toMatchObject({
+    expect(await backup(file, { cluster: CLUSTER, ...cluster.login("admin"), callTimeoutMs: 30_000 })).toMatchObject({
       keys: 3,
       featureLevel: 2,
     });
     await holder.graft.close();
     await old.kv.put("after-the-backup", "lost");
-    await cluster.node("a").kill();
+    await cluster.node("n1").kill();
 
-    const { node, folder } = await restore(file, { dataDir: cluster.dataDir("restored"), maxTtlMs: 0 });
+    const { node, folder } = await restore(file, { dataDir: cluster.dataDir("restored/n1"), maxTtlMs: 0 });
     await cluster.start(node, "current", { ...alone, dataDir: folder });
     await cluster.atNewestLevel([node]);
+    const operator = await expectAllInDefault(cluster);
+    expect(await operator.namespace("default")).toMatchObject({ keys: entries.length, limits: { watchers: 77 } });
     for (const graft of [old, await cluster.connect()]) {
       expect(await entriesOf(graft)).toEqual(entries);
       expect(await graft.once("report", () => undefined)).toMatchObject({ ran: false });

@@ -1,9 +1,8 @@
 /** Members compare their replicas under the released server configuration, and a released member is not disturbed by that. */
-import { readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { connectClient } from "../../src/index.ts";
-import { newNkeyUser } from "../conformance/accounts.ts";
 import { testFolder } from "../support/live-cluster.ts";
 import { distOf, releasedMissing, releasedSkipNote } from "./released.ts";
 import { CLUSTER, eventually, MixedCluster } from "./upgrade-cluster.ts";
@@ -24,30 +23,19 @@ describe.skipIf(releasedMissing)(`beside a released node${releasedSkipNote}`, ()
     timeout: 60_000,
   }, async () => {
     const folder = await testFolder();
-    const write = (name: string, content: string | Uint8Array): string => {
+    const write = (name: string, content: string): string => {
       writeFileSync(join(folder, name), content, { mode: 0o600 });
       return join(folder, name);
     };
-    const cluster = await MixedCluster.open(
-      readFileSync(RELEASED_CONFIGURATION, "utf8").replace(/^(\w+) = UREPLACE.*$/gm, (_, name: string) => {
-        const { seed, publicKey } = newNkeyUser();
-        write(`${name.toLowerCase()}.nk`, seed);
-        return `${name} = ${publicKey}`;
-      }),
-    );
-    const login = (user: string) => ({ servers: cluster.url, nkeyFile: join(folder, `${user}.nk`) });
+    const cluster = await MixedCluster.open(RELEASED_CONFIGURATION);
     const clusterKeyFile = write("cluster.keys", "ab".repeat(32));
     await Promise.all(
       ["n1", "n2", "n3"].map((id) => {
         const stateMachine = write(`${id}.mjs`, machineThatAnswers(id));
-        return cluster.start(id, id === "n3" ? "0.1.0" : "current", {
-          nats: login(id),
-          clusterKeyFile,
-          stateMachine,
-        });
+        return cluster.start(id, id === "n3" ? "0.1.0" : "current", { clusterKeyFile, stateMachine });
       }),
     );
-    const options = { ...login("client"), cluster: CLUSTER, name: "test", callTimeoutMs: 30_000 };
+    const options = { ...cluster.login("client"), cluster: CLUSTER, name: "test", callTimeoutMs: 30_000 };
     const { client, close } = await connectClient(options);
     onTestFinished(close);
     const { index } = await client.execute(Buffer.from("anything"));
