@@ -167,7 +167,7 @@ export class SnapshotFiles implements SnapshotStore {
 }
 
 async function readData({ file, meta }: CompleteSnapshot, offset: number, length: number): Promise<Uint8Array> {
-  const buffer = Buffer.alloc(Math.max(0, Math.min(length, meta.bytes - offset)));
+  const buffer = Buffer.allocUnsafeSlow(Math.max(0, Math.min(length, meta.bytes - offset)));
   const read = buffer.length === 0 ? 0 : await onDisk(file.read(buffer, offset));
   return buffer.subarray(0, read);
 }

@@ -6,7 +6,7 @@
  */
 import type { ByteString } from "./bytes.ts";
 import type { KvItem } from "./format.ts";
-import { bytesToStore, KeyRecord } from "./record.ts";
+import { bytesToStore, bytesToStoreBody, KeyRecord } from "./record.ts";
 import { type Address, offsetOf, Slabs, slotBytesFor } from "./slabs.ts";
 
 interface Block {
@@ -92,6 +92,19 @@ export class RecordMap {
     }
   }
 
+  /** Copies the valid body of a record, with generation 0. Returns false, and adds nothing, unless its key is above all others. */
+  append(body: Uint8Array): boolean {
+    const blockNumber = this.#blocks.length - 1;
+    const block = this.#block(blockNumber);
+    const at = block.length;
+    if (at > 0 && !this.#record(addressAt(block, at - 1)).isBelow(body)) return false;
+    const address = this.#slabs.allocate(bytesToStoreBody(body));
+    this.#record(address).writeBody(body, 0);
+    block.generationMin = 0;
+    this.#insert({ block, blockNumber, at, address: null }, address);
+    return true;
+  }
+
   delete(key: ByteString): void {
     const { block, blockNumber, at, address } = this.#find(key);
     if (address === null) return;
@@ -107,7 +120,7 @@ export class RecordMap {
     const blockNumber = this.#blockNumberOf(key);
     const block = this.#block(blockNumber);
     let low = 0;
-    // A restore adds the keys in order, so the highest key is tried first.
+    // Keys are often added in order, so the highest key is tried first.
     let at = block === this.#blocks.at(-1) ? block.length - 1 : block.length >>> 1;
     for (let high = block.length; low < high; at = (low + high) >>> 1) {
       const address = addressAt(block, at);
@@ -129,7 +142,7 @@ export class RecordMap {
   }
 
   #insert({ block, blockNumber, at }: Place, address: Address): void {
-    block.addresses.copyWithin(at + 1, at, block.length);
+    if (at < block.length) block.addresses.copyWithin(at + 1, at, block.length);
     block.addresses[at] = address;
     block.length += 1;
     this.#size += 1;

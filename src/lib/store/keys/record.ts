@@ -1,12 +1,14 @@
 /**
  * The layout of one key with its value in memory. The record has the bytes that it has in a snapshot (`snapshot.ts`), so a snapshot
- * copies it without encoding anything. Numbers are big-endian.
+ * and a restore copy it without encoding anything. Numbers are big-endian.
  *
  *     slot   = generation u32 | record
- *     record = length u32 | key length u16 | key | revision u64 | value length u32 | value
+ *     record = length u32 | body
+ *     body   = key length u16 | key | revision u64 | value length u32 | value
  */
+import { isUtf8 } from "node:buffer";
 import type { ByteString } from "./bytes.ts";
-import type { KvItem } from "./format.ts";
+import { KEY_BYTES_MAX, type KvItem, VALUE_BYTES_MAX } from "./format.ts";
 
 const RECORD_AT = 4;
 const KEY_LENGTH_AT = 8;
@@ -17,6 +19,29 @@ const HIGH = 2 ** 32;
 
 /** The size of the slot that an item needs. */
 export const bytesToStore = ({ key, value }: KvItem): number => KEY_AT + key.length + MIDDLE_BYTES + value.length;
+
+export const bytesToStoreBody = (body: Uint8Array): number => KEY_LENGTH_AT + body.length;
+
+const BODY_KEY_AT = KEY_AT - KEY_LENGTH_AT;
+/** The first 16 bits of a revision are below this if it is a safe integer. */
+const REVISION_TOP_END = 2 ** (53 - 48);
+
+const u16At = (bytes: Uint8Array, at: number): number => ((bytes[at] ?? 0) << 8) | (bytes[at + 1] ?? 0);
+
+/** Checks the body of a record. It creates no object for an ASCII key, because a restore checks millions. */
+export function isValidBody(body: Uint8Array): boolean {
+  const keyEnd = BODY_KEY_AT + u16At(body, 0);
+  const valueAt = keyEnd + MIDDLE_BYTES;
+  const valueBytes = u16At(body, valueAt - 4) * 0x10000 + u16At(body, valueAt - 2);
+  if (keyEnd - BODY_KEY_AT > KEY_BYTES_MAX || valueBytes > VALUE_BYTES_MAX) return false;
+  if (valueAt + valueBytes !== body.length || u16At(body, keyEnd) >= REVISION_TOP_END) return false;
+  for (let at = BODY_KEY_AT; at < keyEnd; at += 1)
+    if ((body[at] ?? 0) >= 0x80) return isUtf8(body.subarray(at, keyEnd));
+  return true;
+}
+
+/** The size of the key and the value in a valid body. */
+export const contentBytesOf = (body: Uint8Array): number => body.length - BODY_KEY_AT - MIDDLE_BYTES;
 
 /** A view of a slot. It is valid only until the next change of its map, and so are the arrays that it returns. */
 export class KeyRecord implements KvItem {
@@ -63,6 +88,24 @@ export class KeyRecord implements KvItem {
     return length - key.length;
   }
 
+  /** Whether the record's key is lower than the key in `body`. */
+  isBelow(body: Uint8Array): boolean {
+    const start = this.#at + KEY_AT;
+    const length = this.#keyEnd - start;
+    const otherLength = u16At(body, 0);
+    for (let place = 0; place < length && place < otherLength; place += 1) {
+      const difference = (this.#page[start + place] ?? 0) - (body[BODY_KEY_AT + place] ?? 0);
+      if (difference !== 0) return difference < 0;
+    }
+    return length < otherLength;
+  }
+
+  /** The slot must have `bytesToStoreBody(body)` bytes or more. */
+  writeBody(body: Uint8Array, generation: number): void {
+    const page = this.#page;
+    page.set(body, page.writeUInt32BE(body.length, page.writeUInt32BE(generation, this.#at)));
+  }
+
   /** The slot must have `bytesToStore(item)` bytes or more. */
   write(item: KvItem, generation: number): void {
     const { key, revision, value } = item;
@@ -77,8 +120,7 @@ export class KeyRecord implements KvItem {
   }
 
   get #keyEnd(): number {
-    const at = this.#at + KEY_LENGTH_AT;
-    return this.#at + KEY_AT + (((this.#page[at] ?? 0) << 8) | (this.#page[at + 1] ?? 0));
+    return this.#at + KEY_AT + u16At(this.#page, this.#at + KEY_LENGTH_AT);
   }
 
   #viewFrom(start: number): Uint8Array {

@@ -9,7 +9,9 @@
  */
 import { GraftError } from "../../errors.ts";
 import { KvReader, KvWriter } from "./bytes.ts";
-import { KEY_BYTES_MAX, type KvItem, VALUE_BYTES_MAX } from "./format.ts";
+import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from "./format.ts";
+import { contentBytesOf, isValidBody } from "./record.ts";
+import type { RecordMap } from "./record-map.ts";
 
 const VERSION = 1;
 const LENGTH_BYTES = 4;
@@ -19,21 +21,22 @@ export const encodeHeader = (count: number): Uint8Array =>
   new KvWriter().value(new KvWriter().u8(VERSION).u64(count).bytes()).bytes();
 
 /**
- * Reads as many items as the snapshot's header announces. The value of an item is a view, which `onItem` must copy.
+ * Copies as many records as the snapshot's header announces into the empty `map`. Returns the size of their keys and values.
  * @throws GraftError SNAPSHOT_UNREADABLE
  */
-export async function readItems(records: RecordReader, onItem: (item: KvItem) => void): Promise<void> {
+export async function readKeyRecords(records: RecordReader, map: RecordMap): Promise<number> {
   const header = await records.next();
   if (header === null) throw unreadable("it ends before its keys");
   const expected = recordCountOf(header);
+  let bytes = 0;
   for (let read = 0; read < expected; read += 1) {
     const record = records.take() ?? (await records.next());
     if (record === null) throw unreadable(`it holds ${read} keys of ${expected}`);
-    const reader = new KvReader(record);
-    const item = { key: reader.key(KEY_BYTES_MAX), revision: reader.u64(), value: reader.valueView(VALUE_BYTES_MAX) };
-    if (!reader.finished) throw unreadable(`record ${read + 1} is malformed`);
-    onItem(item);
+    if (!isValidBody(record)) throw unreadable(`record ${read + 1} is malformed`);
+    if (!map.append(record)) throw unreadable(`record ${read + 1} is out of order`);
+    bytes += contentBytesOf(record);
   }
+  return bytes;
 }
 
 export function recordCountOf(header: Uint8Array): number {
@@ -50,6 +53,9 @@ export class RecordReader {
   /** The latest chunk, of which `#at` bytes have been read. */
   #chunk: Buffer = Buffer.alloc(0);
   #at = 0;
+  /** Where the chunk lies. Asking the chunk for each record would cost as much as copying the record. */
+  #memory: ArrayBufferLike = this.#chunk.buffer;
+  #chunkAt = 0;
 
   constructor(chunks: AsyncIterable<Uint8Array>) {
     this.#chunks = chunks[Symbol.asyncIterator]();
@@ -73,7 +79,7 @@ export class RecordReader {
     const end = start + checkedLength(this.#chunk.readUInt32BE(this.#at));
     if (end > this.#chunk.length) return null;
     this.#at = end;
-    return this.#chunk.subarray(start, end);
+    return new Uint8Array(this.#memory, this.#chunkAt + start, end - start);
   }
 
   async #copy(length: number): Promise<Buffer> {
@@ -92,6 +98,8 @@ export class RecordReader {
       const { done, value } = await this.#chunks.next();
       if (done === true) return false;
       this.#chunk = Buffer.from(value.buffer, value.byteOffset, value.length);
+      this.#memory = value.buffer;
+      this.#chunkAt = value.byteOffset;
       this.#at = 0;
     }
     return true;

@@ -29,7 +29,7 @@ import {
 import { OpenSnapshot } from "./open-snapshot.ts";
 import type { KeyRecord } from "./record.ts";
 import { RecordMap } from "./record-map.ts";
-import { RecordReader, readItems } from "./snapshot.ts";
+import { RecordReader, readKeyRecords } from "./snapshot.ts";
 
 /** A page ends before the item that would exceed this size, but always holds at least one item. */
 const PAGE_BYTES_MAX = 256 * 1024;
@@ -109,14 +109,10 @@ export class KvMachine implements StateMachine {
   /** Works like `restore`, for the next records of `reader`. With `isLast`, no record may follow the keys. */
   async load(reader: RecordReader, isLast: boolean): Promise<void> {
     const records = new RecordMap();
-    let bytes = 0;
-    await readItems(reader, (item) => {
-      records.set(item, 0);
-      bytes += storedBytes(item.key, item.value);
-    });
+    const contentBytes = await readKeyRecords(reader, records);
     if (isLast) await reader.end();
     this.#records = records;
-    this.#bytes = bytes;
+    this.#bytes = contentBytes + records.size * KEY_OVERHEAD_BYTES;
     // Open snapshots go on reading the old map, which no longer changes.
     this.#snapshots.clear();
   }

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { byteStringOf } from "../../../../src/lib/store/keys/bytes.ts";
+import { byteStringOf, KvWriter } from "../../../../src/lib/store/keys/bytes.ts";
 import {
   decodeCommand,
   decodeQuery,
@@ -8,10 +8,12 @@ import {
   type Expectation,
   encodeCommand,
   encodeQuery,
+  KEY_BYTES_MAX,
   type KvCommand,
   VALUE_BYTES_MAX,
 } from "../../../../src/lib/store/keys/format.ts";
-import { KvMachine } from "../../../../src/lib/store/keys/state-machine.ts";
+import { encodeHeader } from "../../../../src/lib/store/keys/snapshot.ts";
+import { KvMachine, storedBytes } from "../../../../src/lib/store/keys/state-machine.ts";
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 
@@ -219,6 +221,36 @@ describe("a snapshot", () => {
     expect(other.hash()).not.toBe(one.hash());
     other.apply(encodeCommand({ type: "delete", key: "gone" }), 9);
     expect(other.hash()).toBe(one.hash());
+  });
+
+  const record = (name: string, size = 1, revisionHigh = 0): KvWriter =>
+    new KvWriter().key(name).u32(revisionHigh).u32(1).value(new Uint8Array(size));
+  function snapshotOf(records: readonly KvWriter[]): AsyncIterable<Uint8Array> {
+    const writer = new KvWriter().raw(encodeHeader(records.length));
+    for (const each of records) writer.value(each.bytes());
+    return streamed([writer.bytes()], writer.length);
+  }
+
+  test("with the longest key, the largest value and the highest revision is restored, and counted for the quota", async () => {
+    const machine = new KvMachine();
+    const longest = "k".repeat(KEY_BYTES_MAX);
+    await machine.restore(snapshotOf([record("k", 0), record(longest, VALUE_BYTES_MAX, 2 ** 21 - 1)]));
+    expect(machine.get(longest)?.revision).toBe(2 ** 53 - 2 ** 32 + 1);
+    expect(machine.bytes).toBe(storedBytes("k", "") + storedBytes(longest, { length: VALUE_BYTES_MAX }));
+  });
+
+  test.each([
+    ["keys that are out of order", [record("b"), record("a")]],
+    ["a key after a longer one that begins with it", [record("ab"), record("a")]],
+    ["the same key twice", [record("a"), record("a")]],
+    ["a key that is not UTF-8", [record("a\xff")]],
+    ["a key that is too long", [record("k".repeat(KEY_BYTES_MAX + 1))]],
+    ["a value that is too large", [record("a", VALUE_BYTES_MAX + 1)]],
+    ["a revision that is not a safe integer", [record("a", 1, 2 ** 21)]],
+    ["bytes after a value", [record("a").u8(0)]],
+    ["a record that ends after its key", [new KvWriter().key("a")]],
+  ])("with %s is refused", async (_, records) => {
+    await expect(new KvMachine().restore(snapshotOf(records))).rejects.toMatchObject({ code: "SNAPSHOT_UNREADABLE" });
   });
 
   test("that is cut short is refused, and the state is kept", async () => {
