@@ -36,6 +36,8 @@ interface ProtocolHandler {
   resetOutbound(): void;
 }
 
+type ClientInternals = NatsConnection & { readonly protocol: ProtocolHandler };
+
 /** Less than this is joined into one buffer at the end of the turn. More is written at once, without a copy. */
 const JOINED_BYTES_MAX = 32 * 1024;
 
@@ -47,14 +49,16 @@ export async function connectOver(greetedSocket: GreetedSocket, options: Connect
   // The package's own `connect` does the same with its own transport.
   setTransportFactory({ factory: () => new SocketTransport(), dnsResolveFn: nodeResolveHost });
   const withSocket: SocketOptions = { ...options, greetedSocket };
-  const client = (await NatsConnectionImpl.connect(withSocket)) as NatsConnection & {
-    readonly protocol: ProtocolHandler;
-  };
+  const client = (await NatsConnectionImpl.connect(withSocket)) as ClientInternals;
   useDirectIo(client.protocol, greetedSocket.socket);
   // This rejects the flushes that still wait, which the client does only when it reconnects.
   void client.closed().then(() => client.protocol.resetOutbound());
   return client;
 }
+
+/** The size of what a client of `connectOver` has not yet given to its socket. */
+export const unwrittenBytesOf = (client: NatsConnection): number =>
+  (client as ClientInternals).protocol.outbound.size();
 
 class SocketTransport extends NodeTransport {
   override async connect(server: Parameters<NodeTransport["connect"]>[0], options: SocketOptions): Promise<void> {

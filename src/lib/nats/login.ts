@@ -7,7 +7,7 @@ import { codeOf, reasonOf } from "../errors.ts";
 import { realClock } from "../platform/real-clock.ts";
 import { WAIT_MS_MAX } from "../raft/core/types.ts";
 import type { NatsClientConnection } from "../raft/ports/nats-connection.ts";
-import { connectOver } from "./adapter.ts";
+import { connectOver, unwrittenBytesOf } from "./adapter.ts";
 import { readSecrets } from "./credentials.ts";
 import { isTlsCode, LoginRefused, serverErrorIn, tlsReason } from "./diagnosis.ts";
 import type { Dialed } from "./dialer.ts";
@@ -23,6 +23,8 @@ const FALLBACK_SHARE = 0.8;
 export interface OwnConnection extends Dialed {
   readonly client: NatsClientConnection;
   bytesReceived(): number;
+  /** Whether the operating system has taken all that was published. */
+  isDrained(): boolean;
   /** Resolves if the same address greets a new socket within the timeout. */
   probe(signal: AbortSignal): Promise<void>;
 }
@@ -72,6 +74,7 @@ export function prepareLogin(
         client,
         isShuttingDown: client.info?.ldm === true,
         bytesReceived: () => greeted.socket.bytesRead,
+        isDrained: () => greeted.socket.writableLength === 0 && unwrittenBytesOf(client) === 0,
         probe: (parent) =>
           withTimeout({ clock: realClock, timeoutMs, parent }, async (probing) => {
             (await openSocket(address, tls, probing)).socket.destroy();

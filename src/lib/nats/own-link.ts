@@ -44,6 +44,10 @@ export class OwnLink extends ClientLink {
     return isSent;
   }
 
+  get isDrained(): boolean {
+    return this.#current?.connection.isDrained() ?? false;
+  }
+
   renew(): void {
     if (this.#current !== null) this.#reconnect(this.#current.connection, `the connection to ${this.shown} was lost`);
   }

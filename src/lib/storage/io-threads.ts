@@ -12,6 +12,7 @@
  * number has been reused, which is harmless only for a sync.
  */
 import { Worker } from "node:worker_threads";
+import { freeIfLarge } from "../platform/large-buffers.ts";
 import { IO_PROGRAM, type Io, type IoCalls, type IoReply } from "./io-calls.ts";
 
 /** The log, a spare segment, a snapshot and the check of the folder can each have one call in progress. */
@@ -141,6 +142,7 @@ function readByCopy(call: Call): Call {
   const resolve = (bytes: Uint8Array): void => {
     buffer.set(bytes);
     call.resolve(bytes.length);
+    freeIfLarge(bytes);
   };
   return { ...call, args: [descriptor, buffer.length, position], resolve };
 }

@@ -4,11 +4,19 @@
  */
 import "./plain-numbers.ts";
 
+import protobuf from "protobufjs/minimal.js";
 import { graft as decoders } from "./generated/client-decoders.js";
 import { graft as encoders } from "./generated/client-encoders.js";
 
 type Encoder<Schema extends { encode: unknown }> = Pick<Schema, "encode">;
 type Decoder<Schema extends { decode: unknown }> = Pick<Schema, "decode">;
+
+/** Returns a writer with room for `bytes`. By itself, a writer grows to fit a large field, and then doubles to add its message's length. */
+export function writerFor(bytes: number): protobuf.Writer {
+  const writer = protobuf.Writer.create();
+  if (bytes > writer.buf.length) writer.buf = Buffer.allocUnsafe(bytes);
+  return writer;
+}
 
 export const requestEncoder: Encoder<typeof encoders.raft.v1.ClientRequest> = encoders.raft.v1.ClientRequest;
 export const responseDecoder: Decoder<typeof decoders.raft.v1.ClientResponse> = decoders.raft.v1.ClientResponse;

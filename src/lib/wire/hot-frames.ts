@@ -9,6 +9,7 @@
 import type { Entry } from "../raft/core/entry.ts";
 import type { AppendEntries, Body, Heartbeat, Message } from "../raft/core/message.ts";
 import type { Member, Term } from "../raft/core/types.ts";
+import { copyEntries } from "../raft/driver/apply/entry-pages.ts";
 import { heartbeatOf } from "./bodies.ts";
 import { checkedCount } from "./counts.ts";
 import { countBytes, writeCount, writeVarint } from "./entries.ts";
@@ -135,7 +136,7 @@ function entriesFrom(
   leaderTerm: Term,
 ): Entry[] | null {
   const from = reader.at;
-  const kept = new Uint8Array(bytes.subarray(from));
+  let kept: Uint8Array | undefined;
   const entries: Entry[] = [];
   let before = firstTerm;
   while (reader.at < bytes.length && entries.length < ENTRIES_MAX) {
@@ -151,6 +152,7 @@ function entriesFrom(
     const contentBytes = reader.varint();
     const isWhole = contentBytes === end - reader.at;
     if (!isWhole || isNoOp !== (contentBytes === 0)) return null;
+    kept ??= copyEntries(bytes.subarray(from), contentBytes);
     const start = reader.at - from;
     entries.push(
       isNoOp

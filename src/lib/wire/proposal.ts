@@ -1,7 +1,10 @@
 /** Holds a client's command from the moment of the call until a session is free to send it. */
 import type { Pipelining } from "../raft/ports/client-listener.ts";
-import { requestEncoder } from "./client-schema.ts";
+import { requestEncoder, writerFor } from "./client-schema.ts";
 import { checkedCount } from "./counts.ts";
+
+/** Covers the tags, lengths and numbers around a command. */
+const HEAD_BYTES_MAX = 48;
 
 export class ClientProposal {
   readonly command: Uint8Array;
@@ -16,12 +19,13 @@ export class ClientProposal {
     const { command } = this;
     checkedCount(clientId, "clientId");
     checkedCount(sequence, "sequence");
+    const writer = writerFor(command.length + HEAD_BYTES_MAX);
     if (pipelining === undefined)
-      return requestEncoder.encode({ propose: { clientId, sequence, command } }).finish(true);
+      return requestEncoder.encode({ propose: { clientId, sequence, command } }, writer).finish(true);
     const floor = checkedCount(pipelining.floor, "floor");
     if (pipelining.target === "extended")
-      return requestEncoder.encode({ submitExtended: { clientId, sequence, floor, command } }).finish(true);
+      return requestEncoder.encode({ submitExtended: { clientId, sequence, floor, command } }, writer).finish(true);
     const store = pipelining.target === "store";
-    return requestEncoder.encode({ submit: { clientId, sequence, floor, store, command } }).finish(true);
+    return requestEncoder.encode({ submit: { clientId, sequence, floor, store, command } }, writer).finish(true);
   }
 }

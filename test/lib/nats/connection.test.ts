@@ -2,6 +2,7 @@ import { EventEmitter, once } from "node:events";
 import { createServer, type Server, Socket } from "node:net";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
+import { crc32 } from "node:zlib";
 import { connect } from "nats";
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { type Broker, startBroker } from "../../../src/lab/broker/server.ts";
@@ -607,4 +608,25 @@ test.each(["close", "drain"] as const)("an adopted connection that the applicati
   expect(reported.events.slice(1)).toEqual([expect.stringMatching(/is closed$/), "ended for good: NATS_CLOSED"]);
   expect(transport.counters.droppedDisconnected).toBe(2);
   expect(() => adoptNats(connection)).toThrow(expect.objectContaining({ code: "NATS_UNREACHABLE" }));
+});
+
+test("large frames arrive whole, both those that the socket takes at once and those that wait for it", async () => {
+  const [sender, { reported }] = [await join("n1"), await join("n2")];
+  const commands: Uint8Array[] = [];
+  const drained = new Set<boolean | undefined>();
+  // The broker runs in this thread, so nothing is read until the loop ends.
+  for (let waiting = 0; waiting < 3 && commands.length < 200; waiting += sender.link.isDrained ? 0 : 1) {
+    const command = new Uint8Array(200 * 1024).fill(commands.length + 1);
+    const entries = [{ type: "command", index: 1, term: 1, command } as const];
+    const body = { type: "appendEntries", prev: { index: 0, term: 0 }, entries, commitIndex: 0 } as const;
+    sender.transport.send({ ...heartbeat("n1", 1, "n2"), body });
+    commands.push(command);
+    drained.add(sender.link.isDrained);
+  }
+  expect(drained).toContain(false);
+  expect(sender.transport.counters.bytesSent).toBeGreaterThan(commands.length * 200 * 1024);
+  await reported.until(() => reported.messages.length === commands.length || sender.reported.count("disconnected") > 0);
+  const received = reported.messages.flatMap(({ body }) => (body.type === "appendEntries" ? body.entries : []));
+  const checksums = received.map((entry) => entry.type === "command" && crc32(entry.command));
+  expect(checksums).toEqual(commands.map((command) => crc32(command)));
 });

@@ -49,7 +49,7 @@ export interface EndpointOptions {
   readonly boot: string;
   readonly clock: Clock;
   readonly log: TransportLog;
-  /** Returns false if the network is down and nothing was sent. */
+  /** Returns false if the network is down and nothing was sent. It may free `bytes`. */
   readonly publish: (subject: string, bytes: Uint8Array) => boolean;
 }
 
@@ -203,9 +203,10 @@ export class Endpoint {
       message,
       ...(answers === null ? {} : { answers }),
     });
+    const { length } = bytes;
     if (!this.#options.publish(this.#subjects.to(to), bytes)) return this.#dropped();
     this.#counters.framesSent += 1;
-    this.#counters.bytesSent += bytes.length;
+    this.#counters.bytesSent += length;
   }
 
   #dropped(): void {

@@ -14,6 +14,7 @@ import { GraftError } from "../../errors.ts";
 import { natsRefused } from "../../nats/errors.ts";
 import { type OnceLog, onceLog, type TransportLog } from "../../nats/log.ts";
 import { appliedBy, subscriptionToAll, subscriptionToOne, subscriptionToOwnName } from "../../nats/subjects.ts";
+import { freeIfLarge } from "../../platform/large-buffers.ts";
 import type { Message } from "../../raft/core/message.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import type { Clock, Timer } from "../../raft/ports/clock.ts";
@@ -81,16 +82,17 @@ export class LinkTransport implements Transport {
   start(identity: TransportIdentity, handlers: TransportHandlers): Promise<void> {
     if (this.#endpoint !== null || this.#closed !== null) throw new Error("a transport is started once");
     const { link } = this.#options;
-    const endpoint = new Endpoint(
-      { ...this.#options, stats: this.#stats, publish: link.publish.bind(link) },
-      identity,
-      {
-        onMessage: (message) => this.#receive(message, handlers),
-        onConnected: (connection) => handlers.onConnected(connection),
-        onDisconnected: (reason) => handlers.onDisconnected(reason),
-        onDuplicateId: () => handlers.onDuplicateId(),
-      },
-    );
+    function publish(subject: string, frame: Uint8Array): boolean {
+      const isSent = link.publish(subject, frame);
+      if (link.isDrained === true) freeIfLarge(frame);
+      return isSent;
+    }
+    const endpoint = new Endpoint({ ...this.#options, stats: this.#stats, publish }, identity, {
+      onMessage: (message) => this.#receive(message, handlers),
+      onConnected: (connection) => handlers.onConnected(connection),
+      onDisconnected: (reason) => handlers.onDisconnected(reason),
+      onDuplicateId: () => handlers.onDuplicateId(),
+    });
     this.#endpoint = endpoint;
     this.#detector = this.#detect(identity, handlers);
     this.#subscribe(endpoint, identity);

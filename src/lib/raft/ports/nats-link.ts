@@ -55,6 +55,8 @@ export interface NatsLink {
    * are sent.
    */
   publish(subject: string, bytes: Uint8Array, reply?: string): boolean;
+  /** True if the link keeps no reference to the bytes of any publication. A link that cannot know that omits this property. */
+  readonly isDrained?: boolean;
   /**
    * Subscribes to `subject`. If the server forbids that, the link calls `onRefused`, retries later, and calls
    * `onRefused` after each further refusal. `queue` names a queue group, in which one subscriber receives each message.

@@ -5,6 +5,7 @@
  * Invariant: a slab has no holes. Freeing a slot moves the slab's last slot into its place, so only the last page has unused space.
  * Memory is therefore compacted in steps of one slot, however the sizes change.
  */
+import { freeIfLarge } from "../../platform/large-buffers.ts";
 
 /** The number of a page times PAGE_BYTES_MAX, plus the offset in that page. */
 export type Address = number;
@@ -96,13 +97,8 @@ export class Slabs {
     this.#pages[number] = null;
     this.#unusedNumbers.push(number);
     this.#bytes -= bytes.length;
-    if (2 * bytes.length > PAGE_BYTES_MAX) release(bytes);
+    freeIfLarge(bytes);
   }
 }
 
 const lastSlotOf = ({ number, usedBytes, slotBytes }: Page): Address => number * PAGE_BYTES_MAX + usedBytes - slotBytes;
-
-/** Only a full collection frees an old buffer. This transfers the memory to a new one, which the next minor collection frees. */
-function release({ buffer }: Buffer): void {
-  structuredClone(buffer, { transfer: [buffer as ArrayBuffer] });
-}

@@ -10,6 +10,7 @@
  * - A copy of a command that is refused here was never admitted.
  */
 import { type Flight, FlowWindow } from "../../../platform/flow-window.ts";
+import { freeIfLarge } from "../../../platform/large-buffers.ts";
 import { FairBudget } from "../../../raft/driver/requests/fair-budget.ts";
 import { atOnce, type ClientRequest, type OnRequest, type Respond } from "../../../raft/ports/client-listener.ts";
 import type { Clock } from "../../../raft/ports/clock.ts";
@@ -106,6 +107,7 @@ export class CommandScheduler {
       waiting.client.queuedCommandCost -= waiting.expectedCost;
       this.#queuedCost.add(waiting.client.namespace, -waiting.expectedCost);
       handle(waiting);
+      if (waiting.command.type === "propose") freeIfLarge(waiting.command.command);
       return waiting.expectedCost;
     });
   }

@@ -24,6 +24,7 @@
  */
 import type { ClientRequest, Pipelining, Target } from "../../ports/client-listener.ts";
 import { readU64, writeU64 } from "./big-endian.ts";
+import { allocateEntry } from "./entry-pages.ts";
 
 const REGISTER = 1;
 const IN_SESSION = 2;
@@ -46,29 +47,6 @@ export type CommandEnvelope =
   | { readonly type: "register"; readonly clientId: number | null; readonly namespace?: string }
   | Extract<ClientRequest, { type: "propose" }>
   | { readonly type: "leader" | "logged"; readonly command: Uint8Array };
-
-/**
- * Envelopes are allocated from dedicated pages. Envelopes leave the log in the order of their arrival, so whole pages
- * are freed together. In Buffer's shared pool, each envelope would keep unrelated short-lived bytes in memory.
- */
-const PAGE_BYTES = 64 * 1024;
-const PAGED_BYTES_MAX = PAGE_BYTES / 8;
-let page = new ArrayBuffer(0);
-let pageUsed = 0;
-
-/**
- * Allocates a plain Uint8Array and not a Buffer. Envelopes from the leader are plain arrays too, and V8 runs the code
- * that reads them faster when it sees only one type.
- */
-function paged(bytes: number): Uint8Array {
-  if (bytes > PAGED_BYTES_MAX) return new Uint8Array(bytes);
-  if (bytes > page.byteLength - pageUsed) {
-    page = new ArrayBuffer(PAGE_BYTES);
-    pageUsed = 0;
-  }
-  pageUsed += bytes;
-  return new Uint8Array(page, pageUsed - bytes, bytes);
-}
 
 /** Copies a request into the envelope that the log stores. A request of a namespace must be an extended command. */
 export function encodeEnvelope(request: Exclude<ClientRequest, { type: "read" }>): Uint8Array {
@@ -127,7 +105,7 @@ export const encodeLeaderCommand = (command: Uint8Array): Uint8Array => wrapped(
 export const encodeLoggedCommand = (command: Uint8Array): Uint8Array => wrapped(LOGGED, LOGGED_HEADER_BYTES, command);
 
 function wrapped(kind: number, headerBytes: number, command: Uint8Array): Uint8Array {
-  const envelope = paged(headerBytes + command.length);
+  const envelope = allocateEntry(headerBytes + command.length);
   envelope[0] = kind;
   envelope.set(command, headerBytes);
   return envelope;

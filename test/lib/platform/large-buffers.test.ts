@@ -1,0 +1,10 @@
+import { expect, test } from "vitest";
+import { freeIfLarge } from "../../../src/lib/platform/large-buffers.ts";
+
+const KIB = 1024;
+
+test("a large buffer is freed, while a small one and a part of a larger one are left alone", () => {
+  const all = [Buffer.allocUnsafe(64 * KIB), Buffer.allocUnsafe(100), new Uint8Array(128 * KIB).subarray(0, 64 * KIB)];
+  for (const bytes of all) freeIfLarge(bytes);
+  expect(all.map(({ length }) => length)).toEqual([0, 100, 64 * KIB]);
+});
