@@ -27,6 +27,16 @@ const nodeFilesInClient = (outputs) =>
     )
     .map((source) => `dist/client.js loads ${source}, which only a node needs.`);
 
+/** The main thread of `graft node` only watches its worker, and what it loads stays in memory for as long as the node runs. */
+const clientInNodeCommand = (outputs) =>
+  Object.keys(outputs)
+    .filter((file) => /^src\/cli\/(bin\/graft|commands\/node)\.ts$/.test(outputs[file].entryPoint))
+    .flatMap((file) => sourcesLoadedBy(outputs, file, ["import-statement"]))
+    .filter((source) =>
+      /^src\/lib\/client\/graft\.ts$|node_modules\/(nats\/index|protobufjs\/minimal)\.js$/.test(source),
+    )
+    .map((source) => `graft node loads ${source} in its main thread.`);
+
 /** Only a typed state machine needs Immer. */
 const eagerImmer = (outputs) =>
   sourcesLoadedBy(outputs, "dist/index.js", ["import-statement"])
@@ -58,6 +68,7 @@ export const bundleViolations = (outputs) => [
   ...labFilesIn(outputs, "dist/workers/node-library.cjs", []),
   ...labFilesIn(outputs, "dist/index.js", ["import-statement"]),
   ...nodeFilesInClient(outputs),
+  ...clientInNodeCommand(outputs),
   ...eagerImmer(outputs),
   ...eagerPromClient(outputs, "dist/index.js", ["import-statement"]),
   ...eagerPromClient(outputs, "dist/workers/node-library.cjs", []),

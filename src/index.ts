@@ -34,8 +34,9 @@ export type {
 } from "./lib/node/compat/graft-node.ts";
 export type { Nats2Connection as NatsConnection } from "./lib/node/environment.ts";
 export type { Lead, LeadOptions, RunOptions } from "./lib/node/lease-guard.ts";
+export type { RaftNats } from "./lib/node/node-client.ts";
 export type { RaftNodeOptions, RecordOptions } from "./lib/node/options.ts";
-export type { CloseOptions, RaftNats, RaftNode, RaftNodeEvents } from "./lib/node/raft-node.ts";
+export type { CloseOptions, RaftNode, RaftNodeEvents } from "./lib/node/raft-node.ts";
 export type { RescueOptions, RescueOutcome, RescuePlan } from "./lib/node/restore/rescue.ts";
 export type { RestoreOptions } from "./lib/node/restore/restore.ts";
 export type { RestoredCluster } from "./lib/node/restore/successor-folder.ts";

@@ -437,3 +437,6 @@ export function reasonOf(error: unknown): string {
 
 /** Returns the code that the system or a library gave the error, such as ENOENT, or "" if there is none. */
 export const codeOf = (error: unknown): string => (isError(error) && "code" in error ? String(error.code) : "");
+
+export const tooLarge = (bytes: number, allowedBytes: number): GraftError =>
+  new GraftError("TOO_LARGE", `${bytes} bytes, but at most ${allowedBytes} are allowed`, { bytes, allowedBytes });

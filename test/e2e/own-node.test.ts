@@ -13,6 +13,7 @@ import { startCluster } from "../../src/lab/cluster/cluster.ts";
 import { KvClient } from "../../src/lib/client/kv-client.ts";
 import { GraftError } from "../../src/lib/errors.ts";
 import type { GraftNode } from "../../src/lib/node/compat/graft-node.ts";
+import { NodeClient } from "../../src/lib/node/node-client.ts";
 import { type NodeEngine, RaftNode } from "../../src/lib/node/raft-node.ts";
 import { type ElectedNode, startNode } from "../../src/lib/node/start-node.ts";
 import type { RaftNodeOptions } from "../../src/lib/node/start-raft-node.ts";
@@ -143,7 +144,8 @@ test("a closing node serves calls until it has stopped, and repeated close() cal
   const engine = { close, drain: async () => undefined } as Partial<NodeEngine> as NodeEngine;
   const connection = await connect({ servers: url });
   onTestFinished(() => connection.close());
-  const node = new RaftNode({ id: "n2", clusterName: "zy", engine, nats: { connection } });
+  const client = new NodeClient({ id: "n2", clusterName: "zy", nats: { connection } });
+  const node = new RaftNode({ id: "n2", clusterName: "zy", engine, client });
   const closing = [node.close(), node.close()];
   await kvOf(node).put("key", bytes("value"));
   expect((await kvOf(node).get("key"))?.value).toEqual(bytes("value"));
@@ -155,7 +157,7 @@ test("a closing node serves calls until it has stopped, and repeated close() cal
 });
 
 test("a leader whose thread dies emits the change to stopped and the loss of its leadership", async () => {
-  const node = new RaftNode({ id: "n2", clusterName: "zy", engine: {} as NodeEngine, nats: { servers: "" } });
+  const node = new RaftNode({ id: "n2", clusterName: "zy", engine: {} as NodeEngine, client: null });
   const reported: unknown[] = [];
   node.on("stateChange", ({ to }) => reported.push(to)).on("leaderChange", ({ leader }) => reported.push(leader));
   const stopped = new Promise((resolve) => node.on("stopped", resolve).on("error", () => undefined));

@@ -18,7 +18,6 @@ import { WhyLineFilter, whySentence } from "../../i18n/why-sentence.ts";
 import { tuneGarbageCollection } from "../../lab/cluster/memory.ts";
 import type { GraftError } from "../../lib/errors.ts";
 import type { GraftReport } from "../../lib/node/compat/election-report.ts";
-import { startNode } from "../../lib/node/start-node.ts";
 import { startRaftNode } from "../../lib/node/start-raft-node.ts";
 import type { FormationWait } from "../../lib/node/worker/protocol.ts";
 import { isFirstPreVote } from "../../lib/operations/diagnostics/first-pre-vote.ts";
@@ -92,7 +91,10 @@ export const NODE_COMMAND: CliCommand<NodeCommandSettings, NodeCommandEnvironmen
     ...thisProcess,
     async startNode({ raft, name, size, isSizeGiven, nats, dataDir, id, timing }, { onWhy, ...start }) {
       const own = { cluster: { name, size }, nats, dataDir, timing, ...(id === null ? {} : { id }) };
-      if (raft === null) return startNode({ protocol: "graft", ...own });
+      if (raft === null) {
+        const { startGraftNode } = await import("../../lib/node/compat/graft-node.ts");
+        return startGraftNode({ protocol: "graft", ...own });
+      }
       const { clusterKeyFile, ...more } = raft;
       const key = clusterKeyFile === null ? {} : { clusterKeyFile };
       const cluster = isSizeGiven ? { name, size } : { name };

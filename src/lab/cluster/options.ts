@@ -1,8 +1,8 @@
 /** The options of `startCluster` and their checks. The options that a single node has too are checked by the library. */
 
 import { checkFunction } from "../../lib/client/arguments.ts";
-import { warnOfUnknownNats } from "../../lib/client/session/connect.ts";
 import { isRecord } from "../../lib/errors.ts";
+import { warnOfUnknownNats } from "../../lib/nats/option-checks.ts";
 import type { NodeSizes } from "../../lib/node/environment.ts";
 import { absolutePaths, checkObjectOption, checkWhole, isFolder, isWhole, must } from "../../lib/node/option-checks.ts";
 import {

@@ -1,11 +1,10 @@
 /** Checks keys, values and expectations at run time, for JavaScript callers. An invalid argument is rejected before anything is sent. */
 
 import { types } from "node:util";
-import { invalidOption } from "../errors.ts";
+import { invalidOption, tooLarge } from "../errors.ts";
 import { checkOptionNames } from "../platform/unknown-options.ts";
 import { type ByteString, byteStringOf, textOf } from "../store/keys/bytes.ts";
 import { type Expectation, KEY_BYTES_MAX, VALUE_BYTES_MAX } from "../store/keys/format.ts";
-import { tooLarge } from "../wire/client-codec.ts";
 
 /** A string is stored as UTF-8. */
 export type Value = string | Uint8Array;

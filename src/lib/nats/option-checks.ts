@@ -4,11 +4,30 @@
  */
 
 import { type GraftError, invalidOption, isRecord, numberIfNumeric } from "../errors.ts";
+import { warnOfUnknown } from "../platform/unknown-options.ts";
 import { WAIT_MS_MAX } from "../raft/core/types.ts";
 import type { NatsTls } from "../raft/ports/nats.ts";
 import { checkConnection } from "./clients.ts";
 import { type NatsOptions, natsAddress } from "./options.ts";
 import { isInbox } from "./subjects.ts";
+
+export const NATS_ACCESS_OPTIONS: Readonly<Record<Exclude<keyof NatsOptions, "name">, true>> = {
+  servers: true,
+  timeoutMs: true,
+  pingIntervalMs: true,
+  user: true,
+  pass: true,
+  token: true,
+  nkeyFile: true,
+  credsFile: true,
+  tls: true,
+  inboxPrefix: true,
+};
+
+/** Warns of the unknown fields of a node's option `nats`. Beside `connection`, no field has an effect. */
+export function warnOfUnknownNats(nats: object): void {
+  warnOfUnknown("nats.", nats, "connection" in nats ? { connection: true } : NATS_ACCESS_OPTIONS);
+}
 
 const INBOX_PREFIX_LENGTH_MAX = 128;
 

@@ -5,7 +5,7 @@
  * replace them all.
  */
 import { randomBytes, randomInt } from "node:crypto";
-import { connectNats } from "../nats/connection.ts";
+import { adoptNats, connectNats } from "../nats/connection.ts";
 import type { NatsOptions } from "../nats/options.ts";
 import type { WhyUpdate } from "../operations/diagnostics/leader-change/history.ts";
 import type { Observation } from "../operations/diagnostics/leader-change/observation.ts";
@@ -22,6 +22,7 @@ import type { FileSystem } from "../raft/ports/file-system.ts";
 import type { Logger } from "../raft/ports/log.ts";
 import type { OpenMemoryMeter } from "../raft/ports/memory.ts";
 import type { NatsSecurity } from "../raft/ports/nats.ts";
+import type { NatsClientConnection } from "../raft/ports/nats-connection.ts";
 import type { NatsLink } from "../raft/ports/nats-link.ts";
 import type { StateMachineFactory } from "../raft/ports/state-machine.ts";
 import type { Storage } from "../raft/ports/storage.ts";
@@ -84,6 +85,12 @@ export const realEnvironment: NodeEnvironment = {
   publishesApplied: true,
   serviceVersion: typeof __GRAFT_VERSION__ === "string" ? __GRAFT_VERSION__ : "0.0.0-unbuilt",
 };
+
+/** The real environment of a node that uses the application's connection. */
+export const environmentOver = (connection: NatsClientConnection): NodeEnvironment => ({
+  ...realEnvironment,
+  connect: async () => adoptNats(connection),
+});
 
 export type { Nats2Connection } from "../nats/login.ts";
 /** A connection that the application owns. The node uses the connection and leaves it open. */

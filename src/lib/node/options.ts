@@ -5,9 +5,9 @@
 
 import { basename, resolve } from "node:path";
 import { checkFunction } from "../client/arguments.ts";
-import { warnOfUnknownNats } from "../client/session/connect.ts";
 import { invalidOption, isRecord, shownValue } from "../errors.ts";
 import { hasEcho } from "../nats/clients.ts";
+import { warnOfUnknownNats } from "../nats/option-checks.ts";
 import { NodeProbes, type Probes } from "../operations/probes/probes.ts";
 import { warnOfIgnored, warnOfUnknown } from "../platform/unknown-options.ts";
 import {
@@ -27,8 +27,8 @@ import { isName } from "../wire/names.ts";
 import { checkSignal } from "./arguments.ts";
 import type { RecordingSettings } from "./environment.ts";
 import { DRAIN_MS_DEFAULT } from "./lease-guard.ts";
+import type { RaftNats } from "./node-client.ts";
 import { absolutePaths, checkObjectOption, checkWhole, isFolder, isWhole, must } from "./option-checks.ts";
-import type { RaftNats } from "./raft-node.ts";
 import { MODULE_ALLOWED, machineUrl } from "./state-machine-module.ts";
 import { LOG_LEVELS, type LogLevel } from "./worker/protocol.ts";
 

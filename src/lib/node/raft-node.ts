@@ -2,26 +2,20 @@
  * `RaftNode`, the object that `startNode` returns for protocol `raft`.
  *
  * `state`, `leader` and `term` repeat the node's last announcement, so they may be out of date. `isLeader()` reads the
- * lease itself and fails closed. A `NodeEngine` hides whether Raft runs in a worker or in this thread. Commands and
- * reads go to the leader over NATS in a session of their own, like those of any other client.
+ * lease itself and fails closed. A `NodeEngine` hides whether Raft runs in a worker or in this thread, and a
+ * `NodeClient` sends the commands and reads.
  */
 
 import { resolve } from "node:path";
 import { checkFunction } from "../client/arguments.ts";
-import { secureRandom } from "../client/connect.ts";
-import { Graft, LEASE_TTL_MS } from "../client/graft.ts";
-import { SessionActivity } from "../client/session/activity.ts";
-import { type ClientConnection, commandsOver } from "../client/session/connect.ts";
-import type { Outcome, ProposalClient } from "../client/session/session-client.ts";
-import { GraftError, invalidOption, isGraftError } from "../errors.ts";
-import { adoptNats, connectNats, type NatsLink } from "../nats/connection.ts";
-import { securityFor } from "../nats/credentials.ts";
+import type { Graft } from "../client/graft.ts";
+import type { Outcome } from "../client/session/session-client.ts";
+import { GraftError, invalidOption } from "../errors.ts";
 import type { Why } from "../operations/diagnostics/leader-change/explain.ts";
 import type { WhyUpdate } from "../operations/diagnostics/leader-change/history.ts";
 import { nodeHealth, nodeMetrics, ProbedNode } from "../operations/probes/probes.ts";
 import type { Health, NodeSample } from "../operations/probes/sample.ts";
 import { type Listener, Listeners, type ListenersOf } from "../platform/listeners.ts";
-import { realClock } from "../platform/real-clock.ts";
 import { explainTimeout, namingCluster } from "../platform/timeouts.ts";
 import { checkOptionNames } from "../platform/unknown-options.ts";
 import type { Cause, RoleName, RoleStatus } from "../raft/core/effect.ts";
@@ -31,20 +25,11 @@ import type { StateHash } from "../raft/driver/apply/state-hash.ts";
 import type { NodeReport } from "../raft/driver/report.ts";
 import type { Consistency } from "../raft/ports/client-listener.ts";
 import type { FormationRequest } from "../raft/ports/formation.ts";
-import type { Logger } from "../raft/ports/log.ts";
-import type { NatsAccess } from "../raft/ports/nats.ts";
 import type { Formation } from "../raft/ports/storage.ts";
-import { checkedBytes, proposalOf } from "../wire/client-codec.ts";
 import { signalOf } from "./arguments.ts";
 import type { GraftNodeEvents } from "./compat/graft-node.ts";
-import type { NatsConnection } from "./environment.ts";
 import type { LeadOptions, RunOptions, Work } from "./lease-guard.ts";
-
-/**
- * The servers to connect to, or a connection of the application, which the node leaves open. Such a connection must not
- * use `noEcho`, and needs `maxReconnectAttempts: -1`.
- */
-export type RaftNats = NatsAccess | { readonly connection: NatsConnection };
+import type { NodeClient } from "./node-client.ts";
 
 /** Controls the node's runtime, in a worker (`NodeHandle`) or in the caller's thread (`SameThreadEngine`). */
 export interface NodeEngine {
@@ -100,9 +85,8 @@ export interface RaftNodeDeps {
   readonly id: NodeId;
   readonly clusterName: string;
   readonly engine: NodeEngine;
-  readonly nats: RaftNats;
-  /** Receives the log lines of `client`. */
-  readonly logger?: Logger;
+  /** Null in `graft node`, whose main thread then loads neither the client nor NATS. */
+  readonly client: NodeClient | null;
 }
 
 /**
@@ -118,7 +102,6 @@ export class RaftNode {
   /** @internal */
   readonly probed = new ProbedNode(() => this.#deps.engine.sample());
   readonly #deps: RaftNodeDeps;
-  readonly #activity: SessionActivity;
   #status: RoleStatus = { role: "follower", term: 0, leader: null };
   #isStopped = false;
   #whys: readonly Why[] = [];
@@ -127,9 +110,7 @@ export class RaftNode {
   #closing: Promise<void> | null = null;
   /** The removal that the first `close` requested. */
   #leaving: Promise<void> | null = null;
-  #client: Promise<ClientConnection<ProposalClient>> | null = null;
-  #clientClosed: Promise<void> = Promise.resolve();
-  #graft: Graft | null = null;
+  #clientClosed: Promise<void> | undefined;
   readonly #listeners: ListenersOf<RaftNodeEvents> = {
     stateChange: new Listeners(),
     leaderChange: new Listeners(),
@@ -142,7 +123,6 @@ export class RaftNode {
   constructor(deps: RaftNodeDeps) {
     this.id = deps.id;
     this.#deps = deps;
-    this.#activity = new SessionActivity(deps.clusterName, realClock);
   }
 
   get state(): RoleName {
@@ -171,8 +151,7 @@ export class RaftNode {
    * @example await node.client.locks.request("invoice/42", () => pay(42));
    */
   get client(): Graft {
-    this.#graft ??= this.#openGraft();
-    return this.#graft;
+    return this.#client.graft;
   }
 
   /** The explanations of the last 32 leader changes that this node has seen since its start, newest first. */
@@ -234,9 +213,8 @@ export class RaftNode {
    * @throws GraftError UNCERTAIN if the command may have been executed. Any other code means that it was not.
    * @example const { result } = await node.propose(Buffer.from("5"));
    */
-  async propose(command: Uint8Array): Promise<Outcome> {
-    const proposal = proposalOf(command);
-    return (await this.#commands()).submit(proposal);
+  propose(command: Uint8Array): Promise<Outcome> {
+    return this.#client.propose(command);
   }
 
   /**
@@ -246,11 +224,8 @@ export class RaftNode {
    * client cannot connect; NODE_STOPPED or CLIENT_CLOSED if the node is closed before or during the call
    * @example const { result } = await node.read(Buffer.from("sum"));
    */
-  async read(query: Uint8Array, consistency: Consistency = "linearizable"): Promise<Outcome> {
-    if (consistency !== "linearizable" && consistency !== "stale")
-      throw invalidOption("consistency", consistency, "linearizable, stale");
-    const own = Buffer.from(checkedBytes("query", query));
-    return (await this.#commands()).query(own, consistency);
+  read(query: Uint8Array, consistency: Consistency = "linearizable"): Promise<Outcome> {
+    return this.#client.read(query, consistency);
   }
 
   /**
@@ -360,7 +335,7 @@ export class RaftNode {
     const { engine } = this.#deps;
     this.probed.isStopping = true;
     const drained = engine.drain();
-    this.#graft?.beginDrain();
+    this.#deps.client?.usedGraft?.beginDrain();
     if (leave && this.#closing === null) this.#leaving = engine.leave(timeoutMs);
     this.#closing ??= this.#close(drained);
     await this.#closing;
@@ -390,6 +365,7 @@ export class RaftNode {
   stopped(error: GraftError | null): void {
     if (this.#isStopped) return;
     this.#isStopped = true;
+    this.#deps.client?.stop();
     this.#failure = error;
     this.probed.ended(error);
     // A worker that dies has not announced that it no longer leads.
@@ -398,7 +374,8 @@ export class RaftNode {
     if (error !== null && this.#listeners.error.count === 0) process.emitWarning(error);
     else if (error !== null) this.#listeners.error.emit(error);
     this.#listeners.stopped.emit({ error });
-    this.#clientClosed = this.#closeClient();
+    // The client's open connection would keep the process alive after the node has stopped by itself.
+    this.#clientClosed = this.#deps.client?.close();
   }
 
   #listenersOf<Type extends keyof RaftNodeEvents>(type: Type): ListenersOf<RaftNodeEvents>[Type] {
@@ -409,53 +386,18 @@ export class RaftNode {
 
   /** The client is closed last, because `lead()` work may use it for as long as the node leads. */
   async #close(drained: Promise<void>): Promise<void> {
-    if (this.#graft !== null) await drained.then(() => this.#graft?.close());
+    const graft = this.#deps.client?.usedGraft;
+    if (graft) await drained.then(() => graft.close());
     if (this.#leaving !== null) await this.#leaving.catch(() => undefined);
     await this.#deps.engine.close();
     this.stopped(null);
     await this.#clientClosed;
   }
 
-  /** The client's open connection would keep the process alive after the node has stopped by itself. */
-  async #closeClient(): Promise<void> {
-    void this.#graft?.close();
-    const opened = this.#client;
-    this.#client = null;
-    const client = await opened?.catch(() => null);
-    await client?.close().catch(() => undefined);
-  }
-
-  /** The client shares the connection and the session of `propose`, which are opened by the first call. */
-  #openGraft(): Graft {
-    const client: ProposalClient = {
-      execute: (command) => this.propose(command),
-      query: (query, consistency) => this.read(query, consistency),
-      submit: async (proposal, target) => (await this.#commands()).submit(proposal, target),
-      queryStore: async (query, options) => (await this.#commands()).queryStore(query, options),
-    };
-    const settings = { cluster: this.#deps.clusterName, name: this.id, ttlMs: LEASE_TTL_MS, presence: "" };
-    return new Graft({
-      ...settings,
-      client,
-      activity: this.#activity,
-      logger: this.#deps.logger,
-      clock: realClock,
-      random: secureRandom,
-      closeConnection: async () => undefined,
-    });
-  }
-
-  async #commands(): Promise<ProposalClient> {
-    const node = this.id;
-    if (this.#isStopped) throw new GraftError("NODE_STOPPED", `${node} is closed`, { node });
-    this.#client ??= openClient(this.#deps, this.#activity);
-    try {
-      return (await this.#client).client;
-    } catch (error) {
-      this.#client = null;
-      if (isGraftError(error)) this.#activity.reachability.setLinkProblem(error);
-      throw error;
-    }
+  get #client(): NodeClient {
+    const { client } = this.#deps;
+    if (client === null) throw new Error("this node was started without a client");
+    return client;
   }
 }
 
@@ -467,16 +409,4 @@ function checkedClose(options: CloseOptions | undefined): Required<CloseOptions>
   if (typeof timeoutMs !== "number" || !(timeoutMs >= 1 && timeoutMs <= WAIT_MS_MAX))
     throw invalidOption("timeoutMs", timeoutMs, `ms from 1 to ${WAIT_MS_MAX}`);
   return { leave, timeoutMs };
-}
-
-async function openClient(
-  { id, clusterName, nats }: RaftNodeDeps,
-  activity: SessionActivity,
-): Promise<ClientConnection<ProposalClient>> {
-  const link = "connection" in nats ? adoptNats(nats.connection) : await connectOwn(id, clusterName, nats);
-  return commandsOver({ cluster: clusterName, link, clock: realClock, random: Math.random, activity });
-}
-
-function connectOwn(id: NodeId, clusterName: string, { servers, ...security }: NatsAccess): Promise<NatsLink> {
-  return connectNats({ ...securityFor(id, security), servers, name: `graft-${clusterName}-${id}-client` });
 }

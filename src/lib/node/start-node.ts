@@ -6,6 +6,7 @@
 import { invalidOption, isRecord } from "../errors.ts";
 import type { Listener } from "../platform/listeners.ts";
 import type { GraftNode, GraftNodeEvents, GraftNodeOptions } from "./compat/graft-node.ts";
+import { NodeClient } from "./node-client.ts";
 import type { RaftNodeOptions } from "./options.ts";
 import type { RaftNode } from "./raft-node.ts";
 import { startRaftNode } from "./start-raft-node.ts";
@@ -55,7 +56,7 @@ export async function startNode(
   if (options.protocol !== "graft") {
     const protocol: unknown = options.protocol;
     if (protocol !== undefined && protocol !== "raft") throw invalidOption("protocol", protocol, "raft, graft");
-    return startRaftNode(options);
+    return startRaftNode(options, { createClient: (deps) => new NodeClient(deps) });
   }
   const thread: string = options.thread ?? "same";
   if (thread !== "same") throw invalidOption("thread", thread, "same");

@@ -7,7 +7,6 @@
  */
 
 import { type GraftError, invalidOption } from "../errors.ts";
-import { adoptNats } from "../nats/connection.ts";
 import { callIsolated } from "../platform/isolated-callback.ts";
 import { explainTimeout } from "../platform/timeouts.ts";
 import { type Configuration, type NodeId, sameMember } from "../raft/core/types.ts";
@@ -16,6 +15,7 @@ import type { Logger } from "../raft/ports/log.ts";
 import type { Formation } from "../raft/ports/storage.ts";
 import { warnOfIneffectiveOptions } from "./ineffective-options.ts";
 import { jsonLog, toStderr } from "./json-log.ts";
+import type { NodeClient, NodeClientDeps } from "./node-client.ts";
 import { type CheckedNodeOptions, checkNodeOptions, preferencesOf, type RaftNodeOptions } from "./options.ts";
 import { type NodeEngine, RaftNode } from "./raft-node.ts";
 import { describeWait, untilReplayed, untilVoter } from "./readiness.ts";
@@ -26,15 +26,17 @@ import type { NodeEvent, NodeSettings } from "./worker/protocol.ts";
 
 export type { RaftNodeOptions } from "./options.ts";
 
-/** What `graft node` adds to the options. */
-export interface CommandSettings {
+/** What `startNode` and `graft node` add to the options. */
+export interface CallerSettings {
+  /** Without it, the node can neither propose nor read. */
+  readonly createClient?: (deps: NodeClientDeps) => NodeClient;
   /** Stands in for a missing `cluster.size`, and causes no warning if it has no effect. */
   readonly defaultSize?: number;
   /** True if the process runs nothing but this node. */
   readonly isAlone?: boolean;
 }
 
-interface StartRequest extends CommandSettings {
+interface StartRequest extends CallerSettings {
   readonly options: RaftNodeOptions;
   readonly checked: CheckedNodeOptions;
 }
@@ -43,8 +45,8 @@ interface StartRequest extends CommandSettings {
  * Resolves once the node is in a cluster and receives its messages. A restarted node also replays its log first, and a
  * joining node catches up and becomes a voter.
  */
-export async function startRaftNode(options: RaftNodeOptions, command: CommandSettings = {}): Promise<RaftNode> {
-  const request = { ...command, options, checked: checkNodeOptions(options) };
+export async function startRaftNode(options: RaftNodeOptions, caller: CallerSettings): Promise<RaftNode> {
+  const request = { ...caller, options, checked: checkNodeOptions(options) };
   options.signal?.throwIfAborted();
   let lastWait: FormationWait | null = null;
   const onWait = (on: FormationWait): void => {
@@ -60,7 +62,9 @@ export async function startRaftNode(options: RaftNodeOptions, command: CommandSe
   const engine = options.thread === "same" ? await sameThreadEngine(request, hooks) : workerEngine(request, hooks);
   const { id, security, nats: servers } = request.checked;
   const nats = "connection" in options.nats ? options.nats : { ...security, servers };
-  const node = new RaftNode({ id, clusterName: options.cluster.name, nats, engine, logger: logOf(request) });
+  const clusterName = options.cluster.name;
+  const client = caller.createClient?.({ id, clusterName, nats, logger: logOf(request) }) ?? null;
+  const node = new RaftNode({ id, clusterName, engine, client });
   if (request.checked.probes !== null) request.checked.probes.node = node.probed;
   const giveUp = (): void => void engine.stop();
   options.signal?.addEventListener("abort", giveUp);
@@ -156,11 +160,10 @@ function workerEngine(request: StartRequest, hooks: EngineHooks): NodeEngine {
 /** Raft and storage are loaded on demand, because neither a client nor the owner of a worker needs them. */
 async function sameThreadEngine(request: StartRequest, hooks: EngineHooks): Promise<NodeEngine> {
   const { SameThreadEngine } = await import("./same-thread.ts");
-  const { realEnvironment } = await import("./environment.ts");
+  const { environmentOver, realEnvironment } = await import("./environment.ts");
   request.options.signal?.throwIfAborted();
   const { nats } = request.options;
-  const environment =
-    "connection" in nats ? { ...realEnvironment, connect: async () => adoptNats(nats.connection) } : realEnvironment;
+  const environment = "connection" in nats ? environmentOver(nats.connection) : realEnvironment;
   const { nats: natsServers, definition } = request.checked;
   const settings = { ...settingsOf(request), ...(definition === null ? {} : { stateMachine: definition }) };
   return new SameThreadEngine(settings, { environment, log: logOf(request), natsServers, hooks });

@@ -6,7 +6,7 @@
  * response like a missing one.
  */
 import { types } from "node:util";
-import { GraftError, invalidOption } from "../errors.ts";
+import { invalidOption, tooLarge } from "../errors.ts";
 import type { ClientErrorCode, ClientRequest, ClientResponse } from "../raft/ports/client-listener.ts";
 import type { DecodeProblem } from "../raft/ports/codec.ts";
 import { boundsProblem } from "./bounds.ts";
@@ -86,9 +86,6 @@ function bounded(bytes: Uint8Array, bytesMax: number): Uint8Array {
   if (bytes.length > bytesMax) throw tooLarge(bytes.length, bytesMax);
   return bytes;
 }
-
-export const tooLarge = (bytes: number, allowedBytes: number): GraftError =>
-  new GraftError("TOO_LARGE", `${bytes} bytes, but at most ${allowedBytes} are allowed`, { bytes, allowedBytes });
 
 /**
  * Checks the type at run time, for JavaScript callers. protobufjs would read a string as base64, and a typed array

@@ -5,9 +5,10 @@
 
 import { invalidOption } from "../../errors.ts";
 import { connectNats, type NatsOptions } from "../../nats/connection.ts";
+import { NATS_ACCESS_OPTIONS } from "../../nats/option-checks.ts";
 import { proposals, reads } from "../../nats/subjects.ts";
 import { realClock } from "../../platform/real-clock.ts";
-import { warnOfIgnored, warnOfUnknown } from "../../platform/unknown-options.ts";
+import { warnOfIgnored } from "../../platform/unknown-options.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { NatsLink } from "../../raft/ports/nats-link.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
@@ -45,34 +46,12 @@ export interface ClientConnectionOptions extends NatsOptions {
 }
 
 export const OPTIONS: Readonly<Record<keyof ClientConnectionOptions, true>> = {
-  servers: true,
+  ...NATS_ACCESS_OPTIONS,
   cluster: true,
   name: true,
   callTimeoutMs: true,
   concurrency: true,
-  timeoutMs: true,
-  pingIntervalMs: true,
-  user: true,
-  pass: true,
-  token: true,
-  nkeyFile: true,
-  credsFile: true,
-  tls: true,
-  inboxPrefix: true,
 };
-
-const {
-  cluster: _cluster,
-  name: _name,
-  callTimeoutMs: _timeout,
-  concurrency: _concurrency,
-  ...ACCESS_OPTIONS
-} = OPTIONS;
-
-/** Warns of the unknown fields of a node's option `nats`. Beside `connection`, no field has an effect. */
-export function warnOfUnknownNats(nats: object): void {
-  warnOfUnknown("nats.", nats, "connection" in nats ? { connection: true } : ACCESS_OPTIONS);
-}
 
 /** A client, and the function that closes its connection. */
 export interface ClientConnection<Client> {
@@ -177,7 +156,7 @@ export function checkClientOptions(
   if (!Number.isInteger(concurrency) || concurrency < 1 || concurrency > CONCURRENCY_MAX)
     throw invalidOption("concurrency", concurrency, `1 to ${CONCURRENCY_MAX}`);
   if ("connection" in known && Reflect.get(options, "connection") !== undefined)
-    for (const option of Object.keys(ACCESS_OPTIONS))
+    for (const option of Object.keys(NATS_ACCESS_OPTIONS))
       if (option !== "servers" && Reflect.get(options, option) !== undefined)
         warnOfIgnored(option, "the given connection has its own settings");
   // This is a warning instead of an error, because a program may pass a larger configuration object.

@@ -18,6 +18,7 @@
  * request is sent at once, and so is an urgent one.
  */
 import type { GraftError } from "../../errors.ts";
+import { tooLarge } from "../../errors.ts";
 import { natsRefused } from "../../nats/errors.ts";
 import { directSubject, eventSender, reads, subscriptionToEvents, whoListens } from "../../nats/subjects.ts";
 import { realClock } from "../../platform/real-clock.ts";
@@ -25,7 +26,6 @@ import type { Clock, Timer } from "../../raft/ports/clock.ts";
 import type { LinkFrame, LinkSubscription, NatsLink } from "../../raft/ports/nats-link.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { answersFrom, encodeBatch } from "../../wire/client-batches.ts";
-import { tooLarge } from "../../wire/client-codec.ts";
 import { listenerIn } from "../../wire/listener-events.ts";
 import { copyOf } from "../../wire/protobuf.ts";
 import { newInboxIn } from "./namespace.ts";

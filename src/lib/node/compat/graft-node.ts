@@ -7,11 +7,10 @@
 
 import { randomBytes, randomInt } from "node:crypto";
 import { resolve } from "node:path";
-import { warnOfUnknownNats } from "../../client/session/connect.ts";
 import { type GraftError, invalidOption, numberIfNumeric, optionalOptions } from "../../errors.ts";
 import { adoptNats, connectNats } from "../../nats/connection.ts";
 import { securityFor } from "../../nats/credentials.ts";
-import { checkNatsOption } from "../../nats/option-checks.ts";
+import { checkNatsOption, warnOfUnknownNats } from "../../nats/option-checks.ts";
 import type { NatsOptions } from "../../nats/options.ts";
 import { type Listener, Listeners, type ListenersOf, listenersFor } from "../../platform/listeners.ts";
 import { realClock } from "../../platform/real-clock.ts";

@@ -1,0 +1,129 @@
+/**
+ * The client side of a `RaftNode`. Its commands and reads go to the leader over NATS in a session of their own, like those of any
+ * other client. The first call opens the connection.
+ */
+import { secureRandom } from "../client/connect.ts";
+import { Graft, LEASE_TTL_MS } from "../client/graft.ts";
+import { SessionActivity } from "../client/session/activity.ts";
+import { type ClientConnection, commandsOver } from "../client/session/connect.ts";
+import type { Outcome, ProposalClient } from "../client/session/session-client.ts";
+import { GraftError, invalidOption, isGraftError } from "../errors.ts";
+import { adoptNats, connectNats, type NatsLink } from "../nats/connection.ts";
+import { securityFor } from "../nats/credentials.ts";
+import { realClock } from "../platform/real-clock.ts";
+import type { NodeId } from "../raft/core/types.ts";
+import type { Consistency } from "../raft/ports/client-listener.ts";
+import type { Logger } from "../raft/ports/log.ts";
+import type { NatsAccess } from "../raft/ports/nats.ts";
+import { checkedBytes, proposalOf } from "../wire/client-codec.ts";
+import type { NatsConnection } from "./environment.ts";
+
+/**
+ * The servers to connect to, or a connection of the application, which the node leaves open. Such a connection must not
+ * use `noEcho`, and needs `maxReconnectAttempts: -1`.
+ */
+export type RaftNats = NatsAccess | { readonly connection: NatsConnection };
+
+export interface NodeClientDeps {
+  readonly id: NodeId;
+  readonly clusterName: string;
+  readonly nats: RaftNats;
+  /** Receives the log lines of `graft`. */
+  readonly logger?: Logger;
+}
+
+export class NodeClient {
+  readonly #deps: NodeClientDeps;
+  readonly #activity: SessionActivity;
+  #connection: Promise<ClientConnection<ProposalClient>> | null = null;
+  #graft: Graft | null = null;
+  #isStopped = false;
+
+  constructor(deps: NodeClientDeps) {
+    this.#deps = deps;
+    this.#activity = new SessionActivity(deps.clusterName, realClock);
+  }
+
+  /** The coordination client, which shares the connection and the session of `propose`. */
+  get graft(): Graft {
+    this.#graft ??= this.#openGraft();
+    return this.#graft;
+  }
+
+  /** The coordination client, if anyone has asked for it. */
+  get usedGraft(): Graft | null {
+    return this.#graft;
+  }
+
+  async propose(command: Uint8Array): Promise<Outcome> {
+    const proposal = proposalOf(command);
+    return (await this.#commands()).submit(proposal);
+  }
+
+  async read(query: Uint8Array, consistency: Consistency = "linearizable"): Promise<Outcome> {
+    if (consistency !== "linearizable" && consistency !== "stale")
+      throw invalidOption("consistency", consistency, "linearizable, stale");
+    const own = Buffer.from(checkedBytes("query", query));
+    return (await this.#commands()).query(own, consistency);
+  }
+
+  /** Refuses all further calls. */
+  stop(): void {
+    this.#isStopped = true;
+  }
+
+  async close(): Promise<void> {
+    void this.#graft?.close();
+    const opened = this.#connection;
+    this.#connection = null;
+    const connection = await opened?.catch(() => null);
+    await connection?.close().catch(() => undefined);
+  }
+
+  #openGraft(): Graft {
+    const client: ProposalClient = {
+      execute: (command) => this.propose(command),
+      query: (query, consistency) => this.read(query, consistency),
+      submit: async (proposal, target) => (await this.#commands()).submit(proposal, target),
+      queryStore: async (query, options) => (await this.#commands()).queryStore(query, options),
+    };
+    const { id: name, clusterName: cluster, logger } = this.#deps;
+    return new Graft({
+      cluster,
+      name,
+      ttlMs: LEASE_TTL_MS,
+      presence: "",
+      client,
+      activity: this.#activity,
+      logger,
+      clock: realClock,
+      random: secureRandom,
+      closeConnection: async () => undefined,
+    });
+  }
+
+  async #commands(): Promise<ProposalClient> {
+    const node = this.#deps.id;
+    if (this.#isStopped) throw new GraftError("NODE_STOPPED", `${node} is closed`, { node });
+    this.#connection ??= openClient(this.#deps, this.#activity);
+    try {
+      return (await this.#connection).client;
+    } catch (error) {
+      this.#connection = null;
+      if (isGraftError(error)) this.#activity.reachability.setLinkProblem(error);
+      throw error;
+    }
+  }
+}
+
+async function openClient(
+  { id, clusterName, nats }: NodeClientDeps,
+  activity: SessionActivity,
+): Promise<ClientConnection<ProposalClient>> {
+  const link = "connection" in nats ? adoptNats(nats.connection) : await connectOwn(id, clusterName, nats);
+  return commandsOver({ cluster: clusterName, link, clock: realClock, random: Math.random, activity });
+}
+
+function connectOwn(id: NodeId, clusterName: string, { servers, ...security }: NatsAccess): Promise<NatsLink> {
+  return connectNats({ ...securityFor(id, security), servers, name: `graft-${clusterName}-${id}-client` });
+}
