@@ -24,14 +24,25 @@ const MAPPED = { sourcemap: "linked", sourcesContent: false };
 
 /**
  * Leaves out what the package does not use, and every thread would load: JetStream, services and the benchmark, which are half of the
- * NATS client, and `long`, which plain-numbers.ts turns off.
+ * NATS client; `long`, which plain-numbers.ts turns off; and the threads of pino's transports.
  */
 const withoutUnusedModules = {
   name: "without-unused-modules",
   setup(bundler) {
     const filter = /[\\/]nats[\\/]lib[\\/](jetstream[\\/]\w+|nats-base-client[\\/](bench|service|serviceclient))\.js$/;
     bundler.onLoad({ filter }, () => ({ contents: "" }));
+    bundler.onLoad({ filter: /node_modules[\\/]thread-stream[\\/]/ }, () => ({ contents: "" }));
     bundler.onLoad({ filter: /node_modules[\\/]long[\\/]/ }, () => ({ contents: "module.exports = null;" }));
+  },
+};
+
+/** Evaluates `string-width` on its first call. Its pattern of all emoji takes a quarter of a command's start, and 8 MB of heap. */
+const lazyStringWidth = {
+  name: "lazy-string-width",
+  setup(bundler) {
+    const contents = 'export default (text) => require("string-width").default(text);';
+    bundler.onResolve({ filter: /^string-width$/, namespace: "file" }, ({ path }) => ({ path, namespace: "lazy" }));
+    bundler.onLoad({ filter: /./, namespace: "lazy" }, () => ({ contents, resolveDir: ROOT }));
   },
 };
 
@@ -90,7 +101,7 @@ export const moduleOptions = (version, plugins = []) => ({
     js: 'import { createRequire as __createRequire } from "node:module"; const require = __createRequire(process.execPath);',
   },
   inject: [join(PLATFORM, "bundled-globals.ts")],
-  plugins: [...plugins, withoutUnusedModules, realTimerPromises],
+  plugins: [...plugins, withoutUnusedModules, lazyStringWidth, realTimerPromises],
   logLevel: "warning",
 });
 

@@ -4,20 +4,25 @@
  */
 import stringWidth from "string-width";
 
+/** The build loads `string-width` on its first call, which such text avoids. */
+const PRINTABLE_ASCII = /^[ -~]*$/;
+
 /** Characters of ambiguous width (UAX #11, class A) count as one column, which is the default of terminals. */
-export const textWidth = (text: string): number => stringWidth(text);
+export const textWidth = (text: string): number => (PRINTABLE_ASCII.test(text) ? text.length : stringWidth(text));
+
+/** Created on first use, because it loads Unicode data. */
+let graphemes: Intl.Segmenter | undefined;
 
 /** Returns the longest prefix of `text` that fits in `columnsMax` columns. It never splits a grapheme cluster. */
 export function clipText(text: string, columnsMax: number): string {
+  graphemes ??= new Intl.Segmenter();
   let width = 0;
-  for (const { segment, index } of GRAPHEMES.segment(text)) {
+  for (const { segment, index } of graphemes.segment(text)) {
     width += textWidth(segment);
     if (width > columnsMax) return text.slice(0, index);
   }
   return text;
 }
-
-const GRAPHEMES = new Intl.Segmenter();
 
 export const padEndTo = (text: string, columns: number): string =>
   text + " ".repeat(Math.max(0, columns - textWidth(text)));
