@@ -9,12 +9,14 @@
  */
 
 import { GraftError, reasonOf } from "../errors.ts";
+import { withoutStack } from "../platform/call-chain.ts";
 import { explainTimeout } from "../platform/timeouts.ts";
 import { ClaimState, type Fence, LockKind } from "../wire/store-messages.ts";
 import type { ClaimCommand, ClaimRequest } from "./claim-commands.ts";
 import type { ClientContext } from "./context.ts";
+import { LazyAbort } from "./lazy-abort.ts";
 import type { ClientLease } from "./lease.ts";
-import { abortable, onAbort, sharedController } from "./signals.ts";
+import { abortable, onAbort } from "./signals.ts";
 import { hasCode, isTemporary, lockLost, type Result } from "./store-access.ts";
 
 /** "refused": the lock is busy and `ifAvailable` is set, or the `once` is complete. "gone": the lease ended, so ask again. */
@@ -74,10 +76,11 @@ export class ClientClaim {
   token = 0;
   /** True once the cluster has said that the claim must wait. */
   isQueued = false;
+  /** Aborts, with LOCK_LOST, before the claim can pass to another client. */
+  readonly lost = new LazyAbort();
   readonly #context: ClientContext;
   readonly #lease: ClientLease;
   readonly #id: number;
-  readonly #lost = sharedController();
   /** How many requests for the claim were executed or may still be. */
   #requests = 0;
   #released: Promise<void> | null = null;
@@ -118,11 +121,6 @@ export class ClientClaim {
     return "held";
   }
 
-  /** Aborts, with LOCK_LOST, before the claim can pass to another client. */
-  get lost(): AbortSignal {
-    return this.#lost.signal;
-  }
-
   /** For how long the claim surely holds if no further renewal of its lease is acknowledged. */
   get remainingMs(): number {
     return this.lost.aborted ? 0 : this.#lease.remainingMs;
@@ -151,7 +149,8 @@ export class ClientClaim {
     const { releases, pendingClaims } = this.#context;
     const wasLost = this.lost.aborted;
     const answered = pendingClaims.begin();
-    this.#end();
+    // Nothing has gone wrong, and a stack trace would be the most expensive part of a release.
+    this.#end(() => withoutStack(() => lockLost(this.name)));
     const firstTry = releases.run(async () => {
       if (this.#requests > 0 && !this.#lease.hasEnded) await this.#sendRelease();
     });
@@ -204,14 +203,14 @@ export class ClientClaim {
     const { monitor, closed } = this.#context;
     const kind = this.#heldAs;
     this.#end();
-    if (kind !== null && !closed.aborted) monitor.claimLost(kind, this.name, this.lost.reason);
+    if (kind !== null && !closed.aborted) monitor.claimLost(kind, this.name, this.lost.signal.reason);
   }
 
-  #end(): void {
+  #end(createReason = (): GraftError => lockLost(this.name)): void {
     if (this.#heldAs !== null) this.#context.monitor.counts.claims -= 1;
     this.#heldAs = null;
     this.#stopWatchingLease();
-    if (!this.lost.aborted) this.#lost.abort(lockLost(this.name));
+    this.lost.abort(createReason);
   }
 }
 

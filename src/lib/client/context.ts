@@ -8,7 +8,7 @@ import type { ClientMonitor } from "./monitor.ts";
 import { PendingClaims } from "./pending-claims.ts";
 import { ReleaseRetries } from "./release-retries.ts";
 import { SharedReads } from "./shared-read.ts";
-import { sharedController } from "./signals.ts";
+import { onAbort, sharedController } from "./signals.ts";
 import type { StoreAccess } from "./store-access.ts";
 
 export interface LeaseSettings {
@@ -54,6 +54,8 @@ export class ClientContext {
     this.sharedReads = new SharedReads({ store, clock, randomId: () => this.#randomId() });
     this.#random = random;
     this.#settings = settings;
+    // This keeps the one listener that all callbacks share, which each lock would otherwise add and remove twice.
+    onAbort(this.closing, () => {});
   }
 
   /** Aborts when `close` is called. Running work may still use the client. */

@@ -166,6 +166,7 @@ export class Locks {
   }
 
   #claim({ claim, signal }: LockRequest): Promise<ClientClaim | null> {
+    if (signal === undefined) return acquire(this.#context, claim, this.#context.closing);
     const waiting = linkSignals(signal, this.#context.closing);
     return acquire(this.#context, claim, waiting.signal).finally(waiting.unlink);
   }

@@ -10,7 +10,8 @@ import { checkedWhole } from "./arguments.ts";
 import type { ClientClaim } from "./claim.ts";
 import type { ClientContext } from "./context.ts";
 import type { Kv } from "./kv.ts";
-import { linkSignals, onAbort } from "./signals.ts";
+import { LazyAbort, lazySignals } from "./lazy-abort.ts";
+import { onAbort } from "./signals.ts";
 
 /**
  * What work receives when it holds a lock, leads an election, or runs as a `once`.
@@ -51,8 +52,8 @@ export interface WorkOptions {
 }
 
 export interface RunningWork<T> {
-  /** The signal that the work received. */
-  readonly signal: AbortSignal;
+  /** Whether the signal that the work received has aborted. */
+  readonly signal: Pick<AbortSignal, "aborted">;
   /** Settles as the work does. */
   readonly result: Promise<T>;
   /** Resolves when the work has settled, or when the time of a drain is over. */
@@ -68,6 +69,8 @@ const claims = new WeakMap<Grant, ClientClaim>();
 
 /** Returns for how long the claim of a grant surely holds, even if this process stops now. */
 export const remainingMsOf = (grant: Grant): number => claims.get(grant)?.remainingMs ?? 0;
+
+const withGrantSignals = lazySignals(["signal", "lost"]);
 
 /** Work that is not drained yet. */
 interface Job {
@@ -91,8 +94,14 @@ export class WorkRunner {
   /** The caller releases the claim. */
   start<T>(claim: ClientClaim, work: GrantedWork<T>, options: WorkOptions): RunningWork<T> {
     const { name, lost, token: fencingToken } = claim;
-    const { signal, unlink } = linkSignals(lost, options.letFinish ? undefined : options.stop);
-    const grant: Grant = { name, signal, lost, fencingToken, kv: this.#fencedKv(claim) };
+    const signal = new LazyAbort();
+    const unlinkLost = lost.forwardTo(signal);
+    const unlinkStop = onAbort(options.letFinish ? undefined : options.stop, (reason) => signal.abort(() => reason));
+    const unlink = (): void => {
+      unlinkLost();
+      unlinkStop();
+    };
+    const grant: Grant = withGrantSignals({ name, fencingToken, kv: this.#fencedKv(claim) }, { signal, lost });
     claims.set(grant, claim);
     const { frame, drained, giveUp } = this.#register(options);
     const run = async (): Promise<T> => {

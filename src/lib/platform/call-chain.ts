@@ -49,3 +49,14 @@ function stackTrace(): string {
     Reflect.set(Error, "prepareStackTrace", prepareStackTrace);
   }
 }
+
+/** Creates an error without taking a stack trace. */
+export function withoutStack<T extends Error>(create: () => T): T {
+  const { stackTraceLimit } = Error;
+  Reflect.set(Error, "stackTraceLimit", 0);
+  try {
+    return create();
+  } finally {
+    Reflect.set(Error, "stackTraceLimit", stackTraceLimit);
+  }
+}
