@@ -9,7 +9,7 @@ import {
 import { NamespaceQueue } from "../../../../src/lib/node/server/flow/namespace-queue.ts";
 import { ReadScheduler, WAITING_READS_MAX } from "../../../../src/lib/node/server/flow/read-scheduler.ts";
 import { READS_MAX } from "../../../../src/lib/raft/core/read-index.ts";
-import type { OnRequest } from "../../../../src/lib/raft/ports/client-listener.ts";
+import type { OnRequest, Respond } from "../../../../src/lib/raft/ports/client-listener.ts";
 import { type StoreQuery, storeQueries } from "../../../../src/lib/wire/store-codec.ts";
 import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
 
@@ -60,6 +60,26 @@ test("small commands under ever new reply subjects cannot fill the log, and thos
   expect(admitted * 1024).toBeLessThan(2 * ALLOWANCES_COST_MAX);
   submit("shop", 100);
   expect(seen.admitted).toBe(admitted + 1);
+});
+
+test("each large command of a namespace waits for few commands of a namespace that floods the log with small ones", () => {
+  const clock = new VirtualClock();
+  const log: { bytes: number; respond: Respond }[] = [];
+  const scheduler = new CommandScheduler(clock, (request, respond) => {
+    log.push({ bytes: request.type === "propose" ? request.command.length : 0, respond });
+  });
+  const submit = (client: ClientAccount, bytes: number) =>
+    scheduler.submit(client, { type: "propose", clientId: 0, sequence: 0, command: new Uint8Array(bytes) }, () => {});
+  const [flood, shop] = [newClient("flood"), newClient("shop")];
+  for (let at = 0; at < 3000; at += 1) submit(flood, 20);
+  for (let at = 0; at < 3; at += 1) submit(shop, 250_000);
+  const before = log.length;
+  for (const { respond } of log) {
+    respond({ type: "ok", index: 1, result: new Uint8Array() });
+    clock.settle();
+  }
+  const positions = log.slice(before).flatMap(({ bytes }, at) => (bytes === 250_000 ? [at] : []));
+  expect(positions.map((at, turn) => at - (positions[turn - 1] ?? 0) <= 64)).toEqual([true, true, true]);
 });
 
 function readRig(admit: OnRequest) {

@@ -37,6 +37,12 @@ const SECOND_COMMAND_DELAY_MS_MAX = 60;
 /** The limits of the commands that wait. The namespaces share `all`. A client of version 0.2 has up to 2 MiB in flight. */
 export const QUEUED_COST_MAX = { client: 4 * 1024 * 1024, all: 64 * 1024 * 1024 };
 
+/**
+ * Where each entry is slow, as with a slow disk or state machine, small commands take far longer than their bytes say. Without this
+ * limit the largest command would wait for a thousand of them from another namespace, and time out.
+ */
+const NAMESPACE_TURN_COST_MAX = 16 * 1024;
+
 /** The most commands that are admitted from the queue in one turn of the event loop. */
 const TURN_COMMANDS_MAX = 2048;
 
@@ -54,7 +60,7 @@ export class CommandScheduler {
   readonly #clock: Clock;
   readonly #admit: OnRequest;
   readonly #window = new FlowWindow(WINDOW);
-  readonly #queue = new NamespaceQueue<Waiting>();
+  readonly #queue = new NamespaceQueue<Waiting>(NAMESPACE_TURN_COST_MAX);
   readonly #queuedCost = new FairBudget(QUEUED_COST_MAX.all);
   readonly #allowances = new FairBudget(ALLOWANCES_COST_MAX);
   /** A command that is larger than the window. The next one may follow it, so that the line is busy while the disks sync. */

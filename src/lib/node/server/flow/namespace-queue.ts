@@ -15,6 +15,12 @@ export class NamespaceQueue<Queued extends Job & { readonly client: ClientAccoun
   readonly #tickets = new FairQueue<Ticket>();
   /** Holds only the namespaces that have jobs. */
   readonly #jobs = new Map<string, FairQueue<Queued>>();
+  readonly #turnCostMax: number;
+
+  /** Among namespaces, no job counts for more than `turnCostMax`. That limits the jobs of others for which a large one waits. */
+  constructor(turnCostMax = Number.POSITIVE_INFINITY) {
+    this.#turnCostMax = turnCostMax;
+  }
 
   /** The number of jobs. */
   get size(): number {
@@ -30,7 +36,7 @@ export class NamespaceQueue<Queued extends Job & { readonly client: ClientAccoun
     const jobs = this.#jobs.get(namespace) ?? new FairQueue<Queued>();
     this.#jobs.set(namespace, jobs);
     jobs.push(id, job);
-    this.#tickets.push(namespace, { namespace, expectedCost: job.expectedCost });
+    this.#tickets.push(namespace, { namespace, expectedCost: Math.min(job.expectedCost, this.#turnCostMax) });
   }
 
   /** Works like `FairQueue.runNext`. `run` does not get the jobs of its own namespace from the queue. */
@@ -43,7 +49,7 @@ export class NamespaceQueue<Queued extends Job & { readonly client: ClientAccoun
         return cost;
       });
       if (jobs?.size === 0) this.#jobs.delete(namespace);
-      return cost;
+      return Math.min(cost, this.#turnCostMax);
     });
   }
 }
