@@ -4,11 +4,14 @@
  * Each worker creates a new key in every round, on the condition that it is absent, and reads it back. A second execution of that
  * command would report a conflict, and no later write can hide a lost one.
  */
+import { setTimeout as pause } from "node:timers/promises";
 import { expect, onTestFinished } from "vitest";
 import type { KvChange, KvClient } from "../../src/index.ts";
 import { eventually } from "./upgrade-cluster.ts";
 
 const PREFIX = "load/";
+/** Unless a test waits for its progress, a worker pauses between rounds, and leaves the CPU to the nodes that are starting. */
+const PAUSE_MS = 40;
 
 const valueFor = (key: string): string => `the value of ${key}`;
 
@@ -18,6 +21,8 @@ export class Load {
   readonly #rounds: number[];
   readonly #workers: Promise<void>[];
   readonly #errors: unknown[] = [];
+  /** The rounds that `progress` waits for. */
+  #targets: readonly number[] = [];
   #isStopped = false;
 
   /** Starts one worker for each element of `clients`. A client may be listed several times. */
@@ -33,8 +38,8 @@ export class Load {
 
   /** Waits until every worker has done `rounds` more rounds. Throws the first error that a worker has met. */
   async progress(rounds: number): Promise<void> {
-    const targets = this.#rounds.map((done) => done + rounds);
-    const isDone = (): boolean => this.#rounds.every((done, worker) => done >= (targets[worker] ?? 0));
+    this.#targets = this.#rounds.map((done) => done + rounds);
+    const isDone = (): boolean => this.#rounds.every((done, worker) => done >= (this.#targets[worker] ?? 0));
     await eventually(() => expect(this.#errors.length > 0 || isDone(), "the clients make progress").toBe(true));
     this.#throwFirstError();
   }
@@ -77,6 +82,7 @@ export class Load {
       const entry = await client.get(key);
       expect(entry?.revision, `the revision of ${key}, read after its write`).toBe(outcome.revision);
       this.#rounds[worker] = round;
+      if (round >= (this.#targets[worker] ?? 0)) await pause(PAUSE_MS);
     }
   }
 
