@@ -8,7 +8,7 @@ x-node: &node
   # At SIGTERM a leader transfers leadership before it stops.
   stop_grace_period: 30s
   # This fits the default quota of 1 GiB. docs/production.md has a table for other sizes.
-  mem_limit: 4g
+  mem_limit: 3g
   healthcheck:
     test: [CMD, node, -e, "fetch('http://127.0.0.1:9464/readyz').then((r) => process.exit(r.ok ? 0 : 1))"]
     interval: 5s

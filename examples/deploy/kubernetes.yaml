@@ -92,8 +92,8 @@ spec:
           # There is no CPU limit, because a throttled leader misses its heartbeats.
           # The memory fits the default quota of 1 GiB. docs/production.md has a table for other sizes.
           resources:
-            requests: { cpu: 500m, memory: 4Gi }
-            limits: { memory: 4Gi }
+            requests: { cpu: 500m, memory: 3Gi }
+            limits: { memory: 3Gi }
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
