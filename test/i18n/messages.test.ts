@@ -150,7 +150,7 @@ describe("the catalogues", () => {
     expect(unknown).toEqual([
       ...["error.natsPermission", "error.natsOperation"],
       ...["error.namespaceDeleting", "error.notACounter", "error.memoryAlarm", "error.tooManyNamespaces"],
-      ...["error.owner", "error.nodeCrashed"],
+      ...["error.namespaceUnserved", "error.owner", "error.nodeCrashed"],
       ...[
         "error.noSuccessor",
         "error.notTakenOver",

@@ -78,7 +78,7 @@ test("restore reports a single key in the singular", async () => {
 
 test.each([
   ["en", /^ {2}namespaces +1 besides default$/m, "It has 1 namespace besides default."],
-  ["zh", /^ {2}命名空间 +除 default 外有 1 个$/m, "除 default 外，集群还有 2 个命名空间。"],
+  ["zh", /^ {2}命名空间 +除 default 外有 1 个$/m, "除 default 外，集群还有 1 个命名空间。"],
 ])("verify and restore count the namespaces of a backup, in the language %s", async (language, row, sentence) => {
   const folder = await testFolder();
   const file = join(folder, "namespaces.backup");

@@ -24,7 +24,7 @@ export const bytesToStoreBody = (body: Uint8Array): number => KEY_LENGTH_AT + bo
 
 const BODY_KEY_AT = KEY_AT - KEY_LENGTH_AT;
 /** The first 16 bits of a revision are below this if it is a safe integer. */
-const REVISION_TOP_END = 2 ** (53 - 48);
+const REVISION_TOP_END = 2 ** 53 / 2 ** 48;
 
 const u16At = (bytes: Uint8Array, at: number): number => ((bytes[at] ?? 0) << 8) | (bytes[at + 1] ?? 0);
 
