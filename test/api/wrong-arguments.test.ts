@@ -142,7 +142,7 @@ async function problemWith(owner: Owner, name: string, { args, expected }: Call)
   }
 }
 
-test("the table has every class that the package exports, as a value or as a type", { tags: ["sample"] }, () => {
+test("the table has every class that the package exports, as a value or as a type", () => {
   const index = SOURCES.find(({ path }) => path === "src/index.ts")?.text ?? "";
   const exported = [...index.matchAll(/\{([^}]*)\} from "\.\/(.*?)"/g)].flatMap(([, names = "", file]) => {
     const text = SOURCES.find(({ path }) => path === `src/${file}`)?.text ?? "";
@@ -159,7 +159,7 @@ describe.each(Object.keys(PUBLIC_API) as Owner[])("%s", (owner) => {
     PUBLIC_API[owner],
   );
 
-  test("has a row for each public method", { tags: ["sample"] }, () => {
+  test("has a row for each public method", () => {
     const internal = NOT_PUBLIC[withoutNote(owner)] ?? [];
     const methods = publicMethodsOf(targets[owner]).filter((name) => !internal.includes(name));
     expect(new Set(rows.map(([row]) => withoutNote(row)))).toEqual(new Set(methods));

@@ -1,3 +1,4 @@
+/** @module-tag long */
 import { describe, expect, test } from "vitest";
 import { draw } from "../../bench/chart.ts";
 import { distributionOf, linesOf, type Picture } from "../../bench/picture.ts";

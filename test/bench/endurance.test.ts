@@ -1,4 +1,8 @@
-/** What the endurance benchmark does when it is stopped, and when one of its two processes dies. */
+/**
+ * What the endurance benchmark does when it is stopped, and when one of its two processes dies.
+ *
+ * @module-tag long
+ */
 import { type ChildProcess, fork } from "node:child_process";
 import { EventEmitter, once } from "node:events";
 import { existsSync, mkdtempSync } from "node:fs";

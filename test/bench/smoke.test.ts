@@ -26,7 +26,6 @@ async function bench(...args: string[]): Promise<Summary> {
 
 describe("npm run bench", () => {
   test("election measures the time from a process start to a leader", {
-    tags: ["sample"],
     timeout: 100_000,
   }, async () => {
     const { cases } = await bench("election", "--trials", "1");

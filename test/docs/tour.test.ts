@@ -3,6 +3,8 @@
  *
  * A `typescript` block is an excerpt of the file that is linked just above it. A `log` block holds lines that the scenario of its section
  * prints or traces. A `diff` block is an edit that the reader makes before playing that scenario.
+ *
+ * @module-tag long
  */
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";

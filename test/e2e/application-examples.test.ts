@@ -35,7 +35,7 @@ async function startService() {
   return { service, request };
 }
 
-test("telemetry.js nests the spans of a lock's callback, and prints the counters", { tags: ["sample"] }, async () => {
+test("telemetry.js nests the spans of a lock's callback, and prints the counters", async () => {
   const program = run("telemetry");
   expect(await program.exited).toBe(0);
   expect(program.lines.slice(0, 4)).toEqual([

@@ -1,4 +1,8 @@
-/** A node or a cluster refuses wrong arguments from JavaScript callers with a GraftError, and keeps working. */
+/**
+ * A node or a cluster refuses wrong arguments from JavaScript callers with a GraftError, and keeps working.
+ *
+ * @module-tag long
+ */
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { startCluster } from "../../src/lab/cluster/cluster.ts";
 import { checkOptions } from "../../src/lab/cluster/options.ts";

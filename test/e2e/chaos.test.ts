@@ -59,9 +59,7 @@ test("an aborted chaos run heals its faults, and still gives a verdict", { timeo
   expect(cluster.nodeIds.every((id) => cluster.node(id).running)).toBe(true);
 });
 
-test("a second chaos run with the same seed passes despite the data that the first one left", {
-  tags: ["sample"],
-}, async () => {
+test("a second chaos run with the same seed passes despite the data that the first one left", async () => {
   const cluster = await startCluster({ size: 1, timing: STEADY, logLevel: "silent" });
   onTestFinished(() => cluster.close());
   await cluster.waitForLeader();

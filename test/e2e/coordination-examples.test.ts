@@ -1,4 +1,8 @@
-/** The examples of the coordination client, each run as processes of its own against one cluster. */
+/**
+ * The examples of the coordination client, each run as processes of its own against one cluster.
+ *
+ * @module-tag long
+ */
 import { readFile } from "node:fs/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";

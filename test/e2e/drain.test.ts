@@ -31,7 +31,7 @@ async function startWork(node: Pick<RaftNode, "lead" | "isLeader">, servers: str
 }
 
 describe.each(["same", "worker"] as const)("thread: %s", (thread) => {
-  test("close() waits for the work", { tags: ["sample"] }, async () => {
+  test("close() waits for the work", async () => {
     const { leader, url } = await ownCluster(2, { thread });
     const { ended } = await startWork(leader, url);
     await leader.close();

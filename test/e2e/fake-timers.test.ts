@@ -12,9 +12,7 @@ const PROGRAM = fileURLToPath(new URL("../package/fake-timers/node-test.mjs", im
 const outputWhenFaked = async (when: "before" | "after"): Promise<string> =>
   (await promisify(execFile)(process.execPath, [PROGRAM, when], { timeout: 50_000 })).stdout;
 
-test("clients, nodes and the lab run on real time if timers are faked before the package loads", {
-  tags: ["sample"],
-}, async () => {
+test("clients, nodes and the lab run on real time if timers are faked before the package loads", async () => {
   expect(await outputWhenFaked("before")).toBe("done\n");
 });
 

@@ -53,7 +53,6 @@ async function atNextGrant<T>(command: string, name: string, look: (grant: Grant
 describe.concurrent("the program", () => {
   test.for(["lock", "elect"])(
     "of %s gets its arguments, input and token, and its exit code is passed on",
-    { tags: ["sample"] },
     async (command) => {
       const code =
         "console.log(JSON.stringify([process.argv.slice(1), fs.readFileSync(0, 'utf8'), +process.env.GRAFT_FENCING_TOKEN])); process.exit(7)";

@@ -42,9 +42,7 @@ describe.skipIf(missing !== null).concurrent(`in a shell${skipNoteFor(missing)}`
     expect((await bash("exec $graft lock own-130 -- sh -c 'exit 130'").ended).code).toBe(130);
   });
 
-  test("a program that dies of a real-time signal gives 128 plus the signal's number", {
-    tags: ["sample"],
-  }, async () => {
+  test("a program that dies of a real-time signal gives 128 plus the signal's number", async () => {
     const { code, json } = await bash("exec $graft lock real-time --json -- sh -c 'kill -40 $$'").ended;
     expect([code, json.at(-1)]).toMatchObject([168, { type: "exited", exitCode: 168, signal: "SIG40" }]);
   });

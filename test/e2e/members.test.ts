@@ -72,9 +72,7 @@ const followerOf = (cluster: Cluster, leader: NodeId): NodeId =>
   cluster.nodeIds.find((id) => id !== leader) ?? expect.fail("no follower");
 
 describe("a node is added", () => {
-  test("under the next id, is a voter when the call resolves, and has the same state", {
-    tags: ["sample"],
-  }, async () => {
+  test("under the next id, is a voter when the call resolves, and has the same state", async () => {
     const { cluster, client } = await live({ size: 3 });
     await client.put("before", bytes("1"));
     expect(await cluster.add()).toBe("n4");
@@ -100,7 +98,7 @@ describe("a node is added", () => {
 });
 
 describe("a node is removed", () => {
-  test("a follower: its worker ends, its folder stays, its id is not used again", { tags: ["sample"] }, async () => {
+  test("a follower: its worker ends, its folder stays, its id is not used again", async () => {
     const dataDir = await testFolder();
     const { cluster, client, events } = await live({ size: 3, dataDir });
     const follower = followerOf(cluster, await cluster.waitForLeader());

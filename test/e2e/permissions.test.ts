@@ -1,4 +1,8 @@
-/** The modes of everything that nodes and tools create on a real disk. */
+/**
+ * The modes of everything that nodes and tools create on a real disk.
+ *
+ * @module-tag long
+ */
 import { chmodSync, lstatSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, describe, expect, onTestFinished, test } from "vitest";

@@ -119,9 +119,7 @@ const statements = (): string[] => faults.seen(0).map(({ statement }) => stateme
 const follower = (leader: string): string => cluster.nodeIds.find((id) => id !== leader) ?? "";
 
 describe("faults", () => {
-  test("a partitioned leader is replaced, and `why` names the partition as the cause", {
-    tags: ["sample"],
-  }, async () => {
+  test("a partitioned leader is replaced, and `why` names the partition as the cause", async () => {
     const leader = await cluster.waitForLeader();
     // A node that starts after the leader's last contact with a majority looks like one that crashed and came back.
     for (const id of cluster.nodeIds)

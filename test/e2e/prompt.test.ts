@@ -1,4 +1,8 @@
-/** The prompt of the built program, on a terminal, driven by key presses. */
+/**
+ * The prompt of the built program, on a terminal, driven by key presses.
+ *
+ * @module-tag long
+ */
 import { describe, expect, test } from "vitest";
 import { hasTerminal, Terminal } from "./run-terminal.ts";
 

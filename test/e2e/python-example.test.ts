@@ -1,4 +1,8 @@
-/** Runs examples/python-client.py beside a client in Node.js. */
+/**
+ * Runs examples/python-client.py beside a client in Node.js.
+ *
+ * @module-tag long
+ */
 import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";

@@ -1,4 +1,8 @@
-/** The NATS server stops and restarts: the leader steps down, and the cluster recovers. */
+/**
+ * The NATS server stops and restarts: the leader steps down, and the cluster recovers.
+ *
+ * @module-tag long
+ */
 import { expect, onTestFinished, test, vi } from "vitest";
 import { startBroker } from "../../src/lab/broker/server.ts";
 import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";

@@ -74,9 +74,7 @@ async function started(options: ClusterOptions): Promise<Started> {
 }
 
 describe("a cluster that records", () => {
-  test("writes a node's recording on request, and the recording replays bit for bit", {
-    tags: ["sample"],
-  }, async () => {
+  test("writes a node's recording on request, and the recording replays bit for bit", async () => {
     const dataDir = testFolder();
     const { cluster } = await started({ dataDir, record: true, timing: STEADY });
     const leader = await cluster.waitForLeader();

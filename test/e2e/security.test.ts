@@ -171,9 +171,7 @@ for (const kind of SAMPLED_SERVERS) {
         return reported.join();
       }
 
-      test("without the direct and discovery subjects still serves clients, and the nodes log the missing permissions", {
-        tags: ["sample"],
-      }, async () => {
+      test("without the direct and discovery subjects still serves clients, and the nodes log the missing permissions", async () => {
         const { url } = await serve(
           kind.executable,
           configured().replace(/"graft\.graft\.((propose|read)\.[^"]+|who)",?/g, ""),

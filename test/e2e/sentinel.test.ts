@@ -53,9 +53,7 @@ const keyFile = (): string => {
   return join(folder, "key");
 };
 
-test("the sentinel finds no violation in a correct cluster through a crash, and compares the applied entries", {
-  tags: ["sample"],
-}, async () => {
+test("the sentinel finds no violation in a correct cluster through a crash, and compares the applied entries", async () => {
   const { cluster, server } = await clusterWith();
   const { watch, breaches } = await watching(server);
   const leader = await cluster.waitForLeader();

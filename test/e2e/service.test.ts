@@ -1,4 +1,8 @@
-/** Nodes as a NATS micro service, queried with the NATS client's service API on every server. */
+/**
+ * Nodes as a NATS micro service, queried with the NATS client's service API on every server.
+ *
+ * @module-tag long
+ */
 import { connect, type NatsConnection, RequestStrategy } from "nats";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
@@ -68,9 +72,7 @@ for (const kind of SERVER_KINDS) {
       }
     });
 
-    test("a service request whose reply subject is one of the cluster's own subjects is not answered", {
-      tags: ["long"],
-    }, async () => {
+    test("a service request whose reply subject is one of the cluster's own subjects is not answered", async () => {
       const { cluster, connection } = await setup();
       const before = await cluster.node("n1").report();
       connection.publish("$SRV.PING", undefined, { reply: "graft.zy.from.n2.to.n1" });

@@ -44,7 +44,7 @@ test("the lease follows the timeouts up and down in rolling restarts", { timeout
   expect(warnings()).toEqual([]);
 });
 
-test("an option that the cluster overrides causes a warning, and the node starts", { tags: ["sample"] }, async () => {
+test("an option that the cluster overrides causes a warning, and the node starts", async () => {
   const { start, warnings } = await setUp();
   const [first] = await Promise.all(IDS.map((id) => start(id)));
   await eventually(async () => expect((await first?.report())?.featureLevel).toBe(3));

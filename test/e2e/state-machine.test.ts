@@ -32,9 +32,7 @@ const bytes = (text: string): Uint8Array => Buffer.from(text);
 const textOf = ({ result }: { readonly result: Uint8Array }): string => Buffer.from(result).toString();
 
 describe("a custom state machine", () => {
-  test("executes commands, answers queries, and recovers its state from a snapshot after a restart", {
-    tags: ["sample"],
-  }, async () => {
+  test("executes commands, answers queries, and recovers its state from a snapshot after a restart", async () => {
     const dataDir = await testFolder();
     const first = await live({ size: 3, dataDir, stateMachine: COUNTER, snapshotEvery: 100 });
     for (let number = 1; number <= 150; number++) await first.client.execute(bytes(String(number)));

@@ -14,7 +14,7 @@ const COMPUTED = ["broker-fuzz", "scenarios", "seeds"];
 
 /** So do the tagged tests of these files. */
 const COMPUTES =
-  /^test\/(lab\/simulator\/|lib\/(raft\/core\/|wire\/|storage\/(log-)?crash|node\/restore\/interruption))/;
+  /^test\/(lab\/simulator\/|lib\/(raft\/|wire\/|storage\/(log-)?crash|node\/restore\/interruption))/;
 
 const files = (names: readonly string[]): string[] => names.map((name) => `test/long/${name}.test.ts`);
 const tagged = (include: string[]) => ({ include, tagsFilter: ["long && !sample"] });

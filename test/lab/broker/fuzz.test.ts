@@ -1,4 +1,8 @@
-/** Replay a failure with FUZZ_SEED=<seed>; FUZZ_STREAMS sets how many. test/long has the million. */
+/**
+ * Replay a failure with FUZZ_SEED=<seed>; FUZZ_STREAMS sets how many. test/long has the million.
+ *
+ * @module-tag long
+ */
 import { setImmediate as turn } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { startBroker } from "../../../src/lab/broker/server.ts";

@@ -1,4 +1,8 @@
-/** The dashboard's server on a real cluster, without a browser. */
+/**
+ * The dashboard's server on a real cluster, without a browser.
+ *
+ * @module-tag long
+ */
 import { expect, onTestFinished, test } from "vitest";
 import { Feed } from "../../../src/lab/dashboard/feed.ts";
 import { LabObserver } from "../../../src/lab/dashboard/lab-observer.ts";

@@ -25,7 +25,7 @@ describe.each(KINDS)("the broker, %s,", (broker) => {
     await putMs();
   });
 
-  test("is reconnected to by every node after a restart", { tags: ["sample"] }, async () => {
+  test("is reconnected to by every node after a restart", async () => {
     const { cluster, until, putMs } = await faultBench({ broker });
     await cluster.broker.restart("50ms");
     for (const id of cluster.nodeIds) await until(id, ({ connected, traffic }) => connected && traffic.reconnects > 0);

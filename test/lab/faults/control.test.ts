@@ -1,4 +1,8 @@
-/** The fault injector: refusals, the lifetimes of faults, and the quorum guard. */
+/**
+ * The fault injector: refusals, the lifetimes of faults, and the quorum guard.
+ *
+ * @module-tag long
+ */
 import { describe, expect, onTestFinished, test } from "vitest";
 import { DataFolder } from "../../../src/lab/cluster/data-folder.ts";
 import { FaultInjector } from "../../../src/lab/cluster/faults/fault-injector.ts";
@@ -42,9 +46,7 @@ test("a fault that would break the quorum is refused with the reason, unless it 
   expect(cluster.faults).toHaveLength(2);
 });
 
-test("a fault is refused if it would break the quorum after another active fault ends", {
-  tags: ["long"],
-}, async () => {
+test("a fault is refused if it would break the quorum after another active fault ends", async () => {
   const { cluster, leader, followers } = await faultBench();
   const [one = nobody(), other = nobody()] = followers;
   await cluster.broker.pause("60s", { force: true });
@@ -106,9 +108,7 @@ test("a fault lasts as long as requested, 60 s by default, and emits events when
   expect(events.filter(({ type }) => type === "faultEnded")).toHaveLength(3);
 });
 
-test("lost disks are replaced one at a time, and a refused replacement is retried by the next heal", {
-  tags: ["long"],
-}, async () => {
+test("lost disks are replaced one at a time, and a refused replacement is retried by the next heal", async () => {
   const nodes = new Map(["n1", "n2", "n3", "n4", "n5"].map((id) => [id, { running: true }]));
   const replaced: string[] = [];
   let isChanging = false;
@@ -156,9 +156,7 @@ test("lost disks are replaced one at a time, and a refused replacement is retrie
   expect(replaced).toEqual(["n2", "n1"]);
 });
 
-test("heal tries once to replace a lost disk, and rejects if there is no leader", {
-  tags: ["long"],
-}, async () => {
+test("heal tries once to replace a lost disk, and rejects if there is no leader", async () => {
   let tries = 0;
   const nothing = async (): Promise<void> => undefined;
   const node = {
@@ -231,9 +229,7 @@ test("a closed cluster refuses new faults, and does not wait for active ones", a
   expect(events).toHaveLength(reported);
 });
 
-test("injecting a fault does not wait for a hung node", {
-  tags: ["long"],
-}, async () => {
+test("injecting a fault does not wait for a hung node", async () => {
   const { cluster, followers } = await faultBench();
   const [hung = nobody(), other = nobody()] = followers;
   await cluster.node(hung).freeze(60_000);

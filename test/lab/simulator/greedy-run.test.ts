@@ -1,4 +1,8 @@
-/** Greedy runs as an instrument: each kind does its work, and the checkers report what no flow control could prevent. */
+/**
+ * Greedy runs as an instrument: each kind does its work, and the checkers report what no flow control could prevent.
+ *
+ * @module-tag long
+ */
 import { expect, test } from "vitest";
 import { GREEDY_KINDS, type GreedySizes } from "../../../src/lab/greedy/greedy-client.ts";
 import { GreedyRun } from "../../../src/lab/simulator/greedy-run.ts";

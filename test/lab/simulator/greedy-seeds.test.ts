@@ -1,4 +1,8 @@
-/** One seed for each kind of greedy client. test/long/seeds.test.ts runs more. */
+/**
+ * One seed for each kind of greedy client. test/long/seeds.test.ts runs more.
+ *
+ * @module-tag long
+ */
 import { expect, test } from "vitest";
 import { GREEDY_KINDS } from "../../../src/lab/greedy/greedy-client.ts";
 import { Rng } from "../../../src/lab/scenario/rng.ts";

@@ -1,6 +1,8 @@
 /**
  * The exhaustive search: it finds nothing in the core as it is, finds known bugs by a shortest path, and counts the states that a
  * naive search counts.
+ *
+ * @module-tag long
  */
 import { execFileSync, spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
@@ -29,7 +31,6 @@ const OPTIONS: ModelOptions = { depth: DEPTH, statesMax: 5_000_000, termMax: 2, 
 
 describe("the model of an election of three servers", () => {
   test(`violates no invariant in any state that is reachable in ${DEPTH} events`, {
-    tags: ["long"],
     timeout: 120_000,
   }, () => {
     const { violation, depth, states, transitions, isCut, termsLed } = checkModel(OPTIONS);
@@ -42,7 +43,6 @@ describe("the model of an election of three servers", () => {
   });
 
   test("also explores the states in which a receiver has had no recent contact with its leader", {
-    tags: ["long"],
     timeout: 120_000,
   }, async () => {
     vi.resetModules();
@@ -147,7 +147,7 @@ describe("the search", () => {
     expect(counts).toEqual(naiveCounts(depth));
   });
 
-  test("may treat servers as symmetric, because no server's behaviour depends on its id", { tags: ["long"] }, () => {
+  test("may treat servers as symmetric, because no server's behaviour depends on its id", () => {
     const random = { seed: 1 };
     const pick = <T>(from: readonly T[]): T | undefined => from[Math.floor(nextRandom(random) * from.length)];
     const received = new Set<string>();
@@ -199,7 +199,7 @@ describe("a known bug", () => {
     ["vote-before-sync", /has voted for n\d and for n\d in term 1/],
     ["vote-forgotten", /the vote on the disk for n\d in term 1 is written over/],
     ["vote-cleared", /the vote on the disk for n\d in term 1 is written over/],
-  ])("is found: %s, by a shortest path", { tags: ["long"] }, (name, what) => {
+  ])("is found: %s, by a shortest path", (name, what) => {
     const args = [MUTANTS, "--mutants", "--model", "--only", name, "--depth", "10", "--json"];
     const found = JSON.parse(execFileSync(process.execPath, args, { encoding: "utf8" }));
     expect(found.violation).toMatchObject({ what: expect.stringMatching(what), events: 9 });
@@ -207,7 +207,7 @@ describe("a known bug", () => {
     expect(lines.filter((line) => /^ +\d+\. /.test(line))).toHaveLength(9);
   });
 
-  test("that an election of three cannot trigger is not found, and the runner exits with 1", { tags: ["long"] }, () => {
+  test("that an election of three cannot trigger is not found, and the runner exits with 1", () => {
     const args = [MUTANTS, "--mutants", "--model", "--only", "no-sessions", "--depth", "4", "--json"];
     expect(spawnSync(process.execPath, args, { encoding: "utf8" }).status).toBe(1);
   });

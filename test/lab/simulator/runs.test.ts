@@ -1,4 +1,8 @@
-/** Whole simulator runs: their determinism, their options, and the command that starts them. */
+/**
+ * Whole simulator runs: their determinism, their options, and the command that starts them.
+ *
+ * @module-tag long
+ */
 import { describe, expect, test } from "vitest";
 import { seedFailureText } from "../../../src/cli/commands/simulate/command.ts";
 import { parseSummary } from "../../../src/cli/commands/simulate/summary.ts";
@@ -8,7 +12,7 @@ import { simulate } from "../../../src/lab/simulator/run.ts";
 import { runSimulateCommand } from "../../cli/commands.ts";
 
 describe("a simulator run", () => {
-  test("has the same trace for the same seed, and a different trace for another seed", { tags: ["long"] }, async () => {
+  test("has the same trace for the same seed, and a different trace for another seed", async () => {
     const lines: string[] = [];
     const first = await simulate({ seed: 7, nodes: null, onLine: (line) => lines.push(line) });
     const again = await simulate({ seed: 7, nodes: null });
@@ -18,7 +22,7 @@ describe("a simulator run", () => {
     expect((await simulate({ seed: 8, nodes: null })).traceHash).not.toBe(first.traceHash);
   });
 
-  test("with a fault profile injects mostly that profile's faults", { tags: ["long"] }, async () => {
+  test("with a fault profile injects mostly that profile's faults", async () => {
     const { faults } = await runCampaign({
       from: 1,
       count: 4,
@@ -33,7 +37,7 @@ describe("a simulator run", () => {
     expect(times(true)).toBeGreaterThan(times(false));
   });
 
-  test("has the requested number of nodes", { tags: ["long"] }, async () => {
+  test("has the requested number of nodes", async () => {
     const lines: string[] = [];
     await simulate({ seed: 3, nodes: 6, onLine: (line) => lines.push(line) });
     expect(lines.filter((line) => /^\S+ n6#1 starts/.test(line))).toHaveLength(1);
@@ -69,7 +73,7 @@ function setup(...args: readonly string[]) {
 }
 
 describe("the simulate command", () => {
-  test("prints its summary as one line of JSON with --json", { tags: ["long"] }, async () => {
+  test("prints its summary as one line of JSON with --json", async () => {
     const requested = setup("--seeds", "2", "--seed", "5", "--json");
     expect(await runSimulateCommand(requested)).toBe(0);
     const summary: unknown = JSON.parse(requested.out.join(""));
@@ -81,7 +85,7 @@ describe("the simulate command", () => {
     expect(parseSummary(requested.out.join(""))).toMatchObject({ firstSeed: 5, nextSeed: 7 });
   });
 
-  test("prints the partial summary and how to resume when it is stopped", { tags: ["long"] }, async () => {
+  test("prints the partial summary and how to resume when it is stopped", async () => {
     const requested = setup("--seeds", "40", "--seed", "5", "--json", "--threads", "1");
     expect(await runSimulateCommand({ ...requested, isStopped: () => true })).toBe(130);
     expect(JSON.parse(requested.out.join(""))).toMatchObject({ seeds: 0, firstSeed: 5, nextSeed: 5 });
@@ -91,7 +95,7 @@ describe("the simulate command", () => {
     expect(byTime.errors).toEqual(["stopped; resume with --seed 1\n"]);
   });
 
-  test("prints no resume hint if it is stopped after the last seed", { tags: ["long"] }, async () => {
+  test("prints no resume hint if it is stopped after the last seed", async () => {
     const requested = setup("--seeds", "1", "--json", "--threads", "1");
     let checks = 0;
     expect(await runSimulateCommand({ ...requested, isStopped: () => ++checks > 1 })).toBe(0);
@@ -99,7 +103,6 @@ describe("the simulate command", () => {
   });
 
   test("starts no more runs after --minutes, and prints no progress into a pipe", {
-    tags: ["long"],
     timeout: 180_000,
   }, async () => {
     const requested = setup("--minutes", "1", "--json", "--threads", "1");
@@ -110,7 +113,6 @@ describe("the simulate command", () => {
   });
 
   test("shows its progress, its rate and the simulated time on a terminal", {
-    tags: ["long"],
     timeout: 180_000,
   }, async () => {
     const requested = setup("--seeds", "4", "--threads", "1");
@@ -126,9 +128,7 @@ describe("the simulate command", () => {
     expect(requested.files.get("t.txt")).toMatch(/is leader in term/);
   });
 
-  test("writes a trace with faults left out by --skip and ended early by --fault-ms", {
-    tags: ["long"],
-  }, async () => {
+  test("writes a trace with faults left out by --skip and ended early by --fault-ms", async () => {
     const requested = setup("--seed", "5", "--trace", "t.txt", "--skip", "1-200", "--fault-ms", "400");
     expect(await runSimulateCommand(requested)).toBe(0);
     const trace = requested.files.get("t.txt") ?? "";

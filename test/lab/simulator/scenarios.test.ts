@@ -1,6 +1,8 @@
 /**
  * Each scenario in test/scenarios passes. test/long checks that it also passes with other seeds, and fails with the bug that it
  * guards against.
+ *
+ * @module-tag long
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -53,7 +55,7 @@ describe("a scenario with its faults removed", () => {
     .filter((file) => /^(paper|outage|thesis)-/.test(file) && file !== "paper-wall-clock.scenario")
     .filter((file) => textOf(file).split("\n").some(isFault));
 
-  test.each(scenarios)("%s fails", { tags: ["long"] }, async (file) => {
+  test.each(scenarios)("%s fails", async (file) => {
     const lines = textOf(file).split("\n");
     const harmless = parseScenario(lines.filter((line) => !isFault(line)).join("\n"));
     expect((await simulateScenario(harmless, { seed: 1 })).failure).not.toBeNull();

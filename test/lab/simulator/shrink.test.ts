@@ -1,4 +1,8 @@
-/** Shrinking a failing run: which faults are left out, and that the rest replays the same run. */
+/**
+ * Shrinking a failing run: which faults are left out, and that the rest replays the same run.
+ *
+ * @module-tag long
+ */
 import { describe, expect, test } from "vitest";
 import { shrunkJson, shrunkText } from "../../../src/cli/commands/simulate/shrink-report.ts";
 import type { RecordedFault } from "../../../src/lab/simulator/faults.ts";
@@ -36,9 +40,7 @@ describe("a fault plan", () => {
     expect(again.plan).toEqual(drawn.plan);
   });
 
-  test("with faults left out injects no more than the rest, and keeps the first fault unchanged", {
-    tags: ["long"],
-  }, async () => {
+  test("with faults left out injects no more than the rest, and keeps the first fault unchanged", async () => {
     const { plan, lines } = await planOf({ seed: 11, nodes: 3 });
     const half = plan.filter(({ number }) => number % 2 === 1);
     const thinned = await planOf({ seed: 11, nodes: 3, plan: half });

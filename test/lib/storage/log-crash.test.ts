@@ -1,6 +1,8 @@
 /**
  * The power is cut after every single operation of a log with entries, overwrites, rolls, snapshots, forgetting and a restart.
  * What is recovered must be the log after one of the batches, none older than the last acknowledged, and good to go on with.
+ *
+ * @module-tag long
  */
 import { describe, expect, test } from "vitest";
 import {
@@ -192,7 +194,6 @@ describe("the recovered log", () => {
   ];
   test.each(fates)(
     "is the log after one of the batches when the power is cut at any operation and %s",
-    { tags: ["long"] },
     async (_, fate) => {
       const operations = await countOperations();
       expect(operations).toBeGreaterThan(90);
@@ -229,7 +230,7 @@ describe("the recovered log", () => {
     }
   });
 
-  test("is the log after one of the batches when any one operation has failed", { tags: ["long"] }, async () => {
+  test("is the log after one of the batches when any one operation has failed", async () => {
     const operations = await countOperations();
     for (let failing = 1; failing <= operations; failing++) {
       const disk = new MemoryFileSystem();
@@ -239,9 +240,7 @@ describe("the recovered log", () => {
     }
   });
 
-  test("is complete when any one operation found the disk full and was retried", {
-    tags: ["long"],
-  }, async () => {
+  test("is complete when any one operation found the disk full and was retried", async () => {
     const operations = await countOperations();
     for (const landed of [0, 7, Number.POSITIVE_INFINITY]) {
       for (let failing = 1; failing <= operations; failing++) {

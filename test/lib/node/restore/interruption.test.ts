@@ -1,4 +1,8 @@
-/** A restore and a rescue are cut off after each of their file operations, by a kill or by a loss of power. */
+/**
+ * A restore and a rescue are cut off after each of their file operations, by a kill or by a loss of power.
+ *
+ * @module-tag long
+ */
 import { describe, expect, test } from "vitest";
 import { type Choose, MemoryFileSystem } from "../../../../src/lab/memory/memory-file-system.ts";
 import { isRestored } from "../../../../src/lib/node/bootstrap/lineage.ts";
@@ -9,7 +13,7 @@ import { backupOf, busyReplica, diskWith, environmentOn, FOLDER, imageOf, startO
 
 type Run = (disk: MemoryFileSystem) => Promise<unknown>;
 
-const LONG = { tags: ["long"], timeout: 300_000 };
+const LONG = { timeout: 300_000 };
 
 const choosers = (count: number): Choose[] => Array.from({ length: count }, (_, at) => seeded(at + 1));
 

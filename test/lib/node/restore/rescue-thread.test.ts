@@ -1,4 +1,8 @@
-/** A command that needs much stack, on real nodes in both thread modes and in a rescue of their folders. */
+/**
+ * A command that needs much stack, on real nodes in both thread modes and in a rescue of their folders.
+ *
+ * @module-tag long
+ */
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";

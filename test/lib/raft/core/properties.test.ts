@@ -2,6 +2,8 @@
  * Invariants over random clusters and random histories. After each step the lab checks the invariants, including
  * election safety and one durable vote per term. Its errors begin with the seed, and fast-check adds the shrunk
  * history.
+ *
+ * @module-tag long
  */
 import { isDeepStrictEqual } from "node:util";
 import fc from "fast-check";
@@ -23,9 +25,7 @@ const isJointEntry = (entry: Entry): boolean => entry.type === "configuration" &
 const BOUNDED = { interruptAfterTimeLimit: 20_000 };
 
 describe("with random message loss, duplication, reordering, partitions, crashes and restarts", () => {
-  test("election and log invariants hold, answers follow durable writes, no read is stale, and no two leases overlap", {
-    tags: ["long"],
-  }, () => {
+  test("election and log invariants hold, answers follow durable writes, no read is stale, and no two leases overlap", () => {
     const seen = { leaders: 0, terms: 0, lost: 0, committed: 0, reads: 0, joint: 0, leases: 0, delayed: 0 };
     fc.assert(
       fc.property(histories({ actionsMax: 300 }), (history) => {
@@ -151,9 +151,7 @@ const CALM_MS = 3000;
 const OFFERS_MS = 6000;
 
 describe("liveness", () => {
-  test("once the faults end, one leader is elected within a few election timeouts, all logs agree, and leadership stays stable", {
-    tags: ["long"],
-  }, () => {
+  test("once the faults end, one leader is elected within a few election timeouts, all logs agree, and leadership stays stable", () => {
     fc.assert(
       fc.property(histories({ actionsMax: 150, without: ["wipe"] }), (history) => {
         const lab = play(history);

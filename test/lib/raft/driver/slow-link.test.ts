@@ -1,4 +1,8 @@
-/** A follower catches up over links of different speeds and lengths: real drivers and codec, in virtual time. */
+/**
+ * A follower catches up over links of different speeds and lengths: real drivers and codec, in virtual time.
+ *
+ * @module-tag long
+ */
 import { describe, expect, test } from "vitest";
 import { WINDOW_BYTES_MAX } from "../../../../src/lib/raft/core/extensions/send-window.ts";
 import { DEFAULT_TIMING } from "../../../../src/lib/raft/core/types.ts";

@@ -8,7 +8,7 @@ import type { ClusterEvent } from "../../../../../src/lab/cluster/events.ts";
 import { STEADY } from "../../../../support/live-cluster.ts";
 import { leaderOf, Sabotage } from "./saboteur.ts";
 
-test("the first election has the cause firstElection, and blames no node", { tags: ["sample"] }, async () => {
+test("the first election has the cause firstElection, and blames no node", async () => {
   const sabotage = new Sabotage();
   const { leader, term } = await leaderOf(await sabotage.cluster);
   expect(await sabotage.why(0)).toMatchObject({ cause: "firstElection", leader, term, previous: null, blamed: [] });
@@ -30,7 +30,7 @@ test.each([
   expect(cluster.whys.some((one) => one.term === why.term && one.cause === cause)).toBe(true);
 });
 
-test("a crash, a hand-over, a removal and a stop are told apart", { tags: ["sample"] }, async () => {
+test("a crash, a hand-over, a removal and a stop are told apart", async () => {
   const sabotage = new Sabotage({ size: 5, timing: STEADY });
   const cluster = await sabotage.cluster;
   const first = await leaderOf(cluster);

@@ -1,6 +1,8 @@
 /**
  * A recording is enough for a replay: random histories of the core, recorded in little space, replay to exactly the
  * same state. A changed core is detected at the first step that differs.
+ *
+ * @module-tag long
  */
 import fc from "fast-check";
 import { afterEach, describe, expect, test, vi } from "vitest";

@@ -1,4 +1,8 @@
-/** The recorder's encoding of values: round trips, compactness, and damaged input. */
+/**
+ * The recorder's encoding of values: round trips, compactness, and damaged input.
+ *
+ * @module-tag long
+ */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { ValueReader } from "../../../../../src/lib/operations/diagnostics/recorder/value-reader.ts";
