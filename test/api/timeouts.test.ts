@@ -4,7 +4,7 @@ import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { backup, type Cluster, connect, connectMembers, startCluster, startNode } from "../../src/index.ts";
-import { testFolder } from "../support/live-cluster.ts";
+import { settledLeader, testFolder } from "../support/live-cluster.ts";
 
 /** Works like `AbortSignal.timeout`, but the test decides when the time is over. */
 function timeout() {
@@ -69,7 +69,7 @@ test("a lead that times out names the node's role, but a timeout inside the work
 test("a backup that times out names the node that it was copying from", async () => {
   const { signal, expire: onProgress } = timeout();
   const file = join(await testFolder(), "late.backup");
-  await cluster.waitForLeader();
+  await settledLeader(cluster);
   await expect(backup(file, { cluster: "billing", servers, signal, onProgress })).rejects.toThrow(
     "a backup of the cluster billing: n1 has not sent all of it",
   );

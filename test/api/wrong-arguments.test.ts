@@ -4,6 +4,7 @@
  *
  * @module-tag long
  */
+
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -12,6 +13,7 @@ import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from "vit
 import * as graft from "../../src/index.ts";
 import { within } from "../../src/lib/platform/deadline.ts";
 import { sourcesUnder } from "../style/sources.ts";
+import { settledLeader } from "../support/live-cluster.ts";
 import { type Call, callsFor, type Parameter } from "./parameters.ts";
 import { ANY_JSON, type Environment, NOT_PUBLIC, PUBLIC_API } from "./public-api.ts";
 
@@ -84,7 +86,7 @@ beforeEach(async () => {
     BrokerFaults: cluster.broker,
     Cluster: cluster,
   };
-  await cluster.waitForLeader();
+  await settledLeader(cluster);
 });
 
 async function closeAll(): Promise<void> {

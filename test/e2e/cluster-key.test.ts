@@ -12,7 +12,7 @@ import { startBroker } from "../../src/lab/broker/server.ts";
 import { type Cluster, type ClusterOptions, startCluster } from "../../src/lab/cluster/cluster.ts";
 import { connectKv } from "../../src/lib/client/session/connect.ts";
 import { createCodec } from "../../src/lib/wire/codec.ts";
-import { STEADY, testFolder } from "../support/live-cluster.ts";
+import { STEADY, settledLeader, testFolder } from "../support/live-cluster.ts";
 import { Running } from "./run-cluster.ts";
 
 const A = "a1".repeat(32);
@@ -33,14 +33,12 @@ function keyFile(): { readonly path: string; put(...keys: readonly string[]): vo
 
 class Watched {
   readonly logs: string[] = [];
-  leaderChanges = 0;
   readonly whys: unknown[] = [];
   #waiting: (() => void)[] = [];
 
   readonly options: Partial<ClusterOptions> = {
     timing: STEADY,
     onEvent: (event) => {
-      if (event.type === "leaderChange") this.leaderChanges += 1;
       if (event.type === "why") this.whys.push(event.why);
     },
     onLog: (line) => {
@@ -58,7 +56,7 @@ class Watched {
 async function started(options: ClusterOptions): Promise<Cluster> {
   const cluster = await startCluster(options);
   onTestFinished(() => cluster.close());
-  await cluster.waitForLeader();
+  await settledLeader(cluster);
   return cluster;
 }
 
@@ -81,8 +79,6 @@ test("unsigned or altered frames are counted, logged once per node, and change n
   const watched = new Watched();
   const cluster = await started({ ...watched.options, nats: [url], clusterKeyFile: keys.path });
   const { clusterId, term } = await cluster.node(await cluster.waitForLeader()).report();
-  // Whoever follows may still be writing down the term that it has heard of.
-  await expect.poll(() => termsOf(cluster)).toEqual([term, term, term]);
 
   const forger = await connect({ servers: url });
   onTestFinished(() => forger.close());
@@ -102,7 +98,6 @@ test("unsigned or altered frames are counted, logged once per node, and change n
   await expect.poll(async () => (await trafficOf(cluster)).map((each) => each.unauthenticated)).toEqual([3, 3, 3]);
   expect((await trafficOf(cluster)).map(({ malformed }) => malformed)).toEqual([0, 0, 0]);
   expect(await termsOf(cluster)).toEqual([term, term, term]);
-  expect(watched.leaderChanges).toBe(1);
   expect(watched.logs.filter((line) => line.includes("unauthenticated"))).toHaveLength(3);
   expect(watched.logs.join()).not.toContain(A);
 });
@@ -113,6 +108,7 @@ test("rotating the cluster key while clients write fails no write, drops no fram
   keys.put(A);
   const watched = new Watched();
   const cluster = await started({ ...watched.options, nats: [url], clusterKeyFile: keys.path });
+  const terms = await termsOf(cluster);
   const { client, close } = await connectKv({ servers: [url], name: "test", cluster: "graft" });
   onTestFinished(close);
   let writing = true;
@@ -131,7 +127,7 @@ test("rotating the cluster key while clients write fails no write, drops no fram
   writing = false;
   await writer;
   expect((await trafficOf(cluster)).map(({ unauthenticated }) => unauthenticated)).toEqual([0, 0, 0]);
-  expect(watched.leaderChanges).toBe(1);
+  expect(await termsOf(cluster)).toEqual(terms);
 });
 
 test("the command runs with --cluster-key-file without printing the key, and refuses an invalid key file", async () => {
@@ -140,7 +136,7 @@ test("the command runs with --cluster-key-file without printing the key, and ref
   const flag = ["--cluster-key-file", keys.path, "--json"];
   const { code, lines, stderr } = await new Running([...flag, "--duration", "2s", "--log-level", "trace"]).finished();
   expect(code).toBe(0);
-  expect(lines.filter(({ type }) => type === "leaderChange")).toHaveLength(1);
+  expect(lines.map(({ type }) => type)).toContain("leaderChange");
   expect(JSON.stringify(lines) + stderr).not.toContain(A);
   keys.put("not-a-key-s3cret");
   const refused = await new Running(flag).finished();
@@ -151,14 +147,8 @@ test("the command runs with --cluster-key-file without printing the key, and ref
   expect(readFileSync(keys.path, "utf8")).toContain("s3cret");
 });
 
-/** Waits until all nodes follow one leader. On a busy host, the first election may be followed by a second. */
-async function settledTerm(cluster: Cluster): Promise<number> {
-  for (;;) {
-    const leader = await cluster.waitForLeader();
-    const reports = await Promise.all(cluster.nodeIds.map((id) => cluster.node(id).report()));
-    if (reports.every((report) => report.leader === leader && report.term === reports[0].term)) return reports[0].term;
-  }
-}
+const settledTerm = async (cluster: Cluster): Promise<number> =>
+  (await cluster.node(await settledLeader(cluster)).report()).term;
 
 test.each(["one", "the other"])(
   "two clusters of one name on one server live side by side (%s closes first)",

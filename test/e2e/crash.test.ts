@@ -4,11 +4,13 @@
  *
  * @module-tag long
  */
+
 import { expect, onTestFinished, test } from "vitest";
 import { startCluster } from "../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
 import type { NodeId, Term } from "../../src/lib/raft/core/types.ts";
 import type { NodeReport } from "../../src/lib/raft/driver/report.ts";
+import { settledLeader } from "../support/live-cluster.ts";
 import { repeats } from "../support/repeats.ts";
 
 const CRASHES = repeats(10, 50);
@@ -66,7 +68,7 @@ test("after each crash of the leader there is a new one, one a term, and no vote
   });
   onTestFinished(() => cluster.close());
   for (let crash = 1; crash <= CRASHES; crash++) {
-    const leader = await cluster.waitForLeader();
+    const leader = await settledLeader(cluster);
     const before = await cluster.node(leader).report();
     await cluster.node(leader).crash();
     const reported = recorder.reportedBy(leader);

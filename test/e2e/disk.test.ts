@@ -15,7 +15,7 @@ import { startNode } from "../../src/lib/node/start-node.ts";
 import { encodeCommand } from "../../src/lib/store/keys/format.ts";
 import { blockOnFifo, hasFifos } from "../lib/storage/fifo.ts";
 import { scratchFolder } from "../lib/storage/scratch.ts";
-import { QUICK } from "../support/live-cluster.ts";
+import { QUICK, settledLeader } from "../support/live-cluster.ts";
 
 // `startNode` imports these modules on first need, and Node.js reads modules through the pool.
 await Promise.all([import("../../src/lib/node/same-thread.ts"), import("../../src/lib/node/compat/graft-node.ts")]);
@@ -113,7 +113,7 @@ test("the supervisor leaves a node down whose folder is gone, and it can be rest
   const onEvent = (event: ClusterEvent): void => void events.push(event);
   const cluster = await startCluster({ size: 3, dataDir, timing: QUICK, logLevel: "silent", onEvent });
   onTestFinished(() => cluster.close());
-  const id = await cluster.waitForLeader();
+  const id = await settledLeader(cluster);
   const node = cluster.node(id);
   const { incarnation } = await node.report();
   renameSync(join(dataDir, id), join(dataDir, "away"));

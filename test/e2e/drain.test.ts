@@ -9,7 +9,7 @@ import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
 import { connectKv, connectMembers } from "../../src/lib/client/session/connect.ts";
 import type { Lead } from "../../src/lib/node/lease-guard.ts";
 import type { RaftNode } from "../../src/lib/node/raft-node.ts";
-import { STEADY } from "../support/live-cluster.ts";
+import { STEADY, settledLeader } from "../support/live-cluster.ts";
 import { ownCluster } from "./own-cluster.ts";
 
 /** Far above the test timeout, so a hand-over that waits for it fails the test. */
@@ -80,7 +80,7 @@ describe("in a supervised cluster", () => {
   async function supervised(drainMs: number) {
     const cluster = await startCluster({ name: "zy", size: 2, timing: STEADY, logLevel: "silent", drainMs });
     onTestFinished(() => cluster.close());
-    return { cluster, leader: cluster.node(await cluster.waitForLeader()) };
+    return { cluster, leader: cluster.node(await settledLeader(cluster)) };
   }
 
   test.each<[string, (cluster: Cluster, id: string) => Promise<void>]>([

@@ -3,9 +3,11 @@
  *
  * @module-tag long
  */
+
 import { expect, onTestFinished, test } from "vitest";
 import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
+import { settledLeader } from "../support/live-cluster.ts";
 
 /** No timeout of these runs out in a test. */
 const NEVER = { electionTimeoutMinMs: 60_000, electionTimeoutMaxMs: 120_000, heartbeatMs: 100 };
@@ -18,7 +20,7 @@ async function cluster(size: number, events: ClusterEvent[]): Promise<Cluster> {
     onEvent: (event) => events.push(event),
   });
   onTestFinished(() => started.close());
-  await started.waitForLeader();
+  await settledLeader(started);
   return started;
 }
 

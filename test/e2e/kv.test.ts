@@ -14,7 +14,7 @@ import { type Cluster, type ClusterOptions, startCluster } from "../../src/lab/c
 import type { KvClient } from "../../src/lib/client/kv-client.ts";
 import { connectKv } from "../../src/lib/client/session/connect.ts";
 import { isGraftError } from "../../src/lib/errors.ts";
-import { STEADY } from "../support/live-cluster.ts";
+import { STEADY, settledLeader } from "../support/live-cluster.ts";
 import { repeats } from "../support/repeats.ts";
 import { Running } from "./run-cluster.ts";
 
@@ -33,7 +33,7 @@ async function clusterWithClient(options: ClusterOptions): Promise<{ cluster: Cl
     },
   });
   onTestFinished(() => cluster.close());
-  await cluster.waitForLeader();
+  await settledLeader(cluster);
   return { cluster, client: await clientOf(nats) };
 }
 

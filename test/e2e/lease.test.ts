@@ -3,9 +3,11 @@
  *
  * @module-tag long
  */
+
 import { describe, expect, onTestFinished, test } from "vitest";
 import type { Cluster } from "../../src/lab/cluster/cluster.ts";
 import { startCluster } from "../../src/lab/cluster/cluster.ts";
+import { settledLeader } from "../support/live-cluster.ts";
 
 const TIMING = { electionTimeoutMinMs: 500, electionTimeoutMaxMs: 1000, heartbeatMs: 100 };
 
@@ -93,7 +95,7 @@ describe("the lease", () => {
 
   test("is never granted with leaseMs 0, so lead() keeps waiting", async () => {
     const running = await cluster({ leaseMs: 0 });
-    await running.waitForLeader();
+    await settledLeader(running);
     const waiting = new AbortController();
     const led = running.nodeIds.map((id) => running.node(id).lead(() => id, { signal: waiting.signal }));
     expect(holders(running)).toEqual([]);

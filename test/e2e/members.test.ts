@@ -12,7 +12,7 @@ import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
 import type { KvClient } from "../../src/lib/client/kv-client.ts";
 import { connectKv, connectMembers } from "../../src/lib/client/session/connect.ts";
 import type { NodeId } from "../../src/lib/raft/core/types.ts";
-import { STEADY, testFolder } from "../support/live-cluster.ts";
+import { STEADY, settledLeader, testFolder } from "../support/live-cluster.ts";
 
 interface Live {
   readonly cluster: Cluster;
@@ -40,7 +40,7 @@ async function live(options: ClusterOptions = {}): Promise<Live> {
     callTimeoutMs: 10_000,
   });
   onTestFinished(close);
-  await cluster.waitForLeader();
+  await settledLeader(cluster);
   return { cluster, client, events };
 }
 

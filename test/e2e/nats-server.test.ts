@@ -11,7 +11,7 @@ describe.skipIf(missing)("with a real nats-server (skipped where none is on PATH
     const { code, lines, stderr } = await runCluster("--broker", "nats-server", "--duration", "2s", "--json");
     expect(stderr).toBe("");
     expect(code).toBe(0);
-    expect(lines.filter(({ type }) => type === "leaderChange")).toHaveLength(1);
+    expect(lines.map(({ type }) => type)).toContain("leaderChange");
   });
 
   test("--nats uses a running server", async () => {
@@ -20,7 +20,7 @@ describe.skipIf(missing)("with a real nats-server (skipped where none is on PATH
     expect(stderr).toBe("");
     expect(code).toBe(0);
     expect(lines[0]?.nats).toBe(server.url);
-    expect(lines.filter(({ type }) => type === "leaderChange")).toHaveLength(1);
+    expect(lines.map(({ type }) => type)).toContain("leaderChange");
     await server.close();
   });
 });

@@ -3,6 +3,7 @@
  *
  * @module-tag long
  */
+
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { thisProcess } from "../../src/cli/this-process.ts";
 import type { Language } from "../../src/i18n/language.ts";
@@ -18,6 +19,7 @@ import { type PromptAnswer, PromptExecutor } from "../../src/lab/console/prompt-
 import { parsePromptLine } from "../../src/lab/console/prompt-grammar.ts";
 import type { RunningCluster } from "../../src/lab/console/running-cluster.ts";
 import { connectKv } from "../../src/lib/client/session/connect.ts";
+import { settledLeader } from "../support/live-cluster.ts";
 
 /** Of a put or get: shorter than a person waits. */
 const CALL_MS = 1_500;
@@ -74,7 +76,7 @@ const executorIn = (language: Language, running: RunningCluster): PromptExecutor
 
 afterEach(async () => {
   await cluster.heal();
-  await cluster.waitForLeader();
+  await settledLeader(cluster);
 });
 
 afterAll(async () => {

@@ -15,7 +15,7 @@ import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
 import { connectNats } from "../../src/lib/nats/connection.ts";
 import { fromTo } from "../../src/lib/nats/subjects.ts";
 import { createCodec } from "../../src/lib/wire/codec.ts";
-import { STEADY } from "../support/live-cluster.ts";
+import { STEADY, settledLeader } from "../support/live-cluster.ts";
 import { Running } from "./run-cluster.ts";
 
 const SIMULATE = fileURLToPath(new URL("../../dist/simulate.js", import.meta.url));
@@ -77,7 +77,7 @@ describe("a cluster that records", () => {
   test("writes a node's recording on request, and the recording replays bit for bit", async () => {
     const dataDir = testFolder();
     const { cluster } = await started({ dataDir, record: true, timing: STEADY });
-    const leader = await cluster.waitForLeader();
+    const leader = await settledLeader(cluster);
     await cluster.node(leader).transferLeadership();
     await cluster.waitForLeader();
     for (const id of cluster.nodeIds) {
@@ -106,7 +106,7 @@ describe("a cluster that records", () => {
   test("restarts on folders that hold recordings, and continues their numbering", async () => {
     const dataDir = testFolder();
     const first = await started({ dataDir, record: true });
-    const leader = await first.cluster.waitForLeader();
+    const leader = await settledLeader(first.cluster);
     await first.cluster.node(leader).dumpRecording();
     await first.cluster.close();
     const second = await started({ dataDir, record: { bytes: 65_536 } });
@@ -117,7 +117,7 @@ describe("a cluster that records", () => {
   test("writes the recording of a node that violates an invariant to the configured folder", async () => {
     const folder = testFolder();
     const { cluster, nats, fault } = await started({ record: { folder } });
-    const leader = await cluster.waitForLeader();
+    const leader = await settledLeader(cluster);
     const victim = cluster.nodeIds.find((id) => id !== leader) ?? "";
     const { term } = await cluster.node(leader).report();
     const { clusterId } = await cluster.node(victim).formation();

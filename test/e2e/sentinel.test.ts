@@ -3,6 +3,7 @@
  *
  * @module-tag long
  */
+
 import { randomBytes } from "node:crypto";
 import { EventEmitter } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -22,6 +23,7 @@ import { BLOCK_ENTRIES } from "../../src/lib/raft/ports/applied.ts";
 import { createCodec } from "../../src/lib/wire/codec.ts";
 import { runSentinelCommand } from "../cli/commands.ts";
 import { heartbeat } from "../lab/checkers/sentinel/frames.ts";
+import { settledLeader } from "../support/live-cluster.ts";
 import { Running } from "./run-cluster.ts";
 
 async function clusterWith(options: ClusterOptions = {}) {
@@ -56,7 +58,7 @@ const keyFile = (): string => {
 test("the sentinel finds no violation in a correct cluster through a crash, and compares the applied entries", async () => {
   const { cluster, server } = await clusterWith();
   const { watch, breaches } = await watching(server);
-  const leader = await cluster.waitForLeader();
+  const leader = await settledLeader(cluster);
   await write(server, 2 * BLOCK_ENTRIES);
   await cluster.node(leader).crash();
   await cluster.waitForLeader();
@@ -74,7 +76,7 @@ test("the sentinel reads a signed cluster's frames with the right key, and none 
   const { cluster, server } = await clusterWith({ clusterKeyFile: file });
   const knowing = await watching(server, { clusterKeyFile: file });
   const strange = await watching(server, { clusterKeyFile: keyFile() });
-  await cluster.waitForLeader();
+  await settledLeader(cluster);
   await write(server, BLOCK_ENTRIES + 10);
   await vi.waitUntil(() => knowing.watch.sighted.comparisons >= 1, { timeout: 20_000 });
   expect(knowing.watch.sighted).toMatchObject({ unreadable: 0 });

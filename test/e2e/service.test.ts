@@ -3,11 +3,13 @@
  *
  * @module-tag long
  */
+
 import { connect, type NatsConnection, RequestStrategy } from "nats";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
 import { connectKv } from "../../src/lib/client/session/connect.ts";
 import { SERVER_KINDS } from "../conformance/servers.ts";
+import { settledLeader } from "../support/live-cluster.ts";
 
 const TIMING = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 300, heartbeatMs: 30 };
 
@@ -27,7 +29,7 @@ for (const kind of SERVER_KINDS) {
       onTestFinished(() => server.close());
       const cluster = await startCluster({ name: "zy", nats: [server.url], timing: TIMING });
       onTestFinished(() => cluster.close());
-      await cluster.waitForLeader();
+      await settledLeader(cluster);
       const connection = await connect({ servers: server.url });
       onTestFinished(() => connection.close());
       return { cluster, url: server.url, connection };

@@ -10,7 +10,7 @@ import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
 import { connectClient } from "../../src/lib/client/session/connect.ts";
 import type { CommandClient } from "../../src/lib/client/session/session-client.ts";
 import { loadMachine, machineUrl } from "../../src/lib/node/state-machine-module.ts";
-import { QUICK, testFolder } from "../support/live-cluster.ts";
+import { QUICK, settledLeader, testFolder } from "../support/live-cluster.ts";
 
 const COUNTER = new URL("../../examples/counter-machine.js", import.meta.url);
 const machine = (name: string): string => fileURLToPath(new URL(`machines/${name}.mjs`, import.meta.url));
@@ -37,7 +37,7 @@ describe("a custom state machine", () => {
     const first = await live({ size: 3, dataDir, stateMachine: COUNTER, snapshotEvery: 100 });
     for (let number = 1; number <= 150; number++) await first.client.execute(bytes(String(number)));
     expect(textOf(await first.client.execute(bytes("-25")))).toBe("11300");
-    const leader = await first.cluster.waitForLeader();
+    const leader = await settledLeader(first.cluster);
     expect((await first.cluster.node(leader).report()).snapshotIndex).toBeGreaterThan(0);
     await first.cluster.close();
     // The key-value store would take it for its own.

@@ -15,7 +15,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { connect, connectClient, defineMachine, startCluster, startNode } from "../../src/index.ts";
 import { startBroker } from "../../src/lab/broker/server.ts";
 import type { Cluster, ClusterOptions } from "../../src/lab/cluster/cluster.ts";
-import { STEADY, testFolder } from "../support/live-cluster.ts";
+import { STEADY, settledLeader, testFolder } from "../support/live-cluster.ts";
 
 const run = promisify(execFile);
 const inRepository = (path: string): string => fileURLToPath(new URL(`../../${path}`, import.meta.url));
@@ -99,7 +99,7 @@ describe("a cluster with a typed state machine", () => {
     const { commands, queries } = await counterAt(await serversOf(cluster));
     await commands.add(0);
     await commands.add(0);
-    const first = cluster.node(await cluster.waitForLeader());
+    const first = cluster.node(await settledLeader(cluster));
     await first.crash();
     await Promise.all(Array.from({ length: 300 }, () => commands.add(1)));
     expect(await commands.double()).toBe(600);

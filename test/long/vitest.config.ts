@@ -13,8 +13,7 @@ const QUIET = ["namespaces", "backup-cost", "server-cluster", "why"];
 const COMPUTED = ["broker-fuzz", "scenarios", "seeds"];
 
 /** So do the tagged tests of these files. */
-const COMPUTES =
-  /^test\/(lab\/simulator\/|lib\/(raft\/|wire\/|storage\/(log-)?crash|node\/restore\/interruption))/;
+const COMPUTES = /^test\/(lab\/simulator\/|lib\/(raft\/|wire\/|storage\/(log-)?crash|node\/restore\/interruption))/;
 
 const files = (names: readonly string[]): string[] => names.map((name) => `test/long/${name}.test.ts`);
 const tagged = (include: string[]) => ({ include, tagsFilter: ["long && !sample"] });
@@ -22,7 +21,8 @@ const tagged = (include: string[]) => ({ include, tagsFilter: ["long && !sample"
 /** Each group starts when the one before it has ended. The projects of a group share its workers. */
 const groups = [
   {
-    maxWorkers: 3,
+    // A third worker would overload two cores, and cause elections that no test has asked for.
+    maxWorkers: 2,
     projects: [
       { name: "beside", include: files(["*"]), exclude: files([...ALONE, ...QUIET, ...COMPUTED]) },
       { name: "tagged", ...tagged(FILES_WITH_LONG_TESTS.filter((file) => !COMPUTES.test(file))) },

@@ -7,7 +7,9 @@ import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { onTestFinished } from "vitest";
+import type { Cluster } from "../../src/lab/cluster/cluster.ts";
 import type { NodeWorkerOptions } from "../../src/lib/node/worker/node-worker.ts";
 import type { Timing } from "../../src/lib/raft/core/types.ts";
 
@@ -25,6 +27,17 @@ export const STEADY: Timing = {
   heartbeatMs: 100,
   earlyStartStepMs: 10,
 };
+
+/** Waits until all running nodes follow one leader, and returns it. On a busy host, a second election may depose the first leader at once. */
+export async function settledLeader(cluster: Cluster): Promise<string> {
+  for (;;) {
+    const leader = await cluster.waitForLeader();
+    const nodes = cluster.nodeIds.map((id) => cluster.node(id)).filter(({ running }) => running);
+    const reports = await Promise.all(nodes.map((node) => node.report()));
+    if (reports.every((report) => report.leader === leader && report.term === reports[0].term)) return leader;
+    await sleep(10);
+  }
+}
 
 export async function testFolder(): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), "graft-test-"));

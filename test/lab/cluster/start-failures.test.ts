@@ -11,7 +11,14 @@ import { type Cluster, type ClusterOptions, startCluster } from "../../../src/la
 import { FRAME_BYTES_SENT_MAX } from "../../../src/lib/node/assemble-driver.ts";
 import { openNode } from "../../../src/lib/node/open-node.ts";
 import type { Logger } from "../../../src/lib/raft/ports/log.ts";
-import { nobodysAddress, ownTemporaryFolder, QUICK, silentServer, testFolder } from "../../support/live-cluster.ts";
+import {
+  nobodysAddress,
+  ownTemporaryFolder,
+  QUICK,
+  settledLeader,
+  silentServer,
+  testFolder,
+} from "../../support/live-cluster.ts";
 
 const QUIET: Logger = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
 
@@ -34,7 +41,7 @@ describe("a folder in use", () => {
   }, async () => {
     const dataDir = await testFolder();
     const first = await started({ dataDir });
-    const leader = await first.waitForLeader();
+    const leader = await settledLeader(first);
     const { term } = await first.node(leader).report();
     const second = startCluster({ size: 1, timing: QUICK, logLevel: "silent", dataDir });
     await expect(second).rejects.toMatchObject({

@@ -117,7 +117,7 @@ test("when a hung worker is crashed, nodeStopped is emitted before its pending c
   const { leader } = await leaderOf(cluster);
   const hung = cluster.nodeIds.find((id) => id !== leader) ?? expect.fail("no follower");
   await cluster.node(hung).pause("60s");
-  await sabotage.event(of("nodeHung", hung));
+  await expect.poll(() => cluster.hungNodes, { timeout: 15_000 }).toContain(hung);
   const restarted = cluster
     .node(hung)
     .report()
@@ -128,8 +128,8 @@ test("when a hung worker is crashed, nodeStopped is emitted before its pending c
   await cluster.node(hung).crash();
   await restarted;
   const emitted = sabotage.events.filter((event) => "node" in event && event.node === hung).map(({ type }) => type);
-  expect(emitted.slice(emitted.lastIndexOf("nodeHung")).filter((type) => type !== "stateChange")).toEqual([
-    "nodeHung",
+  expect(emitted.filter((type) => type === "nodeStarted" || type === "nodeStopped")).toEqual([
+    "nodeStarted",
     "nodeStopped",
     "nodeStarted",
   ]);

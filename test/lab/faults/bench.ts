@@ -1,4 +1,6 @@
 /** What tests of faults share: a cluster of real workers, a client, and waiting for what is to come. */
+
+import { setTimeout as sleep } from "node:timers/promises";
 import { onTestFinished } from "vitest";
 import { type Cluster, type ClusterOptions, startCluster } from "../../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../../src/lab/cluster/events.ts";
@@ -6,6 +8,7 @@ import type { KvClient } from "../../../src/lib/client/kv-client.ts";
 import { connectKv } from "../../../src/lib/client/session/connect.ts";
 import type { NodeId } from "../../../src/lib/raft/core/types.ts";
 import type { NodeReport } from "../../../src/lib/raft/driver/report.ts";
+import { settledLeader } from "../../support/live-cluster.ts";
 
 const TIMING = { electionTimeoutMinMs: 500, electionTimeoutMaxMs: 900, heartbeatMs: 50 };
 const WAIT_MS = 15_000;
@@ -48,7 +51,7 @@ export async function faultBench(options: Partial<ClusterOptions> = {}): Promise
   const servers = started?.type === "clusterStarted" ? started.nats.split(",") : nobody();
   const { client, close } = await connectKv({ servers, name: "test", cluster: "graft", callTimeoutMs: 10_000 });
   onTestFinished(close);
-  const leader = await cluster.waitForLeader();
+  const leader = await settledLeader(cluster);
   await client.put("warm", new Uint8Array(1));
   const followers = cluster.nodeIds.filter((id) => id !== leader);
   return {
@@ -90,7 +93,7 @@ async function untilReport(
     const report = await cluster.node(node).report();
     if (isWanted(report)) return report;
     if (performance.now() > untilMs) throw new Error(`${node} does not come to it: ${JSON.stringify(report)}`);
-    await new Promise((resolve) => setImmediate(resolve));
+    await sleep(10);
   }
 }
 
