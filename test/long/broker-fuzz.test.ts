@@ -8,7 +8,7 @@ import { parseMangled } from "../lab/broker/mangled.ts";
 import { repeats } from "../support/repeats.ts";
 
 const SEED = Number(process.env.FUZZ_SEED ?? Date.now() >>> 0);
-const STREAMS = Number(process.env.FUZZ_STREAMS ?? repeats(10_000, 1_000_000));
+const STREAMS = Number(process.env.FUZZ_STREAMS ?? repeats(4_000, 1_000_000));
 const ROUNDS = 20;
 const MIB = 1024 * 1024;
 

@@ -17,8 +17,9 @@ let outcomes = new Set();
 let stop = new AbortController();
 let flooding = Promise.resolve();
 
+/** These clients are patient, so that a slow machine does not keep them from reaching a limit. */
 async function open(options = { connection }) {
-  const graft = await connect({ cluster: "graft", namespace, ...options });
+  const graft = await connect({ cluster: "graft", namespace, ttlMs: 600_000, callTimeoutMs: 300_000, ...options });
   clients.push(graft);
   return graft;
 }
@@ -36,6 +37,11 @@ const times = (count, make) => Array.from({ length: count }, (_, at) => make(at)
 
 /** Starts all calls at once. */
 const all = (count, call) => Promise.all(times(count, (at) => note(call(at))));
+
+/** For calls that each need a client of their own. Thousands of clients that start at once would only time out. */
+async function inBatches(count, call) {
+  for (let from = 0; from < count; from += 50) await all(Math.min(50, count - from), (at) => call(from + at));
+}
 
 /** For calls that wait for ever unless they are refused. */
 const untilOneEnds = (count, call) => Promise.race(times(count, (at) => note(call(at))));
@@ -74,14 +80,14 @@ const excesses = {
   transactionOperations: ({ kv }, max) =>
     note(kv.transact({ write: times(max + 1, (at) => ({ put: `small/${at}`, value: "v" })) })),
   ephemeralKeys: ({ kv }, max) => all(max + 1, (at) => kv.put(`ephemeral/${at}`, "v", { ephemeral: true })),
-  leases: (_, max) => all(max + 1, async (at) => (await open()).locks.acquire(`own/${at}`, { drainMs: 0 })),
+  leases: (_, max) => inBatches(max + 1, async (at) => (await open()).locks.acquire(`own/${at}`, { drainMs: 0 })),
   holders: ({ locks }, max) => all(max + 1, (at) => locks.acquire(`lock/${at}`, { drainMs: 0 })),
   async waiters({ locks }, max) {
     await note(locks.acquire("lock", { drainMs: 0 }));
     await untilOneEnds(max + 1, () => locks.acquire("lock", { drainMs: 0 }));
   },
   watchers: ({ kv }, max) => untilOneEnds(max + 1, (at) => follow(kv.watch({ prefix: `tenant/${at}/` }))),
-  sessions: (_, max) => all(max + 1, async () => (await open()).kv.put("small/0", "v")),
+  sessions: (_, max) => inBatches(max + 1, async () => (await open()).kv.put("small/0", "v")),
   /** A failed comparison returns the value that it has found, and the session keeps that result. */
   resultBytes: (_, max) =>
     all(Math.ceil(max / LARGE.length) + 1, async () =>

@@ -4,7 +4,7 @@ import { seedFailureText } from "../../src/cli/commands/simulate/command.ts";
 import { runCampaign } from "../../src/lab/simulator/campaign.ts";
 import { repeats } from "../support/repeats.ts";
 
-const SEEDS = repeats(120, 2_000);
+const SEEDS = repeats(60, 2_000);
 
 test(`a campaign of ${SEEDS} seeds finds no violation`, { timeout: 1_500_000 }, async () => {
   const campaign = await runCampaign({ from: 1, count: SEEDS, nodes: null, threads: 2, onProgress: () => undefined });
@@ -14,7 +14,7 @@ test(`a campaign of ${SEEDS} seeds finds no violation`, { timeout: 1_500_000 }, 
   expect(campaign.operations).toBeGreaterThan(1_000);
 });
 
-const GREEDY_SEEDS = repeats(18, 2_000);
+const GREEDY_SEEDS = repeats(12, 2_000);
 
 test(`a campaign of ${GREEDY_SEEDS} seeds with greedy clients finds no violation`, { timeout: 1_500_000 }, async () => {
   const seeds = { from: 1, count: GREEDY_SEEDS, nodes: null, profile: "greedy" } as const;

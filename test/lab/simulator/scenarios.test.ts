@@ -17,16 +17,13 @@ const folder = `${root}test/scenarios`;
 const files = readdirSync(folder).filter((name) => name.endsWith(".scenario"));
 const textOf = (file: string): string => readFileSync(`${folder}/${file}`, "utf8");
 
-/** It takes minutes of virtual time, and is played by the long tests. */
-const LONG = ["20-leader-flap.scenario"];
-
 const outcome = async (file: string, seed: number): Promise<string> => {
   const { failure } = await simulateScenario(parseScenario(textOf(file)), { seed });
   return failure === null ? "passed" : failureText(translatorFor("en"), file, failure);
 };
 
 describe("each scenario", () => {
-  test.each(files.filter((file) => !LONG.includes(file)))("%s passes", async (file) => {
+  test.each(files)("%s passes", async (file) => {
     expect(await outcome(file, 1)).toBe("passed");
   });
 
