@@ -8,11 +8,14 @@
  * @typedef {{ head: Text, rows: readonly Row[], note?: Note }} Table The columns of `head` are separated by " | ".
  */
 
+const BUSY_CASES = "puts,gets,memory,latency,fleet-puts,fleet-locks,large,lock,kill,stop,term,hand-over";
+
 /** Maps the name of each run, which is also the folder of its results, to its arguments. */
 export const RUNS = {
-  deployed: "deployed --peers etcd,jetstream,redlock --runs 3",
+  deployed: `deployed --peers etcd,jetstream,redlock --runs 3 --trials 1 --case ${BUSY_CASES}`,
+  idle: "deployed --peers etcd,jetstream --runs 3 --case idle",
   neighbours: "neighbours",
-  keys: "scale --case keys --trials 1 --peers etcd",
+  keys: "scale --case keys --keys 1000000 --trials 1 --runs 5 --peers etcd",
   clients: "scale --case clients --trials 1",
   failover: "failover --case crash,kill,pause,cut-out,cut-in,nats-lost,nats-restart --trials 8",
   graft: "failover --peers graft --trials 20",
@@ -54,8 +57,6 @@ const DEPLOYED = [
   ["64 KiB", ["32 concurrent puts of 64 KiB, per second", "32 个并发写入（64 KiB），每秒"]],
   ["16 clients", ["hand-overs of one lock among 16 clients, per second", "16 个客户端争用一把锁，每秒交接"], ["etcd"]],
   ["largest member", ["memory of the largest member, MiB", "最大成员的内存（MiB）"]],
-  ["an idle member", ["memory of an idle member, MiB", "空闲成员的内存（MiB）"]],
-  ["idle members", ["CPU of three idle members, % of a core", "三个空闲成员的 CPU（单核的百分比）"]],
   ["kill -9, p50", ["a writer's longest wait at `kill -9`, ms", "`kill -9` 时写入方的最长等待（毫秒）"]],
   ["SIGSTOP, p50", ["a writer's longest wait at SIGSTOP, ms", "SIGSTOP 时写入方的最长等待（毫秒）"]],
   ["SIGTERM, p50", ["a writer's longest wait at SIGTERM, ms", "SIGTERM 时写入方的最长等待（毫秒）"]],
@@ -70,6 +71,13 @@ function deployedRow([title, label, peers = STORES]) {
     ...cells((peer) => `${title}: ratio to ${peer}`),
   ]);
 }
+
+const idleRow = (title, label) =>
+  row(
+    label,
+    "idle",
+    ["graft-ts", "etcd", "JetStream", "ratio to etcd", "ratio to jetstream"].map((name) => [`${title}: ${name}`, "rate"]),
+  );
 
 /**
  * Names the version of each peer, and the rows in which that peer is better.
@@ -140,6 +148,16 @@ export const TABLES = {
     rows: DEPLOYED.map(deployedRow),
     note: wherePeersWin,
   },
+  idle: {
+    head: [
+      "after a minute without calls | graft-ts | etcd | JetStream | ÷ etcd | ÷ JetStream",
+      "一分钟没有调用之后 | graft-ts | etcd | JetStream | ÷ etcd | ÷ JetStream",
+    ],
+    rows: [
+      idleRow("an idle member", ["memory of the largest member, MiB", "最大成员的内存（MiB）"]),
+      idleRow("idle members", ["CPU of the three members, % of a core", "三个成员的 CPU（单核的百分比）"]),
+    ],
+  },
   neighbours: {
     head: [
       "greedy client, line | new terms | lost claims | failed calls | puts | p50 ms | p99 ms | etcd's p99 | graft-ts ÷ etcd | share of the line, %",
@@ -159,7 +177,7 @@ export const TABLES = {
       "规模 | 每秒操作数 | 每次操作的 CPU（微秒） | 最大节点的内存（MiB） | 跟随者重启（毫秒） | 丢失租约的次数",
     ],
     rows: [
-      ...[100_000, 1_000_000].map((size) => growth(size, "keys", "个键")),
+      growth(1_000_000, "keys", "个键"),
       row(["1,000,000 keys in etcd", "etcd 中 1,000,000 个键"], "keys", [
         null,
         null,

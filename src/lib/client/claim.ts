@@ -111,7 +111,7 @@ export class ClientClaim {
     if (request.kind === LockKind.ONCE && wasSentAway(queued, latest) && !lease.hasEnded) return "refused";
     if (status?.state !== ClaimState.HELD) return "gone";
     // The grant may be old news, for example after a pause of this process. Only a valid lease proves that it still stands.
-    while (!lease.isValid && !lease.hasEnded) await nextChange(lease, signal);
+    while (!lease.isValid && !lease.hasEnded) await lease.nextRenewal(signal);
     if (lease.hasEnded) return "gone";
     signal.throwIfAborted();
     this.token = status.token;
@@ -220,11 +220,6 @@ const isUncertain = (error: unknown): boolean => hasCode(error, "UNCERTAIN");
 // lowers it. Asking again could run the work again, because `keepMs` may be over by now.
 const wasSentAway = (queued: Result, latest: Result): boolean =>
   latest.claim?.state === ClaimState.GONE && latest.leaseVersion > queued.leaseVersion;
-
-function nextChange(lease: ClientLease, signal: AbortSignal): Promise<void> {
-  let cancel = (): void => {};
-  return abortable(new Promise<void>((resolve) => (cancel = lease.onChange(resolve))), signal).finally(cancel);
-}
 
 /** Returns the reason of `signal`. If that is a timeout, its message then says what the caller waited for. */
 function abortReason({ cluster, store }: ClientContext, name: string, isQueued: boolean, signal: AbortSignal): unknown {

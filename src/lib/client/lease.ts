@@ -13,6 +13,7 @@
 import { leaseMarginMs } from "../raft/core/types.ts";
 import type { Clock, Timer, WallClock } from "../raft/ports/clock.ts";
 import type { ExtendedCommand, GrantLease, LeaseRef } from "../wire/store-messages.ts";
+import { abortable } from "./signals.ts";
 import { hasCode, isTemporary, type Result, type StoreAccess } from "./store-access.ts";
 
 const RENEWALS_PER_TTL = 4;
@@ -42,6 +43,8 @@ export class ClientLease {
   readonly #store: StoreAccess;
   readonly #clock: LeaseClock;
   readonly #listeners = new Set<() => void>();
+  /** Those who wait for a valid lease cannot use `#listeners`, which never learn of a lapse that a renewal has undone. */
+  readonly #renewalListeners = new Set<() => void>();
   /** Settles when the cluster has answered the request for the lease. */
   readonly #granted: Promise<void>;
   #version = 0;
@@ -100,13 +103,25 @@ export class ClientLease {
     return () => this.#listeners.delete(listener);
   }
 
+  /** Resolves at the next acknowledged renewal, or when the lease ends. Rejects with the reason of `signal`. */
+  nextRenewal(signal: AbortSignal): Promise<void> {
+    let listener = (): void => {};
+    const renewed = new Promise<void>((resolve) => (listener = resolve));
+    this.#renewalListeners.add(listener);
+    return abortable(renewed, signal).finally(() => this.#renewalListeners.delete(listener));
+  }
+
   /**
-   * Executes a command that names this lease.
+   * Executes a command that names this lease. Each attempt names the latest version: after a rollback, commands with an older one
+   * would be executed, and raise the cluster's count until nothing seems to be lost.
    * @throws GraftError LEASE_EXPIRED; the error with which the request for the lease failed
    */
   async execute(command: (lease: LeaseRef) => ExtendedCommand, name?: string, signal?: AbortSignal): Promise<Result> {
+    const firstVersion = this.#version;
+    const latest = (): ExtendedCommand => command({ id: this.id, version: this.#version });
+    const update = (): ExtendedCommand | null => (this.#version === firstVersion ? null : latest());
     try {
-      return this.noted(await this.#store.execute(command({ id: this.id, version: this.#version }), name, signal));
+      return this.noted(await this.#store.execute(latest(), name, signal, update));
     } catch (error) {
       if (signal?.aborted && error === signal.reason) throw error;
       if (hasCode(error, "LEASE_EXPIRED")) this.end();
@@ -139,6 +154,7 @@ export class ClientLease {
     this.#renewalTimer?.cancel();
     this.#validityTimer?.cancel();
     this.#notify();
+    for (const listener of this.#renewalListeners) listener();
   }
 
   /** A renewal does not wait for the previous one, so that one lost message does not cost the lease. */
@@ -167,6 +183,7 @@ export class ClientLease {
     this.#validityTimer?.cancel();
     this.#validityTimer = this.#clock.at(sent.nowMs + this.#validMs + 1, () => this.checkValidity());
     this.checkValidity();
+    for (const listener of this.#renewalListeners) listener();
   }
 
   /** Notifies the listeners of a lapse: at once, or after the socket has been read if an answer there could still undo it. */

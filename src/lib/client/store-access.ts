@@ -102,12 +102,22 @@ export class StoreAccess {
 
   /**
    * The command takes its place in the order of the client's commands before this returns. `name` is the lock that it concerns.
-   * A body of StoreCommand is sent as one, so that it also reaches a cluster at feature level 2.
+   * A body of StoreCommand is sent as one, so that it also reaches a cluster at feature level 2. Before each attempt, `update` may
+   * return a newer form of the command.
    */
-  async execute(command: ExtendedCommand, name = "", signal?: AbortSignal): Promise<Result> {
+  async execute(
+    command: ExtendedCommand,
+    name = "",
+    signal?: AbortSignal,
+    update?: () => ExtendedCommand | null,
+  ): Promise<Result> {
     const bytes = encodeStoreCommand(command);
     const target = hasExtendedBody(bytes) ? "extended" : "store";
-    const { result } = await this.#client.submit(ownProposalOf(bytes), target, signal);
+    const updatedBytes = (): Uint8Array | null => {
+      const updated = update?.() ?? null;
+      return updated && encodeStoreCommand(updated);
+    };
+    const { result } = await this.#client.submit(ownProposalOf(bytes, updatedBytes), target, signal);
     return checkedResult(result, "UNCERTAIN", name);
   }
 

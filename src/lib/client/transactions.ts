@@ -79,7 +79,9 @@ function conditionOf(condition: AnyCondition): Condition {
   checkedKey(key);
   const given = [revision, absent, value].filter((each) => each !== undefined).length;
   if (given === 1 && absent === true) return { key, kind: ConditionKind.ABSENT };
-  if (given === 1 && value !== undefined) return { key, kind: ConditionKind.VALUE, value: checkedValue(value) };
+  // A transaction with ephemeral writes may be encoded again for a later attempt, so the bytes are copied.
+  if (given === 1 && value !== undefined)
+    return { key, kind: ConditionKind.VALUE, value: new Uint8Array(checkedValue(value)) };
   if (given === 1 && revision !== undefined)
     return {
       key,

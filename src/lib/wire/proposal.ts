@@ -6,17 +6,22 @@ import { checkedCount } from "./counts.ts";
 /** Covers the tags, lengths and numbers around a command. */
 const HEAD_BYTES_MAX = 48;
 
+/** Is called before each attempt. Returns the bytes to send in place of the first ones, or null if those are still right. */
+export type UpdateCommand = () => Uint8Array | null;
+
 export class ClientProposal {
   readonly command: Uint8Array;
+  readonly #update: UpdateCommand | undefined;
 
   /** The bytes of `command` must not change afterwards. */
-  constructor(command: Uint8Array) {
+  constructor(command: Uint8Array, update?: UpdateCommand) {
     this.command = command;
+    this.#update = update;
   }
 
   /** Encodes the command as a ClientRequest of the given session. Without `pipelining`, nodes of every version understand it. */
   inSession(clientId: number, sequence: number, pipelining?: Pipelining): Uint8Array {
-    const { command } = this;
+    const command = this.#update?.() ?? this.command;
     checkedCount(clientId, "clientId");
     checkedCount(sequence, "sequence");
     const writer = writerFor(command.length + HEAD_BYTES_MAX);

@@ -26,7 +26,7 @@ async function renewing() {
     renewals[at]?.();
     return microtasks();
   };
-  return { clock, seen, answer };
+  return { lease, clock, seen, answer };
 }
 
 test("an answer that arrived while the event loop was blocked is read before the lease is given up", async () => {
@@ -58,4 +58,21 @@ test("listeners learn of a lapse even if an old renewal is acknowledged before t
   clock.freeze(1000);
   await answer(0);
   expect(seen).toEqual([true, false]);
+});
+
+test("a claim that waits for a valid lease is woken by a renewal that undoes a lapse before listeners learn of it", async () => {
+  const { lease, clock, seen, answer } = await renewing();
+  clock.freeze(750);
+  expect(lease.isValid).toBe(false);
+  let isWoken = false;
+  void lease.nextRenewal(new AbortController().signal).then(() => (isWoken = true));
+  await answer(0);
+  expect({ isWoken, isValid: lease.isValid, seen }).toEqual({ isWoken: true, isValid: true, seen: [true] });
+});
+
+test("a claim that waits for a valid lease is woken when the lease ends", async () => {
+  const { lease } = await renewing();
+  const woken = lease.nextRenewal(new AbortController().signal);
+  lease.end();
+  await expect(woken).resolves.toBeUndefined();
 });

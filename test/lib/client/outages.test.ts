@@ -1,6 +1,6 @@
-/** How a client recovers its `once` calls and its ephemeral keys after it was cut off. */
+/** How a client recovers its claims and its ephemeral keys after it was cut off, or after a rollback. */
 import { expect, test } from "vitest";
-import { deferred, simulated, TTL_MS } from "./simulated.ts";
+import { deferred, hold, simulated, TTL_MS } from "./simulated.ts";
 
 test(
   "a waiter that is cut off for longer than keepMs learns that the once was completed, and does not run it",
@@ -35,6 +35,31 @@ test.each(["its lease has ended", "a rollback has undone its claim"])(
       else restore();
       expect(await second).toEqual({ ran: true });
     })(),
+);
+
+test(
+  "a holder learns that a rollback has undone its lock, although a request from before the grant is still being repeated",
+  simulated(async (sim) => {
+    const client = sim.client({ ttlMs: 60_000, callTimeoutMs: 30_000 });
+    await client.kv.put("has a lease", "x", { ephemeral: true });
+    const restore = sim.backUp();
+    await sim.sleep(3000);
+    // The second request is made while the first is on its way, and is lost until the restore.
+    const firstSent = deferred();
+    const { publish } = client.link;
+    client.link.publish = (...message) => {
+      const bytes = Buffer.from(message[1]);
+      if (bytes.includes("first lock")) firstSent.resolve();
+      return bytes.includes("second lock") || publish.apply(client.link, message);
+    };
+    const first = hold(client, "first lock");
+    await firstSent.promise;
+    hold(client, "second lock");
+    await sim.until(() => first.grant !== null);
+    restore();
+    client.link.publish = publish;
+    await sim.until(() => first.grant?.lost.aborted);
+  }),
 );
 
 test(
