@@ -76,7 +76,10 @@ const idleRow = (title, label) =>
   row(
     label,
     "idle",
-    ["graft-ts", "etcd", "JetStream", "ratio to etcd", "ratio to jetstream"].map((name) => [`${title}: ${name}`, "rate"]),
+    ["graft-ts", "etcd", "JetStream", "ratio to etcd", "ratio to jetstream"].map((name) => [
+      `${title}: ${name}`,
+      "rate",
+    ]),
   );
 
 /**
