@@ -1,7 +1,7 @@
 import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
-import { filesWhere, TAGS } from "./test/support/tags.ts";
+import { FILES_WITH_ONLY_LONG_TESTS, filesWhere, TAGS } from "./test/support/tags.ts";
 
 // Node reads these certificates at every start, which takes 0.1 s, and the tests start thousands of processes that use none.
 process.env.GRAFT_NPM_CA_CERTS ??= process.env.NODE_EXTRA_CA_CERTS ?? "";
@@ -42,7 +42,10 @@ const SIMULATOR = "test/{lab/simulator,lib/client}/*.test.ts";
 /** These tests replace modules, so they cannot share them. */
 const MOCKING = ["model-check", "recorded-runs"].map((name) => `test/lab/simulator/${name}.test.ts`);
 
-const OTHERS = ["test/long/**", "test/interop/**", ...UNITS, ...SOCKETS, SIMULATOR];
+/** `npm test` filters by tags. `npx vitest FILE` and editors do not, and can run every file. */
+const FILTERED = process.argv.includes("--tags-filter") ? FILES_WITH_ONLY_LONG_TESTS : [];
+
+const OTHERS = [...FILTERED, "test/long/**", "test/interop/**", ...UNITS, ...SOCKETS, SIMULATOR];
 
 /** The remaining tests share their modules too, except those that change or inspect their whole process. */
 const WHOLE_PROCESS = filesWhere((text) =>
@@ -58,10 +61,18 @@ export default defineConfig({
     ...settings,
     globalSetup: ["test/support/build-first.ts"],
     projects: [
-      { test: { ...settings, name: "units", include: UNITS, isolate: false } },
-      { test: { ...settings, name: "sockets", include: SOCKETS, isolate: false } },
-      { test: { ...settings, name: "simulator", include: [SIMULATOR], exclude: MOCKING, isolate: false } },
-      { test: { ...settings, name: "mocking", include: MOCKING } },
+      { test: { ...settings, name: "units", include: UNITS, exclude: FILTERED, isolate: false } },
+      { test: { ...settings, name: "sockets", include: SOCKETS, exclude: FILTERED, isolate: false } },
+      {
+        test: {
+          ...settings,
+          name: "simulator",
+          include: [SIMULATOR],
+          exclude: [...MOCKING, ...FILTERED],
+          isolate: false,
+        },
+      },
+      { test: { ...settings, name: "mocking", include: MOCKING, exclude: FILTERED } },
       {
         test: {
           ...settings,

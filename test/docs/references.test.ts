@@ -63,7 +63,7 @@ test.each(["docs/architecture.md", "docs/zh/architecture.md"])("%s describes eve
 });
 
 test.each(["README.md", "README.zh-CN.md"])("%s quotes its figures from docs/benchmarks.md", (page) => {
-  const rows = matchesOf(read(page), /^\| [^|]+ ((?:\| [\d.–]+ ){4}\|)$/gm);
+  const rows = matchesOf(read(page), /^\| [^|]+ ((?:\| [\d.–]+ ){4}\|)$/gm).flat();
   expect(rows.length).toBeGreaterThan(2);
   expect(rows.filter((figures) => !read("docs/benchmarks.md").includes(figures))).toEqual([]);
 });

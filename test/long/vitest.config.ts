@@ -15,6 +15,9 @@ const COMPUTED = ["broker-fuzz", "scenarios", "seeds"];
 /** So do the tagged tests of these files. */
 const COMPUTES = /^test\/(lab\/simulator\/|lib\/(raft\/|wire\/|storage\/(log-)?crash|node\/restore\/interruption))/;
 
+/** At that priority a test can take ten times as long. */
+const PATIENT = { testTimeout: 1_200_000, hookTimeout: 1_200_000 };
+
 const files = (names: readonly string[]): string[] => names.map((name) => `test/long/${name}.test.ts`);
 const tagged = (include: string[]) => ({ include, tagsFilter: ["long && !sample"] });
 
@@ -33,8 +36,8 @@ const groups = [
   {
     maxWorkers: 2,
     projects: [
-      { name: "computed", include: files(COMPUTED) },
-      { name: "computed-tagged", ...tagged(FILES_WITH_LONG_TESTS.filter((file) => COMPUTES.test(file))) },
+      { name: "computed", ...PATIENT, include: files(COMPUTED) },
+      { name: "computed-tagged", ...PATIENT, ...tagged(FILES_WITH_LONG_TESTS.filter((file) => COMPUTES.test(file))) },
     ],
   },
 ];

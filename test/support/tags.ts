@@ -19,5 +19,10 @@ export function filesWhere(check: (text: string) => boolean): string[] {
     .map((path) => `test/${path}`);
 }
 
-/** Loading a file takes time even if all of its tests are filtered out, so the long run loads only these. */
+/** Loading a file takes time even if all of its tests are filtered out, so `npm test` does not load these. */
+export const FILES_WITH_ONLY_LONG_TESTS = filesWhere(
+  (text) => /@module-tag long/.test(text) && !/tags: \["sample"\]/.test(text),
+);
+
+/** For the same reason, the long run loads only these. */
 export const FILES_WITH_LONG_TESTS = filesWhere((text) => /@module-tag long|tags: \["long"\]/.test(text));

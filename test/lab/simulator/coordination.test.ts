@@ -13,7 +13,7 @@ test("a run with the coordination workload has the same trace each time", async 
 
 test("the first seeds together use every coordination feature and inject every kind of client fault", {
   tags: ["long"],
-  timeout: 240_000,
+  timeout: 1_200_000,
 }, async () => {
   let missing = [
     ...["lock", "semaphore", "election", "once0", "document", "pool", "account0"].map(

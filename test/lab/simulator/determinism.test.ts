@@ -13,7 +13,7 @@ import { bareCode, type Source, sourcesUnder } from "../../style/sources.ts";
 // Five seeds make three tasks.
 test("the same seeds have the same traces on one thread and on three", {
   tags: ["long"],
-  timeout: 240_000,
+  timeout: 1_200_000,
 }, async () => {
   const hashes: string[] = [];
   for (const threads of [1, 3]) {

@@ -56,7 +56,7 @@ test("a link that drops large frames passes small ones, and all frames in the ot
 
 test("a node with a flipped bit in its log may refuse to start, and then gets a new disk", {
   tags: ["long"],
-  timeout: 120_000,
+  timeout: 1_200_000,
 }, async () => {
   const lines: string[] = [];
   const isShown = () =>

@@ -48,6 +48,6 @@ test.each([
     "a command was refused as surely not executed, and a copy that the network had made was executed 3 s later",
   ],
   [5_000_010, "the checker took minutes and gigabytes to put a third of writes of unknown outcome on one key in order"],
-])("seed %i passes: %s", { timeout: 60_000 }, async (seed) => {
+])("seed %i passes: %s", { timeout: 1_200_000 }, async (seed) => {
   expect((await simulate({ seed, nodes: null })).violations).toEqual([]);
 });

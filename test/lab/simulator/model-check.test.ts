@@ -31,7 +31,7 @@ const OPTIONS: ModelOptions = { depth: DEPTH, statesMax: 5_000_000, termMax: 2, 
 
 describe("the model of an election of three servers", () => {
   test(`violates no invariant in any state that is reachable in ${DEPTH} events`, {
-    timeout: 120_000,
+    timeout: 1_200_000,
   }, () => {
     const { violation, depth, states, transitions, isCut, termsLed } = checkModel(OPTIONS);
     expect(violation?.what ?? null).toBe(null);
@@ -43,7 +43,7 @@ describe("the model of an election of three servers", () => {
   });
 
   test("also explores the states in which a receiver has had no recent contact with its leader", {
-    timeout: 120_000,
+    timeout: 1_200_000,
   }, async () => {
     vi.resetModules();
     vi.doMock("../../../src/lab/simulator/model-node.ts", async (original) => ({

@@ -19,7 +19,7 @@ afterEach(() => {
 });
 
 test(`the recordings of ${SEEDS} simulated clusters stay small, and replay bit for bit`, {
-  timeout: 120_000,
+  timeout: 1_200_000,
 }, async () => {
   const recorders = new Map<ServerState, FlightRecorder>();
   vi.resetModules();

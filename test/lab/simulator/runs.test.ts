@@ -103,7 +103,7 @@ describe("the simulate command", () => {
   });
 
   test("starts no more runs after --minutes, and prints no progress into a pipe", {
-    timeout: 180_000,
+    timeout: 1_200_000,
   }, async () => {
     const requested = setup("--minutes", "1", "--json", "--threads", "1");
     expect(await runSimulateCommand(requested)).toBe(0);
@@ -113,7 +113,7 @@ describe("the simulate command", () => {
   });
 
   test("shows its progress, its rate and the simulated time on a terminal", {
-    timeout: 180_000,
+    timeout: 1_200_000,
   }, async () => {
     const requested = setup("--seeds", "4", "--threads", "1");
     expect(await runSimulateCommand({ ...requested, stderr: { ...requested.stderr, isTTY: true } })).toBe(0);

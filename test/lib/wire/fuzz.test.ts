@@ -215,7 +215,7 @@ function frameIsValid(frame: Frame): boolean {
 const SHARE = Math.floor(FRAMES / 5);
 
 test(`decoding ${FRAMES - SHARE} mutated frames never throws and yields only valid messages`, {
-  timeout: 120_000,
+  timeout: 1_200_000,
 }, () => {
   const random = randomOf(SEED);
   const valid = validFrames();

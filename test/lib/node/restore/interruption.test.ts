@@ -13,7 +13,7 @@ import { backupOf, busyReplica, diskWith, environmentOn, FOLDER, imageOf, startO
 
 type Run = (disk: MemoryFileSystem) => Promise<unknown>;
 
-const LONG = { timeout: 300_000 };
+const LONG = { timeout: 1_200_000 };
 
 const choosers = (count: number): Choose[] => Array.from({ length: count }, (_, at) => seeded(at + 1));
 
