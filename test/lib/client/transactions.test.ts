@@ -1,5 +1,7 @@
 /** Transactions, pipelined writes, limits and bad input. The numbered tests are faults that other systems have shipped. */
+
 import { expect, test } from "vitest";
+import { checkedTransaction } from "../../../src/lib/client/transactions.ts";
 import { type Client, follow, hold, present, simulated } from "./simulated.ts";
 
 const sum = (values: Iterable<string>) => [...values].reduce((total, value) => total + Number(value), 0);
@@ -224,3 +226,10 @@ test(
     }
   }, "cluster of 1"),
 );
+
+test("a transaction keeps the value of a condition although the caller changes its buffer before the next attempt", () => {
+  const value = Uint8Array.of(1);
+  const { conditions } = checkedTransaction({ expect: [{ key: "a", value }] });
+  value[0] = 2;
+  expect(conditions).toMatchObject([{ value: Uint8Array.of(1) }]);
+});
