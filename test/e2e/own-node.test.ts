@@ -409,6 +409,18 @@ describe("an unsupervised node", () => {
     await expect(again).rejects.toMatchObject({ code: "NODE_REMOVED" });
   });
 
+  test("fails to start with the error that stopped it, even if its worker is slow to exit", async () => {
+    const { start } = await bench();
+    const one = await start("n1", { timing: STEADY, cluster: { name: "zy", size: 1 }, stateMachine: COUNTER });
+    await one.propose(bytes("1"));
+    const failing = join(await testFolder(), "failing.mjs");
+    const source = await readFile(COUNTER, "utf8");
+    const apply = "apply(command) { setInterval(() => {}, 1000); throw new Error('broken');";
+    await writeFile(failing, source.replace("apply(command) {", apply));
+    const joining = start("n2", { timing: STEADY, join: true, stateMachine: failing });
+    await expect(joining).rejects.toMatchObject({ code: "APPLY_FAILED" });
+  });
+
   test("restarts while its removal is unfinished, because the others may need its vote to finish it", async () => {
     const { start, url } = await bench();
     const cluster = { name: "zy", size: 2 };

@@ -68,9 +68,13 @@ export async function startRaftNode(options: RaftNodeOptions, caller: CallerSett
   if (request.checked.probes !== null) request.checked.probes.node = node.probed;
   const giveUp = (): void => void engine.stop();
   options.signal?.addEventListener("abort", giveUp);
+  let failure: GraftError | null = null;
   let fail: (error: GraftError) => void = () => undefined;
   const failed = new Promise<never>((_, reject) => {
-    fail = reject;
+    fail = (error) => {
+      failure = error;
+      reject(error);
+    };
   });
   failed.catch(() => undefined);
   node.on("error", fail);
@@ -85,7 +89,8 @@ export async function startRaftNode(options: RaftNodeOptions, caller: CallerSett
     const wait = `${id} to start in the cluster ${options.cluster.name}`;
     explainTimeout(options.signal?.reason, options.signal, wait, describeWait(lastWait));
     options.signal?.throwIfAborted();
-    throw error;
+    // A worker's node refuses calls with NODE_STOPPED before the worker's exit reports why it has stopped.
+    throw failure ?? error;
   } finally {
     node.off("error", fail);
     options.signal?.removeEventListener("abort", giveUp);

@@ -97,17 +97,18 @@ export class FormationDriver {
    * STORAGE_FAILED; NODE_STOPPED if `close` is called first.
    */
   async run(): Promise<Formation> {
+    if (this.#isClosed) throw this.#stopped();
+    // A message can decide the outcome before the server has confirmed the subscription.
+    const formed = new Promise<Formation>((resolve, reject) => {
+      this.#settle = { resolve, reject };
+    });
+    formed.catch(() => undefined);
     await this.#deps.transport.start(
       (message) => this.#receive(message),
       (error) => this.#onRefused(error),
     );
-    if (this.#isClosed) throw this.#stopped();
-    const { formation } = this.#deps;
-    const formed = new Promise<Formation>((resolve, reject) => {
-      this.#settle = { resolve, reject };
-    });
     this.#step({ type: "wake" });
-    if (formation !== null) this.#settle?.resolve(formation);
+    this.#resolveIfFormed();
     return formed;
   }
 
@@ -118,6 +119,11 @@ export class FormationDriver {
     this.#departures.close();
     this.#deps.transport.close();
     this.#settle?.reject(this.#stopped());
+  }
+
+  #resolveIfFormed(): void {
+    const { formation } = this.#deps;
+    if (formation !== null) this.#settle?.resolve(formation);
   }
 
   #stopped(): GraftError {
@@ -170,6 +176,7 @@ export class FormationDriver {
         this.#warnOfTooManyVoters(effect.on);
         return onWait(effect.on);
       case "removed":
+        this.#resolveIfFormed(); // The removal is reported through `onRemoved`, and not as a failed formation.
         if (this.#departures.confirm()) return this.close();
         this.close();
         return onRemoved();
