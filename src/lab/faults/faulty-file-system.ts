@@ -63,6 +63,7 @@ export class FaultyFileSystem implements FileSystem {
     const file = await this.#inner.open(path, mode);
     const openFile: OpenFile = { path };
     this.#open.add(openFile);
+    // `blockBytes` is left out, because the faults go by the length of a batch, which padding would hide.
     return {
       read: (buffer, position) => file.read(buffer, position),
       write: (bytes, position) =>

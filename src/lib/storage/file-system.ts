@@ -24,6 +24,9 @@ import type { Io } from "./io-calls.ts";
 /** A write of this size reaches the page cache in about 50 us. A larger one could delay a heartbeat. */
 const WRITTEN_AT_ONCE_BYTES_MAX = 256 * 1024;
 
+/** The block size of common file systems. */
+const BLOCK_BYTES = 4096;
+
 /** Bytes are copied on their way from an I/O thread. This limits the time and the memory that one copy takes. */
 const COPIED_BYTES_MAX = 1024 * 1024;
 
@@ -36,6 +39,7 @@ const CANNOT_SYNC_FOLDERS = new Set(["EISDIR", "EPERM", "EINVAL", "ENOTSUP", "EO
 const OPEN_FLAGS: Readonly<Record<OpenMode, string>> = { create: "wx+", existing: "r+", read: "r" };
 
 class DiskFile implements File {
+  readonly blockBytes = BLOCK_BYTES;
   readonly #io: Io;
   readonly #expected: ExpectedFile;
   #descriptor: number | null;
@@ -62,7 +66,8 @@ class DiskFile implements File {
     let written = 0;
     while (written < bytes.length) {
       if (written > 0) await nextTurn();
-      const length = Math.min(bytes.length - written, WRITTEN_AT_ONCE_BYTES_MAX);
+      // A part that is not the last one ends with a block.
+      const length = Math.min(bytes.length - written, WRITTEN_AT_ONCE_BYTES_MAX - ((position + written) % BLOCK_BYTES));
       const count = writeSync(this.#open(), bytes, written, length, position + written);
       if (count === 0) throw new Error("the file system wrote nothing and gave no reason");
       written += count;

@@ -15,6 +15,7 @@ const REFUSED_WHILE_OPEN = new Set(["EPERM", "EACCES", "EBUSY"]);
 class ReopeningFile implements File {
   /** Null once the file was closed, or another file has taken its name. */
   path: string | null;
+  readonly blockBytes: number;
   readonly #inner: FileSystem;
   readonly #handles: Set<ReopeningFile>;
   /** Null from `suspend` until the file has been opened again. */
@@ -25,6 +26,7 @@ class ReopeningFile implements File {
     this.#inner = inner;
     this.#handles = handles.add(this);
     this.path = path;
+    this.blockBytes = file.blockBytes ?? 1;
     this.#file = file;
   }
 

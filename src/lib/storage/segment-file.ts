@@ -98,5 +98,6 @@ export async function sealSegment(
   const { generation, sequence, end: position, size, file } = segment;
   const seal = new BatchBuffer();
   seal.encode({ ...NO_RECORDS, sealedBy: successor });
-  await writeDurably(file, seal.batch({ generation, sequence: sequence + 1, position, size }), position);
+  const at = { generation, sequence: sequence + 1, position, size };
+  await writeDurably(file, seal.batch(at, file.blockBytes), position);
 }

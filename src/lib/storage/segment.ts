@@ -89,9 +89,14 @@ export interface BatchPlace {
   readonly size: number;
 }
 
-/** Returns how many bytes of the end mark fit after a batch of `length` bytes. */
-export const markBytes = (at: BatchPlace, length: number): number =>
-  Math.max(0, Math.min(END_MARK_BYTES, at.size - at.position - length));
+/**
+ * Returns how many zeros are written after a batch of `length` bytes: the end mark and the rest of its block, as far as they fit.
+ * The kernel must read a block that is only partly overwritten, unless it is cached. On a busy disk that would delay heartbeats.
+ */
+export function zerosAfter(at: BatchPlace, length: number, blockBytes: number): number {
+  const end = at.position + length;
+  return Math.max(0, Math.min(at.size, Math.ceil((end + END_MARK_BYTES) / blockBytes) * blockBytes) - end);
+}
 
 /** Fills in the header of a batch. `bytes` holds BATCH_HEADER_BYTES of free space followed by the records. */
 export function finishBatch(bytes: Buffer, at: BatchPlace): void {

@@ -226,7 +226,7 @@ export class Wal implements Storage {
     if (this.#refused !== null) await this.#retireRefused(this.#refused);
     const { file, generation, sequence, end, size } = this.#active;
     const at = { generation, sequence: sequence + 1, position: end, size };
-    await this.#put(file, this.#buffer.batch(at), end);
+    await this.#put(file, this.#buffer.batch(at, file.blockBytes), end);
     await file.sync();
     this.#written(plan, { end: end + plan.length, sequence: sequence + 1 });
   }
@@ -243,7 +243,7 @@ export class Wal implements Storage {
     // A generation is never reused, so the remains of a failed roll cannot be mistaken for a later segment.
     this.#nextGeneration = generation + 1;
     try {
-      await this.#put(file, this.#buffer.segment(at), 0);
+      await this.#put(file, this.#buffer.segment(at, file.blockBytes), 0);
     } catch (error) {
       if (!isGraftError(error)) throw error;
       this.#refused = { name, file, size };

@@ -117,6 +117,13 @@ async function onceThereIsSpace(storage: Storage, work: () => Promise<void>): Pr
 const appendOnceThereIsSpace = (storage: Storage, batch: StorageBatch): Promise<void> =>
   onceThereIsSpace(storage, () => append(storage, batch));
 
+function diskWithBlocks(blockBytes: number): MemoryFileSystem {
+  const disk = new MemoryFileSystem();
+  const openFile = disk.open.bind(disk);
+  disk.open = async (path, mode) => Object.assign(await openFile(path, mode), { blockBytes });
+  return disk;
+}
+
 function cutAfter(disk: MemoryFileSystem, operations: number): void {
   let left = operations;
   disk.onOperation = () => {
@@ -187,21 +194,22 @@ async function expectRecovers(disk: MemoryFileSystem, ran: Run, where: string): 
 }
 
 describe("the recovered log", () => {
-  const fates: [string, (seed: number) => Choose][] = [
-    ["all that was not synced is lost", () => loseAll],
-    ["any part of it survives", chooser],
-    ["its first bytes survive", (seed) => keepPrefix(seed * 67 + 25)],
+  const fates: [string, (seed: number) => Choose, number][] = [
+    ["all that was not synced is lost", () => loseAll, 1],
+    ["any part of it survives", chooser, 1],
+    ["any part of a write that fills its last block survives", chooser, 128],
+    ["its first bytes survive", (seed) => keepPrefix(seed * 67 + 25), 1],
   ];
   test.each(fates)(
     "is the log after one of the batches when the power is cut at any operation and %s",
-    async (_, fate) => {
+    async (_, fate, blockBytes) => {
       const operations = await countOperations();
       expect(operations).toBeGreaterThan(90);
       for (let stop = 1; stop <= operations; stop++) {
         for (let seed = 0; seed < 3; seed++) {
           const where = `cut after operation ${stop}, seed ${seed}`;
           const choose = fate(3 * stop + seed);
-          const disk = new MemoryFileSystem();
+          const disk = diskWithBlocks(blockBytes);
           cutAfter(disk, stop);
           const ran = await run(disk);
           disk.onOperation = null;

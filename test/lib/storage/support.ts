@@ -7,7 +7,7 @@ import { configurationOfVoters, type LogPosition } from "../../../src/lib/raft/c
 import type { FileSystem } from "../../../src/lib/raft/ports/file-system.ts";
 import type { Formation, Recovered, Storage, StorageBatch } from "../../../src/lib/raft/ports/storage.ts";
 import { openStorage, type StorageOptions } from "../../../src/lib/storage/open-storage.ts";
-import { BATCH_HEADER_BYTES, type BatchPlace, finishBatch, markBytes } from "../../../src/lib/storage/segment.ts";
+import { BATCH_HEADER_BYTES, type BatchPlace, finishBatch, zerosAfter } from "../../../src/lib/storage/segment.ts";
 import type { Wal } from "../../../src/lib/storage/wal.ts";
 
 export const FOLDER = "/data/n1";
@@ -35,7 +35,7 @@ export const write = (...entries: Entry[]): StorageBatch => ({ ...NOTHING, entri
 /** A batch and its end mark, whatever its records say. */
 export function encodeBatch(at: BatchPlace, records: Buffer): Buffer {
   const length = BATCH_HEADER_BYTES + records.length;
-  const bytes = Buffer.alloc(length + markBytes(at, length));
+  const bytes = Buffer.alloc(length + zerosAfter(at, length, 1));
   records.copy(bytes, BATCH_HEADER_BYTES);
   finishBatch(bytes.subarray(0, length), at);
   return bytes;

@@ -5,6 +5,8 @@
  */
 
 export interface File {
+  /** Set if overwriting only a part of a block of this size can make the caller wait until the disk has read that block. */
+  readonly blockBytes?: number;
   /** Returns the number of bytes read, which is less than the buffer's length only at the end of the file. */
   read(buffer: Uint8Array, position: number): Promise<number>;
   /** Writes all of `bytes` or rejects. */
