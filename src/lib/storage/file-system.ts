@@ -42,12 +42,14 @@ class DiskFile implements File {
   readonly blockBytes = BLOCK_BYTES;
   readonly #io: Io;
   readonly #expected: ExpectedFile;
+  readonly #watch: FolderWatch | undefined;
   #descriptor: number | null;
 
-  constructor(io: Io, descriptor: number, expected: ExpectedFile) {
+  constructor(io: Io, descriptor: number, expected: ExpectedFile, watch: FolderWatch | undefined) {
     this.#io = io;
     this.#descriptor = descriptor;
     this.#expected = expected;
+    this.#watch = watch;
   }
 
   async read(buffer: Uint8Array, position: number): Promise<number> {
@@ -73,6 +75,7 @@ class DiskFile implements File {
       written += count;
     }
     if (written > 0) this.#expected.sizeMin = Math.max(this.#expected.sizeMin, position + written);
+    this.#watch?.written();
   }
 
   async sync(): Promise<void> {
@@ -139,7 +142,7 @@ export class DiskFileSystem implements FileSystem {
       const { dev, ino, size } = await this.#io("fstat", descriptor);
       const expected = { dev, ino, sizeMin: Number(size) };
       watch?.expect(resolve(path), expected);
-      return new DiskFile(this.#io, descriptor, expected);
+      return new DiskFile(this.#io, descriptor, expected, watch);
     } catch (error) {
       await this.#io("close", descriptor);
       throw error;

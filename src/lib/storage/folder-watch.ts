@@ -11,6 +11,8 @@ import type { FileStatus, Io } from "./io-calls.ts";
 import { folderLost } from "./storage-errors.ts";
 
 const CHECK_EVERY_MS = 250;
+/** While nothing is written, no data is at risk, and this many checks in a row are left out. */
+const IDLE_SKIPS = 3;
 
 /** Errors that say that a path leads nowhere. Others, such as EACCES or EIO, do not show that the data is gone. */
 const GONE = new Set(["ENOENT", "ENOTDIR", "ELOOP", "ESTALE", "ENOTCONN", "ENODEV"]);
@@ -31,6 +33,7 @@ export class FolderWatch {
   #onLost: ((error: GraftError) => void) | null = null;
   #lost: GraftError | null = null;
   #timer: NodeJS.Timeout | undefined;
+  #skipsLeft = 0;
 
   /** `folder` is an absolute path. */
   constructor(io: Io, folder: string, { dev, ino }: FileStatus) {
@@ -49,6 +52,11 @@ export class FolderWatch {
   stop(): void {
     this.#onLost = null;
     clearTimeout(this.#timer);
+  }
+
+  /** Called for each write in the folder, so that the next periodic check is not left out. */
+  written(): void {
+    this.#skipsLeft = 0;
   }
 
   expect(path: string, expected: ExpectedFile | undefined): void {
@@ -89,7 +97,13 @@ export class FolderWatch {
   #checkLater(): void {
     if (this.#onLost === null) return;
     const again = (): void => this.#checkLater();
-    this.#timer = setTimeout(() => this.check().then(again, again), CHECK_EVERY_MS).unref();
+    this.#timer = setTimeout(() => this.#checkIfDue().then(again, again), CHECK_EVERY_MS).unref();
+  }
+
+  async #checkIfDue(): Promise<void> {
+    const isDue = this.#skipsLeft === 0;
+    this.#skipsLeft = isDue ? IDLE_SKIPS : this.#skipsLeft - 1;
+    if (isDue) await this.check();
   }
 }
 

@@ -30,6 +30,8 @@ import { AlarmDecision } from "./alarm-decision.ts";
 import { MemoryBudget } from "./memory-budget.ts";
 
 const SAMPLE_MS = 20;
+/** While nothing is applied and memory is plentiful, a measurement is kept for this long. */
+const IDLE_SAMPLE_MS = 1_000;
 /** From here on the log is kept short. It is below the warning, so that a long log alone causes none. */
 const SHORT_LOG_PERCENT = 70;
 /** A short log is at most this share of the state, or SHORT_LOG_BYTES_MIN. A lower share would mean more snapshots. */
@@ -58,6 +60,7 @@ export class MemoryGuard {
   readonly #meter: MemoryMeter;
   #usage: MemoryUsage;
   #nextSampleMs = Number.NEGATIVE_INFINITY;
+  #measured = { atMs: Number.NEGATIVE_INFINITY, appliedIndex: 0 };
   #decision: AlarmDecision | null = null;
   /** True while a command of this guard is in the log and has no outcome. */
   #isLogging = false;
@@ -81,7 +84,7 @@ export class MemoryGuard {
   poll(nowMs: number): LeaderCommand | null {
     if (nowMs < this.#nextSampleMs) return null;
     this.#nextSampleMs = nowMs + SAMPLE_MS;
-    this.#usage = this.#measure();
+    this.#refresh(nowMs);
     this.#logChanges();
     const isShort = this.#usage.budgetPercent >= SHORT_LOG_PERCENT || this.#deps.store.memoryAlarm !== null;
     if (isShort && this.#isLogLong() && !this.#isSendingSnapshot(nowMs)) this.#deps.snapshots.takeOverdue(nowMs);
@@ -102,6 +105,14 @@ export class MemoryGuard {
 
   close(): void {
     this.#meter.close();
+  }
+
+  #refresh(nowMs: number): void {
+    const { appliedIndex } = this.#deps.state;
+    const isIdle = appliedIndex === this.#measured.appliedIndex && this.#usage.budgetPercent < SHORT_LOG_PERCENT;
+    if (isIdle && nowMs < this.#measured.atMs + IDLE_SAMPLE_MS) return;
+    this.#measured = { atMs: nowMs, appliedIndex };
+    this.#usage = this.#measure();
   }
 
   #measure(): MemoryUsage {

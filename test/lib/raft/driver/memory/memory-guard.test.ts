@@ -9,8 +9,11 @@ import { settled } from "../network-rig.ts";
 import { heartbeatAck, member, type Rig, type RigOptions, readyLeader, statusOf, TIMING } from "../rig.ts";
 
 async function guarded(options: RigOptions = {}) {
-  const meter = { percent: 10 };
-  const read = () => ({ heapBytes: 0, heapLimitBytes: 1, residentBytes: 8 * meter.percent, residentLimitBytes: 1000 });
+  const meter = { percent: 10, reads: 0 };
+  const read = () => {
+    meter.reads += 1;
+    return { heapBytes: 0, heapLimitBytes: 1, residentBytes: 8 * meter.percent, residentLimitBytes: 1000 };
+  };
   const openMemoryMeter = () => ({ read, close: () => undefined });
   const level = options.featureLevel ?? 3;
   const rig = await readyLeader({
@@ -140,3 +143,15 @@ async function hasSnapshot(rig: Rig): Promise<boolean> {
   }
   return rig.state.snapshot !== null;
 }
+
+test("an idle node with enough memory measures it once a second, and at once after it has applied an entry", async () => {
+  const { rig, meter } = await guarded();
+  pass(rig, 100);
+  meter.reads = 0;
+  pass(rig, 3000);
+  expect(meter.reads).toBe(3);
+  meter.percent = 100;
+  propose(rig, 1);
+  pass(rig, 100);
+  expect(rig.store.memoryAlarm).toBe("n1");
+});
