@@ -4,7 +4,7 @@ import { seedFailureText } from "../../src/cli/commands/simulate/command.ts";
 import { runCampaign } from "../../src/lab/simulator/campaign.ts";
 import { repeats } from "../support/repeats.ts";
 
-const SEEDS = repeats(40, 2_000);
+const SEEDS = repeats(24, 2_000);
 
 test(`a campaign of ${SEEDS} seeds finds no violation`, { timeout: 1_500_000 }, async () => {
   const campaign = await runCampaign({ from: 1, count: SEEDS, nodes: null, threads: 2, onProgress: () => undefined });

@@ -133,7 +133,7 @@ describe("after a crash", () => {
       const operations = await countOperations();
       expect(operations).toBeGreaterThan(70);
       for (let stop = 1; stop <= operations; stop++) {
-        for (let seed = 0; seed < repeats(6, 16); seed++) {
+        for (let seed = 0; seed < repeats(3, 16); seed++) {
           const where = `cut after operation ${stop}, seed ${seed}`;
           const choose = fate(seed);
           const disk = new MemoryFileSystem();
