@@ -48,7 +48,7 @@ const FILTERED = process.argv.includes("--tags-filter") ? FILES_WITH_ONLY_LONG_T
 const OTHERS = [...FILTERED, "test/long/**", "test/interop/**", ...UNITS, ...SOCKETS, SIMULATOR];
 
 /** The remaining tests share their modules too, except those that change or inspect their whole process. */
-export const WHOLE_PROCESS = filesWhere((text) =>
+const WHOLE_PROCESS = filesWhere((text) =>
   /vi\.(mock|useFakeTimers|stub|spyOn)|process\.(on|once|chdir)\(|getActiveResources|memoryUsage|setFlagsFromString/.test(
     text,
   ),

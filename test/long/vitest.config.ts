@@ -1,6 +1,6 @@
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
-import { settings, WHOLE_PROCESS } from "../../vitest.config.ts";
+import { settings } from "../../vitest.config.ts";
 import { FILES_WITH_LONG_TESTS } from "../support/tags.ts";
 
 /** These tests measure, or keep all cores busy, so they run one at a time. */
@@ -15,8 +15,6 @@ const COMPUTED = ["broker-fuzz", "scenarios", "seeds"];
 /** So do the tagged tests of these files. */
 const COMPUTES = /^test\/(lab\/simulator\/|lib\/(raft\/|wire\/|storage\/(log-)?crash|node\/restore\/interruption))/;
 
-const LIVE = FILES_WITH_LONG_TESTS.filter((file) => !COMPUTES.test(file));
-
 /** At that priority a test can take ten times as long. */
 const PATIENT = { testTimeout: 1_200_000, hookTimeout: 1_200_000 };
 
@@ -30,9 +28,7 @@ const groups = [
     maxWorkers: 2,
     projects: [
       { name: "beside", include: files(["*"]), exclude: files([...ALONE, ...QUIET, ...COMPUTED]) },
-      // As in `npm test`, the files of a worker share their modules, which take a second to load.
-      { name: "tagged", ...tagged(LIVE.filter((file) => !WHOLE_PROCESS.includes(file))), isolate: false },
-      { name: "tagged-isolated", ...tagged(LIVE.filter((file) => WHOLE_PROCESS.includes(file))) },
+      { name: "tagged", ...tagged(FILES_WITH_LONG_TESTS.filter((file) => !COMPUTES.test(file))) },
     ],
   },
   { maxWorkers: 3, projects: [{ name: "quiet", include: files(QUIET) }] },
