@@ -37,7 +37,10 @@ const SOCKETS = ["lab/{broker,chaos}", "lib/node/{server,transport}", "mutants",
 );
 
 /** A simulation forbids real timers and randomness in its process, so nothing that other tests leave behind may run there. */
-const SIMULATOR = "test/{lab/simulator,lib/client}/*.test.ts";
+const SIMULATOR = [
+  "test/{lab/simulator,lib/client,cli/commands/simulate}/*.test.ts",
+  "test/lab/scenario/named-clients.test.ts",
+];
 
 /** These tests replace modules, so they cannot share them. */
 const MOCKING = ["model-check", "recorded-runs"].map((name) => `test/lab/simulator/${name}.test.ts`);
@@ -45,7 +48,7 @@ const MOCKING = ["model-check", "recorded-runs"].map((name) => `test/lab/simulat
 /** `npm test` filters by tags. `npx vitest FILE` and editors do not, and can run every file. */
 const FILTERED = process.argv.includes("--tags-filter") ? FILES_WITH_ONLY_LONG_TESTS : [];
 
-const OTHERS = [...FILTERED, "test/long/**", "test/interop/**", ...UNITS, ...SOCKETS, SIMULATOR];
+const OTHERS = [...FILTERED, "test/long/**", "test/interop/**", ...UNITS, ...SOCKETS, ...SIMULATOR];
 
 /** The remaining tests share their modules too, except those that change or inspect their whole process. */
 const WHOLE_PROCESS = filesWhere((text) =>
@@ -61,13 +64,13 @@ export default defineConfig({
     ...settings,
     globalSetup: ["test/support/build-first.ts"],
     projects: [
-      { test: { ...settings, name: "units", include: UNITS, exclude: FILTERED, isolate: false } },
+      { test: { ...settings, name: "units", include: UNITS, exclude: [...SIMULATOR, ...FILTERED], isolate: false } },
       { test: { ...settings, name: "sockets", include: SOCKETS, exclude: FILTERED, isolate: false } },
       {
         test: {
           ...settings,
           name: "simulator",
-          include: [SIMULATOR],
+          include: SIMULATOR,
           exclude: [...MOCKING, ...FILTERED],
           isolate: false,
         },
