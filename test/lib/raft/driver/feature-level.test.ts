@@ -6,6 +6,8 @@ import { follower, heartbeatAck, member, type Rig, readyLeader, settledLeader, s
 const NEW = statusOf();
 const POSTPONED = statusOf({ featureLevel: 1 });
 
+const STORE_QUERY = { type: "read", consistency: "stale", query: new Uint8Array(), store: { waitMs: 0 } } as const;
+
 const levelOf = (rig: Rig) => featureLevelOf(configurationIn(rig.state));
 
 const report = (rig: Rig, id: string, status?: typeof NEW) =>
@@ -66,6 +68,27 @@ describe("the feature level", () => {
     expect(levelOf(rig)).toBe(1);
     report(rig, "n4", NEW);
     expect(levelOf(rig)).toBe(2);
+  });
+
+  test.each([
+    ["a member postpones it", NEW, POSTPONED, NEW, "n3"],
+    ["two members postpone it", NEW, POSTPONED, POSTPONED, "n2, n3"],
+    ["the leader postpones it", POSTPONED, NEW, NEW, "n1"],
+  ])("is refused only when the new leader can name all causes, if %s", async (_, own, first, second, nodes) => {
+    const rig = await readyLeader({ preferences: own });
+    report(rig, "n3", first);
+    expect(rig.request(STORE_QUERY).answers).toMatchObject([{ code: "NOT_LEADER" }]);
+    report(rig, "n2", second);
+    expect(rig.request(STORE_QUERY).answers).toMatchObject([{ code: "FEATURE_NOT_ENABLED", nodes }]);
+  });
+
+  test("is refused in the name of a member that stays silent for an election timeout", async () => {
+    const rig = await readyLeader({ preferences: NEW });
+    for (let ms = 0; ms <= TIMING.electionTimeoutMaxMs; ms += TIMING.heartbeatMs) {
+      rig.clock.pass(TIMING.heartbeatMs);
+      rig.receive("n3", 1, { ...heartbeatAck(rig.sentOf("heartbeat").at(-1)?.body.round ?? 1), status: NEW });
+    }
+    expect(rig.request(STORE_QUERY).answers).toMatchObject([{ code: "FEATURE_NOT_ENABLED", nodes: "n2" }]);
   });
 
   test("marks the leader's entries and heartbeats from the raise on, so that old nodes drop them", async () => {

@@ -1,5 +1,9 @@
 /** Refuses a request that needs a higher feature level than the cluster has, and names the nodes that hold the level back. */
-import { enabledFeatureLevel, isFeatureLevelImminent } from "../../core/extensions/feature-level.ts";
+import {
+  awaitsFirstResponses,
+  enabledFeatureLevel,
+  isFeatureLevelImminent,
+} from "../../core/extensions/feature-level.ts";
 import type { ServerState } from "../../core/state.ts";
 import type { ClientResponse } from "../../ports/client-listener.ts";
 import { failure, refused } from "./pending-proposals.ts";
@@ -9,7 +13,9 @@ export function levelRefusal(state: ServerState, level: number, nowMs: number): 
   if (enabledFeatureLevel(state) >= level) return null;
   const { role, self, preferences } = state;
   if (role.name !== "leader") return refused("notLeader", null);
-  if (isFeatureLevelImminent(state, level, nowMs)) return levelUnsettled(null);
+  // The refusal tells the operator which nodes to upgrade, so a new leader first hears from all of them.
+  if (isFeatureLevelImminent(state, level, nowMs) || awaitsFirstResponses(state, role, nowMs))
+    return levelUnsettled(null);
   const behind = [...role.progress.values()].filter(({ status }) => (status?.featureLevel ?? 1) < level);
   const ids = behind.map(({ member }) => member.id);
   if (preferences.featureLevel < level) ids.push(self.id);

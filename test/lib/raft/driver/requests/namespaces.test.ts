@@ -29,6 +29,7 @@ test.each([
   ["a query of level 3", { type: "read", consistency: "stale", query: Uint8Array.of(0x52, 0), store: { waitMs: 0 } }],
 ] as const)("at feature level 2, %s is refused and not logged", async (_, request) => {
   const rig = await leaderAt(2);
+  for (const id of ["n2", "n3"]) rig.receive(id, 1, heartbeatAck(1));
   create(rig, "shop");
   const { answers } = rig.request(request);
   rig.clock.settle();
