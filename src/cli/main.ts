@@ -32,7 +32,9 @@ export async function select(args: readonly string[]): Promise<Selection> {
   const { overviewCommand } = await import("./commands/overview.ts");
   // The options after a mistyped subcommand belong to that subcommand, so they must not be reported as unknown.
   const own = at < 0 ? args : [...args.slice(0, at + 1), ...reportOptions(args.slice(at + 1))];
-  return { command: overviewCommand(await loadSubcommands(), LEADING_FLAGS), program: "graft", args: own };
+  // Loading all subcommands would double the time of `graft --version`.
+  const subcommands = args.length === 1 && args[0] === "--version" ? [] : await loadSubcommands();
+  return { command: overviewCommand(subcommands, LEADING_FLAGS), program: "graft", args: own };
 }
 
 /** Returns the options that decide how wrong usage is reported. */
