@@ -1,10 +1,11 @@
 // Builds dist/.
 //   node scripts/build.mjs                 the whole package
-//   node scripts/build.mjs --bundles       only the ES modules and workers, which is all that tests and commands need
+//   node scripts/build.mjs --bundles       only the ES modules and workers, which tests and commands need, unless they are up to date
 //   node scripts/build.mjs --proto         generates src/lib/wire/generated from proto/
 //   node scripts/build.mjs --check-proto   fails if the generated code is out of date
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
+import { buildStamp } from "./build-stamp.mjs";
 import { bundleViolations } from "./bundle-rules.mjs";
 import { bundleClusterWorkers, bundleCommonJs, bundleModules, bundlePage, PACKAGE_ENTRIES } from "./bundles.mjs";
 import { thirdPartyNotices } from "./notices.mjs";
@@ -74,6 +75,8 @@ function install(files, isOwned) {
 }
 
 async function build({ isWholePackage }) {
+  const stamp = buildStamp();
+  if (!isWholePackage && stamp.isCurrent()) return;
   const modules = await bundleModules(version, { outdir: DIST, write: false });
   const workers = await bundleClusterWorkers(version, { outdir: DIST, write: false });
   const page = await bundlePage({ outdir: join(DIST, "dashboard"), write: false });
@@ -84,6 +87,7 @@ async function build({ isWholePackage }) {
   const files = results.flatMap(filesOf);
   if (isWholePackage) install([...files, ...(await packageFiles(outputs))], () => true);
   else install(files, (name) => CHUNK.test(name));
+  stamp.write();
 }
 
 const [task] = process.argv.slice(2);

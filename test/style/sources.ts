@@ -47,7 +47,7 @@ export const bareCode = (text: string): string =>
   );
 
 const STATEMENT = /\b(?:import|export)\s+(type\s+)?((?:[\w$*\s,]|\{[^}]*\})*?)\bfrom\s*["']([^"']+)["']/g;
-const BARE = /^\s*import\s*["']([^"']+)["']/gm;
+const BARE = /^[ \t]*import\s*["']([^"']+)["']/gm;
 const DYNAMIC = /\bimport\s*\(\s*["']([^"']+)["']/g;
 
 const onlyTypes = (keyword: string | undefined, clause: string): boolean => {

@@ -1,4 +1,4 @@
-/** Builds the bundles once before a run, if one of its test files may load something from dist/. */
+/** Builds the bundles and their code cache once before a run, if one of its test files may load something from dist/. */
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -21,15 +21,18 @@ export function needsBundles(paths: readonly string[]): boolean {
   return false;
 }
 
+const BUILD = fileURLToPath(new URL("../../scripts/build.mjs", import.meta.url));
+const CODE_CACHE = fileURLToPath(new URL("code-cache.cjs", import.meta.url));
+
 function buildFor(paths: readonly string[]): void {
   if (!needsBundles(paths)) return;
-  execFileSync(process.execPath, [fileURLToPath(new URL("../../scripts/build.mjs", import.meta.url)), "--bundles"], {
-    stdio: ["ignore", "inherit", "inherit"],
-  });
+  for (const args of [[BUILD, "--bundles"], [CODE_CACHE]])
+    execFileSync(process.execPath, args, { stdio: ["ignore", "inherit", "inherit"] });
 }
 
 export default function buildFirst(project: TestProject): void {
   buildFor(project.vitest.state.getPaths());
+  process.env.NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ""} --require ${JSON.stringify(CODE_CACHE)}`.trim();
   // Watch mode and editors start further runs in the same process.
   project.onTestsRerun((specifications) => buildFor(specifications.map(({ moduleId }) => moduleId)));
 }

@@ -1,0 +1,34 @@
+/** Tests must never run on bundles that are older than the sources. */
+import { mkdirSync, rmSync, utimesSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { expect, test } from "vitest";
+import { buildStamp } from "../../scripts/build-stamp.mjs";
+import { testFolder } from "../support/live-cluster.ts";
+
+function write(path: string): void {
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, "text");
+}
+
+test.each([
+  ["a source is replaced by an older one of the same size", "src/lib/a.ts", (path: string) => utimesSync(path, 1, 1)],
+  ["a source is added", "workers/b.ts", write],
+  ["packages are installed", "node_modules/.package-lock.json", write],
+  ["a bundle is deleted", "dist/workers/a.cjs", rmSync],
+])("a build is out of date when %s", async (_, name, change) => {
+  const root = await testFolder();
+  for (const file of ["src/lib/a.ts", "dist/workers/a.cjs"]) write(join(root, file));
+  expect(buildStamp(root).isCurrent()).toBe(false);
+  buildStamp(root).write();
+  expect(buildStamp(root).isCurrent()).toBe(true);
+  change(join(root, name));
+  expect(buildStamp(root).isCurrent()).toBe(false);
+});
+
+test("a build is out of date if a source was saved while it ran", async () => {
+  const root = await testFolder();
+  const stamp = buildStamp(root);
+  write(join(root, "src/a.ts"));
+  stamp.write();
+  expect(buildStamp(root).isCurrent()).toBe(false);
+});
