@@ -22,6 +22,17 @@ export const settings = {
   server: { deps: { external: [/wire\/generated\/[\w-]+\.js$/] as RegExp[] } },
 } as const;
 
+/** The settings of the tests that only compute. They run after the others. */
+const COMPUTING = {
+  ...settings,
+  sequence: { groupOrder: 1 },
+  // Each worker loads and optimizes the sources again, so more workers than cores would only add work.
+  maxWorkers: availableParallelism(),
+  // These short tests spend a quarter of their CPU in V8's optimizer. Without inlining they need a tenth less.
+  execArgv: ["--no-turbo-inlining"],
+  isolate: false,
+};
+
 /** These tests start no cluster. They share their worker's modules, because loading takes longer than the tests do. */
 const UNITS = [
   "cli",
@@ -45,14 +56,14 @@ const SIMULATOR = [
 /** These tests replace modules, so they cannot share them. */
 const MOCKING = ["model-check", "recorded-runs"].map((name) => `test/lab/simulator/${name}.test.ts`);
 
-/** `npm test` filters by tags. `npx vitest FILE` and editors do not, and can run every file. */
-const FILTERED = process.argv.includes("--tags-filter") ? FILES_WITH_ONLY_LONG_TESTS : [];
+/** `npm test` filters by tags, and leaves test/style to `npm run check`. `npx vitest FILE` and editors can run every file. */
+const FILTERED = process.argv.includes("--tags-filter") ? [...FILES_WITH_ONLY_LONG_TESTS, "test/style/**"] : [];
 
 const OTHERS = [...FILTERED, "test/long/**", "test/interop/**", ...UNITS, ...SOCKETS, ...SIMULATOR];
 
-/** The remaining tests share their modules too, except those that change or inspect their whole process. */
-const WHOLE_PROCESS = filesWhere((text) =>
-  /vi\.(mock|useFakeTimers|stub|spyOn)|process\.(on|once|chdir)\(|getActiveResources|memoryUsage|setFlagsFromString/.test(
+/** The remaining tests share their modules too, except those that change or inspect their whole process. A spy must be restored. */
+export const WHOLE_PROCESS = filesWhere((text) =>
+  /vi\.(mock|doMock|useFakeTimers|stub)|process\.(on|once|chdir)\(|getActiveResources|memoryUsage|setFlagsFromString/.test(
     text,
   ),
 );
@@ -64,17 +75,9 @@ export default defineConfig({
     ...settings,
     globalSetup: ["test/support/build-first.ts"],
     projects: [
-      { test: { ...settings, name: "units", include: UNITS, exclude: [...SIMULATOR, ...FILTERED], isolate: false } },
+      { test: { ...COMPUTING, name: "units", include: UNITS, exclude: [...SIMULATOR, ...FILTERED] } },
       { test: { ...settings, name: "sockets", include: SOCKETS, exclude: FILTERED, isolate: false } },
-      {
-        test: {
-          ...settings,
-          name: "simulator",
-          include: SIMULATOR,
-          exclude: [...MOCKING, ...FILTERED],
-          isolate: false,
-        },
-      },
+      { test: { ...COMPUTING, name: "simulator", include: SIMULATOR, exclude: [...MOCKING, ...FILTERED] } },
       { test: { ...settings, name: "mocking", include: MOCKING, exclude: FILTERED } },
       {
         test: {

@@ -12,7 +12,7 @@ import { startCluster } from "../../src/lab/cluster/cluster.ts";
 import { STEADY } from "../support/live-cluster.ts";
 
 /** Its plan loses a disk and changes a member early. */
-const MEMBERS_SEED = 381;
+const MEMBERS_SEED = 580;
 const TIMING = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 300, heartbeatMs: 30 };
 
 async function chaosCluster() {
@@ -47,7 +47,7 @@ test("an aborted chaos run heals its faults, and still gives a verdict", { timeo
   const cluster = await chaosCluster();
   const ending = new AbortController();
   const report = await runChaos(cluster, {
-    level: "gentle",
+    level: "rough",
     seed: 1,
     signal: ending.signal,
     onTimeline: ({ type }) => {
@@ -81,7 +81,7 @@ test("below feature level 2, the load only reads and writes", async () => {
 test("chaos rejects with CLUSTER_STOPPED when the cluster is closed", async () => {
   const cluster = await chaosCluster();
   const running = runChaos(cluster, {
-    level: "gentle",
+    level: "rough",
     seed: 1,
     onTimeline: ({ type }) => {
       if (type === "faultBegan") void cluster.close();

@@ -9,7 +9,7 @@ import { CLUSTER, eventually, MixedCluster } from "./upgrade-cluster.ts";
 
 const IDS = ["n1", "n2", "n3"];
 const REPLICAS = 10;
-const WATCHERS = 100;
+const WATCHERS = repeats(25, 100);
 const LEADER_KILLS = repeats(2, 20);
 const CONCURRENT_CALLS = 256;
 

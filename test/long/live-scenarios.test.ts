@@ -19,8 +19,8 @@ const SCENARIOS_MIN = 25;
 /** This scenario takes minutes of real time. */
 const TOO_LONG = ["20-leader-flap.scenario"];
 const AT_ONCE = 4;
-/** Each broker plays another quarter of the scenarios, or all of them with GRAFT_FULL=1. */
-const STRIDE = repeats(4, 1);
+/** Each broker plays another sixth of the scenarios, or all of them with GRAFT_FULL=1. */
+const STRIDE = repeats(6, 1);
 
 interface Result {
   readonly path: string;

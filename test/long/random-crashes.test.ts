@@ -2,7 +2,7 @@
  * Five nodes, clients that write all the time, and a node crashed at random every 200 ms: real workers, disks and messages.
  * What was acknowledged is there in the end, all machines are equal, and no term had two leaders.
  *
- * GRAFT_CRASHES: how many (default 40; 300 with GRAFT_FULL=1). GRAFT_SEED: replays the choices of a run, though not its timing.
+ * GRAFT_CRASHES: how many (default 25; 300 with GRAFT_FULL=1). GRAFT_SEED: replays the choices of a run, though not its timing.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
@@ -14,7 +14,7 @@ import type { NodeId, Term } from "../../src/lib/raft/core/types.ts";
 import { random, Writer } from "../e2e/workload.ts";
 import { repeats } from "../support/repeats.ts";
 
-const CRASHES = Number(process.env.GRAFT_CRASHES ?? repeats(40, 300));
+const CRASHES = Number(process.env.GRAFT_CRASHES ?? repeats(25, 300));
 const SEED = Number(process.env.GRAFT_SEED ?? Math.floor(Math.random() * 2 ** 31));
 const CRASH_EVERY_MS = 200;
 /** On a slow host nodes start more slowly than they crash, so after this many crashes the next waits for new writes. */

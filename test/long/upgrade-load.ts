@@ -11,7 +11,7 @@ import { eventually } from "./upgrade-cluster.ts";
 
 const PREFIX = "load/";
 /** Unless a test waits for its progress, a worker pauses between rounds, and leaves the CPU to the nodes that are starting. */
-const PAUSE_MS = 40;
+const PAUSE_MS = 120;
 
 const valueFor = (key: string): string => `the value of ${key}`;
 

@@ -149,7 +149,9 @@ const histories = fc
     }),
   );
 
-test("the linearizability checker agrees with a brute-force search on 10,000 short histories", () => {
+test("the linearizability checker agrees with a brute-force search on 10,000 short histories", {
+  tags: ["long"],
+}, () => {
   let good = 0;
   fc.assert(
     fc.property(histories, (history) => {

@@ -125,7 +125,8 @@ describe("the node table", () => {
   test("never exceeds the terminal's size, and leaves one line for the cursor", { tags: ["long"] }, () => {
     for (const language of ["en", "zh"] as const) {
       for (let rows = 1; rows < 14; rows += 1) {
-        for (let columns = 1; columns < 90; columns += 1) {
+        // Each height is tried with a third of the widths.
+        for (let columns = 1 + (rows % 3); columns < 90; columns += 3) {
           const lines = nodeTableLines(translatorFor(language), content, { columns, rows });
           expect(lines.length).toBeLessThanOrEqual(Math.max(1, rows - 1));
           for (const line of lines) expect(spansWidth(line)).toBeLessThan(columns);

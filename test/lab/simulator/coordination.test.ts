@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { simulate } from "../../../src/lab/simulator/run.ts";
 
-test("a run with the coordination workload has the same trace each time", async () => {
+test("a run with the coordination workload has the same trace each time", { tags: ["long"] }, async () => {
   const options = { seed: 4, nodes: 3, profile: "coordination", faultMs: 2_000 };
   const lines: string[] = [];
   const first = await simulate({ ...options, onLine: (line) => lines.push(line) });

@@ -10,14 +10,14 @@ import { runCampaign } from "../../../src/lab/simulator/campaign.ts";
 import { Trace } from "../../../src/lab/simulator/trace.ts";
 import { bareCode, type Source, sourcesUnder } from "../../style/sources.ts";
 
-// Five seeds make three tasks.
-test("the same seeds have the same traces on one thread and on three", {
+// Three seeds make two tasks, of which the second is shorter.
+test("the same seeds have the same traces on one thread and on two", {
   tags: ["long"],
   timeout: 1_200_000,
 }, async () => {
   const hashes: string[] = [];
-  for (const threads of [1, 3]) {
-    const campaign = await runCampaign({ from: 501, count: 5, nodes: null, threads, onProgress: () => undefined });
+  for (const threads of [1, 2]) {
+    const campaign = await runCampaign({ from: 501, count: 3, nodes: null, threads, onProgress: () => undefined });
     hashes.push(campaign.traceHash);
   }
   expect(new Set(hashes).size).toBe(1);

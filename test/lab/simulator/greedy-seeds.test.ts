@@ -1,5 +1,5 @@
 /**
- * One seed for each kind of greedy client. test/long/seeds.test.ts runs more.
+ * One seed for each kind of greedy client. campaigns.test.ts runs more.
  *
  * @module-tag long
  */

@@ -1,6 +1,6 @@
 /**
- * Each scenario in test/scenarios passes. test/long checks that it also passes with other seeds, and fails with the bug that it
- * guards against.
+ * Each scenario in test/scenarios passes. scenario-strength.test.ts checks that it also passes with other seeds, and fails with the
+ * bug that it guards against.
  *
  * @module-tag long
  */

@@ -1,4 +1,5 @@
 /** The way of a command or query of feature level 3 from a client to the store, and its refusal by older clusters. */
+import { deepStrictEqual } from "node:assert";
 import { expect, test } from "vitest";
 import { CLUSTER_NAME } from "../../../src/lab/simulator/script-environment.ts";
 import { commandsOver } from "../../../src/lib/client/session/connect.ts";
@@ -24,7 +25,7 @@ test.each([0, 1, 127, 128, 16_384, 262_144])(
     const request = { type: "propose", clientId: 9, sequence: 3, command, pipelining } as const;
     const envelope = encodeEnvelope(request);
     expect(Buffer.compare(envelope.subarray(26), loggedCommands.encode({ clientCommand: command }))).toBe(0);
-    expect(decodeEnvelope(envelope)).toEqual(request);
+    deepStrictEqual(decodeEnvelope(envelope), request); // Much faster than `toEqual` on many bytes.
     expect(decodeEnvelope(Buffer.concat([envelope, Uint8Array.of(0x12, 0)]))).toBeNull();
   },
 );

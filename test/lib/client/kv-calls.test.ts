@@ -53,6 +53,7 @@ test(
 
 test(
   "the remaining TTL of a key falls with real time, although the leader logs the time only now and then",
+  { tags: ["long"] },
   simulated(async (sim) => {
     const { kv } = sim.client();
     await sim.sleep(60_000);
@@ -67,6 +68,7 @@ test(
 
 test(
   "fifty concurrent updates lose nothing, and take under a third of the 1,275 attempts that they would without pauses",
+  { tags: ["long"] },
   simulated(async (sim) => {
     const clients = Array.from({ length: 5 }, () => sim.client());
     let attempts = 0;
@@ -100,6 +102,7 @@ test(
 
 test(
   "an update that conflicts every time gives up with OVERLOADED",
+  { tags: ["long"] },
   simulated(async (sim) => {
     const { kv } = sim.client();
     const compute = async () => String(await kv.put("n", "other"));

@@ -8,6 +8,7 @@ const sum = (values: Iterable<string>) => [...values].reduce((total, value) => t
 
 test(
   "20. transfers between accounts under faults: every reader and watcher sees the same sum",
+  { tags: ["long"] },
   simulated(async (sim) => {
     const keys = ["bank/a", "bank/b", "bank/c"];
     await sim.client().kv.transact({ write: keys.map((put) => ({ put, value: "100" })) });

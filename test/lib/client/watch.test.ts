@@ -55,6 +55,7 @@ test(
 
 test(
   "2 and 3. a consumer that stalls until a delete has left the ring gets a reset without the key, never a silent jump",
+  { tags: ["long"] },
   simulated(async (sim) => {
     const writer = sim.client();
     await writer.kv.put("a/doomed", "x");
@@ -77,6 +78,7 @@ test(
 
 test(
   "4. progress never overtakes a change, and a quiet prefix resumes without a reset after other keys have churned",
+  { tags: ["long"] },
   simulated(async (sim) => {
     const writer = sim.client();
     const first = follow(sim.client(), "a/");

@@ -183,7 +183,9 @@ function grantInModel(claims: readonly ModelClaim[]): void {
     });
 }
 
-test("random claims, releases and restores from a snapshot grant exactly what the rule of the manual grants", async () => {
+test("random claims, releases and restores from a snapshot grant exactly what the rule of the manual grants", {
+  tags: ["long"],
+}, async () => {
   const step = fc.record({
     action: fc.constantFrom("acquire", "acquire", "strict", "release", "release", "reload"),
     names: fc.shuffledSubarray(["a", "b", "c"], { minLength: 1 }),

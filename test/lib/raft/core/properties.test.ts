@@ -21,8 +21,8 @@ import { entryText } from "./trace.ts";
 
 const isJointEntry = (entry: Entry): boolean => entry.type === "configuration" && isJoint(entry.configuration);
 
-/** A failure is shrunk for so long; what is left then is reported. */
-const BOUNDED = { interruptAfterTimeLimit: 20_000 };
+/** Limits the shrinking of a failure. It would also end a passing run early, so it must allow for the gate's low priority. */
+const BOUNDED = { interruptAfterTimeLimit: 600_000 };
 
 describe("with random message loss, duplication, reordering, partitions, crashes and restarts", () => {
   test("election and log invariants hold, answers follow durable writes, no read is stale, and no two leases overlap", () => {

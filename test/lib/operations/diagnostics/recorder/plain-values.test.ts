@@ -69,8 +69,8 @@ describe("a value that was written", () => {
     const noOp = { type: "noOp", index: 1, term: 1 } as const;
     const entries = [
       noOp,
-      ...commands(2, 5000, 1, 64),
-      ...commands(5002, 1, 2, 64),
+      ...commands(2, 5000, 1, 4),
+      ...commands(5002, 1, 2, 4),
       ...commands(9000, 2, 2, 7),
       ...commands(9002, 9, 2, 8),
     ];

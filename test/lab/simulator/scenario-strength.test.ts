@@ -1,25 +1,27 @@
 /**
  * Scenarios pass with further seeds, and fail with the mutants that name them in test/mutants/catalogue. Without GRAFT_FULL=1, only
  * a sample of each runs.
+ *
+ * @module-tag long
  */
 import { execFile } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
-import { parseScenario } from "../../src/lab/scenario/language/parse.ts";
-import { simulateScenario } from "../../src/lab/simulator/script.ts";
-import { readCatalogue } from "../mutants/catalogue.mjs";
-import { repeats } from "../support/repeats.ts";
+import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
+import { simulateScenario } from "../../../src/lab/simulator/script.ts";
+import { readCatalogue } from "../../mutants/catalogue.mjs";
+import { repeats } from "../../support/repeats.ts";
 
-const runner = fileURLToPath(new URL("../mutants/run.mjs", import.meta.url));
+const runner = fileURLToPath(new URL("../../mutants/run.mjs", import.meta.url));
 
 const sampleOf = (names: readonly string[]): string[] => names.filter((_, at) => at % repeats(6, 1) === 0);
 
 test("scenarios pass with other seeds, which vary the timing of messages and disks", {
   timeout: 1_200_000,
 }, async () => {
-  const folder = fileURLToPath(new URL("../scenarios", import.meta.url));
+  const folder = fileURLToPath(new URL("../../scenarios", import.meta.url));
   const failures: unknown[] = [];
   for (const file of sampleOf(readdirSync(folder).filter((name) => name.endsWith(".scenario")))) {
     const scenario = parseScenario(readFileSync(`${folder}/${file}`, "utf8"));
