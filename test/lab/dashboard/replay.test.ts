@@ -8,6 +8,7 @@ import { columnsOf } from "../../../src/lab/dashboard/page/logs.ts";
 import { Model } from "../../../src/lab/dashboard/page/model.ts";
 import { Player } from "../../../src/lab/dashboard/page/player.ts";
 import { ScreenSchedule } from "../../../src/lab/dashboard/page/schedule.ts";
+import { seconds } from "../../../src/lab/dashboard/page/text.ts";
 import { KEPT, type PageMessage, STORY_STEPS } from "../../../src/lab/dashboard/protocol.ts";
 import { RemoteNodes } from "../../../src/lab/dashboard/remote-nodes.ts";
 import { noMeasurements } from "../../../src/lib/operations/diagnostics/trace/sampling.ts";
@@ -72,6 +73,10 @@ describe("slow motion", () => {
     expect(stepsBack()).toEqual([1002, 1001.4, 1001, 1000]);
     player.withHeartbeats = true;
     expect(stepsBack()[0]).toBe(1100.2);
+  });
+
+  test("shows different times for steps that are a microsecond apart", () => {
+    expect(seconds(7185.101)).not.toBe(seconds(7185.102));
   });
 });
 
