@@ -1,4 +1,4 @@
-/** Every public function and method, with its parameters. `wrong-arguments.test.ts` fails if one is missing. */
+/** Every public function and method, with its parameters. `wrong-arguments.live.test.ts` fails if one is missing. */
 import { join } from "node:path";
 import { type Cluster, type CommandClient, defineMachine, GraftError, type NatsConnection } from "../../src/index.ts";
 import {

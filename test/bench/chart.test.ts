@@ -1,4 +1,3 @@
-/** @module-tag long */
 import { describe, expect, test } from "vitest";
 import { draw } from "../../bench/chart.ts";
 import { distributionOf, linesOf, type Picture } from "../../bench/picture.ts";

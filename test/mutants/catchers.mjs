@@ -84,7 +84,7 @@ export class Catchers {
   async #runUnitTest(mutant, { file, titles }) {
     const report = join(this.#newFolder(), "report.json");
     const pattern = titles.map((title) => title.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&")).join("|");
-    const vitest = ["node_modules/vitest/vitest.mjs", "run", "--config", "test/mutants/vitest.config.ts", file];
+    const vitest = ["node_modules/vitest/vitest.mjs", "run", "--mode=soak", "--no-cache", "--testTimeout=30000", file];
     const flags = [`--testNamePattern=${pattern}`, "--bail=1", "--reporter=json", `--outputFile=${report}`];
     const env = { GRAFT_MUTANT_EDITS: JSON.stringify(mutant.edits) };
     if ((await runNode([...vitest, ...flags], { timeoutMs: RUN_TIMEOUT_MS, env })).timedOut) return TIMED_OUT;

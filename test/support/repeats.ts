@@ -1,2 +1,10 @@
-/** How often a test repeats something: the usual number, or the full one when `GRAFT_FULL=1` is set. */
-export const repeats = (usual: number, full: number): number => (process.env.GRAFT_FULL === "1" ? full : usual);
+import { inject } from "vitest";
+
+declare module "vitest" {
+  interface ProvidedContext {
+    isSoak: boolean;
+  }
+}
+
+/** Chooses the size of a test: the usual one, or the full one under `--mode soak`. */
+export const repeats = <T = number>(usual: T, full: T): T => (inject("isSoak") ? full : usual);

@@ -135,7 +135,6 @@ describe("invalid bytes", () => {
   const heldMax = LIMITS.controlLineBytesMax + 2 + LIMITS.payloadBytesMax + 2;
 
   test("never make the parser throw, exceed its buffer limit, or depend on packet boundaries", {
-    tags: ["long"],
     timeout: 120_000,
   }, () => {
     const streams = fc.oneof(mutated, noise, words);

@@ -30,9 +30,7 @@ const subject = subjectText.map((tokens) => tokens.join("."));
 const pattern = subject.filter(isPattern);
 const loose = fc.oneof(subject, fc.constantFrom("", ".", "a.", ".a", "a..b"));
 
-test("the subscription table matches like a linear search while subscriptions are added and removed", {
-  tags: ["long"],
-}, () => {
+test("the subscription table matches like a linear search while subscriptions are added and removed", () => {
   const change = fc.record({ subject: pattern, queue: fc.constantFrom(null, null, "q1", "q2") });
   const act = fc.oneof(
     fc.record({ do: fc.constant("add" as const), what: change }),

@@ -149,9 +149,7 @@ const histories = fc
     }),
   );
 
-test("the linearizability checker agrees with a brute-force search on 10,000 short histories", {
-  tags: ["long"],
-}, () => {
+test("the linearizability checker agrees with a brute-force search on 10,000 short histories", () => {
   let good = 0;
   fc.assert(
     fc.property(histories, (history) => {

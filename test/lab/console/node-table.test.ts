@@ -122,7 +122,7 @@ describe("the node table", () => {
   test("shrinks to one line on a very small terminal", () =>
     expect(drawn("en", { columns: 30, rows: 4 })).toBe("graft  6 nodes  term 4  lead…"));
 
-  test("never exceeds the terminal's size, and leaves one line for the cursor", { tags: ["long"] }, () => {
+  test("never exceeds the terminal's size, and leaves one line for the cursor", () => {
     for (const language of ["en", "zh"] as const) {
       for (let rows = 1; rows < 14; rows += 1) {
         // Each height is tried with a third of the widths.

@@ -1,4 +1,4 @@
-/** The limits that the memory meter finds. `test/e2e/memory.test.ts` runs the meter in a real node. */
+/** The limits that the memory meter finds. `test/e2e/memory.live.test.ts` runs the meter in a real node. */
 import { expect, test } from "vitest";
 import { oldSpaceLimit, residentLimit } from "../../../src/lib/platform/memory-meter.ts";
 

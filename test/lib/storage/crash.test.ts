@@ -126,29 +126,25 @@ describe("after a crash", () => {
     ["any part of it survives", chooser],
     ["its first bytes survive", (seed) => keepPrefix(seed * 7 + 25)],
   ];
-  test.each(fates)(
-    "at any operation, when %s, the state is one that was appended",
-    { tags: ["long"] },
-    async (_, fate) => {
-      const operations = await countOperations();
-      expect(operations).toBeGreaterThan(70);
-      for (let stop = 1; stop <= operations; stop++) {
-        for (let seed = 0; seed < repeats(3, 16); seed++) {
-          const where = `cut after operation ${stop}, seed ${seed}`;
-          const choose = fate(seed);
-          const disk = new MemoryFileSystem();
-          cutAfter(disk, stop);
-          const ran = await run(disk);
-          disk.onOperation = null;
-          disk.crash(choose);
-          const recovered = await recoverThroughCrashes(disk, choose, seed % 3);
-          expectOneOfItsStates(recovered, ran, where);
-          disk.crash(choose);
-          await expectGoesOn(disk, recovered, where);
-        }
+  test.each(fates)("at any operation, when %s, the state is one that was appended", async (_, fate) => {
+    const operations = await countOperations();
+    expect(operations).toBeGreaterThan(70);
+    for (let stop = 1; stop <= operations; stop++) {
+      for (let seed = 0; seed < repeats(3, 16); seed++) {
+        const where = `cut after operation ${stop}, seed ${seed}`;
+        const choose = fate(seed);
+        const disk = new MemoryFileSystem();
+        cutAfter(disk, stop);
+        const ran = await run(disk);
+        disk.onOperation = null;
+        disk.crash(choose);
+        const recovered = await recoverThroughCrashes(disk, choose, seed % 3);
+        expectOneOfItsStates(recovered, ran, where);
+        disk.crash(choose);
+        await expectGoesOn(disk, recovered, where);
       }
-    },
-  );
+    }
+  });
 
   test("of the process alone, the recovered state survives a later power cut", async () => {
     const operations = await countOperations();

@@ -183,9 +183,7 @@ function grantInModel(claims: readonly ModelClaim[]): void {
     });
 }
 
-test("random claims, releases and restores from a snapshot grant exactly what the rule of the manual grants", {
-  tags: ["long"],
-}, async () => {
+test("random claims, releases and restores from a snapshot grant exactly what the rule of the manual grants", async () => {
   const step = fc.record({
     action: fc.constantFrom("acquire", "acquire", "strict", "release", "release", "reload"),
     names: fc.shuffledSubarray(["a", "b", "c"], { minLength: 1 }),

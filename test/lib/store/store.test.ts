@@ -89,9 +89,7 @@ test("a store that is restored from a snapshot goes on exactly like one that app
   );
 });
 
-test("random or damaged commands never make the store throw, and a refused command changes nothing", {
-  tags: ["long"],
-}, () => {
+test("random or damaged commands never make the store throw, and a refused command changes nothing", () => {
   const damaged = fc.tuple(command, fc.nat(), fc.nat(255)).map(([each, at, byte]) => {
     const encoded = Buffer.from(storeCommands.encode(each));
     encoded[at % encoded.length] = byte;

@@ -1,8 +1,6 @@
 /**
  * Frames that nobody should send. Replay a failure with `FUZZ_SEED=<seed>` and the same command; FUZZ_FRAMES sets
  * how many.
- *
- * @module-tag long
  */
 import { expect, test } from "vitest";
 import type { Entry } from "../../../src/lib/raft/core/entry.ts";

@@ -46,9 +46,7 @@ test("the hand-written encoder gives the same bytes as protobufjs", () => {
   );
 });
 
-test("the hand-written decoder gives the same result as protobufjs, even for damaged frames", {
-  tags: ["long"],
-}, () => {
+test("the hand-written decoder gives the same result as protobufjs, even for damaged frames", () => {
   const damage = fc.record({ fromEnd: fc.integer({ min: 1, max: 40 }), value: fc.nat({ max: 255 }) });
   let damaged = 0;
   fc.assert(

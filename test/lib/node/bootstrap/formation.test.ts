@@ -45,9 +45,7 @@ const clusterIds = (lab: FormationLab): string[] => [
 ];
 
 describe("formation under random faults", () => {
-  test("no node joins two clusters and each cluster has one member set, despite lost, duplicated or late messages and crashes", {
-    tags: ["long"],
-  }, () => {
+  test("no node joins two clusters and each cluster has one member set, despite lost, duplicated or late messages and crashes", () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 2, max: NODES_MAX }),
@@ -83,7 +81,7 @@ describe("formation under random faults", () => {
     );
   });
 
-  test("every node that is still forming reports what it waits for", { tags: ["long"] }, () => {
+  test("every node that is still forming reports what it waits for", () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 2, max: NODES_MAX }),

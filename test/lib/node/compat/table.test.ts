@@ -18,7 +18,7 @@ const rowsOf = (document: string): string[] =>
 const present = readdirSync(HERE)
   .filter((name) => name.endsWith(".test.ts"))
   .flatMap((name) =>
-    [...read(name).matchAll(/["(](Test[A-Z]\w+)/g)].map(([, test]) => `${name.replace(".test.ts", "")} ${test}`),
+    [...read(name).matchAll(/["(](Test[A-Z]\w+)/g)].map(([, test]) => `${name.split(".")[0]} ${test}`),
   );
 
 describe("the table of the original's tests", () => {

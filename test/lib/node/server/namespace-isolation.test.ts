@@ -101,18 +101,14 @@ function play(script: Script, pair: readonly [string, string], active: readonly 
 test.each([
   ["default", "shop"],
   ["shop", "billing"],
-] as const)(
-  "generated requests from %s and %s each get the answers that they would get alone",
-  { tags: ["long"] },
-  (...pair) => {
-    fc.assert(
-      fc.property(scripts, (script) => {
-        expect(play(script, pair, pair).views).toEqual(pair.flatMap((each) => play(script, pair, [each]).views));
-      }),
-      { numRuns: 40 },
-    );
-  },
-);
+] as const)("generated requests from %s and %s each get the answers that they would get alone", (...pair) => {
+  fc.assert(
+    fc.property(scripts, (script) => {
+      expect(play(script, pair, pair).views).toEqual(pair.flatMap((each) => play(script, pair, [each]).views));
+    }),
+    { numRuns: 40 },
+  );
+});
 
 test("a snapshot of two busy namespaces loads into a store that has the same snapshot and size", async () => {
   await fc.assert(

@@ -55,9 +55,7 @@ describe("scenario 7: membership, partition and kills", () => {
     for (const id of FIVE) expect(appliedBy(lab, id).slice(0, acknowledged.length)).toEqual(acknowledged);
   });
 
-  test("a member is removed under load while others are cut off and killed: nothing acknowledged is lost", {
-    tags: ["long"],
-  }, () => {
+  test("a member is removed under load while others are cut off and killed: nothing acknowledged is lost", () => {
     for (let seed = 1; seed <= 10; seed += 1) {
       const lab = ledByN1({ ids: FIVE, seed });
       const load = (times: number): void => {

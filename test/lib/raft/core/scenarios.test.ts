@@ -250,7 +250,7 @@ test("scenario 17: a burst of delayed messages from and to a deposed leader does
   expect(THREE.map((id) => lab.state(id).term)).toEqual([term, term, term]);
 });
 
-test("scenario 20: ten minutes with 1% loss and pauses of a follower change no leader", { tags: ["long"] }, () => {
+test("scenario 20: ten minutes with 1% loss and pauses of a follower change no leader", () => {
   const lab = ledByN1({ ids: FIVE, lossRate: 0.01 });
   const changes = lab.changes.length;
   for (let second = 0; second < 600; second += 1) {

@@ -1,4 +1,4 @@
-/** The leader's send window, step by step. `test/lib/raft/driver/slow-link.test.ts` measures it over whole links. */
+/** The leader's send window, step by step. `test/lib/raft/driver/slow-link.sim.test.ts` measures it over whole links. */
 import { expect, test } from "vitest";
 import type { Effect } from "../../../../src/lib/raft/core/effect.ts";
 import { WINDOW_BYTES_MAX } from "../../../../src/lib/raft/core/extensions/send-window.ts";

@@ -140,9 +140,7 @@ function perform(rig: Rig, act: Act, leaders: Map<Term, NodeId>): void {
   if (act.do === "sync" && rig.storage.sync()) rig.clock.settle();
 }
 
-test("under random events and crashes, every vote sent is on disk, and the node votes once per term", {
-  tags: ["long"],
-}, async () => {
+test("under random events and crashes, every vote sent is on disk, and the node votes once per term", async () => {
   const tally = { votes: 0, led: 0 };
   await fc.assert(
     fc.asyncProperty(fc.array(act, { minLength: 60, maxLength: 160 }), fc.integer(), async (acts, seed) => {

@@ -24,7 +24,7 @@ test("version 1 keeps its format", async () => {
   expect(await readSnapshot([Buffer.from(FIXTURE)])).toEqual(snapshot);
 });
 
-test("any state is restored as it was, however the chunks are cut", { tags: ["long"] }, async () => {
+test("any state is restored as it was, however the chunks are cut", async () => {
   const values = fc.array(fc.oneof(fc.jsonValue({ stringUnit: "binary" }), fc.constantFrom(-0, "\ud800", "\n")));
   const property = fc.asyncProperty(values, fc.integer({ min: 1, max: 200 }), async (value, size) => {
     const state = canonicalJson("state", value);

@@ -1,8 +1,4 @@
-/**
- * The recorder's encoding of values: round trips, compactness, and damaged input.
- *
- * @module-tag long
- */
+/** The recorder's encoding of values: round trips, compactness, and damaged input. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { ValueReader } from "../../../../../src/lib/operations/diagnostics/recorder/value-reader.ts";

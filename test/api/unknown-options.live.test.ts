@@ -1,0 +1,116 @@
+/** No public call drops an option silently. It is refused if the result depends on it, and otherwise named in a warning. */
+import { join } from "node:path";
+import { connect as connectNats } from "nats";
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
+import * as graft from "../../src/index.ts";
+import { testFolder } from "../support/live-cluster.ts";
+
+const BACKUP = join(import.meta.dirname, "../lib/operations/backup/fixtures/version-1.backup");
+
+/** Calls a method with arguments that the compiler would refuse. */
+const call = async (target: object, method: string, ...args: unknown[]): Promise<unknown> =>
+  Reflect.apply(Reflect.get(target, method), target, args);
+
+const closed = async (opening: Promise<unknown>): Promise<unknown> => call((await opening) as object, "close");
+
+let cluster: graft.Cluster;
+let client: graft.Graft;
+let servers: string[];
+beforeAll(async () => {
+  cluster = await graft.startCluster({ size: 1, logLevel: "silent" });
+  client = await cluster.connect({ callTimeoutMs: 20_000 });
+  servers = [...(await cluster.access()).nats.servers];
+});
+afterAll(() => cluster.close());
+
+async function nodeOptions(name: string): Promise<object> {
+  return { id: "n1", cluster: { name, size: 1 }, nats: { servers }, dataDir: await testFolder(), thread: "same" };
+}
+
+async function warningsOf(action: () => Promise<unknown>): Promise<string[]> {
+  const emitWarning = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
+  onTestFinished(() => emitWarning.mockRestore());
+  await action();
+  return emitWarning.mock.calls.map(
+    ([warning]) => /the option (.*) is ignored/.exec(String(warning))?.[1] ?? String(warning),
+  );
+}
+
+test.each<[string, () => Promise<unknown>]>([
+  ["timeout of list", () => call(client.kv, "list", { timeout: 5000 })],
+  [
+    "argument of delete, which is no object,",
+    () => Promise.all(["a", "b"].map((key, at) => call(client.kv, "delete", key, at))),
+  ],
+  ["key of an expectation", () => call(client.kv, "compareAndSet", "a", { type: "absent", key: "a" }, "x")],
+  ["retries of a command", () => call(client.machine().commands, "add", 1, { retries: 3 }).catch(() => undefined)],
+  ["ttlMs of election", () => call(client, "election", "job", { ttlMs: 500 })],
+  ["force of close", async () => call(await cluster.connect(), "close", { force: true })],
+  ["drainMs of lead", () => call(cluster.node("n1"), "lead", () => {}, { drainMs: 5 })],
+  ["value of run", () => call(cluster.node("n1"), "run", () => {}, { signal: AbortSignal.abort(), value: "x" })],
+  ["deep of verify", () => call(graft, "verify", BACKUP, { deep: true })],
+  ["size of restore", async () => call(graft, "restore", BACKUP, { dataDir: await testFolder(), id: "n1", size: 3 })],
+  ["timeout of waitForLeader", () => call(cluster, "waitForLeader", { timeout: 5000 })],
+  ["ms of a fault", () => call(cluster.node("n1"), "disk", "well", { ms: 5 })],
+  [
+    "duration of runChaos",
+    () => call(graft, "runChaos", cluster, { level: "none", duration: 5 }).catch(() => undefined),
+  ],
+  ["cluster", () => closed(call(cluster, "connect", { cluster: "other" }))],
+  [
+    "nats.password",
+    async () => closed(call(graft, "startNode", { ...(await nodeOptions("raft")), nats: { servers, password: "x" } })),
+  ],
+  [
+    "leaseMs",
+    async () => closed(call(graft, "startNode", { ...(await nodeOptions("go")), protocol: "graft", leaseMs: 5 })),
+  ],
+  [
+    "token",
+    async () => {
+      const connection = await connectNats({ servers });
+      await closed(graft.connect({ cluster: cluster.name, connection, token: "x" })).finally(() => connection.close());
+    },
+  ],
+])("the option %s is ignored with one warning", async (option, action) => {
+  expect(await warningsOf(action)).toEqual([option]);
+});
+
+test("a call that is repeated warns only once, and options that are known or undefined do not warn", async () => {
+  const warnings = await warningsOf(async () => {
+    for (let times = 0; times < 3; times++) await call(client.kv, "delete", "a", { timeoutMs: 5, other: undefined });
+    await cluster.node("n1").disk("slow", { ms: 1, forMs: 1 });
+  });
+  expect(warnings).toEqual(["timeoutMs of delete"]);
+});
+
+test.each<[string, string, () => Promise<unknown>]>([
+  ["election", "signal", () => call(client, "election", "job", { signal: AbortSignal.abort() })],
+  [
+    "restore",
+    "clusterName",
+    async () => call(graft, "restore", BACKUP, { dataDir: await testFolder(), clusterName: "copy" }),
+  ],
+  ["restore", "maxTtl", async () => call(graft, "restore", BACKUP, { dataDir: await testFolder(), maxTtl: 60_000 })],
+  ["rescue", "statemachine", async () => call(graft, "rescue", await testFolder(), { statemachine: "stock.js" })],
+  ["the put of connectKv", "ttlMs", () => call(unconnected(), "put", "a", "x", { ttlMs: 5 })],
+  [
+    "the compareAndSet of connectKv",
+    "ephemeral",
+    () => call(unconnected(), "compareAndSet", "a", { type: "absent" }, "x", { ephemeral: true }),
+  ],
+])("%s refuses the option %s, without which the result would differ", async (_, value, action) => {
+  await expect(action()).rejects.toMatchObject({ code: "INVALID_OPTION", values: { value } });
+});
+
+test("a node refuses a misspelt leave, and keeps running", async () => {
+  const node = (await call(graft, "startNode", await nodeOptions("leaving"))) as graft.RaftNode;
+  onTestFinished(() => node.close());
+  await expect(call(node, "close", { laeve: true })).rejects.toMatchObject({ values: { value: "laeve" } });
+  expect(node.state).not.toBe("stopped");
+});
+
+function unconnected(): graft.KvClient {
+  const fail = () => Promise.reject(new Error("the call was sent"));
+  return new graft.KvClient({ execute: fail, query: fail });
+}

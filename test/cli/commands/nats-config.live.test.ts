@@ -1,0 +1,81 @@
+/** What `graft nats-config` prints, and what a real nats-server makes of it. */
+import { readFileSync } from "node:fs";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { runCommand } from "../../../src/cli/command.ts";
+import { NATS_CONFIG_COMMAND } from "../../../src/cli/commands/nats-config.ts";
+import { startNatsServer } from "../../../src/lab/broker/nats-server.ts";
+import { connectNats } from "../../../src/lib/nats/connection.ts";
+import { natsConfig } from "../../../src/lib/operations/nats-config/nats-config.ts";
+import { REAL_SERVERS } from "../../conformance/servers.ts";
+import { EXAMPLE } from "../../support/nats-keys.ts";
+import { FakeEnvironment, jsonLines } from "../fake-environment.ts";
+
+async function run(...args: string[]) {
+  const fake = new FakeEnvironment({ args });
+  const exitCode = await runCommand(NATS_CONFIG_COMMAND, fake.environment);
+  return { exitCode, stdout: fake.stdout.text, stderr: fake.stderr.text };
+}
+
+const usersOf = async (...args: string[]) =>
+  jsonLines((await run("--json", ...args)).stdout).filter(({ type }) => type === "user");
+
+test("examples/nats-server.conf is the output for the namespaces default and shop, and a reader of shop", async () => {
+  const { stdout } = await run("--read-write", "client=default,shop", "--read-only", "shop");
+  expect(stdout).toBe(readFileSync(EXAMPLE, "utf8"));
+});
+
+test("repeated lists add up, and a reader may not publish proposals", async () => {
+  const users = await usersOf("--nodes=a", "--nodes=b", "--read-only=shop", "--read-only=x=default", "--name=c");
+  expect(users.map(({ name }) => name)).toEqual(["a", "b", "shop-reader", "x", "admin"]);
+  expect(users[2]).toMatchObject({
+    variable: "GRAFT_NKEY_SHOP_READER",
+    publish: ["graft.c.ns.shop.read", "graft.c.ns.shop.read.*", "graft.c.ns.shop.who"],
+  });
+  expect(String(users[3]?.publish)).not.toContain("propose");
+});
+
+test("a user that is named twice gets both sets of permissions", async () => {
+  const users = await usersOf("--nodes=n1", "--read-write=n1=default");
+  expect(users.map(({ name }) => name)).toEqual(["n1", "admin"]);
+  expect(users[0]?.publish).toEqual(expect.arrayContaining(["graft.graft.from.n1.>", "graft.graft.propose"]));
+});
+
+test.each([
+  ["a namespace that is named like the operator", "--read-write=admin", "admin"],
+  ["a namespace that is named like a node", "--read-write=n2", "n2"],
+  ["a namespace that is named like the reader of another", "--read-write=a-reader --read-only=a", "a-reader"],
+  ["two users that would share a variable", "--read-write=a-b=x,a_b=y", "a_b"],
+  ["a node that is named like the operator", "--nodes=admin", "admin"],
+  ["a wildcard", "--read-write=shop,>", ">"],
+  ["a name that would end its quotes", '--operator=a"}', 'a"}'],
+  ["an empty item", "--nodes=a,,b", ""],
+])("%s is refused by name, and nothing is printed", async (_, args, value) => {
+  const { exitCode, stdout, stderr } = await run(...args.split(" "));
+  expect({ exitCode, stdout }).toEqual({ exitCode: 2, stdout: "" });
+  expect(stderr).toContain(`"${value}"`);
+});
+
+test("a misspelt readOnly is refused instead of giving write access", () => {
+  const clients = [{ namespace: "shop", readonly: true }];
+  expect(() => natsConfig({ clients })).toThrow(expect.objectContaining({ code: "INVALID_OPTION" }));
+});
+
+describe.each(REAL_SERVERS)("$name", ({ executable }) => {
+  test.skipIf(executable === null)("takes passwords from variables, and any name as a name", async () => {
+    const { text, users } = natsConfig({
+      nodes: ["port", "1k"],
+      clients: [{ namespace: "true" }],
+      login: "password",
+    });
+    const start = () => startNatsServer({ executable: executable ?? "", configuration: text });
+    await expect(start()).rejects.toThrow(/GRAFT_PASSWORD_PORT/);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    for (const { name, variable } of users) vi.stubEnv(variable, `"1 #${name}"`);
+    const server = await start();
+    onTestFinished(() => server.close());
+    for (const { name } of users)
+      await (await connectNats({ servers: server.url, name, user: name, pass: `1 #${name}` })).close();
+    const wrong = connectNats({ servers: server.url, name: "test", user: "true", pass: "1 #port" });
+    await expect(wrong).rejects.toMatchObject({ code: "NATS_REFUSED" });
+  });
+});

@@ -1,0 +1,62 @@
+/** The files of examples/deploy pass the checks of their own tools, and use only variables that `graft node` reads. */
+import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { variableOf } from "../../src/cli/args/given-values.ts";
+import { NODE_FLAGS } from "../../src/cli/args/node-arguments.ts";
+import { missingTools, skipNoteFor } from "../support/tools.ts";
+
+const example = (name: string): string => join(import.meta.dirname, "../../examples/deploy", name);
+
+const UNITS = ["graft.service", "graft-elect.service"];
+
+const settingsOf = (unit: string): Record<string, string> =>
+  Object.fromEntries(
+    [...readFileSync(example(unit), "utf8").matchAll(/^(\w+)=(.*)$/gm)].map((match) => match.slice(1)),
+  );
+
+test.each(UNITS)("%s restarts after every failure, also after the exit code 2 of a busy port", (unit) => {
+  const settings = settingsOf(unit);
+  expect(settings).toMatchObject({
+    Restart: expect.stringMatching(/^(always|on-failure)$/),
+    StartLimitIntervalSec: "0",
+  });
+  expect(settings).not.toHaveProperty("RestartPreventExitStatus");
+});
+
+test("graft-elect.service sends SIGTERM to graft alone, and campaigns again after the program has ended", () => {
+  expect(settingsOf("graft-elect.service")).toMatchObject({ KillMode: "mixed", Restart: "always" });
+});
+
+test.each([...UNITS, "graft.env", "Dockerfile", "compose.yaml", "kubernetes.yaml"])(
+  "every variable in %s stands for a flag",
+  (name) => {
+    const used = readFileSync(example(name), "utf8").match(/\bGRAFT_\w+/g) ?? [];
+    expect(used).not.toEqual([]);
+    expect(NODE_FLAGS.map(variableOf)).toEqual(expect.arrayContaining(used));
+  },
+);
+
+test("every alert rule has a case in which it fires, and a row in the manual", () => {
+  const alerts = readFileSync(example("alerts.yml"), "utf8").match(/(?<=- alert: )\w+/g) ?? [];
+  expect(alerts).toContain("GraftNoLeader");
+  for (const alert of alerts) {
+    expect(readFileSync(join(import.meta.dirname, "alerts.test.yml"), "utf8")).toContain(`{alertname="${alert}"`);
+    expect(readFileSync(example("../../docs/deployment.md"), "utf8")).toContain(`| \`${alert}\` |`);
+  }
+});
+
+for (const [what, tool, ...args] of [
+  ["the configuration and the rules", "promtool", "check", "config", example("prometheus.yml")],
+  ["the cases of the rules", "promtool", "test", "rules", join(import.meta.dirname, "alerts.test.yml")],
+  ["the units", "systemd-analyze", "verify", ...UNITS.map(example)],
+] as const) {
+  const missing = missingTools(tool);
+  test.skipIf(missing !== null)(`${tool} accepts ${what}${skipNoteFor(missing)}`, () => {
+    const { status, stdout, stderr } = spawnSync(tool, args, { encoding: "utf8" });
+    expect(status, stdout + stderr).toBe(0);
+    // systemd-analyze only warns of a setting that it does not know.
+    for (const unit of UNITS) expect(stderr).not.toContain(unit);
+  });
+}

@@ -1,0 +1,151 @@
+/**
+ * Follows the README and the getting-started page in both languages, block by block, in a project that has the package.
+ *
+ * - A `js` block whose first line is `// NAME` is saved under that name.
+ * - A line of an `sh` block with the comment `# terminal N` runs until the end, and is then stopped as by Ctrl-C. Any other line
+ *   runs to completion. All must exit with code 0.
+ * - The lines of a `text` block must appear in the output of the `sh` block before it. A number at the end of a line may differ.
+ *
+ * A free port replaces the default port. `npm run check:package` tests the installation itself.
+ */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { findNatsServer, startNatsServer } from "../../src/lab/broker/nats-server.ts";
+import { startBroker } from "../../src/lab/broker/server.ts";
+import { connect } from "../../src/lib/client/connect.ts";
+import { codeBlocksOf, isChinese, ROOT, read } from "./pages.ts";
+
+const PACKAGE = JSON.parse(read("package.json"));
+const PATIENCE = { timeout: 50_000 };
+
+/** These lines build, test or install the package, so running them here would be a recursion. */
+const SETUP = [
+  "npm ci && npm start",
+  "npm ci && npm test",
+  "npm ci && npm pack",
+  "mkdir ../demo && cd ../demo",
+  "npm init -y && npm pkg set type=module",
+  `npm install ../graft-ts/graft-ts-${PACKAGE.version}.tgz`,
+];
+
+/** A shell command in a process group of its own, which is killed when the test ends. */
+class Terminal {
+  output = "";
+  readonly #command: string;
+  readonly #exited: Promise<unknown[]>;
+  readonly #signal: (signal: NodeJS.Signals) => void;
+
+  constructor(command: string, cwd: string, env: NodeJS.ProcessEnv) {
+    const child = spawn("sh", ["-c", command], { cwd, env: { ...process.env, ...env }, detached: true });
+    for (const stream of [child.stdout, child.stderr])
+      stream.setEncoding("utf8").on("data", (text) => (this.output += text));
+    this.#command = command;
+    this.#exited = once(child, "close");
+    this.#signal = (signal) => {
+      if (child.pid !== undefined && child.exitCode === null && child.signalCode === null)
+        process.kill(-child.pid, signal);
+    };
+    onTestFinished(async () => {
+      this.#signal("SIGKILL");
+      await this.#exited;
+    });
+  }
+
+  async succeeds(): Promise<void> {
+    const [code] = await this.#exited;
+    expect(code, `${this.#command}\n${this.output}`).toBe(0);
+  }
+
+  /** A program that is still loading has no handler yet, and ends by the signal itself. */
+  async interrupt(): Promise<void> {
+    this.#signal("SIGINT");
+    const [, signal] = await this.#exited;
+    if (signal !== "SIGINT") await this.succeeds();
+  }
+}
+
+function newProject(): string {
+  const folder = mkdtempSync(join(tmpdir(), "graft-test-"));
+  onTestFinished(() => rmSync(folder, { recursive: true, maxRetries: 10 }));
+  mkdirSync(join(folder, "node_modules"));
+  symlinkSync(ROOT, join(folder, "node_modules/graft-ts"));
+  return folder;
+}
+
+/** Starts the server for the line `nats-server`. The embedded broker stands in where nats-server is not installed. */
+async function startServer(port: number): Promise<void> {
+  const server = (await findNatsServer()) === null ? await startBroker({ port }) : await startNatsServer({ port });
+  onTestFinished(() => server.close());
+}
+
+async function freePort(): Promise<number> {
+  const broker = await startBroker();
+  await broker.close();
+  return broker.port;
+}
+
+async function waitForCluster(url: string): Promise<void> {
+  const graft = await connect({ cluster: "graft", servers: url, signal: AbortSignal.timeout(PATIENCE.timeout) });
+  await graft.close();
+}
+
+const withoutLastNumbers = (text: string): string => text.replace(/ \d+( \(\w+\))?$/gm, " N");
+
+async function follow(page: string): Promise<{ commands: number; outputs: number }> {
+  const [folder, port] = [newProject(), await freePort()];
+  const url = `nats://127.0.0.1:${port}`;
+  const env = { NATS_URL: url, TMPDIR: folder, LC_ALL: isChinese(page) ? "zh_CN.UTF-8" : "C" };
+  const open: Terminal[] = [];
+  let ofLastBlock: Terminal[] = [];
+  const counts = { commands: 0, outputs: 0 };
+
+  async function run(line: string): Promise<void> {
+    const [typed = "", comment = ""] = line.split(/ +# /);
+    if (SETUP.includes(typed)) return;
+    if (typed === "nats-server") return startServer(port);
+    expect(typed).not.toMatch(/^npm /);
+    const command = typed.replace(/^npx graft /, `node node_modules/graft-ts/${PACKAGE.bin.graft} `);
+    const staysOpen = /^(terminal|终端) \d$/.test(comment);
+    if (!staysOpen) await waitForCluster(url);
+    const terminal = new Terminal(staysOpen ? `exec ${command}` : command, folder, env);
+    ofLastBlock.push(terminal);
+    counts.commands++;
+    if (staysOpen) open.unshift(terminal);
+    else await terminal.succeeds();
+    if (typed.includes(" --port ")) await waitForCluster(url);
+  }
+
+  for (const { language, code } of codeBlocksOf(read(page).replaceAll("4222", String(port)))) {
+    const lines = code.trimEnd().split("\n");
+    if (language === "js") writeFileSync(join(folder, code.slice("// ".length, code.indexOf("\n"))), code);
+    else if (language === "sh") {
+      ofLastBlock = [];
+      for (const line of lines) await run(line);
+    } else {
+      expect(language).toBe("text");
+      const output = () => withoutLastNumbers(ofLastBlock.map((terminal) => terminal.output).join("\n"));
+      for (const line of lines) await expect.poll(output, PATIENCE).toContain(withoutLastNumbers(line));
+      counts.outputs++;
+    }
+  }
+  for (const terminal of open) await terminal.interrupt();
+  return counts;
+}
+
+test.each(["README.md", "README.zh-CN.md"])("%s works as it is written", async (page) => {
+  expect(await follow(page)).toEqual({ commands: 4, outputs: 1 });
+});
+
+test.each(["docs/getting-started.md", "docs/zh/getting-started.md"])("%s works as it is written", async (page) => {
+  expect(await follow(page)).toEqual({ commands: 10, outputs: 3 });
+});
+
+test("the README's `npm start` elects a leader, and stops on Ctrl-C", async () => {
+  const terminal = new Terminal(`exec ${PACKAGE.scripts.start}`, ROOT, { LC_ALL: "C" });
+  await expect.poll(() => terminal.output, PATIENCE).toMatch(/n\d leads term/);
+  await terminal.interrupt();
+});

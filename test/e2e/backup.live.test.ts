@@ -1,0 +1,87 @@
+/**
+ * `graft backup` and `graft verify` as real processes, against a nats-server and three nodes. The tests share the cluster, and take
+ * its nodes away one by one.
+ */
+import { execFile } from "node:child_process";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { jsonLines } from "../cli/fake-environment.ts";
+import { GraftCluster } from "../support/graft-cluster.ts";
+import { testFolder } from "../support/live-cluster.ts";
+
+let cluster: GraftCluster;
+let file: string;
+beforeAll(async () => {
+  cluster = await GraftCluster.start();
+  file = join(cluster.folder, "graft.backup");
+});
+afterAll(() => cluster.close());
+
+const PATIENT = ["--timeout", "30s"];
+
+async function put(key: string): Promise<number> {
+  const { code, json } = await cluster.run("kv", "put", key, "v", "--json", ...PATIENT);
+  expect(code).toBe(0);
+  return json.at(-1)?.revision;
+}
+
+test("a backup holds the last write, and verify describes it in the same way", async () => {
+  const revision = await put("a");
+  const made = await cluster.run("backup", file, "--json", ...PATIENT);
+  expect(made).toMatchObject({ code: 0, stderr: "" });
+  const { at: _, ...info } = made.json[0] ?? {};
+  expect(info).toMatchObject({ type: "backup", file, cluster: "graft", keys: 1, voters: ["n1", "n2", "n3"] });
+  expect(info.index).toBeGreaterThanOrEqual(revision);
+  expect((await cluster.run("verify", file, "--json")).json).toMatchObject([info]);
+});
+
+test.skipIf(process.platform === "win32")("a shell passes backups through gzip, pipes and a named pipe", async () => {
+  const script = `
+    graft() { "$NODE" "$GRAFT" "$@"; }
+    take() { graft backup "$1" --nats ${cluster.url} --timeout 30s --json; }
+    take - | gzip | graft restore - --data from-pipe --json
+    mkfifo fifo
+    take fifo > report &
+    graft verify - --json < fifo
+    wait $!`;
+  const env = { ...process.env, NODE: process.execPath, GRAFT: join(import.meta.dirname, "../../dist/graft.js") };
+  const { stdout, stderr } = await promisify(execFile)("sh", ["-ec", script], { cwd: await testFolder(), env });
+  expect(jsonLines(stderr)).toMatchObject([{ type: "backup", file: "<stdout>", keys: 1 }]);
+  expect(jsonLines(stdout)).toMatchObject([
+    { type: "restored", keys: 1 },
+    { type: "backup", file: "<stdin>", keys: 1 },
+  ]);
+});
+
+test("verify refuses a truncated backup and the folder of a running node, by name", async () => {
+  const [short, folder] = [join(cluster.folder, "short.backup"), join(cluster.folder, "n1")];
+  writeFileSync(short, readFileSync(file).subarray(0, -1));
+  const [first, second] = await Promise.all([cluster.run("verify", short), cluster.run("verify", folder)]);
+  expect(first).toMatchObject({ code: 1, stdout: "", stderr: expect.stringContaining(`${short} is truncated`) });
+  expect(second).toMatchObject({ code: 1, stdout: "", stderr: expect.stringContaining(`${folder} is in use`) });
+});
+
+let killed: string;
+
+test("with the leader killed, a backup replaces the older one, and verify reads the dead node's folder", async () => {
+  const revision = await put("b");
+  killed = cluster.leader();
+  await cluster.node(killed).kill();
+  const [made, folder] = await Promise.all([
+    cluster.run("backup", file, ...PATIENT),
+    cluster.run("verify", join(cluster.folder, killed), "--json"),
+  ]);
+  expect(made).toMatchObject({ code: 0, stdout: expect.stringMatching(/^Wrote the backup .*\n {2}keys +2\n/s) });
+  expect(folder.json).toMatchObject([{ type: "folder", node: killed, stateMachine: "store" }]);
+  expect(folder.json[0]?.lastIndex).toBeGreaterThanOrEqual(revision - 1);
+});
+
+test("without a majority, a backup fails and leaves the older one as it was", async () => {
+  await cluster.node(cluster.ids.find((id) => id !== killed) ?? "").kill();
+  const before = { names: readdirSync(cluster.folder), bytes: readFileSync(file) };
+  const { code, json } = await cluster.run("backup", file, "--json", "--timeout", "500ms");
+  expect({ code, json }).toMatchObject({ code: 1, json: [{ type: "error", code: "BACKUP_FAILED" }] });
+  expect({ names: readdirSync(cluster.folder), bytes: readFileSync(file) }).toEqual(before);
+});

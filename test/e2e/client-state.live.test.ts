@@ -1,0 +1,61 @@
+/** What each way to get a client shows of its state, over real connections. */
+import { connect as connectNats } from "nats";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { startBroker } from "../../src/lab/broker/server.ts";
+import { connect } from "../../src/lib/client/connect.ts";
+import type { Graft } from "../../src/lib/client/graft.ts";
+import { startNode } from "../../src/lib/node/start-node.ts";
+import { STEADY, testFolder } from "../support/live-cluster.ts";
+
+const PATIENCE = { timeout: 50_000 };
+
+async function ownBroker() {
+  const broker = await startBroker();
+  onTestFinished(() => broker.close());
+  return broker;
+}
+
+function statesOf(graft: Graft) {
+  const states: string[] = [];
+  graft.on("state", ({ state, cause }) => states.push(`${state} ${cause?.code}`));
+  return states;
+}
+
+test("node.client answers a ping, and tells its listeners and the node's log when NATS is gone", async () => {
+  const broker = await ownBroker();
+  const lines: string[] = [];
+  const node = await startNode({
+    ...{ id: "n1", cluster: { name: "graft", size: 1 }, nats: { servers: broker.url }, dataDir: await testFolder() },
+    ...{ thread: "same", timing: STEADY, onLog: (line: string) => lines.push(line) },
+  } as const);
+  onTestFinished(() => node.close());
+  await vi.waitFor(() => node.client.ping(), PATIENCE);
+  const states = statesOf(node.client);
+  await broker.close();
+  await vi.waitUntil(() => node.client.state === "disconnected", PATIENCE);
+  await node.close();
+  expect(states).toEqual(["disconnected NATS_LOST", "closed CLIENT_CLOSED"]);
+  expect(lines.join()).toContain("the client has no connection to NATS");
+});
+
+test("a client whose borrowed connection is closed stays disconnected, with the cause NATS_CLOSED", async () => {
+  const connection = await connectNats({ servers: (await ownBroker()).url });
+  const graft = await connect({ cluster: "graft", connection });
+  onTestFinished(() => graft.close());
+  const states = statesOf(graft);
+  await connection.close();
+  await expect.poll(() => states.at(-1), PATIENCE).toBe("disconnected NATS_CLOSED");
+  await expect(graft.ping()).rejects.toMatchObject({ code: "NATS_CLOSED" });
+});
+
+test("a watch on a misspelt cluster causes a process warning that names it", async () => {
+  const emitWarning = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
+  onTestFinished(() => emitWarning.mockRestore());
+  const graft = await connect({ cluster: "garft", servers: (await ownBroker()).url });
+  onTestFinished(() => graft.close());
+  void graft.kv.watch().next();
+  await vi.waitUntil(() => emitWarning.mock.calls.length > 0, PATIENCE);
+  expect(emitWarning.mock.calls).toEqual([
+    [expect.stringMatching(/cluster garft .* check its name/), { type: "GraftWarning", code: "NO_LEADER" }],
+  ]);
+});

@@ -1,0 +1,72 @@
+/** The examples of the coordination client, each run as processes of its own against one cluster. */
+import { readFile } from "node:fs/promises";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
+import type { Graft } from "../../src/lib/client/graft.ts";
+import { STEADY } from "../support/live-cluster.ts";
+import { Program } from "../support/program.ts";
+
+let cluster: Cluster;
+let graft: Graft;
+let url: string;
+
+beforeAll(async () => {
+  cluster = await startCluster({ size: 1, timing: STEADY, logLevel: "silent" });
+  graft = await cluster.connect({ signal: AbortSignal.timeout(50_000) });
+  url = (await cluster.access()).nats.servers.join();
+});
+afterAll(() => cluster.close());
+
+const run = (example: string, ...args: string[]): Program =>
+  new Program(`examples/${example}.js`, args, { NATS_URL: url, EVERY_MS: "50" });
+
+test("cron.js has at most 12 lines", async () => {
+  const text = await readFile(new URL("../../examples/cron.js", import.meta.url), "utf8");
+  expect(text.trimEnd().split("\n").length).toBeLessThanOrEqual(12);
+});
+
+test("cron.js does each job in one of its replicas", async () => {
+  const replicas = [run("cron"), run("cron")];
+  // Once both have won a job, both compete for the following ones.
+  await expect.poll(() => replicas.every(({ lines }) => lines.length >= 3), { timeout: 50_000 }).toBe(true);
+  await Promise.all(replicas.map((replica) => replica.kill("SIGKILL")));
+  const jobs = replicas.flatMap(({ lines }) => lines.map((line) => /^(report\/\S+Z) is done by/.exec(line)?.[1]));
+  expect(jobs).not.toContain(undefined);
+  expect(jobs).toEqual([...new Set(jobs)]);
+});
+
+test("payment-lock.js pays an invoice once", async () => {
+  // The test holds the lock until both processes wait for it.
+  const payers = await graft.locks.request("invoice/7", async () => {
+    const started = [run("payment-lock", "7"), run("payment-lock", "7")];
+    await expect.poll(() => graft.locks.query(), { timeout: 50_000 }).toMatchObject([{ waiterCount: 2 }]);
+    return started;
+  });
+  expect(await Promise.all(payers.map(({ exited }) => exited))).toEqual([0, 0]);
+  expect(payers.flatMap(({ lines }) => lines).sort()).toEqual([
+    "invoice/7 is already paid",
+    expect.stringMatching(/^paid invoice\/7 with fencing token \d+$/),
+  ]);
+  expect((await graft.kv.get("invoice/7/receipt"))?.string()).toBe("receipt for invoice/7");
+});
+
+test("live-config.js follows the configuration, and exits on SIGTERM", async () => {
+  await graft.kv.put("config/limit", "10");
+  const program = run("live-config");
+  await program.shows('{"config/limit":"10"}');
+  await graft.kv.put("other", "ignored");
+  await graft.kv.transact({ write: [{ put: "config/mode", value: "fast" }, { delete: "config/limit" }] });
+  await program.shows('{"config/mode":"fast"}');
+  expect(await program.kill("SIGTERM")).toBe(0);
+  expect(program.lines).toHaveLength(2);
+});
+
+test("service-discovery.js lists the instances that are alive", async () => {
+  const start = (address: string): Program => run("service-discovery", address);
+  const [a, b, c] = [start("a:1"), start("b:2"), start("c:3")];
+  await Promise.all([a, b, c].map((instance) => instance.shows("instances: a:1, b:2, c:3")));
+  expect(await b.kill("SIGTERM")).toBe(0);
+  await a.shows("instances: a:1, c:3");
+  await c.kill("SIGKILL");
+  await a.shows("instances: a:1");
+});

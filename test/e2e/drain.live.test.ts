@@ -1,0 +1,103 @@
+/** Every planned hand-over waits for the `lead()` work: on real nodes, in both thread modes and in a supervised cluster. */
+import { once } from "node:events";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
+import { connectKv, connectMembers } from "../../src/lib/client/session/connect.ts";
+import type { Lead } from "../../src/lib/node/lease-guard.ts";
+import type { RaftNode } from "../../src/lib/node/raft-node.ts";
+import { STEADY, settledLeader } from "../support/live-cluster.ts";
+import { ownCluster } from "./own-cluster.ts";
+
+/** Far above the test timeout, so a hand-over that waits for it fails the test. */
+const FOR_EVER_MS = 600_000;
+
+/** Starts work that writes once more after its abort. `ended` resolves to whether the node still held the lease after that write. */
+async function startWork(node: Pick<RaftNode, "lead" | "isLeader">, servers: string | readonly string[]) {
+  const { client, close } = await connectKv({ cluster: "zy", servers, name: "work" });
+  onTestFinished(close);
+  return new Promise<{ readonly ended: Promise<boolean> }>((started) => {
+    const ended: Promise<boolean> = node.lead(async ({ signal, lost }) => {
+      started({ ended });
+      await once(signal, "abort");
+      if (lost.aborted) return false;
+      await client.put("last", Buffer.from("word"));
+      return node.isLeader() && !lost.aborted;
+    });
+  });
+}
+
+describe.each(["same", "worker"] as const)("thread: %s", (thread) => {
+  test("close() waits for the work", async () => {
+    const { leader, url } = await ownCluster(2, { thread });
+    const { ended } = await startWork(leader, url);
+    await leader.close();
+    expect([await ended, leader.isLeader()]).toEqual([true, false]);
+  });
+
+  test("work can transfer leadership and close its node without waiting for itself", async () => {
+    const { leader } = await ownCluster(2, { thread, drainMs: FOR_EVER_MS });
+    const wasLost = await leader.lead(async ({ lost }) => {
+      await leader.transferLeadership();
+      const { aborted } = lost;
+      await leader.close();
+      return aborted;
+    });
+    expect([wasLost, leader.state]).toEqual([true, "stopped"]);
+  });
+});
+
+test("work that awaits close() ends the wait of an earlier close()", async () => {
+  const { leader } = await ownCluster(1, { thread: "same", drainMs: FOR_EVER_MS });
+  let started = (): void => undefined;
+  const running = leader.run(async ({ signal }) => {
+    started();
+    await once(signal, "abort");
+    await leader.close();
+  });
+  await new Promise<void>((resolve) => (started = resolve));
+  await Promise.all([leader.close(), running]);
+});
+
+test("a members client's hand-over waits for the work, and its timeout does not count the drain", async () => {
+  const { leader, url } = await ownCluster(2, { thread: "same", drainMs: 1_500 });
+  const { client, close } = await connectMembers({ cluster: "zy", servers: url, name: "admin", callTimeoutMs: 1_200 });
+  onTestFinished(close);
+  const { signal, lost } = await new Promise<Lead>((started) => {
+    void leader.lead((lead) => {
+      started(lead);
+      return once(lead.lost, "abort");
+    });
+  });
+  await client.lead();
+  expect([signal.reason.values.reason, lost.aborted]).toEqual(["handover", true]);
+});
+
+describe("in a supervised cluster", () => {
+  async function supervised(drainMs: number) {
+    const cluster = await startCluster({ name: "zy", size: 2, timing: STEADY, logLevel: "silent", drainMs });
+    onTestFinished(() => cluster.close());
+    return { cluster, leader: cluster.node(await settledLeader(cluster)) };
+  }
+
+  test.each<[string, (cluster: Cluster, id: string) => Promise<void>]>([
+    ["cluster.close()", (cluster) => cluster.close()],
+    ["cluster.remove()", (cluster, id) => cluster.remove(id)],
+    ["a node's stop()", (cluster, id) => cluster.node(id).stop()],
+  ])("%s waits for the work", async (_, handOver) => {
+    const { cluster, leader } = await supervised(FOR_EVER_MS);
+    const { ended } = await startWork(leader, (await cluster.access()).nats.servers);
+    await handOver(cluster, leader.id);
+    expect([await ended, leader.isLeader()]).toEqual([true, false]);
+  });
+
+  test("a blocked application thread does not hold a hand-over beyond drainMs", async () => {
+    const { cluster, leader } = await supervised(50);
+    await new Promise<void>((started) => void leader.lead(() => new Promise(() => started())));
+    void leader.close();
+    // This thread takes no turn until the worker has given up the lease.
+    const sleeper = new Int32Array(new SharedArrayBuffer(4));
+    for (let waits = 0; leader.isLeader() && waits < 900; waits += 1) Atomics.wait(sleeper, 0, 0, 10);
+    expect(leader.isLeader()).toBe(false);
+    await cluster.close();
+  });
+});

@@ -1,0 +1,131 @@
+/** `restore` and `rescue` as functions of the library, with running nodes and clients. */
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { backup, connect, defineMachine, type RaftNodeOptions, rescue, restore, startNode } from "../../src/index.ts";
+import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
+import { startBroker } from "../../src/lab/broker/server.ts";
+import { newNkeyUser } from "../conformance/accounts.ts";
+import { natsServerMissing, skipNote } from "../conformance/servers.ts";
+import { STEADY, testFolder } from "../support/live-cluster.ts";
+import { OutlivingClient, TTL_MS } from "./outliving-client.ts";
+
+const RELEASED_CONFIGURATION = new URL("../released/fixtures/nats-server-2ca22b8.conf", import.meta.url);
+
+/** Returns a function that starts a node of the cluster "graft" on a subfolder of `folder`. */
+function starterOf(folder: string, shared: Pick<RaftNodeOptions, "nats"> & Partial<RaftNodeOptions>) {
+  return async (subfolder: string, options: Partial<RaftNodeOptions> = {}) => {
+    const own = { cluster: { name: "graft" }, dataDir: join(folder, subfolder), timing: STEADY };
+    const node = await startNode({ ...own, thread: "same", logLevel: "silent", ...shared, ...options });
+    onTestFinished(() => node.close());
+    return node;
+  };
+}
+
+async function ownBroker(): Promise<string> {
+  const broker = await startBroker();
+  onTestFinished(() => broker.close());
+  return broker.url;
+}
+
+test("a client outlives a restore: its writes stay, its watch is reset, and its next token is larger", async () => {
+  const [folder, servers] = [await testFolder(), await ownBroker()];
+  const start = starterOf(folder, { nats: { servers } });
+  const file = join(folder, "graft.backup");
+  const old = await start("old", { cluster: { name: "graft", size: 1 } });
+  const client = await OutlivingClient.start({ cluster: "graft", servers });
+  await client.put("before");
+  await backup(file, { cluster: "graft", servers });
+  await client.put("lost");
+  await client.takeLock();
+  await client.expectKeys(["before", "lost"], 1);
+  await old.close();
+
+  await restore(file, { dataDir: join(folder, "new"), maxTtlMs: TTL_MS });
+  const log: string[] = [];
+  const startedAtMs = performance.now();
+  await start("new", { logLevel: "warn", onLog: (line) => log.push(JSON.parse(line).msg) });
+  await client.put("after");
+  await client.takeLock();
+  expect(performance.now() - startedAtMs).toBeGreaterThanOrEqual(TTL_MS);
+  await client.expectKeys(["before", "after"], 2);
+  expect(log.filter((message) => /lock/.test(message))).toEqual([
+    expect.stringContaining("no lock is granted"),
+    expect.stringContaining("locks are granted again"),
+  ]);
+  await client.graft.close();
+});
+
+test("a typed state machine is rescued and restored, and a copy runs beside it", async () => {
+  const stateMachine = defineMachine({
+    initial: () => ({ sum: 0 }),
+    commands: {
+      add(state, n: number) {
+        state.sum += n;
+        return state.sum;
+      },
+    },
+  });
+  const [folder, servers] = [await testFolder(), await ownBroker()];
+  const start = starterOf(folder, { nats: { servers }, stateMachine });
+  const add = async (cluster: string, n: number): Promise<number> => {
+    await using graft = await connect({ cluster, servers, callTimeoutMs: 30_000 });
+    return await graft.machine<typeof stateMachine>().commands.add(n);
+  };
+  const old = await start("n1", { cluster: { name: "graft", size: 1 } });
+  await add("graft", 1);
+  await expect(rescue(join(folder, "n1"), { stateMachine })).rejects.toMatchObject({ code: "DATA_FOLDER_IN_USE" });
+  await old.close();
+  await rescue(join(folder, "n1"), { stateMachine, confirm: true });
+  await start("n1");
+  expect(await add("graft", 20)).toBe(21);
+  await using waiter = await connect({ cluster: "graft", servers });
+  waiter.locks.request("job", () => {}).catch(() => undefined);
+  const paused = { holderCount: 0, waiterCount: 1, pausedMs: expect.toSatisfy((ms) => ms > 400_000) };
+  await vi.waitFor(async () => expect(await waiter.locks.query()).toMatchObject([paused]), 30_000);
+
+  const file = join(folder, "graft.backup");
+  await backup(file, { cluster: "graft", servers });
+  await restore(file, { dataDir: join(folder, "copy"), cluster: "copy" });
+  await start("copy", { cluster: { name: "copy" } });
+  expect([await add("copy", 300), await add("graft", 4000)]).toEqual([321, 4021]);
+});
+
+test.skipIf(natsServerMissing)(
+  `the old cluster and its successor are kept apart under the released server configuration, with a key${skipNote}`,
+  async () => {
+    const folder = await testFolder();
+    let configuration = await readFile(RELEASED_CONFIGURATION, "utf8");
+    for (const name of ["n1", "n2", "n3", "client", "admin"]) {
+      const { publicKey, seed } = newNkeyUser();
+      configuration = configuration.replace(new RegExp(`^(${name} = ).*$`, "im"), `$1${publicKey}`);
+      await writeFile(join(folder, `${name}.nk`), seed, { mode: 0o600 });
+    }
+    const clusterKeyFile = join(folder, "cluster.key");
+    await writeFile(clusterKeyFile, "ab".repeat(32), { mode: 0o600 });
+    const server = await startNatsServer({ configuration });
+    onTestFinished(() => server.close());
+    const start = starterOf(folder, {
+      nats: { servers: server.url, nkeyFile: join(folder, "{node}.nk") },
+      clusterKeyFile,
+    });
+    const [n1, ...others] = await Promise.all(
+      ["n1", "n2", "n3"].map((id) => start(id, { cluster: { name: "graft", size: 3 } })),
+    );
+    await n1?.close();
+    await rescue(join(folder, "n1"), { confirm: true });
+    await expect(start("n1")).rejects.toMatchObject({ code: "OLD_CLUSTER_RUNNING" });
+    for (const node of others) await node.close();
+
+    const successor = await start("n1");
+    const joined = await start("new-n3", { id: "n3", join: true });
+    await vi.waitFor(async () => expect((await joined.report()).voters).toHaveLength(2), 30_000);
+    // A member that joined later speaks for the successor too.
+    await successor.close();
+    const error = await start("n2").then(
+      (node) => new Promise((resolve) => node.on("stopped", (event) => resolve(event.error))),
+      (refusal: unknown) => refusal,
+    );
+    expect(error).toMatchObject({ code: "CLUSTER_SUPERSEDED", values: { node: "n2", successor: "n3" } });
+  },
+);

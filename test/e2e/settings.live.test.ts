@@ -1,0 +1,69 @@
+/** The lease duration and the feature level of a running cluster, and the warnings for options that the cluster overrides. */
+import { join } from "node:path";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { type RaftNodeOptions, startCluster, startNode } from "../../src/index.ts";
+import { startBroker } from "../../src/lab/broker/server.ts";
+import { testFolder } from "../support/live-cluster.ts";
+
+const IDS = ["n1", "n2", "n3"];
+const eventually = (check: () => Promise<void>) => vi.waitFor(check, { timeout: 20_000, interval: 20 });
+const noEffect = (lines: string[]) => lines.map((line) => JSON.parse(line).msg).filter((msg) => /no effect/.test(msg));
+
+async function setUp() {
+  const broker = await startBroker();
+  onTestFinished(() => broker.close());
+  const folder = await testFolder();
+  const lines: string[] = [];
+  const start = async (id: string, options: Partial<RaftNodeOptions> = {}) => {
+    const own = { cluster: { name: "zy", size: 3 }, nats: { servers: broker.url }, dataDir: join(folder, id) };
+    const node = await startNode({ ...own, thread: "same", onLog: (line) => lines.push(line), ...options });
+    onTestFinished(() => node.close());
+    return node;
+  };
+  return { start, warnings: () => noEffect(lines.splice(0)) };
+}
+
+test("the lease follows the timeouts up and down in rolling restarts", { timeout: 60_000 }, async () => {
+  const { start, warnings } = await setUp();
+  const nodes = await Promise.all(IDS.map((id) => start(id)));
+  const roll = async (options: Partial<RaftNodeOptions>, leaseMs: number) => {
+    for (const [at, id] of IDS.entries()) {
+      await nodes[at]?.close();
+      nodes[at] = await start(id, options);
+    }
+    await eventually(async () => {
+      for (const node of nodes) expect(await node.report()).toMatchObject({ leaseMs, featureLevel: 3 });
+    });
+  };
+  await roll({ timing: { electionTimeoutMinMs: 1000, electionTimeoutMaxMs: 1500, heartbeatMs: 150 } }, 600);
+  await roll({}, 300);
+  expect(warnings()).toEqual([]);
+});
+
+test("an option that the cluster overrides causes a warning, and the node starts", async () => {
+  const { start, warnings } = await setUp();
+  const [first] = await Promise.all(IDS.map((id) => start(id)));
+  await eventually(async () => expect((await first?.report())?.featureLevel).toBe(3));
+  await first?.close();
+  const again = await start("n1", { cluster: { name: "zy", size: 5 }, leaseMs: 400 });
+  expect(warnings()).toEqual([
+    expect.stringMatching(/^size 5 has no effect: .* 3 voters/),
+    expect.stringMatching(/^leaseMs 400 has no effect: the cluster keeps 300 until all voters/),
+  ]);
+  await start("n4", { join: true, featureLevel: 1 });
+  expect(warnings()).toEqual([
+    expect.stringMatching(/^size 3 has no effect: with join/),
+    expect.stringMatching(/^featureLevel 1 has no effect/),
+  ]);
+  expect((await again.report()).leaseMs).toBe(300);
+});
+
+test("a supervised cluster at feature level 1 keeps its lease duration, and warns that leaseMs has no effect", async () => {
+  const options = { size: 1, dataDir: await testFolder(), featureLevel: 1 };
+  await (await startCluster(options)).close();
+  const lines: string[] = [];
+  const cluster = await startCluster({ ...options, leaseMs: 200, onLog: (line) => lines.push(line) });
+  onTestFinished(() => cluster.close());
+  expect(await cluster.node("n1").report()).toMatchObject({ featureLevel: 1, leaseMs: 300 });
+  expect(noEffect(lines)).toEqual([expect.stringMatching(/^leaseMs 200 has no effect/)]);
+});

@@ -1,0 +1,40 @@
+/** Replay a failure with FUZZ_SEED=<seed>; FUZZ_STREAMS sets how many. test/long has the million. */
+import { setImmediate as turn } from "node:timers/promises";
+import { expect, test } from "vitest";
+import { startBroker } from "../../../src/lab/broker/server.ts";
+import { CONNECT, RawClient } from "../../conformance/raw-client.ts";
+import { randomOf } from "../../conformance/rng.ts";
+import { repeats } from "../../support/repeats.ts";
+import { mangled, parseMangled } from "./mangled.ts";
+
+const SEED = Number(process.env.FUZZ_SEED ?? Date.now() >>> 0);
+const STREAMS = Number(process.env.FUZZ_STREAMS ?? repeats(4_000, 20_000));
+
+test(`${STREAMS} mangled streams get responses that depend only on their bytes, and leak nothing in the broker`, async () => {
+  const fuzzed = await parseMangled(STREAMS, randomOf(SEED), turn).catch((error: unknown) => {
+    throw new Error(`FUZZ_SEED=${SEED}`, { cause: error });
+  });
+  const nothing = { subscriptions: 0, pendingBytes: 0 };
+  expect({ seed: SEED, left: fuzzed.leftovers }).toEqual({ seed: SEED, left: [nothing, nothing] });
+  // That the streams were neither all refused at once nor all harmless.
+  expect(fuzzed.refused).toBeGreaterThan(STREAMS / 10);
+  expect(fuzzed.delivered).toBeGreaterThan(STREAMS / 50);
+});
+
+test("500 mangled streams over real connections close no other connection, and the broker keeps serving", async () => {
+  const broker = await startBroker({ lingerMs: 50 });
+  const random = randomOf(SEED);
+  const observer = await RawClient.connect(broker.port);
+  await observer.exchange(`${CONNECT}SUB observer 1\r\n`);
+  for (let i = 0; i < 500; i++) {
+    const client = await RawClient.connect(broker.port);
+    client.socket.write(mangled(random));
+    client.reset();
+  }
+  while (broker.stats().connections > 1) await turn();
+  await observer.exchange("PUB observer 2\r\nhi\r\n");
+  expect(observer.output).toContain("MSG observer 1 2\r\nhi\r\n");
+  expect(broker.stats()).toMatchObject({ connections: 1, subscriptions: 1, heldBytes: 0, pendingBytes: 0 });
+  await observer.end();
+  await broker.close();
+});

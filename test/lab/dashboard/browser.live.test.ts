@@ -1,0 +1,403 @@
+/**
+ * Drives every control and story of the page in Chromium, and compares what the page shows with the cluster's API. The
+ * tests share one cluster and one page, and each leaves the cluster healed.
+ */
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import type { Browser, Page } from "playwright-core";
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { CHROMIUM, launchChromium } from "../../../scripts/chromium.mjs";
+import { startDashboardCluster } from "../../../scripts/dashboard-cluster.mjs";
+import { openDashboard } from "../../../src/lab/dashboard/server.ts";
+import { connect } from "../../../src/lib/client/connect.ts";
+import type { Graft } from "../../../src/lib/client/graft.ts";
+import { connectOperator } from "../../../src/lib/operations/manage/operator.ts";
+import { type OperatorChannel, openOperatorChannel } from "../../../src/lib/operations/operator/channel.ts";
+import { requestStatus } from "../../../src/lib/operations/operator/status.ts";
+import { Running } from "../../e2e/run-cluster.ts";
+
+const SOON = { timeout: 30_000, interval: 100 };
+const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
+const MARKUP = '<img src=x onerror="document.title=1">';
+
+describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
+  "the page (needs chromium)",
+  { timeout: 120_000 },
+  () => {
+    let cluster: Awaited<ReturnType<typeof startDashboardCluster>>;
+    let browser: Browser;
+    let page: Page;
+    let graft: Graft;
+    let operator: OperatorChannel;
+    /** Exceptions, errors on the console, and requests to any other server. */
+    const problems: string[] = [];
+
+    async function open(url: string): Promise<Page> {
+      const opened = await browser.newPage({ viewport: { width: 1280, height: 800 }, locale: "en-US" });
+      opened.on("pageerror", (error) => problems.push(String(error.stack)));
+      opened.on("console", (message) => /Failed to load/.test(message.text()) || problems.push(message.text()));
+      opened.on("request", (request) => request.url().startsWith(new URL(url).origin) || problems.push(request.url()));
+      await opened.goto(url);
+      return opened;
+    }
+
+    beforeAll(async () => {
+      // With these timeouts, a busy machine causes no election of its own.
+      [cluster, browser] = await Promise.all([
+        startDashboardCluster("--size", "3", "--election-timeout", "1200ms-1500ms"),
+        launchChromium(),
+      ]);
+      graft = await connect({ servers: cluster.nats, cluster: "graft", name: "tester" });
+      operator = await openOperatorChannel({ servers: cluster.nats, cluster: "graft" });
+      page = await open(cluster.url);
+    });
+    afterEach(() => expect(problems.splice(0)).toEqual([]));
+    afterAll(async () => {
+      await Promise.allSettled([graft?.close(), operator?.close(), browser?.close()]);
+      await cluster?.stop();
+    });
+
+    const click = (name: string, on = page) => on.getByRole("button", { name, exact: true }).click();
+    const tab = (name: string, on = page) => on.getByRole("tab", { name }).click();
+    const shows = (selector: string, on = page) =>
+      expect.poll(async () => (await on.locator(selector).allTextContents()).join("|"), SOON);
+    const count = (selector: string) => expect.poll(() => page.locator(selector).count(), SOON);
+    const status = () => requestStatus(operator, 1000);
+    const value = async (key: string) => new TextDecoder().decode((await graft.kv.get(key))?.value);
+    const hasEvent = (fields: object) =>
+      expect.poll(() => cluster.events, SOON).toContainEqual(expect.objectContaining(fields));
+    const lastEvent = (type: string) => cluster.events.findLast((event: { type: string }) => event.type === type);
+    const follower = async () => (await status()).nodes.find(({ role }) => role === "follower")?.id ?? "";
+
+    /** Waits until the cluster is healthy, and the ring and the logs show what every node reports. */
+    async function agreesWithApi(on = page): Promise<void> {
+      await tab("Logs", on);
+      const difference = async () => {
+        const { state, nodes } = await status();
+        const reported = nodes.map(
+          ({ id, role, term, detail }) => `${id} term ${term} ${role} commit ${detail?.report?.commitIndex}`,
+        );
+        const shown = await on.evaluate(() =>
+          [...document.querySelectorAll("#ring .node")].map((node) => {
+            const id = node.getAttribute("data-node");
+            const parts = [
+              node.querySelector(".term"),
+              node.querySelector(".role"),
+              document.querySelector(`#logs [data-node=${id}] small`),
+            ];
+            return [id, ...parts.map((part) => part?.textContent?.toLowerCase())].join(" ");
+          }),
+        );
+        return state === "healthy" && String(reported) === String(shown) ? null : { state, reported, shown };
+      };
+      await expect.poll(difference, SOON).toBeNull();
+    }
+
+    async function heal(): Promise<void> {
+      await click("Heal all");
+      await agreesWithApi();
+    }
+
+    async function expectAccessible(on = page): Promise<void> {
+      await on.evaluate(`window.axe ?? (() => { ${AXE} })(); undefined`);
+      const faults = await on.evaluate(`axe.run({ resultTypes: ["violations"] }).then(({ violations }) => violations
+      .filter(({ impact }) => impact === "serious" || impact === "critical")
+      .flatMap(({ id, nodes }) => nodes.map(({ html, failureSummary }) => [id, html, failureSummary].join(" "))))`);
+      expect(faults).toEqual([]);
+    }
+
+    /** Plays a story to its end. `check` is called at each step. */
+    async function story(name: string, check: (step: number) => Promise<unknown>): Promise<void> {
+      await click(name);
+      for (let step = 1, isLast = false; !isLast; step += 1) {
+        await shows("#story-title, .progress, #story-text").toContain(`${name}|Step ${step} of`);
+        await shows("#story-next").toMatch(/Next|Finish/);
+        await shows("#story-text").toMatch(/^[^{}]{40,}$/);
+        await check(step);
+        isLast = (await page.locator("#story-next").textContent()) === "Finish";
+        await page.locator("#story-next").click();
+      }
+      await page.locator("#story").waitFor({ state: "hidden" });
+      await agreesWithApi();
+    }
+
+    test("a new user crashes the leader, replays the election slowly, and sees why the winner won", async () => {
+      await agreesWithApi();
+      await count("#ring [data-kind=heartbeat]").toBeGreaterThan(0);
+      const { node: old, term: oldTerm } = lastEvent("leaderChange");
+      await click("Crash the leader");
+      await expect.poll(() => lastEvent("why").why.previous, SOON).toBe(old);
+      const { leader, term } = lastEvent("why").why;
+      await shows("#why-title").toBe(`Why ${leader} won term ${term}`);
+      await shows("#why dd").toContain(`${old} died.`);
+      await shows("#why dd").toContain("2 of 3 votes");
+      await shows(".ballots .down b").toBe(old);
+      await count(".outages i").toBeGreaterThan(0);
+      await shows(".faults span").toBe(`crash ${old}`);
+
+      await page.getByLabel("Speed").selectOption("4");
+      await click("Replay slowly");
+      await shows("#caption").toContain(`so ${leader} commits it`);
+      await shows("#play").toBe("Play slowly");
+      // Stepping back leads through the winner's candidacy to the crash, while the cluster runs on.
+      const captions: string[] = [];
+      while (captions.at(-1) !== `${old} goes down.` && captions.length < 60) {
+        const before = await page.locator("#replay-badge").textContent();
+        await click("Previous message");
+        await shows("#replay-badge").not.toBe(before);
+        captions.push((await page.locator("#caption").textContent()) ?? "");
+        if (captions.at(-1)?.includes(`${leader} starts term ${term}`))
+          await shows(`#ring [data-node=${leader}] .role`).toBe("Candidate");
+        if (captions.at(-1)?.includes("for its vote")) await count("#ring [data-kind=voteRequest]").toBeGreaterThan(0);
+      }
+      expect(captions.join(" ")).toMatch(
+        new RegExp(`${leader} has a majority.*for its vote.*${leader} starts term.*goes down`),
+      );
+      await click("Next message");
+      await shows("#caption").toBe(captions.at(-2));
+      await expectAccessible();
+
+      await click("Earlier election");
+      await shows("#why-title").toBe(`Why ${old} won term ${oldTerm}`);
+      await click("Later election");
+      await shows("#why-title").toContain(`term ${term}`);
+      await page.getByLabel("Time shown").selectOption("Infinity");
+      await page.locator(`.bands [data-term="${oldTerm}"]`).click();
+      await shows("#why-title").toContain(`term ${oldTerm}`);
+      await click("Back to live");
+      await heal();
+    });
+
+    test("the view pauses, steps through heartbeats, and scrubs back", async () => {
+      await page.getByLabel("Heartbeats").check();
+      await click("Pause");
+      await click("Previous message");
+      await shows("#caption").toContain("heartbeat");
+      await page.getByLabel("Heartbeats").uncheck();
+      await page.getByLabel("Moment shown").press("Home");
+      await shows("#replay-badge").toContain("0.0000");
+      await count("#ring .leader").toBe(0);
+      await page.getByLabel("Moment shown").press("End");
+      await shows("#live").toBe("Live");
+      await click("Pause");
+      await click("Play slowly");
+      await shows("#play").toBe("Pause");
+      await page.locator("#live").click();
+    });
+
+    test("each item of a node's and a link's menu injects its fault, by keyboard", async () => {
+      const node = await follower();
+      const choose = async (selector: string, name: string): Promise<void> => {
+        await page.locator(selector).first().press("Enter");
+        await page.locator("#menu").getByRole("button", { name }).press("Enter");
+      };
+      const [onNode, onLink] = [`#ring [data-node=${node}]`, `#ring [data-link~=${node}]`];
+      const faults = [
+        [onNode, "Pause for", "pause", ".node.faulty"],
+        [onNode, "Isolate", "isolate", ".sides .minority"],
+        [onNode, "Slow the disk", "disk", ".node.faulty"],
+        [onLink, "Cut", "cut", ".link.cut"],
+        [onLink, "Delay", "link", ".link.faulty"],
+        [onLink, "Drop", "link", ".link.faulty"],
+      ];
+      for (const [selector = "", name = "", type, mark = ""] of faults) {
+        await choose(selector, name);
+        await count(mark).toBe(1);
+        await expect.poll(() => lastEvent("faultBegan").active.fault.type, SOON).toBe(type);
+        await choose(onLink, "Heal all");
+        await count(mark).toBe(0);
+      }
+      await page.locator(onNode).click();
+      await shows("#menu dd").toContain(`Follower|${(await status()).term}|`);
+      await expectAccessible();
+      await click("Crash");
+      await hasEvent({ type: "nodeStopped", node });
+      await shows(`${onNode} .role`).toBe("Down");
+      await shows("#toast").toContain(`${node} has crashed`);
+      await click("Crash the leader");
+      await shows("#toast.failed").toContain("would break the quorum");
+      await choose(onNode, "Restart");
+      await agreesWithApi();
+      await choose(onNode, "Make leader");
+      await expect.poll(async () => (await status()).leader, SOON).toBe(node);
+      await click("Add a node");
+      await count("#ring .node").toBe(4);
+      await shows("#toast").toContain("n4");
+      await choose("#ring [data-node=n4]", "Remove");
+      await count("#ring .node").toBe(3);
+      await agreesWithApi();
+    });
+
+    test("writes go on through a partition, and the charts measure them", async () => {
+      await click("Keep writing");
+      await page.getByRole("tab", { name: "Logs" }).press("ArrowRight");
+      await page.keyboard.press("ArrowRight");
+      for (const name of ["commit", "sync", "heartbeatGap"])
+        await shows(`[data-chart=${name}] figcaption`).toMatch(/mean \d/);
+      await shows("[data-chart=commits] figcaption span").toMatch(/^[1-9]/);
+      await count("#charts canvas").toBe(4);
+      await expectAccessible();
+      const { node: old } = lastEvent("leaderChange");
+      await click("Split the network");
+      await count(".link.cut").toBe(2);
+      await shows("#why dd").toContain(`${old} was cut off`);
+      await click("Keep writing");
+      await count("#writes[aria-pressed=false]").toBe(1);
+      expect(Number(await value("demo/b"))).toBeGreaterThan(0);
+      await heal();
+    });
+
+    test("the store shows the namespace that is chosen, and default again once that is deleted", async () => {
+      const access = { servers: cluster.nats, cluster: "graft" };
+      const [admin, shop] = await Promise.all([connectOperator(access), connect({ ...access, namespace: "shop" })]);
+      onTestFinished(async () => void (await Promise.all([admin.close(), shop.close()])));
+      await admin.createNamespace("shop", { storeBytes: 1024 });
+      await shop.kv.put("cart", "full");
+      await tab("Store");
+      await page.getByLabel("Namespace").selectOption("shop");
+      await shows("#keys td").toMatch(/^cart\|full\|\d+$/);
+      await shows("#store h3").toContain("264B of 1.0KB");
+      await count("#store form:visible").toBe(0);
+      await expectAccessible();
+      await admin.deleteNamespace("shop");
+      await count("#store select:visible").toBe(0);
+      await count("#store form:visible").toBe(1);
+    });
+
+    test("the store and the prompt show keys, values and names as text", async () => {
+      await tab("Store");
+      await page.getByLabel("Key", { exact: true }).fill("<b>名</b>");
+      await page.getByLabel("Value").fill(MARKUP);
+      await click("Write");
+      await expect.poll(() => value("<b>名</b>"), SOON).toBe(MARKUP);
+      await page.getByLabel("Filter by prefix").fill("<b>");
+      await shows("#keys td").toBe(`<b>名</b>|${MARKUP}|${(await graft.kv.get("<b>名</b>"))?.revision}`);
+      await page.getByLabel("Filter by prefix").fill("");
+      await graft.locks.request(MARKUP, async ({ fencingToken }) => {
+        await shows("#locks code, #locks li").toBe(`${MARKUP}|tester holds token ${fencingToken}`);
+        await shows("#leases").toMatch(/tester[\d.]+ m?s \/ 5\.0 s/);
+        await expectAccessible();
+      });
+      await tab("Events");
+      await page.getByLabel("Command, such as help").fill("get <b>名</b>");
+      await click("Run");
+      await shows("#lines li").toContain(`<b>名</b> = ${MARKUP}`);
+      await count("main img").toBe(0);
+    });
+
+    test("the story of the first election replays it", async () => {
+      const { node } = cluster.events.find(({ type }: { type: string }) => type === "leaderChange");
+      await story("First election", async (step) => {
+        if (step === 1) await count("#ring .leader").toBe(0);
+        if (step === 3) await shows(`#ring [data-node=${node}] .role`).toBe("Candidate");
+        if (step !== 4) return;
+        await shows("#ring .leader .id").toBe(node);
+        await click("Show again");
+        await shows("#replay-badge").toContain("Replay");
+      });
+    });
+
+    test("the story of a crash elects another leader, and leaving a story heals its faults", async () => {
+      const { leader: old } = await status();
+      await story("Leader crash", async (step) => {
+        if (step !== 3) return;
+        await shows("#ring .down .id").toBe(old);
+        await shows("#ring .leader .id").toBe(lastEvent("leaderChange").node);
+      });
+      await click("Snapshot");
+      await count("#ring .node.down").toBe(1);
+      await click("Leave");
+      await agreesWithApi();
+    });
+
+    test("the story of a partition shows a divergent log and its repair", async () => {
+      await story("Partition", async (step) => {
+        if (step === 3) await shows("#logs .conflict small").toBe("p|q|r");
+        if (step === 3) await expectAccessible();
+        if (step === 4) await count("#logs .conflict").toBe(0);
+        if (step === 5) await shows("#keys td").toContain("demo/x|kept");
+      });
+      expect(await Promise.all(["demo/p", "demo/y"].map(value))).toEqual(["", "kept"]);
+    });
+
+    test("the story of a snapshot installs one on the follower", async () => {
+      let node = "";
+      await story("Snapshot", async (step) => {
+        if (step === 1) node = lastEvent("faultBegan").active.fault.nodes[0];
+        if (step === 3) await count("#logs .leader .snapshot").toBeGreaterThan(0);
+        if (step === 4) await shows("#caption").toContain(`A snapshot replaces the log of ${node}`);
+      });
+      expect((await status()).nodes.find(({ id }) => id === node)?.detail?.report?.snapshotIndex).toBeGreaterThan(4096);
+    });
+
+    test("the story of a fencing token refuses the paused holder's write", async () => {
+      await story("Fencing token", async (step) => {
+        if (step !== 2 && step !== 4) return;
+        const [{ holders = [], waiters = [] } = {}] = await graft.locks.query({ prefix: "demo/" });
+        expect([...holders, ...waiters].map(({ client }) => client)).toEqual(step === 2 ? ["alice", "bob"] : ["bob"]);
+        await shows("#locks .holder").toBe(`${holders[0]?.client} holds token ${holders[0]?.fencingToken}`);
+      });
+      expect(await value("demo/page")).toBe("bob");
+    });
+
+    test("`graft dashboard` shows the same cluster and its next election, and offers no commands", async () => {
+      const attached = new Running(["dashboard", "--nats", cluster.nats, "--json"], {}, "graft");
+      onTestFinished(() => void attached.child.kill("SIGKILL"));
+      const other = await open(String((await attached.line(({ type }) => type === "dashboard")).url));
+      onTestFinished(() => other.close());
+      await agreesWithApi(other);
+      expect(await other.locator(".actions, #stories, form").filter({ visible: true }).count()).toBe(0);
+      const { leader: old } = await status();
+      await click("Crash the leader");
+      await shows("#ring .down .id", other).toBe(old);
+      await shows("#why dd", other).toContain("2 of 3 votes");
+      await shows("#why-title", other).toContain(`Why ${(await status()).leader} won`);
+      attached.child.kill("SIGINT");
+      await shows("#notices", other).toContain("The command has stopped");
+      await click("Heal all");
+    });
+
+    test("the page fits a phone in Chinese and dark, remembers both, and stands still for reduced motion", async () => {
+      await click("Switch between light and dark");
+      await click("中文");
+      await page.setViewportSize({ width: 360, height: 740 });
+      await page.emulateMedia({ reducedMotion: "reduce" });
+      await page.reload();
+      await shows("#summary").toContain("3 个节点中 3 个在运行");
+      expect(await page.locator("html").getAttribute("data-theme")).toBe("dark");
+      for (const name of ["存储", "图表", "事件", "日志"]) {
+        await tab(name);
+        await count(`[aria-selected=true]:text("${name}")`).toBe(1);
+        expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
+        expect(await page.getByRole("tabpanel").evaluate((panel) => panel.scrollWidth - panel.clientWidth)).toBe(0);
+      }
+      await shows("#lines").toContain("领导者");
+      expect(await page.locator("#ring [data-kind]").count()).toBe(0);
+      await expectAccessible();
+      await page.close();
+    });
+
+    test("the page says when its secret is wrong or its server is silent, and follows a new address", async () => {
+      const ignore = (): void => {};
+      const server = await openDashboard({
+        ...{
+          port: 0,
+          language: "en",
+          labels: {},
+          onWatched: ignore,
+          onTraced: ignore,
+          onCommand: ignore,
+          onAction: ignore,
+        },
+        greeting: () => [{ type: "trace", nowMs: 1, records: [], entries: [] }],
+      });
+      onTestFinished(() => server.close());
+      const other = await open(`${server.url}0`);
+      await shows("#notices", other).toContain("lacks its secret");
+      await other.evaluate(`location.href = "${server.url}"`);
+      await other.locator("#notices .silent").waitFor();
+      server.trace({ type: "trace", nowMs: 2, records: [], entries: [] });
+      await shows("#notices", other).toBe("");
+    });
+  },
+);

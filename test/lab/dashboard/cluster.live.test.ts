@@ -1,0 +1,90 @@
+/** The dashboard's server on a real cluster, without a browser. */
+import { expect, onTestFinished, test } from "vitest";
+import { Feed } from "../../../src/lab/dashboard/feed.ts";
+import { LabObserver } from "../../../src/lab/dashboard/lab-observer.ts";
+import { LabSession } from "../../../src/lab/dashboard/lab-session.ts";
+import { DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
+import { Running } from "../../e2e/run-cluster.ts";
+import { followDashboard } from "./stream.ts";
+
+const SOON = { timeout: 30_000 };
+
+test("a first visitor can replay the first election, and `graft dashboard` shows the same cluster", async () => {
+  const cluster = new Running(["--size", "3", "--json", "--dashboard", "0"]);
+  onTestFinished(() => void cluster.child.kill("SIGINT"));
+  const { nats } = await cluster.line(({ type }) => type === "clusterStarted");
+  const attached = new Running(["dashboard", "--nats", String(nats), "--json"], {}, "graft");
+  onTestFinished(() => void attached.child.kill("SIGKILL"));
+  const { node: leader } = await cluster.line(({ type }) => type === "leaderChange");
+  expect(await cluster.line(({ to }) => to === "preCandidate")).toMatchObject({ isFirstPreVote: true });
+  const own = await followDashboard(String((await cluster.line(({ type }) => type === "dashboard")).url));
+  const remote = await followDashboard(String((await attached.line(({ type }) => type === "dashboard")).url));
+
+  const firstElection = () => own.model.leaderships[0] && own.model.history.election(own.model.leaderships[0]);
+  await expect.poll(firstElection, SOON).toBeTruthy();
+  const votes = own.model.history
+    .between(0, firstElection()?.wonMs ?? 0)
+    .filter((one) => one.received?.kind === "voteResponse");
+  expect(votes.map(({ node }) => node)).toContain(leader);
+
+  await remote.post("command", "put forbidden 1");
+  await own.post("command", "put greeting hello");
+  for (const { model } of [own, remote])
+    await expect.poll(() => model.store?.store.keys, SOON).toMatchObject([{ key: "greeting", text: "hello" }]);
+  const logsOf = ({ nodes }: typeof own) =>
+    JSON.stringify(nodes().map(({ id, view }) => [id, view?.role, view?.terms, view?.commit]));
+  await expect.poll(() => logsOf(remote) === logsOf(own), SOON).toBe(true);
+  expect(remote.model.about).toMatchObject({ isAttached: true, takesCommands: false });
+
+  attached.child.kill("SIGINT");
+  expect((await attached.finished()).code).toBe(0);
+  cluster.child.kill("SIGINT");
+  await cluster.finished();
+});
+
+/** A cluster that records the calls that it receives, and timers that the test fires. */
+function fakes() {
+  const calls: string[] = [];
+  const timers = new Set<() => void>();
+  const start = (_: number, callback: () => void) => {
+    timers.add(callback);
+    return () => void timers.delete(callback);
+  };
+  const node = {
+    running: true,
+    trace: async () => calls.push("trace") && null,
+    stopTrace: () => calls.push("stopTrace"),
+  };
+  const cluster = {
+    ...{ name: "c", nodeIds: ["n1"], leader: "n1", node: () => node },
+    access: async () => ({ timing: DEFAULT_TIMING }),
+    heal: async () => calls.push("heal"),
+  };
+  return {
+    calls,
+    timers,
+    cluster: cluster as never,
+    environment: { nowMs: () => 0, timers: { after: start, every: start } },
+  };
+}
+
+test("nodes are traced only while a page is connected", () => {
+  const { calls, timers, cluster, environment } = fakes();
+  const observer = new LabObserver(new Feed(() => {}), environment);
+  observer.start(cluster, DEFAULT_TIMING);
+  expect([calls, timers.size]).toEqual([[], 0]);
+  observer.setWatched(true);
+  expect([calls, timers.size]).toEqual([["trace"], 1]);
+  observer.setWatched(false);
+  expect([calls, timers.size]).toEqual([["trace", "stopTrace"], 0]);
+});
+
+test("a dashboard that takes no commands starts neither writes nor a story", async () => {
+  const { timers, cluster, environment } = fakes();
+  const sent: string[] = [];
+  const session = new LabSession(environment, ({ type }) => sent.push(type), false);
+  await session.start(cluster);
+  session.perform({ type: "writes", isOn: true });
+  session.perform({ type: "story", name: "fencing" });
+  expect([sent, timers.size]).toEqual([["about"], 0]);
+});

@@ -1,0 +1,51 @@
+/** What `graft dashboard` shows under the permissions of a real NATS server, and what it says it cannot see. */
+import { expect, onTestFinished, test } from "vitest";
+import { thisProcess } from "../../../src/cli/this-process.ts";
+import { attachDashboard } from "../../../src/lab/dashboard/attached.ts";
+import { type OperatorOptions, openOperatorChannel } from "../../../src/lib/operations/operator/channel.ts";
+import { REAL_SERVERS } from "../../conformance/servers.ts";
+import { clusterUnder, EXAMPLE, RELEASED } from "../../lib/operations/operator/cluster-under.ts";
+import { followDashboard } from "./stream.ts";
+
+const SOON = { timeout: 30_000 };
+const executable = REAL_SERVERS.find((server) => server.executable !== null)?.executable ?? null;
+
+async function dashboardOf(options: OperatorOptions) {
+  const channel = await openOperatorChannel(options);
+  onTestFinished(() => channel.close());
+  const { url, close } = await attachDashboard(channel, thisProcess, { port: 0, language: "en" });
+  onTestFinished(close);
+  return followDashboard(url);
+}
+
+test.skipIf(executable === null)(
+  "the operator sees everything without the cluster key, and a client does not",
+  async () => {
+    const { as } = await clusterUnder(EXAMPLE, executable);
+    const [operator, client] = await Promise.all([dashboardOf(as("admin")), dashboardOf(as("client"))]);
+    await expect.poll(() => operator.model.leaderships[0]?.why?.cause, SOON).toBe("firstElection");
+    await expect.poll(() => operator.nodes().map(({ view }) => view?.terms.length), SOON).toEqual([1, 1, 1]);
+    await expect.poll(() => operator.model.store?.store.keyCount, SOON).toBe(0);
+    expect(operator.model.about?.blindSpots).toEqual([]);
+    await expect.poll(() => client.model.about?.blindSpots, SOON).toEqual(["permission"]);
+    expect([client.nodes(), client.model.store]).toEqual([[], null]);
+  },
+);
+
+test.skipIf(executable === null)(
+  "under the released configuration, the roles come from the list of members",
+  async () => {
+    const { as } = await clusterUnder(RELEASED, executable);
+    const { model, nodes } = await dashboardOf(as("admin"));
+    await expect
+      .poll(
+        () =>
+          nodes()
+            .map(({ view }) => view?.role)
+            .sort(),
+        SOON,
+      )
+      .toEqual(["follower", "follower", "leader"]);
+    await expect.poll(() => model.about?.blindSpots, SOON).toEqual(["permission", "events"]);
+  },
+);

@@ -1,0 +1,154 @@
+/** When nodes restart after the faults that kept them down have ended. */
+import { expect, onTestFinished, test, vi } from "vitest";
+import { LogCopies } from "../../../src/lab/cluster/faults/log-copies.ts";
+import { FaultRestarts } from "../../../src/lab/cluster/faults/restarts.ts";
+import { GraftError } from "../../../src/lib/errors.ts";
+import { STEADY } from "../../support/live-cluster.ts";
+import { ended, faultBench, nobody } from "./bench.ts";
+
+test.each(["crash", "wipe"] as const)(
+  "a node that cannot reach NATS when its %s is over comes back once it can",
+  async (type) => {
+    const { cluster, followers, event, events } = await faultBench({ timing: STEADY });
+    const [one = nobody()] = followers;
+    const from = events.length;
+    await cluster.node(one).disconnect("2s");
+    // Where the machine is busy, the fault is over before the node is down: then this says that there is no NATS.
+    await cluster.inject({ type, nodes: [one] }, { forMs: 700 }).catch((error: unknown) => {
+      expect(error).toMatchObject({ code: "NATS_UNREACHABLE" });
+    });
+    await event((reported) => reported.type === "nodeStarted" && reported.node === one, from);
+    expect(cluster.faults).toEqual([]);
+  },
+);
+
+test("a node whose wipe expires while it is still stopping comes back as a new incarnation", async () => {
+  const { cluster, followers } = await faultBench({ timing: STEADY });
+  const [one = nobody()] = followers;
+  const { incarnation } = await cluster.node(one).report();
+  await cluster.inject({ type: "wipe", nodes: [one] }, { forMs: 1 });
+  // On a busy machine the node may be down before the timer of its fault is looked at: only then is there still something to heal.
+  if (cluster.faults.length > 0) await cluster.heal();
+  expect((await cluster.node(one).report()).incarnation).not.toBe(incarnation);
+});
+
+test("heal waits for the restart of a node whose fault has just expired", async () => {
+  const { cluster, followers, event } = await faultBench({ timing: STEADY });
+  const [one = nobody()] = followers;
+  await cluster.inject({ type: "crash", nodes: [one] }, { forMs: 300 });
+  await event(ended("crash"));
+  await cluster.heal();
+  expect((await cluster.node(one).report()).id).toBe(one);
+});
+
+test("a node that is crashed before its start is reported stays down", async () => {
+  const { cluster, followers } = await faultBench({ timing: STEADY });
+  const [one = nobody()] = followers;
+  const node = cluster.node(one);
+  await node.crash();
+  const start = node.start.bind(node);
+  let crashed: Promise<void> = Promise.reject(new Error("it was not started"));
+  crashed.catch(() => undefined);
+  node.start = () => {
+    const started = start();
+    // The worker starts meanwhile; this thread hears of it afterwards.
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 3_000);
+    crashed = cluster.inject({ type: "crash", nodes: [one] });
+    return started;
+  };
+  await node.restart().catch(() => undefined);
+  await crashed;
+  expect([node.running, cluster.faults.length]).toEqual([false, 1]);
+});
+
+const UNTOUCHED = { crash: nobody, close: nobody, freeze: nobody, thaw: nobody, setFaults: nobody };
+
+/** A node that is down, and starts once `refusals` are used up. */
+function downNode(refusals: readonly GraftError[]) {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const reported: unknown[] = [];
+  const left = [...refusals];
+  const node = {
+    ...{ ...UNTOUCHED, running: false, dismissals: 0, tries: 0 },
+    async restart() {
+      node.tries += 1;
+      const refusal = left.shift();
+      if (refusal !== undefined) throw refusal;
+      node.running = true;
+    },
+  };
+  const copies = new LogCopies();
+  const cluster = {
+    nodeIds: ["n1"],
+    faultyNode: () => node,
+    replace: () => node.restart(),
+    onStaysDown: (id: string, error: unknown) => void reported.push([id, error]),
+  };
+  return { node, reported, copies, returns: new FaultRestarts(cluster, copies, () => false) };
+}
+
+const withoutNats = () => {
+  const refusal = new GraftError("NATS_UNREACHABLE", "nobody answers");
+  return downNode([refusal, refusal]);
+};
+
+test("a restart that cannot reach NATS is retried, one attempt at a time, until the node runs", async () => {
+  const { node, reported, returns } = withoutNats();
+  await expect(returns.bringBack("n1")).rejects.toMatchObject({ code: "NATS_UNREACHABLE" });
+  await expect(returns.tryAgain()).rejects.toMatchObject({ code: "NATS_UNREACHABLE" });
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(node).toMatchObject({ running: true, tries: 3 });
+  expect(reported).toEqual([]);
+});
+
+test("a restart that cannot reach NATS is not retried after the node is stopped on purpose", async () => {
+  const { node, returns } = withoutNats();
+  await expect(returns.bringBack("n1")).rejects.toMatchObject({ code: "NATS_UNREACHABLE" });
+  node.dismissals += 1;
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(node).toMatchObject({ running: false, tries: 1 });
+});
+
+test("the replacement of a lost disk is retried while there is no leader or another change is pending", async () => {
+  const refusals = [new GraftError("TIMED_OUT", "no leader"), new GraftError("CHANGE_UNDER_WAY", "one at a time")];
+  const { node, reported, copies, returns } = downNode(refusals);
+  const { restart } = node;
+  // It runs for a while, and is ended where it is refused.
+  node.restart = () => restart().finally(() => (node.dismissals += 1));
+  copies.lost("n1");
+  await expect(returns.bringBack("n1")).rejects.toMatchObject({ code: "TIMED_OUT" });
+  await expect(returns.tryAgain()).rejects.toMatchObject({ code: "CHANGE_UNDER_WAY" });
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(node).toMatchObject({ running: true, tries: 3 });
+  expect(reported).toEqual([]);
+});
+
+test("a restart that fails with a permanent error is reported, and retried only by the next heal", async () => {
+  const refusal = new GraftError("LOG_DAMAGED", "at 17");
+  const { node, reported, returns } = downNode([refusal]);
+  await expect(returns.bringBack("n1")).rejects.toBe(refusal);
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(node).toMatchObject({ running: false, tries: 1 });
+  expect(reported).toEqual([["n1", refusal]]);
+  await returns.tryAgain();
+  expect(node.running).toBe(true);
+});
+
+test("a node that is taken down during its restart comes back on the next request, without a report", async () => {
+  const { node, reported, returns } = downNode([]);
+  const { restart } = node;
+  node.restart = async () => {
+    node.restart = restart;
+    await new Promise((resolve) => setTimeout(resolve, 100));
+    throw new GraftError("NODE_STOPPED", "n1 is not running");
+  };
+  const first = expect(returns.bringBack("n1")).rejects.toMatchObject({ code: "NODE_STOPPED" });
+  await vi.advanceTimersByTimeAsync(50);
+  node.dismissals += 1;
+  const second = returns.bringBack("n1");
+  await vi.advanceTimersByTimeAsync(50);
+  await Promise.all([first, second]);
+  expect(node.running).toBe(true);
+  expect(reported).toEqual([]);
+});

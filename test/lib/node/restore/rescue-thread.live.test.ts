@@ -1,0 +1,81 @@
+/** A command that needs much stack, on real nodes in both thread modes and in a rescue of their folders. */
+import { readdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { expect, onTestFinished, test } from "vitest";
+import { type GraftError, rescue, startNode } from "../../../../src/index.ts";
+import { startBroker } from "../../../../src/lab/broker/server.ts";
+import { testFolder } from "../../../support/live-cluster.ts";
+import definition from "./stack-machine.mjs";
+
+const MODULE = fileURLToPath(new URL("stack-machine.mjs", import.meta.url));
+/** Twice the stack of the main thread, and half that of a worker. */
+const FITS_A_WORKER = 250_000;
+const FITS_NO_THREAD = 2_000_000;
+const OVERFLOW = { code: "APPLY_FAILED", message: expect.stringContaining("Maximum call stack size exceeded") };
+
+/** Returns a data folder, and a function that starts a one-node cluster on it. */
+async function cluster() {
+  const broker = await startBroker({ port: 0 });
+  onTestFinished(() => broker.close());
+  const dataDir = join(await testFolder(), "n1");
+  const start = async (thread: "worker" | "same") => {
+    const place = { cluster: { name: "c", size: 1 }, nats: { servers: broker.url }, dataDir };
+    const node = await startNode({ ...place, thread, stateMachine: MODULE, logLevel: "silent" });
+    onTestFinished(() => node.close());
+    const failed = new Promise<GraftError>((resolve) => node.on("error", resolve));
+    return { node, failed, ...node.client.machine<typeof definition>() };
+  };
+  return { dataDir, start };
+}
+
+async function clusterAfter(count: number) {
+  const { dataDir, start } = await cluster();
+  const { node, commands } = await start("worker");
+  await commands.spread(count);
+  await node.close();
+  return { dataDir, start };
+}
+
+test("a rescue keeps an acknowledged command that needs the stack of a worker", async () => {
+  const { dataDir, start } = await clusterAfter(FITS_A_WORKER);
+  const files = readdirSync(dataDir);
+  await expect(rescue(dataDir, { stateMachine: definition, confirm: true })).rejects.toMatchObject(OVERFLOW);
+  expect(readdirSync(dataDir)).toEqual(files);
+
+  const progress: boolean[] = [];
+  const { rescued } = await rescue(dataDir, {
+    stateMachine: MODULE,
+    maxTtlMs: 0,
+    confirm: async ({ folder }) => folder === dataDir,
+    onProgress: ({ bytes, totalBytes }) => progress.push(bytes === totalBytes),
+  });
+  expect([rescued?.lockWaitMs, progress.at(-1)]).toEqual([0, true]);
+  expect(await (await start("worker")).queries.done()).toBe(1);
+});
+
+test.each([
+  ["same", FITS_A_WORKER],
+  ["worker", FITS_NO_THREAD],
+] as const)('a node with thread: "%s" stops at a command that overflows its stack', async (thread, count) => {
+  const { commands, failed } = await (await cluster()).start(thread);
+  commands.spread(count).catch(() => undefined);
+  expect(await failed).toMatchObject(OVERFLOW);
+});
+
+test("a rescue in a worker changes nothing if it is not confirmed, a callback throws, or the module exits", async () => {
+  const { dataDir } = await clusterAfter(1);
+  const files = readdirSync(dataDir);
+  expect(await rescue(dataDir, { stateMachine: MODULE })).toMatchObject({ rescued: null });
+
+  const error = new Error("no terminal");
+  await expect(rescue(dataDir, { stateMachine: MODULE, confirm: () => Promise.reject(error) })).rejects.toBe(error);
+
+  const stateMachine = join(await testFolder(), "exits.mjs");
+  writeFileSync(stateMachine, "process.exit(3);");
+  await expect(rescue(dataDir, { stateMachine, confirm: true })).rejects.toMatchObject({
+    code: "MACHINE_UNUSABLE",
+    values: { reason: "its thread exited with code 3" },
+  });
+  expect(readdirSync(dataDir)).toEqual(files);
+});

@@ -1,0 +1,80 @@
+/** Harm is done to the leader of a real cluster; the record names it, from measurements alone. */
+import { expect, test } from "vitest";
+import type { ClusterEvent } from "../../../../../src/lab/cluster/events.ts";
+import { STEADY } from "../../../../support/live-cluster.ts";
+import { leaderOf, Sabotage } from "./saboteur.ts";
+
+test("the first election has the cause firstElection, and blames no node", async () => {
+  const sabotage = new Sabotage();
+  const { leader, term } = await leaderOf(await sabotage.cluster);
+  expect(await sabotage.why(0)).toMatchObject({ cause: "firstElection", leader, term, previous: null, blamed: [] });
+});
+
+test.each([
+  ["pause 4500", "paused", 4_300],
+  ["block 4500", "eventLoopBlocked", 4_300],
+  ["disconnect", "disconnected", null],
+  ["throw", "crash", null],
+])('a leader that suffers the fault "%s" loses leadership with the cause %s', async (harm, cause, leastMs) => {
+  // A busy machine takes it from nobody before.
+  const sabotage = new Sabotage({ timing: STEADY });
+  const cluster = await sabotage.cluster;
+  const { leader, term } = await sabotage.harmLeader(harm);
+  const why = await sabotage.why(term);
+  expect(why, JSON.stringify(why)).toMatchObject({ cause, blamed: [leader], previous: leader, final: true });
+  if (leastMs !== null) expect(why.forMs).toBeGreaterThan(leastMs);
+  expect(cluster.whys.some((one) => one.term === why.term && one.cause === cause)).toBe(true);
+});
+
+test("a crash, a hand-over, a removal and a stop are told apart", async () => {
+  const sabotage = new Sabotage({ size: 5, timing: STEADY });
+  const cluster = await sabotage.cluster;
+  const first = await leaderOf(cluster);
+  await cluster.node(first.leader).crash();
+  expect(await sabotage.why(first.term)).toMatchObject({ cause: "crash", blamed: [first.leader] });
+
+  const second = await leaderOf(cluster);
+  await cluster.node(second.leader).transferLeadership();
+  expect(await sabotage.why(second.term)).toMatchObject({ cause: "transferByRequest", blamed: [second.leader] });
+
+  const third = await leaderOf(cluster);
+  await cluster.node(third.leader).close();
+  expect(await sabotage.why(third.term)).toMatchObject({ cause: "shutdown", blamed: [third.leader] });
+  await cluster.node(third.leader).restart();
+
+  const fourth = await leaderOf(cluster);
+  // With one node down, the removal is refused until the leader has heard from the restarted node.
+  await expect.poll(() => cluster.remove(fourth.leader).then(() => "removed"), { timeout: 20_000 }).toBe("removed");
+  expect(await sabotage.why(fourth.term)).toMatchObject({ cause: "removed", blamed: [fourth.leader] });
+});
+
+test("a healthy leader is not blamed when the majority crashes", async () => {
+  const sabotage = new Sabotage({ timing: STEADY });
+  const cluster = await sabotage.cluster;
+  const { leader, term } = await leaderOf(cluster);
+  const others = cluster.nodeIds.filter((id) => id !== leader).sort();
+  await Promise.all(others.map((id) => cluster.node(id).crash()));
+  await sabotage.event(
+    (event): event is Extract<ClusterEvent, { type: "stateChange" }> =>
+      event.type === "stateChange" && event.node === leader && event.cause === "lostQuorum",
+  );
+  await Promise.all(others.map((id) => cluster.node(id).restart()));
+  expect(await sabotage.why(term)).toMatchObject({ cause: "crash", blamed: others, previous: leader });
+});
+
+test("a node of higher priority is handed leadership, and the record says so", async () => {
+  const sabotage = new Sabotage({ priorities: { n3: 1 }, timing: STEADY });
+  const cluster = await sabotage.cluster;
+  const { leader, term } = await leaderOf(cluster);
+  if (leader === "n3") await cluster.node("n3").transferLeadership("n1");
+  const from = leader === "n3" ? term + 1 : term;
+  expect(await sabotage.why(from)).toMatchObject({ cause: "priority", leader: "n3" });
+});
+
+test("a leader that spends its election timeout on a client's read is called overloaded", async () => {
+  const sabotage = new Sabotage({ timing: STEADY });
+  const { leader, term } = await leaderOf(await sabotage.cluster);
+  await sabotage.read(`${leader} overload 4500`);
+  const why = await sabotage.why(term);
+  expect(why, JSON.stringify(why)).toMatchObject({ cause: "overloaded", blamed: [leader] });
+});

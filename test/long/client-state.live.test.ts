@@ -1,0 +1,63 @@
+/** What clients see when node processes die. test/lib/client/state.sim.test.ts checks the same limits in virtual time, for more faults. */
+import { fileURLToPath } from "node:url";
+import { describe, expect, test } from "vitest";
+import type { Graft } from "../../src/index.ts";
+import { natsServerMissing, skipNote } from "../conformance/servers.ts";
+import { distOf, releasedMissing, releasedSkipNote } from "./released.ts";
+import { CLUSTER, eventually, MixedCluster } from "./upgrade-cluster.ts";
+
+const IDS = ["n1", "n2", "n3"];
+const TTL_MS = 5000;
+const MACHINE = fileURLToPath(new URL("upgrade-machine.mjs", import.meta.url));
+
+/** Records each state with the time at which the client entered it. */
+function statesOf(graft: Graft) {
+  const states: { state: string; atMs: number }[] = [];
+  graft.on("state", ({ state }) => states.push({ state, atMs: performance.now() }));
+  return states;
+}
+
+test.skipIf(natsServerMissing)(
+  `a lost majority is reported within the TTL of a lease and within 10 s by a mirror, and both clients recover${skipNote}`,
+  { timeout: 120_000 },
+  async () => {
+    const cluster = await MixedCluster.open();
+    await Promise.all(IDS.map((id) => cluster.start(id, "current")));
+    const [holder, reader] = [await cluster.connect({ ttlMs: TTL_MS }), await cluster.connect()];
+    await holder.kv.put("config/owner", "holder", { ephemeral: true });
+    const mirror = await reader.kv.mirror({ prefix: "config/" });
+    const leader = await cluster.leader();
+    const followers = IDS.filter((id) => id !== leader);
+    const [ofHolder, ofReader] = [statesOf(holder), statesOf(reader)];
+
+    await Promise.all(followers.map((id) => cluster.node(id).kill()));
+    const lostAtMs = performance.now();
+    await eventually(() => expect([ofHolder[0]?.state, ofReader[0]?.state]).toEqual(["noLeader", "noLeader"]));
+    expect(ofHolder[0]?.atMs).toBeLessThan(lostAtMs + TTL_MS);
+    expect(ofReader[0]?.atMs).toBeLessThan(lostAtMs + 10_000);
+    expect(performance.now() - lostAtMs).toBeLessThanOrEqual(mirror.ageMs);
+
+    const restartedAtMs = performance.now();
+    await Promise.all(followers.map((id) => cluster.start(id, "current")));
+    await eventually(() => expect([holder.state, reader.state]).toEqual(["ready", "ready"]));
+    await holder.kv.put("config/mode", "fast");
+    await eventually(() => expect([...mirror.keys()].sort()).toEqual(["config/mode", "config/owner"]));
+    expect(mirror.ageMs).toBeLessThan(performance.now() - lostAtMs);
+    expect(ofReader.at(-1)?.atMs).toBeGreaterThan(restartedAtMs);
+  },
+);
+
+describe.skipIf(releasedMissing)(`ping${releasedSkipNote}`, { timeout: 240_000 }, () => {
+  test.each([
+    ["0.1.0", "the built-in store", {}],
+    ["0.1.0", "its own state machine", { stateMachine: MACHINE }],
+    ["0.2.0", "its own state machine", { stateMachine: MACHINE }],
+  ] as const)("is answered by a cluster of version %s with %s", async (version, _, options) => {
+    await distOf(version);
+    const cluster = await MixedCluster.open();
+    await cluster.start("n1", version, { ...options, cluster: { name: CLUSTER, size: 1 } });
+    const graft = await cluster.connect();
+    await graft.ping();
+    expect([graft.state, cluster.failures]).toEqual(["ready", []]);
+  });
+});

@@ -1,0 +1,5 @@
+/** The seed of every random choice in a test. The soak sets TEST_SEED. In a live test it repeats the choices, but not the timing. */
+export const SEED = Number(process.env.TEST_SEED ?? 1);
+
+if (!Number.isSafeInteger(SEED) || SEED < 1)
+  throw new RangeError(`TEST_SEED must be a whole number of at least 1, but is ${process.env.TEST_SEED}.`);
