@@ -25,10 +25,11 @@ export default defineConfig(({ mode }) => ({
   plugins: mutantEdits === undefined ? [] : [mutantPlugin(JSON.parse(mutantEdits))],
   test: {
     // These limits only end a test that hangs. A busy machine must not reach them.
-    testTimeout: mode === "soak" ? 1_200_000 : 120_000,
+    testTimeout: mode === "soak" ? 1_200_000 : 180_000,
     hookTimeout: 300_000,
     expect: { poll: POLL },
     maxWorkers: availableParallelism(),
+    setupFiles: ["test/support/seed-properties.ts"],
     provide: { isSoak: mode === "soak" },
     // Without this cache, each project transforms the sources again.
     experimental: { fsModuleCache: true },

@@ -67,7 +67,7 @@ test("a node of protocol graft takes timeouts from environment variables, and tl
     timing: untyped({ electionTimeoutMinMs: "90", electionTimeoutMaxMs: "120", heartbeatMs: "30" }),
   });
   onTestFinished(() => node.close());
-  await expect.poll(() => node.state, { timeout: 20_000 }).toBe("leader");
+  await expect.poll(() => node.state).toBe("leader");
 });
 
 test.each([

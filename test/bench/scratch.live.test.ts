@@ -46,7 +46,7 @@ describe("a benchmark's temporary resources", () => {
     const program = bundled(OWNER, place.path);
     const output: string[] = [];
     const owner = new ServerProcess(process.execPath, [program], (line) => output.push(line));
-    await expect.poll(() => output.length, { timeout: 20_000 }).toBe(2);
+    await expect.poll(() => output.length).toBe(2);
     const [folder = "", pid = ""] = output;
     expect(existsSync(folder)).toBe(true);
     expect(isAlive(Number(pid))).toBe(true);
@@ -84,7 +84,7 @@ describe("a benchmark's temporary resources", () => {
 
   test("the CPU time of a process grows while it runs, and is 0 after it is killed", async () => {
     const busy = new ServerProcess(process.execPath, ["-e", "for (;;);"]);
-    await expect.poll(() => cpuUsOfOther(busy.pid), { timeout: 10_000 }).toBeGreaterThan(50_000);
+    await expect.poll(() => cpuUsOfOther(busy.pid)).toBeGreaterThan(50_000);
     await busy.kill();
     expect(cpuUsOfOther(busy.pid)).toBe(0);
   });

@@ -103,7 +103,7 @@ describe("flags from the environment", () => {
       { name: "graft", size: 5, raft: { join: false } },
     ],
     ["node --protocol graft", { ...DATA, GRAFT_LOG_LEVEL: "info" }, { raft: null }],
-    ["node", { ...DATA, GRAFT_VERSION: "1", GRAFT_HELP: "1", GRAFT_FULL: "1", GRAFT_CI: "1" }, { dataDir: "d" }],
+    ["node", { ...DATA, GRAFT_VERSION: "1", GRAFT_HELP: "1", GRAFT_CI: "1" }, { dataDir: "d" }],
     ["cluster", { NATS_URL: "h:1", GRAFT_SEED: "x", GRAFT_TLSFIRST: "1" }, { nats: null, chaos: null }],
     ["cluster", { GRAFT_NATS: "h:1" }, { nats: { servers: ["h:1"] } }],
     ["cluster --broker embedded", { GRAFT_NATS: "h:1" }, { nats: null }],

@@ -1,10 +1,9 @@
 /** Message delivery and ordering: random conversations of several clients, compared with a naive model of NATS. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { SEED } from "../support/seed.ts";
 import { CONNECT, RawClient } from "./raw-client.ts";
 import { randomOf } from "./rng.ts";
 import { SERVER_KINDS, type TestServer } from "./servers.ts";
-
-const SEED = Number(process.env.FUZZ_SEED ?? Date.now() >>> 0);
 
 function matches(pattern: string, subject: string): boolean {
   const [patterns, tokens] = [pattern.split("."), subject.split(".")];

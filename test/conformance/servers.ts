@@ -85,7 +85,7 @@ export const SERVER_KINDS: readonly ServerKind[] = [
 /** nats-servers only. */
 export const REAL_SERVERS = SERVER_KINDS.filter(({ embedded }) => !embedded);
 
-/** For slow tests: the newest nats-server that is there, or all of them with GRAFT_FULL=1. */
+/** For slow tests: the newest nats-server that is there, or all of them in the soak. */
 export const SAMPLED_SERVERS = REAL_SERVERS.toSorted((a, b) => Number(b.missing) - Number(a.missing)).slice(
   -repeats(1, REAL_SERVERS.length),
 );

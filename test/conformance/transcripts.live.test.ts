@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { SEED } from "../support/seed.ts";
 import { CONNECT, RawClient, withoutSubjectOf503 } from "./raw-client.ts";
 import { randomOf } from "./rng.ts";
 import { SERVER_KINDS, type TestServer } from "./servers.ts";
@@ -50,7 +51,7 @@ for (const kind of SERVER_KINDS) {
     });
 
     test("a conversation gets the same responses however it is split into packets", async () => {
-      const seed = Number(process.env.FUZZ_SEED ?? Date.now() >>> 0);
+      const seed = SEED;
       const random = randomOf(seed);
       const short = TRANSCRIPTS.filter(
         (each) => each.input.length < 2000 && (kind.embedded || !dependsOnPackets(each)),

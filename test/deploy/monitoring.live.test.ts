@@ -3,8 +3,9 @@ import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { connectClient } from "../../src/lib/client/session/connect.ts";
+import { eventually } from "../support/eventually.ts";
 import { GraftCluster, type GraftProcess } from "../support/graft-cluster.ts";
 import { nobodysAddress } from "../support/live-cluster.ts";
 import { missingTools, skipNoteFor } from "../support/tools.ts";
@@ -15,7 +16,6 @@ const TIMEOUT = { timeout: 90_000 };
 
 const noPrometheus = missingTools("prometheus", "promtool");
 
-const eventually = <T>(check: () => Promise<T>): Promise<T> => vi.waitFor(check, { timeout: 60_000, interval: 100 });
 const addressOf = async (node: GraftProcess): Promise<string> => (await node.prints(/(?<=http:\/\/)[\d.:]+/))[0];
 const metricsOf = async (node: GraftProcess): Promise<string> =>
   (await fetch(`http://${await addressOf(node)}/metrics`)).text();

@@ -17,10 +17,10 @@ import { expect, onTestFinished, test } from "vitest";
 import { findNatsServer, startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { startBroker } from "../../src/lab/broker/server.ts";
 import { connect } from "../../src/lib/client/connect.ts";
+import { POLL } from "../support/poll.ts";
 import { codeBlocksOf, isChinese, ROOT, read } from "./pages.ts";
 
 const PACKAGE = JSON.parse(read("package.json"));
-const PATIENCE = { timeout: 50_000 };
 
 /** These lines build, test or install the package, so running them here would be a recursion. */
 const SETUP = [
@@ -89,7 +89,7 @@ async function freePort(): Promise<number> {
 }
 
 async function waitForCluster(url: string): Promise<void> {
-  const graft = await connect({ cluster: "graft", servers: url, signal: AbortSignal.timeout(PATIENCE.timeout) });
+  const graft = await connect({ cluster: "graft", servers: url, signal: AbortSignal.timeout(POLL.timeout) });
   await graft.close();
 }
 
@@ -128,7 +128,7 @@ async function follow(page: string): Promise<{ commands: number; outputs: number
     } else {
       expect(language).toBe("text");
       const output = () => withoutLastNumbers(ofLastBlock.map((terminal) => terminal.output).join("\n"));
-      for (const line of lines) await expect.poll(output, PATIENCE).toContain(withoutLastNumbers(line));
+      for (const line of lines) await expect.poll(output).toContain(withoutLastNumbers(line));
       counts.outputs++;
     }
   }
@@ -146,6 +146,6 @@ test.each(["docs/getting-started.md", "docs/zh/getting-started.md"])("%s works a
 
 test("the README's `npm start` elects a leader, and stops on Ctrl-C", async () => {
   const terminal = new Terminal(`exec ${PACKAGE.scripts.start}`, ROOT, { LC_ALL: "C" });
-  await expect.poll(() => terminal.output, PATIENCE).toMatch(/n\d leads term/);
+  await expect.poll(() => terminal.output).toMatch(/n\d leads term/);
   await terminal.interrupt();
 });

@@ -1,11 +1,10 @@
 /** The examples of docs/applications.md, each run as processes of its own against one cluster. */
-import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, expect, test } from "vitest";
 import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
 import type { Graft } from "../../src/lib/client/graft.ts";
+import { eventually } from "../support/eventually.ts";
 import { STEADY } from "../support/live-cluster.ts";
 import { Program } from "../support/program.ts";
-
-const PATIENCE = { timeout: 50_000 };
 
 let cluster: Cluster;
 let graft: Graft;
@@ -24,7 +23,7 @@ const run = (example: string, env: NodeJS.ProcessEnv = {}): Program =>
 async function startService() {
   const service = run("fastify-service", { HOST: "127.0.0.1", PORT: "0" });
   const listening = () => /Server listening at (http:\/\/127\.0\.0\.1:\d+)/.exec(service.lines.join())?.[1];
-  const address = await vi.waitUntil(listening, PATIENCE);
+  const address = await eventually(() => listening() ?? expect.fail("the server does not listen"));
   const request = async (path: string, method = "GET") => {
     const response = await fetch(`${address}${path}`, { method });
     return [response.status, await response.text()];
@@ -60,16 +59,16 @@ test("rate-limiter.js allows five of the eight requests of two replicas, and mor
   const next = run("rate-limiter", { WINDOW_MS: "300" });
   await next.exited;
   expect(next.lines).toEqual(Array(4).fill("allowed"));
-  await expect.poll(() => graft.kv.get("rate/alice"), PATIENCE).toBeNull();
+  await expect.poll(() => graft.kv.get("rate/alice")).toBeNull();
 });
 
 test("fastify-service.js finishes a request that waits for a lock at SIGTERM, and then exits", async () => {
   const { service, request } = await startService();
   const { paying } = await graft.locks.request("invoice/42", async () => {
     const started = request("/invoices/42/pay", "POST");
-    await expect.poll(() => graft.locks.query(), PATIENCE).toMatchObject([{ waiterCount: 1 }]);
+    await expect.poll(() => graft.locks.query()).toMatchObject([{ waiterCount: 1 }]);
     service.signal("SIGTERM");
-    await expect.poll(() => request("/livez").catch(() => []), PATIENCE).not.toContain(200);
+    await expect.poll(() => request("/livez").catch(() => [])).not.toContain(200);
     return { paying: started };
   });
   expect(await paying).toEqual([200, '{"paid":"now"}']);
@@ -80,11 +79,11 @@ test("fastify-service.js finishes a request that waits for a lock at SIGTERM, an
 test("fastify-service.js stays live without the cluster, and is ready only with it", async () => {
   const { service, request } = await startService();
   const ready = [200, '{"state":"ready"}'];
-  await expect.poll(() => request("/readyz"), PATIENCE).toEqual(ready);
+  await expect.poll(() => request("/readyz")).toEqual(ready);
   await cluster.node("n1").stop();
   expect(await request("/readyz")).toEqual([503, '{"state":"noLeader"}']);
   expect(await request("/livez")).toEqual([200, "ok"]);
   await cluster.node("n1").restart();
-  await expect.poll(() => request("/readyz"), PATIENCE).toEqual(ready);
+  await expect.poll(() => request("/readyz")).toEqual(ready);
   expect(service.lines.join()).toContain("the client reaches no leader");
 });

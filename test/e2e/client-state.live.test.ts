@@ -5,9 +5,8 @@ import { startBroker } from "../../src/lab/broker/server.ts";
 import { connect } from "../../src/lib/client/connect.ts";
 import type { Graft } from "../../src/lib/client/graft.ts";
 import { startNode } from "../../src/lib/node/start-node.ts";
+import { eventually } from "../support/eventually.ts";
 import { STEADY, testFolder } from "../support/live-cluster.ts";
-
-const PATIENCE = { timeout: 50_000 };
 
 async function ownBroker() {
   const broker = await startBroker();
@@ -29,10 +28,10 @@ test("node.client answers a ping, and tells its listeners and the node's log whe
     ...{ thread: "same", timing: STEADY, onLog: (line: string) => lines.push(line) },
   } as const);
   onTestFinished(() => node.close());
-  await vi.waitFor(() => node.client.ping(), PATIENCE);
+  await eventually(() => node.client.ping());
   const states = statesOf(node.client);
   await broker.close();
-  await vi.waitUntil(() => node.client.state === "disconnected", PATIENCE);
+  await expect.poll(() => node.client.state === "disconnected").toBe(true);
   await node.close();
   expect(states).toEqual(["disconnected NATS_LOST", "closed CLIENT_CLOSED"]);
   expect(lines.join()).toContain("the client has no connection to NATS");
@@ -44,7 +43,7 @@ test("a client whose borrowed connection is closed stays disconnected, with the 
   onTestFinished(() => graft.close());
   const states = statesOf(graft);
   await connection.close();
-  await expect.poll(() => states.at(-1), PATIENCE).toBe("disconnected NATS_CLOSED");
+  await expect.poll(() => states.at(-1)).toBe("disconnected NATS_CLOSED");
   await expect(graft.ping()).rejects.toMatchObject({ code: "NATS_CLOSED" });
 });
 
@@ -54,7 +53,7 @@ test("a watch on a misspelt cluster causes a process warning that names it", asy
   const graft = await connect({ cluster: "garft", servers: (await ownBroker()).url });
   onTestFinished(() => graft.close());
   void graft.kv.watch().next();
-  await vi.waitUntil(() => emitWarning.mock.calls.length > 0, PATIENCE);
+  await expect.poll(() => emitWarning.mock.calls.length > 0).toBe(true);
   expect(emitWarning.mock.calls).toEqual([
     [expect.stringMatching(/cluster garft .* check its name/), { type: "GraftWarning", code: "NO_LEADER" }],
   ]);

@@ -28,7 +28,7 @@ test("cron.js has at most 12 lines", async () => {
 test("cron.js does each job in one of its replicas", async () => {
   const replicas = [run("cron"), run("cron")];
   // Once both have won a job, both compete for the following ones.
-  await expect.poll(() => replicas.every(({ lines }) => lines.length >= 3), { timeout: 50_000 }).toBe(true);
+  await expect.poll(() => replicas.every(({ lines }) => lines.length >= 3)).toBe(true);
   await Promise.all(replicas.map((replica) => replica.kill("SIGKILL")));
   const jobs = replicas.flatMap(({ lines }) => lines.map((line) => /^(report\/\S+Z) is done by/.exec(line)?.[1]));
   expect(jobs).not.toContain(undefined);
@@ -39,7 +39,7 @@ test("payment-lock.js pays an invoice once", async () => {
   // The test holds the lock until both processes wait for it.
   const payers = await graft.locks.request("invoice/7", async () => {
     const started = [run("payment-lock", "7"), run("payment-lock", "7")];
-    await expect.poll(() => graft.locks.query(), { timeout: 50_000 }).toMatchObject([{ waiterCount: 2 }]);
+    await expect.poll(() => graft.locks.query()).toMatchObject([{ waiterCount: 2 }]);
     return started;
   });
   expect(await Promise.all(payers.map(({ exited }) => exited))).toEqual([0, 0]);

@@ -11,13 +11,13 @@ import { startNode } from "../../src/lib/node/start-node.ts";
 import { encodeCommand } from "../../src/lib/store/keys/format.ts";
 import { blockOnFifo, hasFifos } from "../lib/storage/fifo.ts";
 import { scratchFolder } from "../lib/storage/scratch.ts";
+import { eventually } from "../support/eventually.ts";
 import { QUICK, settledLeader } from "../support/live-cluster.ts";
 
 // `startNode` imports these modules on first need, and Node.js reads modules through the pool.
 await Promise.all([import("../../src/lib/node/same-thread.ts"), import("../../src/lib/node/compat/graft-node.ts")]);
 
 const LOST = { code: "DATA_FOLDER_LOST" };
-const PATIENTLY = { timeout: 20_000 };
 
 /** The options of a cluster of one node, for either protocol. */
 async function alone() {
@@ -66,7 +66,7 @@ describe.each(["same", "worker"] as const)("thread: %s", (thread) => {
       await node.lead(() => undefined);
       for (let i = 0; i < 4; i++) await node.propose(put(200_000));
       for (let i = 0; i < 100; i++) await node.propose(put(10));
-      await vi.waitFor(async () => expect((await node.report()).snapshotIndex).toBeGreaterThan(0), PATIENTLY);
+      await eventually(async () => expect((await node.report()).snapshotIndex).toBeGreaterThan(0));
       await node.lead(() => undefined);
       await node.close();
       expectStillBlocked();
@@ -81,7 +81,7 @@ describe("protocol graft", () => {
       const options = await alone();
       const node = await startNode({ ...options, protocol: "graft" });
       onTestFinished(() => node.close());
-      await vi.waitUntil(() => node.isLeader(), PATIENTLY);
+      await expect.poll(() => node.isLeader()).toBe(true);
       const failed = new Promise<GraftError>((resolve) => node.on("error", resolve));
       const file = join(options.dataDir, name);
       rmSync(file, { recursive: true });
@@ -95,7 +95,7 @@ describe("protocol graft", () => {
     const options = await alone();
     const expectStillBlocked = blockPool();
     const node = await startNode({ ...options, protocol: "graft" });
-    await vi.waitUntil(() => node.isLeader(), PATIENTLY);
+    await expect.poll(() => node.isLeader()).toBe(true);
     await node.close();
     expectStillBlocked();
   });
@@ -111,9 +111,11 @@ test("the supervisor leaves a node down whose folder is gone, and it can be rest
   const node = cluster.node(id);
   const { incarnation } = await node.report();
   renameSync(join(dataDir, id), join(dataDir, "away"));
-  const stopped = await vi.waitUntil(() => events.find(({ type }) => type === "nodeStopped"), PATIENTLY);
+  const stopped = await eventually(
+    () => events.find(({ type }) => type === "nodeStopped") ?? expect.fail("no node has stopped"),
+  );
   expect(stopped).toMatchObject({ node: id, error: LOST });
-  await vi.waitUntil(async () => (await cluster.waitForLeader()) !== id, PATIENTLY);
+  await expect.poll(async () => (await cluster.waitForLeader()) !== id).toBe(true);
   expect(node.running).toBe(false);
   await expect(node.restart()).rejects.toMatchObject(LOST);
   expect(readdirSync(dataDir)).not.toContain(id);

@@ -99,9 +99,7 @@ test("locks shows the holder and the waiter, --wait gives up, and a stop signal 
       ["0", "50ms"].map((wait) => cluster.run(...args, "--wait", wait, ...program)),
     ))
       expect([code, json.at(-1)?.type]).toEqual([3, "busy"]);
-    await expect
-      .poll(async () => (await client.locks.query({ prefix: "busy" }))[0]?.waiterCount, { timeout: 30_000 })
-      .toBe(1);
+    await expect.poll(async () => (await client.locks.query({ prefix: "busy" }))[0]?.waiterCount).toBe(1);
     const listed = new RegExp(
       `^lock busy\n  holder  tester, fencing token ${fencingToken}, for .+\n  waiter  .+:${waiter.child.pid}, for .+\n$`,
     );

@@ -81,9 +81,9 @@ describe.skipIf(missing !== null).concurrent(`in a shell${skipNoteFor(missing)}`
     const node = `env -u _ nohup $graft node --name nohup --size 1 --duration 2m --id n1 --data ${log}.data >${log} 2>&1`;
     const terminal = bash(`SHELL=/bin/sh exec script -qc '${node} & echo "pids $$ $!."; wait' /dev/null`);
     const [shell = 0, pid = 0] = (await terminal.prints(/pids (\d+) (\d+)\./)).slice(1).map(Number);
-    await expect.poll(() => readFileSync(log, "utf8"), { timeout: 30_000 }).toContain("leads term");
+    await expect.poll(() => readFileSync(log, "utf8")).toContain("leads term");
     await terminal.kill();
-    await expect.poll(() => isRunning(shell), { timeout: 30_000 }).toBe(false);
+    await expect.poll(() => isRunning(shell)).toBe(false);
     const { code } = await bash("$graft kv put key value --name nohup").ended;
     expect([code, isRunning(pid)]).toEqual([0, true]);
     process.kill(pid, "SIGKILL");

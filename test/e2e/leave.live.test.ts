@@ -39,7 +39,7 @@ test("ten replicas shrink to three at once, the leader among them, and its work 
   await running;
   expect([wasDrained, errors]).toEqual([true, []]);
   const ids = staying.map(({ id }) => id).sort();
-  await expect.poll(() => votersOf(staying[0] as RaftNode), { timeout: 20_000 }).toEqual(ids);
+  await expect.poll(() => votersOf(staying[0] as RaftNode)).toEqual(ids);
 });
 
 test("when all replicas leave at once, the last voter stays a member, and all stop", async () => {
@@ -61,7 +61,7 @@ test("a node that cannot leave stops, and says why", async () => {
   const [first, second] = nodes as [RaftNode, RaftNode];
   await first.close();
   await expect(first.close({ leave: true })).rejects.toMatchObject({ code: "NODE_STOPPED" });
-  await expect.poll(() => second.leader, { timeout: 20_000 }).toBe(null);
+  await expect.poll(() => second.leader).toBe(null);
   await expect(second.close({ leave: true, timeoutMs: 50 })).rejects.toMatchObject({ code: "NO_LEADER" });
   expect(second.state).toBe("stopped");
   await second.close();

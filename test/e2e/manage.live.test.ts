@@ -1,7 +1,7 @@
 /** The operator's commands and `--namespace` on live clusters. */
 import { execFile } from "node:child_process";
 import { fileURLToPath } from "node:url";
-import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { runCommand } from "../../src/cli/command.ts";
 import { select } from "../../src/cli/main.ts";
 import { connect } from "../../src/lib/client/connect.ts";
@@ -10,6 +10,7 @@ import { clusterStatus } from "../../src/lib/operations/operator/status.ts";
 import { FakeEnvironment, type FakeEnvironmentOptions, jsonLines } from "../cli/fake-environment.ts";
 import { REAL_SERVERS } from "../conformance/servers.ts";
 import { clusterUnder, EXAMPLE, RELEASED } from "../lib/operations/operator/cluster-under.ts";
+import { eventually } from "../support/eventually.ts";
 import { ownCluster } from "./own-cluster.ts";
 
 const GRAFT = fileURLToPath(new URL("../../dist/graft.js", import.meta.url));
@@ -156,7 +157,7 @@ describe("on larger or older clusters", () => {
     "under the configuration of version 0.2, the status says why namespaces do not work",
     async () => {
       const { as, run } = await under(new URL("nats-server-d01bc547.conf", RELEASED));
-      await vi.waitFor(async () => expect((await clusterStatus(as("admin"))).state).toBe("healthy"), 20_000);
+      await eventually(async () => expect((await clusterStatus(as("admin"))).state).toBe("healthy"));
       expect((await run("admin", "status")).stdout).toContain("Namespaces do not work: NATS does not let n");
       await run("admin", "namespaces create shop");
       expect((await clusterStatus(as("admin"))).alarms).toMatchObject([{ type: "permissions" }]);

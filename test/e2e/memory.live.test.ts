@@ -33,6 +33,6 @@ test("a node whose heap fills up refuses growth, can be backed up, and accepts w
   expect((await cluster.run("backup", join(cluster.folder, "full.backup"))).code).toBe(0);
 
   for (let from = 0; from < written * 0.75; from += BATCH) await batch(from, (key) => graft.kv.delete(key));
-  await expect.poll(() => graft.kv.put("again", "v"), { timeout: 60_000, interval: 500 }).toBeGreaterThan(0);
+  await expect.poll(() => graft.kv.put("again", "v")).toBeGreaterThan(0);
   expect(await cluster.run("status", "--json")).toMatchObject({ code: 0, json: [{ alarms: [] }] });
 });

@@ -1,10 +1,10 @@
 /** An application that keeps running while its cluster is replaced: it writes, watches, and holds a lock until it loses that lock. */
 import { once } from "node:events";
-import { expect, onTestFinished, vi } from "vitest";
+import { expect, onTestFinished } from "vitest";
 import { type ConnectOptions, connect, type Graft } from "../../src/index.ts";
+import { eventually } from "../support/eventually.ts";
 
 export const TTL_MS = 1000;
-const PATIENT = { timeout: 30_000 };
 
 export class OutlivingClient {
   readonly graft: Graft;
@@ -61,7 +61,7 @@ export class OutlivingClient {
   async expectKeys(keys: readonly string[], resets: number): Promise<void> {
     const expected = [...keys].sort();
     expect((await this.graft.kv.list()).items.map(({ key }) => key)).toEqual(expected);
-    await vi.waitFor(() => expect([...this.#watched].sort()).toEqual(expected), PATIENT);
+    await eventually(() => expect([...this.#watched].sort()).toEqual(expected));
     expect(this.#resets).toBeGreaterThanOrEqual(resets);
   }
 

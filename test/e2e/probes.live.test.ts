@@ -1,13 +1,12 @@
 /** `graft node --listen` and `graft status` as real processes. */
-import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { connect } from "../../src/index.ts";
 import { startBroker } from "../../src/lab/broker/server.ts";
+import { eventually } from "../support/eventually.ts";
 import { GraftCluster, type GraftProcess } from "../support/graft-cluster.ts";
 import { nobodysAddress, testFolder } from "../support/live-cluster.ts";
 
 const LISTEN = ["--listen", "127.0.0.1:0"];
-
-const eventually = <T>(check: () => Promise<T>): Promise<T> => vi.waitFor(check, { timeout: 30_000, interval: 25 });
 
 async function get(node: GraftProcess, path: string): Promise<{ status: number; body: string }> {
   const [url] = await node.prints(/http:\/\/127\.0\.0\.1:\d+/);

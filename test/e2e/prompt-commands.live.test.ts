@@ -121,7 +121,7 @@ describe("faults", () => {
     const leader = await cluster.waitForLeader();
     // A node that starts after the leader's last contact with a majority looks like one that crashed and came back.
     for (const id of cluster.nodeIds)
-      await expect.poll(async () => (await cluster.node(id).report()).leader, { timeout: 20_000 }).toBe(leader);
+      await expect.poll(async () => (await cluster.node(id).report()).leader).toBe(leader);
     await did("put settled yes");
     const blamed = event((one): one is Why => one.type === "why" && one.why.previous === leader && one.why.final);
     expect(await did("partition leader | followers 30s")).toMatch(
@@ -229,7 +229,7 @@ describe("keys", () => {
 describe("leaders and members", () => {
   test("transfer moves leadership to the named node", async () => {
     const handOver = async () => (await answer(`transfer ${follower(await cluster.waitForLeader())}`)).lines[0];
-    await expect.poll(handOver, { timeout: 15_000 }).toMatch(/^n\d leads now$/);
+    await expect.poll(handOver).toMatch(/^n\d leads now$/);
     const next = await cluster.waitForLeader();
     expect(await did(`transfer ${next}`)).toBe(`${next} leads already`);
   });

@@ -13,7 +13,6 @@ const pathOf = (path: string): string => fileURLToPath(new URL(`../../${path}`, 
 /** `.ci/run` installs the packages for this interpreter. */
 const OF_GATE = pathOf(".ci/cache/python/bin/python");
 const PYTHON = existsSync(OF_GATE) ? OF_GATE : "python3";
-const PATIENCE = { timeout: 50_000 };
 
 const isInstalled = spawnSync(PYTHON, ["-c", "import nats, google.protobuf, grpc_tools"]).status === 0;
 const missing = isInstalled ? null : "no python3 with the packages of examples/python-requirements.txt";
@@ -35,7 +34,7 @@ test.skipIf(missing !== null)(
     const watcher = run("watch", "invoice/");
     const { payer, earlierToken } = await graft.locks.request("invoice/42", async ({ fencingToken }) => {
       const started = run("lock", "invoice/42");
-      await expect.poll(() => graft.locks.query(), PATIENCE).toMatchObject([{ waiters: [{ client: "python" }] }]);
+      await expect.poll(() => graft.locks.query()).toMatchObject([{ waiters: [{ client: "python" }] }]);
       await watcher.shows("{'invoice/41/state': b'open'}");
       await graft.kv.delete("invoice/41/state");
       await watcher.shows("{}");

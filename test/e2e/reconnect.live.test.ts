@@ -1,8 +1,9 @@
 /** The NATS server stops and restarts: the leader steps down, and the cluster recovers. */
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { startBroker } from "../../src/lab/broker/server.ts";
 import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
+import { eventually } from "../support/eventually.ts";
 
 /** All events, and a way to wait for one that is yet to come. */
 class Events {
@@ -54,7 +55,9 @@ test("a leader that loses NATS steps down, and one leader is elected within thre
   await elected;
   let broker = first;
   for (let outage = 1; outage <= 5; outage++) {
-    const { node, term } = await vi.waitUntil(() => followedByAll(cluster), { timeout: 10_000 });
+    const { node, term } = await eventually(
+      async () => (await followedByAll(cluster)) ?? expect.fail("the nodes follow no common leader"),
+    );
     const resigned = events.next(resigns);
     await broker.close();
     expect(await resigned).toMatchObject({ node, to: "follower", term, cause: "disconnected" });

@@ -1,12 +1,13 @@
 /** `restore` and `rescue` as functions of the library, with running nodes and clients. */
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { backup, connect, defineMachine, type RaftNodeOptions, rescue, restore, startNode } from "../../src/index.ts";
 import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { startBroker } from "../../src/lab/broker/server.ts";
 import { newNkeyUser } from "../conformance/accounts.ts";
 import { natsServerMissing, skipNote } from "../conformance/servers.ts";
+import { eventually } from "../support/eventually.ts";
 import { STEADY, testFolder } from "../support/live-cluster.ts";
 import { OutlivingClient, TTL_MS } from "./outliving-client.ts";
 
@@ -82,7 +83,7 @@ test("a typed state machine is rescued and restored, and a copy runs beside it",
   await using waiter = await connect({ cluster: "graft", servers });
   waiter.locks.request("job", () => {}).catch(() => undefined);
   const paused = { holderCount: 0, waiterCount: 1, pausedMs: expect.toSatisfy((ms) => ms > 400_000) };
-  await vi.waitFor(async () => expect(await waiter.locks.query()).toMatchObject([paused]), 30_000);
+  await eventually(async () => expect(await waiter.locks.query()).toMatchObject([paused]));
 
   const file = join(folder, "graft.backup");
   await backup(file, { cluster: "graft", servers });
@@ -119,7 +120,7 @@ test.skipIf(natsServerMissing)(
 
     const successor = await start("n1");
     const joined = await start("new-n3", { id: "n3", join: true });
-    await vi.waitFor(async () => expect((await joined.report()).voters).toHaveLength(2), 30_000);
+    await eventually(async () => expect((await joined.report()).voters).toHaveLength(2));
     // A member that joined later speaks for the successor too.
     await successor.close();
     const error = await start("n2").then(

@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect } from "nats";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { thisProcess } from "../../src/cli/this-process.ts";
 import type { SentinelViolation } from "../../src/lab/checkers/sentinel/invariants.ts";
 import { type SentinelWatchOptions, watchCluster } from "../../src/lab/checkers/sentinel/watch.ts";
@@ -60,7 +60,7 @@ test("the sentinel finds no violation in a correct cluster through a crash, and 
   await cluster.waitForLeader();
   await cluster.node(leader).restart();
   await write(server, 2 * BLOCK_ENTRIES);
-  await vi.waitUntil(() => watch.sighted.comparisons >= 4, { timeout: 20_000 });
+  await expect.poll(() => watch.sighted.comparisons >= 4).toBe(true);
   expect(watch.sighted).toMatchObject({ unreadable: 0, gaps: 0 });
   expect(watch.sighted.committedIndex).toBeGreaterThan(3 * BLOCK_ENTRIES);
   expect(watch.sighted.leaders).toBeGreaterThanOrEqual(1);
@@ -74,9 +74,9 @@ test("the sentinel reads a signed cluster's frames with the right key, and none 
   const strange = await watching(server, { clusterKeyFile: keyFile() });
   await settledLeader(cluster);
   await write(server, BLOCK_ENTRIES + 10);
-  await vi.waitUntil(() => knowing.watch.sighted.comparisons >= 1, { timeout: 20_000 });
+  await expect.poll(() => knowing.watch.sighted.comparisons >= 1).toBe(true);
   expect(knowing.watch.sighted).toMatchObject({ unreadable: 0 });
-  await vi.waitUntil(() => strange.watch.sighted.unreadable > 10);
+  await expect.poll(() => strange.watch.sighted.unreadable > 10).toBe(true);
   expect(strange.watch.sighted).toMatchObject({ frames: 0, comparisons: 0 });
 });
 
@@ -130,7 +130,7 @@ test("the sentinel counts a frame as unreadable if its sender differs from its s
   onTestFinished(() => nats.close());
   nats.publish(fromAll("graft", "n1"), createCodec().encode(heartbeat("n1", 7)));
   nats.publish(fromAll("graft", "n1"), createCodec().encode(heartbeat("n2", 7)));
-  await vi.waitUntil(() => watch.sighted.frames + watch.sighted.unreadable === 2);
+  await expect.poll(() => watch.sighted.frames + watch.sighted.unreadable === 2).toBe(true);
   expect(watch.sighted).toMatchObject({ frames: 1, unreadable: 1 });
   expect(breaches).toEqual([]);
 });
@@ -146,6 +146,6 @@ test("the sentinel detects a double vote in protocol graft, where votes go to th
   };
   for (const candidate of ["a", "b"]) send(candidate);
   nats.publish("graft.graft.heartbeat", encodeElection({ type: "heartbeat", term: 3, leader: "a" }));
-  await vi.waitUntil(() => watch.sighted.frames === 3);
+  await expect.poll(() => watch.sighted.frames === 3).toBe(true);
   expect(breaches).toEqual([{ law: "oneVote", what: "c votes for a and for b in term 3" }]);
 });

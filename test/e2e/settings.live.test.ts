@@ -1,12 +1,12 @@
 /** The lease duration and the feature level of a running cluster, and the warnings for options that the cluster overrides. */
 import { join } from "node:path";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { type RaftNodeOptions, startCluster, startNode } from "../../src/index.ts";
 import { startBroker } from "../../src/lab/broker/server.ts";
+import { eventually } from "../support/eventually.ts";
 import { testFolder } from "../support/live-cluster.ts";
 
 const IDS = ["n1", "n2", "n3"];
-const eventually = (check: () => Promise<void>) => vi.waitFor(check, { timeout: 20_000, interval: 20 });
 const noEffect = (lines: string[]) => lines.map((line) => JSON.parse(line).msg).filter((msg) => /no effect/.test(msg));
 
 async function setUp() {

@@ -104,7 +104,7 @@ describe("a cluster with a typed state machine", () => {
     await first.restart();
     const hashes = () =>
       Promise.all(["n1", "n2", "n3"].map(async (id) => JSON.stringify(await cluster.node(id).stateHash())));
-    await expect.poll(async () => new Set(await hashes()).size, { timeout: 30_000 }).toBe(1);
+    await expect.poll(async () => new Set(await hashes()).size).toBe(1);
     expect(await queries.sum()).toBe(600);
   });
 
@@ -125,7 +125,7 @@ describe("a cluster with a typed state machine", () => {
       await commands.add(1);
     }
     // The leader may not have heard the last node's new announcement yet.
-    await expect.poll(() => commands.double().catch(() => null), { timeout: 30_000 }).toBe(8);
+    await expect.poll(() => commands.double().catch(() => null)).toBe(8);
   });
 });
 

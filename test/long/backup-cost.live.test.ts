@@ -1,13 +1,13 @@
 /**
  * Measures what a backup costs, on three node processes and a nats-server: the leader must keep its lease, and neither a node nor
- * the command may grow by 100 MB. The state has 8 MiB, or 1 GiB with GRAFT_FULL=1; GRAFT_BACKUP_MIB sets another size.
+ * the command may grow by 100 MB. The state has 8 MiB, or 1 GiB in the soak; GRAFT_BACKUP_MIB sets another size.
  *
  * The command copies from a follower. A second transfer then copies from the leader, as it would if no follower could serve.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { connect } from "../../src/lib/client/connect.ts";
 import { connectClient } from "../../src/lib/client/session/connect.ts";
@@ -20,6 +20,7 @@ import { realFileSystem } from "../../src/lib/storage/file-system.ts";
 import { openStorage } from "../../src/lib/storage/open-storage.ts";
 import { KvMachine } from "../../src/lib/store/keys/state-machine.ts";
 import { natsServerMissing } from "../conformance/servers.ts";
+import { eventually } from "../support/eventually.ts";
 import { GraftProcess } from "../support/graft-cluster.ts";
 import { STEADY, testFolder } from "../support/live-cluster.ts";
 import { Program } from "../support/program.ts";
@@ -120,15 +121,12 @@ describe.skipIf(natsServerMissing || process.platform !== "linux")("on Linux wit
       const channel = await openOperatorChannel({ cluster: "graft", servers });
       onTestFinished(() => channel.close());
       const settled = () =>
-        vi.waitFor(
-          async () => {
-            const status = await requestStatus(channel);
-            expect(status.state).toBe("healthy");
-            expect(nodes.map(({ lines }) => lines.at(-1))).toContain("gained");
-            return status;
-          },
-          { timeout: 120_000, interval: 100 },
-        );
+        eventually(async () => {
+          const status = await requestStatus(channel);
+          expect(status.state).toBe("healthy");
+          expect(nodes.map(({ lines }) => lines.at(-1))).toContain("gained");
+          return status;
+        });
       await settled();
       const pids = nodes.map(({ lines }) => Number(lines[0]));
       const runCommand = async (...args: string[]) => {

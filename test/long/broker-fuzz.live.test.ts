@@ -1,4 +1,4 @@
-/** Malformed byte streams: the broker neither dies nor grows. GRAFT_FULL=1 sends a million, and FUZZ_SEED=<seed> replays a run. */
+/** Malformed byte streams: the broker neither dies nor grows. The soak sends a million, and TEST_SEED=<seed> replays a run. */
 import { setImmediate as turn } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
@@ -6,8 +6,8 @@ import { expect, test } from "vitest";
 import { randomOf } from "../conformance/rng.ts";
 import { parseMangled } from "../lab/broker/mangled.ts";
 import { repeats } from "../support/repeats.ts";
+import { SEED } from "../support/seed.ts";
 
-const SEED = Number(process.env.FUZZ_SEED ?? Date.now() >>> 0);
 const STREAMS = Number(process.env.FUZZ_STREAMS ?? repeats(4_000, 1_000_000));
 const ROUNDS = 20;
 const MIB = 1024 * 1024;
@@ -38,7 +38,7 @@ test(`${STREAMS} mangled streams leave nothing behind in the broker, and its mem
   const used: number[] = [];
   for (let round = 0; round < ROUNDS; round++) {
     const { leftovers } = await parseMangled(STREAMS / ROUNDS, random, turn).catch((error: unknown) => {
-      throw new Error(`FUZZ_SEED=${SEED}, round ${round}`, { cause: error });
+      throw new Error(`TEST_SEED=${SEED}, round ${round}`, { cause: error });
     });
     const nothing = { subscriptions: 0, pendingBytes: 0 };
     expect({ seed: SEED, leftovers }).toEqual({ seed: SEED, leftovers: [nothing, nothing] });

@@ -3,8 +3,9 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import type { Graft } from "../../src/index.ts";
 import { natsServerMissing, skipNote } from "../conformance/servers.ts";
+import { eventually } from "../support/eventually.ts";
 import { distOf, releasedMissing, releasedSkipNote } from "./released.ts";
-import { CLUSTER, eventually, MixedCluster } from "./upgrade-cluster.ts";
+import { CLUSTER, MixedCluster } from "./upgrade-cluster.ts";
 
 const IDS = ["n1", "n2", "n3"];
 const TTL_MS = 5000;

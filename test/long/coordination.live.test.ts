@@ -2,10 +2,11 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { type Graft, type KvChange, startNode } from "../../src/index.ts";
 import { natsServerMissing, skipNote } from "../conformance/servers.ts";
+import { eventually } from "../support/eventually.ts";
 import { EXAMPLE } from "../support/nats-keys.ts";
 import { Program } from "../support/program.ts";
 import { repeats } from "../support/repeats.ts";
-import { CLUSTER, eventually, MixedCluster } from "./upgrade-cluster.ts";
+import { CLUSTER, MixedCluster } from "./upgrade-cluster.ts";
 
 const IDS = ["n1", "n2", "n3"];
 const REPLICAS = 10;

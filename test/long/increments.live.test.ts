@@ -1,9 +1,10 @@
 /** Many processes increment one key while the leader is killed again and again. */
 import { describe, expect, test } from "vitest";
 import { natsServerMissing, skipNote } from "../conformance/servers.ts";
+import { eventually } from "../support/eventually.ts";
 import { Program } from "../support/program.ts";
 import { repeats } from "../support/repeats.ts";
-import { CLUSTER, eventually, MixedCluster } from "./upgrade-cluster.ts";
+import { CLUSTER, MixedCluster } from "./upgrade-cluster.ts";
 
 const IDS = ["n1", "n2", "n3"];
 const PROCESSES = repeats(4, 20);

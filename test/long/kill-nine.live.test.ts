@@ -2,7 +2,7 @@
  * The whole cluster is one process, and that is killed (SIGKILL) under load, again and again, and started on the same data:
  * what any of its runs has acknowledged is there in the last.
  *
- * GRAFT_KILLS: how often (default 3; 30 with GRAFT_FULL=1).
+ * GRAFT_KILLS: how often (default 3; 30 in the soak).
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -14,9 +14,9 @@ import { type ClientConnection, connectKv } from "../../src/lib/client/session/c
 import { Running } from "../e2e/run-cluster.ts";
 import { random, Writer } from "../e2e/workload.ts";
 import { repeats } from "../support/repeats.ts";
+import { SEED } from "../support/seed.ts";
 
 const KILLS = Number(process.env.GRAFT_KILLS ?? repeats(3, 30));
-const SEED = Number(process.env.GRAFT_SEED ?? Math.floor(Math.random() * 2 ** 31));
 const WRITERS = 8;
 const LOAD_MS_MIN = 100;
 const LOAD_MS_MAX = 900;
@@ -39,7 +39,6 @@ async function startedOn(data: string): Promise<{ running: Running; nats: string
 test(`seed ${SEED}: nothing acknowledged is lost in ${KILLS} kills of the whole process under load`, {
   timeout: 60_000 + KILLS * 10_000,
 }, async () => {
-  process.stdout.write(`GRAFT_SEED=${SEED}\n`);
   const chance = random(SEED);
   const data = mkdtempSync(join(tmpdir(), "graft-data-"));
   onTestFinished(() => rmSync(data, { recursive: true, force: true }));

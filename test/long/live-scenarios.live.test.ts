@@ -19,7 +19,7 @@ const SCENARIOS_MIN = 25;
 /** This scenario takes minutes of real time. */
 const TOO_LONG = ["20-leader-flap.scenario"];
 const AT_ONCE = 4;
-/** Each broker plays another sixth of the scenarios, or all of them with GRAFT_FULL=1. */
+/** Each broker plays another sixth of the scenarios, or all of them in the soak. */
 const STRIDE = repeats(6, 1);
 
 interface Result {

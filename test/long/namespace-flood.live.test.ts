@@ -2,7 +2,7 @@
  * One namespace floods a cluster of three processes with default options, and then uses up each of its limits. An application in
  * another namespace holds a lock, waits for it, watches and writes all the time.
  *
- * With GRAFT_FULL=1 each flood is larger and lasts longer, and the limits keep the values of a new namespace.
+ * In the soak each flood is larger and lasts longer, and the limits keep the values of a new namespace.
  */
 import { fork } from "node:child_process";
 import { once } from "node:events";
@@ -10,12 +10,13 @@ import { fileURLToPath } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
 import { connect, connectOperator, type Graft, type NamespaceLimits } from "../../src/index.ts";
 import { NEW_NAMESPACE_LIMITS } from "../../src/lib/store/limits.ts";
+import { eventually } from "../support/eventually.ts";
 import { GraftCluster } from "../support/graft-cluster.ts";
-import { eventually } from "./upgrade-cluster.ts";
+import { repeats } from "../support/repeats.ts";
 import { Holder } from "./upgrade-holder.ts";
 import { Load } from "./upgrade-load.ts";
 
-const IS_FULL = process.env.GRAFT_FULL === "1";
+const IS_FULL = repeats(false, true);
 const FLOOD_MS = IS_FULL ? 10_000 : 500;
 const FLOODS = ["large puts", "small puts", "large reads", "watches", "locks", "connections"];
 const MIB = 2 ** 20;

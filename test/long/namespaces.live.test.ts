@@ -7,11 +7,11 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { expect, onTestFailed, test } from "vitest";
 import { currentNatsServer } from "../conformance/servers.ts";
+import { eventually } from "../support/eventually.ts";
 import { GRAFT } from "../support/graft-cluster.ts";
 import { testFolder } from "../support/live-cluster.ts";
 import { missingTools, skipNoteFor } from "../support/tools.ts";
 import { createHosts, type Host, namespacesUnavailable, partition } from "./namespaces.ts";
-import { eventually } from "./upgrade-cluster.ts";
 
 const SERVERS = ["s1", "s2", "s3"];
 const NODES = ["n1", "n2", "n3", "n4", "n5"];

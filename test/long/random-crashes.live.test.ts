@@ -2,7 +2,7 @@
  * Five nodes, clients that write all the time, and a node crashed at random every 200 ms: real workers, disks and messages.
  * What was acknowledged is there in the end, all machines are equal, and no term had two leaders.
  *
- * GRAFT_CRASHES: how many (default 25; 300 with GRAFT_FULL=1). GRAFT_SEED: replays the choices of a run, though not its timing.
+ * GRAFT_CRASHES: how many (default 25; 300 in the soak). TEST_SEED: replays the choices of a run, though not its timing.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
@@ -13,9 +13,9 @@ import { isGraftError } from "../../src/lib/errors.ts";
 import type { NodeId, Term } from "../../src/lib/raft/core/types.ts";
 import { random, Writer } from "../e2e/workload.ts";
 import { repeats } from "../support/repeats.ts";
+import { SEED } from "../support/seed.ts";
 
 const CRASHES = Number(process.env.GRAFT_CRASHES ?? repeats(25, 300));
-const SEED = Number(process.env.GRAFT_SEED ?? Math.floor(Math.random() * 2 ** 31));
 const CRASH_EVERY_MS = 200;
 /** On a slow host nodes start more slowly than they crash, so after this many crashes the next waits for new writes. */
 const CRASHES_IN_A_ROW = 8;
@@ -57,7 +57,7 @@ async function crashAtRandom(cluster: Cluster, countAcknowledged: () => number, 
   const restarting = new Set<Promise<void>>();
   for (let crashes = 0; crashes < CRASHES; ) {
     if (crashes % CRASHES_IN_A_ROW === 0)
-      await expect.poll(countAcknowledged, { timeout: 60_000 }).toBeGreaterThan(countAcknowledged() + 2 * WRITERS);
+      await expect.poll(countAcknowledged).toBeGreaterThan(countAcknowledged() + 2 * WRITERS);
     await pause(CRASH_EVERY_MS);
     const up = cluster.nodeIds.filter((id) => cluster.node(id).running);
     const victim = up[Math.floor(chance() * up.length)];
@@ -90,7 +90,6 @@ async function finalHashes(cluster: Cluster): Promise<string[]> {
 test(`seed ${SEED}: nothing acknowledged is lost in ${CRASHES} random crashes that are 200 ms apart`, {
   timeout: (CRASHES + 120) * 1000,
 }, async () => {
-  process.stdout.write(`GRAFT_SEED=${SEED}\n`);
   const leaders = new Leaders();
   let nats = "";
   const cluster = await startCluster({

@@ -20,7 +20,6 @@ import { ServerCluster } from "./server-routes.ts";
 
 const NODES = ["n1", "n2", "n3", "n4", "n5"];
 const TIMING = { ...DEFAULT_TIMING, electionTimeoutMinMs: 500, electionTimeoutMaxMs: 1000, heartbeatMs: 100 };
-const WITHIN = { timeout: 20_000, interval: 50 };
 const AWAY_MS = 10_000;
 
 const nothing = (): void => {};
@@ -79,7 +78,7 @@ class Five {
       const same = reports.every((report) => report.connected && report.leader === leader && report.term === term);
       return same && leader !== null ? { leader, term } : null;
     };
-    await expect.poll(view, WITHIN).not.toBeNull();
+    await expect.poll(view).not.toBeNull();
     return view() ?? this.agreed();
   }
 }
@@ -97,7 +96,7 @@ async function written(client: KvClient, key: string): Promise<void> {
       () => true,
       () => false,
     );
-  await expect.poll(put, WITHIN).toBe(true);
+  await expect.poll(put).toBe(true);
 }
 
 for (const kind of SAMPLED_SERVERS) {
@@ -105,7 +104,7 @@ for (const kind of SAMPLED_SERVERS) {
     async function setup(): Promise<Environment> {
       const nats = await ServerCluster.start(kind.executable ?? "", 3);
       onTestFinished(() => nats.close());
-      await expect.poll(() => nats.isJoined(), WITHIN).toBe(true);
+      await expect.poll(() => nats.isJoined()).toBe(true);
       const five = await Five.start(nats);
       await five.agreed();
       const { client, close } = await connectKv({ servers: nats.urls, name: "test", cluster: "routes" });
@@ -131,7 +130,7 @@ for (const kind of SAMPLED_SERVERS) {
         if (losesLead || losesMajority) expect(after.term - before.term).toBeLessThanOrEqual(3);
         else expect({ after, changes: five.leads.length }).toEqual({ after: before, changes });
         await server.start();
-        await expect.poll(() => nats.isJoined(), WITHIN).toBe(true);
+        await expect.poll(() => nats.isJoined()).toBe(true);
         await written(client, `s${i} is back`);
         expect(await five.agreed()).toEqual(after);
       }
@@ -146,7 +145,7 @@ for (const kind of SAMPLED_SERVERS) {
         const changes = five.leads.length;
         const server = await nats.serverOf(`graft-routes-${before.leader}`);
         await server?.kill();
-        await expect.poll(() => five.leads.length, WITHIN).toBeGreaterThan(changes);
+        await expect.poll(() => five.leads.length).toBeGreaterThan(changes);
         await written(client, `round ${round}`);
         const after = await five.agreed();
         expect(after.term).toBeGreaterThan(before.term);
@@ -154,7 +153,7 @@ for (const kind of SAMPLED_SERVERS) {
         expect(new Set(five.leads.map(({ term }) => term)).size).toBe(five.leads.length);
         expect(await nats.serverOf(`graft-routes-${before.leader}`)).not.toBe(server);
         await server?.start();
-        await expect.poll(() => nats.isJoined(), WITHIN).toBe(true);
+        await expect.poll(() => nats.isJoined()).toBe(true);
         expect(await five.agreed()).toEqual(after);
       }
     }, 180_000);
@@ -164,7 +163,7 @@ for (const kind of SAMPLED_SERVERS) {
       const before = await five.agreed();
       const changes = five.leads.length;
       await Promise.all(nats.servers.map((server) => server.kill()));
-      await expect.poll(() => five.reports().every(({ connected }) => !connected), WITHIN).toBe(true);
+      await expect.poll(() => five.reports().every(({ connected }) => !connected)).toBe(true);
       const sent = five.reports().map(({ traffic }) => traffic.framesSent);
       await passed(AWAY_MS);
       const away = five.reports();
@@ -181,7 +180,7 @@ for (const kind of SAMPLED_SERVERS) {
       // Once they agree, they go on agreeing.
       const beats = five.reports().map(({ heartbeats }) => heartbeats);
       const went = () => five.reports().every(({ heartbeats }, i) => heartbeats > (beats[i] ?? 0) + 20);
-      await expect.poll(went, WITHIN).toBe(true);
+      await expect.poll(went).toBe(true);
       expect(await five.agreed()).toEqual(after);
     }, 120_000);
   });

@@ -17,7 +17,7 @@ import { EXAMPLE, withNewKeys } from "../support/nats-keys.ts";
 import { ServerCluster } from "./server-routes.ts";
 
 const NODES = ["n1", "n2", "n3"];
-const WITHIN = { timeout: 30_000, interval: 50 };
+const REQUEST_OPTIONS = { timeout: 30_000 };
 const CALLS = 40;
 
 const nothing = (): void => {};
@@ -59,9 +59,9 @@ describe("a frozen server", () => {
       onTestFinished(() => rmSync(folder, { recursive: true }));
       const nats = await ServerCluster.start(kind.executable ?? "", 3, withNewKeys(EXAMPLE, folder));
       onTestFinished(() => nats.close());
-      await expect.poll(() => nats.isJoined(), WITHIN).toBe(true);
+      await expect.poll(() => nats.isJoined()).toBe(true);
       const [n1] = await startNodes(nats, folder);
-      await expect.poll(() => n1?.report().role, WITHIN).toBe("leader");
+      await expect.poll(() => n1?.report().role).toBe("leader");
       const servers = [nats.urls[2] ?? ""];
       const access = { servers, name: "test", cluster: "graft", callTimeoutMs: 30_000 };
       const kv = await connectKv({ ...access, nkeyFile: join(folder, "client.nk") });
@@ -69,8 +69,8 @@ describe("a frozen server", () => {
       await kv.client.put("before", Buffer.from("1"));
 
       nats.servers[0]?.freeze();
-      await expect.poll(() => n1?.report().traffic.reconnects, WITHIN).toBeGreaterThan(0);
-      await expect.poll(() => n1?.report().role, WITHIN).toBe("leader");
+      await expect.poll(() => n1?.report().traffic.reconnects).toBeGreaterThan(0);
+      await expect.poll(() => n1?.report().role).toBe("leader");
 
       // A client that sends each request once gets an answer to every one, although the frozen server receives some of them.
       const authenticator = nkeyAuthenticator(readFileSync(join(folder, "client.nk")));
@@ -80,7 +80,7 @@ describe("a frozen server", () => {
       const read = codec.encodeRequest({ type: "read", consistency: "stale", query: new Uint8Array() });
       for (const subject of ["propose", "propose.n1", "read", "read.n1"]) {
         const request = () =>
-          raw.request(`graft.graft.${subject}`, subject.startsWith("read") ? read : register, WITHIN);
+          raw.request(`graft.graft.${subject}`, subject.startsWith("read") ? read : register, REQUEST_OPTIONS);
         const answers = await Promise.all(Array.from({ length: CALLS }, request));
         expect(answers.map(({ data }) => codec.decodeResponse(data))).toContainEqual({
           ok: true,
@@ -98,7 +98,7 @@ describe("a frozen server", () => {
       onTestFinished(admin.close);
       for (let call = 0; call < 10; call++) {
         expect((await admin.client.list()).members).toHaveLength(3);
-        expect((await raw.request("$SRV.PING.graft-graft.n1", "", WITHIN)).json()).toMatchObject({ id: "n1" });
+        expect((await raw.request("$SRV.PING.graft-graft.n1", "", REQUEST_OPTIONS)).json()).toMatchObject({ id: "n1" });
       }
     });
 });

@@ -2,7 +2,7 @@
  * Five nodes, a process each, on three nats-servers joined by routes; servers and nodes are killed (SIGKILL) at random while
  * clients write, swap, delete and read. Nothing acknowledged is lost, all machines are equal, and the history is linearizable.
  *
- * GRAFT_KILL_SECONDS: how long (default 25; 600 with GRAFT_FULL=1). GRAFT_SEED: replays the choices of a run, not its timing.
+ * GRAFT_KILL_SECONDS: how long (default 25; 600 in the soak). TEST_SEED: replays the choices of a run, not its timing.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -18,17 +18,16 @@ import { isGraftError } from "../../src/lib/errors.ts";
 import { REAL_SERVERS } from "../conformance/servers.ts";
 import { random } from "../e2e/workload.ts";
 import { repeats } from "../support/repeats.ts";
+import { SEED } from "../support/seed.ts";
 import { OwnNodes } from "./own-nodes.ts";
 import { ServerCluster } from "./server-routes.ts";
 
 const SECONDS = Number(process.env.GRAFT_KILL_SECONDS ?? repeats(25, 600));
-const SEED = Number(process.env.GRAFT_SEED ?? Math.floor(Math.random() * 2 ** 31));
 const NODES = ["n1", "n2", "n3", "n4", "n5"];
 const KEYS = Array.from({ length: 20 }, (_, i) => `k${i}`);
 const CLIENTS = 6;
 const THINK_MS = 300;
 const ROUND = { downMsMax: 2_500, upMsMax: 2_500 };
-const WITHIN = { timeout: 60_000, interval: 100 };
 /** The current one where there is one. */
 const SERVER = REAL_SERVERS.findLast(({ missing }) => !missing)?.executable ?? null;
 
@@ -174,14 +173,13 @@ test.skipIf(SERVER === null)(
   `seed ${SEED}: ${SECONDS} s of killing servers and nodes lose nothing, and the history is linearizable${SERVER === null ? " (skipped: no nats-server)" : ""}`,
   { timeout: (SECONDS + 240) * 1000 },
   async () => {
-    process.stdout.write(`GRAFT_SEED=${SEED}\n`);
     const folder = mkdtempSync(join(tmpdir(), "graft-kills-"));
     onTestFinished(() => rmSync(folder, { recursive: true, force: true, maxRetries: 10 }));
     const nats = await ServerCluster.start(SERVER ?? "", 3);
     onTestFinished(() => nats.close());
     const nodes = new OwnNodes(NODES, folder, nats.urls);
     onTestFinished(() => nodes.close());
-    await expect.poll(() => allEqual(nodes), WITHIN).toBe(true);
+    await expect.poll(() => allEqual(nodes)).toBe(true);
     const history = new KvHistory();
     const client = async (name: string, number: number): Promise<Client> => {
       const options = { servers: nats.urls, name, cluster: "kills", callTimeoutMs: 1_500 };
@@ -195,9 +193,9 @@ test.skipIf(SERVER === null)(
     for (const one of clients) one.stop();
     await running;
     const reader = await client("reader", 0);
-    await expect.poll(() => allEqual(nodes), WITHIN).toBe(true);
+    await expect.poll(() => allEqual(nodes)).toBe(true);
     const kept = clients.flatMap((one) => one.kept);
-    for (const key of [...KEYS, ...kept]) await expect.poll(() => reader.call(key, { type: "get" }), WITHIN).toBe(true);
+    for (const key of [...KEYS, ...kept]) await expect.poll(() => reader.call(key, { type: "get" })).toBe(true);
     const operations = history.operations();
     const counts = { ...Object.fromEntries(kills), terms: new Set(nodes.leads.map(({ term }) => term)).size };
     const outage = Math.round(longestOutageMs(operations));

@@ -3,7 +3,7 @@ import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { expect, onTestFinished, vi } from "vitest";
+import { expect, onTestFinished } from "vitest";
 import {
   type ConnectOptions,
   connect,
@@ -14,6 +14,7 @@ import {
 } from "../../src/index.ts";
 import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { FEATURE_LEVEL_MAX } from "../../src/lib/raft/core/types.ts";
+import { eventually } from "../support/eventually.ts";
 import { testFolder } from "../support/live-cluster.ts";
 import { withNewKeys } from "../support/nats-keys.ts";
 import { libraryUrl, releasedLibrary, type Version } from "./released.ts";
@@ -23,10 +24,6 @@ const PROGRAM = fileURLToPath(new URL("upgrade-node.mjs", import.meta.url));
 export const CLUSTER = "graft";
 /** Nothing takes this long unless it is stuck, even on a busy machine. */
 const PATIENCE_MS = 30_000;
-
-/** Repeats `check` until it stops throwing, and returns its result. */
-export const eventually = <T>(check: () => T | Promise<T>): Promise<T> =>
-  vi.waitFor(check, { timeout: PATIENCE_MS, interval: 25 });
 
 type Method = "report" | "stateHash" | "transferLeadership" | "changeMembers" | "close";
 

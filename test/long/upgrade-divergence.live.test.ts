@@ -3,9 +3,10 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { connectClient } from "../../src/index.ts";
+import { eventually } from "../support/eventually.ts";
 import { testFolder } from "../support/live-cluster.ts";
 import { distOf, releasedMissing, releasedSkipNote } from "./released.ts";
-import { CLUSTER, eventually, MixedCluster } from "./upgrade-cluster.ts";
+import { CLUSTER, MixedCluster } from "./upgrade-cluster.ts";
 
 const RELEASED_CONFIGURATION = new URL("../released/fixtures/nats-server-2ca22b8.conf", import.meta.url);
 

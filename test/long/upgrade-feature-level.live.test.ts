@@ -1,8 +1,9 @@
 /** What nodes and clients of version 0.1.0 meet once a cluster has raised its feature level. */
 import { cpSync, rmSync } from "node:fs";
 import { beforeAll, describe, expect, test } from "vitest";
+import { eventually } from "../support/eventually.ts";
 import { distOf, releasedMissing, releasedSkipNote } from "./released.ts";
-import { eventually, MixedCluster } from "./upgrade-cluster.ts";
+import { MixedCluster } from "./upgrade-cluster.ts";
 
 const IDS = ["a", "b", "c"];
 const VALUE = Buffer.from("v");

@@ -1,7 +1,7 @@
 /** A client that holds a lock, an ephemeral key and a watch of all keys, and notices if it loses any of them. */
 import { expect } from "vitest";
 import type { Graft, Grant, KvChange } from "../../src/index.ts";
-import { eventually } from "./upgrade-cluster.ts";
+import { eventually } from "../support/eventually.ts";
 
 export class Holder {
   readonly graft: Graft;

@@ -1,7 +1,8 @@
 /** The calls on keys that version 0.2.0 lacks, while a cluster of that version is upgraded. The keys begin with "n". */
 import { expect } from "vitest";
 import type { Graft } from "../../src/index.ts";
-import { eventually, type UpgradeChecks } from "./upgrade-cluster.ts";
+import { eventually } from "../support/eventually.ts";
+import type { UpgradeChecks } from "./upgrade-cluster.ts";
 
 const NUMBER = {
   "~standard": {

@@ -1,7 +1,8 @@
 /** Namespaces and the memory alarm need feature level 3. This is what clients and tools meet before and after the last node is upgraded. */
 import { beforeAll, describe, expect, test } from "vitest";
+import { eventually } from "../support/eventually.ts";
 import { distOf, releasedLibrary, releasedMissing, releasedSkipNote } from "./released.ts";
-import { CLUSTER, eventually, MixedCluster } from "./upgrade-cluster.ts";
+import { CLUSTER, MixedCluster } from "./upgrade-cluster.ts";
 
 /** With this flag a node takes its container's limit for 1 MB, so it is beyond its memory budget from the start. */
 const SHORT_OF_MEMORY = "--import=data:text/javascript,process.constrainedMemory=()=>1e6";

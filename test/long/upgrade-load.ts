@@ -7,7 +7,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { expect, onTestFinished } from "vitest";
 import type { KvChange, KvClient } from "../../src/index.ts";
-import { eventually } from "./upgrade-cluster.ts";
+import { eventually } from "../support/eventually.ts";
 
 const PREFIX = "load/";
 /** Unless a test waits for its progress, a worker pauses between rounds, and leaves the CPU to the nodes that are starting. */

@@ -1,7 +1,8 @@
 /** Shared locks, locks on several names and mixed limits, while a cluster and its clients are upgraded from version 0.2.0. */
 import { expect } from "vitest";
 import type { Graft, LockOptions } from "../../src/index.ts";
-import { eventually, type UpgradeChecks } from "./upgrade-cluster.ts";
+import { eventually } from "../support/eventually.ts";
+import type { UpgradeChecks } from "./upgrade-cluster.ts";
 
 /** Holds a lock through `request`, which both versions have. Resolves, once granted, to the function that releases it. */
 function request({ locks }: Graft, name: string, options: LockOptions = {}) {

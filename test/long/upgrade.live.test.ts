@@ -2,9 +2,10 @@
 import { fileURLToPath } from "node:url";
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { clusterStatus, connectClient, connectKv, type Graft } from "../../src/index.ts";
+import { eventually } from "../support/eventually.ts";
 import { Program } from "../support/program.ts";
 import { distOf, releasedMissing, releasedSkipNote } from "./released.ts";
-import { CLUSTER, eventually, MixedCluster } from "./upgrade-cluster.ts";
+import { CLUSTER, MixedCluster } from "./upgrade-cluster.ts";
 import { Load } from "./upgrade-load.ts";
 
 const IDS = ["a", "b", "c"];

@@ -1,17 +1,17 @@
 /**
  * Random single faults that cost a leader its leadership, done to real workers: the record names the fault in at least 95 of 100, and never
- * blames another node for good. `WHY_FAULTS` (default 10) and `WHY_SEED` say how many, and which; both are printed.
+ * blames another node for good. `WHY_FAULTS` (default 10) and `TEST_SEED` say how many, and which; both are printed.
  */
 import { expect, test } from "vitest";
 import type { Cluster } from "../../src/lab/cluster/cluster.ts";
 import type { WhyCause } from "../../src/lib/operations/diagnostics/leader-change/explain.ts";
 import { leaderOf, Sabotage } from "../lib/operations/diagnostics/leader-change/saboteur.ts";
 import { repeats } from "../support/repeats.ts";
+import { SEED } from "../support/seed.ts";
 
 /** A few trials may have more bad luck than 5%. */
 const MISSES_MIN = 2;
 const COUNT = Number(process.env.WHY_FAULTS ?? repeats(10, 40));
-const SEED = Number(process.env.WHY_SEED ?? Date.now() % 1_000_000);
 
 /** mulberry32 */
 function seededRandom(seed: number): () => number {

@@ -18,9 +18,6 @@ interface OkResponse {
   readonly result: string;
 }
 
-/** A raw request is not retried by a client, so a test repeats it if the leader changes on a busy machine. */
-export const PATIENT = { timeout: 15_000 };
-
 export function fixturesOf<Manifest>(commit: string) {
   const root = join(import.meta.dirname, "fixtures", commit);
   const manifest: Manifest = JSON.parse(readFileSync(join(root, "manifest.json"), "utf8"));

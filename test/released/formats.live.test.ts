@@ -18,7 +18,7 @@ import { batchFrom, createClientCodec } from "../../src/lib/wire/listener-codec.
 import { answerFrom, requestFrom } from "../../src/lib/wire/members-messages.ts";
 import { noKeys } from "../../src/lib/wire/signature.ts";
 import { fromHex, toHex } from "../lib/wire/bytes.ts";
-import { type Exchange, fixturesOf, okResponse, PATIENT, rawClient } from "./fixture-files.ts";
+import { type Exchange, fixturesOf, okResponse, rawClient } from "./fixture-files.ts";
 
 interface Manifest {
   readonly clusterId: string;
@@ -60,10 +60,10 @@ test("a cluster starts on released data folders with all its keys and sessions",
   const send = await rawClient(servers);
   // A command that is sent again gets its first response, and is not executed a second time.
   for (const exchange of [exchanges.inSnapshot, exchanges.inLog])
-    await expect.poll(() => send("propose", exchange), PATIENT).toEqual(okResponse(fromHex(exchange.response)));
+    await expect.poll(() => send("propose", exchange)).toEqual(okResponse(fromHex(exchange.response)));
   for (const exchange of [exchanges.get, exchanges.list]) {
     const { result } = okResponse(fromHex(exchange.response));
-    await expect.poll(() => send("read", exchange), PATIENT).toMatchObject({ result });
+    await expect.poll(() => send("read", exchange)).toMatchObject({ result });
   }
   expect(await entries()).toEqual(manifest.entries);
 });

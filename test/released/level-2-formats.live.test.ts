@@ -23,7 +23,8 @@ import { listenerIn } from "../../src/lib/wire/listener-events.ts";
 import { answerFrom } from "../../src/lib/wire/members-messages.ts";
 import { fromHex, toHex } from "../lib/wire/bytes.ts";
 import { testFolder } from "../support/live-cluster.ts";
-import { type Exchange, fixturesOf, okResponse, PATIENT, rawClient } from "./fixture-files.ts";
+import { POLL } from "../support/poll.ts";
+import { type Exchange, fixturesOf, okResponse, rawClient } from "./fixture-files.ts";
 import type definition from "./stock-machine.mjs";
 
 interface Manifest {
@@ -98,12 +99,12 @@ test("a cluster starts on the data folders with its keys, claims, sessions, curs
   const send = await rawClient(servers);
   // A command that is sent again gets its first response, and is not executed a second time.
   for (const exchange of Object.values(manifest.commands))
-    await expect.poll(() => send("propose", exchange), PATIENT).toEqual(okResponse(fromHex(exchange.response)));
+    await expect.poll(() => send("propose", exchange)).toEqual(okResponse(fromHex(exchange.response)));
   // The limits are left out, because later versions may list more of them.
   const { limits: _, ...reads } = manifest.reads;
   for (const [name, exchange] of Object.entries(reads)) {
     const { result } = okResponse(fromHex(exchange.response));
-    await expect.poll(() => send("read", exchange), { ...PATIENT, message: name }).toMatchObject({ result });
+    await expect.poll(() => send("read", exchange), { message: name }).toMatchObject({ result });
   }
   await expectState(graft, manifest.entries);
 
@@ -111,7 +112,7 @@ test("a cluster starts on the data folders with its keys, claims, sessions, curs
   onTestFinished(() => nats.close());
   const { request, response } = operator.trace;
   const { id, sentAtMs, members, prefix, store } = JSON.parse(response);
-  const options = { reply: "graft-operator.fixture.test", noMux: true, timeout: PATIENT.timeout };
+  const options = { reply: "graft-operator.fixture.test", noMux: true, timeout: POLL.timeout };
   const reply = await nats.request(`graft.fixture.operator.trace.${id}`, request, options);
   expect(traceFrom(reply.data)).toMatchObject({ id, sentAtMs, members, prefix, store: { keys: store.keys } });
 });
@@ -127,7 +128,7 @@ test.each([
   ["a restored folder opens", () => dataFolderOf("restored")],
 ])("%s without its ephemeral keys, and a TTL in it runs out", async (_, folder) => {
   const { graft } = await clusterOn([await folder()]);
-  await expect.poll(() => graft.kv.get("soon"), PATIENT).toBeNull();
+  await expect.poll(() => graft.kv.get("soon")).toBeNull();
   await expectState(
     graft,
     manifest.entries.filter((entry) => !entry.includes("/ephemeral ")),

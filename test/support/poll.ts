@@ -1,2 +1,2 @@
 /** How long and how often `expect.poll` and `eventually` try, in milliseconds. No test has a limit of its own. */
-export const POLL = { timeout: 60_000, interval: 25 };
+export const POLL = { timeout: 120_000, interval: 50 };

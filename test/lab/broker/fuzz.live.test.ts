@@ -1,18 +1,18 @@
-/** Replay a failure with FUZZ_SEED=<seed>; FUZZ_STREAMS sets how many. test/long has the million. */
+/** Replay a failure with TEST_SEED=<seed>; FUZZ_STREAMS sets how many. test/long has the million. */
 import { setImmediate as turn } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { startBroker } from "../../../src/lab/broker/server.ts";
 import { CONNECT, RawClient } from "../../conformance/raw-client.ts";
 import { randomOf } from "../../conformance/rng.ts";
 import { repeats } from "../../support/repeats.ts";
+import { SEED } from "../../support/seed.ts";
 import { mangled, parseMangled } from "./mangled.ts";
 
-const SEED = Number(process.env.FUZZ_SEED ?? Date.now() >>> 0);
 const STREAMS = Number(process.env.FUZZ_STREAMS ?? repeats(4_000, 20_000));
 
 test(`${STREAMS} mangled streams get responses that depend only on their bytes, and leak nothing in the broker`, async () => {
   const fuzzed = await parseMangled(STREAMS, randomOf(SEED), turn).catch((error: unknown) => {
-    throw new Error(`FUZZ_SEED=${SEED}`, { cause: error });
+    throw new Error(`TEST_SEED=${SEED}`, { cause: error });
   });
   const nothing = { subscriptions: 0, pendingBytes: 0 };
   expect({ seed: SEED, left: fuzzed.leftovers }).toEqual({ seed: SEED, left: [nothing, nothing] });

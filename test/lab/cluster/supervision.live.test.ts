@@ -113,7 +113,7 @@ test("when a hung worker is crashed, nodeStopped is emitted before its pending c
   const { leader } = await leaderOf(cluster);
   const hung = cluster.nodeIds.find((id) => id !== leader) ?? expect.fail("no follower");
   await cluster.node(hung).pause("60s");
-  await expect.poll(() => cluster.hungNodes, { timeout: 15_000 }).toContain(hung);
+  await expect.poll(() => cluster.hungNodes).toContain(hung);
   const restarted = cluster
     .node(hung)
     .report()

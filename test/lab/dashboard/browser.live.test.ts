@@ -16,7 +16,6 @@ import { type OperatorChannel, openOperatorChannel } from "../../../src/lib/oper
 import { requestStatus } from "../../../src/lib/operations/operator/status.ts";
 import { Running } from "../../e2e/run-cluster.ts";
 
-const SOON = { timeout: 30_000, interval: 100 };
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 const MARKUP = '<img src=x onerror="document.title=1">';
 
@@ -60,12 +59,12 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
     const click = (name: string, on = page) => on.getByRole("button", { name, exact: true }).click();
     const tab = (name: string, on = page) => on.getByRole("tab", { name }).click();
     const shows = (selector: string, on = page) =>
-      expect.poll(async () => (await on.locator(selector).allTextContents()).join("|"), SOON);
-    const count = (selector: string) => expect.poll(() => page.locator(selector).count(), SOON);
+      expect.poll(async () => (await on.locator(selector).allTextContents()).join("|"));
+    const count = (selector: string) => expect.poll(() => page.locator(selector).count());
     const status = () => requestStatus(operator, 1000);
     const value = async (key: string) => new TextDecoder().decode((await graft.kv.get(key))?.value);
     const hasEvent = (fields: object) =>
-      expect.poll(() => cluster.events, SOON).toContainEqual(expect.objectContaining(fields));
+      expect.poll(() => cluster.events).toContainEqual(expect.objectContaining(fields));
     const lastEvent = (type: string) => cluster.events.findLast((event: { type: string }) => event.type === type);
     const follower = async () => (await status()).nodes.find(({ role }) => role === "follower")?.id ?? "";
 
@@ -90,7 +89,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
         );
         return state === "healthy" && String(reported) === String(shown) ? null : { state, reported, shown };
       };
-      await expect.poll(difference, SOON).toBeNull();
+      await expect.poll(difference).toBeNull();
     }
 
     async function heal(): Promise<void> {
@@ -126,7 +125,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await count("#ring [data-kind=heartbeat]").toBeGreaterThan(0);
       const { node: old, term: oldTerm } = lastEvent("leaderChange");
       await click("Crash the leader");
-      await expect.poll(() => lastEvent("why").why.previous, SOON).toBe(old);
+      await expect.poll(() => lastEvent("why").why.previous).toBe(old);
       const { leader, term } = lastEvent("why").why;
       await shows("#why-title").toBe(`Why ${leader} won term ${term}`);
       await shows("#why dd").toContain(`${old} died.`);
@@ -203,7 +202,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       for (const [selector = "", name = "", type, mark = ""] of faults) {
         await choose(selector, name);
         await count(mark).toBe(1);
-        await expect.poll(() => lastEvent("faultBegan").active.fault.type, SOON).toBe(type);
+        await expect.poll(() => lastEvent("faultBegan").active.fault.type).toBe(type);
         await choose(onLink, "Heal all");
         await count(mark).toBe(0);
       }
@@ -219,7 +218,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await choose(onNode, "Restart");
       await agreesWithApi();
       await choose(onNode, "Make leader");
-      await expect.poll(async () => (await status()).leader, SOON).toBe(node);
+      await expect.poll(async () => (await status()).leader).toBe(node);
       await click("Add a node");
       await count("#ring .node").toBe(4);
       await shows("#toast").toContain("n4");
@@ -269,7 +268,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await page.getByLabel("Key", { exact: true }).fill("<b>名</b>");
       await page.getByLabel("Value").fill(MARKUP);
       await click("Write");
-      await expect.poll(() => value("<b>名</b>"), SOON).toBe(MARKUP);
+      await expect.poll(() => value("<b>名</b>")).toBe(MARKUP);
       await page.getByLabel("Filter by prefix").fill("<b>");
       await shows("#keys td").toBe(`<b>名</b>|${MARKUP}|${(await graft.kv.get("<b>名</b>"))?.revision}`);
       await page.getByLabel("Filter by prefix").fill("");

@@ -7,8 +7,6 @@ import { DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
 import { Running } from "../../e2e/run-cluster.ts";
 import { followDashboard } from "./stream.ts";
 
-const SOON = { timeout: 30_000 };
-
 test("a first visitor can replay the first election, and `graft dashboard` shows the same cluster", async () => {
   const cluster = new Running(["--size", "3", "--json", "--dashboard", "0"]);
   onTestFinished(() => void cluster.child.kill("SIGINT"));
@@ -21,7 +19,7 @@ test("a first visitor can replay the first election, and `graft dashboard` shows
   const remote = await followDashboard(String((await attached.line(({ type }) => type === "dashboard")).url));
 
   const firstElection = () => own.model.leaderships[0] && own.model.history.election(own.model.leaderships[0]);
-  await expect.poll(firstElection, SOON).toBeTruthy();
+  await expect.poll(firstElection).toBeTruthy();
   const votes = own.model.history
     .between(0, firstElection()?.wonMs ?? 0)
     .filter((one) => one.received?.kind === "voteResponse");
@@ -30,10 +28,10 @@ test("a first visitor can replay the first election, and `graft dashboard` shows
   await remote.post("command", "put forbidden 1");
   await own.post("command", "put greeting hello");
   for (const { model } of [own, remote])
-    await expect.poll(() => model.store?.store.keys, SOON).toMatchObject([{ key: "greeting", text: "hello" }]);
+    await expect.poll(() => model.store?.store.keys).toMatchObject([{ key: "greeting", text: "hello" }]);
   const logsOf = ({ nodes }: typeof own) =>
     JSON.stringify(nodes().map(({ id, view }) => [id, view?.role, view?.terms, view?.commit]));
-  await expect.poll(() => logsOf(remote) === logsOf(own), SOON).toBe(true);
+  await expect.poll(() => logsOf(remote) === logsOf(own)).toBe(true);
   expect(remote.model.about).toMatchObject({ isAttached: true, takesCommands: false });
 
   attached.child.kill("SIGINT");

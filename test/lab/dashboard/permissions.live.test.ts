@@ -7,7 +7,6 @@ import { REAL_SERVERS } from "../../conformance/servers.ts";
 import { clusterUnder, EXAMPLE, RELEASED } from "../../lib/operations/operator/cluster-under.ts";
 import { followDashboard } from "./stream.ts";
 
-const SOON = { timeout: 30_000 };
 const executable = REAL_SERVERS.find((server) => server.executable !== null)?.executable ?? null;
 
 async function dashboardOf(options: OperatorOptions) {
@@ -23,11 +22,11 @@ test.skipIf(executable === null)(
   async () => {
     const { as } = await clusterUnder(EXAMPLE, executable);
     const [operator, client] = await Promise.all([dashboardOf(as("admin")), dashboardOf(as("client"))]);
-    await expect.poll(() => operator.model.leaderships[0]?.why?.cause, SOON).toBe("firstElection");
-    await expect.poll(() => operator.nodes().map(({ view }) => view?.terms.length), SOON).toEqual([1, 1, 1]);
-    await expect.poll(() => operator.model.store?.store.keyCount, SOON).toBe(0);
+    await expect.poll(() => operator.model.leaderships[0]?.why?.cause).toBe("firstElection");
+    await expect.poll(() => operator.nodes().map(({ view }) => view?.terms.length)).toEqual([1, 1, 1]);
+    await expect.poll(() => operator.model.store?.store.keyCount).toBe(0);
     expect(operator.model.about?.blindSpots).toEqual([]);
-    await expect.poll(() => client.model.about?.blindSpots, SOON).toEqual(["permission"]);
+    await expect.poll(() => client.model.about?.blindSpots).toEqual(["permission"]);
     expect([client.nodes(), client.model.store]).toEqual([[], null]);
   },
 );
@@ -38,14 +37,12 @@ test.skipIf(executable === null)(
     const { as } = await clusterUnder(RELEASED, executable);
     const { model, nodes } = await dashboardOf(as("admin"));
     await expect
-      .poll(
-        () =>
-          nodes()
-            .map(({ view }) => view?.role)
-            .sort(),
-        SOON,
+      .poll(() =>
+        nodes()
+          .map(({ view }) => view?.role)
+          .sort(),
       )
       .toEqual(["follower", "follower", "leader"]);
-    await expect.poll(() => model.about?.blindSpots, SOON).toEqual(["permission", "events"]);
+    await expect.poll(() => model.about?.blindSpots).toEqual(["permission", "events"]);
   },
 );

@@ -178,7 +178,7 @@ test("a server in lame duck mode is used until another one accepts the login, wh
     "workers",
   );
   lame.accepted[0]?.socket.write(infoWith({ ldm: true, connect_urls: [hostOf(other)] }));
-  await expect.poll(() => other.accepted.length, { timeout: 20_000 }).toBe(1);
+  await expect.poll(() => other.accepted.length).toBe(1);
   expect([link.publish("last", new Uint8Array()), reported]).toEqual([true, []]);
   other.accepted[0]?.socket.write(INFO);
   await lame.accepted[0]?.closed;
@@ -330,7 +330,7 @@ describe.skipIf(opensslMissing)(`by TLS${opensslMissing ? " (skipped: no openssl
     const signed = pemOf(authority.sign("own", "IP:127.0.0.1"));
     const { url, accepted } = await greeter(() => false, { signed });
     const connecting = connectNats({ servers: [url], name: "n1", timeoutMs: 50_000, tls: { caFile: authority.cert } });
-    await expect.poll(() => accepted.length, { timeout: 30_000 }).toBe(2);
+    await expect.poll(() => accepted.length).toBe(2);
     await accepted[1]?.closed;
     accepted[0]?.socket.write(infoWith({ tls_required: true }));
     await (await connecting).close();

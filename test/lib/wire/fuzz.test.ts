@@ -1,5 +1,5 @@
 /**
- * Frames that nobody should send. Replay a failure with `FUZZ_SEED=<seed>` and the same command; FUZZ_FRAMES sets
+ * Frames that nobody should send. Replay a failure with `TEST_SEED=<seed>` and the same command; FUZZ_FRAMES sets
  * how many.
  */
 import { expect, test } from "vitest";
@@ -11,9 +11,9 @@ import type { Frame } from "../../../src/lib/raft/ports/codec.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
 import { createClientCodec } from "../../../src/lib/wire/listener-codec.ts";
 import { repeats } from "../../support/repeats.ts";
+import { SEED } from "../../support/seed.ts";
 import { toHex } from "./bytes.ts";
 
-const SEED = Number(process.env.FUZZ_SEED ?? (Date.now() ^ (process.pid << 16)) >>> 0) >>> 0;
 const FRAMES = Number(process.env.FUZZ_FRAMES ?? repeats(200_000, 1_000_000));
 
 /** xorshift32; state is never 0. */
@@ -226,13 +226,13 @@ test(`decoding ${FRAMES - SHARE} mutated frames never throws and yields only val
       if (!decoded.ok) outcome = decoded.problem;
       else if (!frameIsValid(decoded.frame)) throw new Error(`accepted: ${JSON.stringify(decoded.frame)}`);
     } catch (cause) {
-      throw new Error(`FUZZ_SEED=${SEED} frame ${index} ${toHex(bytes)}`, { cause });
+      throw new Error(`TEST_SEED=${SEED} frame ${index} ${toHex(bytes)}`, { cause });
     }
     outcomes.set(outcome, (outcomes.get(outcome) ?? 0) + 1);
   }
   // A fuzz that never gets past the first check proves nothing: every way out must have been taken.
   for (const outcome of ["accepted", "malformed", "unknownVersion", "unknownBody", "outOfRange"]) {
-    expect(outcomes.get(outcome) ?? 0, `FUZZ_SEED=${SEED} ${outcome}`).toBeGreaterThan(FRAMES / 10_000);
+    expect(outcomes.get(outcome) ?? 0, `TEST_SEED=${SEED} ${outcome}`).toBeGreaterThan(FRAMES / 10_000);
   }
 });
 
@@ -300,10 +300,10 @@ test.each([
       const outcome = outcomeOf(index % 2 === 0 ? bytes : Buffer.from(bytes.buffer, 0, bytes.length));
       outcomes.set(outcome, (outcomes.get(outcome) ?? 0) + 1);
     } catch (cause) {
-      throw new Error(`FUZZ_SEED=${SEED} message ${index} ${toHex(bytes)}`, { cause });
+      throw new Error(`TEST_SEED=${SEED} message ${index} ${toHex(bytes)}`, { cause });
     }
   }
   for (const outcome of ["accepted", "malformed", "unknownBody", "outOfRange"]) {
-    expect(outcomes.get(outcome) ?? 0, `FUZZ_SEED=${SEED} ${outcome}`).toBeGreaterThan(SHARE / 10_000);
+    expect(outcomes.get(outcome) ?? 0, `TEST_SEED=${SEED} ${outcome}`).toBeGreaterThan(SHARE / 10_000);
   }
 });

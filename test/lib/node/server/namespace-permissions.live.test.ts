@@ -2,7 +2,7 @@
  * Namespaces on real servers, under the permissions that `natsConfig` prints. Every other user sends every request of the protocol with
  * the session, lease, fence, cursor and reply prefix of the namespace `bank`.
  */
-import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { connect } from "../../../../src/lib/client/connect.ts";
 import { connectNats, type NatsOptions } from "../../../../src/lib/nats/connection.ts";
 import { connectOperator } from "../../../../src/lib/operations/manage/operator.ts";
@@ -22,6 +22,7 @@ import {
   storeResults,
 } from "../../../../src/lib/wire/store-codec.ts";
 import { REAL_SERVERS } from "../../../conformance/servers.ts";
+import { eventually } from "../../../support/eventually.ts";
 import { clusterUnder } from "../../operations/operator/cluster-under.ts";
 
 const codec = createClientCodec();
@@ -153,14 +154,14 @@ describe.each(REAL_SERVERS)("$name", ({ executable }) => {
     };
     const operator = await connectOperator(as("admin"));
     onTestFinished(() => operator.close());
-    for (const name of ["bank", "shop"]) await vi.waitFor(() => operator.createNamespace(name), 20_000);
+    for (const name of ["bank", "shop"]) await eventually(() => operator.createNamespace(name));
 
     const bank = await rawUser(login("bank"), BANK_INBOX);
     const write = (message: ClientRequest) => bank.result(`${BANK}.propose`, message);
     const registration = await bank.request(`${BANK}.propose`, { type: "register" });
     const clientId = registration.type === "ok" ? registration.index : 0;
     const cursorNow = async () => (await bank.result(`${BANK}.read`, read({ watch: {} })))?.watch?.cursor ?? {};
-    const cursor = await vi.waitFor(async () => {
+    const cursor = await eventually(async () => {
       const now = await cursorNow();
       expect(now).toHaveProperty("history");
       return now;

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { PassThrough, Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
-import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { type Cluster, type Graft, startCluster } from "../../../../src/index.ts";
 import { backup, backupOver, sourcesIn } from "../../../../src/lib/operations/backup/backup.ts";
 import { TRANSFERS_MAX } from "../../../../src/lib/operations/backup/backup-source.ts";
@@ -15,14 +15,13 @@ import { openOperatorChannel } from "../../../../src/lib/operations/operator/cha
 import type { Alarm } from "../../../../src/lib/operations/operator/node-status.ts";
 import { clusterStatus } from "../../../../src/lib/operations/operator/status.ts";
 import { NamedStream } from "../../../../src/lib/platform/named-stream.ts";
+import { eventually } from "../../../support/eventually.ts";
 import { STEADY, testFolder } from "../../../support/live-cluster.ts";
 
 let dataDir: string;
 let cluster: Cluster;
 let graft: Graft;
 let target: { cluster: string; servers: readonly string[]; callTimeoutMs: number };
-
-const eventually = <T>(check: () => Promise<T>): Promise<T> => vi.waitFor(check, 30_000);
 
 const healthy = () =>
   eventually(async () => {

@@ -1,11 +1,12 @@
 /** The operator's channel on real servers, under the example configuration and under the one that was released with version 0.1. */
 import { join } from "node:path";
-import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { connectKv } from "../../../../src/lib/client/session/connect.ts";
 import { connectNats } from "../../../../src/lib/nats/connection.ts";
 import { backup } from "../../../../src/lib/operations/backup/backup.ts";
 import { clusterStatus } from "../../../../src/lib/operations/operator/status.ts";
 import { REAL_SERVERS } from "../../../conformance/servers.ts";
+import { eventually } from "../../../support/eventually.ts";
 import { testFolder } from "../../../support/live-cluster.ts";
 import { clusterUnder, EXAMPLE, RELEASED } from "./cluster-under.ts";
 
@@ -14,7 +15,7 @@ const NO_BACKUP = { code: "BACKUP_FAILED", values: { reason: "notPermitted" } };
 describe.each(REAL_SERVERS)("$name", ({ executable }) => {
   test.skipIf(executable === null)("only the operator can ask for the status and read the replies", async () => {
     const { log, as } = await clusterUnder(EXAMPLE, executable);
-    await vi.waitFor(async () => expect((await clusterStatus(as("admin"))).state).toBe("healthy"), 20_000);
+    await eventually(async () => expect((await clusterStatus(as("admin"))).state).toBe("healthy"));
     const file = join(await testFolder(), "backup");
     expect(await backup(file, as("admin"))).toMatchObject({ cluster: "graft" });
     for (const user of ["client", "n1"]) {

@@ -1,15 +1,14 @@
 /** The probes, the metrics and the status of real nodes. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { startBroker } from "../../../../src/lab/broker/server.ts";
 import { startNode } from "../../../../src/lib/node/start-node.ts";
 import { clusterStatus } from "../../../../src/lib/operations/operator/status.ts";
 import { createProbes } from "../../../../src/lib/operations/probes/probes.ts";
 import { ownCluster } from "../../../e2e/own-cluster.ts";
+import { eventually } from "../../../support/eventually.ts";
 import { nobodysAddress, STEADY, testFolder } from "../../../support/live-cluster.ts";
-
-const eventually = (check: () => Promise<void>): Promise<void> => vi.waitFor(check, { timeout: 30_000, interval: 10 });
 
 const valuesIn = (text: string): Record<string, number> =>
   Object.fromEntries([...text.matchAll(/^graft_(\S+) (\S+)$/gm)].map(([, name, value]) => [name, Number(value)]));

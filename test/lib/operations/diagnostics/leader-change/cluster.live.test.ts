@@ -44,7 +44,7 @@ test("a crash, a hand-over, a removal and a stop are told apart", async () => {
 
   const fourth = await leaderOf(cluster);
   // With one node down, the removal is refused until the leader has heard from the restarted node.
-  await expect.poll(() => cluster.remove(fourth.leader).then(() => "removed"), { timeout: 20_000 }).toBe("removed");
+  await expect.poll(() => cluster.remove(fourth.leader).then(() => "removed")).toBe("removed");
   expect(await sabotage.why(fourth.term)).toMatchObject({ cause: "removed", blamed: [fourth.leader] });
 });
 
