@@ -1,15 +1,18 @@
 // Checks esbuild's metafile for the rules that the import statements alone do not show.
 import { readFileSync } from "node:fs";
 import { join, posix } from "node:path";
-import { ROOT } from "./project.mjs";
+import { BUNDLED_PACKAGES } from "./bundles.mjs";
+import { ROOT, readJson } from "./project.mjs";
 
-/** Returns the source files in `entry` and in every chunk that it loads through imports of the given kinds. */
+/** Returns the source files in `entry` and in every chunk that it loads through imports of the given kinds. An installed package counts as `node_modules/NAME/`. */
 function sourcesLoadedBy(outputs, entry, importKinds) {
   const files = new Set([entry]);
   for (const file of files)
     for (const { path, kind, external } of outputs[file].imports)
       if (!external && importKinds.includes(kind)) files.add(path);
-  return [...files].flatMap((file) => Object.keys(outputs[file].inputs));
+  const installed = ({ imports }) =>
+    imports.filter(({ external }) => external).map(({ path }) => `node_modules/${path.split("/")[0]}/`);
+  return [...files].flatMap((file) => [...Object.keys(outputs[file].inputs), ...installed(outputs[file])]);
 }
 
 const labFilesIn = (outputs, entry, importKinds) =>
@@ -32,9 +35,7 @@ const clientInNodeCommand = (outputs) =>
   Object.keys(outputs)
     .filter((file) => /^src\/cli\/(bin\/graft|commands\/node)\.ts$/.test(outputs[file].entryPoint))
     .flatMap((file) => sourcesLoadedBy(outputs, file, ["import-statement"]))
-    .filter((source) =>
-      /^src\/lib\/client\/graft\.ts$|node_modules\/(nats\/index|protobufjs\/minimal)\.js$/.test(source),
-    )
+    .filter((source) => /^src\/lib\/client\/graft\.ts$|node_modules\/(nats\/index\.js|protobufjs\/)$/.test(source))
     .map((source) => `graft node loads ${source} in its main thread.`);
 
 /** Only a typed state machine needs Immer. */
@@ -62,6 +63,21 @@ const misplacedFiles = (outputs) =>
         ),
     );
 
+/** Only the listed packages, and what they depend on, may be copied into dist/. */
+function unlistedCopies(outputs) {
+  const allowed = new Set(BUNDLED_PACKAGES);
+  for (const name of allowed) {
+    const { dependencies = {} } = readJson(join(ROOT, "node_modules", name, "package.json"));
+    for (const dependency of Object.keys(dependencies)) allowed.add(dependency);
+  }
+  const copied = Object.values(outputs)
+    .flatMap(({ inputs }) => Object.keys(inputs))
+    .flatMap((source) => /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(source)?.[1] ?? []);
+  return [...new Set(copied)]
+    .filter((name) => !allowed.has(name))
+    .map((name) => `dist/ holds a copy of ${name}. Add the package to the dependencies in package.json.`);
+}
+
 /** Returns one sentence for each violation. */
 export const bundleViolations = (outputs) => [
   ...labFilesIn(outputs, "dist/workers/raft-node.cjs", []),
@@ -73,4 +89,5 @@ export const bundleViolations = (outputs) => [
   ...eagerPromClient(outputs, "dist/index.js", ["import-statement"]),
   ...eagerPromClient(outputs, "dist/workers/node-library.cjs", []),
   ...misplacedFiles(outputs),
+  ...unlistedCopies(outputs),
 ];

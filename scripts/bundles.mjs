@@ -1,10 +1,23 @@
 // The esbuild configuration. The build uses it, and so does the mutant runner, which adds a plugin that changes the sources.
 import { join, sep } from "node:path";
 import { build } from "esbuild";
-import { ROOT } from "./project.mjs";
+import { ROOT, readJson } from "./project.mjs";
 
 /** The entries of the package: the file name in dist/, without its extension, and the source file. */
 export const PACKAGE_ENTRIES = { index: "src/index.ts", client: "src/client.ts", lab: "src/lab/index.ts" };
+
+/**
+ * The packages of which dist/ holds a copy, because this file alters them or builds them for browsers. A user cannot update a copy, so
+ * package.json pins each of them, and SECURITY.md names them.
+ */
+export const BUNDLED_PACKAGES = ["nats", "immer", "string-width", "uplot"];
+
+/** These are loaded from node_modules, where `npm audit fix` can patch them. */
+const INSTALLED_PACKAGES = Object.keys(readJson(join(ROOT, "package.json")).dependencies).filter(
+  (name) => !BUNDLED_PACKAGES.includes(name),
+);
+
+const BENCHMARK_PACKAGES = ["echarts", "@resvg/resvg-js", "dejavu-fonts-ttf", "etcd3"];
 
 const COMMANDS = ["graft", "cluster", "node", "kv", "members", "simulate"];
 
@@ -22,17 +35,12 @@ const COMPACT = { minifyWhitespace: true, minifySyntax: true, lineLimit: 200 };
 
 const MAPPED = { sourcemap: "linked", sourcesContent: false };
 
-/**
- * Leaves out what the package does not use, and every thread would load: JetStream, services and the benchmark, which are half of the
- * NATS client; `long`, which plain-numbers.ts turns off; and the threads of pino's transports.
- */
+/** Leaves out what the package does not use, and every thread would load: JetStream, services and the benchmark, which are half of `nats`. */
 const withoutUnusedModules = {
   name: "without-unused-modules",
   setup(bundler) {
     const filter = /[\\/]nats[\\/]lib[\\/](jetstream[\\/]\w+|nats-base-client[\\/](bench|service|serviceclient))\.js$/;
     bundler.onLoad({ filter }, () => ({ contents: "" }));
-    bundler.onLoad({ filter: /node_modules[\\/]thread-stream[\\/]/ }, () => ({ contents: "" }));
-    bundler.onLoad({ filter: /node_modules[\\/]long[\\/]/ }, () => ({ contents: "module.exports = null;" }));
   },
 };
 
@@ -86,8 +94,7 @@ export const moduleOptions = (version, plugins = []) => ({
   format: "esm",
   platform: "node",
   target: "node20.15",
-  // piscina starts a worker file that lies beside its own code. The others are development dependencies of the benchmarks.
-  external: ["piscina", "echarts", "@resvg/resvg-js", "dejavu-fonts-ttf", "etcd3"],
+  external: [...INSTALLED_PACKAGES, ...BENCHMARK_PACKAGES],
   define: {
     __GRAFT_VERSION__: JSON.stringify(version),
     // `nats` only tests whether ReadableStream exists, but reading the global makes Node load its web streams in every thread.
@@ -95,7 +102,7 @@ export const moduleOptions = (version, plugins = []) => ({
     // Immer omits some checks in production. Nodes whose environments differ would then apply one command differently.
     "process.env.NODE_ENV": '"development"',
   },
-  // Some dependencies are CommonJS modules and load Node's modules with require(). Any absolute path serves for those, whereas
+  // `nats` is a CommonJS module and loads Node's modules with require(). Any absolute path serves for those, whereas
   // import.meta.url is undefined in a program that bundles the package to CommonJS.
   banner: {
     js: 'import { createRequire as __createRequire } from "node:module"; const require = __createRequire(process.execPath);',

@@ -19,6 +19,8 @@ const OPTIONS = {
 const REQUESTS = ["ClientRequest", "ExtendedCommand", "StoreQuery"];
 const ANSWERS = ["ClientResponse", "StoreResult"];
 
+const TO_NUMBER = 'const $toNumber = (value) => (typeof value === "number" ? value : value.toNumber());';
+
 function loadSchema() {
   const files = readdirSync(join(ROOT, "proto")).sort();
   const root = protobuf.loadSync(files.map((file) => join(ROOT, "proto", file)));
@@ -45,17 +47,31 @@ const generate = (schema, options) =>
     pbjs.generate(schema, { ...OPTIONS, ...options }, (error, ...texts) => (error ? reject(error) : resolve(texts))),
   );
 
+/**
+ * Makes the code independent of protobufjs's global state, which the application may share. It gets a root of its own, and reads 64-bit
+ * fields as plain numbers. `force-number` changes only the types, and `===` between two equal `Long` objects would be false.
+ */
+const selfContained = (code) =>
+  code
+    .replace(/^const \$root = .*$/m, () => `const $root = {};\n\n${TO_NUMBER}`)
+    .replace(/\$util\.Long \? \$util\.Long\.fromBits\(0,0,\w+\) : 0/g, "0")
+    .replace(/reader\.\w+64\(\)/g, (read) => `$toNumber(${read})`)
+    .replace(
+      /(reader\.\w+64s)\(([\w.]+)\);/g,
+      (_, read, list) => `for (const item of ${read}([])) ${list}.push($toNumber(item));`,
+    );
+
 export async function generateProto(folder) {
   const write = (name, text) => writeFileSync(join(folder, name), text);
-  const [code, declarations] = await generate(loadSchema(), { root: "graft-ts", dts: true });
-  write("messages.js", code);
+  const [code, declarations] = await generate(loadSchema(), { dts: true });
+  write("messages.js", selfContained(code));
   write("messages.d.ts", declarations);
   for (const [name, messages, omitted] of [
     ["client-encoders", REQUESTS, "decode"],
     ["client-decoders", ANSWERS, "encode"],
   ]) {
-    const [part] = await generate(schemaOf(messages), { root: `graft-ts/${name}`, comments: false, [omitted]: false });
-    write(`${name}.js`, part);
+    const [part] = await generate(schemaOf(messages), { comments: false, [omitted]: false });
+    write(`${name}.js`, selfContained(part));
     write(`${name}.d.ts`, 'export { graft } from "./messages.js";\n');
   }
 }

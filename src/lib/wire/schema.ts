@@ -1,9 +1,4 @@
-/**
- * Exports the generated protobuf messages. Only this file and `client-schema.ts` import `generated/`, so `plain-numbers.ts` always
- * loads first.
- */
-import "./plain-numbers.ts";
-
+/** Exports the generated protobuf messages. Only this file and `client-schema.ts` import `generated/`. */
 import { graft } from "./generated/messages.js";
 
 export const { Envelope, AppendEntries, Configuration, ClientRequest, ClientResponse, FormationMessage } =

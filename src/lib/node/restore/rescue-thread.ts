@@ -4,12 +4,12 @@
  */
 import { Worker } from "node:worker_threads";
 import { proxy, wrap } from "comlink";
-import nodeEndpoint from "comlink/dist/esm/node-adapter.mjs";
+import nodeEndpoint from "comlink/dist/umd/node-adapter.js";
 import { GraftError, reasonOf } from "../../errors.ts";
 import type { BackupProgress } from "../../operations/backup/arguments.ts";
 import { isMachineDefinition } from "../../store/machine/definition.ts";
 import { machineUrl } from "../state-machine-module.ts";
-import { installErrorTransfer } from "../worker/error-transfer.ts";
+import { thrownByWorker } from "../worker/error-transfer.ts";
 import { WORKER_LIMITS, workerFile } from "../worker/worker-file.ts";
 import {
   checkedRescueOptions,
@@ -41,7 +41,6 @@ export async function runRescue(dataDir: string, given?: RescueOptions): Promise
 
 /** A callback that throws ends the worker wherever it is. That is safe, because a rescue may be cut off at any time. */
 async function rescueInWorker(job: RescueJob, options: RescueOptions): Promise<RescueOutcome> {
-  installErrorTransfer();
   const worker = new Worker(workerFile("rescue.js"), { name: "rescue", resourceLimits: WORKER_LIMITS });
   try {
     return await new Promise<RescueOutcome>((resolve, reject) => {
@@ -63,7 +62,8 @@ async function rescueInWorker(job: RescueJob, options: RescueOptions): Promise<R
           }
         },
       };
-      wrap<typeof performRescue>(nodeEndpoint(worker))(job, proxy(caller)).then(resolve, reject);
+      const perform = wrap<typeof performRescue>(nodeEndpoint(worker));
+      perform(job, proxy(caller)).then(resolve, (reason) => reject(thrownByWorker(reason)));
     });
   } finally {
     await worker.terminate();

@@ -1,5 +1,5 @@
-/** Comlink ships this adapter without types that Node's resolution finds. */
-declare module "comlink/dist/esm/node-adapter.mjs" {
+/** Comlink ships this adapter with types that do not fit Node's ports. */
+declare module "comlink/dist/umd/node-adapter.js" {
   import type { MessagePort, Worker } from "node:worker_threads";
   import type { Endpoint } from "comlink";
   export default function nodeEndpoint(port: MessagePort | Worker): Endpoint;

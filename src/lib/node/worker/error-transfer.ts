@@ -1,6 +1,8 @@
 /**
- * Carries errors between threads. Comlink alone keeps only an error's name, message and stack. This handler also keeps
- * the cause, and the class, code and values of a GraftError. Both threads install it before their first call.
+ * Carries errors between threads. Comlink alone keeps only an error's name, message and stack. This file also keeps
+ * the cause, and the class, code and values of a GraftError.
+ *
+ * Only our workers change Comlink's handlers. In the parent thread, the application may use the same copy of Comlink.
  */
 import { transferHandlers } from "comlink";
 import { GraftError, isGraftError } from "../../errors.ts";
@@ -31,19 +33,19 @@ function unpack({ name, message, stack, graft, cause }: WireError): Error {
   return error;
 }
 
-type Packed = { readonly error: WireError } | { readonly value: unknown };
-
-const packThrown = (value: unknown): Packed => (value instanceof Error ? { error: pack(value) } : { value });
-
-/** Replaces Comlink's handler for thrown values in this thread. */
+/** Makes this worker throw its errors as plain data, which Comlink passes on whole. */
 export function installErrorTransfer(): void {
   const original = transferHandlers.get("throw");
   if (original === undefined) throw new Error("this version of Comlink has no handler for thrown values");
   transferHandlers.set("throw", {
-    canHandle: original.canHandle,
-    serialize: (thrown: { value: unknown }) => [packThrown(thrown.value), []],
-    deserialize: (packed: Packed): never => {
-      throw "error" in packed ? unpack(packed.error) : packed.value;
-    },
+    ...original,
+    serialize: ({ value }: { value: unknown }) =>
+      original.serialize({ value: value instanceof Error ? { wireError: pack(value) } : value }),
   });
+}
+
+/** Returns what the worker threw, given the reason with which a call to it was rejected. */
+export function thrownByWorker(reason: unknown): unknown {
+  const packed = (reason as { readonly wireError?: WireError } | null | undefined)?.wireError;
+  return packed === undefined ? reason : unpack(packed);
 }

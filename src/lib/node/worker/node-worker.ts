@@ -7,11 +7,11 @@
 import { once } from "node:events";
 import { MessageChannel, type MessagePort, Worker } from "node:worker_threads";
 import { type Remote, wrap } from "comlink";
-import nodeEndpoint from "comlink/dist/esm/node-adapter.mjs";
+import nodeEndpoint from "comlink/dist/umd/node-adapter.js";
 import { GraftError } from "../../errors.ts";
 import { LeaseCell, newLeaseBuffer } from "../lease-cell.ts";
 import { DRAIN_MS_DEFAULT, LeaseGuard } from "../lease-guard.ts";
-import { installErrorTransfer } from "./error-transfer.ts";
+import { thrownByWorker } from "./error-transfer.ts";
 import type { LogLevel, NodeApi, NodeEvent, NodeSettings, NodeWorkerData, PlainError } from "./protocol.ts";
 import { WORKER_LIMITS, workerFile } from "./worker-file.ts";
 
@@ -44,8 +44,6 @@ export interface WorkerExit {
  * long.
  */
 const LINGER_MS = 500;
-
-installErrorTransfer();
 
 export class NodeWorker<Api extends NodeApi = NodeApi> {
   readonly #nodeId: string;
@@ -124,7 +122,7 @@ export class NodeWorker<Api extends NodeApi = NodeApi> {
     return new Promise<T>((resolve, reject) => {
       this.#calls.add(reject);
       invoke(this.#api)
-        .then(resolve, reject)
+        .then(resolve, (reason) => reject(thrownByWorker(reason)))
         .finally(() => this.#calls.delete(reject));
     });
   }

@@ -5,7 +5,7 @@
  */
 import { parentPort } from "node:worker_threads";
 import { expose } from "comlink";
-import nodeEndpoint from "comlink/dist/esm/node-adapter.mjs";
+import nodeEndpoint from "comlink/dist/umd/node-adapter.js";
 import { pino } from "pino";
 import { useThreadPool } from "../../storage/io.ts";
 import type { NodeEnvironment } from "../environment.ts";

@@ -1,4 +1,4 @@
-/** prom-client's registry alone. The package's entry would add its Node.js collectors and OpenTelemetry to the bundle. */
+/** prom-client's registry alone. The package's entry would also load its Node.js collectors and OpenTelemetry. */
 declare module "prom-client/lib/registry.js" {
   export default class Registry {
     /** The registry calls `get` for the metric's help, type and values. */

@@ -4,7 +4,9 @@ import $protobuf from "protobufjs/minimal.js";
 const $Reader = $protobuf.Reader, $util = $protobuf.util;
 const $Object = $util.global.Object, $undefined = $util.global.undefined, $Error = $util.global.Error, $RangeError = $util.global.RangeError;
 
-const $root = $protobuf.roots["graft-ts/client-decoders"] || ($protobuf.roots["graft-ts/client-decoders"] = {});
+const $root = {};
+
+const $toNumber = (value) => (typeof value === "number" ? value : value.toNumber());
 
 export const graft = $root.graft = (() => {
 
@@ -265,7 +267,7 @@ export const graft = $root.graft = (() => {
                                 this[keys[i]] = properties[keys[i]];
                 };
 
-                Done.prototype.index = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Done.prototype.index = 0;
                 Done.prototype.result = $util.newBuffer([]);
 
                 Done.decode = function (reader, length, _end, _depth, _target) {
@@ -298,7 +300,7 @@ export const graft = $root.graft = (() => {
                         case 1: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.index = value;
                                 else
                                     delete message.index;
@@ -348,7 +350,7 @@ export const graft = $root.graft = (() => {
                 Failure.prototype.leader = "";
                 Failure.prototype.nodes = "";
                 Failure.prototype.command = "";
-                Failure.prototype.resultBytes = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Failure.prototype.resultBytes = 0;
 
                 Failure.decode = function (reader, length, _end, _depth, _target) {
                     if (!(reader instanceof $Reader))
@@ -434,7 +436,7 @@ export const graft = $root.graft = (() => {
                         case 7: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.resultBytes = value;
                                 else
                                     delete message.resultBytes;
@@ -500,7 +502,7 @@ export const graft = $root.graft = (() => {
                 };
 
                 StoreResult.prototype.refusal = null;
-                StoreResult.prototype.leaseVersion = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                StoreResult.prototype.leaseVersion = 0;
                 StoreResult.prototype.transaction = null;
                 StoreResult.prototype.claim = null;
                 StoreResult.prototype.entry = null;
@@ -511,7 +513,7 @@ export const graft = $root.graft = (() => {
                 StoreResult.prototype.counter = null;
                 StoreResult.prototype.deletion = null;
                 StoreResult.prototype.keys = null;
-                StoreResult.prototype.keyCount = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                StoreResult.prototype.keyCount = 0;
 
                 StoreResult.decode = function (reader, length, _end, _depth, _target) {
                     if (!(reader instanceof $Reader))
@@ -549,7 +551,7 @@ export const graft = $root.graft = (() => {
                         case 3: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.leaseVersion = value;
                                 else
                                     delete message.leaseVersion;
@@ -618,7 +620,7 @@ export const graft = $root.graft = (() => {
                         case 14: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.keyCount = value;
                                 else
                                     delete message.keyCount;
@@ -765,9 +767,9 @@ export const graft = $root.graft = (() => {
                 };
 
                 Entry.prototype.key = "";
-                Entry.prototype.revision = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Entry.prototype.revision = 0;
                 Entry.prototype.value = $util.newBuffer([]);
-                Entry.prototype.ttlMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Entry.prototype.ttlMs = 0;
 
                 Entry.decode = function (reader, length, _end, _depth, _target) {
                     if (!(reader instanceof $Reader))
@@ -808,7 +810,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.revision = value;
                                 else
                                     delete message.revision;
@@ -826,7 +828,7 @@ export const graft = $root.graft = (() => {
                         case 4: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.ttlMs = value;
                                 else
                                     delete message.ttlMs;
@@ -938,8 +940,8 @@ export const graft = $root.graft = (() => {
                                 this[keys[i]] = properties[keys[i]];
                 };
 
-                Counter.prototype.value = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
-                Counter.prototype.revision = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Counter.prototype.value = 0;
+                Counter.prototype.revision = 0;
 
                 Counter.decode = function (reader, length, _end, _depth, _target) {
                     if (!(reader instanceof $Reader))
@@ -971,7 +973,7 @@ export const graft = $root.graft = (() => {
                         case 1: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.sint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.sint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.value = value;
                                 else
                                     delete message.value;
@@ -980,7 +982,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.revision = value;
                                 else
                                     delete message.revision;
@@ -1015,10 +1017,10 @@ export const graft = $root.graft = (() => {
                                 this[keys[i]] = properties[keys[i]];
                 };
 
-                Deletion.prototype.count = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Deletion.prototype.count = 0;
                 Deletion.prototype.more = false;
                 Deletion.prototype.after = "";
-                Deletion.prototype.beforeRevision = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Deletion.prototype.beforeRevision = 0;
 
                 Deletion.decode = function (reader, length, _end, _depth, _target) {
                     if (!(reader instanceof $Reader))
@@ -1050,7 +1052,7 @@ export const graft = $root.graft = (() => {
                         case 1: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.count = value;
                                 else
                                     delete message.count;
@@ -1077,7 +1079,7 @@ export const graft = $root.graft = (() => {
                         case 4: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.beforeRevision = value;
                                 else
                                     delete message.beforeRevision;
@@ -1114,7 +1116,7 @@ export const graft = $root.graft = (() => {
                 };
 
                 TransactionResult.prototype.done = false;
-                TransactionResult.prototype.revision = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                TransactionResult.prototype.revision = 0;
                 TransactionResult.prototype.previous = $util.emptyArray;
 
                 TransactionResult.decode = function (reader, length, _end, _depth, _target) {
@@ -1156,7 +1158,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.revision = value;
                                 else
                                     delete message.revision;
@@ -1166,14 +1168,14 @@ export const graft = $root.graft = (() => {
                                 if (wireType === 2) {
                                     if (!(message.previous && message.previous.length))
                                         message.previous = [];
-                                    reader.uint64s(message.previous);
+                                    for (const item of reader.uint64s([])) message.previous.push($toNumber(item));
                                     continue;
                                 }
                                 if (wireType !== 0)
                                     break;
                                 if (!(message.previous && message.previous.length))
                                     message.previous = [];
-                                message.previous.push(reader.uint64());
+                                message.previous.push($toNumber(reader.uint64()));
                                 continue;
                             }
                         }
@@ -1206,7 +1208,7 @@ export const graft = $root.graft = (() => {
                 };
 
                 ClaimStatus.prototype.state = 0;
-                ClaimStatus.prototype.token = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                ClaimStatus.prototype.token = 0;
 
                 ClaimStatus.decode = function (reader, length, _end, _depth, _target) {
                     if (!(reader instanceof $Reader))
@@ -1247,7 +1249,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.token = value;
                                 else
                                     delete message.token;
@@ -1293,9 +1295,9 @@ export const graft = $root.graft = (() => {
                 };
 
                 Claim.prototype.client = "";
-                Claim.prototype.token = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Claim.prototype.token = 0;
                 Claim.prototype.value = $util.newBuffer([]);
-                Claim.prototype.limit = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Claim.prototype.limit = 0;
 
                 Claim.decode = function (reader, length, _end, _depth, _target) {
                     if (!(reader instanceof $Reader))
@@ -1336,7 +1338,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.token = value;
                                 else
                                     delete message.token;
@@ -1354,7 +1356,7 @@ export const graft = $root.graft = (() => {
                         case 4: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.limit = value;
                                 else
                                     delete message.limit;
@@ -1392,7 +1394,7 @@ export const graft = $root.graft = (() => {
 
                 LockList.prototype.locks = $util.emptyArray;
                 LockList.prototype.more = false;
-                LockList.prototype.pausedMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                LockList.prototype.pausedMs = 0;
 
                 LockList.decode = function (reader, length, _end, _depth, _target) {
                     if (!(reader instanceof $Reader))
@@ -1441,7 +1443,7 @@ export const graft = $root.graft = (() => {
                         case 3: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.pausedMs = value;
                                 else
                                     delete message.pausedMs;
@@ -1479,11 +1481,11 @@ export const graft = $root.graft = (() => {
                 };
 
                 Lock.prototype.name = "";
-                Lock.prototype.limit = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Lock.prototype.limit = 0;
                 Lock.prototype.holders = $util.emptyArray;
                 Lock.prototype.waiters = $util.emptyArray;
-                Lock.prototype.holderCount = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
-                Lock.prototype.waiterCount = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Lock.prototype.holderCount = 0;
+                Lock.prototype.waiterCount = 0;
 
                 Lock.decode = function (reader, length, _end, _depth, _target) {
                     if (!(reader instanceof $Reader))
@@ -1524,7 +1526,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.limit = value;
                                 else
                                     delete message.limit;
@@ -1549,7 +1551,7 @@ export const graft = $root.graft = (() => {
                         case 5: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.holderCount = value;
                                 else
                                     delete message.holderCount;
@@ -1558,7 +1560,7 @@ export const graft = $root.graft = (() => {
                         case 6: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.waiterCount = value;
                                 else
                                     delete message.waiterCount;
@@ -1594,7 +1596,7 @@ export const graft = $root.graft = (() => {
                 };
 
                 Cursor.prototype.history = 0;
-                Cursor.prototype.position = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Cursor.prototype.position = 0;
                 Cursor.prototype.digest = 0;
 
                 Cursor.decode = function (reader, length, _end, _depth, _target) {
@@ -1636,7 +1638,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.position = value;
                                 else
                                     delete message.position;
@@ -1796,9 +1798,9 @@ export const graft = $root.graft = (() => {
 
                 Change.prototype.kind = 0;
                 Change.prototype.key = "";
-                Change.prototype.revision = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Change.prototype.revision = 0;
                 Change.prototype.value = $util.newBuffer([]);
-                Change.prototype.position = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Change.prototype.position = 0;
 
                 Change.decode = function (reader, length, _end, _depth, _target) {
                     if (!(reader instanceof $Reader))
@@ -1848,7 +1850,7 @@ export const graft = $root.graft = (() => {
                         case 3: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.revision = value;
                                 else
                                     delete message.revision;
@@ -1866,7 +1868,7 @@ export const graft = $root.graft = (() => {
                         case 5: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.position = value;
                                 else
                                     delete message.position;
@@ -1912,7 +1914,7 @@ export const graft = $root.graft = (() => {
                 };
 
                 Limits.prototype.limits = $util.emptyArray;
-                Limits.prototype.usedBytes = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Limits.prototype.usedBytes = 0;
 
                 Limits.decode = function (reader, length, _end, _depth, _target) {
                     if (!(reader instanceof $Reader))
@@ -1952,7 +1954,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.usedBytes = value;
                                 else
                                     delete message.usedBytes;
@@ -1988,7 +1990,7 @@ export const graft = $root.graft = (() => {
                 };
 
                 Limit.prototype.name = "";
-                Limit.prototype.value = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Limit.prototype.value = 0;
 
                 Limit.decode = function (reader, length, _end, _depth, _target) {
                     if (!(reader instanceof $Reader))
@@ -2029,7 +2031,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.value = value;
                                 else
                                     delete message.value;

@@ -4,7 +4,9 @@ import $protobuf from "protobufjs/minimal.js";
 const $Writer = $protobuf.Writer, $util = $protobuf.util;
 const $Object = $util.global.Object, $undefined = $util.global.undefined, $Error = $util.global.Error;
 
-const $root = $protobuf.roots["graft-ts/client-encoders"] || ($protobuf.roots["graft-ts/client-encoders"] = {});
+const $root = {};
+
+const $toNumber = (value) => (typeof value === "number" ? value : value.toNumber());
 
 export const graft = $root.graft = (() => {
 
@@ -137,8 +139,8 @@ export const graft = $root.graft = (() => {
                                 this[keys[i]] = properties[keys[i]];
                 };
 
-                Propose.prototype.clientId = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
-                Propose.prototype.sequence = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Propose.prototype.clientId = 0;
+                Propose.prototype.sequence = 0;
                 Propose.prototype.command = $util.newBuffer([]);
 
                 Propose.encode = function (message, writer, _depth) {
@@ -172,9 +174,9 @@ export const graft = $root.graft = (() => {
                                 this[keys[i]] = properties[keys[i]];
                 };
 
-                Submit.prototype.clientId = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
-                Submit.prototype.sequence = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
-                Submit.prototype.floor = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Submit.prototype.clientId = 0;
+                Submit.prototype.sequence = 0;
+                Submit.prototype.floor = 0;
                 Submit.prototype.store = false;
                 Submit.prototype.command = $util.newBuffer([]);
 
@@ -213,9 +215,9 @@ export const graft = $root.graft = (() => {
                                 this[keys[i]] = properties[keys[i]];
                 };
 
-                SubmitExtended.prototype.clientId = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
-                SubmitExtended.prototype.sequence = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
-                SubmitExtended.prototype.floor = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                SubmitExtended.prototype.clientId = 0;
+                SubmitExtended.prototype.sequence = 0;
+                SubmitExtended.prototype.floor = 0;
                 SubmitExtended.prototype.command = $util.newBuffer([]);
 
                 SubmitExtended.encode = function (message, writer, _depth) {
@@ -253,8 +255,8 @@ export const graft = $root.graft = (() => {
 
                 StoreRead.prototype.stale = false;
                 StoreRead.prototype.query = $util.newBuffer([]);
-                StoreRead.prototype.waitMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
-                StoreRead.prototype.resultBytesMax = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                StoreRead.prototype.waitMs = 0;
+                StoreRead.prototype.resultBytesMax = 0;
 
                 StoreRead.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -291,7 +293,7 @@ export const graft = $root.graft = (() => {
 
                 Read.prototype.stale = false;
                 Read.prototype.query = $util.newBuffer([]);
-                Read.prototype.resultBytesMax = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Read.prototype.resultBytesMax = 0;
 
                 Read.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -492,7 +494,7 @@ export const graft = $root.graft = (() => {
 
                 ListKeys.prototype.prefix = "";
                 ListKeys.prototype.after = "";
-                ListKeys.prototype.limit = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                ListKeys.prototype.limit = 0;
                 ListKeys.prototype.keysOnly = false;
 
                 ListKeys.encode = function (message, writer, _depth) {
@@ -558,8 +560,8 @@ export const graft = $root.graft = (() => {
                 };
 
                 Increment.prototype.key = "";
-                Increment.prototype.by = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
-                Increment.prototype.ttlMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Increment.prototype.by = 0;
+                Increment.prototype.ttlMs = 0;
                 Increment.prototype.fence = null;
 
                 Increment.encode = function (message, writer, _depth) {
@@ -597,7 +599,7 @@ export const graft = $root.graft = (() => {
 
                 DeletePrefix.prototype.prefix = "";
                 DeletePrefix.prototype.after = "";
-                DeletePrefix.prototype.beforeRevision = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                DeletePrefix.prototype.beforeRevision = 0;
                 DeletePrefix.prototype.fence = null;
 
                 DeletePrefix.encode = function (message, writer, _depth) {
@@ -677,7 +679,7 @@ export const graft = $root.graft = (() => {
 
                 Condition.prototype.key = "";
                 Condition.prototype.kind = 0;
-                Condition.prototype.revision = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Condition.prototype.revision = 0;
                 Condition.prototype.value = $util.newBuffer([]);
 
                 Condition.encode = function (message, writer, _depth) {
@@ -725,7 +727,7 @@ export const graft = $root.graft = (() => {
                 Write.prototype.key = "";
                 Write.prototype.remove = false;
                 Write.prototype.value = $util.newBuffer([]);
-                Write.prototype.ttlMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Write.prototype.ttlMs = 0;
                 Write.prototype.ephemeral = false;
 
                 Write.encode = function (message, writer, _depth) {
@@ -764,8 +766,8 @@ export const graft = $root.graft = (() => {
                 };
 
                 Fence.prototype.leaseId = "";
-                Fence.prototype.claim = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
-                Fence.prototype.token = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Fence.prototype.claim = 0;
+                Fence.prototype.token = 0;
 
                 Fence.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -799,7 +801,7 @@ export const graft = $root.graft = (() => {
                 };
 
                 GrantLease.prototype.id = "";
-                GrantLease.prototype.ttlMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                GrantLease.prototype.ttlMs = 0;
                 GrantLease.prototype.client = "";
                 GrantLease.prototype.presence = "";
 
@@ -866,7 +868,7 @@ export const graft = $root.graft = (() => {
                 };
 
                 LeaseRef.prototype.id = "";
-                LeaseRef.prototype.version = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                LeaseRef.prototype.version = 0;
 
                 LeaseRef.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -935,10 +937,10 @@ export const graft = $root.graft = (() => {
                 };
 
                 Acquire.prototype.lease = null;
-                Acquire.prototype.claim = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Acquire.prototype.claim = 0;
                 Acquire.prototype.kind = 0;
                 Acquire.prototype.name = "";
-                Acquire.prototype.limit = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Acquire.prototype.limit = 0;
                 Acquire.prototype.ifAvailable = false;
                 Acquire.prototype.value = $util.newBuffer([]);
 
@@ -983,9 +985,9 @@ export const graft = $root.graft = (() => {
                 };
 
                 AcquireLocks.prototype.lease = null;
-                AcquireLocks.prototype.claim = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                AcquireLocks.prototype.claim = 0;
                 AcquireLocks.prototype.names = $util.emptyArray;
-                AcquireLocks.prototype.limit = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                AcquireLocks.prototype.limit = 0;
                 AcquireLocks.prototype.ifAvailable = false;
 
                 AcquireLocks.encode = function (message, writer, _depth) {
@@ -1025,8 +1027,8 @@ export const graft = $root.graft = (() => {
                 };
 
                 Release.prototype.lease = null;
-                Release.prototype.claim = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
-                Release.prototype.keepMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Release.prototype.claim = 0;
+                Release.prototype.keepMs = 0;
 
                 Release.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -1060,7 +1062,7 @@ export const graft = $root.graft = (() => {
                 };
 
                 AwaitClaim.prototype.leaseId = "";
-                AwaitClaim.prototype.claim = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                AwaitClaim.prototype.claim = 0;
 
                 AwaitClaim.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -1092,7 +1094,7 @@ export const graft = $root.graft = (() => {
                 };
 
                 ObserveElection.prototype.name = "";
-                ObserveElection.prototype.knownToken = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                ObserveElection.prototype.knownToken = 0;
 
                 ObserveElection.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -1159,7 +1161,7 @@ export const graft = $root.graft = (() => {
                 };
 
                 Cursor.prototype.history = 0;
-                Cursor.prototype.position = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Cursor.prototype.position = 0;
                 Cursor.prototype.digest = 0;
 
                 Cursor.encode = function (message, writer, _depth) {
@@ -1335,7 +1337,7 @@ export const graft = $root.graft = (() => {
                 };
 
                 Limit.prototype.name = "";
-                Limit.prototype.value = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Limit.prototype.value = 0;
 
                 Limit.encode = function (message, writer, _depth) {
                     if (!writer)

@@ -6,7 +6,9 @@ const $Reader = $protobuf.Reader, $Writer = $protobuf.Writer, $util = $protobuf.
 const $Object = $util.global.Object, $undefined = $util.global.undefined, $Error = $util.global.Error, $RangeError = $util.global.RangeError;
 
 // Exported root namespace
-const $root = $protobuf.roots["graft-ts"] || ($protobuf.roots["graft-ts"] = {});
+const $root = {};
+
+const $toNumber = (value) => (typeof value === "number" ? value : value.toNumber());
 
 export const graft = $root.graft = (() => {
 
@@ -80,7 +82,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.compat.v1.VoteRequest
                  * @instance
                  */
-                VoteRequest.prototype.Term = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                VoteRequest.prototype.Term = 0;
 
                 /**
                  * VoteRequest Candidate.
@@ -167,7 +169,7 @@ export const graft = $root.graft = (() => {
                         case 1: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.Term = value;
                                 else
                                     delete message.Term;
@@ -256,7 +258,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.compat.v1.VoteResponse
                  * @instance
                  */
-                VoteResponse.prototype.Term = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                VoteResponse.prototype.Term = 0;
 
                 /**
                  * VoteResponse Granted.
@@ -343,7 +345,7 @@ export const graft = $root.graft = (() => {
                         case 1: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.Term = value;
                                 else
                                     delete message.Term;
@@ -431,7 +433,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.compat.v1.Heartbeat
                  * @instance
                  */
-                Heartbeat.prototype.Term = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Heartbeat.prototype.Term = 0;
 
                 /**
                  * Heartbeat Leader.
@@ -508,7 +510,7 @@ export const graft = $root.graft = (() => {
                         case 1: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.Term = value;
                                 else
                                     delete message.Term;
@@ -706,7 +708,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.Envelope
                  * @instance
                  */
-                Envelope.prototype.term = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Envelope.prototype.term = 0;
 
                 /**
                  * Envelope presence.
@@ -1003,7 +1005,7 @@ export const graft = $root.graft = (() => {
                         case 7: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.term = value;
                                 else
                                     delete message.term;
@@ -1317,7 +1319,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.PreVoteRequest
                  * @instance
                  */
-                PreVoteRequest.prototype.nextTerm = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                PreVoteRequest.prototype.nextTerm = 0;
 
                 /**
                  * PreVoteRequest lastLogIndex.
@@ -1325,7 +1327,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.PreVoteRequest
                  * @instance
                  */
-                PreVoteRequest.prototype.lastLogIndex = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                PreVoteRequest.prototype.lastLogIndex = 0;
 
                 /**
                  * PreVoteRequest lastLogTerm.
@@ -1333,7 +1335,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.PreVoteRequest
                  * @instance
                  */
-                PreVoteRequest.prototype.lastLogTerm = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                PreVoteRequest.prototype.lastLogTerm = 0;
 
                 /**
                  * PreVoteRequest hinted.
@@ -1349,7 +1351,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.PreVoteRequest
                  * @instance
                  */
-                PreVoteRequest.prototype.tiebreaker = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                PreVoteRequest.prototype.tiebreaker = 0;
 
                 /**
                  * Encodes the specified PreVoteRequest message. Does not implicitly {@link graft.raft.v1.PreVoteRequest.verify|verify} messages.
@@ -1424,7 +1426,7 @@ export const graft = $root.graft = (() => {
                         case 1: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.nextTerm = value;
                                 else
                                     delete message.nextTerm;
@@ -1433,7 +1435,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.lastLogIndex = value;
                                 else
                                     delete message.lastLogIndex;
@@ -1442,7 +1444,7 @@ export const graft = $root.graft = (() => {
                         case 3: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.lastLogTerm = value;
                                 else
                                     delete message.lastLogTerm;
@@ -1460,7 +1462,7 @@ export const graft = $root.graft = (() => {
                         case 5: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.tiebreaker = value;
                                 else
                                     delete message.tiebreaker;
@@ -1530,7 +1532,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.PreVoteResponse
                  * @instance
                  */
-                PreVoteResponse.prototype.nextTerm = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                PreVoteResponse.prototype.nextTerm = 0;
 
                 /**
                  * PreVoteResponse granted.
@@ -1607,7 +1609,7 @@ export const graft = $root.graft = (() => {
                         case 1: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.nextTerm = value;
                                 else
                                     delete message.nextTerm;
@@ -1687,7 +1689,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.VoteRequest
                  * @instance
                  */
-                VoteRequest.prototype.lastLogIndex = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                VoteRequest.prototype.lastLogIndex = 0;
 
                 /**
                  * VoteRequest lastLogTerm.
@@ -1695,7 +1697,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.VoteRequest
                  * @instance
                  */
-                VoteRequest.prototype.lastLogTerm = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                VoteRequest.prototype.lastLogTerm = 0;
 
                 /**
                  * VoteRequest transfer.
@@ -1774,7 +1776,7 @@ export const graft = $root.graft = (() => {
                         case 1: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.lastLogIndex = value;
                                 else
                                     delete message.lastLogIndex;
@@ -1783,7 +1785,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.lastLogTerm = value;
                                 else
                                     delete message.lastLogTerm;
@@ -2040,7 +2042,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.Heartbeat
                  * @instance
                  */
-                Heartbeat.prototype.round = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Heartbeat.prototype.round = 0;
 
                 /**
                  * Heartbeat commitIndex.
@@ -2048,7 +2050,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.Heartbeat
                  * @instance
                  */
-                Heartbeat.prototype.commitIndex = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Heartbeat.prototype.commitIndex = 0;
 
                 /**
                  * Heartbeat successor.
@@ -2137,7 +2139,7 @@ export const graft = $root.graft = (() => {
                         case 1: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.round = value;
                                 else
                                     delete message.round;
@@ -2146,7 +2148,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.commitIndex = value;
                                 else
                                     delete message.commitIndex;
@@ -2242,7 +2244,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.HeartbeatAck
                  * @instance
                  */
-                HeartbeatAck.prototype.round = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                HeartbeatAck.prototype.round = 0;
 
                 /**
                  * HeartbeatAck verifiedIndex.
@@ -2250,7 +2252,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.HeartbeatAck
                  * @instance
                  */
-                HeartbeatAck.prototype.verifiedIndex = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                HeartbeatAck.prototype.verifiedIndex = 0;
 
                 /**
                  * HeartbeatAck matchIndex.
@@ -2258,7 +2260,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.HeartbeatAck
                  * @instance
                  */
-                HeartbeatAck.prototype.matchIndex = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                HeartbeatAck.prototype.matchIndex = 0;
 
                 /**
                  * HeartbeatAck priority.
@@ -2266,7 +2268,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.HeartbeatAck
                  * @instance
                  */
-                HeartbeatAck.prototype.priority = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                HeartbeatAck.prototype.priority = 0;
 
                 /**
                  * HeartbeatAck featureLevel.
@@ -2274,7 +2276,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.HeartbeatAck
                  * @instance
                  */
-                HeartbeatAck.prototype.featureLevel = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                HeartbeatAck.prototype.featureLevel = 0;
 
                 /**
                  * HeartbeatAck leaseMs.
@@ -2282,7 +2284,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.HeartbeatAck
                  * @instance
                  */
-                HeartbeatAck.prototype.leaseMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                HeartbeatAck.prototype.leaseMs = 0;
 
                 /**
                  * HeartbeatAck appliedIndex.
@@ -2290,7 +2292,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.HeartbeatAck
                  * @instance
                  */
-                HeartbeatAck.prototype.appliedIndex = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                HeartbeatAck.prototype.appliedIndex = 0;
 
                 /**
                  * HeartbeatAck replaying.
@@ -2314,7 +2316,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.HeartbeatAck
                  * @instance
                  */
-                HeartbeatAck.prototype.memoryPercent = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                HeartbeatAck.prototype.memoryPercent = 0;
 
                 /**
                  * Encodes the specified HeartbeatAck message. Does not implicitly {@link graft.raft.v1.HeartbeatAck.verify|verify} messages.
@@ -2399,7 +2401,7 @@ export const graft = $root.graft = (() => {
                         case 1: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.round = value;
                                 else
                                     delete message.round;
@@ -2408,7 +2410,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.verifiedIndex = value;
                                 else
                                     delete message.verifiedIndex;
@@ -2417,7 +2419,7 @@ export const graft = $root.graft = (() => {
                         case 3: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.matchIndex = value;
                                 else
                                     delete message.matchIndex;
@@ -2426,7 +2428,7 @@ export const graft = $root.graft = (() => {
                         case 4: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.priority = value;
                                 else
                                     delete message.priority;
@@ -2435,7 +2437,7 @@ export const graft = $root.graft = (() => {
                         case 5: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.featureLevel = value;
                                 else
                                     delete message.featureLevel;
@@ -2444,7 +2446,7 @@ export const graft = $root.graft = (() => {
                         case 6: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.leaseMs = value;
                                 else
                                     delete message.leaseMs;
@@ -2453,7 +2455,7 @@ export const graft = $root.graft = (() => {
                         case 7: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.appliedIndex = value;
                                 else
                                     delete message.appliedIndex;
@@ -2480,7 +2482,7 @@ export const graft = $root.graft = (() => {
                         case 10: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.memoryPercent = value;
                                 else
                                     delete message.memoryPercent;
@@ -2850,7 +2852,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.Configuration
                  * @instance
                  */
-                Configuration.prototype.leaseMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Configuration.prototype.leaseMs = 0;
 
                 /**
                  * Configuration featureLevel.
@@ -2858,7 +2860,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.Configuration
                  * @instance
                  */
-                Configuration.prototype.featureLevel = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Configuration.prototype.featureLevel = 0;
 
                 /**
                  * Configuration nextLeaseMs.
@@ -2979,7 +2981,7 @@ export const graft = $root.graft = (() => {
                         case 4: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.leaseMs = value;
                                 else
                                     delete message.leaseMs;
@@ -2988,7 +2990,7 @@ export const graft = $root.graft = (() => {
                         case 5: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.featureLevel = value;
                                 else
                                     delete message.featureLevel;
@@ -2997,7 +2999,7 @@ export const graft = $root.graft = (() => {
                         case 6: {
                                 if (wireType !== 0)
                                     break;
-                                message.nextLeaseMs = reader.uint64();
+                                message.nextLeaseMs = $toNumber(reader.uint64());
                                 message._nextLeaseMs = "nextLeaseMs";
                                 continue;
                             }
@@ -3076,7 +3078,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.Entry
                  * @instance
                  */
-                Entry.prototype.term = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Entry.prototype.term = 0;
 
                 /**
                  * Entry noOp.
@@ -3187,7 +3189,7 @@ export const graft = $root.graft = (() => {
                         case 1: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.term = value;
                                 else
                                     delete message.term;
@@ -3400,7 +3402,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.AppendEntries
                  * @instance
                  */
-                AppendEntries.prototype.prevIndex = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                AppendEntries.prototype.prevIndex = 0;
 
                 /**
                  * AppendEntries prevTerm.
@@ -3408,7 +3410,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.AppendEntries
                  * @instance
                  */
-                AppendEntries.prototype.prevTerm = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                AppendEntries.prototype.prevTerm = 0;
 
                 /**
                  * AppendEntries commitIndex.
@@ -3416,7 +3418,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.AppendEntries
                  * @instance
                  */
-                AppendEntries.prototype.commitIndex = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                AppendEntries.prototype.commitIndex = 0;
 
                 /**
                  * AppendEntries entries.
@@ -3498,7 +3500,7 @@ export const graft = $root.graft = (() => {
                         case 1: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.prevIndex = value;
                                 else
                                     delete message.prevIndex;
@@ -3507,7 +3509,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.prevTerm = value;
                                 else
                                     delete message.prevTerm;
@@ -3516,7 +3518,7 @@ export const graft = $root.graft = (() => {
                         case 3: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.commitIndex = value;
                                 else
                                     delete message.commitIndex;
@@ -3593,7 +3595,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.AppendAck
                  * @instance
                  */
-                AppendAck.prototype.matchIndex = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                AppendAck.prototype.matchIndex = 0;
 
                 /**
                  * Encodes the specified AppendAck message. Does not implicitly {@link graft.raft.v1.AppendAck.verify|verify} messages.
@@ -3660,7 +3662,7 @@ export const graft = $root.graft = (() => {
                         case 1: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.matchIndex = value;
                                 else
                                     delete message.matchIndex;
@@ -3731,7 +3733,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.AppendRefusal
                  * @instance
                  */
-                AppendRefusal.prototype.prevIndex = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                AppendRefusal.prototype.prevIndex = 0;
 
                 /**
                  * AppendRefusal hintIndex.
@@ -3739,7 +3741,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.AppendRefusal
                  * @instance
                  */
-                AppendRefusal.prototype.hintIndex = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                AppendRefusal.prototype.hintIndex = 0;
 
                 /**
                  * AppendRefusal hintTerm.
@@ -3747,7 +3749,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.AppendRefusal
                  * @instance
                  */
-                AppendRefusal.prototype.hintTerm = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                AppendRefusal.prototype.hintTerm = 0;
 
                 /**
                  * Encodes the specified AppendRefusal message. Does not implicitly {@link graft.raft.v1.AppendRefusal.verify|verify} messages.
@@ -3818,7 +3820,7 @@ export const graft = $root.graft = (() => {
                         case 1: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.prevIndex = value;
                                 else
                                     delete message.prevIndex;
@@ -3827,7 +3829,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.hintIndex = value;
                                 else
                                     delete message.hintIndex;
@@ -3836,7 +3838,7 @@ export const graft = $root.graft = (() => {
                         case 3: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.hintTerm = value;
                                 else
                                     delete message.hintTerm;
@@ -3910,7 +3912,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.InstallSnapshot
                  * @instance
                  */
-                InstallSnapshot.prototype.lastIndex = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                InstallSnapshot.prototype.lastIndex = 0;
 
                 /**
                  * InstallSnapshot lastTerm.
@@ -3918,7 +3920,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.InstallSnapshot
                  * @instance
                  */
-                InstallSnapshot.prototype.lastTerm = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                InstallSnapshot.prototype.lastTerm = 0;
 
                 /**
                  * InstallSnapshot configuration.
@@ -3934,7 +3936,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.InstallSnapshot
                  * @instance
                  */
-                InstallSnapshot.prototype.totalBytes = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                InstallSnapshot.prototype.totalBytes = 0;
 
                 /**
                  * InstallSnapshot offset.
@@ -3942,7 +3944,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.InstallSnapshot
                  * @instance
                  */
-                InstallSnapshot.prototype.offset = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                InstallSnapshot.prototype.offset = 0;
 
                 /**
                  * InstallSnapshot data.
@@ -4027,7 +4029,7 @@ export const graft = $root.graft = (() => {
                         case 1: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.lastIndex = value;
                                 else
                                     delete message.lastIndex;
@@ -4036,7 +4038,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.lastTerm = value;
                                 else
                                     delete message.lastTerm;
@@ -4051,7 +4053,7 @@ export const graft = $root.graft = (() => {
                         case 4: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.totalBytes = value;
                                 else
                                     delete message.totalBytes;
@@ -4060,7 +4062,7 @@ export const graft = $root.graft = (() => {
                         case 5: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.offset = value;
                                 else
                                     delete message.offset;
@@ -4140,7 +4142,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.SnapshotAck
                  * @instance
                  */
-                SnapshotAck.prototype.lastIndex = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                SnapshotAck.prototype.lastIndex = 0;
 
                 /**
                  * SnapshotAck offset.
@@ -4148,7 +4150,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.SnapshotAck
                  * @instance
                  */
-                SnapshotAck.prototype.offset = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                SnapshotAck.prototype.offset = 0;
 
                 /**
                  * SnapshotAck installed.
@@ -4227,7 +4229,7 @@ export const graft = $root.graft = (() => {
                         case 1: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.lastIndex = value;
                                 else
                                     delete message.lastIndex;
@@ -4236,7 +4238,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.offset = value;
                                 else
                                     delete message.offset;
@@ -4314,7 +4316,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.ReadIndexRequest
                  * @instance
                  */
-                ReadIndexRequest.prototype.requestId = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                ReadIndexRequest.prototype.requestId = 0;
 
                 /**
                  * Encodes the specified ReadIndexRequest message. Does not implicitly {@link graft.raft.v1.ReadIndexRequest.verify|verify} messages.
@@ -4381,7 +4383,7 @@ export const graft = $root.graft = (() => {
                         case 1: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.requestId = value;
                                 else
                                     delete message.requestId;
@@ -4451,7 +4453,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.ReadIndexResponse
                  * @instance
                  */
-                ReadIndexResponse.prototype.requestId = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                ReadIndexResponse.prototype.requestId = 0;
 
                 /**
                  * ReadIndexResponse index.
@@ -4459,7 +4461,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.ReadIndexResponse
                  * @instance
                  */
-                ReadIndexResponse.prototype.index = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                ReadIndexResponse.prototype.index = 0;
 
                 /**
                  * Encodes the specified ReadIndexResponse message. Does not implicitly {@link graft.raft.v1.ReadIndexResponse.verify|verify} messages.
@@ -4528,7 +4530,7 @@ export const graft = $root.graft = (() => {
                         case 1: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.requestId = value;
                                 else
                                     delete message.requestId;
@@ -4537,7 +4539,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.index = value;
                                 else
                                     delete message.index;
@@ -4674,7 +4676,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.FormationMessage
                  * @instance
                  */
-                FormationMessage.prototype.leaseMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                FormationMessage.prototype.leaseMs = 0;
 
                 /**
                  * FormationMessage free.
@@ -4870,7 +4872,7 @@ export const graft = $root.graft = (() => {
                         case 6: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.leaseMs = value;
                                 else
                                     delete message.leaseMs;
@@ -5095,7 +5097,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.FormationJoining
                  * @instance
                  */
-                FormationJoining.prototype.changeIndex = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                FormationJoining.prototype.changeIndex = 0;
 
                 /**
                  * FormationJoining featureLevel.
@@ -5103,7 +5105,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.FormationJoining
                  * @instance
                  */
-                FormationJoining.prototype.featureLevel = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                FormationJoining.prototype.featureLevel = 0;
 
                 /**
                  * Encodes the specified FormationJoining message. Does not implicitly {@link graft.raft.v1.FormationJoining.verify|verify} messages.
@@ -5172,7 +5174,7 @@ export const graft = $root.graft = (() => {
                         case 1: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.changeIndex = value;
                                 else
                                     delete message.changeIndex;
@@ -5181,7 +5183,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.featureLevel = value;
                                 else
                                     delete message.featureLevel;
@@ -5600,7 +5602,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.FormationFormed
                  * @instance
                  */
-                FormationFormed.prototype.changeIndex = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                FormationFormed.prototype.changeIndex = 0;
 
                 /**
                  * FormationFormed leaving.
@@ -5731,7 +5733,7 @@ export const graft = $root.graft = (() => {
                         case 5: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.changeIndex = value;
                                 else
                                     delete message.changeIndex;
@@ -6474,7 +6476,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.Propose
                  * @instance
                  */
-                Propose.prototype.clientId = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Propose.prototype.clientId = 0;
 
                 /**
                  * Propose sequence.
@@ -6482,7 +6484,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.Propose
                  * @instance
                  */
-                Propose.prototype.sequence = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Propose.prototype.sequence = 0;
 
                 /**
                  * Propose command.
@@ -6561,7 +6563,7 @@ export const graft = $root.graft = (() => {
                         case 1: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.clientId = value;
                                 else
                                     delete message.clientId;
@@ -6570,7 +6572,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.sequence = value;
                                 else
                                     delete message.sequence;
@@ -6652,7 +6654,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.Submit
                  * @instance
                  */
-                Submit.prototype.clientId = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Submit.prototype.clientId = 0;
 
                 /**
                  * Submit sequence.
@@ -6660,7 +6662,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.Submit
                  * @instance
                  */
-                Submit.prototype.sequence = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Submit.prototype.sequence = 0;
 
                 /**
                  * Submit floor.
@@ -6668,7 +6670,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.Submit
                  * @instance
                  */
-                Submit.prototype.floor = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Submit.prototype.floor = 0;
 
                 /**
                  * Submit store.
@@ -6759,7 +6761,7 @@ export const graft = $root.graft = (() => {
                         case 1: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.clientId = value;
                                 else
                                     delete message.clientId;
@@ -6768,7 +6770,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.sequence = value;
                                 else
                                     delete message.sequence;
@@ -6777,7 +6779,7 @@ export const graft = $root.graft = (() => {
                         case 3: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.floor = value;
                                 else
                                     delete message.floor;
@@ -6867,7 +6869,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.SubmitExtended
                  * @instance
                  */
-                SubmitExtended.prototype.clientId = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                SubmitExtended.prototype.clientId = 0;
 
                 /**
                  * SubmitExtended sequence.
@@ -6875,7 +6877,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.SubmitExtended
                  * @instance
                  */
-                SubmitExtended.prototype.sequence = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                SubmitExtended.prototype.sequence = 0;
 
                 /**
                  * SubmitExtended floor.
@@ -6883,7 +6885,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.SubmitExtended
                  * @instance
                  */
-                SubmitExtended.prototype.floor = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                SubmitExtended.prototype.floor = 0;
 
                 /**
                  * SubmitExtended command.
@@ -6964,7 +6966,7 @@ export const graft = $root.graft = (() => {
                         case 1: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.clientId = value;
                                 else
                                     delete message.clientId;
@@ -6973,7 +6975,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.sequence = value;
                                 else
                                     delete message.sequence;
@@ -6982,7 +6984,7 @@ export const graft = $root.graft = (() => {
                         case 3: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.floor = value;
                                 else
                                     delete message.floor;
@@ -7079,7 +7081,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.StoreRead
                  * @instance
                  */
-                StoreRead.prototype.waitMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                StoreRead.prototype.waitMs = 0;
 
                 /**
                  * StoreRead resultBytesMax.
@@ -7087,7 +7089,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.StoreRead
                  * @instance
                  */
-                StoreRead.prototype.resultBytesMax = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                StoreRead.prototype.resultBytesMax = 0;
 
                 /**
                  * Encodes the specified StoreRead message. Does not implicitly {@link graft.raft.v1.StoreRead.verify|verify} messages.
@@ -7178,7 +7180,7 @@ export const graft = $root.graft = (() => {
                         case 3: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.waitMs = value;
                                 else
                                     delete message.waitMs;
@@ -7187,7 +7189,7 @@ export const graft = $root.graft = (() => {
                         case 4: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.resultBytesMax = value;
                                 else
                                     delete message.resultBytesMax;
@@ -7274,7 +7276,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.Read
                  * @instance
                  */
-                Read.prototype.resultBytesMax = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Read.prototype.resultBytesMax = 0;
 
                 /**
                  * Encodes the specified Read message. Does not implicitly {@link graft.raft.v1.Read.verify|verify} messages.
@@ -7363,7 +7365,7 @@ export const graft = $root.graft = (() => {
                         case 3: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.resultBytesMax = value;
                                 else
                                     delete message.resultBytesMax;
@@ -7925,7 +7927,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.Done
                  * @instance
                  */
-                Done.prototype.index = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Done.prototype.index = 0;
 
                 /**
                  * Done result.
@@ -8002,7 +8004,7 @@ export const graft = $root.graft = (() => {
                         case 1: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.index = value;
                                 else
                                     delete message.index;
@@ -8134,7 +8136,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.raft.v1.Failure
                  * @instance
                  */
-                Failure.prototype.resultBytes = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Failure.prototype.resultBytes = 0;
 
                 /**
                  * Encodes the specified Failure message. Does not implicitly {@link graft.raft.v1.Failure.verify|verify} messages.
@@ -8267,7 +8269,7 @@ export const graft = $root.graft = (() => {
                         case 7: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.resultBytes = value;
                                 else
                                     delete message.resultBytes;
@@ -9292,7 +9294,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.StoreResult
                  * @instance
                  */
-                StoreResult.prototype.leaseVersion = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                StoreResult.prototype.leaseVersion = 0;
 
                 /**
                  * StoreResult transaction.
@@ -9380,7 +9382,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.StoreResult
                  * @instance
                  */
-                StoreResult.prototype.keyCount = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                StoreResult.prototype.keyCount = 0;
 
                 /**
                  * Encodes the specified StoreResult message. Does not implicitly {@link graft.store.v1.StoreResult.verify|verify} messages.
@@ -9477,7 +9479,7 @@ export const graft = $root.graft = (() => {
                         case 3: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.leaseVersion = value;
                                 else
                                     delete message.leaseVersion;
@@ -9546,7 +9548,7 @@ export const graft = $root.graft = (() => {
                         case 14: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.keyCount = value;
                                 else
                                     delete message.keyCount;
@@ -9986,7 +9988,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.Entry
                  * @instance
                  */
-                Entry.prototype.revision = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Entry.prototype.revision = 0;
 
                 /**
                  * Entry value.
@@ -10002,7 +10004,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.Entry
                  * @instance
                  */
-                Entry.prototype.ttlMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Entry.prototype.ttlMs = 0;
 
                 /**
                  * Encodes the specified Entry message. Does not implicitly {@link graft.store.v1.Entry.verify|verify} messages.
@@ -10084,7 +10086,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.revision = value;
                                 else
                                     delete message.revision;
@@ -10102,7 +10104,7 @@ export const graft = $root.graft = (() => {
                         case 4: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.ttlMs = value;
                                 else
                                     delete message.ttlMs;
@@ -10190,7 +10192,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.ListKeys
                  * @instance
                  */
-                ListKeys.prototype.limit = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                ListKeys.prototype.limit = 0;
 
                 /**
                  * ListKeys keysOnly.
@@ -10289,7 +10291,7 @@ export const graft = $root.graft = (() => {
                         case 3: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.limit = value;
                                 else
                                     delete message.limit;
@@ -10671,7 +10673,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.Increment
                  * @instance
                  */
-                Increment.prototype.by = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+                Increment.prototype.by = 0;
 
                 /**
                  * Increment ttlMs.
@@ -10679,7 +10681,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.Increment
                  * @instance
                  */
-                Increment.prototype.ttlMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Increment.prototype.ttlMs = 0;
 
                 /**
                  * Increment fence.
@@ -10769,7 +10771,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.sint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.sint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.by = value;
                                 else
                                     delete message.by;
@@ -10778,7 +10780,7 @@ export const graft = $root.graft = (() => {
                         case 3: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.ttlMs = value;
                                 else
                                     delete message.ttlMs;
@@ -10854,7 +10856,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.Counter
                  * @instance
                  */
-                Counter.prototype.value = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+                Counter.prototype.value = 0;
 
                 /**
                  * Counter revision.
@@ -10862,7 +10864,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.Counter
                  * @instance
                  */
-                Counter.prototype.revision = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Counter.prototype.revision = 0;
 
                 /**
                  * Encodes the specified Counter message. Does not implicitly {@link graft.store.v1.Counter.verify|verify} messages.
@@ -10931,7 +10933,7 @@ export const graft = $root.graft = (() => {
                         case 1: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.sint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.sint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.value = value;
                                 else
                                     delete message.value;
@@ -10940,7 +10942,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.revision = value;
                                 else
                                     delete message.revision;
@@ -11028,7 +11030,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.DeletePrefix
                  * @instance
                  */
-                DeletePrefix.prototype.beforeRevision = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                DeletePrefix.prototype.beforeRevision = 0;
 
                 /**
                  * DeletePrefix fence.
@@ -11127,7 +11129,7 @@ export const graft = $root.graft = (() => {
                         case 3: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.beforeRevision = value;
                                 else
                                     delete message.beforeRevision;
@@ -11205,7 +11207,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.Deletion
                  * @instance
                  */
-                Deletion.prototype.count = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Deletion.prototype.count = 0;
 
                 /**
                  * Deletion more.
@@ -11229,7 +11231,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.Deletion
                  * @instance
                  */
-                Deletion.prototype.beforeRevision = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Deletion.prototype.beforeRevision = 0;
 
                 /**
                  * Encodes the specified Deletion message. Does not implicitly {@link graft.store.v1.Deletion.verify|verify} messages.
@@ -11302,7 +11304,7 @@ export const graft = $root.graft = (() => {
                         case 1: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.count = value;
                                 else
                                     delete message.count;
@@ -11329,7 +11331,7 @@ export const graft = $root.graft = (() => {
                         case 4: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.beforeRevision = value;
                                 else
                                     delete message.beforeRevision;
@@ -11609,7 +11611,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.Condition
                  * @instance
                  */
-                Condition.prototype.revision = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Condition.prototype.revision = 0;
 
                 /**
                  * Condition value.
@@ -11708,7 +11710,7 @@ export const graft = $root.graft = (() => {
                         case 3: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.revision = value;
                                 else
                                     delete message.revision;
@@ -11832,7 +11834,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.Write
                  * @instance
                  */
-                Write.prototype.ttlMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Write.prototype.ttlMs = 0;
 
                 /**
                  * Write ephemeral.
@@ -11942,7 +11944,7 @@ export const graft = $root.graft = (() => {
                         case 4: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.ttlMs = value;
                                 else
                                     delete message.ttlMs;
@@ -12030,7 +12032,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.Fence
                  * @instance
                  */
-                Fence.prototype.claim = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Fence.prototype.claim = 0;
 
                 /**
                  * Fence token.
@@ -12038,7 +12040,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.Fence
                  * @instance
                  */
-                Fence.prototype.token = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Fence.prototype.token = 0;
 
                 /**
                  * Encodes the specified Fence message. Does not implicitly {@link graft.store.v1.Fence.verify|verify} messages.
@@ -12118,7 +12120,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.claim = value;
                                 else
                                     delete message.claim;
@@ -12127,7 +12129,7 @@ export const graft = $root.graft = (() => {
                         case 3: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.token = value;
                                 else
                                     delete message.token;
@@ -12207,7 +12209,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.TransactionResult
                  * @instance
                  */
-                TransactionResult.prototype.revision = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                TransactionResult.prototype.revision = 0;
 
                 /**
                  * TransactionResult previous.
@@ -12295,7 +12297,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.revision = value;
                                 else
                                     delete message.revision;
@@ -12305,14 +12307,14 @@ export const graft = $root.graft = (() => {
                                 if (wireType === 2) {
                                     if (!(message.previous && message.previous.length))
                                         message.previous = [];
-                                    reader.uint64s(message.previous);
+                                    for (const item of reader.uint64s([])) message.previous.push($toNumber(item));
                                     continue;
                                 }
                                 if (wireType !== 0)
                                     break;
                                 if (!(message.previous && message.previous.length))
                                     message.previous = [];
-                                message.previous.push(reader.uint64());
+                                message.previous.push($toNumber(reader.uint64()));
                                 continue;
                             }
                         }
@@ -12389,7 +12391,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.GrantLease
                  * @instance
                  */
-                GrantLease.prototype.ttlMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                GrantLease.prototype.ttlMs = 0;
 
                 /**
                  * GrantLease client.
@@ -12487,7 +12489,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.ttlMs = value;
                                 else
                                     delete message.ttlMs;
@@ -12719,7 +12721,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.LeaseRef
                  * @instance
                  */
-                LeaseRef.prototype.version = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                LeaseRef.prototype.version = 0;
 
                 /**
                  * Encodes the specified LeaseRef message. Does not implicitly {@link graft.store.v1.LeaseRef.verify|verify} messages.
@@ -12797,7 +12799,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.version = value;
                                 else
                                     delete message.version;
@@ -13029,7 +13031,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.Acquire
                  * @instance
                  */
-                Acquire.prototype.claim = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Acquire.prototype.claim = 0;
 
                 /**
                  * Acquire kind.
@@ -13053,7 +13055,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.Acquire
                  * @instance
                  */
-                Acquire.prototype.limit = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Acquire.prototype.limit = 0;
 
                 /**
                  * Acquire ifAvailable.
@@ -13154,7 +13156,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.claim = value;
                                 else
                                     delete message.claim;
@@ -13181,7 +13183,7 @@ export const graft = $root.graft = (() => {
                         case 5: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.limit = value;
                                 else
                                     delete message.limit;
@@ -13281,7 +13283,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.AcquireLocks
                  * @instance
                  */
-                AcquireLocks.prototype.claim = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                AcquireLocks.prototype.claim = 0;
 
                 /**
                  * AcquireLocks names.
@@ -13297,7 +13299,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.AcquireLocks
                  * @instance
                  */
-                AcquireLocks.prototype.limit = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                AcquireLocks.prototype.limit = 0;
 
                 /**
                  * AcquireLocks ifAvailable.
@@ -13387,7 +13389,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.claim = value;
                                 else
                                     delete message.claim;
@@ -13404,7 +13406,7 @@ export const graft = $root.graft = (() => {
                         case 5: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.limit = value;
                                 else
                                     delete message.limit;
@@ -13492,7 +13494,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.Release
                  * @instance
                  */
-                Release.prototype.claim = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Release.prototype.claim = 0;
 
                 /**
                  * Release keepMs.
@@ -13500,7 +13502,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.Release
                  * @instance
                  */
-                Release.prototype.keepMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Release.prototype.keepMs = 0;
 
                 /**
                  * Encodes the specified Release message. Does not implicitly {@link graft.store.v1.Release.verify|verify} messages.
@@ -13577,7 +13579,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.claim = value;
                                 else
                                     delete message.claim;
@@ -13586,7 +13588,7 @@ export const graft = $root.graft = (() => {
                         case 3: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.keepMs = value;
                                 else
                                     delete message.keepMs;
@@ -13664,7 +13666,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.AwaitClaim
                  * @instance
                  */
-                AwaitClaim.prototype.claim = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                AwaitClaim.prototype.claim = 0;
 
                 /**
                  * Encodes the specified AwaitClaim message. Does not implicitly {@link graft.store.v1.AwaitClaim.verify|verify} messages.
@@ -13742,7 +13744,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.claim = value;
                                 else
                                     delete message.claim;
@@ -13820,7 +13822,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.ClaimStatus
                  * @instance
                  */
-                ClaimStatus.prototype.token = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                ClaimStatus.prototype.token = 0;
 
                 /**
                  * Encodes the specified ClaimStatus message. Does not implicitly {@link graft.store.v1.ClaimStatus.verify|verify} messages.
@@ -13898,7 +13900,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.token = value;
                                 else
                                     delete message.token;
@@ -13996,7 +13998,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.ObserveElection
                  * @instance
                  */
-                ObserveElection.prototype.knownToken = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                ObserveElection.prototype.knownToken = 0;
 
                 /**
                  * Encodes the specified ObserveElection message. Does not implicitly {@link graft.store.v1.ObserveElection.verify|verify} messages.
@@ -14074,7 +14076,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.knownToken = value;
                                 else
                                     delete message.knownToken;
@@ -14154,7 +14156,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.Claim
                  * @instance
                  */
-                Claim.prototype.token = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Claim.prototype.token = 0;
 
                 /**
                  * Claim value.
@@ -14170,7 +14172,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.Claim
                  * @instance
                  */
-                Claim.prototype.limit = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Claim.prototype.limit = 0;
 
                 /**
                  * Encodes the specified Claim message. Does not implicitly {@link graft.store.v1.Claim.verify|verify} messages.
@@ -14252,7 +14254,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.token = value;
                                 else
                                     delete message.token;
@@ -14270,7 +14272,7 @@ export const graft = $root.graft = (() => {
                         case 4: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.limit = value;
                                 else
                                     delete message.limit;
@@ -14534,7 +14536,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.LockList
                  * @instance
                  */
-                LockList.prototype.pausedMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                LockList.prototype.pausedMs = 0;
 
                 /**
                  * Encodes the specified LockList message. Does not implicitly {@link graft.store.v1.LockList.verify|verify} messages.
@@ -14623,7 +14625,7 @@ export const graft = $root.graft = (() => {
                         case 3: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.pausedMs = value;
                                 else
                                     delete message.pausedMs;
@@ -14707,7 +14709,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.Lock
                  * @instance
                  */
-                Lock.prototype.limit = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Lock.prototype.limit = 0;
 
                 /**
                  * Lock holders.
@@ -14731,7 +14733,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.Lock
                  * @instance
                  */
-                Lock.prototype.holderCount = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Lock.prototype.holderCount = 0;
 
                 /**
                  * Lock waiterCount.
@@ -14739,7 +14741,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.Lock
                  * @instance
                  */
-                Lock.prototype.waiterCount = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Lock.prototype.waiterCount = 0;
 
                 /**
                  * Encodes the specified Lock message. Does not implicitly {@link graft.store.v1.Lock.verify|verify} messages.
@@ -14827,7 +14829,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.limit = value;
                                 else
                                     delete message.limit;
@@ -14852,7 +14854,7 @@ export const graft = $root.graft = (() => {
                         case 5: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.holderCount = value;
                                 else
                                     delete message.holderCount;
@@ -14861,7 +14863,7 @@ export const graft = $root.graft = (() => {
                         case 6: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.waiterCount = value;
                                 else
                                     delete message.waiterCount;
@@ -14940,7 +14942,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.Cursor
                  * @instance
                  */
-                Cursor.prototype.position = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Cursor.prototype.position = 0;
 
                 /**
                  * Cursor digest.
@@ -15028,7 +15030,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.position = value;
                                 else
                                     delete message.position;
@@ -15773,7 +15775,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.Change
                  * @instance
                  */
-                Change.prototype.revision = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Change.prototype.revision = 0;
 
                 /**
                  * Change value.
@@ -15789,7 +15791,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.Change
                  * @instance
                  */
-                Change.prototype.position = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Change.prototype.position = 0;
 
                 /**
                  * Encodes the specified Change message. Does not implicitly {@link graft.store.v1.Change.verify|verify} messages.
@@ -15882,7 +15884,7 @@ export const graft = $root.graft = (() => {
                         case 3: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.revision = value;
                                 else
                                     delete message.revision;
@@ -15900,7 +15902,7 @@ export const graft = $root.graft = (() => {
                         case 5: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.position = value;
                                 else
                                     delete message.position;
@@ -16247,7 +16249,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.Limits
                  * @instance
                  */
-                Limits.prototype.usedBytes = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Limits.prototype.usedBytes = 0;
 
                 /**
                  * Encodes the specified Limits message. Does not implicitly {@link graft.store.v1.Limits.verify|verify} messages.
@@ -16325,7 +16327,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.usedBytes = value;
                                 else
                                     delete message.usedBytes;
@@ -16403,7 +16405,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.Limit
                  * @instance
                  */
-                Limit.prototype.value = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                Limit.prototype.value = 0;
 
                 /**
                  * Encodes the specified Limit message. Does not implicitly {@link graft.store.v1.Limit.verify|verify} messages.
@@ -16481,7 +16483,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.value = value;
                                 else
                                     delete message.value;
@@ -16553,7 +16555,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.LeaderCommand
                  * @instance
                  */
-                LeaderCommand.prototype.elapsedMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                LeaderCommand.prototype.elapsedMs = 0;
 
                 /**
                  * LeaderCommand expiredLeases.
@@ -16641,7 +16643,7 @@ export const graft = $root.graft = (() => {
                         case 1: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.elapsedMs = value;
                                 else
                                     delete message.elapsedMs;
@@ -17156,7 +17158,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.NamespaceCommand
                  * @instance
                  */
-                NamespaceCommand.prototype.id = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                NamespaceCommand.prototype.id = 0;
 
                 /**
                  * NamespaceCommand command.
@@ -17244,7 +17246,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.id = value;
                                 else
                                     delete message.id;
@@ -17485,7 +17487,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.DeleteNamespace
                  * @instance
                  */
-                DeleteNamespace.prototype.id = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                DeleteNamespace.prototype.id = 0;
 
                 /**
                  * Encodes the specified DeleteNamespace message. Does not implicitly {@link graft.store.v1.DeleteNamespace.verify|verify} messages.
@@ -17563,7 +17565,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.id = value;
                                 else
                                     delete message.id;
@@ -18420,7 +18422,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.PauseRecord
                  * @instance
                  */
-                PauseRecord.prototype.untilMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                PauseRecord.prototype.untilMs = 0;
 
                 /**
                  * Encodes the specified PauseRecord message. Does not implicitly {@link graft.store.v1.PauseRecord.verify|verify} messages.
@@ -18487,7 +18489,7 @@ export const graft = $root.graft = (() => {
                         case 1: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.untilMs = value;
                                 else
                                     delete message.untilMs;
@@ -18567,7 +18569,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.NamespaceRecord
                  * @instance
                  */
-                NamespaceRecord.prototype.id = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                NamespaceRecord.prototype.id = 0;
 
                 /**
                  * NamespaceRecord deleting.
@@ -18583,7 +18585,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.NamespaceRecord
                  * @instance
                  */
-                NamespaceRecord.prototype.keys = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                NamespaceRecord.prototype.keys = 0;
 
                 /**
                  * Encodes the specified NamespaceRecord message. Does not implicitly {@link graft.store.v1.NamespaceRecord.verify|verify} messages.
@@ -18665,7 +18667,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.id = value;
                                 else
                                     delete message.id;
@@ -18683,7 +18685,7 @@ export const graft = $root.graft = (() => {
                         case 4: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.keys = value;
                                 else
                                     delete message.keys;
@@ -18899,7 +18901,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.SettingsRecord
                  * @instance
                  */
-                SettingsRecord.prototype.clockMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                SettingsRecord.prototype.clockMs = 0;
 
                 /**
                  * SettingsRecord cursor.
@@ -18987,7 +18989,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.clockMs = value;
                                 else
                                     delete message.clockMs;
@@ -19071,7 +19073,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.LeaseRecord
                  * @instance
                  */
-                LeaseRecord.prototype.version = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                LeaseRecord.prototype.version = 0;
 
                 /**
                  * Encodes the specified LeaseRecord message. Does not implicitly {@link graft.store.v1.LeaseRecord.verify|verify} messages.
@@ -19146,7 +19148,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.version = value;
                                 else
                                     delete message.version;
@@ -19224,7 +19226,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.ClaimRecord
                  * @instance
                  */
-                ClaimRecord.prototype.token = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                ClaimRecord.prototype.token = 0;
 
                 /**
                  * Encodes the specified ClaimRecord message. Does not implicitly {@link graft.store.v1.ClaimRecord.verify|verify} messages.
@@ -19299,7 +19301,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.token = value;
                                 else
                                     delete message.token;
@@ -19534,7 +19536,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.ExpiryRecord
                  * @instance
                  */
-                ExpiryRecord.prototype.ttlMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                ExpiryRecord.prototype.ttlMs = 0;
 
                 /**
                  * ExpiryRecord expiresAtMs.
@@ -19542,7 +19544,7 @@ export const graft = $root.graft = (() => {
                  * @memberof graft.store.v1.ExpiryRecord
                  * @instance
                  */
-                ExpiryRecord.prototype.expiresAtMs = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                ExpiryRecord.prototype.expiresAtMs = 0;
 
                 /**
                  * Encodes the specified ExpiryRecord message. Does not implicitly {@link graft.store.v1.ExpiryRecord.verify|verify} messages.
@@ -19622,7 +19624,7 @@ export const graft = $root.graft = (() => {
                         case 2: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.ttlMs = value;
                                 else
                                     delete message.ttlMs;
@@ -19631,7 +19633,7 @@ export const graft = $root.graft = (() => {
                         case 3: {
                                 if (wireType !== 0)
                                     break;
-                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
                                     message.expiresAtMs = value;
                                 else
                                     delete message.expiresAtMs;

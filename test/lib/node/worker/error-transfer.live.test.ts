@@ -1,9 +1,9 @@
 import { MessageChannel, type MessagePort } from "node:worker_threads";
 import { expose, wrap } from "comlink";
-import nodeEndpoint from "comlink/dist/esm/node-adapter.mjs";
+import nodeEndpoint from "comlink/dist/umd/node-adapter.js";
 import { afterEach, beforeAll, describe, expect, test } from "vitest";
 import { GraftError, isGraftError } from "../../../../src/lib/errors.ts";
-import { installErrorTransfer } from "../../../../src/lib/node/worker/error-transfer.ts";
+import { installErrorTransfer, thrownByWorker } from "../../../../src/lib/node/worker/error-transfer.ts";
 
 interface Thrower {
   /** Throws the error that was agreed on. */
@@ -28,10 +28,7 @@ async function across(thrown: unknown, end: "port1" | "port2" = "port1"): Promis
   };
   expose(thrower, nodeEndpoint(channel[end]));
   const other = wrap<Thrower>(nodeEndpoint(channel[end === "port1" ? "port2" : "port1"]));
-  return other.fail().then(
-    () => expect.fail("nothing was thrown"),
-    (error: unknown) => error,
-  );
+  return other.fail().then(() => expect.fail("nothing was thrown"), thrownByWorker);
 }
 
 const inUse = (): GraftError =>

@@ -1,0 +1,40 @@
+/** The built package runs the dependencies that are installed, and leaves them as the application expects them. */
+import { execFileSync } from "node:child_process";
+import { readdirSync, readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { BUNDLED_PACKAGES } from "../../scripts/bundles.mjs";
+
+const { dependencies, devDependencies } = JSON.parse(readFileSync("package.json", "utf8"));
+
+test("dist imports every dependency that the build does not alter", () => {
+  const code = readdirSync("dist", { recursive: true, encoding: "utf8" })
+    .filter((file) => /\.c?js$/.test(file))
+    .map((file) => readFileSync(`dist/${file}`, "utf8").replaceAll("\\\n", ""))
+    .join("\n");
+  const isImported = (name: string) => new RegExp(`(from|import\\(|require\\()\\s*"${name}["/]`).test(code);
+  expect(Object.keys(dependencies).filter((name) => !isImported(name))).toEqual(["immer", "nats"]);
+});
+
+test.each<string>(BUNDLED_PACKAGES)("the copied package %s is pinned exactly, and SECURITY.md names it", (name) => {
+  const { version } = JSON.parse(readFileSync(`node_modules/${name}/package.json`, "utf8"));
+  expect(dependencies[name] ?? devDependencies[name]).toBe(version);
+  for (const page of ["SECURITY.md", "SECURITY.zh-CN.md"])
+    expect(readFileSync(page, "utf8")).toContain(`| \`${name}\` |`);
+});
+
+test("a running cluster changes no global setting of the application's protobufjs or Comlink", () => {
+  const program = `(async () => {
+    const { Reader, Writer, roots } = require("protobufjs/minimal.js");
+    const { transferHandlers } = require("comlink");
+    const handler = transferHandlers.get("throw");
+    const { startCluster } = await import("./dist/lab.js");
+    const cluster = await startCluster({ size: 1, logLevel: "silent" });
+    const { kv } = await cluster.connect();
+    const sum = await kv.increment("n", -(2 ** 40));
+    await cluster.close();
+    const large = String(Reader.create(Writer.create().uint64("9007199254740993").finish()).uint64());
+    console.log(JSON.stringify({ sum, large, roots, hasSameHandler: handler === transferHandlers.get("throw") }));
+  })()`;
+  const output = execFileSync(process.execPath, ["--eval", program], { encoding: "utf8" });
+  expect(JSON.parse(output)).toEqual({ sum: -(2 ** 40), large: "9007199254740993", roots: {}, hasSameHandler: true });
+}, 60_000);
