@@ -1,8 +1,23 @@
 /** What the scripts that write fixtures share: they copy data folders, and record the messages on a NATS server. */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
 import { gzipSync } from "node:zlib";
 import { connect } from "nats";
+import protobuf from "protobufjs/minimal.js";
+
+const SIGNATURE_BYTES = 32;
+const VOTE_RESPONSE_FIELD = 20;
+
+export const until = async (isDone) => {
+  while (!(await isDone())) await pause(10);
+};
+
+export const firstOf = async (iterator) => {
+  const { value } = await iterator.next();
+  await iterator.return();
+  return value;
+};
 
 export const hexOf = (bytes) => Buffer.from(bytes).toString("hex");
 
@@ -33,4 +48,32 @@ export async function startTap(servers) {
   }
 
   return { tap, traffic, exchange };
+}
+
+/** Keeps one message for each key: the longest that is shorter than 1 KiB, or else the first. */
+export function sample(traffic, subjects, keyOf) {
+  const kept = new Map();
+  for (const { hex } of traffic.filter(({ subject }) => subjects.test(subject))) {
+    const key = keyOf(Buffer.from(hex, "hex"));
+    const before = kept.get(key);
+    if (before === undefined || (hex.length < 2048 && (hex.length > before.length || before.length >= 2048)))
+      kept.set(key, hex);
+  }
+  return [...kept.values()];
+}
+
+/**
+ * One frame for each version and type of body, and one vote for each last field. The version is the first field of an envelope, and the
+ * body is the last.
+ */
+export function sampleOfFrames(traffic) {
+  return sample(traffic, /^graft\.fixture\.from\.\w+\.(all|to\.\w+)$/, (bytes) => {
+    const reader = protobuf.Reader.create(bytes.subarray(SIGNATURE_BYTES));
+    let tag = 0;
+    while (reader.pos < reader.len) {
+      tag = reader.uint32();
+      reader.skipType(tag & 7);
+    }
+    return `${bytes[SIGNATURE_BYTES + 1]} ${tag} ${tag >>> 3 === VOTE_RESPONSE_FIELD ? hexOf(bytes.subarray(-2)) : ""}`;
+  });
 }

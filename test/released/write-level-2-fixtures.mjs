@@ -10,17 +10,13 @@ import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { setTimeout as pause } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
-import protobuf from "protobufjs/minimal.js";
-import { copyFolder, copyZipped, hexOf, startTap } from "./capture.mjs";
+import { copyFolder, copyZipped, firstOf, hexOf, sample, sampleOfFrames, startTap, until } from "./capture.mjs";
 
 const [dist, target] = process.argv.slice(2);
 const release = await import(pathToFileURL(resolve(dist, "index.js")));
 const IDS = ["a", "b", "c"];
 const DAY_MS = 86_400_000;
-const SIGNATURE_BYTES = 32;
-const VOTE_RESPONSE_FIELD = 20;
 const data = mkdtempSync(join(tmpdir(), "graft-fixtures-"));
 mkdirSync(target, { recursive: true });
 
@@ -42,9 +38,6 @@ const access = { servers, cluster: "fixture", callTimeoutMs: 30_000 };
 const [early, late] = await Promise.all(
   ["early", "late"].map((name) => release.connect({ ...access, name, ttlMs: 600_000 })),
 );
-const until = async (isDone) => {
-  while (!(await isDone())) await pause(10);
-};
 const leader = () => nodes.find((node) => node.state === "leader");
 const forEver = () => new Promise(() => {});
 
@@ -69,12 +62,6 @@ async function useEverything(graft, name) {
   await graft.machine().commands.add({ item: name, n: 2 });
   await assert.rejects(graft.machine().commands.add({ item: name, n: -1 }));
 }
-
-const firstOf = async (iterator) => {
-  const { value } = await iterator.next();
-  await iterator.return();
-  return value;
-};
 
 // The snapshot holds what `early` does. The history of changes begins with the first watch.
 await firstOf(early.kv.watch());
@@ -155,43 +142,15 @@ await tap.flush();
 const { locks, machine } = results;
 const manifest = {
   ...{ clusterId, voters, entries, locks, machine, cursor, changes },
-  ...{ commands: { inSnapshot, inLog }, reads, operator, frames: sampleOfFrames(), events: sampleOfEvents() },
+  ...{ commands: { inSnapshot, inLog }, reads, operator, frames: sampleOfFrames(traffic), events: sampleOfEvents() },
   applied: traffic.find(({ subject }) => /^graft\.fixture\..*applied/.test(subject)).hex,
 };
 writeFileSync(join(target, "manifest.json"), `${JSON.stringify(manifest, null, 2)}\n`);
 rmSync(data, { recursive: true });
 process.exit(0);
 
-/** Keeps one message for each key: the longest that is shorter than 1 KiB, or else the first. */
-function sample(subjects, keyOf) {
-  const kept = new Map();
-  for (const { hex } of traffic.filter(({ subject }) => subjects.test(subject))) {
-    const key = keyOf(Buffer.from(hex, "hex"));
-    const before = kept.get(key);
-    if (before === undefined || (hex.length < 2048 && (hex.length > before.length || before.length >= 2048)))
-      kept.set(key, hex);
-  }
-  return [...kept.values()];
-}
-
-/**
- * One frame for each version and type of body, and one vote for each last field. The version is the first field of an envelope, and the
- * body is the last.
- */
-function sampleOfFrames() {
-  return sample(/^graft\.fixture\.from\.\w+\.(all|to\.\w+)$/, (bytes) => {
-    const reader = protobuf.Reader.create(bytes.subarray(SIGNATURE_BYTES));
-    let tag = 0;
-    while (reader.pos < reader.len) {
-      tag = reader.uint32();
-      reader.skipType(tag & 7);
-    }
-    return `${bytes[SIGNATURE_BYTES + 1]} ${tag} ${tag >>> 3 === VOTE_RESPONSE_FIELD ? hexOf(bytes.subarray(-2)) : ""}`;
-  });
-}
-
 function sampleOfEvents() {
-  const events = sample(/^graft\.fixture\.events\./, (bytes) => {
+  const events = sample(traffic, /^graft\.fixture\.events\./, (bytes) => {
     const { type, testimony } = JSON.parse(bytes);
     return `${type} ${testimony?.type}`;
   });

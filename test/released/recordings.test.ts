@@ -1,0 +1,21 @@
+/** The recordings of version 0.3.0 come from `write-recordings.mjs` and `write-level-3-fixtures.mjs`, and must never change. */
+import { expect, test } from "vitest";
+import { replay } from "../../src/lab/simulator/replay.ts";
+import { decodeRecording } from "../../src/lib/operations/diagnostics/recorder/recording.ts";
+import { fixturesOf } from "./fixture-files.ts";
+
+const { unzipped } = fixturesOf("93c15a27");
+
+test.each([
+  ["a leader that serves namespaces", "recording"],
+  ["a leader under write load on slow and lossy links", "load-leader"],
+  ["a follower that falls behind under write load", "load-follower"],
+  ["a leader whose disk is slow", "slow-disk-leader"],
+  ["a follower whose disk is slow", "slow-disk-follower"],
+  ["the first leader of a cluster with priorities", "priorities-leader"],
+  ["a follower of a cluster with priorities", "priorities-follower"],
+])("what version 0.3.0 recorded of %s replays bit for bit", (_, name) => {
+  const recording = decodeRecording(unzipped(`${name}.graft.gz`));
+  expect(recording.header.steps).toBeGreaterThan(100);
+  expect(replay(recording)).toMatchObject({ steps: recording.header.steps, difference: null, broken: null });
+});

@@ -1,0 +1,136 @@
+/**
+ * Writes the fixtures of a release with feature level 3: the data folders of a three-node cluster with namespaces, shared locks and
+ * counters, a backup, a restored folder, a recording, and a sample of its NATS messages.
+ *
+ *     node test/released/write-level-3-fixtures.mjs DIST_OF_THE_RELEASE test/released/fixtures/COMMIT
+ *
+ * Run it once for each release. Never write the fixtures of a release again with later code.
+ */
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { pathToFileURL } from "node:url";
+import { copyFolder, copyZipped, firstOf, hexOf, sampleOfFrames, startTap, until } from "./capture.mjs";
+
+const [dist, target] = process.argv.slice(2);
+const release = await import(pathToFileURL(resolve(dist, "index.js")));
+const IDS = ["a", "b", "c"];
+const DAY_MS = 86_400_000;
+const data = mkdtempSync(join(tmpdir(), "graft-fixtures-"));
+mkdirSync(target, { recursive: true });
+
+// This cluster is only here for its embedded broker.
+const host = await release.startCluster({ name: "host", size: 1 });
+const { servers } = (await host.access()).nats;
+const { tap, traffic, exchange } = await startTap(servers);
+
+const options = { cluster: { name: "fixture", size: 3 }, nats: { servers }, snapshotEvery: 300, record: true };
+const start = (id, more) => release.startNode({ ...options, id, dataDir: join(data, id), ...more });
+const nodes = await Promise.all(IDS.map((id) => start(id)));
+const access = { servers, cluster: "fixture", callTimeoutMs: 30_000 };
+const operator = await release.connectOperator(access);
+const connect = (namespace, name) => release.connect({ ...access, namespace, name, ttlMs: 600_000 });
+
+/** Makes one change of each kind with a new client, and returns its last command, whose result the session keeps. */
+async function useEverything(namespace, name) {
+  const graft = await connect(namespace, name);
+  const { kv, locks } = graft;
+  await kv.put(`${name}/配置`, namespace);
+  await kv.compareAndSet(`${name}/ttl`, { type: "absent" }, "a day", { ttlMs: DAY_MS });
+  await kv.put(`${name}/ephemeral`, name, { ephemeral: true });
+  await Promise.all([1, 2].map((n) => kv.put(`${name}/swept/${n}`, "")));
+  await kv.deletePrefix(`${name}/swept/`);
+  await kv.put(`${name}/expired`, "", { ttlMs: 1 });
+  await until(async () => (await kv.get(`${name}/expired`)) === null);
+  await graft.once(name, () => undefined, { keepMs: DAY_MS });
+  await locks.acquire("document", { mode: "shared" });
+  await locks.acquire("pool", { limit: name === "early" ? 3 : 2 });
+  // The first caller gets both names, and the second waits for them.
+  void locks.acquire(["account", `account/${name}`]);
+  await locks.query();
+
+  const evicted = await connect(namespace, `evicted-${name}`);
+  await evicted.locks.acquire(`evicted/${name}`);
+  await operator.evict((await operator.clients({ namespace, client: `evicted-${name}` }))[0]);
+  return exchange(/\.propose/, () => kv.increment("counter", 7));
+}
+
+/** Deletes one namespace, and leaves another in the middle of its deletion, where it waits for a lease. */
+async function deleteNamespaces(name) {
+  for (const [namespace, ephemeral] of Object.entries({ [`gone-${name}`]: false, [`going-${name}`]: true })) {
+    await operator.createNamespace(namespace);
+    await (await connect(namespace, name)).kv.put("key", "", { ephemeral });
+    const stop = new AbortController();
+    const onProgress = () => ephemeral && stop.abort();
+    await operator.deleteNamespace(namespace, { signal: stop.signal, onProgress }).catch((error) => {
+      if (!stop.signal.aborted) throw error;
+    });
+  }
+}
+
+// The snapshot holds what the clients named `early` do. The history of changes begins with the first watch.
+await operator.createNamespace("shop", { storeBytes: 2 ** 27 });
+const readers = { default: await connect("default", "reader"), shop: await connect("shop", "reader") };
+const namespaces = {};
+for (const [namespace, { kv }] of Object.entries(readers)) {
+  await firstOf(kv.watch());
+  namespaces[namespace] = { commands: { inSnapshot: await useEverything(namespace, "early") } };
+}
+await deleteNamespaces("early");
+await Promise.all(Array.from({ length: 300 }, (_, n) => readers.shop.kv.put(`key/${n % 3}`, String(n))));
+for (const node of nodes) await until(async () => (await node.report()).snapshotIndex > 0);
+
+// Only the log holds what follows, so a watch from these cursors needs no reset.
+await operator.setLimits("shop", { sessions: 77 });
+await deleteNamespaces("late");
+for (const [namespace, { kv, locks }] of Object.entries(readers)) {
+  const { cursor } = await firstOf(kv.watch({ prefix: "late/" }));
+  namespaces[namespace].commands.inLog = await useEverything(namespace, "late");
+  const { changes } = await firstOf(kv.watch({ prefix: "late/", after: cursor }));
+  Object.assign(namespaces[namespace], {
+    cursor,
+    changes: changes.map(({ key, revision, type, cause }) => `${key} ${revision} ${cause ?? type}`),
+    entries: (await kv.list()).items.map(({ key, revision, value }) => `${key} ${revision} ${hexOf(value)}`),
+    locks: await locks.query(),
+    reads: {
+      get: await exchange(/\.read/, () => kv.get("early/配置")),
+      count: await exchange(/\.read/, () => kv.count({ prefix: "late/" })),
+      list: await exchange(/\.read/, () => kv.list({ prefix: "late/" })),
+      locks: await exchange(/\.read/, () => locks.query()),
+    },
+  });
+}
+
+const listed = (await operator.namespaces()).map(({ name, id, isDeleting, keys, bytes, leases, limits }) => ({
+  ...{ name, id, isDeleting, keys, bytes, leases, limits },
+}));
+const clients = (await operator.clients()).map(({ namespace, client, leaseId, isEvicted }) => ({
+  ...{ namespace, client, leaseId, isEvicted },
+}));
+const leader = nodes.find((node) => node.state === "leader");
+const asOperator = { reply: "graft-operator.fixture.fixtures", noMux: true, timeout: 10_000 };
+const status = (await tap.request(`graft.fixture.operator.status.${leader.id}`, "", asOperator)).string();
+const { clusterId, voters } = await leader.report();
+copyZipped(await leader.dumpRecording(join(data, "recording.graft")), join(target, "recording.graft"));
+// The clients stay open, so that their leases stay in the folders.
+for (const node of [...nodes.filter((node) => node !== leader), leader]) await node.close();
+for (const id of IDS) copyFolder(join(data, id), join(target, id));
+
+// A backup makes a node write a snapshot, so it comes after the copies.
+const restarted = await Promise.all(IDS.map((id) => start(id)));
+const file = join(data, "fixture.backup");
+await release.backup(file, access);
+await Promise.all(restarted.map((node) => node.close()));
+copyZipped(file, join(target, "fixture.backup"));
+await release.restore(file, { dataDir: join(data, "restored"), maxTtlMs: 0 });
+copyFolder(join(data, "restored"), join(target, "restored"));
+
+// A restored cluster has no old log, so it sends a snapshot to a node that joins.
+await start("restored", { cluster: { name: "fixture" } });
+await start("joined", { cluster: { name: "fixture" }, join: true });
+await tap.flush();
+
+const manifest = { clusterId, voters, namespaces, listed, clients, status, frames: sampleOfFrames(traffic) };
+writeFileSync(join(target, "manifest.json"), `${JSON.stringify(manifest, null, 2)}\n`);
+rmSync(data, { recursive: true });
+process.exit(0);
