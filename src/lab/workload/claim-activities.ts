@@ -2,9 +2,10 @@
  * The activities that hold claims: locks of each kind, semaphores and an election. A process has one claim in each activity at a
  * time, and never nests them. The work writes through its fenced `kv`, and sometimes goes on although its signal has aborted.
  */
-import { isLevelRefusal } from "../../lib/client/claim-commands.ts";
+
 import type { LockOptions } from "../../lib/client/lock-arguments.ts";
 import { hasCode } from "../../lib/client/store-access.ts";
+import { isLevelRefusal } from "../../lib/client/versions/refusals.ts";
 import type { Grant } from "../../lib/client/work.ts";
 import { SEMAPHORE_LIMIT_MAX } from "../../lib/store/limits.ts";
 import type { Rng } from "../scenario/rng.ts";

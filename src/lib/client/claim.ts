@@ -12,12 +12,12 @@ import { GraftError, reasonOf } from "../errors.ts";
 import { withoutStack } from "../platform/call-chain.ts";
 import { explainTimeout } from "../platform/timeouts.ts";
 import { ClaimState, type Fence, LockKind } from "../wire/store-messages.ts";
-import type { ClaimCommand, ClaimRequest } from "./claim-commands.ts";
 import type { ClientContext } from "./context.ts";
 import { LazyAbort } from "./lazy-abort.ts";
 import type { ClientLease } from "./lease.ts";
 import { abortable, onAbort } from "./signals.ts";
 import { hasCode, isTemporary, lockLost, type Result } from "./store-access.ts";
+import type { ClaimCommand, ClaimRequest } from "./versions/claim-commands.ts";
 
 /** "refused": the lock is busy and `ifAvailable` is set, or the `once` is complete. "gone": the lease ended, so ask again. */
 type Outcome = "held" | "refused" | "gone";
@@ -98,7 +98,7 @@ export class ClientClaim {
   async request(request: ClaimRequest, signal: AbortSignal, onQueued: () => void): Promise<Outcome> {
     const [lease, claim] = [this.#lease, this.#id];
     // Join the queue.
-    const requested = this.#context.claimCommands.request(request, (command) => this.#sendRequest(command));
+    const requested = this.#context.versions.requestClaim(request, (command) => this.#sendRequest(command));
     const queued = await abortable(requested, signal);
     onQueued();
     this.isQueued = queued.claim?.state === ClaimState.WAITING;

@@ -1,15 +1,17 @@
 /** What the features of one client share: its access to the store, its lease, and the signals of its closing. */
+
 import { GraftError } from "../errors.ts";
 import type { Clock } from "../raft/ports/clock.ts";
 import { CallTracer } from "./call-tracer.ts";
-import { ClaimCommands } from "./claim-commands.ts";
+import { KvClient } from "./kv-client.ts";
 import { ClientLease } from "./lease.ts";
 import type { ClientMonitor } from "./monitor.ts";
 import { PendingClaims } from "./pending-claims.ts";
 import { ReleaseRetries } from "./release-retries.ts";
-import { SharedReads } from "./shared-read.ts";
+import { type ProposalClient, storeClientOf } from "./session/session-client.ts";
 import { onAbort, sharedController } from "./signals.ts";
-import type { StoreAccess } from "./store-access.ts";
+import { StoreAccess } from "./store-access.ts";
+import { VersionAdapter } from "./versions/adapter.ts";
 
 export interface LeaseSettings {
   readonly ttlMs: number;
@@ -24,13 +26,14 @@ const ID_PARTS = 4;
 export class ClientContext {
   readonly cluster: string;
   readonly store: StoreAccess;
+  /** Reads keys without counting as a call of the application. */
+  readonly reader: Pick<KvClient, "get" | "list">;
   readonly clock: Clock;
   readonly monitor: ClientMonitor;
   readonly tracer: CallTracer;
-  readonly claimCommands: ClaimCommands;
+  readonly versions: VersionAdapter;
   readonly pendingClaims = new PendingClaims();
   readonly releases: ReleaseRetries;
-  readonly sharedReads: SharedReads;
   readonly #settings: LeaseSettings;
   readonly #random: () => number;
   readonly #closing = sharedController();
@@ -39,7 +42,7 @@ export class ClientContext {
   #lastClaimId = 0;
 
   constructor(
-    store: StoreAccess,
+    client: ProposalClient,
     clock: Clock,
     random: () => number,
     settings: LeaseSettings & { readonly cluster: string; readonly monitor: ClientMonitor },
@@ -47,11 +50,12 @@ export class ClientContext {
     this.cluster = settings.cluster;
     this.monitor = settings.monitor;
     this.tracer = new CallTracer(settings.cluster, settings.monitor);
+    const store = new StoreAccess(client, clock);
     this.store = store;
+    this.reader = new KvClient(storeClientOf(client));
     this.clock = clock;
-    this.claimCommands = new ClaimCommands(clock);
     this.releases = new ReleaseRetries(store, this.closed);
-    this.sharedReads = new SharedReads({ store, clock, randomId: () => this.#randomId() });
+    this.versions = new VersionAdapter({ client, reader: this.reader, store, clock, randomId: () => this.#randomId() });
     this.#random = random;
     this.#settings = settings;
     // This keeps the one listener that all callbacks share, which each lock would otherwise add and remove twice.

@@ -3,9 +3,9 @@
 import { CLAIM_VALUE_BYTES_MAX } from "../store/limits.ts";
 import { LockKind } from "../wire/store-messages.ts";
 import { checkedClaimName, checkedOptions, checkedSignal, checkFunction } from "./arguments.ts";
+import { bindMethods } from "./bind-methods.ts";
 import { acquire, type ClientClaim } from "./claim.ts";
 import type { ClientContext } from "./context.ts";
-import { interruptible } from "./interruptible.ts";
 import { checkedValue } from "./kv-arguments.ts";
 import { abortablePause, linkSignals } from "./signals.ts";
 import { isTemporary } from "./store-access.ts";
@@ -50,6 +50,7 @@ export class Election {
     this.name = checkedClaimName(name);
     this.#context = context;
     this.#runner = runner;
+    bindMethods<Election>(this, ["run", "observe"]);
   }
 
   /**
@@ -59,7 +60,11 @@ export class Election {
    * @example
    * await graft.election("mailer").run(({ signal }) => serve(signal), { signal: shutdown, value: "10.0.0.7:8080" });
    */
-  async run(work: GrantedWork<unknown>, options?: ElectionOptions): Promise<void> {
+  run(work: GrantedWork<unknown>, options?: ElectionOptions): Promise<void> {
+    return this.#context.tracer.call("election.run", this.name, () => this.#campaign(work, options));
+  }
+
+  async #campaign(work: GrantedWork<unknown>, options?: ElectionOptions): Promise<void> {
     checkFunction("work", work);
     const given = checkedOptions("options", options, ["signal", "value", "drainMs"]);
     const value = new Uint8Array(checkedValue(given.value ?? "", CLAIM_VALUE_BYTES_MAX));
@@ -67,6 +72,7 @@ export class Election {
     const request = { kind: LockKind.ELECTION, name: this.name, value };
     const { store, clock, closing } = this.#context;
     closing.throwIfAborted();
+    this.#context.monitor.hasEndlessCall = true;
     const { signal: stop, unlink } = linkSignals(checkedSignal(given.signal), closing);
     try {
       while (!stop.aborted) {
@@ -92,7 +98,7 @@ export class Election {
    * for await (const leader of graft.election("mailer").observe({ signal })) route(leader?.value);
    */
   observe(options?: { readonly signal?: AbortSignal | undefined }): AsyncGenerator<ElectionLeader | null, void> {
-    return interruptible((left) => this.#observe(options, left));
+    return this.#context.tracer.iterate("election.observe", this.name, (left) => this.#observe(options, left));
   }
 
   async *#observe(
@@ -101,6 +107,7 @@ export class Election {
   ): AsyncGenerator<ElectionLeader | null, void> {
     const given = checkedOptions("options", options, ["signal"]);
     const { signal, unlink } = linkSignals(checkedSignal(given.signal), this.#context.closing, left);
+    this.#context.monitor.hasEndlessCall = true;
     try {
       // No leader has this token, so the first answer comes at once.
       for (let knownToken = Number.MAX_SAFE_INTEGER, answers = 0; ; ) {

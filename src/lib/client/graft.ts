@@ -1,12 +1,12 @@
 /** `Graft`, the coordination client that `connect`, `node.client` and `cluster.connect` return. */
 
 import { isRecord } from "../errors.ts";
-import { within } from "../platform/deadline.ts";
 import { type Listener, listenersFor } from "../platform/listeners.ts";
 import { checkOptionNames } from "../platform/unknown-options.ts";
 import type { LinkWatcher } from "../raft/ports/nats-link.ts";
 import { DEFAULT_NAMESPACE } from "../raft/ports/store.ts";
 import type { MachineDefinition } from "../store/machine/definition.ts";
+import { ClosableClient } from "./closable-client.ts";
 import { ClientContext, type LeaseSettings } from "./context.ts";
 import { Election } from "./election.ts";
 import { EphemeralKeys } from "./ephemeral-keys.ts";
@@ -20,8 +20,7 @@ import { type PingOptions, ping, untilReachable } from "./ping.ts";
 import { SessionActivity } from "./session/activity.ts";
 import { type ClientDeps, commandsOver } from "./session/connect.ts";
 import { newInboxIn } from "./session/namespace.ts";
-import { CALL_TIMEOUT_MS, type ProposalClient, storeClientOf } from "./session/session-client.ts";
-import { StoreAccess } from "./store-access.ts";
+import type { ProposalClient } from "./session/session-client.ts";
 import { checkedDrainMs, type GrantedWork, WorkRunner } from "./work.ts";
 
 export const LEASE_TTL_MS = 5000;
@@ -54,29 +53,22 @@ export class Graft {
   readonly #context: ClientContext;
   readonly #runner: WorkRunner;
   /** Reaches the state machine and the store until the client is closed. */
-  readonly #client: ProposalClient;
-  #unsettledCommands = 0;
-  /** Called when no command is left unsettled. */
-  #onSettled = (): void => {};
-  /** The number of commands that have succeeded. */
-  #answers = 0;
+  readonly #client: ClosableClient;
   #closing: Promise<void> | null = null;
-  #isClosed = false;
 
   /** Use `connect`. @internal */
   constructor(deps: GraftDeps) {
     const { clock, random } = deps;
     this.#deps = deps;
-    this.#client = this.#untilClosed(deps.client);
-    const store = new StoreAccess(this.#client, clock);
-    const context = new ClientContext(store, clock, random, { ...deps, monitor: new ClientMonitor(deps) });
-    const { tracer } = context;
-    const kvDeps = { context, random, client: storeClientOf(this.#client), ephemeralKeys: new EphemeralKeys(context) };
+    const client = new ClosableClient(deps.client, clock);
+    const context = new ClientContext(client, clock, random, { ...deps, monitor: new ClientMonitor(deps) });
+    const kvDeps = { context, random, client, ephemeralKeys: new EphemeralKeys(context) };
+    this.#client = client;
     this.#context = context;
-    this.#runner = new WorkRunner(context, (claim) => tracer.traced("kv", new Kv(kvDeps, claim)));
-    this.kv = tracer.traced("kv", new Kv(kvDeps, null));
-    this.locks = tracer.traced("locks", new Locks(context, this.#runner));
-    this.limits = tracer.traced("limits", new Limits(store));
+    this.#runner = new WorkRunner(context, (claim) => new Kv(kvDeps, claim));
+    this.kv = new Kv(kvDeps, null);
+    this.locks = new Locks(context, this.#runner);
+    this.limits = new Limits(context);
     deps.watchConnection?.({
       onDown: () => {
         if (deps.presence !== "") context.disconnected();
@@ -94,7 +86,7 @@ export class Graft {
   election(name: string, options?: unknown): Election {
     // These are options of `run`. Without `signal`, for example, the campaign would never end.
     checkOptionNames("election", options, [], ["signal", "value", "drainMs"]);
-    return this.#context.tracer.traced("election", new Election(name, this.#context, this.#runner), name);
+    return new Election(name, this.#context, this.#runner);
   }
 
   /**
@@ -106,7 +98,7 @@ export class Graft {
    * const { ran } = await graft.once("report/2026-12-26", sendReport, { keepMs: 86_400_000 });
    */
   once(name: string, work: GrantedWork<unknown>, options?: OnceOptions): Promise<{ readonly ran: boolean }> {
-    return this.#context.tracer.run("once", name, () =>
+    return this.#context.tracer.call("once", name, () =>
       once({ context: this.#context, runner: this.#runner }, name, work, options),
     );
   }
@@ -156,7 +148,7 @@ export class Graft {
    * await graft.ping({ signal: AbortSignal.timeout(2000) });
    */
   ping(options?: PingOptions): Promise<void> {
-    return this.#context.tracer.run("ping", undefined, () => ping(this.#context, this.#client, options));
+    return this.#context.tracer.call("ping", undefined, () => ping(this.#context, options));
   }
 
   /**
@@ -176,7 +168,7 @@ export class Graft {
    * process.once("SIGTERM", () => graft.close());
    */
   close(options?: ClientCloseOptions): Promise<void> {
-    return this.#context.tracer.run("close", undefined, () => this.#drainAndClose(options));
+    return this.#context.tracer.call("close", undefined, () => this.#drainAndClose(options));
   }
 
   async #drainAndClose(options: ClientCloseOptions | undefined): Promise<void> {
@@ -198,7 +190,7 @@ export class Graft {
 
   /** Resolves when the cluster has a leader that a majority confirms. @internal */
   reachCluster(signal: AbortSignal): Promise<void> {
-    return untilReachable(this.#context, this.#client, signal);
+    return untilReachable(this.#context, signal);
   }
 
   /** Calls `close`. */
@@ -212,43 +204,11 @@ export class Graft {
     // What follows the drained work, such as the release of its claim, is submitted in this turn.
     await new Promise<void>((resolve) => clock.afterInput(resolve));
     void this.#context.revokeLease();
-    this.#isClosed = true;
-    this.#context.monitor.closed(this.#context.closed.reason);
-    const settled = new Promise<void>((resolve) => {
-      this.#onSettled = resolve;
-      if (this.#unsettledCommands === 0) resolve();
-    });
-    // A long queue of writes is waited for as long as the cluster keeps answering them.
-    for (let answers = -1; answers < this.#answers; ) {
-      answers = this.#answers;
-      if ((await within(settled, CALL_TIMEOUT_MS, clock)) !== "late") break;
-    }
+    const { reason } = this.#context.closed;
+    const settled = this.#client.close(reason);
+    this.#context.monitor.closed(reason);
+    await settled;
     await closeConnection();
-  }
-
-  #untilClosed(client: ProposalClient): ProposalClient {
-    const open = (): ProposalClient => {
-      if (this.#isClosed) throw this.#context.closed.reason;
-      return client;
-    };
-    // An async function that returns a promise without awaiting it takes two more microtasks.
-    return {
-      execute: (command, options) => this.#counted(() => open().execute(command, options)),
-      submit: (proposal, target, signal) => this.#counted(() => open().submit(proposal, target, signal)),
-      query: async (query, consistency, options) => await open().query(query, consistency, options),
-      queryStore: async (query, options) => await open().queryStore(query, options),
-    };
-  }
-
-  async #counted<T>(send: () => Promise<T>): Promise<T> {
-    this.#unsettledCommands += 1;
-    try {
-      const outcome = await send();
-      this.#answers += 1;
-      return outcome;
-    } finally {
-      if (--this.#unsettledCommands === 0) this.#onSettled();
-    }
   }
 }
 

@@ -1,12 +1,14 @@
 /** `JsonKv`: the keys of one prefix, whose values are JSON and are checked by a schema on every write and every read. */
+
 import { invalidOption } from "../errors.ts";
 import type { InputSchema } from "../store/machine/definition.ts";
 import { checkedOptions, checkFunction } from "./arguments.ts";
+import { bindMethods } from "./bind-methods.ts";
 import type { ClientContext } from "./context.ts";
-import { interruptible } from "./interruptible.ts";
 import { checkedInput, type InvalidEntry, type JsonEntry, parsedEntry } from "./json-value.ts";
+import type { KeyWriter } from "./key-writer.ts";
 import { checkedText } from "./kv-arguments.ts";
-import type { DeleteOptions, KvClient, ListOptions, ListPage } from "./kv-client.ts";
+import type { DeleteOptions, ListOptions, ListPage } from "./kv-client.ts";
 import type { StoredEntry } from "./kv-entry.ts";
 import { type Mirror, type MirrorBatch, type MirrorOptions, openMirror } from "./mirror.ts";
 import { type CallOptions, checkedQueryOptions, type QueryOptions, signalIn } from "./session/arguments.ts";
@@ -31,16 +33,6 @@ export type JsonBatch<Value> =
     }
   | { readonly type: "changes"; readonly changes: readonly JsonChange<Value>[]; readonly cursor: string };
 
-/** The calls of `Kv` on which the typed ones are built. */
-export interface UntypedKv extends Pick<KvClient, "get" | "delete" | "list"> {
-  put(key: string, value: string, options?: PutOptions & CallOptions): Promise<number>;
-  update(
-    key: string,
-    compute: (entry: StoredEntry | null) => Promise<string>,
-    options?: PutOptions & CallOptions,
-  ): Promise<StoredEntry>;
-}
-
 /**
  * The keys under one prefix, as JSON values of one schema. Keys are given and returned without the prefix. A write takes the
  * schema's input and stores it, and a read returns the schema's output. A value that fails gives INVALID_VALUE.
@@ -50,84 +42,97 @@ export interface UntypedKv extends Pick<KvClient, "get" | "delete" | "list"> {
  * const on = (await flags.get("dark-mode"))?.value.on;
  */
 export class JsonKv<Input, Output = Input> {
-  readonly #kv: UntypedKv;
+  readonly #writer: KeyWriter;
   readonly #context: ClientContext;
   readonly #prefix: string;
   readonly #schema: InputSchema<Input, Output>;
 
   /** Use `graft.kv.json`. @internal */
-  constructor(kv: UntypedKv, context: ClientContext, prefix: string, schema: InputSchema<Input, Output>) {
+  constructor(writer: KeyWriter, context: ClientContext, prefix: string, schema: InputSchema<Input, Output>) {
     checkedText("prefix", prefix);
     if (typeof schema?.["~standard"]?.validate !== "function")
       throw invalidOption("schema", schema, "a Standard Schema, such as one of Zod, Valibot or ArkType");
-    this.#kv = kv;
+    this.#writer = writer;
     this.#context = context;
     this.#prefix = prefix;
     this.#schema = schema;
+    bindMethods<JsonKv<Input, Output>>(this, ["get", "put", "delete", "update", "list", "watch", "mirror"]);
   }
 
   /** Returns the entry, or null if the key is absent. */
-  async get(key: string, options?: QueryOptions): Promise<JsonEntry<Output> | null> {
-    const entry = await this.#kv.get(this.#full("key", key), options);
-    return entry && abortable(this.#valid(entry), checkedQueryOptions(options).signal);
+  get(key: string, options?: QueryOptions): Promise<JsonEntry<Output> | null> {
+    return this.#context.tracer.call("kv.json.get", key, async () => {
+      const entry = await this.#context.reader.get(this.#full("key", key), options);
+      return entry && abortable(this.#valid(entry), checkedQueryOptions(options).signal);
+    });
   }
 
   /** Writes a value and returns the new revision. With an asynchronous schema, the write is sent when the check has ended. */
-  async put(key: string, value: Input, options?: PutOptions & CallOptions): Promise<number> {
-    const fullKey = this.#full("key", key);
-    const signal = signalIn(options);
-    const checking = checkedInput(this.#schema, fullKey, value);
-    const { text } = "then" in checking ? await abortable(checking, signal) : checking;
-    return this.#kv.put(fullKey, text, options);
+  put(key: string, value: Input, options?: PutOptions & CallOptions): Promise<number> {
+    return this.#context.tracer.call("kv.json.put", key, async () => {
+      const fullKey = this.#full("key", key);
+      const signal = signalIn(options);
+      const checking = checkedInput(this.#schema, fullKey, value);
+      const { text } = "then" in checking ? await abortable(checking, signal) : checking;
+      return this.#writer.put(fullKey, text, options);
+    });
   }
 
   /** Works like `Kv.delete`. */
-  async delete(key: string, options?: DeleteOptions): Promise<number | null> {
-    return this.#kv.delete(this.#full("key", key), options);
+  delete(key: string, options?: DeleteOptions): Promise<number | null> {
+    return this.#context.tracer.call("kv.json.delete", key, async () => {
+      return this.#writer.delete(this.#full("key", key), options);
+    });
   }
 
   /** Works like `Kv.update`. */
-  async update(
+  update(
     key: string,
     compute: (entry: JsonEntry<Output> | null) => Input | Promise<Input>,
     options?: PutOptions & CallOptions,
   ): Promise<JsonEntry<Output>> {
-    const fullKey = this.#full("key", key);
-    checkFunction("compute", compute);
-    let value!: Output;
-    const computeText = async (entry: StoredEntry | null): Promise<string> => {
-      const next = await checkedInput(this.#schema, fullKey, await compute(entry && (await this.#valid(entry))));
-      value = next.output;
-      return next.text;
-    };
-    const { revision } = await this.#kv.update(fullKey, computeText, options);
-    return { key, revision, value };
+    return this.#context.tracer.call("kv.json.update", key, async () => {
+      const fullKey = this.#full("key", key);
+      checkFunction("compute", compute);
+      let value!: Output;
+      const computeText = async (entry: StoredEntry | null): Promise<string> => {
+        const next = await checkedInput(this.#schema, fullKey, await compute(entry && (await this.#valid(entry))));
+        value = next.output;
+        return next.text;
+      };
+      const { revision } = await this.#writer.update(fullKey, computeText, options);
+      return { key, revision, value };
+    });
   }
 
   /** Works like `Kv.list`. It rejects if any value of the page fails the schema. */
-  async list(options?: ListOptions): Promise<ListPage<JsonEntry<Output>>> {
-    const given = checkedOptions("options", options, ["prefix", "after", "limit", "consistency", "signal"]);
-    const { prefix = "", after } = given;
-    const { items, next, revision } = await this.#kv.list({
-      ...given,
-      prefix: this.#full("prefix", prefix),
-      after: after === undefined ? "" : this.#full("after", after),
+  list(options?: ListOptions): Promise<ListPage<JsonEntry<Output>>> {
+    return this.#context.tracer.call("kv.json.list", options, async () => {
+      const given = checkedOptions("options", options, ["prefix", "after", "limit", "consistency", "signal"]);
+      const { prefix = "", after } = given;
+      const { items, next, revision } = await this.#context.reader.list({
+        ...given,
+        prefix: this.#full("prefix", prefix),
+        after: after === undefined ? "" : this.#full("after", after),
+      });
+      return {
+        items: await abortable(Promise.all(items.map((entry) => this.#valid(entry))), signalIn(given)),
+        next: next === null ? null : next.slice(this.#prefix.length),
+        revision,
+      };
     });
-    return {
-      items: await abortable(Promise.all(items.map((entry) => this.#valid(entry))), signalIn(given)),
-      next: next === null ? null : next.slice(this.#prefix.length),
-      revision,
-    };
   }
 
   /** Works like `Kv.watch`. A value that fails the schema is reported in its batch, and the watch goes on. */
   watch(options?: WatchOptions): AsyncGenerator<JsonBatch<Output>, void> {
-    return interruptible((left) => this.#watch(options, { left }));
+    return this.#context.tracer.iterate("kv.json.watch", options, (left) => this.#watch(options, { left }));
   }
 
   /** Works like `Kv.mirror`. A key whose value fails the schema is left out, and is reported by `invalid` and the event "error". */
   mirror(options?: MirrorOptions): Promise<Mirror<JsonEntry<Output>>> {
-    return openMirror(this.#context, options, (given, onCurrent) => this.#mirrorBatches(given, onCurrent));
+    return this.#context.tracer.call("kv.json.mirror", options, () =>
+      openMirror(this.#context, options, (given, onCurrent) => this.#mirrorBatches(given, onCurrent)),
+    );
   }
 
   async *#watch(

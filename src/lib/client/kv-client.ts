@@ -1,11 +1,10 @@
 /** The client of the built-in key-value store. It validates arguments and encodes them for a `CommandClient`. */
 
-import { GraftError, invalidOption, isRecord, limitExceeded } from "../errors.ts";
+import { invalidOption, isRecord } from "../errors.ts";
 import { checkedStoreOptions } from "../platform/unknown-options.ts";
 import type { Consistency } from "../raft/ports/client-listener.ts";
 import { textOf } from "../store/keys/bytes.ts";
 import {
-  decodeResult,
   type Expectation,
   encodeCommand,
   encodeQuery,
@@ -14,27 +13,31 @@ import {
   type KvResult,
   PAGE_KEYS_MAX,
 } from "../store/keys/format.ts";
-import { checkedExpectation, checkedKey, checkedText, checkedValue, type Value } from "./kv-arguments.ts";
+import { checkedKey, checkedText, type Value } from "./kv-arguments.ts";
+import {
+  type CasOutcome,
+  casOutcomeOf,
+  checkedResult,
+  compareAndDeleteCommand,
+  compareAndSetCommand,
+  type DeleteOptions,
+  deleteCommand,
+  deletedRevision,
+  invalidRequest,
+  putCommand,
+  unexpected,
+  writtenRevision,
+} from "./kv-commands.ts";
 import { entryOf, type StoredEntry } from "./kv-entry.ts";
 import { type CallOptions, checkedQueryOptions, type QueryOptions, signalIn } from "./session/arguments.ts";
 import type { CommandClient } from "./session/session-client.ts";
+
+export type { CasOutcome, DeleteOptions };
 
 /** A key and its revision, without the value. */
 export interface KvKey {
   readonly key: string;
   readonly revision: number;
-}
-
-/** The result of a conditional write. */
-export type CasOutcome =
-  | { readonly done: true; readonly revision: number }
-  /** Nothing was changed. `revision` is the current revision of the key, or null if the key is absent. */
-  | { readonly done: false; readonly revision: number | null };
-
-/** The options of `delete`. */
-export interface DeleteOptions extends CallOptions {
-  /** Deletes the key only if it has this revision. `compareAndDelete` also reports the current revision. */
-  readonly revision?: number;
 }
 
 /** The options of `list` and `listKeys`. */
@@ -89,20 +92,12 @@ export class KvClient {
   /** Writes a value and returns the new revision. */
   async put(key: string, value: Value, options?: CallOptions): Promise<number> {
     const signal = signalIn(checkedStoreOptions("KvClient.put", options, ["signal"]));
-    const result = await this.sendWrite({ type: "put", key: checkedKey(key), value: checkedValue(value) }, signal);
-    return result.type === "written" ? result.revision : unexpected(result);
+    return writtenRevision(await this.#write(putCommand(key, value), signal));
   }
 
   /** Deletes a key. Returns the deleted revision, or null if the key was absent or did not have the given `revision`. */
   async delete(key: string, options?: DeleteOptions): Promise<number | null> {
-    const { revision } = checkedStoreOptions("delete", options, ["revision", "signal"]);
-    const signal = signalIn(options);
-    if (revision !== undefined) {
-      const outcome = await this.compareAndDelete(key, { type: "revision", revision }, { signal });
-      return (outcome.done && outcome.revision) || null;
-    }
-    const result = await this.sendWrite({ type: "delete", key: checkedKey(key) }, signal);
-    return result.type === "written" ? result.revision || null : unexpected(result);
+    return deletedRevision(await this.#write(deleteCommand(key, options), signalIn(options)));
   }
 
   /** Atomically writes the value if the key meets the expectation. */
@@ -113,11 +108,7 @@ export class KvClient {
     options?: CallOptions,
   ): Promise<CasOutcome> {
     const signal = signalIn(checkedStoreOptions("KvClient.compareAndSet", options, ["signal"]));
-    const expected = checkedExpectation(expectation);
-    return this.#compared(
-      { type: "cas", key: checkedKey(key), expectation: expected, value: checkedValue(value) },
-      signal,
-    );
+    return casOutcomeOf(await this.#write(compareAndSetCommand(key, expectation, value), signal));
   }
 
   /** Atomically deletes the key if it meets the expectation. On success, `revision` is the deleted revision. */
@@ -127,25 +118,14 @@ export class KvClient {
     options?: CallOptions,
   ): Promise<CasOutcome> {
     const signal = signalIn(checkedStoreOptions("compareAndDelete", options, ["signal"]));
-    const expected = checkedExpectation(expectation);
-    if (expected.type === "absent") throw invalidOption("expectation.type", expected.type, "revision, value");
-    return this.#compared({ type: "cad", key: checkedKey(key), expectation: expected }, signal);
-  }
-
-  async #compared(
-    command: Extract<KvCommand, { readonly expectation: Expectation }>,
-    signal?: AbortSignal,
-  ): Promise<CasOutcome> {
-    const result = await this.sendWrite(command, signal);
-    if (result.type === "written") return { done: true, revision: result.revision };
-    return result.type === "conflict" ? { done: false, revision: result.revision || null } : unexpected(result);
+    return casOutcomeOf(await this.#write(compareAndDeleteCommand(key, expectation), signal));
   }
 
   /** Returns the entry, or null if the key is absent. */
   async get(key: string, consistency: Consistency | QueryOptions = "linearizable"): Promise<StoredEntry | null> {
     const { result } = await this.#query({ type: "get", key: checkedKey(key) }, consistency);
     if (result.type === "absent") return null;
-    if (result.type !== "found") return unexpected(result, refused);
+    if (result.type !== "found") return unexpected(result, invalidRequest);
     return entryOf(key, result.revision, result.value);
   }
 
@@ -180,44 +160,21 @@ export class KvClient {
     const range = { prefix: checkedText("prefix", prefix), after: checkedText("after", after) };
     const query = { type: "list", ...range, limit, withValues } as const;
     const { result, revision } = await this.#query(query, { ...checkedQueryOptions(consistency), signal });
-    if (result.type !== "page") return unexpected(result, refused);
+    if (result.type !== "page") return unexpected(result, invalidRequest);
     const items = result.items.map((item) => entryOf(textOf(item.key), item.revision, item.value));
     return { items, next: result.more ? (items.at(-1)?.key ?? null) : null, revision };
   }
 
-  /** Every write goes through this method, which `Kv` overrides. @internal */
-  protected async sendWrite(command: KvCommand, signal?: AbortSignal): Promise<KvResult> {
-    return checkedResult(await this.#client.execute(encodeCommand(command), { signal }), uncertain);
+  async #write(command: KvCommand, signal?: AbortSignal): Promise<KvResult> {
+    return checkedResult(await this.#client.execute(encodeCommand(command), { signal }));
   }
 
   async #query(query: KvQuery, options: Consistency | QueryOptions): Promise<{ result: KvResult; revision: number }> {
     const { consistency, signal } = checkedQueryOptions(options);
     const outcome = await this.#client.query(encodeQuery(query), consistency, { signal });
-    return { result: checkedResult(outcome, refused), revision: outcome.index };
+    return { result: checkedResult(outcome, invalidRequest), revision: outcome.index };
   }
 }
-
-/**
- * Builds the error for a result in another format, which means that the cluster runs another state machine. A command
- * then fails with UNCERTAIN, and a read never does.
- */
-type ErrorFactory = (reason: string) => GraftError;
-
-function checkedResult({ result }: { readonly result: Uint8Array }, toError: ErrorFactory): KvResult {
-  const decoded = decodeResult(result);
-  if (decoded === null) throw toError("the answer is not of the key-value format");
-  if (decoded.type === "invalid") throw refused("the state machine does not know this command");
-  if (decoded.type === "full")
-    throw limitExceeded(decoded.allowed === 0 ? "memory" : "storeBytes", decoded.bytes, decoded.allowed);
-  return decoded;
-}
-
-function unexpected(result: KvResult, toError: ErrorFactory = uncertain): never {
-  throw toError(`the answer "${result.type}" does not fit the request`);
-}
-
-const uncertain: ErrorFactory = (reason) => new GraftError("UNCERTAIN", reason, { reason });
-const refused: ErrorFactory = (reason) => new GraftError("INVALID_REQUEST", reason, { reason });
 
 const LIST_OPTIONS = ["prefix", "after", "limit", "consistency", "signal"] as const;
 

@@ -1,56 +1,55 @@
 /** The key-value store of the coordination client. It adds to `KvClient` the calls that need feature level 2 or 3, and fencing. */
 
-import { checkedStoreOptions } from "../platform/unknown-options.ts";
 import type { Consistency } from "../raft/ports/client-listener.ts";
-import { textOf } from "../store/keys/bytes.ts";
-import type { Expectation, KvCommand, KvResult } from "../store/keys/format.ts";
+import type { Expectation } from "../store/keys/format.ts";
 import type { InputSchema } from "../store/machine/definition.ts";
-import type { DeletePrefix } from "../wire/store-messages.ts";
-import { checkedFlag, checkedOptions, checkedWhole, checkFunction } from "./arguments.ts";
+import { checkedOptions } from "./arguments.ts";
+import { bindMethods } from "./bind-methods.ts";
 import type { ClientClaim } from "./claim.ts";
 import type { ClientContext } from "./context.ts";
-import { type DeletePrefixOptions, deleteInSteps } from "./delete-prefix.ts";
-import type { EphemeralKeys } from "./ephemeral-keys.ts";
-import { interruptible } from "./interruptible.ts";
+import type { DeletePrefixOptions } from "./delete-prefix.ts";
 import { JsonKv } from "./json-kv.ts";
-import { checkedExpectation, checkedKey, checkedText, type Value } from "./kv-arguments.ts";
-import { type CasOutcome, KvClient } from "./kv-client.ts";
-import { entryOf, type StoredEntry } from "./kv-entry.ts";
-import { type Mirror, type MirrorOptions, openMirror, storedBatches } from "./mirror.ts";
-import { type CallOptions, checkedQueryOptions, type QueryOptions, signalIn } from "./session/arguments.ts";
-import type { CommandClient } from "./session/session-client.ts";
-import { extendedCall, hasCode, type Result } from "./store-access.ts";
+import { type IncrementOptions, KeyWriter, type KvDeps } from "./key-writer.ts";
+import { checkedKey, checkedText, type Value } from "./kv-arguments.ts";
 import {
-  type CheckedTransaction,
-  checkedTransaction,
-  checkedTtlMs,
-  type KvCondition,
-  type KvTransaction,
-  type KvWrite,
-  type PutOptions,
-  type TransactOutcome,
-} from "./transactions.ts";
-import { update } from "./update.ts";
+  type CasOutcome,
+  type DeleteOptions,
+  KvClient,
+  type KvKey,
+  type ListOptions,
+  type ListPage,
+} from "./kv-client.ts";
+import type { StoredEntry } from "./kv-entry.ts";
+import { type Mirror, type MirrorOptions, openMirror, storedBatches } from "./mirror.ts";
+import { type CallOptions, checkedQueryOptions, type QueryOptions } from "./session/arguments.ts";
+import { storeClientOf } from "./session/session-client.ts";
+import type { KvTransaction, PutOptions, TransactOutcome } from "./transactions.ts";
 import { type WatchBatch, type WatchOptions, watch } from "./watch.ts";
 
-/** The options of `Kv.increment`. */
-export interface IncrementOptions extends CallOptions {
-  /** The TTL of the key, if this call creates it. A key that exists keeps its own TTL, or none. */
-  readonly ttlMs?: number;
-}
+export type { IncrementOptions };
+
+const METHODS = [
+  "get",
+  "list",
+  "listKeys",
+  "count",
+  "watch",
+  "mirror",
+  "put",
+  "delete",
+  "compareAndSet",
+  "compareAndDelete",
+  "transact",
+  "increment",
+  "update",
+  "deletePrefix",
+  "json",
+] as const;
 
 /** The options of `Kv.count`. */
 export interface CountOptions extends QueryOptions {
   /** The default is all keys. */
   readonly prefix?: string;
-}
-
-export interface KvDeps {
-  readonly context: ClientContext;
-  readonly random: () => number;
-  /** Reaches the store with commands in the key-value format. */
-  readonly client: CommandClient;
-  readonly ephemeralKeys: EphemeralKeys;
 }
 
 /**
@@ -61,15 +60,45 @@ export interface KvDeps {
  * const limit = (await graft.kv.get("config/limit"))?.json<number>();
  */
 export class Kv extends KvClient {
-  readonly #deps: KvDeps;
-  /** The claim that fences all writes. */
-  readonly #claim: ClientClaim | null;
+  readonly #context: ClientContext;
+  readonly #writer: KeyWriter;
 
-  /** Use `graft.kv`. @internal */
+  /** Use `graft.kv`. `claim` fences all writes. @internal */
   constructor(deps: KvDeps, claim: ClientClaim | null) {
-    super(deps.client);
-    this.#deps = deps;
-    this.#claim = claim;
+    super(storeClientOf(deps.client));
+    this.#context = deps.context;
+    this.#writer = new KeyWriter(deps, claim);
+    bindMethods<Kv>(this, METHODS);
+  }
+
+  /**
+   * Returns the entry, or null if the key is absent.
+   * @example
+   * const mode = (await graft.kv.get("config/mode"))?.string();
+   */
+  override get(key: string, consistency?: Consistency | QueryOptions): Promise<StoredEntry | null> {
+    return this.#context.tracer.call("kv.get", key, () => super.get(key, consistency));
+  }
+
+  /**
+   * Returns one page of entries, ordered by the bytes of their keys. Each page is a separate read, so the store may change between
+   * two pages. A string as the first argument is the prefix.
+   * @example
+   * const { items, next } = await graft.kv.list("config/", { limit: 100 });
+   */
+  override list(
+    prefixOrOptions?: string | ListOptions,
+    options?: Omit<ListOptions, "prefix">,
+  ): Promise<ListPage<StoredEntry>> {
+    return this.#context.tracer.call("kv.list", prefixOrOptions, () => super.list(prefixOrOptions, options));
+  }
+
+  /** Works like `list`, but leaves out the values. */
+  override listKeys(
+    prefixOrOptions?: string | ListOptions,
+    options?: Omit<ListOptions, "prefix">,
+  ): Promise<ListPage<KvKey>> {
+    return this.#context.tracer.call("kv.listKeys", prefixOrOptions, () => super.listKeys(prefixOrOptions, options));
   }
 
   /**
@@ -78,15 +107,8 @@ export class Kv extends KvClient {
    * await graft.kv.put("otp/42", code, { ttlMs: 60_000 });
    * await graft.kv.put("workers/a", address, { ephemeral: true });
    */
-  override async put(key: string, value: Value, options?: PutOptions & CallOptions): Promise<number> {
-    const { ttlMs, ephemeral = false } = checkedOptions("options", options, PUT_OPTIONS);
-    const signal = signalIn(options);
-    if (ttlMs === undefined && ephemeral === false) return await super.put(key, value, { signal });
-    const transaction = checkedTransaction({ write: [putOf(key, value, ttlMs, ephemeral)] });
-    const [write] = transaction.writes;
-    const isKept = write?.ephemeral === true && ttlMs === undefined && this.#claim === null;
-    return outcomeOf(await (isKept ? this.#deps.ephemeralKeys.put(write, signal) : this.#execute(transaction, signal)))
-      .revision;
+  override put(key: string, value: Value, options?: PutOptions & CallOptions): Promise<number> {
+    return this.#context.tracer.call("kv.put", key, () => this.#writer.put(key, value, options));
   }
 
   /**
@@ -94,20 +116,31 @@ export class Kv extends KvClient {
    * @example
    * const { done } = await graft.kv.compareAndSet("seen/42", { type: "absent" }, "1", { ttlMs: 60_000 });
    */
-  override async compareAndSet(
+  override compareAndSet(
     key: string,
     expectation: Expectation<Value>,
     value: Value,
     options?: PutOptions & CallOptions,
   ): Promise<CasOutcome> {
-    const { ttlMs, ephemeral = false } = checkedStoreOptions("compareAndSet", options, PUT_OPTIONS);
-    const signal = signalIn(options);
-    if (ttlMs === undefined && ephemeral === false) return super.compareAndSet(key, expectation, value, { signal });
-    const expect = [conditionOf(key, checkedExpectation(expectation))];
-    const write = [putOf(key, value, ttlMs, ephemeral)];
-    const result = await this.#execute(checkedTransaction({ expect, write }), signal);
-    const { done, revision } = outcomeOf(result);
-    return done ? { done, revision } : { done, revision: previousOf(result) };
+    return this.#context.tracer.call("kv.compareAndSet", key, () =>
+      this.#writer.compareAndSet(key, expectation, value, options),
+    );
+  }
+
+  /** Deletes a key. Returns the deleted revision, or null if the key was absent or did not have the given `revision`. */
+  override delete(key: string, options?: DeleteOptions): Promise<number | null> {
+    return this.#context.tracer.call("kv.delete", key, () => this.#writer.delete(key, options));
+  }
+
+  /** Atomically deletes the key if it meets the expectation. On success, `revision` is the deleted revision. */
+  override compareAndDelete(
+    key: string,
+    expectation: Exclude<Expectation<Value>, { type: "absent" }>,
+    options?: CallOptions,
+  ): Promise<CasOutcome> {
+    return this.#context.tracer.call("kv.compareAndDelete", key, () =>
+      this.#writer.compareAndDelete(key, expectation, options),
+    );
   }
 
   /**
@@ -119,9 +152,8 @@ export class Kv extends KvClient {
    *   write: [{ put: "b", value: "x" }, { delete: "a" }],
    * });
    */
-  async transact(transaction: KvTransaction, options?: CallOptions): Promise<TransactOutcome> {
-    const signal = signalIn(checkedStoreOptions("transact", options, ["signal"]));
-    return outcomeOf(await this.#execute(checkedTransaction(transaction), signal));
+  transact(transaction: KvTransaction, options?: CallOptions): Promise<TransactOutcome> {
+    return this.#context.tracer.call("kv.transact", undefined, () => this.#writer.transact(transaction, options));
   }
 
   /**
@@ -131,16 +163,8 @@ export class Kv extends KvClient {
    * @example
    * const isAllowed = (await graft.kv.increment("rate/alice", 1, { ttlMs: 60_000 })) <= 100;
    */
-  async increment(key: string, by = 1, options?: IncrementOptions): Promise<number> {
-    const { ttlMs } = checkedOptions("options", options, ["ttlMs", "signal"]);
-    const signal = signalIn(options);
-    checkedKey(key);
-    checkedWhole("by", by, Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER);
-    const increment = { key, by, ttlMs: checkedTtlMs(ttlMs), fence: this.#claim?.fence() ?? null };
-    const sent = this.#deps.context.store.execute({ increment }, this.#claim?.name, signal);
-    this.#deps.ephemeralKeys.noteWrite([key], sent, () => true);
-    const { counter } = await extendedCall("kv.increment", this.#noticingLoss(sent, signal));
-    return counter?.value ?? 0;
+  increment(key: string, by = 1, options?: IncrementOptions): Promise<number> {
+    return this.#context.tracer.call("kv.increment", key, () => this.#writer.increment(key, by, options));
   }
 
   /**
@@ -150,20 +174,12 @@ export class Kv extends KvClient {
    * @example
    * await graft.kv.update("cart/7", (entry) => JSON.stringify([...(entry?.json<string[]>() ?? []), "tea"]));
    */
-  async update(
+  update(
     key: string,
     compute: (entry: StoredEntry | null) => Value | Promise<Value>,
     options?: PutOptions & CallOptions,
   ): Promise<StoredEntry> {
-    const given = checkedOptions("options", options, PUT_OPTIONS);
-    const signal = signalIn(given);
-    checkFunction("compute", compute);
-    checkedTtlMs(given.ttlMs);
-    checkedFlag("ephemeral", given.ephemeral);
-    const read = (): Promise<StoredEntry | null> => this.get(key, { signal });
-    const write = (expectation: Expectation, value: Value): Promise<CasOutcome> =>
-      this.compareAndSet(key, expectation, value, given);
-    return await update(this.#deps, key, { read, compute, write }, signal);
+    return this.#context.tracer.call("kv.update", key, () => this.#writer.update(key, compute, options));
   }
 
   /**
@@ -173,19 +189,8 @@ export class Kv extends KvClient {
    * @example
    * const count = await graft.kv.deletePrefix("cache/");
    */
-  async deletePrefix(prefix: string, options?: DeletePrefixOptions): Promise<number> {
-    const { onProgress } = checkedOptions("options", options, ["signal", "onProgress"]);
-    const signal = signalIn(options);
-    checkedKey(prefix, "prefix");
-    if (onProgress !== undefined) checkFunction("onProgress", onProgress);
-    const { context, ephemeralKeys } = this.#deps;
-    const send = (step: DeletePrefix): Promise<Result> => {
-      const deletePrefix = { ...step, fence: this.#claim?.fence() ?? null };
-      return this.#noticingLoss(context.store.execute({ deletePrefix }, this.#claim?.name, signal), signal);
-    };
-    const deleted = deleteInSteps(prefix, send, onProgress);
-    ephemeralKeys.noteDeletion(prefix, deleted);
-    return await extendedCall("kv.deletePrefix", deleted);
+  deletePrefix(prefix: string, options?: DeletePrefixOptions): Promise<number> {
+    return this.#context.tracer.call("kv.deletePrefix", prefix, () => this.#writer.deletePrefix(prefix, options));
   }
 
   /**
@@ -194,23 +199,20 @@ export class Kv extends KvClient {
    * @example
    * const users = await graft.kv.count({ prefix: "users/" });
    */
-  async count(options?: CountOptions): Promise<number> {
-    const { prefix = "", ...rest } = checkedOptions("options", options, ["prefix", "consistency", "signal"]);
-    checkedText("prefix", prefix);
-    const counted = this.#deps.context.store.query({ countKeys: { prefix } }, checkedQueryOptions(rest));
-    return (await extendedCall("kv.count", counted)).keyCount;
+  count(options?: CountOptions): Promise<number> {
+    const { tracer, store, versions } = this.#context;
+    return tracer.call("kv.count", options, async () => {
+      const { prefix = "", ...rest } = checkedOptions("options", options, ["prefix", "consistency", "signal"]);
+      checkedText("prefix", prefix);
+      const counted = store.query({ countKeys: { prefix } }, checkedQueryOptions(rest));
+      return (await versions.extendedCall("kv.count", counted)).keyCount;
+    });
   }
 
   /** Works like `get`, and adds what is left of the TTL. That is 0 or absent without one, or from an old leader. @internal */
   async getWithTtl(key: string, consistency: Consistency): Promise<(StoredEntry & { readonly ttlMs?: number }) | null> {
     checkedKey(key);
-    try {
-      const { entry } = await this.#deps.context.store.query({ get: { key } }, { consistency });
-      return entry && Object.assign(entryOf(key, entry.revision, entry.value), { ttlMs: entry.ttlMs });
-    } catch (error) {
-      if (!hasCode(error, "FEATURE_NOT_ENABLED")) throw error;
-      return await this.get(key, consistency);
-    }
+    return await this.#context.versions.getWithTtl(key, consistency);
   }
 
   /**
@@ -223,7 +225,7 @@ export class Kv extends KvClient {
    * }
    */
   watch(options?: WatchOptions): AsyncGenerator<WatchBatch, void> {
-    return interruptible((left) => watch(this.#deps.context, options, { left }));
+    return this.#context.tracer.iterate("kv.watch", options, (left) => watch(this.#context, options, { left }));
   }
 
   /**
@@ -234,8 +236,10 @@ export class Kv extends KvClient {
    * const mode = config.get("config/mode")?.string();
    */
   mirror(options?: MirrorOptions): Promise<Mirror<StoredEntry>> {
-    const { context } = this.#deps;
-    return openMirror(context, options, (given, onCurrent) => storedBatches(watch(context, given, { onCurrent })));
+    const context = this.#context;
+    return context.tracer.call("kv.mirror", options, () =>
+      openMirror(context, options, (given, onCurrent) => storedBatches(watch(context, given, { onCurrent }))),
+    );
   }
 
   /**
@@ -245,69 +249,6 @@ export class Kv extends KvClient {
    * const flags = graft.kv.json("flags/", z.object({ on: z.boolean() }));
    */
   json<Input, Output>(prefix: string, schema: InputSchema<Input, Output>): JsonKv<Input, Output> {
-    return new JsonKv(this, this.#deps.context, prefix, schema);
-  }
-
-  /** Sends a plain write in the format of version 0.1, which works below feature level 2. That format has no fence. @internal */
-  protected override sendWrite(command: KvCommand, signal?: AbortSignal): Promise<KvResult> {
-    const key = textOf(command.key);
-    if (this.#claim !== null) return this.#sendAsTransaction(key, command, signal);
-    const sent = super.sendWrite(command, signal);
-    this.#deps.ephemeralKeys.noteWrite([key], sent, ({ type }) => type === "written");
-    return sent;
-  }
-
-  async #sendAsTransaction(key: string, command: KvCommand, signal?: AbortSignal): Promise<KvResult> {
-    const expect = "expectation" in command ? [conditionOf(key, command.expectation)] : [];
-    const write = ["value" in command ? { put: key, value: command.value } : { delete: key }];
-    const result = await this.#execute(checkedTransaction({ expect, write }), signal);
-    const { done, revision } = outcomeOf(result);
-    if (done && "value" in command) return { type: "written", revision };
-    return { type: done ? "written" : "conflict", revision: previousOf(result) ?? 0 };
-  }
-
-  async #execute({ conditions, writes }: CheckedTransaction, signal?: AbortSignal): Promise<Result> {
-    const { context, ephemeralKeys } = this.#deps;
-    const claim = this.#claim;
-    const transaction = { conditions, writes, fence: claim?.fence() ?? null };
-    const sent = writes.some(({ ephemeral }) => ephemeral)
-      ? ephemeralKeys.transact(transaction, claim?.name, signal)
-      : context.store.execute({ transaction }, claim?.name, signal);
-    const keys = writes.map(({ key }) => key);
-    ephemeralKeys.noteWrite(keys, sent, (result) => outcomeOf(result).done);
-    return await this.#noticingLoss(sent, signal);
-  }
-
-  /** Ends the claim if the store has refused its fence. */
-  async #noticingLoss(sent: Promise<Result>, signal: AbortSignal | undefined): Promise<Result> {
-    try {
-      return await sent;
-    } catch (error) {
-      // The signal may be that of another claim, whose loss is its reason.
-      if (hasCode(error, "LOCK_LOST") && error !== signal?.reason) this.#claim?.lose();
-      throw error;
-    }
+    return new JsonKv(this.#writer, this.#context, prefix, schema);
   }
 }
-
-const PUT_OPTIONS = ["ttlMs", "ephemeral", "signal"] as const;
-
-const putOf = (key: string, value: Value, ttlMs: number | undefined, ephemeral: boolean): KvWrite => ({
-  put: key,
-  value,
-  ephemeral,
-  ...(ttlMs === undefined ? {} : { ttlMs }),
-});
-
-function conditionOf(key: string, expectation: Expectation): KvCondition {
-  if (expectation.type === "absent") return { key, absent: true };
-  return expectation.type === "value" ? { key, value: expectation.value } : { key, revision: expectation.revision };
-}
-
-const outcomeOf = ({ transaction }: Result): TransactOutcome => ({
-  done: transaction?.done === true,
-  revision: transaction?.revision ?? 0,
-});
-
-/** The revision that the key of a transaction's only write had before. */
-const previousOf = ({ transaction }: Result): number | null => transaction?.previous[0] || null;

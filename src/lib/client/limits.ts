@@ -1,8 +1,11 @@
 /** Reads and changes the limits of a cluster's built-in store. */
+
 import { DEFAULT_LIMITS, isLimitName, LIMIT_RANGES, limitList, type StoreLimits, withLimits } from "../store/limits.ts";
 import { checkedOptions, checkedWhole } from "./arguments.ts";
+import { bindMethods } from "./bind-methods.ts";
+import type { ClientContext } from "./context.ts";
 import { type CallOptions, onlySignalIn } from "./session/arguments.ts";
-import type { Result, StoreAccess } from "./store-access.ts";
+import type { Result } from "./store-access.ts";
 
 /**
  * The limits of the built-in store. They are part of the replicated state, so a change applies to the whole cluster.
@@ -10,11 +13,12 @@ import type { Result, StoreAccess } from "./store-access.ts";
  * await graft.limits.set({ storeBytes: 4 * 2 ** 30 });
  */
 export class Limits {
-  readonly #store: StoreAccess;
+  readonly #context: ClientContext;
 
   /** Use `graft.limits`. @internal */
-  constructor(store: StoreAccess) {
-    this.#store = store;
+  constructor(context: ClientContext) {
+    this.#context = context;
+    bindMethods<Limits>(this, ["get", "set"]);
   }
 
   /**
@@ -22,8 +26,11 @@ export class Limits {
    * @example
    * const { usedBytes, storeBytes } = await graft.limits.get();
    */
-  async get(options?: CallOptions): Promise<StoreLimits & { readonly usedBytes: number }> {
-    return limitsOf(await this.#store.query({ getLimits: {} }, { signal: onlySignalIn("limits.get", options) }));
+  get(options?: CallOptions): Promise<StoreLimits & { readonly usedBytes: number }> {
+    const { tracer, store } = this.#context;
+    return tracer.call("limits.get", undefined, async () =>
+      limitsOf(await store.query({ getLimits: {} }, { signal: onlySignalIn("limits.get", options) })),
+    );
   }
 
   /**
@@ -31,13 +38,13 @@ export class Limits {
    * @example
    * await graft.limits.set({ watchers: 50_000 });
    */
-  async set(
-    changes: Partial<StoreLimits>,
-    options?: CallOptions,
-  ): Promise<StoreLimits & { readonly usedBytes: number }> {
-    const limits = limitList(checkedOptions("limits", changes, Object.keys(LIMIT_RANGES).filter(isLimitName)));
-    for (const { name, value } of limits) if (isLimitName(name)) checkedWhole(name, value, ...LIMIT_RANGES[name]);
-    return limitsOf(await this.#store.execute({ setLimits: { limits } }, "", onlySignalIn("limits.set", options)));
+  set(changes: Partial<StoreLimits>, options?: CallOptions): Promise<StoreLimits & { readonly usedBytes: number }> {
+    const { tracer, store } = this.#context;
+    return tracer.call("limits.set", undefined, async () => {
+      const limits = limitList(checkedOptions("limits", changes, Object.keys(LIMIT_RANGES).filter(isLimitName)));
+      for (const { name, value } of limits) if (isLimitName(name)) checkedWhole(name, value, ...LIMIT_RANGES[name]);
+      return limitsOf(await store.execute({ setLimits: { limits } }, "", onlySignalIn("limits.set", options)));
+    });
   }
 }
 

@@ -3,7 +3,7 @@ import { invalidOption } from "../errors.ts";
 import { CLAIM_NAMES_MAX, SEMAPHORE_LIMIT_MAX } from "../store/limits.ts";
 import { LockKind } from "../wire/store-messages.ts";
 import { checkedClaimName, checkedFlag, checkedOptions, checkedSignal, checkedWhole } from "./arguments.ts";
-import type { ClaimRequest } from "./claim-commands.ts";
+import type { ClaimRequest } from "./versions/claim-commands.ts";
 import { checkedDrainMs } from "./work.ts";
 
 /** An exclusive lock has one holder at a time. A shared lock can have many, but none of them beside an exclusive one. */

@@ -1,7 +1,9 @@
 /** Locks and semaphores, in the words of the Web Locks API. */
+
 import { invalidOption } from "../errors.ts";
 import { type Decoded, type LockInfo, LockKind } from "../wire/store-messages.ts";
 import { checkedOptions, checkFunction } from "./arguments.ts";
+import { bindMethods } from "./bind-methods.ts";
 import { acquire, type ClientClaim } from "./claim.ts";
 import type { ClientContext } from "./context.ts";
 import { checkedText } from "./kv-arguments.ts";
@@ -64,6 +66,7 @@ export class Locks {
   constructor(context: ClientContext, runner: WorkRunner) {
     this.#context = context;
     this.#runner = runner;
+    bindMethods<Locks>(this, ["request", "acquire", "query"]);
   }
 
   /**
@@ -83,7 +86,11 @@ export class Locks {
     callback: Callback<T>,
   ): Promise<T>;
   request<T>(name: string | readonly string[], options: LockOptions, callback: CallbackIfAvailable<T>): Promise<T>;
-  async request<T>(
+  request<T>(name: string | readonly string[], second: LockOptions | Callback<T>, third?: Callback<T>): Promise<T> {
+    return this.#context.tracer.call("locks.request", name, () => this.#request(name, second, third));
+  }
+
+  async #request<T>(
     name: string | readonly string[],
     second: LockOptions | Callback<T>,
     third?: Callback<T>,
@@ -118,7 +125,11 @@ export class Locks {
     options?: LockOptions & { readonly ifAvailable?: false },
   ): Promise<HeldLock>;
   acquire(name: string | readonly string[], options: LockOptions): Promise<HeldLock | null>;
-  async acquire(name: string | readonly string[], options?: LockOptions): Promise<HeldLock | null> {
+  acquire(name: string | readonly string[], options?: LockOptions): Promise<HeldLock | null> {
+    return this.#context.tracer.call("locks.acquire", name, () => this.#acquire(name, options));
+  }
+
+  async #acquire(name: string | readonly string[], options?: LockOptions): Promise<HeldLock | null> {
     const request = checkedLockRequest("locks.acquire", name, options);
     const claim = await this.#claim(request);
     if (claim === null) return null;
@@ -126,7 +137,7 @@ export class Locks {
       const holdUntilReleased = (grant: LockGrant): Promise<void> =>
         new Promise((finish) => {
           const release = (): Promise<void> =>
-            this.#context.tracer.run("locks.release", name, () => {
+            this.#context.tracer.call("locks.release", name, () => {
               finish();
               return claim.release();
             });
@@ -142,9 +153,11 @@ export class Locks {
    * @example
    * for (const { name, holders, waiterCount } of await graft.locks.query()) console.log(name, holders[0]?.client, waiterCount);
    */
-  async query(options?: CallOptions & { readonly prefix?: string }): Promise<LockState[]> {
-    const { prefix = "" } = checkedOptions("options", options, ["prefix", "signal"]);
-    return this.queues("lock", prefix, signalIn(options));
+  query(options?: CallOptions & { readonly prefix?: string }): Promise<LockState[]> {
+    return this.#context.tracer.call("locks.query", options, async () => {
+      const { prefix = "" } = checkedOptions("options", options, ["prefix", "signal"]);
+      return this.queues("lock", prefix, signalIn(options));
+    });
   }
 
   /** Works like `query`, for elections and `once` too. @internal */

@@ -57,12 +57,12 @@ export interface MachineClient<Definition extends MachineDefinition> {
   };
 }
 
-const UNTRACED: Pick<CallTracer, "run"> = { run: (_operation, _subject, call) => call() };
+const UNTRACED: Pick<CallTracer, "call"> = { call: (_operation, _subject, call) => call() };
 
 /** Returns typed methods that send their calls through `client`. */
 export function machineClient<Definition extends MachineDefinition>(
   client: CommandClient,
-  tracer: Pick<CallTracer, "run"> = UNTRACED,
+  tracer: Pick<CallTracer, "call"> = UNTRACED,
 ): MachineClient<Definition> {
   const commands = methods(tracer, "machine.command", async (name, input, options) => {
     const signal = onlySignalIn("a command", options);
@@ -79,7 +79,7 @@ export function machineClient<Definition extends MachineDefinition>(
 
 /** Returns an object that has a method of every name, because the names of the definition are known only to the compiler. */
 const methods = (
-  tracer: Pick<CallTracer, "run">,
+  tracer: Pick<CallTracer, "call">,
   operation: string,
   call: (name: string, input: unknown, options?: CallOptions) => Promise<unknown>,
 ): object =>
@@ -87,7 +87,7 @@ const methods = (
     get(_, name) {
       if (name === Symbol.toPrimitive) return () => "[object Object]";
       if (typeof name === "symbol" || RESERVED_NAMES.includes(name)) return undefined;
-      return (input: unknown, options?: CallOptions) => tracer.run(operation, name, () => call(name, input, options));
+      return (input: unknown, options?: CallOptions) => tracer.call(operation, name, () => call(name, input, options));
     },
   });
 

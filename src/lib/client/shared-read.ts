@@ -12,14 +12,11 @@ import { isGraftError } from "../errors.ts";
 import type { Clock } from "../raft/ports/clock.ts";
 import { WATCH_MANY_PREFIXES_MAX } from "../store/limits.ts";
 import type { Change, Decoded, WatchResult } from "../wire/store-messages.ts";
-import { HOLD_MS, type StoreAccess } from "./store-access.ts";
+import type { StoreAccess } from "./store-access.ts";
 import { type SubscriptionStart, WatchSubscription } from "./watch-subscription.ts";
 
 /** Every request repeats the prefixes, so more than this many characters of them get a further read. */
 const PREFIXES_LENGTH_MAX = 32 * 1024;
-
-/** After a leader has refused a shared read, as version 0.2 does, each watch has its own held read for this long. */
-const REFUSED_MS = 10 * HOLD_MS;
 
 export interface SharedReadDeps {
   readonly store: StoreAccess;
@@ -31,23 +28,19 @@ export interface SharedReadDeps {
 export class SharedReads {
   readonly #deps: SharedReadDeps;
   readonly #reads: SharedRead[] = [];
-  #refusedUntilMs = Number.NEGATIVE_INFINITY;
+  readonly #onRefused: () => void;
 
-  constructor(deps: SharedReadDeps) {
+  /** `onRefused` is called when the leader has refused a read for any reason but a limit. */
+  constructor(deps: SharedReadDeps, onRefused: () => void) {
     this.#deps = deps;
-  }
-
-  get isAvailable(): boolean {
-    return this.#deps.clock.nowMs() >= this.#refusedUntilMs;
+    this.#onRefused = onRefused;
   }
 
   /** `hadPlace` says that the watch has waited on the leader before, so that the limit `watchers` does not end it. */
   subscribe(start: SubscriptionStart): WatchSubscription {
     let read = this.#reads.find((each) => each.hasRoomFor(start.prefix));
     if (read === undefined) {
-      read = new SharedRead(this.#deps, () => {
-        this.#refusedUntilMs = this.#deps.clock.nowMs() + REFUSED_MS;
-      });
+      read = new SharedRead(this.#deps, this.#onRefused);
       this.#reads.push(read);
     }
     return read.subscribe(start);

@@ -10,7 +10,7 @@ import {
   numberIfNumeric,
 } from "../errors.ts";
 import type { Clock } from "../raft/ports/clock.ts";
-import { EXTENDED_LEVEL, hasExtendedBody } from "../raft/ports/store.ts";
+import { hasExtendedBody } from "../raft/ports/store.ts";
 import { ownProposalOf } from "../wire/client-codec.ts";
 import {
   type Decoded,
@@ -65,25 +65,6 @@ export async function persist<T>(call: () => Promise<T>, clock: Clock, signal: A
     await abortablePause(clock, RETRY_MS, signal);
   }
 }
-
-/**
- * Waits for a command or query of feature level 3. If the cluster refuses it for its level or its version, rejects with
- * FEATURE_NOT_ENABLED that names `call`, such as "kv.increment".
- */
-export async function extendedCall<T>(call: string, outcome: Promise<T>): Promise<T> {
-  try {
-    return await outcome;
-  } catch (error) {
-    if (!isGraftError(error) || !(error.code === "FEATURE_NOT_ENABLED" || isUnknownQuery(error))) throw error;
-    const nodes = String(error.values.nodes ?? "the leader");
-    const reason = `${call} needs feature level ${EXTENDED_LEVEL}, which these nodes have not announced: ${nodes}`;
-    throw new GraftError("FEATURE_NOT_ENABLED", reason, { call, nodes, reason }, { cause: error });
-  }
-}
-
-/** A node of version 0.2 refuses a StoreQuery in this way if it does not know the body. */
-const isUnknownQuery = ({ code, values }: GraftError): boolean =>
-  code === "INVALID_OPTION" && values.option === "query";
 
 export class StoreAccess {
   readonly #client: ProposalClient;

@@ -3,20 +3,21 @@
  * costs only a repeated question, and a slow consumer holds nothing up.
  *
  * A watch that has caught up shares one held read with the client's other watches (`shared-read.ts`). It reads by itself to get its
- * first state, when it is behind, and from a leader of version 0.2.
+ * first state, and when it is behind.
  *
  * Invariants: changes arrive in order and once each, a transaction is never split, and there is no gap without a reset.
  */
+
 import { crc32 } from "node:zlib";
 import { invalidOption } from "../errors.ts";
 import { byteStringOf } from "../store/keys/bytes.ts";
-import { ChangeKind, type Cursor, type Decoded, type Watch, type WatchResult } from "../wire/store-messages.ts";
+import { ChangeKind, type Cursor, type Decoded, type Watch } from "../wire/store-messages.ts";
 import { checkedOptions, checkedSignal } from "./arguments.ts";
 import type { ClientContext } from "./context.ts";
 import { checkedText } from "./kv-arguments.ts";
 import { entryOf, type StoredEntry, type ValueText, withValueText } from "./kv-entry.ts";
 import { linkSignals, onAbort } from "./signals.ts";
-import type { QueryResult } from "./store-access.ts";
+import type { PageTime, WatchPage } from "./versions/watch-reads.ts";
 import { type KeySelection, type OnCurrent, type WatchSubscription, withOwnValue } from "./watch-subscription.ts";
 
 /** The options of `Kv.watch`. */
@@ -58,12 +59,10 @@ export interface WatchHooks {
   readonly onCurrent?: OnCurrent;
 }
 
-type Page = Decoded<WatchResult> & Pick<QueryResult, "revision" | "sentAtMs">;
-
 /** A batch, and the cursor from which the watch continues after it. */
 interface Step {
   readonly batch: WatchBatch;
-  readonly cursor: Page["cursor"];
+  readonly cursor: WatchPage["cursor"];
   /** With this batch, the consumer has every change that was made before this time. */
   readonly currentAtMs: number;
 }
@@ -79,33 +78,23 @@ export async function* watch(
   let hadPlace = false;
   let after = given.after === undefined || given.after === null ? null : parseCursor(scope, given.after);
   const { signal, unlink } = linkSignals(checkedSignal(given.signal), left, context.closing);
-  const { store, sharedReads } = context;
-  const request = async (watch: Watch, isHeld = false): Promise<Page> => {
-    const query = { watch: { ...watch, prefix, ...(isExact && { exact: true }) } };
-    const {
-      watch: page,
-      revision,
-      sentAtMs,
-    } = await (isHeld ? store.wait(query, signal, hadPlace) : store.read(query, signal));
-    return page === null ? request(watch, isHeld) : Object.assign(page, { revision, sentAtMs });
-  };
+  const { watches } = context.versions;
+  let previous: PageTime | null = null;
+  const request = (query: Watch): Promise<WatchPage> => watches.page(scope, query, previous, signal);
+  context.monitor.hasEndlessCall = true;
   context.monitor.counts.watches += 1;
   try {
-    for (let previous: Pick<Page, "revision" | "sentAtMs"> | null = null; ; ) {
-      const isShared = sharedReads.isAvailable;
-      const page = await request({ after }, !isShared);
+    for (;;) {
+      const page = await request({ after });
       const isReset = page.reset || page.cursor === null;
-      const { batch, cursor, currentAtMs } = isReset
-        ? await readReset(scope, page, request)
-        : changesIn(scope, page, previous);
-      previous = { revision: page.revision, sentAtMs: page.sentAtMs };
-      if (isShared && !page.moreChanges && cursor !== null) {
+      const { batch, cursor, currentAtMs } = isReset ? await readReset(scope, page, request) : changesIn(scope, page);
+      previous = page.time;
+      if (!page.moreChanges && cursor !== null) {
         // Subscribing before the consumer gets the batch lets watches that begin together receive the next change once.
-        const subscription = sharedReads.subscribe({ prefix, isExact, cursor, currentAtMs, hadPlace, onCurrent });
+        const subscription = watches.subscribe({ prefix, isExact, cursor, currentAtMs, hadPlace, onCurrent });
         yield* follow(scope, isReset || page.changes.length > 0 ? batch : null, subscription, signal);
         ({ cursor: after, hadPlace } = subscription);
       } else {
-        hadPlace ||= !isShared && !isReset;
         if (isReset || cursor?.position !== after?.position) yield batch;
         after = cursor;
         onCurrent?.(currentAtMs);
@@ -128,10 +117,6 @@ function selectionOf({ prefix, key }: WatchOptions, under: string): KeySelection
   return { prefix: under + text, isExact };
 }
 
-/** A leader of version 0.2 takes a single key for a prefix, and sends the other keys of that prefix too. */
-const selected = <Item extends { readonly key: string }>(scope: Scope, items: readonly Item[]): readonly Item[] =>
-  scope.isExact ? items.filter(({ key }) => key === scope.prefix) : items;
-
 /** Yields `first` if there is one, and then what the subscription brings, until that ends. */
 async function* follow(
   scope: Scope,
@@ -151,7 +136,7 @@ async function* follow(
 }
 
 /** Collects the pages of a reset. Each page also brings the earlier ones up to date, so the result is the state at one moment. */
-async function readReset(scope: Scope, first: Page, request: (query: Watch) => Promise<Page>): Promise<Step> {
+async function readReset(scope: Scope, first: WatchPage, request: (query: Watch) => Promise<WatchPage>): Promise<Step> {
   const state = new Map<string, StoredEntry>();
   let listed = "";
   for (let page = first; ; page = await request({ after: page.cursor, listing: true, listed })) {
@@ -162,17 +147,16 @@ async function readReset(scope: Scope, first: Page, request: (query: Watch) => P
     for (const { kind, key, revision, value } of page.changes)
       if (kind === ChangeKind.PUT) state.set(key, entryOf(key, revision, new Uint8Array(value)));
       else state.delete(key);
-    for (const { key, revision, value } of selected(scope, page.entries)) {
+    for (const { key, revision, value } of page.entries) {
       state.set(key, entryOf(key, revision, new Uint8Array(value)));
       listed = key;
     }
-    // A key is the first of those that begin with it.
-    if (page.moreEntries && !scope.isExact) continue;
-    const { cursor, sentAtMs: currentAtMs } = page;
+    if (page.moreEntries) continue;
+    const { cursor, time } = page;
     return {
       batch: { type: "reset", entries: byKeyBytes([...state.values()]), cursor: formatCursor(scope, cursor) },
       cursor,
-      currentAtMs,
+      currentAtMs: time.sentAtMs,
     };
   }
 }
@@ -183,25 +167,19 @@ const byKeyBytes = (entries: StoredEntry[]): StoredEntry[] =>
     .sort((a, b) => (a.bytes < b.bytes ? -1 : 1))
     .map(({ entry }) => entry);
 
-/**
- * A leader of version 0.2 does not say whether further changes follow. They do not if the page is empty. And a change that is newer
- * than the previous page shows that everything up to that page has arrived.
- */
-function changesIn(scope: Scope, page: Page, previous: Pick<Page, "revision" | "sentAtMs"> | null): Step {
-  const { changes, cursor } = page;
-  const last = changes.at(-1);
-  const complete = last === undefined ? page : previous !== null && last.revision > previous.revision ? previous : null;
-  const batch = batchOf(scope, selected(scope, changes).map(withOwnValue), cursor);
-  return { batch, cursor, currentAtMs: complete?.sentAtMs ?? Number.NEGATIVE_INFINITY };
-}
+const changesIn = (scope: Scope, { changes, cursor, currentAtMs }: WatchPage): Step => ({
+  batch: batchOf(scope, changes.map(withOwnValue), cursor),
+  cursor,
+  currentAtMs: currentAtMs ?? Number.NEGATIVE_INFINITY,
+});
 
-const batchOf = (scope: Scope, changes: Page["changes"], cursor: Page["cursor"]): WatchBatch => ({
+const batchOf = (scope: Scope, changes: WatchPage["changes"], cursor: WatchPage["cursor"]): WatchBatch => ({
   type: "changes",
   changes: changes.map(changeOf),
   cursor: formatCursor(scope, cursor),
 });
 
-function changeOf({ kind, key, revision, value }: Page["changes"][number]): KvChange {
+function changeOf({ kind, key, revision, value }: WatchPage["changes"][number]): KvChange {
   if (kind === ChangeKind.PUT) return withValueText({ type: "put" as const, key, revision, value });
   const cause = kind === ChangeKind.EXPIRED ? "expired" : kind === ChangeKind.REVOKED ? "closed" : "deleted";
   return { type: "delete", key, revision, cause };

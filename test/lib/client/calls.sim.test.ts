@@ -1,7 +1,7 @@
 /** How a client counts its calls and publishes them on the tracing channel. */
 import { AsyncLocalStorage } from "node:async_hooks";
 import { tracingChannel } from "node:diagnostics_channel";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import type { TracedCall } from "../../../src/lib/client/call-tracer.ts";
 import { follow, hold, simulated } from "./simulated.ts";
 
@@ -124,5 +124,44 @@ test(
     await sim.sleep(100);
     expect(client.stats()).toMatchObject({ ...idle, calls: 4, retries: { NO_LEADER: expect.any(Number) } });
     expect(before).toEqual({ ...idle, calls: 0, retries: {}, failures: {} });
+  }),
+);
+
+test(
+  "a spy that passes calls on sees each of them once, and the method works after the spy is removed",
+  inCluster(async (sim) => {
+    const client = sim.client();
+    const [json, election] = [client.kv.json("j/", ANY_VALUE), client.election("e")];
+    const spies = [
+      vi.spyOn(client.kv, "put"),
+      vi.spyOn(Object.getPrototypeOf(client.kv), "get"),
+      vi.spyOn(client.locks, "request"),
+      vi.spyOn(client.limits, "get"),
+      vi.spyOn(json, "update"),
+      vi.spyOn(election, "observe"),
+    ];
+    const callAll = async () => {
+      await client.kv.put("a", "1");
+      expect((await client.kv.get("a"))?.string()).toBe("1");
+      await client.locks.request("l", () => {});
+      await client.limits.get();
+      await json.update("k", () => 1);
+      for await (const _ of election.observe()) break;
+    };
+    await callAll();
+    expect(spies.map(({ mock }) => mock.calls.length)).toEqual([1, 1, 1, 1, 1, 1]);
+    for (const spy of spies) spy.mockRestore();
+    await callAll();
+    expect(client.stats().calls).toBe(12);
+  }),
+);
+
+test(
+  "a method works after it was taken from its object",
+  inCluster(async (sim) => {
+    const { kv, locks } = sim.client();
+    const [{ get }, { request }] = [kv, locks];
+    await request("l", ({ kv: { put } }) => put("a", "1"));
+    expect((await get("a"))?.string()).toBe("1");
   }),
 );

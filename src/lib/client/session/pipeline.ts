@@ -18,9 +18,9 @@
 import { reasonOf } from "../../errors.ts";
 import { FlowWindow } from "../../platform/flow-window.ts";
 import type { Target } from "../../raft/ports/client-listener.ts";
-import { isKvFormat } from "../../raft/ports/store.ts";
 import type { ClientProposal } from "../../wire/proposal.ts";
 import { onAbort } from "../signals.ts";
+import type { Fallback } from "../versions/session-fallback.ts";
 import {
   type AttemptDeps,
   type Attempts,
@@ -36,7 +36,6 @@ import {
   retry,
   uncertain,
 } from "./attempts.ts";
-import type { Fallback } from "./fallback.ts";
 import { CLIENT_WINDOW, nextExpectedBytes, QueueBudget, REQUEST_OVERHEAD_BYTES } from "./send-limits.ts";
 
 /** On a line that takes longer than this, a second large command would keep a renewal waiting too long. */
@@ -88,12 +87,6 @@ interface Round {
   inFlight: number;
   hasFailed: boolean;
 }
-
-/** Whether a cluster below feature level 2 understands the command. */
-const hasOldForm = ({ target, proposal }: Call): boolean =>
-  target === "machine" || (target === "store" && isKvFormat(proposal.command));
-
-const isLevelRefusal = ({ code, command }: Failure): boolean => code === "FEATURE_NOT_ENABLED" && command === undefined;
 
 export class Pipeline {
   readonly #deps: AttemptDeps;
@@ -177,7 +170,7 @@ export class Pipeline {
     this.#isRunning = true;
     for (let call = this.#oldest; call !== null; call = this.#oldest) {
       if (this.#isOverdue(call)) this.#fail(call, call.failure);
-      else if (this.#session === null || this.#needsStoreCheck(call)) await this.#prepare(call);
+      else if (this.#session === null || this.#fallback.needsStoreCheck(call)) await this.#prepare(call);
       else await this.#sendRound(this.#session);
     }
     this.#isRunning = false;
@@ -189,30 +182,16 @@ export class Pipeline {
     return this.#deps.clock.nowMs() >= call.deadlineMs;
   }
 
-  #needsStoreCheck(call: Call): boolean {
-    return call.target === "store" && this.#usesOldForm(call) && !this.#fallback.isStoreConfirmed;
-  }
-
-  #usesOldForm(call: Call): boolean {
-    return this.#fallback.isActive && hasOldForm(call);
-  }
-
   /** Makes the request that must precede `call`. If that fails, the call fails. */
   async #prepare(call: Call): Promise<void> {
     const { deadlineMs } = call;
     try {
       if (this.#session === null) this.#session = await this.#register(call);
-      else if (!(await this.#fallback.reachesStore(call.deadlineMs))) this.#handleMissingStore(call);
+      else if (!(await this.#fallback.checkStore(call, deadlineMs))) this.#fail(call, call.failure);
     } catch (error) {
       // If a burst has moved the deadline meanwhile, the request is made again.
       if (this.#isOverdue(call) || call.deadlineMs === deadlineMs) this.#reject(call, error);
     }
-  }
-
-  /** The old form does not reach the store. The cluster may have been upgraded since it refused an earlier call, so each call asks. */
-  #handleMissingStore(call: Call): void {
-    if (isLevelRefusal(call.failure)) this.#fail(call, call.failure);
-    else this.#fallback.deactivate();
   }
 
   /** A registration with an unknown outcome is harmless. It is repeated, and the unused session expires. */
@@ -255,7 +234,7 @@ export class Pipeline {
   }
 
   #maySend(call: Call, { session, inFlight }: Round): boolean {
-    if (this.#isOverdue(call) || this.#needsStoreCheck(call)) return false;
+    if (this.#isOverdue(call) || this.#fallback.needsStoreCheck(call)) return false;
     if (call === this.#oldest) return true;
     const sequence = call.sequence || session.lastSequence + 1;
     const commandsMax = this.#fallback.isActive ? 1 : this.#options.commandsMax;
@@ -268,7 +247,7 @@ export class Pipeline {
     const { transport, clock } = this.#deps;
     const { session } = round;
     call.sequence ||= ++session.lastSequence;
-    const isOldForm = this.#usesOldForm(call); // Only the oldest call is sent in that form, because it is its own floor.
+    const isOldForm = this.#fallback.usesOldForm(call); // Only the oldest call is sent in that form, because it is its own floor.
     const pipelining = { floor: this.#oldest?.sequence ?? call.sequence, target: call.target };
     const bytes = call.proposal.inSession(session.clientId, call.sequence, isOldForm ? undefined : pipelining);
     call.announcements = transport.leaderAnnouncements;
@@ -302,9 +281,9 @@ export class Pipeline {
     call.failure = failure;
     call.inDoubt ||= failure.inDoubt;
     if (failure.code === "SESSION_EXPIRED") round.session.expiry = failure;
-    else if (isLevelRefusal(failure) && !isOldForm && hasOldForm(call)) this.#fallback.activate();
-    else if (failure.final) return this.#fail(call, failure);
-    else if (failure !== OUT_OF_ORDER) call.count += 1;
+    else if (failure.final) {
+      if (isOldForm || !this.#fallback.activateFor(call)) return this.#fail(call, failure);
+    } else if (failure !== OUT_OF_ORDER) call.count += 1;
     round.hasFailed = true;
   }
 

@@ -3,16 +3,13 @@
  * once and in the order of the calls (`pipeline.ts`). Reads have a queue of their own (`read-queue.ts`), which renewals and
  * held reads bypass. All are retried until their deadline.
  */
-import { isGraftError } from "../../errors.ts";
 import { type Consistency, type Target, WINDOW_MAX } from "../../raft/ports/client-listener.ts";
-import { isKvFormat } from "../../raft/ports/store.ts";
 import { copiedQuery, ownProposalOf, proposalOf } from "../../wire/client-codec.ts";
 import { priorityOf } from "../../wire/priority.ts";
 import type { ClientProposal } from "../../wire/proposal.ts";
-import { abortable } from "../signals.ts";
+import { Fallback } from "../versions/session-fallback.ts";
 import { type CallOptions, checkedQueryOptions, onlySignalIn } from "./arguments.ts";
 import { type AttemptDeps, type Outcome, retry } from "./attempts.ts";
-import { Fallback } from "./fallback.ts";
 import { machineUnavailable } from "./namespace.ts";
 import { Pipeline } from "./pipeline.ts";
 import { ReadQueue, type ReadRequest } from "./read-queue.ts";
@@ -124,9 +121,8 @@ export class SessionClient implements ProposalClient {
     try {
       return await this.#reads.read(request, timeoutMs, signal);
     } catch (error) {
-      if (!isGraftError(error) || error.code !== "FEATURE_NOT_ENABLED" || !isKvFormat(query)) throw error;
-      if (!(await abortable(this.#fallback.reachesStore(this.#deps.clock.nowMs() + timeoutMs), signal))) throw error;
-      return await this.#reads.read({ type: "read", consistency, query }, timeoutMs, signal);
+      const oldForm = await this.#fallback.oldFormOf(request, error, timeoutMs, signal);
+      return await this.#reads.read(oldForm, timeoutMs, signal);
     }
   }
 }

@@ -4,11 +4,12 @@
  * `Acquire` works at feature level 2, but has one name, and its limit must agree with that of every other `Acquire` on the lock.
  * `AcquireLocks` has neither restriction, and needs level 3. Both carry the claim's number, so sending both makes at most one claim.
  */
-import { GraftError, isGraftError } from "../errors.ts";
-import type { Clock } from "../raft/ports/clock.ts";
-import { EXTENDED_LEVEL } from "../raft/ports/store.ts";
-import type { Acquire, ExtendedCommand, LeaseRef, LockKind } from "../wire/store-messages.ts";
-import { extendedCall, hasCode, type Result } from "./store-access.ts";
+import { GraftError, isGraftError } from "../../errors.ts";
+import type { Clock } from "../../raft/ports/clock.ts";
+import { EXTENDED_LEVEL } from "../../raft/ports/store.ts";
+import type { Acquire, ExtendedCommand, LeaseRef, LockKind } from "../../wire/store-messages.ts";
+import type { Result } from "../store-access.ts";
+import { extendedCall, isLevelRefusal } from "./refusals.ts";
 
 export interface ClaimRequest extends Pick<Acquire, "ifAvailable" | "value"> {
   readonly kind: LockKind;
@@ -81,7 +82,3 @@ function strictFirst(strict: () => Promise<Result>, extended: () => Promise<Resu
     });
   });
 }
-
-/** A command is uncertain if one copy of it went unanswered, even if the next copy was refused for its level. */
-export const isLevelRefusal = (error: unknown): boolean =>
-  hasCode(isGraftError(error) && error.code === "UNCERTAIN" ? error.cause : error, "FEATURE_NOT_ENABLED");

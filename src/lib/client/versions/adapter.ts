@@ -1,0 +1,71 @@
+/**
+ * The adapter for clusters of older versions and lower feature levels. The client's features are written for the current protocol, and
+ * call this class wherever an old cluster needs another request or gives another answer.
+ *
+ * A session, which `connectKv` and `connectClient` use without those features, has its part of the adapter in `session-fallback.ts`.
+ */
+import type { Consistency } from "../../raft/ports/client-listener.ts";
+import { encodeQuery } from "../../store/keys/format.ts";
+import { checkedKey } from "../kv-arguments.ts";
+import type { KvClient } from "../kv-client.ts";
+import { entryOf, type StoredEntry } from "../kv-entry.ts";
+import type { ProposalClient, StoreQueryOptions } from "../session/session-client.ts";
+import type { SharedReadDeps } from "../shared-read.ts";
+import { hasCode, type Result } from "../store-access.ts";
+import { type ClaimCommand, ClaimCommands, type ClaimRequest } from "./claim-commands.ts";
+import { extendedCall } from "./refusals.ts";
+import { WatchReads } from "./watch-reads.ts";
+
+interface AdapterDeps extends SharedReadDeps {
+  readonly client: ProposalClient;
+  readonly reader: Pick<KvClient, "get">;
+}
+
+/** A read that every release understands. */
+const PROBE = encodeQuery({ type: "get", key: checkedKey("-") });
+
+export class VersionAdapter {
+  readonly watches: WatchReads;
+  readonly extendedCall = extendedCall;
+  readonly #deps: AdapterDeps;
+  readonly #claims: ClaimCommands;
+
+  constructor(deps: AdapterDeps) {
+    this.watches = new WatchReads(deps);
+    this.#deps = deps;
+    this.#claims = new ClaimCommands(deps.clock);
+  }
+
+  requestClaim(request: ClaimRequest, send: (command: ClaimCommand) => Promise<Result>): Promise<Result> {
+    return this.#claims.request(request, send);
+  }
+
+  async getWithTtl(key: string, consistency: Consistency): Promise<(StoredEntry & { readonly ttlMs?: number }) | null> {
+    try {
+      const { entry } = await this.#deps.store.query({ get: { key } }, { consistency });
+      return entry && Object.assign(entryOf(key, entry.revision, entry.value), { ttlMs: entry.ttlMs });
+    } catch (error) {
+      if (!hasCode(error, "FEATURE_NOT_ENABLED")) throw error;
+      return await this.#deps.reader.get(key, consistency);
+    }
+  }
+
+  /** Resolves when a leader has answered. Returns false if the leader has no store, and has therefore not asked a majority. */
+  async reachLeader(options: StoreQueryOptions): Promise<boolean> {
+    try {
+      await this.#deps.client.queryStore(PROBE, options);
+      return true;
+    } catch (error) {
+      if (!hasCode(error, "FEATURE_NOT_ENABLED")) throw error;
+      return false;
+    }
+  }
+
+  async reachMajority(signal: AbortSignal): Promise<void> {
+    if (await this.reachLeader({ signal })) return;
+    // Below feature level 2, only the cluster's own state machine can be read. It sees a query after a majority has answered.
+    await this.#deps.client.query(PROBE, "linearizable", { signal }).catch((refusal: unknown) => {
+      if (!hasCode(refusal, "INVALID_REQUEST")) throw refusal;
+    });
+  }
+}
