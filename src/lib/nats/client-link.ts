@@ -242,6 +242,10 @@ class NatsFrame implements LinkFrame {
   }
 
   get isNoResponders(): boolean {
-    return this.#message.data.length === 0 && this.#message.headers?.code === NO_RESPONDERS;
+    try {
+      return this.#message.data.length === 0 && this.#message.headers?.code === NO_RESPONDERS;
+    } catch {
+      return false; // The client throws at a malformed header, which the server passes on from any publisher.
+    }
   }
 }

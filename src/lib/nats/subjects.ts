@@ -113,20 +113,34 @@ export const namespaceInboxes = (cluster: string, namespace: string): string =>
 
 export const isNamespaceInbox = (subject: string): boolean => subject.startsWith(NAMESPACE_INBOXES);
 
+/** Half of a server's default `max_control_line`. A server does not announce that limit, and disconnects a client that exceeds it. */
+export const REPLY_BYTES_MAX = 2048;
+
+/** Finds a space, a control character, the replacement for a byte that was not UTF-8, an empty token or a wildcard. */
+const NOT_LITERAL = /[ \p{Cc}\uFFFD]|(?:^|\.)[*>]?(?:\.|$)/u;
+
+/**
+ * Returns whether a subject that somebody else has chosen can be published as it arrived. NATS passes any bytes on as a reply subject,
+ * and each byte that is not UTF-8 would go back as three.
+ */
+const isPublishable = (subject: string): boolean =>
+  Buffer.byteLength(subject) <= REPLY_BYTES_MAX && !NOT_LITERAL.test(subject);
+
 /**
  * Returns whether a node may publish to a subject that a client of `namespace` has named. NATS checks no permission on a reply
  * subject, so a client could otherwise make a node write into the inboxes of another namespace.
  */
 export const mayReplyTo = (cluster: string, namespace: string, subject: string): boolean =>
-  namespace === DEFAULT_NAMESPACE
+  isPublishable(subject) &&
+  (namespace === DEFAULT_NAMESPACE
     ? isInbox(subject) && !isNamespaceInbox(subject)
-    : subject.startsWith(namespaceInboxes(cluster, namespace));
+    : subject.startsWith(namespaceInboxes(cluster, namespace)));
 
 /** Returns whether a node may answer a client's request. NATS also delivers subjects such as `ns.*.read`, which name no namespace. */
 export function isAnswerable(cluster: string, { subject, reply }: { subject: string; reply: string }): boolean {
   const token = namespaceTokenOf(subject);
   if (token === null) return mayReplyTo(cluster, DEFAULT_NAMESPACE, reply);
-  return isName(token) && reply.startsWith(namespaceInboxes(cluster, token));
+  return isName(token) && reply.startsWith(namespaceInboxes(cluster, token)) && isPublishable(reply);
 }
 
 /** The subject for requests to list and change the members. */
@@ -150,7 +164,7 @@ export const operatorInbox = (cluster: string, token: string): string =>
   `graft-operator.${checkedName(cluster)}.${token}`;
 
 export const isOperatorInbox = (cluster: string, subject: string): boolean =>
-  subject.startsWith(operatorInbox(cluster, ""));
+  subject.startsWith(operatorInbox(cluster, "")) && isPublishable(subject);
 
 /** The subject on which `id` publishes its events. */
 export const events = (cluster: string, id: string): string =>

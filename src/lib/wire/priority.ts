@@ -10,7 +10,7 @@ export type Priority = "renewal" | "claim" | "bulk";
 const RENEW_LEASE = (4 << 3) | 2;
 const AWAIT_CLAIM = (5 << 3) | 2;
 
-/** Returns the priority of a query for the built-in store, without decoding it. */
+/** Returns the priority of a query for the built-in store. The bytes must come from our own encoder (`canonical-request.ts`). */
 export function priorityOf(query: Uint8Array): Priority {
   if (query[0] === RENEW_LEASE) return "renewal";
   return query[0] === AWAIT_CLAIM ? "claim" : "bulk";

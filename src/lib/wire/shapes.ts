@@ -13,8 +13,9 @@ export const COMMANDS_BYTES_MAX = 2048;
 
 /** The indexes of the list counters. The member counters restart in each entry. */
 export const ENTRIES = 0;
-export const FIRST_MEMBERS = 1;
-export const COUNTERS = 4;
+const BODIES = 1;
+export const FIRST_MEMBERS = 2;
+export const COUNTERS = 5;
 
 export type Bound =
   | { readonly kind: "version" }
@@ -103,7 +104,21 @@ export const ENVELOPE: Shape = shapeOf({
   38: PLAIN,
 });
 
-export const CLIENT_REQUEST: Shape = shapeOf({ 1: PLAIN, 2: PLAIN, 3: PLAIN, 5: PLAIN, 6: PLAIN, 7: PLAIN });
+/** A message needs one member of its oneof. Each further one replaces the earlier ones, which is slow to decode. */
+export const BODIES_MAX = 8;
+
+const BODY = repeated(shapeOf({}), BODIES, BODIES_MAX);
+
+const REQUEST_BODIES = { 1: BODY, 2: BODY, 3: BODY, 5: BODY, 6: BODY, 7: BODY };
+
+export const CLIENT_REQUEST: Shape = shapeOf({ ...REQUEST_BODIES, 4: BODY });
+
+/** A command or a query of store.proto. Their bodies have field numbers below 16. */
+export const STORE_REQUEST: Shape = new Array<Bound>(16).fill({
+  kind: "bytesList",
+  counter: BODIES,
+  countMax: BODIES_MAX,
+});
 
 export const CLIENT_RESPONSE: Shape = shapeOf({
   8: PLAIN,
@@ -119,7 +134,12 @@ export const CLIENT_RESPONSE: Shape = shapeOf({
 });
 
 export const CLIENT_BATCH: Shape = shapeOf({
-  4: message(shapeOf({ 1: { kind: "bytesList", counter: ENTRIES, countMax: BATCH_REQUESTS_MAX } })),
+  ...REQUEST_BODIES,
+  4: repeated(
+    shapeOf({ 1: { kind: "bytesList", counter: ENTRIES, countMax: BATCH_REQUESTS_MAX } }),
+    BODIES,
+    BODIES_MAX,
+  ),
 });
 
 export const CLIENT_ANSWERS: Shape = shapeOf({

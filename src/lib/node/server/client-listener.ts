@@ -48,6 +48,7 @@ import type { Clock } from "../../raft/ports/clock.ts";
 import type { DecodeProblem } from "../../raft/ports/codec.ts";
 import type { LinkFrame, LinkSubscription, NatsLink } from "../../raft/ports/nats-link.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
+import { canonicalRequest } from "../../wire/canonical-request.ts";
 import { COMMAND_BYTES_MAX, RESPONSE_BYTES_MAX } from "../../wire/client-codec.ts";
 import { batchFrom, createClientCodec, type DecodedRequest } from "../../wire/listener-codec.ts";
 import { encodeListensEvent } from "../../wire/listener-events.ts";
@@ -78,7 +79,7 @@ export interface ClientListenerCounters {
   refused: number;
   /** Requests that arrived just after the listener was closed. */
   late: number;
-  /** Requests without a reply subject, or with one that is reserved or belongs to another namespace. */
+  /** Requests without a reply subject, or with one that is malformed, is reserved or belongs to another namespace. */
   unanswerable: number;
   /** Responses that were dropped because NATS was disconnected. */
   droppedDisconnected: number;
@@ -277,7 +278,7 @@ class LinkClientListener implements NatsClientListener {
     position: number,
   ): void {
     if (!decoded.ok) return this.#refuse(sender, position, decodeFailure(decoded.problem));
-    const { request } = decoded;
+    const request = canonicalRequest(decoded.request);
     const problem = subjectProblem(request, kind, namespace);
     if (problem !== null) return this.#refuse(sender, position, invalid(problem));
     this.#serve(namespace === null ? request : { ...request, namespace }, sender, position);

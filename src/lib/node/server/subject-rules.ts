@@ -7,12 +7,12 @@
  *   in for it in a cluster without one.
  */
 import type { ClientRequest } from "../../raft/ports/client-listener.ts";
-import { DEFAULT_NAMESPACE, isKvFormat } from "../../raft/ports/store.ts";
-import { storeQueries } from "../../wire/store-codec.ts";
+import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
+import { priorityOf } from "../../wire/priority.ts";
 
 export type SubjectKind = "propose" | "read";
 
-/** Returns why `request` is refused on a subject, or null. `token` is the namespace in the subject, if it has one. */
+/** Returns why a canonical `request` is refused on a subject, or null. `token` is the namespace in the subject, if it has one. */
 export function subjectProblem(request: ClientRequest, kind: SubjectKind, token: string | null): string | null {
   if (token === DEFAULT_NAMESPACE) return "the namespace default is reached on the subjects without ns.default";
   if (token !== null && !isForNamespaces(request))
@@ -27,8 +27,4 @@ function isForNamespaces(request: ClientRequest): boolean {
   return request.type === "register" || request.store !== undefined;
 }
 
-/** The whole query is decoded, because a renewal can follow another body. */
-function concernsLease(bytes: Uint8Array): boolean {
-  const query = isKvFormat(bytes) ? null : storeQueries.decode(bytes);
-  return Boolean(query?.renewLease ?? query?.awaitClaim);
-}
+const concernsLease = (query: Uint8Array): boolean => priorityOf(query) !== "bulk";

@@ -41,6 +41,16 @@ const REQUESTS: Record<string, ClientRequest> = {
   awaitClaim: storeRead({ awaitClaim: { leaseId: "l", claim: 1 } }),
 };
 
+test("a get behind an empty renewal is served as a get, and a renewal behind a get as a renewal", async () => {
+  const { send, queries } = await rig();
+  const servedOn = async (kind: string, ...parts: StoreQuery[]) => {
+    await send(`${SHOP}.${kind}`, codec.encodeRequest(storeRead(...parts)), SHOP_INBOX);
+    return queries.splice(0);
+  };
+  expect(await servedOn("read", { renewLease: {} }, GET)).toEqual([storeQueries.encode(GET)]);
+  expect(await servedOn("propose", GET, RENEW)).toEqual([storeQueries.encode(RENEW)]);
+});
+
 async function connected(): Promise<[NatsLink, NatsLink]> {
   const broker = await startBroker();
   onTestFinished(() => broker.close());
@@ -57,7 +67,9 @@ async function rig() {
   const listener = createNatsClientListener({ link, clusterName: "zy", nodeId: "n1" });
   const host = { list: async () => ({ members: [] }) } as never;
   const served: string[] = [];
+  const queries: Uint8Array[] = [];
   new MembersListener({ listener, link, clusterName: "zy", host, log: () => {} }).open((request, respond) => {
+    if (request.type === "read") queries.push(request.query);
     served.push(request.namespace ?? "default");
     respond({ type: "ok", index: 1, result: new Uint8Array() });
   });
@@ -86,7 +98,7 @@ async function rig() {
     }
     return accepted;
   };
-  return { send, acceptedOn };
+  return { send, queries, acceptedOn };
 }
 
 test("in a namespace, .read serves only plain reads of the store, and nothing reaches the state machine", async () => {

@@ -1,0 +1,89 @@
+/** Compares the code that reads requests by hand with the generated decoders. `hot-frames.test.ts` and `heads.test.ts` do so for frames. */
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { decodeEnvelope, encodeEnvelope } from "../../../src/lib/raft/driver/apply/envelope.ts";
+import { hasExtendedBody, isKvFormat } from "../../../src/lib/raft/ports/store.ts";
+import { canonicalRequest } from "../../../src/lib/wire/canonical-request.ts";
+import { encodeBatch } from "../../../src/lib/wire/client-batches.ts";
+import { batchFrom, createClientCodec } from "../../../src/lib/wire/listener-codec.ts";
+import { priorityOf } from "../../../src/lib/wire/priority.ts";
+import { BODIES_MAX } from "../../../src/lib/wire/shapes.ts";
+import { extendedCommands, loggedCommands, storeQueries } from "../../../src/lib/wire/store-codec.ts";
+import { toHex } from "./bytes.ts";
+import { anyFields, oddEncodings, storeQuery } from "./odd-encodings.ts";
+
+const RUNS = { numRuns: 1000 };
+
+const submit = (command: Uint8Array) =>
+  ({ type: "propose", clientId: 0, sequence: 0, command, pipelining: { floor: 0, target: "extended" } }) as const;
+
+function canonical(query: Uint8Array): Uint8Array {
+  const request = canonicalRequest({ type: "read", consistency: "stale", query, store: { waitMs: 0 } });
+  return request.type === "read" ? request.query : expect.unreachable();
+}
+
+test("the priority and the feature level of a query are those of the body that is executed", () => {
+  fc.assert(
+    fc.property(oddEncodings(storeQuery), (sent) => {
+      const bytes = canonical(sent);
+      const query = storeQueries.decode(bytes);
+      expect(priorityOf(bytes) === "renewal").toBe(Boolean(query?.renewLease));
+      expect(priorityOf(bytes) === "claim").toBe(Boolean(query?.awaitClaim));
+      expect(hasExtendedBody(bytes)).toBe(Boolean(query?.listKeys ?? query?.countKeys));
+    }),
+    RUNS,
+  );
+});
+
+test("the last of two bodies counts, and is not changed", () => {
+  fc.assert(
+    fc.property(storeQuery, storeQuery, (first, last) => {
+      fc.pre(first[0] !== last[0]);
+      expect(toHex(canonical(Buffer.concat([first, last])))).toBe(toHex(last));
+    }),
+    RUNS,
+  );
+});
+
+test("no bytes are both in the key-value format and protobuf", () => {
+  fc.assert(
+    fc.property(anyFields, (fields) => {
+      const bytes = Uint8Array.of(1, ...new Uint8Array(8), ...fields);
+      expect(isKvFormat(Uint8Array.from(fields))).toBe(false);
+      expect([isKvFormat(bytes), storeQueries.decode(bytes), extendedCommands.decode(bytes)]).toEqual([
+        true,
+        null,
+        null,
+      ]);
+    }),
+    RUNS,
+  );
+});
+
+test("the generated decoder finds the same client command in a log entry as the envelope's reader", () => {
+  fc.assert(
+    fc.property(fc.nat(20_000), anyFields, (padding, fields) => {
+      const command = Buffer.concat([Buffer.from(fields), Buffer.alloc(padding)]);
+      const entry = encodeEnvelope(submit(command));
+      const envelope = decodeEnvelope(entry);
+      const generated = loggedCommands.decode(entry.subarray(26))?.clientCommand;
+      expect(envelope?.type === "propose" && command.equals(envelope.command)).toBe(true);
+      expect(generated && command.equals(generated)).toBe(true);
+    }),
+    RUNS,
+  );
+});
+
+test.each([
+  [BODIES_MAX, true],
+  [BODIES_MAX + 1, false],
+])("a request, batch, query or command with %i bodies is decoded: %s", (count, isDecoded) => {
+  const codec = createClientCodec();
+  const repeat = (bytes: Uint8Array): Buffer => Buffer.concat(Array(count).fill(bytes));
+  const register = codec.encodeRequest({ type: "register" });
+  const command = submit(repeat(extendedCommands.encode({ release: {} })));
+  expect(codec.decodeRequest(repeat(register)).ok).toBe(isDecoded);
+  expect(batchFrom(repeat(encodeBatch([register]))) !== null).toBe(isDecoded);
+  expect(canonical(repeat(storeQueries.encode({ getLimits: {} }))).length > 0).toBe(isDecoded);
+  expect(canonicalRequest(command) === command).toBe(isDecoded);
+});
