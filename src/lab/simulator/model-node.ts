@@ -22,6 +22,7 @@ import { ValueWriter } from "../../lib/operations/diagnostics/recorder/value-wri
 import type { Effect } from "../../lib/raft/core/effect.ts";
 import type { Entry } from "../../lib/raft/core/entry.ts";
 import type { Event } from "../../lib/raft/core/event.ts";
+import { newDiskHistory } from "../../lib/raft/core/extensions/fields.ts";
 import { captureBeforeStep, checkState, checkStep } from "../../lib/raft/core/invariants.ts";
 import type { Message } from "../../lib/raft/core/message.ts";
 import { newProgress } from "../../lib/raft/core/progress.ts";
@@ -218,6 +219,7 @@ export function canonical({ state, disk, writes, crashesLeft }: ModelNode): Mode
   state.lastAckAtMs = Number.NEGATIVE_INFINITY;
   delete state.leasesEndedInTerm;
   delete state.applyLag;
+  state.disk = newDiskHistory();
   state.diskBusySinceMs = Number.POSITIVE_INFINITY;
   state.wakeAtMs = DEADLINE_MS;
   state.random.seed = 0;
@@ -264,6 +266,7 @@ function canonicalRole({ self }: ServerState, role: Role, numbered: (writeId: nu
     case "candidate":
       return campaigning(role);
     case "leader": {
+      delete role.syncs;
       const others = MODEL_IDS.filter((id) => id !== self.id).map(memberOf);
       // Each follower has a batch in flight that never arrives.
       const inFlight = (): { lastIndex: number; bytes: number }[] => [{ lastIndex: 0, bytes: 0 }];

@@ -67,6 +67,7 @@ export function putBody(wire: WireEnvelope, body: Body): void {
         replaying: body.status?.isReplaying === true,
         commands: body.status?.commands ?? "",
         memoryPercent: checkedCount(body.status?.memoryPercent ?? 0, "memoryPercent"),
+        syncMs: checkedCount(body.status?.syncMs ?? 0, "syncMs"),
       };
       return;
     case "timeoutNow":
@@ -164,7 +165,15 @@ function heartbeatAck(wire: Wire<"heartbeatAck">): HeartbeatAck | null {
   const appliedIndex = wire?.appliedIndex ?? 0;
   const memoryPercent = wire?.memoryPercent ?? 0;
   if (!isCount(featureLevel) || !isCount(leaseMs) || !isCount(appliedIndex) || !isCount(memoryPercent)) return null;
-  const status = { featureLevel, leaseMs, appliedIndex, isReplaying: wire?.replaying === true };
+  const syncMs = wire?.syncMs ?? 0;
+  if (!isCount(syncMs)) return null;
+  const status = {
+    featureLevel,
+    leaseMs,
+    appliedIndex,
+    isReplaying: wire?.replaying === true,
+    ...(syncMs > 0 && { syncMs }),
+  };
   const commands = wire?.commands ?? "";
   return {
     ...ack,

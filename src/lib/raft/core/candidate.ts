@@ -18,8 +18,11 @@
  */
 import type { Cause } from "./effect.ts";
 import { isEarly } from "./extensions/lease.ts";
+import { replaysVersion03 } from "./extensions/old-recordings.ts";
+import { suspendPriority } from "./extensions/priority.ts";
+import { diskIsStalled } from "./extensions/sync-time.ts";
 import { becomeFollower, drawElectionDeadlineMs, enterTerm, resetElectionTimer } from "./follower.ts";
-import { becomeLeader, diskIsStalled } from "./leader.ts";
+import { becomeLeader } from "./leader.ts";
 import { lastPosition } from "./log.ts";
 import type { Message, PreVoteResponse, VoteResponse } from "./message.ts";
 import { isLost, isQuorum, isVoter } from "./quorum.ts";
@@ -96,9 +99,10 @@ function requestPreVotes(turn: Turn, role: PreCandidate): void {
 
 /**
  * Steps back for a rival pre-candidate for about the length of an election. If nobody has won by then, this server
- * starts a new PreVote.
+ * starts a new PreVote. A server whose candidacy nobody has refused stays, because slow disks may yet deliver its votes.
  */
 export function yieldToRival(turn: Turn, role: PreCandidate): void {
+  if (role.candidacy?.refused.size === 0 && !replaysVersion03(turn.state)) return;
   const electionDeadlineMs = retryDeadlineMs(turn, role.electionDeadlineMs);
   becomeFollower(turn, "votedForOther").electionDeadlineMs = electionDeadlineMs;
 }
@@ -132,15 +136,26 @@ function requestVotes(turn: Turn, role: Candidate): void {
   send(turn, null, { type: "voteRequest", last: lastPosition(turn.state.log), transfer: role.transfer });
 }
 
-/**
- * Handles a deadline of a candidate or pre-candidate. A server with a stalled disk gives up: its own vote would never
- * count, and each of its requests would reset the voters' election timers.
- */
+/** Handles a deadline of a candidate or pre-candidate. */
 export function wakeCampaigner(turn: Turn, role: Campaigner): void {
   const { state, nowMs } = turn;
-  if (diskIsStalled(state, nowMs)) becomeFollower(turn, "diskStalled");
+  if (diskIsStalled(state, nowMs)) waitForDisk(turn, role);
   else if (nowMs >= role.electionDeadlineMs) handleElectionTimeout(turn, role);
   else if (nowMs >= role.retryAtMs) retryRequests(turn, role);
+}
+
+/**
+ * A server with a stalled disk sends no requests, because each would reset the voters' election timers. Voters with
+ * faster disks then elect one of their own. A candidate keeps its votes, and wins with them if all disks are as slow.
+ */
+function waitForDisk(turn: Turn, role: Campaigner): void {
+  if (role.name === "preCandidate" || replaysVersion03(turn.state)) {
+    becomeFollower(turn, "diskStalled");
+    return;
+  }
+  suspendPriority(turn.state, turn.nowMs);
+  role.electionDeadlineMs = drawElectionDeadlineMs(turn);
+  planNextRequest(turn, role);
 }
 
 /**

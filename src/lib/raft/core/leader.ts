@@ -10,7 +10,8 @@
  */
 import { entryBytes } from "./entry.ts";
 import { heartbeatIntervalMs, leaseFromMs, renewLease } from "./extensions/lease.ts";
-import { offerLeadership } from "./extensions/priority.ts";
+import { offerLeadership, suspendPriority } from "./extensions/priority.ts";
+import { leaderDiskHangs } from "./extensions/slow-leader.ts";
 import { successorOf } from "./extensions/succession.ts";
 import { becomeFollower } from "./follower.ts";
 import { lastPosition, slice } from "./log.ts";
@@ -87,7 +88,7 @@ export const quorumContactMs = (state: ServerState, leader: Leader, nowMs: numbe
   quorumProgress(state, leader, nowMs, ({ answeredMs }) => answeredMs);
 
 /**
- * Handles a deadline of the leader: a transfer that has timed out, a lost quorum, a stalled disk, or the next
+ * Handles a deadline of the leader: a transfer that has timed out, a lost quorum, a disk that hangs, or the next
  * heartbeat.
  */
 export function wakeLeader(turn: Turn, leader: Leader): void {
@@ -95,16 +96,14 @@ export function wakeLeader(turn: Turn, leader: Leader): void {
   if (leader.transfer !== null && nowMs >= leader.transfer.deadlineMs) leader.transfer = null;
   if (nowMs - quorumContactMs(state, leader, nowMs) > state.timing.electionTimeoutMaxMs)
     becomeFollower(turn, "lostQuorum");
-  else if (diskIsStalled(state, nowMs)) stepDown(turn, leader, "diskStalled");
+  else if (leaderDiskHangs(state, leader, nowMs)) stepDownForDisk(turn, leader);
   else if (nowMs >= leader.heartbeatAtMs) sendHeartbeat(turn, leader);
 }
 
-/**
- * Returns true if the disk has confirmed no pending write for an election timeout. A server that cannot write must not
- * lead.
- */
-export const diskIsStalled = (state: ServerState, nowMs: number): boolean =>
-  nowMs - state.diskBusySinceMs > state.timing.electionTimeoutMaxMs;
+function stepDownForDisk(turn: Turn, leader: Leader): void {
+  suspendPriority(turn.state, turn.nowMs);
+  stepDown(turn, leader, "diskStalled");
+}
 
 export function countHeartbeatAck(turn: Turn, leader: Leader, { from }: Message, ack: HeartbeatAck): void {
   const progress = progressOf(leader, from);
@@ -140,7 +139,7 @@ function driveReads(turn: Turn, leader: Leader): void {
   if (!needsReadRound(leader)) return;
   // Each round postpones the deadline at which `wakeLeader` checks the disk. Under constant reads that check would
   // never run.
-  if (diskIsStalled(turn.state, turn.nowMs)) return stepDown(turn, leader, "diskStalled");
+  if (leaderDiskHangs(turn.state, leader, turn.nowMs)) return stepDownForDisk(turn, leader);
   sendHeartbeat(turn, leader);
   confirmReads(turn, leader);
 }

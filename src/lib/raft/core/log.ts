@@ -138,9 +138,7 @@ export function confirmWrites(log: Log, writeId: number): void {
   }
 }
 
-/**
- * Discards the entries up to `index`, which a snapshot holds. They are applied, and therefore committed and durable.
- */
+/** Discards the entries up to `index`, which a durable snapshot holds. */
 export function compactTo(log: Log, index: Index): void {
   const term = termAt(log, index);
   if (term === null || index <= log.base.index) return;

@@ -18,7 +18,7 @@ import type { MemberChange } from "./event.ts";
 import { canServe } from "./extensions/apply-lag.ts";
 import { raiseFeatureLevel } from "./extensions/feature-level.ts";
 import { changeLease } from "./extensions/lease-change.ts";
-import { replaysVersion01 } from "./extensions/old-recordings.ts";
+import { replaysVersion01, replaysVersion03 } from "./extensions/old-recordings.ts";
 import { configurationAt, configurationIndex, lastPosition } from "./log.ts";
 import { newProgress } from "./progress.ts";
 import { allMembers } from "./quorum.ts";
@@ -161,7 +161,8 @@ export function advanceMembership(turn: Turn, leader: Leader): void {
  *
  * The learner is less than an election timeout behind (thesis 4.2.1): it has every entry that the log held when the
  * oldest remembered heartbeat round was sent. A limit counted in entries would not do, because network latency alone
- * would keep the learner out for as long as clients write.
+ * would keep the learner out for as long as clients write. Only committed entries count, because on slow disks the
+ * voters lack the others too.
  *
  * The learner's log also holds the configuration that added it. Otherwise a learner that replaces a lost incarnation of
  * its id would still find the old incarnation among the voters, and would refuse to vote (`mayVote` in `vote.ts`). It
@@ -170,7 +171,8 @@ export function advanceMembership(turn: Turn, leader: Leader): void {
 function promote(turn: Turn, leader: Leader, configuration: Configuration): void {
   const { voters, learners } = configuration;
   const { log } = turn.state;
-  const held = leader.rounds[0]?.lastIndex ?? lastPosition(log).index;
+  const sent = leader.rounds[0]?.lastIndex ?? lastPosition(log).index;
+  const held = replaysVersion03(turn.state) ? sent : Math.min(sent, turn.state.commitIndex);
   const ready = learners.find((learner) => {
     const progress = progressOf(leader, learner);
     if (progress === undefined || !canServe(progress)) return false;

@@ -92,6 +92,8 @@ export interface FollowerStatus extends Preferences {
   readonly isReplaying: boolean;
   /** How much of its memory budget the follower uses. The driver adds it, and the core only keeps it. */
   readonly memoryPercent?: number;
+  /** How long a sync takes on the follower, in whole ms (`extensions/sync-time.ts`). Absent means 0. */
+  readonly syncMs?: number;
 }
 
 /** The AppendEntries RPC of Figure 2. `entries` follow `prev` without a gap. */

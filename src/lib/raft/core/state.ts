@@ -8,11 +8,12 @@
  */
 import type { RoleName, RoleStatus } from "./effect.ts";
 import type { Entry } from "./entry.ts";
-import type {
-  CandidateExtensions,
-  FollowerExtensions,
-  LeaderExtensions,
-  ServerExtensions,
+import {
+  type CandidateExtensions,
+  type FollowerExtensions,
+  type LeaderExtensions,
+  newDiskHistory,
+  type ServerExtensions,
 } from "./extensions/fields.ts";
 import { configurationIndex, configurationOf, type Log, recoveredLog } from "./log.ts";
 import type { Progress } from "./progress.ts";
@@ -86,10 +87,7 @@ interface IoState {
   diskBusySinceMs: number;
   /** The latest durable snapshot, or null. */
   snapshot: SnapshotMeta | null;
-  /**
-   * The last entry passed to the state machine. Invariant: appliedIndex <= applyingIndex <= min(commitIndex,
-   * log.durableIndex).
-   */
+  /** The last entry passed to the state machine. Invariant: appliedIndex <= applyingIndex <= commitIndex. */
   applyingIndex: Index;
   /** The deadline in the last `wakeAt` effect. */
   wakeAtMs: number;
@@ -293,6 +291,7 @@ export function initialState(options: ServerOptions): ServerState {
     durableWriteId: 0,
     hardStateWriteId: 0,
     diskBusySinceMs: Number.POSITIVE_INFINITY,
+    disk: newDiskHistory(),
     wakeAtMs: Number.POSITIVE_INFINITY,
     random: { seed: options.seed | 0 },
     ignored: { notMember: 0, otherIncarnation: 0 },

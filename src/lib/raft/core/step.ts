@@ -37,8 +37,11 @@ import { measureApplyLag } from "./extensions/apply-lag.ts";
 import { connectionEnded, peerGone } from "./extensions/hint.ts";
 import { initializeLastAck, isEarly, suspended } from "./extensions/lease.ts";
 import { acceptWaiver } from "./extensions/lease-waiver.ts";
-import { replaysVersion01 } from "./extensions/old-recordings.ts";
+import { replaysVersion01, replaysVersion03 } from "./extensions/old-recordings.ts";
+import { currentPriority } from "./extensions/priority.ts";
 import { probeLeader } from "./extensions/probe.ts";
+import { compareSync } from "./extensions/slow-leader.ts";
+import { measureSync, ownSyncMs } from "./extensions/sync-time.ts";
 import { becomeFollower, recordLeaderContact } from "./follower.ts";
 import { advanceLeader, countHeartbeatAck, wakeLeader } from "./leader.ts";
 import { confirmWrites, slice } from "./log.ts";
@@ -86,11 +89,16 @@ const APPLY_AHEAD_MAX = 8_192;
 
 /**
  * "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state machine" (Figure 2). Entries
- * are applied in order, each once, and only when they are also durable on this server.
+ * are applied in order, and each once.
+ *
+ * A follower waits until they are durable on its own disk too. A leader does not (thesis 10.2.1): a committed entry is
+ * durable on a majority, and every read would otherwise wait for the leader's disk.
  */
 function applyCommitted(turn: Turn): void {
   const { state } = turn;
-  const upTo = Math.min(state.commitIndex, state.log.durableIndex, state.appliedIndex + APPLY_AHEAD_MAX);
+  const waitsForDisk = state.role.name !== "leader" || replaysVersion03(state);
+  const readyIndex = waitsForDisk ? Math.min(state.commitIndex, state.log.durableIndex) : state.commitIndex;
+  const upTo = Math.min(readyIndex, state.appliedIndex + APPLY_AHEAD_MAX);
   if (upTo <= state.applyingIndex || state.role.name === "stopped") return;
   const entries = slice(state.log, state.applyingIndex + 1, Number.POSITIVE_INFINITY, upTo - state.applyingIndex);
   state.applyingIndex = upTo;
@@ -157,6 +165,8 @@ function connect(turn: Turn, connection: string): void {
 
 function persisted(turn: Turn, writeId: number): void {
   const { state } = turn;
+  const syncMs = measureSync(state, writeId, turn.nowMs);
+  if (syncMs !== null && state.role.name === "leader") compareSync(state, state.role, syncMs, turn.nowMs);
   state.durableWriteId = Math.max(state.durableWriteId, writeId);
   state.diskBusySinceMs = state.durableWriteId === state.writeId ? Number.POSITIVE_INFINITY : turn.nowMs;
   confirmWrites(state.log, writeId);
@@ -303,13 +313,21 @@ function handleHeartbeat(turn: Turn, message: Message, { round, commitIndex, suc
     state.role.leaderConnection = connection ?? "";
   }
   followCommit(turn, commitIndex);
-  const { verifiedIndex, priority, preferences } = state;
+  const { verifiedIndex, preferences } = state;
+  const priority = currentPriority(state, turn.nowMs);
   const matchIndex = Math.min(verifiedIndex, state.log.durableIndex);
   const ack: HeartbeatAck = { type: "heartbeatAck", round, verifiedIndex, matchIndex, priority };
   if (replaysVersion01(state)) return sendAfterHardState(turn, message.from.id, ack);
   const { isReplaying } = measureApplyLag(state, commitIndex, turn.nowMs);
   const { featureLevel, leaseMs, commands } = preferences;
-  const status = { featureLevel, leaseMs, appliedIndex: state.appliedIndex, isReplaying };
+  const syncMs = ownSyncMs(state, turn.nowMs);
+  const status = {
+    featureLevel,
+    leaseMs,
+    appliedIndex: state.appliedIndex,
+    isReplaying,
+    ...(syncMs > 0 && { syncMs }),
+  };
   sendAfterHardState(turn, message.from.id, {
     ...ack,
     status: commands === undefined ? status : { ...status, commands },

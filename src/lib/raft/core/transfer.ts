@@ -8,6 +8,7 @@
 
 import type { Cause } from "./effect.ts";
 import { successorOf } from "./extensions/succession.ts";
+import { HUNG_SYNC_MS, ownSyncMs, reportedSyncMs } from "./extensions/sync-time.ts";
 import { becomeFollower } from "./follower.ts";
 import { lastPosition } from "./log.ts";
 import { memberOf } from "./quorum.ts";
@@ -29,13 +30,26 @@ export function transferLeadership(turn: Turn, requestId: number, to: NodeId | n
       requestId,
       memberOf(configurationIn(state), successor) === undefined ? "unknownMember" : "notAVoter",
     );
-  role.transfer = newTransfer(state, successor, nowMs);
+  role.transfer = newTransfer(state, role, successor, nowMs);
   answer(turn, requestId, { type: "started" });
 }
 
-export const newTransfer = ({ timing }: ServerState, to: NodeId, nowMs: number): Transfer => ({
+/** The target must finish its current sync and one more. The third is a margin. */
+const CATCH_UP_SYNCS = 3;
+
+/**
+ * Returns how long a transfer may take. Commands wait meanwhile, so a slow target gets more than an election timeout
+ * only if the leader's disk is as slow.
+ */
+export function transferTimeoutMs(state: ServerState, leader: Leader, to: NodeId | null, nowMs: number): number {
+  const target = leader.progress.get(to ?? successorOf(state, leader, nowMs) ?? "");
+  const syncMs = target === undefined ? 0 : Math.min(reportedSyncMs(target), ownSyncMs(state, nowMs));
+  return Math.max(state.timing.electionTimeoutMinMs, CATCH_UP_SYNCS * Math.min(syncMs, HUNG_SYNC_MS));
+}
+
+export const newTransfer = (state: ServerState, leader: Leader, to: NodeId, nowMs: number): Transfer => ({
   to,
-  deadlineMs: nowMs + timing.electionTimeoutMinMs,
+  deadlineMs: nowMs + transferTimeoutMs(state, leader, to, nowMs),
   timeoutNowSent: false,
 });
 

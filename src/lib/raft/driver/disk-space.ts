@@ -14,6 +14,7 @@
  * space. When space is available, the withheld entries are written first.
  */
 import type { Message } from "../core/message.ts";
+import { positionAt } from "../core/snapshot.ts";
 import type { ServerState } from "../core/state.ts";
 import type { Index, LogPosition } from "../core/types.ts";
 import type { ClientResponse } from "../ports/client-listener.ts";
@@ -116,7 +117,9 @@ export class DiskSpace {
 
   #poll(): void {
     const { state, storage, log } = this.#deps;
-    if (storage.full && state.snapshot !== null) this.forget(state.snapshot.last);
+    // A leader's snapshot may cover entries that were withheld from its log.
+    const covered = positionAt(state, Math.min(state.snapshot?.last.index ?? 0, state.log.durableIndex));
+    if (storage.full && covered !== null) this.forget(covered);
     if (storage.full && this.#forgot) this.#forgot = !this.#persister.writeEmptyBatch();
     if (this.full) {
       if (!storage.full) this.#persister.retry();

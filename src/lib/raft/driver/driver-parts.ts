@@ -19,6 +19,7 @@ import { Admission } from "./requests/admission.ts";
 import { ClientIds } from "./requests/client-ids.ts";
 import { CommandGate } from "./requests/command-gate.ts";
 import { PendingProposals } from "./requests/pending-proposals.ts";
+import { SlowVotes } from "./slow-votes.ts";
 import { SnapshotManager } from "./snapshots/snapshot-manager.ts";
 
 const NO_SPACE_FOR_SNAPSHOT =
@@ -42,6 +43,7 @@ interface DiskParts {
   readonly persister: Persister;
   readonly snapshots: SnapshotManager;
   readonly diskSpace: DiskSpace;
+  readonly slowVotes: SlowVotes;
 }
 
 export interface DriverParts extends DiskParts {
@@ -70,7 +72,7 @@ export function createDriverParts(deps: DriverDeps, hooks: DriverHooks): DriverP
   const requests = new PendingProposals(state.appliedIndex, nextRequestId);
   const blocks = deps.onBlock === undefined ? null : new AppliedBlocks(state.appliedIndex, deps.onBlock);
   const host = new StateMachineHost(deps.stateMachine, requests, state.appliedIndex, clock, blocks, deps.applyObserver);
-  const { persister, snapshots, diskSpace } = createDiskParts(deps, hooks, host);
+  const { persister, snapshots, diskSpace, slowVotes } = createDiskParts(deps, hooks, host);
   const memory: MemoryGuard | null =
     deps.memory === undefined
       ? null
@@ -98,7 +100,7 @@ export function createDriverParts(deps: DriverDeps, hooks: DriverHooks): DriverP
       reconnects: deps.transport.counters.reconnects,
       memoryPercent: memory?.usage.budgetPercent ?? 0,
     })) ?? null;
-  return { ...parts, admission, persister, handovers, leaderChanges, nextRequestId };
+  return { ...parts, admission, persister, slowVotes, handovers, leaderChanges, nextRequestId };
 }
 
 function createDiskParts(deps: DriverDeps, hooks: DriverHooks, host: StateMachineHost): DiskParts {
@@ -134,5 +136,5 @@ function createDiskParts(deps: DriverDeps, hooks: DriverHooks, host: StateMachin
     hooks.transferLeadership(to, "diskFull").catch((err: unknown) => log.info({ err, to }, LEADERSHIP_NOT_TAKEN));
   });
   const diskSpace: DiskSpace = new DiskSpace(deps, persister, snapshots, offers);
-  return { persister, snapshots, diskSpace };
+  return { persister, snapshots, diskSpace, slowVotes: new SlowVotes(deps) };
 }

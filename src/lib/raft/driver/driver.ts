@@ -18,6 +18,7 @@ import type { Effect, RoleStatus } from "../core/effect.ts";
 import type { Entry } from "../core/entry.ts";
 import type { Event, MemberChange } from "../core/event.ts";
 import { withFeatureLevel } from "../core/extensions/feature-level.ts";
+import { diskIsStalled } from "../core/extensions/sync-time.ts";
 import { captureBeforeStep, checkState, checkStep } from "../core/invariants.ts";
 import { changeAt } from "../core/log.ts";
 import { mayJoin } from "../core/membership.ts";
@@ -112,7 +113,7 @@ export class Driver {
 
   #receive(message: Message): void {
     if (message.body.type === "heartbeat") this.#counters.heartbeats += 1;
-    if (this.#parts.diskSpace.shouldDrop(message)) return;
+    if (this.#parts.diskSpace.shouldDrop(message) || this.#parts.slowVotes.shouldDrop(message)) return;
     this.#inbox.push({ type: "receive", message });
   }
 
@@ -180,7 +181,9 @@ export class Driver {
       case "send":
         return this.#send(effect.message);
       case "persist":
-        return persister.add(effect);
+        persister.add(effect);
+        if (effect.hardState !== null) persister.notifyWhenDurable(this.#parts.slowVotes.writing());
+        return;
       case "answer":
         handovers.answer(effect.requestId, effect.answer);
         return requests.answer(effect.requestId, effect.answer, this.#announced.leader);
@@ -265,12 +268,13 @@ export class Driver {
 
   /**
    * Opens or closes the client listener. Only the leader serves clients, but a candidate listens already because it is
-   * about to win, and a leader stops listening once it hands over leadership.
+   * about to win unless its disk is stalled. A leader stops listening once it hands over leadership.
    */
   #updateListener(): void {
-    const { listener, state } = this.#deps;
+    const { listener, state, clock } = this.#deps;
     const { name } = state.role;
-    const isOpen = name === "candidate" || (name === "leader" && !hasSentTimeoutNow(state));
+    const mayWin = name === "candidate" && !diskIsStalled(state, clock.nowMs());
+    const isOpen = mayWin || (name === "leader" && !hasSentTimeoutNow(state));
     if (isOpen === this.#isListening) return;
     this.#isListening = isOpen;
     if (isOpen) listener.open((request, respond, inTurn) => this.request(request, respond, inTurn));

@@ -10,11 +10,12 @@ import type { Answer } from "../core/effect.ts";
 import type { Event, MemberChange } from "../core/event.ts";
 import { canServe } from "../core/extensions/apply-lag.ts";
 import { successorOf } from "../core/extensions/succession.ts";
+import { reportedSyncMs } from "../core/extensions/sync-time.ts";
 import { idOf, refusalOf } from "../core/membership.ts";
 import type { Message } from "../core/message.ts";
 import { allMembers } from "../core/quorum.ts";
 import { configurationIn, knownLeader, type ServerState } from "../core/state.ts";
-import { transferLeadership } from "../core/transfer.ts";
+import { transferLeadership, transferTimeoutMs } from "../core/transfer.ts";
 import { beginTurn } from "../core/turn.ts";
 import { type Member, type NodeId, sameMember } from "../core/types.ts";
 import type { DepartureHost } from "../ports/departure-host.ts";
@@ -34,7 +35,7 @@ const OFFER_PAUSE_MAX = 640;
 /** How long a transfer waits for its target to finish replaying. It is below the 5 s that `close()` allows for a hand-over. */
 const REPLAY_WAIT_MS = 4_000;
 
-const OFFER_NOT_TAKEN = "a node of higher priority did not take over leadership";
+const OFFER_NOT_TAKEN = "a node with a higher priority or a faster disk did not take over leadership";
 
 export interface HandoverHooks {
   nextRequestId(): number;
@@ -60,7 +61,7 @@ export class Handovers implements DepartureHost {
     const { clock, observer } = deps;
     this.#deps = deps;
     this.#hooks = hooks;
-    this.#transfers = new PendingTransfers(clock, hooks.nextRequestId);
+    this.#transfers = new PendingTransfers(clock, hooks.nextRequestId, () => deps.state.role.name === "leader");
     this.#changes = new PendingConfChanges(clock, hooks.nextRequestId, (requestId, change) =>
       hooks.push({ type: "changeMembers", requestId, change }),
     );
@@ -156,6 +157,7 @@ export class Handovers implements DepartureHost {
     // A shutdown stops the work in any case, and a successor may appear during the drain.
     const mayRecover = by === "shutdown" && state.role.name === "leader";
     if (answer.type === "refused" && !mayRecover) throw transferRefused(answer.refusal, to);
+    if (to !== null) this.#refuseSlowDisk(to);
     if (to !== null && drain.hasWork) await this.#untilResponsive(to);
     if (this.#isReplaying(to)) {
       const isReady = await pollUntil(clock, clock.nowMs() + REPLAY_WAIT_MS, () => !this.#isReplaying(to));
@@ -167,6 +169,16 @@ export class Handovers implements DepartureHost {
       if (to === null && state.role.name !== "leader") return;
       return this.#beginTransfer(to, by);
     });
+  }
+
+  /** Throws if one sync of `to` outlasts the transfer, which would interrupt the work and the writes for nothing. */
+  #refuseSlowDisk(to: NodeId): void {
+    const { state, clock } = this.#deps;
+    if (state.role.name !== "leader") return;
+    const target = state.role.progress.get(to);
+    if (target === undefined || target.matchIndex >= state.commitIndex) return;
+    const timeoutMs = transferTimeoutMs(state, state.role, to, clock.nowMs());
+    if (reportedSyncMs(target) > timeoutMs) throw notTakenOver(to, timeoutMs);
   }
 
   /**
@@ -195,10 +207,13 @@ export class Handovers implements DepartureHost {
   }
 
   #beginTransfer(to: NodeId | null, by: TransferBy): Promise<void> {
-    const { state } = this.#deps;
+    const { state, clock } = this.#deps;
     if (state.role.name === "stopped") return Promise.reject(transferRefused("notLeader", to));
     this.#hooks.onTransfer(by);
-    const { requestId, done } = this.#transfers.open(to, state.timing.electionTimeoutMinMs);
+    const { role, timing } = state;
+    const timeoutMs =
+      role.name === "leader" ? transferTimeoutMs(state, role, to, clock.nowMs()) : timing.electionTimeoutMinMs;
+    const { requestId, done } = this.#transfers.open(to, timeoutMs);
     this.#hooks.push({ type: "transferLeadership", requestId, to });
     return done;
   }

@@ -897,6 +897,9 @@ export namespace graft {
                 /** HeartbeatAck memoryPercent. */
                 memoryPercent: number;
 
+                /** HeartbeatAck syncMs. */
+                syncMs: number;
+
                 /**
                  * Encodes the specified HeartbeatAck message. Does not implicitly {@link graft.raft.v1.HeartbeatAck.verify|verify} messages.
                  * @param message HeartbeatAck message or plain object to encode
@@ -950,6 +953,9 @@ export namespace graft {
 
                     /** HeartbeatAck memoryPercent */
                     memoryPercent?: (number|null);
+
+                    /** HeartbeatAck syncMs */
+                    syncMs?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

@@ -2207,6 +2207,7 @@ export const graft = $root.graft = (() => {
                  * @property {boolean|null} [replaying] HeartbeatAck replaying
                  * @property {string|null} [commands] HeartbeatAck commands
                  * @property {number|null} [memoryPercent] HeartbeatAck memoryPercent
+                 * @property {number|null} [syncMs] HeartbeatAck syncMs
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -2319,6 +2320,14 @@ export const graft = $root.graft = (() => {
                 HeartbeatAck.prototype.memoryPercent = 0;
 
                 /**
+                 * HeartbeatAck syncMs.
+                 * @member {number} syncMs
+                 * @memberof graft.raft.v1.HeartbeatAck
+                 * @instance
+                 */
+                HeartbeatAck.prototype.syncMs = 0;
+
+                /**
                  * Encodes the specified HeartbeatAck message. Does not implicitly {@link graft.raft.v1.HeartbeatAck.verify|verify} messages.
                  * @function encode
                  * @memberof graft.raft.v1.HeartbeatAck
@@ -2354,6 +2363,8 @@ export const graft = $root.graft = (() => {
                         writer.uint32(/* id 9, wireType 2 =*/74).string(message.commands);
                     if (message.memoryPercent != null && $Object.hasOwnProperty.call(message, "memoryPercent") && (typeof message.memoryPercent === "object" ? message.memoryPercent.low || message.memoryPercent.high : message.memoryPercent !== 0))
                         writer.uint32(/* id 10, wireType 0 =*/80).uint64(message.memoryPercent);
+                    if (message.syncMs != null && $Object.hasOwnProperty.call(message, "syncMs") && (typeof message.syncMs === "object" ? message.syncMs.low || message.syncMs.high : message.syncMs !== 0))
+                        writer.uint32(/* id 11, wireType 0 =*/88).uint64(message.syncMs);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -2486,6 +2497,15 @@ export const graft = $root.graft = (() => {
                                     message.memoryPercent = value;
                                 else
                                     delete message.memoryPercent;
+                                continue;
+                            }
+                        case 11: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
+                                    message.syncMs = value;
+                                else
+                                    delete message.syncMs;
                                 continue;
                             }
                         }

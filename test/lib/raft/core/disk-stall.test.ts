@@ -1,11 +1,12 @@
-/** A server that cannot sync its disk within an election timeout steps down and does not campaign. */
+/** A server that cannot sync its disk within an election timeout makes way for faster ones. */
 import { describe, expect, test } from "vitest";
-import type { ServerState } from "../../../../src/lib/raft/core/state.ts";
+import { configurationIn, type ServerState } from "../../../../src/lib/raft/core/state.ts";
 import { Lab } from "./lab.ts";
 import {
   appendAck,
   appendEntries,
   b,
+  c,
   candidate,
   causes,
   command,
@@ -25,11 +26,12 @@ import {
 
 const LIMIT_MS = TIMING.electionTimeoutMaxMs;
 
-/** Beats until `untilMs`, and b answers each round at once: nothing but the disk can cost it leadership. */
+/** Beats until `untilMs`, and b and c answer each round at once: nothing but the disk can cost it leadership. */
 function beat(state: ServerState, untilMs: number): void {
   while (state.role.name === "leader" && state.wakeAtMs <= untilMs) {
     const { nowMs } = expire(state);
-    if (state.role.name === "leader") receiveFrom(state, b, state.term, heartbeatAck(state.role.round), nowMs);
+    for (const from of [b, c])
+      if (state.role.name === "leader") receiveFrom(state, from, state.term, heartbeatAck(state.role.round), nowMs);
   }
 }
 
@@ -61,7 +63,8 @@ describe("scenario 16: a leader whose disk stalls", () => {
     for (let at = nowMs; at < nowMs + 3 * LIMIT_MS; at += TIMING.heartbeatMs / 2) {
       if (state.wakeAtMs <= at) seen.push(...causes(on(state, { type: "wake" }, at)));
       seen.push(...causes(on(state, { type: "readIndex", requestIds: [at] }, at)));
-      if (state.role.name === "leader") receiveFrom(state, b, 1, heartbeatAck(state.role.round, 1), at);
+      for (const from of [b, c])
+        if (state.role.name === "leader") receiveFrom(state, from, 1, heartbeatAck(state.role.round, 1), at);
     }
     expect(seen[0]).toBe("diskStalled");
   });
@@ -74,6 +77,19 @@ describe("scenario 16: a leader whose disk stalls", () => {
       on(state, { type: "persisted", writeId: state.writeId - 1 }, at + LIMIT_MS / 2 - 1);
     }
     expect(state.role.name).toBe("leader");
+  });
+
+  test("compacts only the entries that its disk has stored, although its snapshot covers more", () => {
+    const { state, nowMs } = leader();
+    Object.assign(state, { trailingEntries: 0 });
+    persisted(state, nowMs);
+    on(state, { type: "propose", proposals: [{ requestId: 1, command: new Uint8Array(1) }] }, nowMs);
+    for (const from of [b, c]) receiveFrom(state, from, 1, appendAck(2), nowMs);
+    on(state, { type: "applied", index: 2 }, nowMs);
+    const snapshot = { last: { index: 2, term: 1 }, configuration: configurationIn(state), bytes: 0 };
+    expect(on(state, { type: "snapshotSaved", snapshot }, nowMs)).toEqual([
+      { type: "compactLog", base: { index: 1, term: 1 } },
+    ]);
   });
 
   test("stays leader as long as it has nothing to write", () => {
@@ -114,19 +130,13 @@ describe("scenario 16: a leader whose disk stalls", () => {
 });
 
 describe("scenario 16: a candidate whose disk stalls", () => {
-  test("gives up when its own vote is not durable after an election timeout, and sends nothing until the write completes", () => {
+  test("sends nothing once its own vote is overdue, and wins when the write completes", () => {
     const { state, nowMs } = candidate();
     receiveFrom(state, b, 1, voteGranted, nowMs);
     while (state.wakeAtMs <= nowMs + LIMIT_MS) expire(state);
     expect(state).toMatchObject({ term: 1, role: { name: "candidate" } });
-    const { nowMs: lateMs, effects } = expire(state);
-    expect(lateMs).toBeLessThanOrEqual(nowMs + LIMIT_MS + TIMING.heartbeatMs);
-    expect(causes(effects)).toEqual(["diskStalled"]);
-    for (let waits = 0; waits < 10; waits += 1) expect(sentMessages(expire(state).effects)).toEqual([]);
-    persisted(state, state.wakeAtMs - 1);
-    expect(sentMessages(expire(state).effects)).toMatchObject([
-      { term: 1, body: { type: "preVoteRequest", nextTerm: 2 } },
-    ]);
+    for (let waits = 0; waits < 50; waits += 1) expect(sentMessages(expire(state).effects)).toEqual([]);
+    expect(causes(persisted(state, state.wakeAtMs - 1))).toEqual(["electionWon"]);
   });
 
   test("does not stop the servers with working disks from electing a leader within three election timeouts", () => {

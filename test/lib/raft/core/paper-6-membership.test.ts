@@ -257,6 +257,17 @@ describe("§6, first issue: new servers have no log entries", () => {
     expect(state.commitIndex).toBe(1);
   });
 
+  test("a learner need not store the entries that the voters' slow disks have not stored either", () => {
+    const { state, nowMs, lastIndex } = adding(0);
+    receiveFrom(state, d, 1, heartbeatAck(1), nowMs);
+    on(state, { type: "propose", proposals: [{ requestId: 1, command: new Uint8Array(1) }] }, nowMs);
+    const laterMs = nowMs + 2 * TIMING.electionTimeoutMaxMs;
+    while (state.role.name === "leader" && state.wakeAtMs <= laterMs)
+      receiveFrom(state, b, 1, heartbeatAck(state.role.round, lastIndex), expire(state).nowMs);
+    receiveFrom(state, d, 1, appendAck(lastIndex), laterMs);
+    expect(members(state)).toBe("a,b,c and a,b,c,d");
+  });
+
   test('"once the new servers have caught up with the rest of the cluster, the reconfiguration can proceed", and not before', () => {
     const { state, nowMs, lastIndex } = adding(0);
     const write = (atMs: number): void => {
@@ -269,7 +280,7 @@ describe("§6, first issue: new servers have no log entries", () => {
     const laterMs = nowMs + 2 * TIMING.electionTimeoutMaxMs;
     while (state.role.name === "leader" && state.wakeAtMs <= laterMs) {
       const { round } = state.role;
-      receiveFrom(state, b, 1, heartbeatAck(round, lastIndex), expire(state).nowMs);
+      receiveFrom(state, b, 1, heartbeatAck(round, lastIndex + 100), expire(state).nowMs);
     }
     receiveFrom(state, d, 1, appendAck(lastIndex + 99), laterMs);
     expect(members(state)).toBe("a,b,c learning d");

@@ -77,7 +77,7 @@ export const started = (spec: ServerSpec = {}): ServerState =>
 
 /** Returns a copy of `state` as a recording of version 0.1 holds it. */
 export function recordedByVersion01(state: ServerState): ServerState {
-  const { preferences: _, sizesWindows: __, ...recorded } = structuredClone(state);
+  const { preferences: _, sizesWindows: __, disk: ___, ...recorded } = structuredClone(state);
   markIfVersion01(recorded);
   return recorded as ServerState;
 }

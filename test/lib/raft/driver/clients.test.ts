@@ -143,17 +143,15 @@ test("a leader with a slow state machine refuses excess commands with OVERLOADED
   expect(Math.max(...waitedMs)).toBeLessThan(3_000);
 });
 
-describe("an entry is not applied before it is durable on this node", () => {
-  test("on a leader whose followers were quicker than its own disk", async () => {
+describe("an entry is not applied before it is durable", () => {
+  test("on a majority, which need not include the leader", async () => {
     const rig = await readyLeader();
     rig.acknowledge("n3", 1, 1);
     rig.propose("a");
     rig.clock.settle();
     rig.acknowledge("n2", 1, 2);
-    rig.acknowledge("n3", 1, 2);
-    expect(rig.state.commitIndex).toBe(2);
     expect(rig.machine.journal).toEqual([]);
-    rig.sync();
+    rig.acknowledge("n3", 1, 2);
     expect(rig.machine.journal).toEqual(["a"]);
   });
 

@@ -85,14 +85,13 @@ describe("a leader whose disk is full", () => {
     expect(rig.logged.map(({ message }) => message).filter((message) => message.includes("disk"))).toHaveLength(2);
   });
 
-  test("answers an accepted command only once it is on its own disk, even if all followers have it", async () => {
+  test("answers an accepted command only once it is on its own disk, if the majority needs that disk", async () => {
     const rig = await readyLeader();
     const requested = rig.propose("a");
     rig.clock.settle();
     rig.storage.refuse();
     rig.clock.settle();
     rig.acknowledge("n2", 1, 2);
-    rig.acknowledge("n3", 1, 2);
     expect([requested.answers, rig.machine.journal, rig.stopped]).toEqual([[], [], []]);
     rig.storage.full = false;
     rig.clock.pass(TIMING.heartbeatMs);
@@ -100,6 +99,19 @@ describe("a leader whose disk is full", () => {
     rig.sync();
     expect(requested.answers).toMatchObject([{ type: "ok" }]);
     expect(rig.machine.journal).toEqual(["a"]);
+  });
+
+  test("frees the log that it has stored, although its snapshot also covers a withheld entry", async () => {
+    const rig = await readyLeader();
+    rig.propose("a");
+    rig.clock.settle();
+    for (const id of ["n2", "n3"]) rig.acknowledge(id, 1, 2);
+    rig.storage.refuse();
+    for (let turns = 0; turns < 5; turns += 1) {
+      await settled();
+      lead(rig, 1);
+    }
+    expect([rig.state.snapshot?.last.index, rig.storage.forgotten]).toEqual([2, [{ index: 1, term: 1 }]]);
   });
 
   test("does not refuse the retry of a command that it has already accepted", async () => {

@@ -9,6 +9,8 @@
  */
 import type { Effect, RoleStatus } from "../../../raft/core/effect.ts";
 import type { Event } from "../../../raft/core/event.ts";
+import { isOutpaced } from "../../../raft/core/extensions/slow-leader.ts";
+import { ownSyncMs } from "../../../raft/core/extensions/sync-time.ts";
 import { quorumContactMs } from "../../../raft/core/leader.ts";
 import { isCampaigning, type Leader, type ServerState } from "../../../raft/core/state.ts";
 import type { NodeId } from "../../../raft/core/types.ts";
@@ -250,8 +252,15 @@ export class LeaderChangeRecorder implements LeaderChangeObserver {
       natsEchoMs: null,
       health: this.#health(nowMs),
     };
-    this.#lastLost = lost;
-    return lost;
+    const leftForDisk = led !== null && isOutpaced(led) && lost.transfer?.by === "priority";
+    this.#lastLost = leftForDisk ? this.#blamingDisk(lost, nowMs) : lost;
+    return this.#lastLost;
+  }
+
+  /** Reports a hand-over because of a slow disk as a stalled disk, which nodes of every version understand. */
+  #blamingDisk(lost: Lost, nowMs: number): Lost {
+    const health = { ...lost.health, diskOwesMs: ownSyncMs(this.#state, nowMs) };
+    return { ...lost, cause: "diskStalled", transfer: null, health };
   }
 
   #missed({ term }: RoleStatus, leader: NodeId, { to, cause }: Announcement, nowMs: number): Observation {

@@ -25,7 +25,26 @@ export interface ServerExtensions extends RecordingMarks {
   preferences: Preferences;
   /** Absent until the first heartbeat. */
   applyLag?: ApplyLag;
+  /** Absent only in old recordings. */
+  disk?: DiskHistory;
 }
+
+/** What a server remembers about the speed of its disk (`sync-time.ts`, `priority.ts`). */
+interface DiskHistory {
+  /** How long the last sync took, and when it ended. */
+  lastSyncMs: number;
+  lastSyncAtMs: number;
+  /** The length and the end of the latest suspension of this server's priority. */
+  suspendedForMs: number;
+  suspendedUntilMs: number;
+}
+
+export const newDiskHistory = (): DiskHistory => ({
+  lastSyncMs: 0,
+  lastSyncAtMs: Number.NEGATIVE_INFINITY,
+  suspendedForMs: 0,
+  suspendedUntilMs: Number.NEGATIVE_INFINITY,
+});
 
 /** The measurement of how far a follower's state machine is behind (`apply-lag.ts`). */
 export interface ApplyLag {
@@ -63,8 +82,19 @@ export interface LeaderExtensions {
   lease: Lease | null;
   /** While the lease duration is being changed: the time by which every lease of the old duration has ended. */
   oldLeasesEndAtMs?: number;
-  /** The earliest time at which leadership may be offered to a server of higher priority. */
+  /** The earliest time at which leadership may be offered to another server. */
   offerAtMs: number;
   /** With `defersOffers`: the target of the latest offer, for the driver to act on. */
   offeredTo?: NodeId;
+  /** Absent until the leader's first sync. */
+  syncs?: LeaderSyncs;
+}
+
+/** How the leader's syncs of this term compare with those of the others (`slow-leader.ts`). */
+interface LeaderSyncs {
+  /** The longest recent sync. */
+  peakMs: number;
+  /** The number and the total time of the latest consecutive syncs that were much slower than a majority's. */
+  outpacedCount: number;
+  outpacedMs: number;
 }

@@ -16,11 +16,11 @@
 
 import { campaign, startPreVote } from "../candidate.ts";
 import type { Cause } from "../effect.ts";
-import { diskIsStalled } from "../leader.ts";
 import { type Follower, isElectable } from "../state.ts";
 import type { Turn } from "../turn.ts";
 import type { NodeId } from "../types.ts";
 import { placeInSuccession } from "./succession.ts";
+import { diskIsStalled } from "./sync-time.ts";
 
 /** Handles the hint that nobody subscribes to the liveness subject of `id`. */
 export function peerGone(turn: Turn, id: NodeId): void {

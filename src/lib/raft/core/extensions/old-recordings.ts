@@ -1,12 +1,16 @@
 /**
- * What the core keeps only so that recordings of version 0.1 replay bit for bit. No running node behaves this way, and
- * a reader can skip every branch that calls `replaysVersion01`.
+ * What the core keeps only so that recordings of earlier versions replay bit for bit. No running node behaves this way, and
+ * a reader can skip every branch that calls `replaysVersion01` or `replaysVersion03`.
  *
  * A server of version 0.1 has no preferences and stays at feature level 1. It differs in these ways:
  * - Its heartbeat acknowledgements carry no status, so it promotes a learner without waiting for one.
  * - It waives no lease.
  * - It probes the leader only for a late heartbeat, and at a fixed interval.
  * - Its send windows have a fixed size.
+ *
+ * A server of version 0.3 or earlier does not measure its disk:
+ * - It gives up leadership or a candidacy whenever its disk is stalled, and a candidacy for any rival.
+ * - As the leader it applies only entries that are on its own disk, and it expects a learner to store uncommitted ones.
  */
 import type { Preferences } from "../types.ts";
 
@@ -14,6 +18,8 @@ const VERSION_0_1: Preferences = { featureLevel: 1, leaseMs: 0 };
 
 export const replaysVersion01 = (state: { readonly preferences: Preferences }): boolean =>
   state.preferences === VERSION_0_1;
+
+export const replaysVersion03 = (state: { readonly disk?: object }): boolean => state.disk === undefined;
 
 /** Marks a recorded state that has no preferences. The property is not enumerable, so the state's hash stays the same. */
 export function markIfVersion01(recorded: object): void {

@@ -8,6 +8,7 @@ import type { Progress } from "../progress.ts";
 import { configurationIn, type Follower, type Leader, progressOf, type ServerState } from "../state.ts";
 import type { Index, NodeId } from "../types.ts";
 import { canServe } from "./apply-lag.ts";
+import { isMuchSlower, reportedSyncMs } from "./sync-time.ts";
 
 /** Returns this server's position in the order, from 0. */
 export function placeInSuccession(state: ServerState, { leader, successor }: Follower): number {
@@ -34,17 +35,20 @@ export function successorOf(state: ServerState, leader: Leader, nowMs: number): 
 /**
  * Compares two voters. In order of importance, the better successor:
  * 1. is not replaying its log;
- * 2. has all committed entries;
- * 3. responded more recently, since the other voter may be down;
- * 4. is in stream mode. Just after an election nobody has responded yet, but the servers that voted for this leader are
+ * 2. has a much faster disk;
+ * 3. has all committed entries;
+ * 4. responded more recently, since the other voter may be down;
+ * 5. is in stream mode. Just after an election nobody has responded yet, but the servers that voted for this leader are
  *    up, and they start in stream mode;
- * 5. has the higher priority.
+ * 6. has the higher priority.
  */
 function isBetterSuccessor(one: Progress, other: Progress, commitIndex: Index): boolean {
   const isCaughtUp = ({ matchIndex }: Progress): number => (matchIndex >= commitIndex ? 1 : 0);
   const isStreamedTo = ({ mode }: Progress): number => (mode === "stream" ? 1 : 0);
+  const isSlower = (a: Progress, b: Progress): number => Number(isMuchSlower(reportedSyncMs(a), reportedSyncMs(b)));
   const advantage =
     Number(canServe(one)) - Number(canServe(other)) ||
+    isSlower(other, one) - isSlower(one, other) ||
     isCaughtUp(one) - isCaughtUp(other) ||
     one.answeredMs - other.answeredMs ||
     isStreamedTo(one) - isStreamedTo(other) ||

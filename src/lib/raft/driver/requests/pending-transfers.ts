@@ -21,8 +21,10 @@ export class PendingTransfers {
   readonly #clock: Clock;
   readonly #waiting = new Map<number, Waiting>();
   readonly #nextRequestId: () => number;
+  readonly #isLeader: () => boolean;
 
-  constructor(clock: Clock, nextRequestId: () => number) {
+  constructor(clock: Clock, nextRequestId: () => number, isLeader: () => boolean) {
+    this.#isLeader = isLeader;
     this.#clock = clock;
     this.#nextRequestId = nextRequestId;
   }
@@ -30,9 +32,11 @@ export class PendingTransfers {
   open(to: NodeId | null, timeoutMs: number): { requestId: number; done: Promise<void> } {
     const requestId = this.#nextRequestId();
     const done = new Promise<void>((resolve, reject) => {
-      const timer = this.#clock.at(this.#clock.nowMs() + timeoutMs, () =>
-        this.#take(requestId)?.reject(notTakenOver(to, timeoutMs)),
-      );
+      const timer = this.#clock.at(this.#clock.nowMs() + timeoutMs, () => {
+        // The loss of leadership is announced only when the new term is durable, which may take longer on a slow disk.
+        if (!this.#isLeader()) this.leadershipLost();
+        this.#take(requestId)?.reject(notTakenOver(to, timeoutMs));
+      });
       this.#waiting.set(requestId, { to, timer, started: false, resolve, reject });
     });
     return { requestId, done };
@@ -76,7 +80,7 @@ export function notTakenOver(to: NodeId | null, timeoutMs: number): GraftError {
     const values = { timeoutMs, reason: "notTakenOver" };
     return new GraftError("TIMED_OUT", `no node took over leadership within ${timeoutMs} ms`, values);
   }
-  const message = `${to} did not take over leadership within ${timeoutMs} ms: it does not answer, or its disk is full`;
+  const message = `${to} did not take over leadership within ${timeoutMs} ms: it does not answer, or its disk is full or too slow`;
   return new GraftError("TIMED_OUT", message, { timeoutMs, node: to, reason: "heirIsSilent" });
 }
 

@@ -11,7 +11,11 @@ const refused = (refusal: Refusal): Answer => ({ type: "refused", refusal });
 const open = (to: string | null = "n2") => {
   const clock = new VirtualClock();
   let lastRequestId = 0;
-  const transfers = new PendingTransfers(clock, () => ++lastRequestId);
+  const transfers = new PendingTransfers(
+    clock,
+    () => ++lastRequestId,
+    () => true,
+  );
   return { clock, transfers, ...transfers.open(to, TIMEOUT_MS) };
 };
 

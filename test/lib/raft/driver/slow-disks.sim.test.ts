@@ -1,0 +1,185 @@
+/** Whole clusters with the default timeouts on slow disks, in virtual time. */
+import { describe, expect, test } from "vitest";
+import { whyNotReady } from "../../../../src/lib/node/inspector.ts";
+import { nextBetween } from "../../../../src/lib/raft/core/random.ts";
+import { DEFAULT_TIMING } from "../../../../src/lib/raft/core/types.ts";
+import { type Instance, NetworkRig } from "./network-rig.ts";
+import { utf8 } from "./rig.ts";
+
+const HUNG = 1e9;
+
+/** Each node's sync takes the time in `syncMs`, which a test may change. */
+async function cluster(syncMs: (number | (() => number))[], { delayMs = 2, priorities = [0] } = {}) {
+  const rig = new NetworkRig({ size: syncMs.length, delayMs, timing: DEFAULT_TIMING });
+  const { clock } = rig;
+  const nodes: Instance[] = [];
+  for (const at of syncMs.keys()) {
+    const node = await rig.start(`n${at + 1}`);
+    Object.assign(node.state, { priority: priorities[at] ?? 0 });
+    node.storage.onAppend = () => {
+      const ms = syncMs[at];
+      clock.at(clock.nowMs() + (typeof ms === "function" ? ms() : ms), () => node.storage.sync());
+    };
+    nodes.push(node);
+  }
+  const leader = () => nodes.find(({ id, state }) => state.role.name === "leader" && !rig.isolated.has(id));
+  /** Makes ten writes and ten reads a second, and returns the times of those that succeeded. */
+  const load = (forMs: number, each = () => {}) => {
+    const took = { writes: [], reads: [] };
+    for (let ms = 0; ms < forMs; ms += 100) {
+      const fromMs = clock.nowMs();
+      const into = (list) => (response) => response.type === "ok" && list.push(clock.nowMs() - fromMs);
+      leader()?.driver.request({ type: "propose", clientId: 0, sequence: 0, command: utf8("a") }, into(took.writes));
+      leader()?.driver.operatorHost.confirmLeader(into(took.reads));
+      clock.pass(100);
+      each();
+    }
+    return took;
+  };
+  return { rig, clock, nodes, syncMs, leader, load, leaders: () => rig.led.map(({ id }) => id) };
+}
+
+/** n1 leads, and all disks are fast. */
+async function running(size = 3, options = {}) {
+  const started = await cluster(Array(size).fill(1), options);
+  started.load(2_000);
+  expect(started.leaders()).toEqual(["n1"]);
+  return started;
+}
+
+describe("when all disks are slow", () => {
+  test.each([1_200, 5_000])("the leader stays and reads are quick, with syncs of %d ms", async (ms) => {
+    const { syncMs, load, leaders } = await running();
+    syncMs.splice(0, 3, ms, 0.8 * ms, 0.7 * ms);
+    const { writes, reads } = load(30_000);
+    expect(leaders()).toEqual(["n1"]);
+    expect(writes.length).toBeGreaterThan(200);
+    expect(reads).toHaveLength(300);
+    expect(Math.max(...reads)).toBeLessThan(20);
+  });
+
+  test("the leader stays although the others are sometimes much faster by chance", async () => {
+    const { syncMs, load, leaders } = await running();
+    const random = { seed: 1 };
+    syncMs.fill(3_000);
+    load(3_000);
+    syncMs.fill(() => nextBetween(random, 10, 3_000));
+    load(300_000);
+    expect(leaders()).toEqual(["n1"]);
+  });
+
+  test("every node stays ready", async () => {
+    const { syncMs, load, nodes } = await running();
+    const reasons = new Set();
+    syncMs.splice(0, 3, 1_200, 1_200, 5_000);
+    load(20_000, () => {
+      for (const { state, driver } of nodes) reasons.add(whyNotReady(state, driver.report()));
+    });
+    expect([...reasons]).toEqual([null]);
+  });
+
+  test("a requested transfer succeeds under load", async () => {
+    const { syncMs, load, leaders, nodes } = await running();
+    syncMs.fill(2_000);
+    load(5_000);
+    const done = nodes[0].driver.transferLeadership("n3");
+    load(10_000);
+    await done;
+    expect(leaders()).toEqual(["n1", "n3"]);
+  });
+
+  test("a priority causes no election", async () => {
+    const { syncMs, load, leaders, nodes } = await running();
+    syncMs.fill(2_000);
+    load(5_000);
+    Object.assign(nodes[1].state, { priority: 5 });
+    load(20_000);
+    expect(leaders()).toEqual(["n1"]);
+  });
+});
+
+describe.each([2, 100])("a cluster without a leader, whose nodes are %d ms apart,", (delayMs) => {
+  test.each([
+    [[1_200, 1_200, 1_200]],
+    [[5_000, 5_000, 5_000]],
+    [[5_000, 3_000, 4_000]],
+    [[5_000, 1, HUNG]],
+    [[1, 5_000, 5_000]],
+    [[1, 1, 5_000, 5_000, 5_000]],
+    [[5_000, 4_000, 3_000, 1, 1]],
+  ])("elects one that stays, with syncs of %j ms", async (syncMs) => {
+    const { load, leaders, leader } = await cluster(syncMs, { delayMs });
+    load(12_000);
+    const elected = leader();
+    expect(elected?.state.term).toBeLessThanOrEqual(2);
+    expect(load(20_000).writes.length).toBeGreaterThan(50);
+    expect(leaders()).toEqual([elected.id]);
+  });
+});
+
+describe("a leader whose disk is much slower than the others", () => {
+  test("answers at the speed of the followers, and hands over after some seconds", async () => {
+    const { syncMs, load, leaders } = await running();
+    syncMs[0] = 800;
+    const { writes } = load(2_000);
+    expect([writes.length, leaders()]).toEqual([20, ["n1"]]);
+    expect(Math.max(...writes)).toBeLessThan(20);
+    load(3_000);
+    expect(leaders()).toEqual(["n1", "n2"]);
+  });
+
+  test("stays through repeated spikes", async () => {
+    const { syncMs, load, leaders } = await running();
+    let syncs = 0;
+    syncMs[0] = () => (++syncs % 3 === 0 ? 1 : 900);
+    load(20_000);
+    expect(leaders()).toEqual(["n1"]);
+  });
+
+  test("stays if the majority needs it", async () => {
+    const { syncMs, load, leaders, rig } = await running();
+    rig.isolated.add("n3");
+    load(2_000);
+    syncMs[0] = 2_000;
+    expect(load(20_000).reads).toHaveLength(200);
+    expect(leaders()).toEqual(["n1"]);
+  });
+
+  test("is replaced just after an election timeout if the disk hangs, by a node with a fast disk", async () => {
+    const { syncMs, load, leaders, clock } = await running(5);
+    syncMs[1] = 400;
+    load(1_000);
+    clock.pass(1_000);
+    syncMs[0] = HUNG;
+    load(100);
+    clock.pass(DEFAULT_TIMING.electionTimeoutMaxMs + DEFAULT_TIMING.heartbeatMs);
+    expect(leaders()).toEqual(["n1", "n3"]);
+  });
+
+  test("reports a transfer as done although its own disk is slow to store the new term", async () => {
+    const { syncMs, clock, nodes } = await running();
+    syncMs[0] = 900;
+    const done = nodes[0].driver.transferLeadership("n2");
+    clock.pass(1_000);
+    await expect(done).resolves.toBeUndefined();
+  });
+});
+
+describe("the node with the highest priority", () => {
+  test("leads again only when its disk has recovered", async () => {
+    const { syncMs, load, leaders } = await running(3, { priorities: [5] });
+    syncMs[0] = 200;
+    load(60_000);
+    expect(leaders()).toEqual(["n1", "n2"]);
+    syncMs[0] = 1;
+    load(2_000);
+    expect(leaders()).toEqual(["n1", "n2", "n1"]);
+  });
+
+  test.each([800, 2_000])("leads ever more rarely if its syncs take %d ms whenever it leads", async (ms) => {
+    const { syncMs, load, leaders, nodes } = await running(3, { priorities: [5] });
+    syncMs[0] = () => (nodes[0].state.role.name === "leader" ? ms : 1);
+    load(200_000);
+    expect(leaders().filter((id) => id === "n1")).toHaveLength(3);
+  });
+});
