@@ -1,7 +1,7 @@
 // Fills one node until it refuses a write, overwrites keys, restarts it, and reports its memory. It needs Linux, and nats-server on PATH.
 //   node bench/memory.mjs LIMIT_MIB VALUE_BYTES [--keys COUNT] [--overwrites COUNT]
 // The keys have 32 bytes, and --keys ends the filling early. The node runs as in a container of that limit: its heap is limited to half
-// of it, and `process.constrainedMemory()` reports it. The limit is not enforced, so the peak shows whether the node would have been killed.
+// of it, and `--memory-limit` names it. The limit is not enforced, so the peak shows whether the node would have been killed.
 import { spawn } from "node:child_process";
 import { randomInt } from "node:crypto";
 import { once } from "node:events";
@@ -56,12 +56,12 @@ async function startServer() {
 }
 
 function startNode(servers) {
-  const container = [
-    `--max-old-space-size=${limitMib / 2}`,
-    `--import=data:text/javascript,process.constrainedMemory=()=>${limitMib * MIB}`,
-  ];
   const args = [join(import.meta.dirname, "../dist/node.js"), "--data", folder, "--size", "1", "--nats", servers];
-  const node = spawn(process.execPath, [...container, ...args], { stdio: "ignore" });
+  const node = spawn(
+    process.execPath,
+    [`--max-old-space-size=${limitMib / 2}`, ...args, `--memory-limit=${limitMib * MIB}`],
+    { stdio: "ignore" },
+  );
   children.push(node);
   return node;
 }

@@ -235,6 +235,7 @@ const FUNCTIONS: Methods = {
       join: absent(flag()),
       thread: optional(only("same")),
       priority: absent(number()),
+      memoryLimitBytes: absent(number()),
       onWait: handler,
       probes: absent(only(undefined)),
       signal,

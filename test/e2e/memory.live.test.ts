@@ -36,3 +36,14 @@ test("a node whose heap fills up refuses growth, can be backed up, and accepts w
   await expect.poll(() => graft.kv.put("again", "v")).toBeGreaterThan(0);
   expect(await cluster.run("status", "--json")).toMatchObject({ code: 0, json: [{ alarms: [] }] });
 });
+
+test("--memory-limit replaces the limit that the node finds, and a size without its unit is refused", async () => {
+  const cluster = await GraftCluster.start({ size: 0 });
+  onTestFinished(() => cluster.close());
+  const args = ["node", "--data", join(cluster.folder, "n1"), "--size", "1", "--listen", "127.0.0.1:0"];
+  const refused = await cluster.run(...args, "--memory-limit", "700");
+  expect(refused).toMatchObject({ code: 2, stderr: expect.stringContaining("at least 16MiB") });
+  const [address] = await cluster.spawn([...args, "--memory-limit", "700MiB"]).prints(/(?<=http:\/\/)[\d.:]+/);
+  const metrics = async () => (await fetch(`http://${address}/metrics`)).text();
+  await expect.poll(metrics).toContain(`graft_memory_resident_limit_bytes ${700 * 2 ** 20}`);
+});

@@ -148,7 +148,7 @@ describe("the catalogues", () => {
     for (const key of named) expect(keys).toContain(key);
     const unknown = keys.filter((key) => /^(cause|role|error)\./.test(key) && !named.includes(key));
     expect(unknown).toEqual([
-      ...["error.natsPermission", "error.natsOperation"],
+      ...["error.natsPermission", "error.namespacePermission", "error.natsOperation"],
       ...["error.namespaceDeleting", "error.notACounter", "error.memoryAlarm", "error.tooManyNamespaces"],
       ...["error.namespaceUnserved", "error.owner", "error.nodeCrashed"],
       ...[

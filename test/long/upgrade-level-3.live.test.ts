@@ -4,8 +4,8 @@ import { eventually } from "../support/eventually.ts";
 import { distOf, releasedLibrary, releasedMissing, releasedSkipNote } from "./released.ts";
 import { CLUSTER, MixedCluster } from "./upgrade-cluster.ts";
 
-/** With this flag a node takes its container's limit for 1 MB, so it is beyond its memory budget from the start. */
-const SHORT_OF_MEMORY = "--import=data:text/javascript,process.constrainedMemory=()=>1e6";
+/** With this limit a node is beyond its memory budget from the start. */
+const SHORT_OF_MEMORY = { memoryLimitBytes: 16 * 2 ** 20 };
 
 describe.skipIf(releasedMissing)(`the last node of version 0.2.0${releasedSkipNote}`, { timeout: 180_000 }, () => {
   beforeAll(() => distOf("0.2.0"), 180_000);
@@ -13,7 +13,7 @@ describe.skipIf(releasedMissing)(`the last node of version 0.2.0${releasedSkipNo
   test("holds back namespaces and the memory alarm, which then refuses the clients of that version too", async () => {
     const cluster = await MixedCluster.open();
     await Promise.all([
-      cluster.start("a", "current", {}, [SHORT_OF_MEMORY]),
+      cluster.start("a", "current", SHORT_OF_MEMORY),
       cluster.start("b", "current"),
       cluster.start("c", "0.2.0"),
     ]);

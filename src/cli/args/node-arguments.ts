@@ -2,6 +2,7 @@
 
 import type { NatsAccess } from "../../lib/node/options.ts";
 import type { Timing } from "../../lib/raft/core/types.ts";
+import { MEMORY_LIMIT_BYTES_MIN } from "../../lib/raft/ports/memory.ts";
 import {
   clusterNameOf,
   fileName,
@@ -19,6 +20,7 @@ import {
 import { parseDuration } from "./duration.ts";
 import type { EnvVars } from "./env-vars.ts";
 import { CLUSTER_SIZE_MAX, type Flag, sharedFlags, valueFlag } from "./flags.ts";
+import { parseLimitValue } from "./limit-values.ts";
 import { type ListenAddress, parseListenAddress } from "./listen-address.ts";
 import { NATS_FLAGS } from "./nats-flags.ts";
 import { natsSecurityOf } from "./nats-security.ts";
@@ -49,6 +51,7 @@ export interface NodeCommandSettings {
 export interface RaftSettings extends SharedRaftSettings {
   /** Whether to join an existing cluster and never form a new one. */
   readonly join: boolean;
+  readonly memoryLimitBytes?: number;
 }
 
 export type NodeInvocation = Invocation<NodeCommandSettings>;
@@ -58,6 +61,7 @@ const JOIN: Flag = { name: "join", value: null, default: null };
 const RAFT_FLAGS = [
   JOIN,
   valueFlag("listen", "HOST:PORT"),
+  valueFlag("memory-limit", "SIZE"),
   ...sharedFlags("cluster-key-file", "state-machine", "snapshot-every", "feature-level", "record", "log-level"),
 ];
 
@@ -99,8 +103,14 @@ function settingsOf(given: GivenValues, env: EnvVars): NodeCommandSettings {
 
 const raftSettingsOf = (given: GivenValues): RaftSettings => ({
   join: given.has("join"),
+  ...(given.has("memory-limit") ? { memoryLimitBytes: required(given, "memory-limit", parseMemoryLimit) } : {}),
   ...sharedRaftSettingsOf(given),
 });
+
+function parseMemoryLimit(text: string): number | null {
+  const bytes = parseLimitValue("memoryLimitBytes", text) ?? 0;
+  return Number.isSafeInteger(bytes) && bytes >= MEMORY_LIMIT_BYTES_MIN ? bytes : null;
+}
 
 function noneOfRaft(given: GivenValues): null {
   for (const { name } of RAFT_FLAGS)

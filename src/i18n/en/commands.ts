@@ -184,6 +184,8 @@ export const EN = {
   "help.listen":
     "serve /livez, /readyz and /metrics over HTTP at this address; the node then waits for NATS instead of exiting",
   "allowed.listen": "HOST:PORT, such as 127.0.0.1:9464, or :9464 for all interfaces",
+  "help.memory-limit": "memory that this process may use, in place of the limit of its container",
+  "allowed.memory-limit": "a size of at least 16MiB, such as 512MiB or 3GiB",
   "node.listenUnusable": "a free port on an address of this machine ({reason})",
   "line.listening": "serving /livez, /readyz and /metrics at {url}",
   "line.waitsNats": "waiting for a NATS server at {servers}",
@@ -275,7 +277,9 @@ export const EN = {
   "error.NATS_UNREACHABLE": "no NATS server answers at {servers}; start one there, or correct --nats.",
   "error.NATS_REFUSED": "the NATS server at {servers} refused the connection: {reason}.",
   "error.natsPermission":
-    "the NATS user lacks a permission at {servers}: {reason}. Grant it in the server's configuration.",
+    "the NATS user lacks a permission at {servers}: {reason}. Check the user and --name; graft nats-config prints what each user needs.",
+  "error.namespacePermission":
+    "the NATS user lacks a permission for the namespace {namespace} at {servers}: {reason}. If the user belongs to another namespace, name it with --namespace; graft nats-config prints what each user needs.",
   "error.natsOperation": "the NATS server at {servers} accepted the connection, but refused an operation: {reason}.",
   "error.NATS_PAYLOAD_TOO_SMALL":
     "NATS at {servers} accepts messages of at most {allowedBytes} bytes, but a node sends up to {neededBytes}; raise its max_payload.",

@@ -175,6 +175,8 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "help.id": "节点编号，在这些 NATS 服务器上不得重复（默认：raft 取目录名；graft 随机生成并存入目录）",
   "help.listen": "在此地址通过 HTTP 提供 /livez、/readyz 和 /metrics；此时节点会等待 NATS，而不是退出",
   "allowed.listen": "HOST:PORT，例如 127.0.0.1:9464；:9464 表示所有网络接口",
+  "help.memory-limit": "本进程可用的内存，用来代替容器的内存上限",
+  "allowed.memory-limit": "不小于 16MiB 的大小，例如 512MiB 或 3GiB",
   "node.listenUnusable": "本机地址上的空闲端口（{reason}）",
   "line.listening": "正在 {url} 提供 /livez、/readyz 和 /metrics",
   "line.waitsNats": "正在等待 {servers} 上的 NATS 服务器",
@@ -259,7 +261,10 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "error.INVALID_OPTION": "设置 {option} 不能是“{value}”，应为 {allowed}。",
   "error.NATS_UNREACHABLE": "{servers} 上没有 NATS 服务器应答；请先启动它，或改正 --nats。",
   "error.NATS_REFUSED": "NATS 服务器 {servers} 拒绝了连接：{reason}。",
-  "error.natsPermission": "该 NATS 用户在 {servers} 上缺少权限：{reason}。请在服务器的配置中授予该权限。",
+  "error.natsPermission":
+    "该 NATS 用户在 {servers} 上缺少权限：{reason}。请检查用户和 --name；graft nats-config 会输出每个用户所需的权限。",
+  "error.namespacePermission":
+    "该 NATS 用户在 {servers} 上缺少命名空间 {namespace} 的权限：{reason}。如果该用户属于别的命名空间，请用 --namespace 指定；graft nats-config 会输出每个用户所需的权限。",
   "error.natsOperation": "NATS 服务器 {servers} 接受了连接，但拒绝了一项操作：{reason}。",
   "error.NATS_PAYLOAD_TOO_SMALL":
     "NATS 服务器 {servers} 的单条消息上限为 {allowedBytes} 字节，而节点最多要发送 {neededBytes} 字节；请调大其 max_payload。",

@@ -62,6 +62,7 @@ export function assembleDriver(
 ): { driver: Driver; tracing: Tracing } {
   const { clusterName, snapshotEvery, sizes = {}, hints = ALL_HINTS, log, observer } = node.options;
   const { environment } = node;
+  const { openMemoryMeter } = environment;
   const { id: nodeId, incarnation } = node.self;
   const state = stateOf(node, configuration);
   const randomHex = (): string => environment.randomHex();
@@ -108,7 +109,10 @@ export function assembleDriver(
       node.inspector.coordinator = coordinator;
       return coordinator;
     },
-    memory: environment.openMemoryMeter && { openMeter: environment.openMemoryMeter, store: node.store },
+    memory: openMemoryMeter && {
+      openMeter: (onCollection) => openMemoryMeter(onCollection, node.options.memoryLimitBytes),
+      store: node.store,
+    },
     tracer: tracing,
     snapshotEvery,
     ...(sizes.chunkBytes === undefined ? {} : { chunkBytesMax: sizes.chunkBytes }),

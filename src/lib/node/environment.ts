@@ -129,6 +129,8 @@ export interface NodeOptions {
   readonly timing: Timing;
   /** The number of entries between two snapshots. */
   readonly snapshotEvery: number;
+  /** Default: the limit of the process's cgroup, or else the memory of the host. */
+  readonly memoryLimitBytes?: number | undefined;
   /** Default: the built-in key-value store. */
   readonly createStateMachine?: StateMachineFactory;
   /** A whole number from 0. Leadership moves to the caught-up voter with the highest priority. */

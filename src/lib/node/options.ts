@@ -21,6 +21,7 @@ import {
   WAIT_MS_MAX,
 } from "../raft/core/types.ts";
 import type { FormationWait } from "../raft/ports/formation.ts";
+import { MEMORY_LIMIT_BYTES_MIN } from "../raft/ports/memory.ts";
 import type { NatsAccess, NatsSecurity } from "../raft/ports/nats.ts";
 import { isMachineDefinition, type MachineDefinition } from "../store/machine/definition.ts";
 import { isName } from "../wire/names.ts";
@@ -69,6 +70,11 @@ export interface RaftNodeOptions {
   readonly drainMs?: number;
   /** The number of entries between two snapshots, at least 100. Large entries cause earlier snapshots. Default 100,000. */
   readonly snapshotEvery?: number;
+  /**
+   * The memory that the whole process may use, at least 16 MiB. The memory alarm is raised at 80% of it. Default: the limit of the
+   * container, or else the memory of the host.
+   */
+  readonly memoryLimitBytes?: number;
   /**
    * A file with the cluster's keys: 1 to 4 lines of at least 64 hex digits. The node signs its messages with the first key, accepts
    * messages that are signed with any of the keys, and drops the rest. The file is read again when it changes. Default: nothing is signed.
@@ -171,6 +177,7 @@ const OPTION_NAMES: Record<keyof RaftNodeOptions, true> = {
   priority: true,
   drainMs: true,
   snapshotEvery: true,
+  memoryLimitBytes: true,
   clusterKeyFile: true,
   stateMachine: true,
   record: true,
@@ -202,6 +209,8 @@ export function checkNodeOptions(options: RaftNodeOptions): CheckedNodeOptions {
   const { size = null } = cluster;
   must(size === null || isWhole(size, 1, CLUSTER_SIZE_MAX), "cluster.size", size, `1 to ${CLUSTER_SIZE_MAX}`);
   checkWhole("priority", priority, 0);
+  if (options.memoryLimitBytes !== undefined)
+    checkWhole("memoryLimitBytes", options.memoryLimitBytes, MEMORY_LIMIT_BYTES_MIN);
   const { stateMachine, ...others } = options;
   const definition = thread === "same" && isMachineDefinition(stateMachine) ? stateMachine : null;
   const shared = checkSharedOptions(definition === null ? options : others, access);

@@ -134,6 +134,7 @@ function settingsOf({ options, checked }: StartRequest): NodeSettings {
     folder,
     timing,
     snapshotEvery,
+    memoryLimitBytes: options.memoryLimitBytes,
     priority,
     preferences: preferencesOf(checked),
     recording,

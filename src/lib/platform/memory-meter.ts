@@ -4,12 +4,13 @@ import { constants, type PerformanceEntry, PerformanceObserver } from "node:perf
 import { getHeapSpaceStatistics, getHeapStatistics } from "node:v8";
 import { resourceLimits } from "node:worker_threads";
 import type { OpenMemoryMeter } from "../raft/ports/memory.ts";
+import { cgroupLimitBytes } from "./cgroup-limit.ts";
 
 const MIB = 2 ** 20;
 /** A container's limit can be changed while it runs, and reading it takes several system calls. */
 const LIMIT_KEPT_MS = 5_000;
 
-export const openMemoryMeter: OpenMemoryMeter = (onCollection) => {
+export const openMemoryMeter: OpenMemoryMeter = (onCollection, limitBytes) => {
   const flags = [process.env.NODE_OPTIONS ?? "", ...process.execArgv].join(" ");
   const heapLimitBytes = oldSpaceLimit(
     getHeapStatistics().heap_size_limit,
@@ -30,7 +31,7 @@ export const openMemoryMeter: OpenMemoryMeter = (onCollection) => {
     read() {
       const nowMs = performance.now();
       if (nowMs >= limit.untilMs)
-        limit = { bytes: residentLimit(process.constrainedMemory(), totalmem()), untilMs: nowMs + LIMIT_KEPT_MS };
+        limit = { bytes: limitBytes ?? Math.min(cgroupLimitBytes(), totalmem()), untilMs: nowMs + LIMIT_KEPT_MS };
       const residentBytes = process.memoryUsage.rss();
       return { heapBytes: oldSpaceBytes(), heapLimitBytes, residentBytes, residentLimitBytes: limit.bytes };
     },
@@ -53,12 +54,14 @@ const oldSpaceBytes = (): number =>
  * a worker set one of the two.
  */
 export function oldSpaceLimit(bothBytes: number, youngMb: number | undefined, flags: string): number {
-  const flagMb = Number([...flags.matchAll(/--max[-_]old[-_]space[-_]size=(\d+)/g)].at(-1)?.[1]);
-  if (flagMb > 0) return Math.min(bothBytes, flagMb * MIB);
-  const oldBytes = bothBytes - (youngMb ?? 0) * MIB;
+  const [oldMb, semiMb] = [spaceFlagMb(flags, "old"), spaceFlagMb(flags, "semi")];
+  if (oldMb > 0) return Math.min(bothBytes, oldMb * MIB);
+  // The flag overrides a worker's options. V8 rounds it up to a power of two, and counts three such spaces.
+  const actualYoungMb = semiMb > 0 ? 3 * 2 ** Math.ceil(Math.log2(semiMb)) : (youngMb ?? 0);
+  const oldBytes = bothBytes - actualYoungMb * MIB;
   return oldBytes > 0 ? oldBytes : bothBytes;
 }
 
-/** For a process without a limit, Node reports undefined, 0 or about 2^64, depending on its version and on that of the cgroups. */
-export const residentLimit = (constrainedBytes: number | undefined, hostBytes: number): number =>
-  Math.min(constrainedBytes || hostBytes, hostBytes);
+/** Returns the last value of `--max-SPACE-space-size`, or 0. */
+const spaceFlagMb = (flags: string, space: "old" | "semi"): number =>
+  Number([...flags.matchAll(new RegExp(`--max[-_]${space}[-_]space[-_]size=(\\d+)`, "g"))].at(-1)?.[1] ?? 0);

@@ -1,18 +1,51 @@
 /** The limits that the memory meter finds. `test/e2e/memory.live.test.ts` runs the meter in a real node. */
 import { expect, test } from "vitest";
-import { oldSpaceLimit, residentLimit } from "../../../src/lib/platform/memory-meter.ts";
+import { cgroupLimitBytes } from "../../../src/lib/platform/cgroup-limit.ts";
+import { oldSpaceLimit } from "../../../src/lib/platform/memory-meter.ts";
 
 const MIB = 2 ** 20;
 
 test.each([
   [524, undefined, "", 524],
   [268, 12, "", 256],
+  [640, 12, "--max-semi-space-size=128", 256],
+  [640, undefined, "--max_semi_space_size=100", 256],
   [96, undefined, "--no-warnings --max-old-space-size=48", 48],
   [148, undefined, "--max-old-space-size=48 --max_old_space_size=100", 100],
 ])("a heap of %i MiB with a young generation of %s and the flags '%s' may hold %i MiB", (both, young, flags, old) => {
   expect(oldSpaceLimit(both * MIB, young, flags)).toBe(old * MIB);
 });
 
-test("the limit of the process is that of its container, or else the memory of the host", () => {
-  expect([512, undefined, 0, 2 ** 64].map((bytes) => residentLimit(bytes, 4096))).toEqual([512, 4096, 4096, 4096]);
+const UNLIMITED_V1 = "9223372036854771712";
+
+test.each<[string, string, Record<string, string>]>([
+  [
+    "the hard limit of v1, not the soft one",
+    "4:memory:/box",
+    { "memory/box/memory.limit_in_bytes": "3000", "memory/box/memory.soft_limit_in_bytes": "128" },
+  ],
+  [
+    "that of a v1 group that is mounted as the root",
+    "5:cpu:/a\n4:memory:/docker/1f\n0::/",
+    { "memory/memory.limit_in_bytes": "3000" },
+  ],
+  [
+    "that of a hidden parent in v1",
+    "4:memory:/task/1f",
+    { "memory/memory.limit_in_bytes": UNLIMITED_V1, "memory/memory.stat": "rss 5\nhierarchical_memory_limit 3000" },
+  ],
+  ["memory.max of v2, not memory.low", "0::/", { "memory.max": "3000", "memory.high": "max", "memory.low": "128" }],
+  ["memory.high if that is lower", "0::/", { "memory.max": "4000", "memory.high": "3000" }],
+  [
+    "that of a parent in v2",
+    "0::/a.slice/b.service",
+    { "a.slice/memory.max": "3000", "a.slice/b.service/memory.max": "max" },
+  ],
+])("the limit of the process is %s", (_, groups, files) => {
+  const read = (path: string) => (path === "/proc/self/cgroup" ? groups : files[path.replace("/sys/fs/cgroup/", "")]);
+  expect(cgroupLimitBytes((path) => `${read(path) ?? ""}\n`)).toBe(3000);
+});
+
+test("a process without cgroups has no limit", () => {
+  expect(cgroupLimitBytes(() => "")).toBe(Number.POSITIVE_INFINITY);
 });

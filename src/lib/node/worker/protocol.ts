@@ -33,6 +33,8 @@ export interface NodeSettings {
   readonly folder: string;
   readonly timing: Timing;
   readonly snapshotEvery: number;
+  /** Default: the limit of the process's cgroup, or else the memory of the host. */
+  readonly memoryLimitBytes?: number | undefined;
   readonly sizes?: NodeSizes;
   /** Default: all sources. */
   readonly hints?: HintSources;

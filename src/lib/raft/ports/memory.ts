@@ -7,6 +7,9 @@ export const MEMORY_ALARM_LEVEL = 3;
 /** A node warns when it uses this much of its memory budget. At 100 the leader raises the alarm. */
 export const MEMORY_WARNING_PERCENT = 80;
 
+/** The least `memoryLimitBytes`. No node fits into less, so a smaller number is a mistake of units. */
+export const MEMORY_LIMIT_BYTES_MIN = 16 * 2 ** 20;
+
 /** The memory that a node uses, and its limits. */
 export interface MemoryReading {
   /** The JavaScript heap of the Raft thread, with garbage that has not been collected yet. */
@@ -39,8 +42,8 @@ export interface MemoryMeter {
   close(): void;
 }
 
-/** Starts measuring the calling thread. `onCollection` is called soon after each collection. */
-export type OpenMemoryMeter = (onCollection: (collection: Collection) => void) => MemoryMeter;
+/** Starts measuring the calling thread. `onCollection` is called soon after each collection. `limitBytes` replaces the process's limit. */
+export type OpenMemoryMeter = (onCollection: (collection: Collection) => void, limitBytes?: number) => MemoryMeter;
 
 /** An estimate of the memory that some data takes. */
 export interface Footprint {

@@ -1,11 +1,11 @@
-import { expect, onTestFinished, test, vi } from "vitest";
-import { allocateEntry } from "../../../../src/lib/raft/driver/apply/entry-pages.ts";
+import { expect, onTestFinished, test } from "vitest";
+import { allocateEntry, fitEntryPages } from "../../../../src/lib/raft/driver/apply/entry-pages.ts";
 
 const KIB = 1024;
 
 test("large entries share a page until it is full, and a small container gets small pages", () => {
-  const limit = vi.spyOn(process, "constrainedMemory").mockReturnValue(64 * KIB * KIB);
-  onTestFinished(() => limit.mockRestore());
+  fitEntryPages(64 * KIB * KIB);
+  onTestFinished(() => fitEntryPages(Number.POSITIVE_INFINITY));
   // This fills a page of its own, whatever was allocated before.
   allocateEntry(33 * KIB * KIB);
   const entries = Array.from({ length: 3 }, () => allocateEntry(400 * KIB));

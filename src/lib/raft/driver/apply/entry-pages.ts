@@ -18,6 +18,12 @@ let smallPageUsed = 0;
 /** The reference is weak, so that the page goes with the last of its entries. */
 let largePage: WeakRef<ArrayBuffer> | undefined;
 let largePageUsed = 0;
+let largePageBytes = LARGE_PAGE_BYTES_MAX;
+
+/** Sizes the next pages for a process that may use `limitBytes`. */
+export function fitEntryPages(limitBytes: number): void {
+  largePageBytes = Math.min(LARGE_PAGE_BYTES_MAX, Math.floor(CONTAINER_SHARE * limitBytes));
+}
 
 /** The bytes are zero. */
 export function allocateEntry(bytes: number): Uint8Array {
@@ -41,8 +47,7 @@ export function copyEntries(entries: Uint8Array, firstBytes: number): Uint8Array
 function allocateLarge(bytes: number): Uint8Array {
   let page = largePage?.deref();
   if (page === undefined || bytes > page.byteLength - largePageUsed) {
-    const shareBytes = Math.floor(CONTAINER_SHARE * (process.constrainedMemory() || Number.POSITIVE_INFINITY));
-    page = new ArrayBuffer(Math.max(bytes, Math.min(LARGE_PAGE_BYTES_MAX, shareBytes)));
+    page = new ArrayBuffer(Math.max(bytes, largePageBytes));
     largePage = new WeakRef(page);
     largePageUsed = 0;
   }

@@ -25,6 +25,7 @@ import {
   type OpenMemoryMeter,
 } from "../../ports/memory.ts";
 import type { LeaderCommand } from "../../ports/store.ts";
+import { fitEntryPages } from "../apply/entry-pages.ts";
 import type { SnapshotManager } from "../snapshots/snapshot-manager.ts";
 import { AlarmDecision } from "./alarm-decision.ts";
 import { MemoryBudget } from "./memory-budget.ts";
@@ -117,6 +118,7 @@ export class MemoryGuard {
 
   #measure(): MemoryUsage {
     const reading = this.#meter.read();
+    fitEntryPages(reading.residentLimitBytes);
     return { ...reading, budgetPercent: this.#budget.percent(reading, this.#held()) };
   }
 
