@@ -1,4 +1,5 @@
 /** What `graft nats-config` prints, and what a real nats-server makes of it. */
+import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { runCommand } from "../../../src/cli/command.ts";
@@ -60,7 +61,29 @@ test("a misspelt readOnly is refused instead of giving write access", () => {
   expect(() => natsConfig({ clients })).toThrow(expect.objectContaining({ code: "INVALID_OPTION" }));
 });
 
+test.skipIf(process.platform === "win32")(
+  "the check that is printed with --login password starts no server with an empty password",
+  async () => {
+    const [check] = /! env .* && /.exec((await run("--login=password")).stdout) ?? [""];
+    const outputWith = (password: string) => {
+      const env = { PATH: process.env.PATH, GRAFT_PASSWORD_N1: '"secret="', GRAFT_PASSWORD_ADMIN: password };
+      return spawnSync("sh", ["-c", `${check}echo started`], { env, encoding: "utf8" }).stdout;
+    };
+    for (const empty of ["", " ", '""', "''"]) expect(outputWith(empty)).toBe(`GRAFT_PASSWORD_ADMIN=${empty}\n`);
+    expect(outputWith('"secret"')).toBe("started\n");
+  },
+);
+
 describe.each(REAL_SERVERS)("$name", ({ executable }) => {
+  test.skipIf(executable === null)("does not start with an empty nkey", async () => {
+    const { text, users } = natsConfig();
+    onTestFinished(() => void vi.unstubAllEnvs());
+    for (const { variable } of users) vi.stubEnv(variable, "");
+    await expect(startNatsServer({ executable: executable ?? "", configuration: text })).rejects.toThrow(
+      /requires a user/,
+    );
+  });
+
   test.skipIf(executable === null)("takes passwords from variables, and any name as a name", async () => {
     const { text, users } = natsConfig({
       nodes: ["port", "1k"],

@@ -21,6 +21,12 @@ const CREDENTIALS = {
   password: [
     "# Each of these variables must hold the password of one user, or its bcrypt hash. The server parses the value, so put",
     "# double quotes inside it, as in NAME='\"secret\"'.",
+    "#",
+    "# WARNING: the server accepts an empty value, and anybody can then log in as that user without a password. Shells and",
+    "# Compose turn a missing secret into an empty value. This check names such variables, and keeps the server from starting:",
+    "#",
+    `#   ! env | grep "^GRAFT_PASSWORD_[^=]*=[\\"' ]*$" && exec nats-server -c FILE`,
+    "#",
   ],
 };
 
