@@ -94,6 +94,7 @@ function keyOf(code: ErrorCode, { reason, limit, operation, counter, namespace }
   if (code === "LIMIT_EXCEEDED" && limit === "namespaces") return "error.tooManyNamespaces";
   if (code === "NO_LEADER" && namespace !== undefined) return "error.namespaceUnserved";
   if (code === "NODE_STOPPED" && reason !== undefined) return "error.nodeCrashed";
+  if (code === "NATS_REFUSED" && namespace !== undefined) return "error.namespacePermission";
   if (code === "NATS_REFUSED" && operation !== undefined)
     return String(reason).includes("Permissions Violation") ? "error.natsPermission" : "error.natsOperation";
   return BY_REASON.get(`${code} ${reason}`) ?? `error.${code}`;

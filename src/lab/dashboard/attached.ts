@@ -175,9 +175,15 @@ class RemoteObserver {
         if (code === "NATS_REFUSED") this.#refusedAtMs.set(request, nowMs());
       },
     };
+    const hasChannel = this.#tracedAtMs > 0;
     const end =
       request === "members"
-        ? channel.sendTo(membersSubject(channel.cluster), channel.link.newInbox(), bytes, handlers)
+        ? channel.sendTo(
+            membersSubject(channel.cluster),
+            (hasChannel ? channel : channel.link).newInbox(),
+            bytes,
+            handlers,
+          )
         : channel.send(request, null, bytes, handlers);
     this.#open.push({ untilMs: nowMs() + REPLY_MS, end });
   }

@@ -4,15 +4,22 @@ import { columns, printable } from "../../../i18n/text-width.ts";
 import type { Graft } from "../../../lib/client/graft.ts";
 import type { LockState } from "../../../lib/client/locks.ts";
 import { CLAIM_KINDS } from "../../../lib/operations/manage/messages.ts";
+import type { Operator } from "../../../lib/operations/manage/operator.ts";
 import { SEMAPHORE_LIMIT_MAX } from "../../../lib/store/limits.ts";
 import type { EntryAge } from "../../../lib/store/listings.ts";
 import { clientFlags, NAMESPACE_FLAG, storeTargetOf } from "../../args/client-flags.ts";
 import { defineCommand } from "../../define-command.ts";
 import { thisProcess } from "../../this-process.ts";
-import { asOperatorOrClient, formatAge } from "../manage/shared.ts";
+import { asOperatorOrClient, formatAge, shownOperand } from "../manage/shared.ts";
 import { lockTranslator, text } from "./text.ts";
 
 type FoundLock = LockState & { readonly kind: (typeof CLAIM_KINDS)[number] };
+
+interface Found {
+  readonly locks: readonly FoundLock[];
+  /** Where an operator who has named no namespace would find more. */
+  readonly otherNamespaces: readonly string[];
+}
 
 export const LOCKS_COMMAND = defineCommand({
   name: "graft locks",
@@ -24,27 +31,37 @@ export const LOCKS_COMMAND = defineCommand({
   exit: text("locks.exit"),
   settingsOf(typed) {
     if (typed.operands.length > 1) throw typed.badArguments();
-    return { ...storeTargetOf(typed), prefix: typed.operands[0] ?? "" };
+    return { ...storeTargetOf(typed), prefix: typed.operands[0] ?? "", isNamespaceGiven: typed.given.has("namespace") };
   },
   async perform(run, settings) {
-    const { namespace, prefix } = settings;
+    const { namespace, prefix, isNamespaceGiven } = settings;
     const translate = lockTranslator(run.language);
-    const locks = await asOperatorOrClient<readonly FoundLock[]>(
+    const { locks, otherNamespaces } = await asOperatorOrClient<Found>(
       settings,
-      (operator) => operator.locks({ namespace, prefix }),
-      (graft) => locksOfClient(graft, prefix),
+      async (operator) => ({
+        locks: await operator.locks({ namespace, prefix }),
+        otherNamespaces: isNamespaceGiven ? [] : await othersWithClaims(operator, namespace),
+      }),
+      async (graft) => ({ locks: await locksOfClient(graft, prefix), otherNamespaces: [] }),
     );
     for (const lock of locks) {
       run.emitJson("lock", lock);
       run.print(described(translate, lock).join("\n"));
     }
     const count = locks.length;
-    run.emitJson("locks", { prefix, count });
-    if (count === 0 && !run.json) run.printError(translate("locks.none"));
+    run.emitJson("locks", { prefix, count, ...(otherNamespaces.length > 0 && { otherNamespaces }) });
+    if (count === 0 && !run.json) run.printError(translate("locks.none", { namespace }));
+    if (otherNamespaces.length > 0 && !run.json)
+      run.printError(translate("locks.elsewhere", { names: shownOperand(otherNamespaces.join(", ")) }));
     return 0;
   },
   processEnvironment: () => thisProcess,
 });
+
+const othersWithClaims = async (operator: Operator, own: string): Promise<string[]> =>
+  (await operator.namespaces())
+    .filter(({ name, holders, waiters }) => name !== own && holders + waiters > 0)
+    .map(({ name }) => name);
 
 /** Only the operator learns the ages of claims. */
 async function locksOfClient(graft: Graft, prefix: string): Promise<FoundLock[]> {

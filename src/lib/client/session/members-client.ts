@@ -16,6 +16,7 @@ import type { MembersReport, MembersRequest } from "../../raft/ports/members.ts"
 import type { LinkFrame, NatsLink } from "../../raft/ports/nats-link.ts";
 import { answerFrom, encodeMembersMessage, type MembersAnswer, membersErrorOf } from "../../wire/members-messages.ts";
 import { isName } from "../../wire/names.ts";
+import { MembersInbox } from "./members-inbox.ts";
 
 /** A frozen leader never answers, so `list` is retried after this time and can reach the next leader. */
 const LIST_WAIT_MS = 1000;
@@ -45,12 +46,14 @@ export interface MembersClientOptions {
 export class MembersClient {
   readonly #options: MembersClientOptions;
   readonly #calls = new Set<Call>();
+  readonly #inbox: MembersInbox;
   #isClosed = false;
 
   /** Use `connectMembers` instead. */
   constructor(options: MembersClientOptions) {
     this.#options = options;
     const { link, cluster } = options;
+    this.#inbox = new MembersInbox(link, cluster);
     link.watch({
       onPublicationRefused: (subject, reason) => {
         if (subject === members(cluster))
@@ -98,6 +101,7 @@ export class MembersClient {
   /** Rejects pending and later calls. The owner of the link calls this before closing the link. @internal */
   close(): void {
     this.#isClosed = true;
+    this.#inbox.close();
     for (const call of this.#calls) call.fail(call.mayBeDone ? uncertain(CLOSED) : closed());
   }
 
@@ -105,7 +109,9 @@ export class MembersClient {
     if (this.#isClosed) throw closed();
     const { link, cluster, timeoutMs } = this.#options;
     const call = new Call(performance.now() + timeoutMs);
-    const inbox = link.newInbox();
+    const newInbox = await this.#inbox.choose(Math.min(LIST_WAIT_MS, timeoutMs / 4));
+    if (this.#isClosed) throw closed();
+    const inbox = newInbox();
     const answers = link.subscribe(
       inbox,
       (frame) => call.handleFrame(frame),
@@ -116,7 +122,7 @@ export class MembersClient {
       for (;;) {
         const isSent = link.publish(members(cluster), encodeMembersMessage(request), inbox);
         call.mayBeDone = request.type !== "list" && (isSent || call.isInDoubt);
-        const answer = isSent ? await this.#answerTo(request, call) : "retry";
+        const answer = isSent ? await this.#answerTo(request, call, newInbox()) : "retry";
         if (typeof answer === "object") return answer;
         // A retry needs enough time left to receive its answer.
         const isOver = call.leftMs <= 2 * RETRY_MS;
@@ -136,11 +142,10 @@ export class MembersClient {
   }
 
   /** While a change goes unanswered, asks whether the leader is draining, and extends the call's deadline once if it is. */
-  async #answerTo(request: MembersRequest, call: Call): Promise<Done | "retry" | "late"> {
+  async #answerTo(request: MembersRequest, call: Call, inbox: string): Promise<Done | "retry" | "late"> {
     const next = call.next();
     if (request.type === "list") return within(next, Math.min(call.leftMs, LIST_WAIT_MS));
     const { link, cluster, timeoutMs } = this.#options;
-    const inbox = link.newInbox();
     const onReport = (frame: LinkFrame): void => {
       const report = frame.isNoResponders ? null : answerFrom(frame.bytes);
       if (report?.type === "members" && typeof report.drainLeftMs === "number")

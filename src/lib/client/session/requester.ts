@@ -19,7 +19,7 @@
  */
 import type { GraftError } from "../../errors.ts";
 import { tooLarge } from "../../errors.ts";
-import { natsRefused } from "../../nats/errors.ts";
+import { natsRefused, refusedInNamespace } from "../../nats/errors.ts";
 import { directSubject, eventSender, reads, subscriptionToEvents, whoListens } from "../../nats/subjects.ts";
 import { realClock } from "../../platform/real-clock.ts";
 import type { Clock, Timer } from "../../raft/ports/clock.ts";
@@ -117,6 +117,7 @@ export const createRequester = (options: RequesterOptions): Requester => new Lin
 
 class LinkRequester implements Requester {
   readonly #link: NatsLink;
+  readonly #namespace: string;
   readonly #readSubject: string;
   readonly #discoverySubject: string;
   readonly #clock: Clock;
@@ -148,6 +149,7 @@ class LinkRequester implements Requester {
 
   constructor({ link, clusterName, namespace = DEFAULT_NAMESPACE, clock = realClock }: RequesterOptions) {
     this.#link = link;
+    this.#namespace = namespace;
     this.#readSubject = reads(clusterName, namespace);
     this.#discoverySubject = whoListens(clusterName, namespace);
     this.#clock = clock;
@@ -448,7 +450,7 @@ class LinkRequester implements Requester {
   }
 
   #refuse(subject: string, what: string, reason: string): void {
-    this.#refusals.add(subject, natsRefused(this.#link.servers, what, reason));
+    this.#refusals.add(subject, refusedInNamespace(natsRefused(this.#link.servers, what, reason), this.#namespace));
   }
 
   /** @throws GraftError NATS_REFUSED if the server has recently refused the subject or the inbox */

@@ -72,8 +72,12 @@ export class OperatorChannel {
 
   /** Sends `verb` to the node `id`, or to all nodes if `id` is null. Replies arrive until the returned function is called. */
   send(verb: string, id: string | null, bytes: Uint8Array, handlers: ReplyHandlers): () => void {
-    const inbox = operatorInbox(this.cluster, randomBytes(11).toString("hex"));
-    return this.sendTo(operatorRequest(this.cluster, verb, id), inbox, bytes, handlers);
+    return this.sendTo(operatorRequest(this.cluster, verb, id), this.newInbox(), bytes, handlers);
+  }
+
+  /** Returns a subject for replies that no client can read. Under the permissions of version 0.1, no node can publish to it. */
+  newInbox(): string {
+    return operatorInbox(this.cluster, randomBytes(11).toString("hex"));
   }
 
   /** Works like `send`, for any subject and inbox. */

@@ -132,6 +132,7 @@ class StatusRound implements Answers {
     };
     const onReply = (frame: LinkFrame): void => (frame.isNoResponders ? giveUp() : onAnswer(frame.bytes));
     this.#olderRequests.add(subject);
-    this.#ends.push(this.#channel.sendTo(subject, this.#channel.link.newInbox(), EMPTY, { onReply, onError: giveUp }));
+    const inbox = this.statuses.length > 0 ? this.#channel.newInbox() : this.#channel.link.newInbox();
+    this.#ends.push(this.#channel.sendTo(subject, inbox, EMPTY, { onReply, onError: giveUp }));
   }
 }

@@ -1,0 +1,64 @@
+/**
+ * Chooses where the replies about members arrive. Clients of `default` can read all of `_INBOX.>`, so the operator's inbox is preferred.
+ * The permissions of version 0.1 do not have that inbox. A change is never sent twice, so a harmless request tries the inbox first.
+ */
+import { operatorInbox, operatorRequest } from "../../nats/subjects.ts";
+import { within } from "../../platform/deadline.ts";
+import type { NatsLink } from "../../raft/ports/nats-link.ts";
+
+export class MembersInbox {
+  readonly #link: NatsLink;
+  readonly #cluster: string;
+  readonly #trialSubject: string;
+  readonly #trials = new Set<() => void>();
+  #isConfirmed = false;
+
+  constructor(link: NatsLink, cluster: string) {
+    this.#link = link;
+    this.#cluster = cluster;
+    this.#trialSubject = operatorRequest(cluster, "status", null);
+    link.watch({
+      onPublicationRefused: (subject) => {
+        if (subject === this.#trialSubject) for (const refuse of this.#trials) refuse();
+      },
+    });
+  }
+
+  /** Returns a function that makes the inboxes of one call. Nodes that are silent for `waitMs` are no reason to use `_INBOX`. */
+  async choose(waitMs: number): Promise<() => string> {
+    const ofLink = (): string => this.#link.newInbox();
+    const ofOperator = (): string => operatorInbox(this.#cluster, ofLink());
+    const hasOwnPrefix = !ofLink().startsWith("_INBOX.");
+    if (hasOwnPrefix) return ofLink;
+    if (this.#isConfirmed) return ofOperator;
+    const outcome = await this.#try(ofOperator(), waitMs);
+    this.#isConfirmed ||= outcome === "answered";
+    return outcome === "unavailable" ? ofLink : ofOperator;
+  }
+
+  async #try(inbox: string, waitMs: number): Promise<"answered" | "unavailable" | "late"> {
+    let settle: (outcome: "answered" | "unavailable") => void = () => undefined;
+    const outcome = new Promise<"answered" | "unavailable">((resolve) => {
+      settle = resolve;
+    });
+    const refuse = (): void => settle("unavailable");
+    const replies = this.#link.subscribe(
+      inbox,
+      (frame) => (frame.isNoResponders ? refuse() : settle("answered")),
+      refuse,
+    );
+    this.#trials.add(refuse);
+    try {
+      if (!this.#link.publish(this.#trialSubject, new Uint8Array(), inbox)) refuse();
+      return await within(outcome, waitMs);
+    } finally {
+      this.#trials.delete(refuse);
+      replies.drain();
+    }
+  }
+
+  /** Ends the waits of `choose`. */
+  close(): void {
+    for (const refuse of this.#trials) refuse();
+  }
+}

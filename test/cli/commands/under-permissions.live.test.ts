@@ -1,0 +1,54 @@
+/** What the commands tell, and to whom, on a server with the permissions that `graft nats-config` prints. */
+import { describe, expect, onTestFinished, test } from "vitest";
+import { findNatsServer } from "../../../src/lab/broker/nats-server.ts";
+import { connect } from "../../../src/lib/client/connect.ts";
+import { connectMembers } from "../../../src/lib/client/session/connect.ts";
+import { connectNats } from "../../../src/lib/nats/connection.ts";
+import { connectOperator } from "../../../src/lib/operations/manage/operator.ts";
+import { clusterUnder, EXAMPLE, RELEASED } from "../../lib/operations/operator/cluster-under.ts";
+import { GraftProcess } from "../../support/graft-cluster.ts";
+
+const executable = await findNatsServer();
+const PATIENT = { callTimeoutMs: 30_000 };
+
+const graft = ({ servers, nkeyFile }: { servers: string; nkeyFile: string }, ...args: string[]) =>
+  new GraftProcess([...args, "--nats", servers, "--nkey", nkeyFile, "--timeout", "30s"]).ended;
+
+describe.skipIf(executable === null)("on a server with permissions", { timeout: 120_000 }, () => {
+  test("a user and an operator who forget --namespace are pointed to it", async () => {
+    const { as } = await clusterUnder(EXAMPLE, executable);
+    const operator = await connectOperator({ ...as("admin"), ...PATIENT });
+    await operator.createNamespace("shop").finally(() => operator.close());
+    const shop = await connect({ ...as("shop"), ...PATIENT, namespace: "shop", ttlMs: 60_000 });
+    onTestFinished(() => shop.close());
+    await shop.locks.request("migrate", async () => {
+      for (const args of [["kv", "get", "a"], ["locks"]])
+        expect(await graft(as("shop"), ...args)).toMatchObject({
+          code: 1,
+          stderr: expect.stringMatching(/for the namespace default.*name it with --namespace/),
+        });
+      expect((await graft(as("admin"), "locks")).stderr).toMatch(/in the namespace default.*: shop\. .*--namespace/s);
+      expect((await graft(as("admin"), "locks", "--namespace", "default")).stderr).not.toContain("shop");
+    });
+  });
+
+  test.for([
+    ["a client cannot read the replies about members", EXAMPLE, false],
+    ["the members are still listed under the permissions of version 0.1, through _INBOX", RELEASED, true],
+  ] as const)("%s", async ([, configuration, isReadable]) => {
+    const { as } = await clusterUnder(configuration, executable);
+    const { cluster: _, ...login } = as("client");
+    const link = await connectNats(login);
+    onTestFinished(() => link.close());
+    const seen: string[] = [];
+    link.subscribe("_INBOX.>", ({ bytes }) => void seen.push(Buffer.from(bytes).toString()), expect.fail);
+    await link.flush();
+    const { client, close } = await connectMembers({ ...as("admin"), ...PATIENT });
+    onTestFinished(close);
+    // The first reply has been passed to all its subscribers when the second arrives.
+    await client.list();
+    expect((await client.list()).members).toHaveLength(3);
+    await link.flush();
+    expect(seen.some((text) => text.includes('"type":"members"'))).toBe(isReadable);
+  });
+});
