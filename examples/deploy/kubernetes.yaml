@@ -73,6 +73,9 @@ spec:
                   fieldPath: metadata.name
             - name: NATS_URL
               value: nats://nats:4222
+            # The root file system is read-only, and `graft kv import -` keeps a large input in a temporary file.
+            - name: TMPDIR
+              value: /data
             # Once the cluster has formed, replace this with GRAFT_JOIN.
             - name: GRAFT_SIZE
               value: "3"

@@ -89,6 +89,17 @@ describe.skipIf(missing !== null).concurrent(`in a shell${skipNoteFor(missing)}`
     process.kill(pid, "SIGKILL");
   });
 
+  test("SIGUSR2 reaches a running program, and a waiting candidate goes on waiting", async () => {
+    const leader = bash(
+      `exec $graft elect reopen -- sh -c 'trap "exit 5" USR2; echo ready; while :; do sleep 1; done'`,
+    );
+    await leader.prints(/ready/);
+    const standby = bash("exec $graft elect reopen --json -- true");
+    await standby.prints(/waiting/);
+    standby.child.kill("SIGUSR2");
+    expect([await leader.kill("SIGUSR2"), await standby.ended]).toMatchObject([{ code: 5 }, { code: 0 }]);
+  });
+
   test("SIGUSR1 opens no debugger in a node, a waiting candidate or a watchdog, and reaches a running program", async () => {
     const start = (args: string) => bash(`NODE_OPTIONS=--inspect-port=0 exec $graft ${args}`);
     const program = `sh -c 'trap "exit 5" USR1; echo "watchdog $PPID."; while :; do sleep 1; done' 2>&1`;

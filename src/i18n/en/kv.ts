@@ -31,6 +31,8 @@ export const KV_EN = {
   leasedSkipped: "keys left out because they have a lease in etcd: {count}",
   flagsDropped:
     "warning: the store has no place for Consul's flags, so {count} {count|key loses its|keys lose their} flags.",
+  valuesLookEncoded:
+    'warning: the values without "flags" look like base64, but are imported as text. To have a file for Consul decoded, add "flags": 0 to each object.',
   looksEncoded:
     "warning: all keys and values look like base64, but are imported as they are written. To have etcd's export decoded, keep its field mod_revision.",
   largeValueFile: "the value in {file} is larger than the limit of {bytesMax} bytes; nothing was changed.",

@@ -30,6 +30,8 @@ export const KV_ZH = {
   imported: "已导入 {count} 个键",
   leasedSkipped: "已跳过 {count} 个在 etcd 中带租约的键",
   flagsDropped: "警告：存储不支持 Consul 的 flags，{count} 个键的 flags 将被丢弃。",
+  valuesLookEncoded:
+    "警告：不带 flags 的值看起来是 base64，但会作为文本导入。如果这是 Consul 的文件，请给每个对象加上值为 0 的 flags 字段，命令才会解码。",
   looksEncoded:
     "警告：所有键和值看起来都是 base64，但会按原样导入。如果这是 etcd 的导出内容，请保留 mod_revision 字段，命令才会解码。",
   largeValueFile: "{file} 中的值超过了 {bytesMax} 字节的上限；未作任何改动。",

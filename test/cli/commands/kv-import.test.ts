@@ -144,6 +144,16 @@ describe("the export of another system", () => {
   });
 });
 
+test.each([
+  ['[{"key":"a/b","value":"YTogMTIK"},{"key":"a/","value":""}]', true],
+  ['[{"key":"a/b","value":"YTogMTIK"},{"key":"a/c","flags":0,"value":"MQ=="}]', true],
+  ['[{"key":"a/b","value":"YTogMTIK"},{"key":"a/c","value":"plain text"}]', false],
+  ['{"type":"get","key":"a/b","value":"YTogMTIK"}', false],
+])("a value without flags is stored as text, and %s gets a warning about Consul: %s", async (file, isWarned) => {
+  const { stored, errors } = await runImport(file);
+  expect([String(stored.get("a/b")), errors.includes("Consul")]).toEqual(["YTogMTIK", isWarned]);
+});
+
 test("a key with ttlMs gets that TTL, and nothing is written to a store that has no TTLs", async () => {
   const file = '{"key":"a","value":"1","ttlMs":null}\n{"key":"otp","value":"1","ttlMs":100}';
   expect((await runImport(file)).ttls).toEqual({ otp: 100 });

@@ -6,7 +6,14 @@
  */
 import { type ImportRequest, kvText } from "../../args/kv-arguments.ts";
 import { type FileMessage, ImportFileError, shown } from "./file-error.ts";
-import { formatOf, type ImportEntry, importEntryOf, looksEncoded, refuseUnknownFields } from "./formats.ts";
+import {
+  base64Likelihood,
+  formatOf,
+  type ImportEntry,
+  importEntryOf,
+  looksEncoded,
+  refuseUnknownFields,
+} from "./formats.ts";
 import { type JsonObject, jsonObjects } from "./json-objects.ts";
 import { SeenKeys } from "./seen-keys.ts";
 
@@ -30,6 +37,8 @@ export class FilePass {
   #lastLine = 0;
   #flagged = 0;
   #isAllEncoded = true;
+  /** What the values of the objects that name no format look like. */
+  readonly #likelihoods = new Set<ReturnType<typeof base64Likelihood>>();
 
   constructor(request: ImportRequest) {
     this.#request = request;
@@ -61,8 +70,13 @@ export class FilePass {
     return [
       ...(this.skipped > 0 ? [kvText("leasedSkipped", { count: this.skipped })] : []),
       ...(this.#flagged > 0 ? [kvText("flagsDropped", { count: this.#flagged })] : []),
-      ...(this.#isAllEncoded && this.#seen.size > 0 ? [kvText("looksEncoded")] : []),
+      ...this.#encodingWarnings(),
     ];
+  }
+
+  #encodingWarnings(): FileMessage[] {
+    if (this.#isAllEncoded && this.#seen.size > 0) return [kvText("looksEncoded")];
+    return this.#likelihoods.has("likely") && !this.#likelihoods.has("impossible") ? [kvText("valuesLookEncoded")] : [];
   }
 
   /** Also compares the count of a list with the objects before it. */
@@ -92,6 +106,7 @@ export class FilePass {
     if (format === "etcd") this.#etcd.keys += 1;
     if (format === "etcd" && "value" in fields) this.#etcd.values += 1;
     this.#isAllEncoded &&= format === "graft" && looksEncoded(object);
+    if (format === "graft" && !("type" in fields)) this.#likelihoods.add(base64Likelihood(fields.value));
     if (!this.#isNew(entry, line)) return null;
     if (isSet(fields.flags)) this.#flagged += 1;
     return isSet(fields.lease) && entry.ttlMs === null ? this.#leased(entry, line) : entry;

@@ -96,3 +96,9 @@ export function looksEncoded({ fields: { type, key, value } }: JsonObject): bool
   const isPadded = typeof key === "string" && key.length % 4 === 0;
   return type === undefined && isPadded && /^\P{C}+$/u.test(textInBase64(key) ?? "") && base64Bytes(value) !== null;
 }
+
+/** How likely the value of an object without `flags` is Consul's base64. Many words, such as "fast", are valid base64 too. */
+export function base64Likelihood(value: unknown): "impossible" | "possible" | "likely" {
+  if (base64Bytes(value) === null) return "impossible";
+  return String(value).endsWith("=") || /^[\P{C}\s]+$/u.test(textInBase64(value) ?? "") ? "likely" : "possible";
+}

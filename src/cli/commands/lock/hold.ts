@@ -15,7 +15,7 @@ import { storeOptions } from "../../args/client-flags.ts";
 import type { ExitCode } from "../../command.ts";
 import { type CommandRun, defineCommand } from "../../define-command.ts";
 import { garbledVariables } from "../../inherited/encoding.ts";
-import { passOnInterrupt, thisProcess } from "../../this-process.ts";
+import { onSignal, passOnInterrupt, thisProcess } from "../../this-process.ts";
 import { ELECT_FLAGS, electSettingsOf, type HoldSettings, LOCK_FLAGS, lockSettingsOf } from "./arguments.ts";
 import { type ProgramOutcome, runGuarded, WatchdogDied } from "./guarded-program.ts";
 import { lockTranslator, text } from "./text.ts";
@@ -98,6 +98,8 @@ async function holdAndRun(run: CommandRun, settings: HoldSettings, hold: Hold): 
   for (const variable of garbledVariables(process.env))
     run.printError(lockTranslator(run.language)("garbledVariable", { variable: printable(variable) }));
   passOnInterrupt();
+  // This signal is meant for the program, for example to reopen its logs. A standby has none yet, and must keep waiting.
+  onSignal("SIGUSR2", () => undefined);
   const graft = await connect({ ...storeOptions(settings), ttlMs });
   const wait = new Wait(run, settings);
   const lost = new AbortController();
