@@ -2,7 +2,7 @@
 
 /**
  * @typedef {readonly [english: string, chinese: string]} Text
- * @typedef {readonly [casePart: string, field: string] | null} Cell A field of the first case whose name contains `casePart`.
+ * @typedef {readonly [casePart: string, field: string, presence?: "optional"] | null} Cell A field of the first case whose name contains `casePart`.
  * @typedef {{ label: Text, run: keyof typeof RUNS, cells: readonly Cell[] }} Row
  * @typedef {(result: import("./result-file.ts").ResultFile, language: number) => string} Note
  * @typedef {{ head: Text, rows: readonly Row[], note?: Note }} Table The columns of `head` are separated by " | ".
@@ -15,6 +15,7 @@ export const RUNS = {
   deployed: `deployed --peers etcd,jetstream,redlock --runs 3 --trials 1 --case ${BUSY_CASES}`,
   idle: "deployed --peers etcd,jetstream --runs 3 --case idle",
   neighbours: "neighbours",
+  degraded: "degraded",
   keys: "scale --case keys --keys 1000000 --trials 1 --runs 5 --peers etcd",
   clients: "scale --case clients --trials 1",
   failover: "failover --case crash,kill,pause,cut-out,cut-in,nats-lost,nats-restart --trials 8",
@@ -100,6 +101,15 @@ function wherePeersWin({ cases }, language) {
   return lines.join("\n\n");
 }
 
+const degradedRow = (name, system) =>
+  row([`\`${name}\`, ${system}`, `\`${name}\`，${system}`], "degraded", [
+    ...["lost claims", "carried rate"].map((figure) => [`${name}, ${system}: ${figure}`, "rate"]),
+    ...fields(`${name}, ${system}: put`, "n", "p50", "p99"),
+    ...["rate", "p99"].map((figure) =>
+      system === "etcd" ? null : [`${name}: ${figure} ratio to etcd`, "rate", "optional"],
+    ),
+  ]);
+
 /** The kinds of greedy client, and whether the line limits each. */
 const GREEDY = { reads: true, writes: true, watches: true, resumes: false, burst: false, locks: false };
 
@@ -167,6 +177,15 @@ export const TABLES = {
       "贪婪客户端，线路 | 新任期 | 丢失的锁 | 失败的调用 | 写入次数 | p50（毫秒） | p99（毫秒） | etcd 的 p99 | graft-ts ÷ etcd | 线路份额（%）",
     ],
     rows: Object.keys(GREEDY).flatMap((kind) => ["loopback", "100mbit"].map((line) => neighboursRow(kind, line))),
+  },
+  degraded: {
+    head: [
+      "case, system | lost claims | puts carried per second | n | p50 ms | p99 ms | rate ÷ etcd | p99 ÷ etcd",
+      "场景，系统 | 丢失的锁 | 每秒完成的写入 | n | p50（毫秒） | p99（毫秒） | 速率 ÷ etcd | p99 ÷ etcd",
+    ],
+    rows: ["far-follower", "syncs-60ms", "syncs-1200ms", "slow-leader"].flatMap((name) =>
+      ["graft-ts", "etcd"].map((system) => degradedRow(name, system)),
+    ),
   },
   "fan-out": {
     head: ["one change to 256 watches, ms | n | p50 | p99", "一次变更送达 256 个监听（毫秒） | n | p50 | p99"],

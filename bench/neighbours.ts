@@ -6,10 +6,10 @@ import { GREEDY_KINDS } from "../src/lab/greedy/greedy-client.ts";
 import type { LineName, NeighbourSystem } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
 import { SYSTEMS, type SystemName } from "./deployed/turn.ts";
-import { runJob } from "./job-process.ts";
 import { FAN_OUT_TURN, type FanOutJob, type FanOutResult } from "./neighbours/fan-out.ts";
-import { type BySystem, RATIO, recordFanOut, recordNeighbours } from "./neighbours/figures.ts";
+import { RATIO, recordFanOut, recordNeighbours } from "./neighbours/figures.ts";
 import { NEIGHBOURS_TURN, type NeighboursJob, type NeighboursResult } from "./neighbours/turn.ts";
+import { Turns } from "./turns.ts";
 
 const ALONE = "alone";
 const FAN_OUT = "fan-out";
@@ -73,37 +73,4 @@ async function presentSystems({ options, note }: BenchRun): Promise<NeighbourSys
     else note(`${system}: skipped, ${reason}`);
   }
   return present;
-}
-
-/** Runs the turns of each row, shows the progress, and names the version of each system once. */
-class Turns {
-  readonly #run: BenchRun;
-  readonly #count: number;
-  readonly #titles = new Set<string>();
-  #done = 0;
-
-  constructor(run: BenchRun, count: number) {
-    this.#run = run;
-    this.#count = count;
-  }
-
-  async take<Result extends { readonly title: string }>(
-    name: string,
-    systems: readonly NeighbourSystem[],
-    jobOf: (system: NeighbourSystem) => object,
-  ): Promise<BySystem<Result>> {
-    const { options, signal, progress, note } = this.#run;
-    const results = new Map<NeighbourSystem, Result[]>();
-    for (let round = 0; round < options.runs; round += 1)
-      for (const system of systems) {
-        if (signal.aborted) return results;
-        progress(this.#done++, this.#count);
-        await runJob<Result>(name, jobOf(system), signal, (result) => {
-          results.set(system, [...(results.get(system) ?? []), result]);
-          if (!this.#titles.has(result.title)) note(`measuring ${result.title}`);
-          this.#titles.add(result.title);
-        });
-      }
-    return results;
-  }
 }

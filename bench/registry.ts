@@ -3,6 +3,8 @@ import type { Bench } from "./bench.ts";
 import { commit } from "./commit.ts";
 import { coordination } from "./coordination.ts";
 import { REPLICA, runReplica } from "./coordination-replica.ts";
+import { DEGRADED_TURN, serveDegradedTurn } from "./degraded/turn.ts";
+import { degraded } from "./degraded.ts";
 import { DEPLOYED_TURN, serveTurn } from "./deployed/turn.ts";
 import { deployed } from "./deployed.ts";
 import { electionBench } from "./election.ts";
@@ -34,6 +36,7 @@ export const BENCHES: Readonly<Record<string, Bench>> = {
   endurance,
   deployed,
   neighbours,
+  degraded,
 };
 
 /** The subprocesses that benchmarks start with `bench.js NAME JSON`. */
@@ -43,6 +46,7 @@ export const BENCH_PROCESSES: Readonly<Record<string, (args: readonly string[]) 
   [SCALE_CLUSTER]: ([json = "{}"]) => serveScale(JSON.parse(json)),
   [DEPLOYED_TURN]: ([json = "{}"]) => serveTurn(JSON.parse(json)),
   [NEIGHBOURS_TURN]: ([json = "{}"]) => serveNeighboursTurn(JSON.parse(json)),
+  [DEGRADED_TURN]: ([json = "{}"]) => serveDegradedTurn(JSON.parse(json)),
   [GREEDY_PROCESS]: ([json = "{}"]) => serveGreedy(JSON.parse(json)),
   [FAN_OUT_TURN]: ([json = "{}"]) => serveFanOut(JSON.parse(json)),
   [GROWTH]: ([json = "{}"]) => serveGrowth(JSON.parse(json)),

@@ -32,8 +32,9 @@ const resultPath = (folder, run, extension) => join(folder, run, `${RUNS[run].sp
 /** @type {(result: import("./result-file.ts").ResultFile, cell: import("./doc-tables.mjs").Cell) => string} */
 function figure({ bench, cases }, cell) {
   if (cell === null) return "–";
-  const [casePart, field] = cell;
+  const [casePart, field, presence] = cell;
   const value = cases.find(({ name }) => name.includes(casePart))?.[field];
+  if (value === undefined && presence === "optional") return "–";
   if (value === undefined) throw new Error(`The results of ${bench} have no ${field} for "${casePart}".`);
   return rounded(value);
 }

@@ -26,10 +26,10 @@ export const etcdSystem: System = {
     return isInstalled("etcd3") ? null : "the package etcd3 is not installed";
   },
   connect: async (url) => clientOf(await open(url), new GrpcConnection(url)),
-  async deploy(folder, route = DIRECT, size = MEMBERS) {
+  async deploy(folder, route = DIRECT, size = MEMBERS, launcher = () => []) {
     // A follower opens the stream on which the leader sends to it, so the entries take the leader's route.
     const { commands, urls } = await commandsOf(size, folder, route);
-    const members = new Members(commands);
+    const members = new Members(commands.map((command, member) => [...launcher(member), ...command]));
     const ports = await Promise.all(urls.map((url, member) => route(member, Number(new URL(url).port))));
     const address = (member: number): string => `http://127.0.0.1:${ports[member]}`;
     const healthy = () =>

@@ -6,7 +6,16 @@ import { loadClientOf } from "../../src/lab/greedy/load-client.ts";
 import { connect } from "../../src/lib/client/connect.ts";
 import { natsServerProgram, until } from "../peers/scratch.ts";
 import { BENCH_PROGRAM, CLUSTER } from "../program.ts";
-import { type Deployment, DIRECT, HEALTHY_MS_MAX, MEMBERS, Members, type Route, type System } from "./system.ts";
+import {
+  type Deployment,
+  DIRECT,
+  HEALTHY_MS_MAX,
+  type Launcher,
+  MEMBERS,
+  Members,
+  type Route,
+  type System,
+} from "./system.ts";
 
 const NODE_PROGRAM = join(dirname(BENCH_PROGRAM), "node.js");
 const IDS = Array.from({ length: MEMBERS }, (_, index) => `n${index + 1}`);
@@ -20,15 +29,16 @@ interface NodeLine {
 
 export const graftSystem: System = {
   absent: async () => (natsServerProgram() === null ? "there is no nats-server on PATH" : null),
-  deploy: deployGraft,
+  deploy: (folder, route, _size, launcher) => deployGraft(folder, route, launcher),
   connect: async (servers) => loadClientOf(await connect({ cluster: CLUSTER, servers })),
 };
 
-async function deployGraft(folder: string, route: Route = DIRECT): Promise<Deployment> {
+async function deployGraft(folder: string, route: Route = DIRECT, launcher: Launcher = () => []): Promise<Deployment> {
   const server = await startNatsServer({ executable: natsServerProgram() ?? "nats-server", configuration: "" });
   const ports = await Promise.all(IDS.map((_, member) => route(member, Number(new URL(server.url).port))));
   // `execArgv` passes `--cpu-prof` on to the nodes.
   const commands = IDS.map((id, member) => [
+    ...launcher(member),
     ...[process.execPath, ...process.execArgv, NODE_PROGRAM, "--json"],
     ...["--name", CLUSTER, "--id", id, "--data", join(folder, id), "--nats", `nats://127.0.0.1:${ports[member]}`],
   ]);

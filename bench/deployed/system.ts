@@ -18,6 +18,9 @@ export type Route = (member: number, port: number) => Promise<number>;
 
 export const DIRECT: Route = async (_, port) => port;
 
+/** Returns the program and arguments through which a member of graft-ts or etcd is started. */
+export type Launcher = (member: number) => readonly string[];
+
 export interface Deployment {
   /** The system's name and version. */
   readonly title: string;
@@ -43,7 +46,7 @@ export interface System {
   /** Resolves to the reason why the system cannot run here, or to null if it can. */
   absent(): Promise<string | null>;
   /** Starts the servers, which keep their data in `folder`. With `route`, all traffic of a member of graft-ts or etcd takes it. */
-  deploy(folder: string, route?: Route, size?: number): Promise<Deployment>;
+  deploy(folder: string, route?: Route, size?: number, launcher?: Launcher): Promise<Deployment>;
   /** Connects a client, which may run in another process than the deployment. */
   connect(address: string): Promise<StoreClient>;
 }
