@@ -4,7 +4,7 @@
  * Invariants:
  * - Whatever a handler or a validator throws or returns, the outcome is a result, and a rejected call leaves the state as it was.
  * - The exception is a command's error that depends on the host (`host-error.ts`). Another node may have executed that command, so
- *   the error is thrown, and stops the node.
+ *   the error is thrown, and stops the node if the command is in the log.
  */
 import { Immer } from "immer";
 import { reasonOf } from "../../errors.ts";
@@ -32,7 +32,7 @@ class Rejected extends Error {
 
 /**
  * Returns the next state and the encoded result.
- * @throws Error if the command fails for a reason that depends on the host
+ * @throws the error that depends on the host, if the command fails with one
  */
 export function runMachineCommand(
   handler: Handler,
@@ -50,8 +50,7 @@ export function runMachineCommand(
     return { state: canonicalJson("state", changed, state), result: accepted(returned) };
   } catch (error) {
     const cause = hostErrorIn(error);
-    if (cause !== null)
-      throw new Error(`the command failed for a reason that depends on the host: ${cause.message}`, { cause });
+    if (cause !== null) throw cause;
     return { state, result: encodeMachineResult(rejectionOf(error)) };
   }
 }

@@ -4,7 +4,7 @@
  * Invariant: `apply` throws, and so stops the node, only for a well-formed command whose name this node does not know, or which
  * fails for a reason that depends on the host. Other nodes may execute that command, so skipping it would make the states differ.
  */
-import { invalidOption } from "../../errors.ts";
+import { invalidOption, reasonOf } from "../../errors.ts";
 import type { CommandNames, NamedStateMachine } from "../../raft/ports/command-names.ts";
 import { announcementOf, hashOfName } from "./announcement.ts";
 import { type Handler, runMachineCommand, runQuery } from "./calls.ts";
@@ -12,6 +12,15 @@ import type { InputSchema, MachineDefinition } from "./definition.ts";
 import { decodeCall, decodeInUse, encodeInUse, encodeMachineResult } from "./format.ts";
 import { canonicalJson, type Json } from "./json.ts";
 import { readSnapshot, writeSnapshot } from "./snapshot.ts";
+
+/** Unused arguments that take 128 KiB of the stack during a trial, so that a command which passes has room to spare when it is applied. */
+const STACK_RESERVE: readonly number[] = Array.from({ length: 16 * 1024 }, () => 0);
+
+const WAY_BACK =
+  "Correct its handler or validator so that it finishes or throws an error of its own for this input, and start the node with the new module";
+
+const hostFailure = (name: string, cause: unknown): string =>
+  `the command ${JSON.stringify(name)} failed for a reason that depends on the host: ${reasonOf(cause)}`;
 
 export class TypedMachine implements NamedStateMachine, CommandNames {
   readonly announcement: string;
@@ -59,9 +68,27 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
         `this node's state machine has no command ${JSON.stringify(call.name)}: deploy a version that has it`,
       );
     if (!this.#inUse.has(call.name)) this.#setInUse([...this.#inUse, call.name]);
-    const { state, result } = runMachineCommand(handler, this.#schemas.get(call.name), this.#state, call.input);
-    this.#state = state;
-    return result;
+    try {
+      const { state, result } = runMachineCommand(handler, this.#schemas.get(call.name), this.#state, call.input);
+      this.#state = state;
+      return result;
+    } catch (cause) {
+      throw new Error(`${hostFailure(call.name, cause)}. ${WAY_BACK}`, { cause });
+    }
+  }
+
+  tryOut(command: Uint8Array): string | null {
+    const call = decodeCall("command", command);
+    if ("problem" in call) return null;
+    const { name, input } = call;
+    const handler = this.#commands.get(name);
+    if (handler === undefined) return `the state machine has no command ${JSON.stringify(name)}`;
+    try {
+      Reflect.apply(() => runMachineCommand(handler, this.#schemas.get(name), this.#state, input), null, STACK_RESERVE);
+      return null;
+    } catch (cause) {
+      return hostFailure(name, cause);
+    }
   }
 
   query(query: Uint8Array): Uint8Array {

@@ -7,7 +7,7 @@ import { defineMachine } from "../../../../src/lib/store/machine/definition.ts";
 import { local, rejected } from "./local-machine.ts";
 
 const OVERFLOW = "Maximum call stack size exceeded";
-const DEPENDS_ON_HOST = /^the command failed for a reason that depends on the host: /;
+const DEPENDS_ON_HOST = /^the command "run" failed for a reason that depends on the host: /;
 
 const recurse = (): number => recurse() + 1;
 const raise = (error: unknown): never => {

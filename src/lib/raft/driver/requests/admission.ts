@@ -30,6 +30,7 @@ import type { MemoryGuard } from "../memory/memory-guard.ts";
 import type { SnapshotManager } from "../snapshots/snapshot-manager.ts";
 import { type ClientIds, RANDOM_IDS_LEVEL } from "./client-ids.ts";
 import type { CommandGate } from "./command-gate.ts";
+import type { CommandTrials } from "./command-trials.ts";
 import { FairBudget } from "./fair-budget.ts";
 import { levelRefusal, levelUnsettled } from "./level-refusal.ts";
 import { failure, type PendingProposals, refused, type WriteRequest } from "./pending-proposals.ts";
@@ -85,8 +86,9 @@ export interface AdmissionDeps {
   readonly clock: Clock;
   readonly requests: PendingProposals;
   readonly clientIds: ClientIds;
-  /** Null unless the user's state machine is a typed one. */
+  /** These two are null unless the user's state machine is a typed one. */
   readonly gate: CommandGate | null;
+  readonly trials: CommandTrials | null;
   readonly host: StateMachineHost;
   readonly coordinator: Coordinator;
   readonly diskSpace: DiskSpace;
@@ -101,7 +103,7 @@ export interface AdmissionDeps {
 
 export class Admission {
   readonly #deps: AdmissionDeps;
-  #proposals: Proposal[] = [];
+  readonly #proposals: Proposal[] = [];
   #reads: number[] = [];
   /** The total size of the waiting queries, including those whose reads were already submitted to the core. */
   readonly #queryBytes = new FairBudget(QUERY_BYTES_MAX);
@@ -268,14 +270,23 @@ export class Admission {
     this.#pollMemory(nowMs);
     const { requests, host } = this.#deps;
     this.#isStateMachineSlow = host.isBehind && nowMs - requests.oldestCommandMs > EXECUTED_WITHIN_MS;
-    const [proposals, requestIds] = [this.#proposals, this.#reads];
-    if ((proposals.length === 0 && requestIds.length === 0) || this.#shouldHold(nowMs)) return NOTHING;
-    this.#proposals = [];
+    const requestIds = this.#reads;
+    if ((this.#proposals.length === 0 && requestIds.length === 0) || this.#shouldHold(nowMs)) return NOTHING;
+    const proposals = this.#takeProposals();
     this.#reads = [];
     const events: Event[] = [];
     if (proposals.length > 0) events.push({ type: "propose", proposals });
     if (requestIds.length > 0) events.push({ type: "readIndex", requestIds });
     return events;
+  }
+
+  /** Only a leader tries commands, because the core of any other node refuses them. */
+  #takeProposals(): Proposal[] {
+    const { trials, state, onWaiting } = this.#deps;
+    if (trials === null || state.role.name !== "leader") return this.#proposals.splice(0);
+    const passed = trials.take(this.#proposals);
+    if (this.#proposals.length > 0) onWaiting();
+    return passed;
   }
 
   /** The alarm goes before the clients' commands, which would otherwise take all the space for uncommitted entries. */

@@ -23,6 +23,10 @@ export class NumberedQueue<T> {
     return this.#size === 0 ? undefined : this.#slots[this.#head];
   }
 
+  has(number: number): boolean {
+    return this.#slots[number - this.#base] !== undefined;
+  }
+
   /** Stores `value` under `number`, replacing any previous value. */
   set(number: number, value: T): void {
     const slots = this.#slots;

@@ -114,6 +114,17 @@ export class PendingProposals {
     return true;
   }
 
+  /** Whether the request has neither been answered nor been accepted by the core. */
+  isOpen(requestId: number): boolean {
+    return this.#pending.has(requestId);
+  }
+
+  /** Answers a command that will never be given to the core. */
+  refuse(requestId: number, response: ClientResponse): void {
+    const pending = this.#pending.take(requestId);
+    if (pending !== undefined) this.#settle(pending, response);
+  }
+
   #open(pending: Pending): number {
     const requestId = this.#nextRequestId();
     this.#pending.set(requestId, pending);
