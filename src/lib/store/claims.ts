@@ -112,7 +112,7 @@ export function release(
   if (completes) state.complete(lock.name, { ttlMs: keepMs, expiresAtMs: 0 });
   // Those who wait for a `once` that completes are sent away, and learn of the completion when they ask again.
   const removed = completes ? [claim, ...lock.waiters] : [claim];
-  state.queues.remove(removed, revision);
+  state.run(state.queues.remove(removed, revision));
   // A client forgets a removed claim, so it must notice if a rollback brings the claim back.
   for (const each of removed) each.lease.version += 1;
   return { leaseVersion: lease.version };

@@ -7,6 +7,7 @@
  *
  * Invariant: the store's clock never advances by more than the real time between two entries, so a TTL is a lower bound.
  */
+import type { Steps } from "./backlog.ts";
 import type { ByteString } from "./keys/bytes.ts";
 import { Tree } from "./keys/tree.ts";
 
@@ -63,14 +64,20 @@ export class Expiries {
   }
 
   /** Begins the new TTLs at `clockMs`. Removes and returns up to `countMax` names whose time is over, earliest first. */
-  advance(clockMs: number, countMax: number): ByteString[] {
-    for (const [name, ttlMs] of [...this.#notBegun]) this.set(name, { ttlMs, expiresAtMs: clockMs + ttlMs });
+  *advance(clockMs: number, countMax: number): Steps<ByteString[]> {
+    for (const [name, ttlMs] of [...this.#notBegun]) {
+      this.set(name, { ttlMs, expiresAtMs: clockMs + ttlMs });
+      yield;
+    }
     const expired: ByteString[] = [];
     for (const [, name] of this.#byTime.from("")) {
       if (expired.length === countMax || (this.#byName.get(name)?.expiresAtMs ?? 0) > clockMs) break;
       expired.push(name);
     }
-    for (const name of expired) this.delete(name);
+    for (const name of expired) {
+      this.delete(name);
+      yield;
+    }
     return expired;
   }
 

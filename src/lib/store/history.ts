@@ -47,11 +47,23 @@ const BLOCK_STEPS = 512;
 /** One search in a block's index costs about as much as a look at this many steps. */
 const SEARCH_STEPS = 8;
 
+/** One search looks at about this many changes at most. */
+export const SEARCHED_CHANGES_MAX = 4096;
+
+const NOTHING = new Uint8Array();
+
+/** A copy in Buffer's pool would keep 8 KiB of unrelated bytes alive. */
+const unpooledCopy = (value: Uint8Array): Uint8Array => (value.length === 0 ? NOTHING : new Uint8Array(value));
+
 /** What a change is taken to cost in memory, besides its key and value. */
 const CHANGE_OVERHEAD_BYTES = 256;
 
 const sizeOf = ({ changes }: HistoryStep): number =>
   changes.reduce((sum, { key, value }) => sum + key.length + value.length + CHANGE_OVERHEAD_BYTES, 0);
+
+const blockEnd = (position: number): number => Math.ceil(position / BLOCK_STEPS) * BLOCK_STEPS;
+
+const searchCost = ({ sorted, keys }: PrefixSet): number => (sorted.length + keys.size) * SEARCH_STEPS;
 
 export class History {
   /** The size up to which the ring grows. A lower value takes effect with the next step. */
@@ -100,10 +112,22 @@ export class History {
     for (let step = this.#ring.get(++position); step !== undefined; step = this.#ring.get(++position)) yield step;
   }
 
-  /** Iterates over the steps after `position`, which must be covered, that change a key under one of the prefixes. */
-  *matching(position: number, prefixes: PrefixSet): IterableIterator<WatchMatch> {
-    for (let first = position + 1; first <= this.position; ) {
-      const last = Math.ceil(first / BLOCK_STEPS) * BLOCK_STEPS;
+  /** Returns the position up to which `matching` can search from `position` in one turn. */
+  searchEnd(position: number, prefixes: PrefixSet): number {
+    let end = position;
+    for (let looks = 0; end < this.position && looks < SEARCHED_CHANGES_MAX; ) {
+      const last = blockEnd(end + 1);
+      const usesIndex = this.#indexes.has(last) && searchCost(prefixes) < last - end;
+      end = usesIndex ? last : end + 1;
+      looks += usesIndex ? searchCost(prefixes) : (this.#ring.get(end)?.changes.length ?? 0);
+    }
+    return end;
+  }
+
+  /** Iterates over the steps after `position`, which must be covered, and up to `end` that change a key under one of the prefixes. */
+  *matching(position: number, prefixes: PrefixSet, end = this.position): IterableIterator<WatchMatch> {
+    for (let first = position + 1; first <= end; ) {
+      const last = Math.min(blockEnd(first), end);
       for (const candidate of this.#candidates(first, last, prefixes)) {
         const { revision = 0, changes: all = [] } = this.#ring.get(candidate) ?? {};
         const changes = all.filter(({ key }) => prefixes.matches(key));
@@ -113,10 +137,13 @@ export class History {
     }
   }
 
-  /** Returns the positions from `first` to `last`, the end of its block, whose steps may match. */
-  #candidates(first: number, last: number, { sorted, keys: exact }: PrefixSet): number[] {
-    if (last > this.position || (sorted.length + exact.size) * SEARCH_STEPS > last - first)
-      return Array.from({ length: Math.min(last, this.position) - first + 1 }, (_, offset) => first + offset);
+  /** Returns the positions from `first` to `last`, which lie in one block, whose steps may match. */
+  #candidates(first: number, last: number, prefixes: PrefixSet): number[] {
+    const length = last - first + 1;
+    // Building an index looks at the whole block, so only a search of the whole block does that.
+    if (searchCost(prefixes) >= length || (length < BLOCK_STEPS && !this.#indexes.has(last)))
+      return Array.from({ length }, (_, offset) => first + offset);
+    const { sorted, keys: exact } = prefixes;
     const { keys, positions } = this.#indexOf(last);
     const found = new Set<number>();
     for (const prefix of sorted)
@@ -145,7 +172,7 @@ export class History {
       digest = crc32(`${revision} ${kind} ${value.length} ${key}`, digest);
       if (value.length > 0) digest = crc32(value, digest);
     }
-    const copies = changes.map(({ kind, key, value }) => ({ kind, key, value: Buffer.from(value) }));
+    const copies = changes.map(({ kind, key, value }) => ({ kind, key, value: unpooledCopy(value) }));
     const step = { revision, changes: copies, digest };
     this.#ring.set(this.position + 1, step);
     this.#ringBytes += sizeOf(step);

@@ -86,12 +86,10 @@ export class Leases {
     return lease;
   }
 
-  /** Removes a lease, and returns its keys in sorted order, which does not depend on how the state was restored. */
-  remove(lease: StoredLease): ByteString[] {
+  /** The caller must then remove the keys of the lease. */
+  remove(lease: StoredLease): void {
     this.#byId.delete(lease.id);
     this.#byClient.delete(leaseOrderKey(lease));
-    for (const key of lease.keys) this.#byKey.delete(key);
-    return [...lease.keys].sort();
   }
 
   /** Makes a key ephemeral, or permanent if `lease` is null. */

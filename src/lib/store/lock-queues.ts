@@ -11,6 +11,7 @@
  */
 
 import type { LockKind } from "../wire/store-codec.ts";
+import { runToEnd, type Steps } from "./backlog.ts";
 import type { ByteString } from "./keys/bytes.ts";
 import { Tree } from "./keys/tree.ts";
 import { type Claim, Lock } from "./lock.ts";
@@ -61,10 +62,10 @@ export class LockQueues {
   }
 
   /** Ends the pause if its time is over at `clockMs`, and grants the first waiters with `token`. */
-  resumeIfDue(clockMs: number, token: number): void {
+  *resumeIfDue(clockMs: number, token: number): Steps {
     if (this.#pausedUntilMs === null || clockMs < this.#pausedUntilMs) return;
     this.#pausedUntilMs = null;
-    this.#grantWaiters(this.#contended, token);
+    yield* this.#grantWaiters(this.#contended, token);
   }
 
   /** Returns null if the lock has no claims. */
@@ -100,7 +101,7 @@ export class LockQueues {
     const claim = this.#create(request, token, 0);
     for (const lock of claim.locks) lock.enqueue(claim);
     this.#waiterCount += claim.locks.length;
-    this.#grantWaiters(claim.locks, token);
+    runToEnd(this.#grantWaiters(claim.locks, token));
     return claim;
   }
 
@@ -121,7 +122,8 @@ export class LockQueues {
   }
 
   /** Removes all `claims` before it grants any waiter, so that none of them is granted on its way out. */
-  remove(claims: readonly Claim[], token: number): void {
+  *remove(claims: readonly Claim[], token: number): Steps {
+    const freed: Lock[] = [];
     for (const claim of claims) {
       const ofLease = this.#byLease.get(claim.lease.id);
       ofLease?.delete(claim.id);
@@ -130,9 +132,10 @@ export class LockQueues {
       else this.#holderCount -= claim.locks.length;
       for (const lock of claim.locks) lock.remove(claim);
       this.#onChange(claim);
+      freed.push(...claim.locks);
+      yield;
     }
-    const freed = claims.flatMap(({ locks }) => locks);
-    this.#grantWaiters(freed, token);
+    yield* this.#grantWaiters(freed, token);
   }
 
   #create(request: NewClaim, revision: number, token: number): Claim {
@@ -153,7 +156,7 @@ export class LockQueues {
   }
 
   /** Grants all that a change of `locks` allows. The result does not depend on their order, because no grant prevents another. */
-  #grantWaiters(locks: Iterable<Lock>, token: number): void {
+  *#grantWaiters(locks: Iterable<Lock>, token: number): Steps {
     // The loop also visits the locks that are added while it runs.
     const changed = new Set(locks);
     for (const lock of changed) {
@@ -166,6 +169,7 @@ export class LockQueues {
       if (lock.waiters.size > 0) this.#contended.add(lock);
       else this.#contended.delete(lock);
       if (lock.claimCount === 0) this.#locks.delete(keyOf(lock.kind, lock.name));
+      yield;
     }
   }
 

@@ -7,6 +7,7 @@
  */
 import { DEFAULT_NAMESPACE } from "../raft/ports/store.ts";
 import type { Decoded, NamespaceCommand } from "../wire/store-codec.ts";
+import type { Backlog, Steps } from "./backlog.ts";
 import type { EmitStoreEvent } from "./events.ts";
 import type { NamespaceLimits } from "./limits.ts";
 import { type SharedAlarm, StoreState } from "./state.ts";
@@ -22,10 +23,10 @@ export class Namespace {
   /** From the command that deletes the namespace until its removal. Clients cannot reach it any more. */
   isDeleting = false;
 
-  constructor(name: string, id: number, alarm: SharedAlarm) {
+  constructor(name: string, id: number, alarm: SharedAlarm, backlog: Backlog) {
     this.name = name;
     this.id = id;
-    this.state = new StoreState(alarm);
+    this.state = new StoreState(alarm, backlog);
   }
 
   get limits(): NamespaceLimits {
@@ -49,8 +50,14 @@ export class Namespaces {
   /** Called in the middle of each entry that may change or remove a namespace other than `default`. */
   onChange: ((namespace: Namespace) => void) | null = null;
   readonly alarm: SharedAlarm = { node: null };
-  readonly default = new Namespace(DEFAULT_NAMESPACE, 0, this.alarm);
-  readonly #byName = new Map<string, Namespace>([[DEFAULT_NAMESPACE, this.default]]);
+  readonly default: Namespace;
+  readonly #backlog: Backlog;
+  readonly #byName = new Map<string, Namespace>();
+
+  constructor(backlog: Backlog) {
+    this.#backlog = backlog;
+    this.default = this.add(DEFAULT_NAMESPACE, 0);
+  }
 
   /** Includes `default`, and the namespaces that are being deleted. */
   get size(): number {
@@ -84,7 +91,7 @@ export class Namespaces {
   }
 
   add(name: string, id: number): Namespace {
-    const namespace = new Namespace(name, id, this.alarm);
+    const namespace = new Namespace(name, id, this.alarm, this.#backlog);
     this.#byName.set(name, namespace);
     return namespace;
   }
@@ -103,9 +110,14 @@ export class Namespaces {
     if (namespace === null || namespace.id !== id || command === null) return;
     const { state } = namespace;
     state.applyLeaderCommand(command, revision);
-    if (namespace.isDrained) state.removeFirstKeys(REMOVED_KEYS_MAX, revision);
     this.changed(namespace);
-    if (!namespace.isDrained || state.keys.size > 0) return;
+    if (namespace.isDrained) state.run(this.#continueDeletion(namespace, revision, emit));
+  }
+
+  *#continueDeletion(namespace: Namespace, revision: number, emit: EmitStoreEvent): Steps {
+    const { name, state } = namespace;
+    yield* state.removeFirstKeys(REMOVED_KEYS_MAX, revision);
+    if (state.keys.size > 0) return;
     this.#byName.delete(name);
     emit({ type: "deleted", namespace: name });
   }

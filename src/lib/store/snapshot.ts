@@ -13,6 +13,7 @@
 
 import { isDeepStrictEqual } from "node:util";
 import { type ClaimRecord, type Decoded, LockKind, type StoreRecord, storeRecords } from "../wire/store-codec.ts";
+import { Backlog } from "./backlog.ts";
 import type { Expiry } from "./expiries.ts";
 import { History } from "./history.ts";
 import { type ByteString, byteStringOf, KvWriter, textOf } from "./keys/bytes.ts";
@@ -105,8 +106,11 @@ function* chunksOf({ records, keys }: Section): Generator<Uint8Array> {
 }
 
 /** @throws GraftError SNAPSHOT_UNREADABLE */
-export async function decodeStoreSnapshot(chunks: AsyncIterable<Uint8Array>): Promise<Namespaces> {
-  const namespaces = new Namespaces();
+export async function decodeStoreSnapshot(
+  chunks: AsyncIterable<Uint8Array>,
+  backlog = new Backlog(),
+): Promise<Namespaces> {
+  const namespaces = new Namespaces(backlog);
   const reader = new RecordReader(chunks);
   await loadSection(reader, namespaces.default.state, namespaces);
   for (const { state } of namespaces.all().slice(1)) await loadSection(reader, state, null);

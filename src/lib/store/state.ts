@@ -5,10 +5,12 @@
 
 import type { NodeId } from "../raft/core/types.ts";
 import { ChangeKind, type Decoded, type LeaderStoreCommand } from "../wire/store-codec.ts";
+import { Backlog, type Steps } from "./backlog.ts";
 import { Expiries, type Expiry } from "./expiries.ts";
 import { History, type StoredChange } from "./history.ts";
 import type { ByteString } from "./keys/bytes.ts";
 import { KvMachine, storedBytes } from "./keys/state-machine.ts";
+import { Tree } from "./keys/tree.ts";
 import { Leases, type StoredLease } from "./leases.ts";
 import {
   DEFAULT_LIMITS,
@@ -59,6 +61,7 @@ export class StoreState {
   /** Null until the first watch, so that a cluster without watches keeps no history. */
   history: History | null = null;
   readonly #alarm: SharedAlarm;
+  readonly #backlog: Backlog;
   readonly leases = new Leases();
   readonly queues = new LockQueues((claim) => this.observer?.claimChanged(claim));
   readonly keyExpiries = new Expiries();
@@ -73,8 +76,19 @@ export class StoreState {
     changed: (key, value, revision) => this.#written([{ key, value, ttlMs: 0, lease: null }], revision),
   });
 
-  constructor(alarm: SharedAlarm = { node: null }) {
+  constructor(alarm: SharedAlarm = { node: null }, backlog = new Backlog()) {
     this.#alarm = alarm;
+    this.#backlog = backlog;
+  }
+
+  /** Whether an entry has work left here. Until that is done, only the leases' ids and versions may be read. */
+  get isBusy(): boolean {
+    return this.#backlog.has(this);
+  }
+
+  /** Does work that may be long. The rest of the entry must not depend on that work, or must go through this method too. */
+  run(steps: Steps): void {
+    this.#backlog.add(this, steps);
   }
 
   get limits(): StoreLimits {
@@ -137,12 +151,23 @@ export class StoreState {
 
   endLeases(ids: readonly string[], cause: ChangeKind, revision: number): void {
     const leases = ids.flatMap((id) => this.leases.get(id) ?? []);
-    this.queues.remove(
+    for (const lease of leases) this.leases.remove(lease);
+    this.run(this.#removeClaimsAndKeys(leases, cause, revision));
+  }
+
+  *#removeClaimsAndKeys(leases: readonly StoredLease[], cause: ChangeKind, revision: number): Steps {
+    yield* this.queues.remove(
       leases.flatMap(({ id }) => this.queues.claimsOf(id)),
       revision,
     );
     for (const lease of leases) {
-      for (const key of this.leases.remove(lease)) this.#remove(key, cause, revision);
+      // The order of the set depends on how the state was restored. A tree sorts the keys in steps.
+      const sorted = new Tree<true>();
+      for (const key of lease.keys) {
+        sorted.set(key, true);
+        yield;
+      }
+      for (const [key] of sorted.from("")) yield* this.#remove(key, cause, revision);
       this.observer?.leaseEnded(lease);
     }
   }
@@ -151,18 +176,22 @@ export class StoreState {
     if (history !== 0)
       this.history ??= new History({ history, position: 0, digest: 0 }, this.operatorLimits.historyBytes);
     this.endLeases(expiredLeases, ChangeKind.EXPIRED, revision);
+    this.run(this.#advanceClock(elapsedMs, revision));
+  }
+
+  *#advanceClock(elapsedMs: number, revision: number): Steps {
     this.clockMs += elapsedMs;
-    this.queues.resumeIfDue(this.clockMs, revision);
-    for (const key of this.keyExpiries.advance(this.clockMs, EXPIRED_KEYS_MAX))
-      this.#remove(key, ChangeKind.EXPIRED, revision);
-    for (const name of this.completions.advance(this.clockMs, EXPIRED_KEYS_MAX))
+    yield* this.queues.resumeIfDue(this.clockMs, revision);
+    for (const key of yield* this.keyExpiries.advance(this.clockMs, EXPIRED_KEYS_MAX))
+      yield* this.#remove(key, ChangeKind.EXPIRED, revision);
+    for (const name of yield* this.completions.advance(this.clockMs, EXPIRED_KEYS_MAX))
       this.#completionBytes -= storedBytes(name, NOTHING);
   }
 
   /** One step of a deletion. Keys are removed in steps, because an open snapshot saves each one that it has not read. */
-  removeFirstKeys(count: number, revision: number): void {
+  *removeFirstKeys(count: number, revision: number): Steps {
     const { items } = this.keys.list({ prefix: "", after: "", limit: count, withValues: false });
-    for (const { key } of items) this.#remove(key, ChangeKind.DELETED, revision);
+    for (const { key } of items) yield* this.#remove(key, ChangeKind.DELETED, revision);
   }
 
   /** Each write replaces the key's TTL and lease, so an old timer never deletes a new value. */
@@ -175,11 +204,12 @@ export class StoreState {
     if (writes.length > 0) this.history?.add(revision, writes.map(changeOf));
   }
 
-  #remove(key: ByteString, kind: ChangeKind, revision: number): void {
+  *#remove(key: ByteString, kind: ChangeKind, revision: number): Steps {
     this.keys.set(key, null, revision);
     this.leases.attach(key, null);
     this.keyExpiries.delete(key);
     this.history?.add(revision, [{ kind, key, value: NOTHING }]);
+    yield;
   }
 }
 

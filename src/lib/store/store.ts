@@ -9,7 +9,13 @@
 import type { NodeId } from "../raft/core/types.ts";
 import type { Footprint, GuardedStore } from "../raft/ports/memory.ts";
 import type { StateMachine } from "../raft/ports/state-machine.ts";
-import { DEFAULT_NAMESPACE, isKvFormat, type ReplicatedStore, type SessionLimits } from "../raft/ports/store.ts";
+import {
+  DEFAULT_NAMESPACE,
+  isKvFormat,
+  type ReplicatedStore,
+  type SessionLimits,
+  type StoreBacklog,
+} from "../raft/ports/store.ts";
 import {
   ChangeKind,
   type Decoded,
@@ -24,6 +30,7 @@ import {
   storeQueries,
   storeResults,
 } from "../wire/store-codec.ts";
+import { Backlog } from "./backlog.ts";
 import { acquireLocks, applyAcquire, listLocks, release } from "./claims.ts";
 import { increment } from "./counters.ts";
 import type { EmitStoreEvent, StoreEvent } from "./events.ts";
@@ -44,20 +51,21 @@ const NOTHING = new Uint8Array();
 type SetLimits = (changes: readonly NamedLimit[]) => StoreResult;
 
 export class Store implements ReplicatedStore, GuardedStore {
+  readonly backlog = new Backlog();
   /** A restore replaces this object, which never happens on a leader. */
-  namespaces = new Namespaces();
+  namespaces = new Namespaces(this.backlog);
   /** Called in the middle of the entry at `index`. */
   onEvent: ((event: StoreEvent, index: number) => void) | null = null;
 
   readonly kv: StateMachine = {
     apply: (command, index) => {
-      const result = this.state.keys.apply(command, index);
+      const result = this.#settled().keys.apply(command, index);
       return isFullResult(result) ? encodeResult({ type: "invalid" }) : result;
     },
-    query: (query) => this.state.keys.query(query),
-    snapshot: () => this.state.keys.snapshot(),
+    query: (query) => this.#settled().keys.query(query),
+    snapshot: () => this.#settled().keys.snapshot(),
     restore: async (chunks) => {
-      const namespaces = new Namespaces();
+      const namespaces = new Namespaces(this.backlog);
       await namespaces.default.state.keys.restore(chunks);
       this.namespaces = namespaces;
     },
@@ -68,8 +76,17 @@ export class Store implements ReplicatedStore, GuardedStore {
     return this.namespaces.default.state;
   }
 
+  deferLongWork(): StoreBacklog {
+    this.backlog.mayDefer = true;
+    return {
+      isEmpty: () => this.backlog.isEmpty,
+      has: (name) => this.namespaces.get(name)?.state.isBusy === true,
+      runSlice: () => this.backlog.runSlice(),
+    };
+  }
+
   apply(command: Uint8Array, index: number): Uint8Array {
-    const { state } = this;
+    const state = this.#settled();
     state.chosenLimits = state.limits;
     if (isKvFormat(command)) return state.keys.apply(command, index);
     const setLimits: SetLimits = (changes) => this.#setLimits(this.namespaces.default, changes, index);
@@ -78,7 +95,7 @@ export class Store implements ReplicatedStore, GuardedStore {
 
   applyExtendedCommand(command: Uint8Array, index: number, name: string = DEFAULT_NAMESPACE): Uint8Array {
     const namespace = this.#reachable(name);
-    const { state } = namespace;
+    const state = this.#settled(namespace);
     state.chosenLimits ??= state.limits;
     this.namespaces.changed(namespace);
     if (isKvFormat(command)) return state.keys.apply(command, index);
@@ -93,11 +110,12 @@ export class Store implements ReplicatedStore, GuardedStore {
 
   applyLeaderCommand(command: Uint8Array, index: number): void {
     const decoded = leaderCommands.decode(command);
-    if (decoded !== null) this.state.applyLeaderCommand(decoded, index);
+    if (decoded !== null) this.#settled().applyLeaderCommand(decoded, index);
   }
 
   applyLoggedCommand(command: Uint8Array, revision: number): Uint8Array {
     const { namespaces } = this;
+    this.backlog.finish();
     const decoded = loggedCommands.decode(command);
     const emit: EmitStoreEvent = (event) => this.onEvent?.(event, revision);
     if (decoded?.raiseMemoryAlarm) namespaces.alarm.node = decoded.raiseMemoryAlarm.node;
@@ -128,21 +146,29 @@ export class Store implements ReplicatedStore, GuardedStore {
    * @param unloggedMs The time that has passed since the leader last advanced the store's clock.
    */
   query(query: Uint8Array, name: string = DEFAULT_NAMESPACE, unloggedMs = 0): Uint8Array {
-    const { state } = this.#reachable(name);
+    const state = this.#settled(this.#reachable(name));
     if (isKvFormat(query)) return state.keys.query(query);
     return storeResults.encode(resultOrRefusal(() => answer(state, storeQueries.decode(query), unloggedMs)));
   }
 
   snapshot(): Iterable<Uint8Array> {
+    this.backlog.finish();
     return encodeStoreSnapshot(this.namespaces);
   }
 
   async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
-    this.namespaces = await decodeStoreSnapshot(chunks);
+    this.namespaces = await decodeStoreSnapshot(chunks, this.backlog);
   }
 
   clear(): void {
-    this.namespaces = new Namespaces();
+    this.backlog.clear();
+    this.namespaces = new Namespaces(this.backlog);
+  }
+
+  /** Returns the state of a namespace after finishing its work. The driver and the coordinator avoid calls that have to do that. */
+  #settled({ state }: Namespace = this.namespaces.default): StoreState {
+    if (state.isBusy) this.backlog.finish();
+    return state;
   }
 
   /** The caller must have refused a request for any other namespace. */

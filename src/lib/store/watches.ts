@@ -24,7 +24,10 @@ const sizeOf = ({ key, value }: Pick<StoredChange, "key" | "value">): number =>
 
 type WireChanges = NonNullable<WatchResult["changes"]>;
 
-/** Returns the changes after `position`, which the history must cover. `withPositions` gives each change its position. */
+/**
+ * Returns the changes that one search finds after `position`, which the history must cover. `withPositions` gives each change its
+ * position.
+ */
 export function changesAfter(
   history: History,
   position: number,
@@ -33,7 +36,8 @@ export function changesAfter(
 ): WatchResult {
   const changes: WireChanges = [];
   let bytes = 0;
-  for (const match of history.matching(position, prefixes)) {
+  const end = history.searchEnd(position, prefixes);
+  for (const match of history.matching(position, prefixes, end)) {
     for (const change of match.changes) bytes += sizeOf(change);
     if (changes.length > 0 && bytes > RESULT_BYTES_MAX)
       return { changes, cursor: history.cursorAt(match.position - 1), moreChanges: true };
@@ -46,7 +50,7 @@ export function changesAfter(
         position: withPositions ? match.position : 0,
       });
   }
-  return { changes, cursor: history.cursorAt(history.position) };
+  return { changes, cursor: history.cursorAt(end), ...(end < history.position && { moreChanges: true }) };
 }
 
 /** Returns the first page of a reset. */
@@ -89,8 +93,9 @@ export function nextPage(keys: KvMachine, history: History, listing: Listing): W
 function lastChanges(history: History, { prefix, position, listed, messageBytesMax }: Listing) {
   const last = new Map<ByteString, StoredChange & { readonly revision: number }>();
   let bytes = 0;
-  let end = history.position;
-  for (const { position: at, revision, changes } of history.matching(position, new PrefixSet([prefix]))) {
+  const prefixes = new PrefixSet([prefix]);
+  let end = history.searchEnd(position, prefixes);
+  for (const { position: at, revision, changes } of history.matching(position, prefixes, end)) {
     // The keys that have not been listed yet come with their current values later.
     const known = changes.filter(({ key }) => key <= listed);
     let more = 0;

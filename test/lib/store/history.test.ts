@@ -44,3 +44,10 @@ test("a watch that is far behind does not look at the changes of other keys", ()
   expect([...history.matching(0, prefixes)].map(({ revision }) => revision)).toEqual([0, 5000, 10_000, 15_000]);
   expect(looks).toBeLessThan(600);
 });
+
+test("a value in the history keeps no other bytes alive", () => {
+  const history = new History({ history: 1, position: 0, digest: 0 });
+  history.add(1, [{ ...put("k"), value: Buffer.from("12") }, put("empty")]);
+  const [step] = history.after(0);
+  expect(step?.changes.map(({ value }) => value.buffer.byteLength)).toEqual([2, 0]);
+});

@@ -86,7 +86,7 @@ export function successorData(old: OldState, index: number, lockWaitMs: number):
     state.history = null;
     state.endLeases(leaseIds, ChangeKind.EXPIRED, index);
     state.queues.pause(state.clockMs + lockWaitMs);
-    state.queues.resumeIfDue(state.clockMs, index);
+    state.run(state.queues.resumeIfDue(state.clockMs, index));
   }
   return sectionsOf(old);
 }

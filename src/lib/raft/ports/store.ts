@@ -36,6 +36,22 @@ export interface SessionLimits {
   readonly resultBytes: number;
 }
 
+/** The work that applied entries have left, such as removing the keys of a lease that has ended. */
+export interface StoreBacklog {
+  isEmpty(): boolean;
+  has(namespace: string): boolean;
+  /** Does a small part of the work. */
+  runSlice(): void;
+}
+
+export const NAMESPACE_BUSY: ClientResponse = {
+  type: "error",
+  code: "OVERLOADED",
+  message: "the namespace is in the middle of a large change: try again",
+  mayHaveExecuted: false,
+  leader: null,
+};
+
 /** As a `StateMachine`, the store executes commands and queries in `default`. Its snapshot holds all namespaces. */
 export interface ReplicatedStore extends StateMachine {
   /**
@@ -51,6 +67,8 @@ export interface ReplicatedStore extends StateMachine {
   applyLeaderCommand(command: Uint8Array, index: number): void;
   /** Applies a LoggedCommand that the leader has issued. Returns a StoreResult, which is empty unless the command is the operator's. */
   applyLoggedCommand(command: Uint8Array, index: number): Uint8Array;
+  /** From now on, entries leave long work to the caller. A command, query or snapshot that depends on that work first finishes it. */
+  deferLongWork?(): StoreBacklog;
   /** Empties the store. */
   clear(): void;
 }

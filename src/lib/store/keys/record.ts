@@ -15,6 +15,8 @@ const KEY_LENGTH_AT = 8;
 const KEY_AT = 10;
 /** The revision and the length of the value, which lie between the key and the value. */
 const MIDDLE_BYTES = 12;
+/** After this many equal bytes, it is faster to make a string of the key and let V8 compare the rest. */
+const COMPARED_BYTES_MAX = 64;
 const HIGH = 2 ** 32;
 
 /** The size of the slot that an item needs. */
@@ -25,6 +27,8 @@ export const bytesToStoreBody = (body: Uint8Array): number => KEY_LENGTH_AT + bo
 const BODY_KEY_AT = KEY_AT - KEY_LENGTH_AT;
 /** The first 16 bits of a revision are below this if it is a safe integer. */
 const REVISION_TOP_END = 2 ** 53 / 2 ** 48;
+
+const orderOf = (a: ByteString, b: ByteString): number => (a < b ? -1 : Number(a !== b));
 
 const u16At = (bytes: Uint8Array, at: number): number => ((bytes[at] ?? 0) << 8) | (bytes[at + 1] ?? 0);
 
@@ -84,6 +88,7 @@ export class KeyRecord implements KvItem {
     for (let place = 0; place < length && place < key.length; place += 1) {
       const difference = (page[start + place] ?? 0) - key.charCodeAt(place);
       if (difference !== 0) return difference;
+      if (place === COMPARED_BYTES_MAX) return orderOf(this.key, key);
     }
     return length - key.length;
   }

@@ -1,6 +1,7 @@
 /** The leader's side of a read that several watches share. */
 import { expect, test } from "vitest";
-import { Watchers } from "../../../../src/lib/node/server/coordinator/watchers.ts";
+import { POLL_KEY_BYTES_MAX, Watchers } from "../../../../src/lib/node/server/coordinator/watchers.ts";
+import { SEARCHED_CHANGES_MAX } from "../../../../src/lib/store/history.ts";
 import { StoreState } from "../../../../src/lib/store/state.ts";
 import type { Cursor, Decoded, StoreResult } from "../../../../src/lib/wire/store-codec.ts";
 
@@ -25,7 +26,18 @@ function rig() {
   const ask = (prefixes: string[], after: Decoded<Cursor>[], id = "") =>
     watchers.serveMany({ prefixes, keys: [], after, id }, reply, 0, () => {});
   const changes = () => results.map(({ watch }) => watch?.changes?.map(({ key, position }) => `${position} ${key}`));
-  return { watchers, turns, results, cursor, put, ask, changes };
+  /** Writes `key` many times in one turn. */
+  const rewrite = (key: string, count: number) => {
+    for (let at = 0; at < count; at += 1) state.write([{ key, value: new Uint8Array(), ttlMs: 0, lease: null }], 2);
+  };
+  /** Polls while there is work, sends the answers, and returns the number of polls. */
+  const settle = (nowMs = 0) => {
+    let polls = 0;
+    for (; watchers.wakeAtMs <= nowMs; polls += 1) watchers.poll(nowMs);
+    for (const turn of turns.splice(0)) turn();
+    return polls;
+  };
+  return { rewrite, settle, watchers, turns, results, cursor, put, ask, changes };
 }
 
 test("the result begins after the earliest cursor, and holds a change once although two prefixes match it", () => {
@@ -66,4 +78,26 @@ test("a read without prefixes or cursors, or with too many, is refused", () => {
   expect(() => ask([], [cursor()])).toThrow(refusal("the number of prefixes"));
   expect(() => ask(Array(1025).fill("a"), [cursor()])).toThrow(refusal("the number of prefixes"));
   expect(() => ask(["a"], [])).toThrow(refusal("the number of cursors"));
+});
+
+test("many changed keys are matched with the held reads over several polls", () => {
+  const { cursor, ask, rewrite, settle, changes } = rig();
+  ask(["a/"], [cursor()]);
+  rewrite("k".repeat(1024), (3 * POLL_KEY_BYTES_MAX) / 1024);
+  rewrite("a/1", 1);
+  expect([settle(), changes()]).toEqual([4, [[`${cursor().position} a/1`]]]);
+});
+
+test("a long history is searched over several polls, and an empty result is sent only at its end", () => {
+  const { watchers, cursor, ask, rewrite, settle, changes, results } = rig();
+  const start = cursor();
+  rewrite("other", 3 * SEARCHED_CHANGES_MAX);
+  rewrite("a7/", 1);
+  for (const letter of "ab")
+    ask(
+      Array.from({ length: 100 }, (_, at) => `${letter}${at}/`),
+      [start],
+    );
+  expect([settle(3000), changes()]).toEqual([6, [[`${cursor().position} a7/`], []]]);
+  expect([results[1]?.watch?.cursor, watchers.size]).toEqual([cursor(), 0]);
 });

@@ -11,6 +11,7 @@ import {
   DEFAULT_NAMESPACE,
   isKvFormat,
   type LeaderCommand,
+  NAMESPACE_BUSY,
   type StoreRead,
   type StoreReadOptions,
   unknownNamespace,
@@ -93,6 +94,7 @@ export class StoreCoordinator implements Coordinator {
       serve: () => {
         const served = this.#reachable(name);
         if (served === null) return respond(unknownNamespace(name));
+        if (served.state.isBusy && renewLease === null) return respond(NAMESPACE_BUSY);
         this.#serve(served, query, options.isLinearizable, this.#replyTo(served, untilMs, options, respond));
       },
     };
@@ -120,7 +122,7 @@ export class StoreCoordinator implements Coordinator {
         const term = this.#current?.term;
         const send = (): void =>
           host.leadingTerm() === term && !namespace.isDeleting ? reply.send(result()) : reply.retry();
-        inTurn(send, respond, expectedBytes);
+        inTurn(() => (namespace.state.isBusy ? respond(NAMESPACE_BUSY) : send()), respond, expectedBytes);
       },
       retry: () => respond(namespace.isDeleting ? unknownNamespace(namespace.name) : NOT_LEADER),
     };
@@ -140,6 +142,7 @@ export class StoreCoordinator implements Coordinator {
     const { host, store } = this.#deps;
     const namespace = this.#reachable(name);
     if (namespace === null) return unknownNamespace(name);
+    if (namespace.state.isBusy) return NAMESPACE_BUSY;
     const unloggedMs = this.#begunDuties(namespace)?.unloggedMs ?? 0;
     try {
       return { type: "ok", index: host.appliedIndex(), result: store.query(query, name, unloggedMs) };

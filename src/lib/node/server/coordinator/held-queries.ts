@@ -10,10 +10,21 @@ export interface HeldQuery {
 
 const NONE: readonly never[] = [];
 
+/** A set that follows the topics for which queries wait. */
+interface TopicIndex {
+  add(topic: string): void;
+  delete(topic: string): void;
+}
+
 export class HeldQueries<Query extends HeldQuery> {
   readonly #all = new Set<Query>();
   readonly #byTopic = new Map<string, Set<Query>>();
   #scanAtMs = Number.POSITIVE_INFINITY;
+  readonly #index: TopicIndex | undefined;
+
+  constructor(index?: TopicIndex) {
+    this.#index = index;
+  }
 
   get size(): number {
     return this.#all.size;
@@ -26,7 +37,11 @@ export class HeldQueries<Query extends HeldQuery> {
 
   hold(query: Query): void {
     this.#all.add(query);
-    for (const topic of query.topics) this.#byTopic.set(topic, (this.#byTopic.get(topic) ?? new Set()).add(query));
+    for (const topic of query.topics) {
+      const others = this.#byTopic.get(topic);
+      if (others === undefined) this.#index?.add(topic);
+      this.#byTopic.set(topic, (others ?? new Set<Query>()).add(query));
+    }
     this.#scanAtMs = Math.min(this.#scanAtMs, query.untilMs);
   }
 
@@ -57,7 +72,9 @@ export class HeldQueries<Query extends HeldQuery> {
       for (const topic of query.topics) {
         const others = this.#byTopic.get(topic);
         others?.delete(query);
-        if (others?.size === 0) this.#byTopic.delete(topic);
+        if (others?.size !== 0) continue;
+        this.#byTopic.delete(topic);
+        this.#index?.delete(topic);
       }
     }
     return queries;

@@ -6,11 +6,14 @@
  * A 503 also comes when the client is merely cut off, which is why the option is only for work that is fenced.
  */
 import type { LinkSubscription, NatsLink } from "../../../raft/ports/nats-link.ts";
+import type { StoredLease } from "../../../store/leases.ts";
 import type { StoreState } from "../../../store/state.ts";
 
 const PROBE_GAP_MS = 100;
 /** The gap grows if there are very many locks, so that at most 5,000 holders a second are examined. */
 const GAP_MS_PER_HOLDER = 0.2;
+/** The most probes that one poll sends. */
+export const POLL_PROBES_MAX = 256;
 
 const NOTHING = new Uint8Array();
 
@@ -22,6 +25,8 @@ export class PresenceProbes {
   /** Opened with the first probe. */
   #inbox: { readonly prefix: string; readonly subscription: LinkSubscription } | null = null;
   #nextMs = 0;
+  /** The leases that the current round has yet to probe. */
+  #unprobed: StoredLease[] = [];
 
   /** A lease whose subject `mayProbe` refuses ends only by its TTL. */
   constructor(
@@ -38,20 +43,26 @@ export class PresenceProbes {
 
   /** The time at which `poll` next has work to do, or Infinity. */
   get wakeAtMs(): number {
+    if (this.#unprobed.length > 0) return 0;
     return this.#state.queues.contended.size === 0 ? Number.POSITIVE_INFINITY : this.#nextMs;
   }
 
   poll(nowMs: number): void {
     if (nowMs < this.wakeAtMs) return;
-    const blockers = [...this.#state.queues.contended].flatMap((lock) => lock.blockers());
-    this.#nextMs = nowMs + Math.max(PROBE_GAP_MS, blockers.length * GAP_MS_PER_HOLDER);
-    for (const { id, presence } of new Set(blockers.map(({ lease }) => lease)))
+    if (this.#unprobed.length === 0) this.#beginRound(nowMs);
+    for (const { id, presence } of this.#unprobed.splice(0, POLL_PROBES_MAX))
       if (this.#mayProbe(presence))
         this.#link.publish(presence, NOTHING, this.#replyPrefix() + Buffer.from(id).toString("hex"));
   }
 
   close(): void {
     this.#inbox?.subscription.drain();
+  }
+
+  #beginRound(nowMs: number): void {
+    const blockers = [...this.#state.queues.contended].flatMap((lock) => lock.blockers());
+    this.#nextMs = nowMs + Math.max(PROBE_GAP_MS, blockers.length * GAP_MS_PER_HOLDER);
+    this.#unprobed = [...new Set(blockers.map(({ lease }) => lease))];
   }
 
   #replyPrefix(): string {

@@ -122,6 +122,10 @@ export class TermDuties {
   }
 
   poll(): readonly LeaderCommand[] {
+    if (this.#state.isBusy) {
+      this.#onWork();
+      return [];
+    }
     const nowMs = this.#deps.clock.nowMs();
     if (this.#namespace.isDeleting) this.#dismissQueries();
     this.#waiters.poll(nowMs);

@@ -3,10 +3,14 @@
  *
  * Invariant: no step up to `#scanned` has a change for a held watcher. So a watcher whose time is over gets a cursor at that
  * position, and a quiet prefix keeps up however much other keys change.
+ *
+ * A long history is searched over several polls. Clients take a result without changes to mean that they are up to date, so a search
+ * that has found nothing yet is never sent.
  */
 import type { History } from "../../../store/history.ts";
 import { WATCH_MANY_PREFIXES_MAX } from "../../../store/limits.ts";
 import { PrefixSet } from "../../../store/prefix-set.ts";
+import { PrefixTree } from "../../../store/prefix-tree.ts";
 import { checkedNameBytes, checkRange } from "../../../store/refusal.ts";
 import type { StoreState } from "../../../store/state.ts";
 import { changesAfter, firstPage, nextPage, onlyPage } from "../../../store/watches.ts";
@@ -31,6 +35,10 @@ type CheckRoom = (count: number) => void;
 /** The time that a query may wait for the history to begin, besides its own. */
 const HISTORY_WAIT_MS = 1000;
 
+/** One poll matches about this many bytes of changed keys with the held watchers. One turn of ordinary commands changes fewer. */
+export const POLL_KEY_BYTES_MAX = 512 * 1024;
+const KEY_OVERHEAD_BYTES = 32;
+
 const ID_LENGTH_MAX = 64;
 
 /** The topic under which a WatchMany is found by its id. No key has this first character, so no change wakes the topic. */
@@ -44,13 +52,13 @@ const topicsOf = ({ sorted, keys }: PrefixSet): string[] => [...sorted, ...Array
 export class Watchers {
   readonly #state: StoreState;
   readonly #messageBytesMax: () => number;
+  readonly #topics = new PrefixTree();
   /** By prefix or key. */
-  readonly #held = new HeldQueries<Watcher>();
+  readonly #held = new HeldQueries<Watcher>(this.#topics);
+  /** The watchers whose search has found nothing so far. Each poll continues the first one. */
+  readonly #searching: Watcher[] = [];
+  /** The watches in `#held` and `#searching`. */
   #heldWatches = 0;
-  /** The lengths of the prefixes that have been held since none was. */
-  readonly #prefixLengths = new Set<number>();
-  /** Whether a watcher of one key has been held since no watcher was. */
-  #hasKeys = false;
   /** The queries that arrived before the history had begun. They have no usable cursor. */
   #early: { readonly reset: (history: History) => WatchResult; readonly reply: StoreReply }[] = [];
   #scanned = 0;
@@ -70,7 +78,11 @@ export class Watchers {
   }
 
   get wakeAtMs(): number {
-    return this.#held.wakeAtMs;
+    return this.#searching.length > 0 || this.#hasUnscanned ? 0 : this.#held.wakeAtMs;
+  }
+
+  get #hasUnscanned(): boolean {
+    return this.#held.size > 0 && this.#scanned < (this.#state.history?.position ?? 0);
   }
 
   serve(query: Decoded<Watch>, reply: StoreReply, nowMs: number, checkRoom: CheckRoom): void {
@@ -94,7 +106,7 @@ export class Watchers {
     const resultFrom = (from: number): WatchResult =>
       history.covers(from) ? changesAfter(history, from, prefixes, false) : reset(history);
     const watcher = { topics: topicsOf(prefixes), count: 1, position, resultFrom, untilMs: reply.untilMs, reply };
-    this.#answerOrHold(history, watcher, prefixes, nowMs, checkRoom);
+    this.#answerOrHold(history, watcher, nowMs, checkRoom);
   }
 
   serveMany(query: Decoded<WatchMany>, reply: StoreReply, nowMs: number, checkRoom: CheckRoom): void {
@@ -116,7 +128,7 @@ export class Watchers {
     const position = Math.min(...after.map((cursor) => cursor.position));
     const topics = id === "" ? topicsOf(prefixes) : [...topicsOf(prefixes), idTopic(id)];
     const watcher = { topics, count, position, resultFrom, untilMs: reply.untilMs, reply };
-    this.#answerOrHold(history, watcher, prefixes, nowMs, checkRoom);
+    this.#answerOrHold(history, watcher, nowMs, checkRoom);
   }
 
   /** Answers the watchers that have changes, and those whose time is over. */
@@ -128,48 +140,56 @@ export class Watchers {
       return;
     }
     for (const { reset, reply } of this.#early.splice(0)) reply.sendInTurn(() => ({ watch: reset(history) }));
-    if (this.#held.size > 0 && this.#scanned < history.position) this.#wakeAffected(history);
-    this.#scanned = history.position;
-    this.#wake(this.#held.takeOverdue(nowMs), 0);
+    if (this.#hasUnscanned) this.#wakeAffected(history);
+    if (!this.#hasUnscanned) this.#wake(this.#held.takeOverdue(nowMs), 0);
+    for (const watcher of this.#released(this.#searching.splice(0, 1))) {
+      const watch = watcher.resultFrom(watcher.position);
+      if (isAnswer(watch, watcher, nowMs)) answerInTurn(watcher, watcher.position, 0);
+      else this.#hold(history, watcher, watch);
+    }
   }
 
   close(): void {
-    for (const { reply } of [...this.#early.splice(0), ...this.#released(this.#held.takeAll())]) reply.retry();
+    const watchers = this.#released([...this.#held.takeAll(), ...this.#searching.splice(0)]);
+    for (const { reply } of [...this.#early.splice(0), ...watchers]) reply.retry();
   }
 
-  #answerOrHold(history: History, watcher: Watcher, prefixes: PrefixSet, nowMs: number, checkRoom: CheckRoom): void {
+  #answerOrHold(history: History, watcher: Watcher, nowMs: number, checkRoom: CheckRoom): void {
     const watch = watcher.resultFrom(watcher.position);
-    if (watch.changes?.length !== 0 || watcher.untilMs <= nowMs) return watcher.reply.send({ watch });
+    if (isAnswer(watch, watcher, nowMs)) return watcher.reply.send({ watch });
     checkRoom(watcher.count);
-    if (this.#held.size === 0) {
-      this.#scanned = history.position;
-      this.#prefixLengths.clear();
-      this.#hasKeys = false;
-    }
-    this.#hasKeys ||= prefixes.keys.size > 0;
-    for (const { length } of prefixes.sorted) this.#prefixLengths.add(length);
-    watcher.position = history.position;
+    this.#hold(history, watcher, watch);
+  }
+
+  /** `searched` is the watcher's result so far, which has no changes. */
+  #hold(history: History, watcher: Watcher, searched: WatchResult): void {
+    if (this.#held.size === 0) this.#scanned = history.position;
+    watcher.position = positionOf(searched);
     this.#heldWatches += watcher.count;
-    this.#held.hold(watcher);
+    if (isUnfinished(searched)) this.#searching.push(watcher);
+    else this.#held.hold(watcher);
   }
 
   #wakeAffected(history: History): void {
     if (!history.covers(this.#scanned)) return this.#wake(this.#held.takeAll(), 0);
-    for (const { changes } of history.after(this.#scanned))
+    let bytes = 0;
+    for (const { changes } of history.after(this.#scanned)) {
       for (const { key, value } of changes) {
-        for (const length of this.#prefixLengths) this.#wake(this.#held.take(key.slice(0, length)), value.length);
-        if (this.#hasKeys) this.#wake(this.#held.take(keyTopic(key)), value.length);
+        for (const prefix of this.#topics.prefixesOf(key)) this.#wake(this.#held.take(prefix), value.length);
+        this.#wake(this.#held.take(keyTopic(key)), value.length);
+        bytes += key.length + KEY_OVERHEAD_BYTES;
       }
-  }
-
-  #wake(watchers: readonly Watcher[], expectedBytes: number): void {
-    for (const { position, resultFrom, reply } of this.#released(watchers)) {
-      const from = Math.max(position, this.#scanned);
-      reply.sendInTurn(() => ({ watch: resultFrom(from) }), expectedBytes);
+      this.#scanned += 1;
+      if (bytes >= POLL_KEY_BYTES_MAX) return;
     }
   }
 
-  /** Frees the places of watchers that were taken from `#held`, and returns the watchers. */
+  #wake(watchers: readonly Watcher[], expectedBytes: number): void {
+    for (const watcher of this.#released(watchers))
+      answerInTurn(watcher, Math.max(watcher.position, this.#scanned), expectedBytes);
+  }
+
+  /** Frees the places of watchers that were taken from `#held` or `#searching`, and returns the watchers. */
   #released(watchers: readonly Watcher[]): readonly Watcher[] {
     for (const { count } of watchers) this.#heldWatches -= count;
     return watchers;
@@ -177,3 +197,19 @@ export class Watchers {
 }
 
 const RESET: WatchResult = { reset: true };
+
+const positionOf = ({ cursor }: WatchResult): number => cursor?.position ?? 0;
+
+const isUnfinished = ({ changes, moreChanges }: WatchResult): boolean => changes?.length === 0 && moreChanges === true;
+
+const isAnswer = (watch: WatchResult, { untilMs }: Watcher, nowMs: number): boolean =>
+  watch.changes?.length !== 0 || (untilMs <= nowMs && !isUnfinished(watch));
+
+function answerInTurn({ resultFrom, reply }: Watcher, from: number, expectedBytes: number): void {
+  reply.sendInTurn(() => {
+    let watch = resultFrom(from);
+    // Further searches cover only what has changed while the answer waited for its turn.
+    while (isUnfinished(watch)) watch = resultFrom(positionOf(watch));
+    return { watch };
+  }, expectedBytes);
+}

@@ -15,9 +15,11 @@ export function comparedState(
   snapshots: Pick<SnapshotStore, "latest">,
 ): ComparedState {
   const captureStore = () => ["store", new CheckedStateMachine(store).snapshot()] as const;
+  const isBusy = (): boolean => !store.backlog.isEmpty;
   if (own?.hasCanonicalSnapshots !== true)
-    return { capture: () => [captureStore()], bytes: () => store.footprint().bytes };
+    return { isBusy, capture: () => [captureStore()], bytes: () => store.footprint().bytes };
   return {
+    isBusy,
     capture: () => [captureStore(), ["machine", new CheckedStateMachine(own).snapshot()]],
     bytes: () => Math.max(store.footprint().bytes, snapshots.latest?.bytes ?? 0),
   };

@@ -26,6 +26,8 @@ const REST_MS = 2;
 const KEPT_MAX = 64;
 
 export interface ComparedState {
+  /** Whether `capture` would first have to finish long work. That digest is left out. */
+  isBusy?(): boolean;
   /** Captures the state now. It leaves out a part whose snapshots may differ for equal states. */
   capture(): readonly (readonly [StatePart, SnapshotStream])[];
   /** Estimates the size of what `capture` returns. */
@@ -89,7 +91,7 @@ export class StateDigests {
   }
 
   async #hash(index: Index): Promise<void> {
-    if (this.#isHashing) return;
+    if (this.#isHashing || this.#state.isBusy?.()) return;
     this.#isHashing = true;
     this.#last = { index, atMs: this.#clock.nowMs() };
     const parts = this.#state.capture();

@@ -16,7 +16,13 @@
 import { GraftError } from "../../../errors.ts";
 import type { ClientRequest, ClientResponse } from "../../ports/client-listener.ts";
 import type { StateMachine } from "../../ports/state-machine.ts";
-import { DEFAULT_NAMESPACE, type ReplicatedStore, type SessionLimits, unknownNamespace } from "../../ports/store.ts";
+import {
+  DEFAULT_NAMESPACE,
+  type ReplicatedStore,
+  type SessionLimits,
+  type StoreBacklog,
+  unknownNamespace,
+} from "../../ports/store.ts";
 import { CheckedStateMachine, type SnapshotStream } from "./checked-state-machine.ts";
 import { type CommandEnvelope, decodeEnvelope } from "./envelope.ts";
 import { Session } from "./session.ts";
@@ -45,6 +51,15 @@ export class Sessions {
 
   get count(): number {
     return [...this.#tables.values()].reduce((sum, { size }) => sum + size, 0);
+  }
+
+  get hasOwnMachine(): boolean {
+    return this.#hasOwnMachine;
+  }
+
+  /** Returns null if the store does all work at once. */
+  deferLongWork(): StoreBacklog | null {
+    return this.#store.deferLongWork?.() ?? null;
   }
 
   hasNamespace(name: string): boolean {

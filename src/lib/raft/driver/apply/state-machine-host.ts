@@ -7,6 +7,9 @@
  *
  * The state machine runs for about TURN_MS per turn of the event loop, and the remaining entries wait for the next
  * turn. A leader that blocked for much longer would lose leadership, and so would each of its successors.
+ *
+ * An entry for the store may leave a backlog, which gets BACKLOG_MS of each turn. Meanwhile the commands of other namespaces are
+ * applied, up to the first entry that may depend on the backlog.
  */
 
 import { GraftError, isGraftError, reasonOf } from "../../../errors.ts";
@@ -15,20 +18,20 @@ import type { Index } from "../../core/types.ts";
 import type { ClientResponse } from "../../ports/client-listener.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { ApplyObserver } from "../../ports/divergence.ts";
+import { DEFAULT_NAMESPACE, NAMESPACE_BUSY, type StoreBacklog } from "../../ports/store.ts";
 import { failure, type PendingProposals, type WriteRequest } from "../requests/pending-proposals.ts";
 import type { Applied } from "../snapshots/snapshot-pace.ts";
 import type { AppliedBlocks } from "./applied-blocks.ts";
 import type { SnapshotStream } from "./checked-state-machine.ts";
+import { decodeEnvelope } from "./envelope.ts";
 import type { Sessions } from "./sessions.ts";
 
 const NOTHING = new Uint8Array();
 
 const TURN_MS = 10;
-/**
- * The most entries applied between two clock readings, each of which can cost as much as a small command. The first
- * readings of a turn are closer together.
- */
-const UNTIMED_MAX = 16;
+const BACKLOG_MS = 5;
+/** At most this many entries pass a backlog. It is therefore empty now and then, which a snapshot waits for. */
+const PASSING_ENTRIES_MAX = 4096;
 
 export class StateMachineHost {
   readonly #stateMachine: Sessions;
@@ -36,6 +39,11 @@ export class StateMachineHost {
   readonly #clock: Pick<Clock, "nowMs">;
   readonly #blocks: AppliedBlocks | null;
   readonly #observer: ApplyObserver | null;
+  readonly #backlog: StoreBacklog | null;
+  /** The entries that were applied since the backlog was last empty. */
+  #passed = 0;
+  /** The time that the backlog has had in this turn. */
+  #backlogMs = 0;
   #appliedIndex: Index;
   #appliedBytes = 0;
   /** The number of pending restores. */
@@ -60,6 +68,7 @@ export class StateMachineHost {
     this.#blocks = blocks;
     this.#observer = observer;
     this.#stateMachine = stateMachine;
+    this.#backlog = stateMachine.deferLongWork();
     this.#requests = requests;
     this.#appliedIndex = appliedIndex;
   }
@@ -72,9 +81,14 @@ export class StateMachineHost {
     return { index: this.#appliedIndex, bytes: this.#appliedBytes };
   }
 
-  /** Whether entries are waiting for a later turn. */
+  /** Whether entries or a backlog are waiting for a later turn. */
   get isBehind(): boolean {
-    return this.#restores === 0 && this.#waiting.length > 0;
+    return this.#restores === 0 && (this.#waiting.length > 0 || this.hasBacklog);
+  }
+
+  /** While this is true, `snapshot` would finish the backlog in one turn. */
+  get hasBacklog(): boolean {
+    return this.#backlog?.isEmpty() === false;
   }
 
   /** While this is not null, the state is incomplete and must not be read. */
@@ -84,6 +98,7 @@ export class StateMachineHost {
 
   beginTurn(): void {
     this.#turnEndsMs = null;
+    this.#backlogMs = 0;
   }
 
   /**
@@ -110,6 +125,7 @@ export class StateMachineHost {
   }
 
   query(query: Uint8Array): ClientResponse {
+    if (!this.#stateMachine.hasOwnMachine && this.#backlog?.has(DEFAULT_NAMESPACE)) return NAMESPACE_BUSY;
     try {
       return { type: "ok", index: this.#appliedIndex, result: this.#stateMachine.query(query) };
     } catch (error) {
@@ -141,17 +157,31 @@ export class StateMachineHost {
 
   #applyUntil(endsMs: number): void {
     let done = 0;
-    let nextClockCheck = 1;
+    this.#runBacklog();
     for (const entry of this.#waiting) {
-      if (done === nextClockCheck) {
-        if (this.#clock.nowMs() >= endsMs) break;
-        nextClockCheck += Math.min(done, UNTIMED_MAX);
-      }
+      if (this.hasBacklog && !this.#mayPassBacklog(entry)) break;
+      this.#passed = this.hasBacklog ? this.#passed + 1 : 0;
       if (entry.index > this.#appliedIndex) this.#applyOne(entry);
       done += 1;
+      if (this.#clock.nowMs() >= endsMs) break;
     }
     this.#waiting.splice(0, done);
     this.#requests.applied(this.#appliedIndex);
+  }
+
+  #runBacklog(): void {
+    while (this.hasBacklog && this.#backlogMs < BACKLOG_MS) {
+      const startMs = this.#clock.nowMs();
+      this.#backlog?.runSlice();
+      this.#backlogMs += this.#clock.nowMs() - startMs;
+    }
+  }
+
+  #mayPassBacklog(entry: Entry): boolean {
+    if (entry.type !== "command" || this.#passed >= PASSING_ENTRIES_MAX) return false;
+    const envelope = decodeEnvelope(entry.command);
+    if (envelope?.type !== "propose") return envelope?.type === "register";
+    return !this.#backlog?.has(envelope.namespace ?? DEFAULT_NAMESPACE);
   }
 
   #applyOne(entry: Entry): void {
@@ -160,6 +190,7 @@ export class StateMachineHost {
     this.#appliedBytes += entryBytes(entry);
     this.#blocks?.applied(entry);
     const response = entry.type === "command" ? this.#execute(entry.command, index) : null;
+    this.#runBacklog();
     this.#observer?.applied(index, response);
     this.#requests.executed(index, term, response ?? { type: "ok", index, result: NOTHING });
   }

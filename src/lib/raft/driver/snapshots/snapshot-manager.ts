@@ -105,7 +105,7 @@ export class SnapshotManager {
   applied(): void {
     const { applied } = this.#host;
     if (this.#arriving !== null && this.#arriving.last.index <= applied.index) this.#arriving = null; // The log caught up first.
-    if (this.#pace.isDue(applied)) this.takeNow();
+    if (!this.#host.hasBacklog && this.#pace.isDue(applied)) this.takeNow();
   }
 
   /**

@@ -83,7 +83,7 @@ describe("a slow state machine", () => {
   const all = Array.from({ length: 100 }, (_, at) => command(at + 1));
 
   test.each([
-    ["1 ms", 1, 16],
+    ["1 ms", 1, 10],
     ["0.1 ms", 0.1, 100],
     ["a second", 1000, 1],
   ])(

@@ -1,0 +1,162 @@
+/** An entry that removes many keys or claims takes several turns, and nobody sees the state in between. */
+import { expect, test } from "vitest";
+import { POLL_PROBES_MAX } from "../../../../src/lib/node/server/coordinator/presence.ts";
+import { encodeEnvelope } from "../../../../src/lib/raft/driver/apply/envelope.ts";
+import { Sessions } from "../../../../src/lib/raft/driver/apply/sessions.ts";
+import { StateMachineHost } from "../../../../src/lib/raft/driver/apply/state-machine-host.ts";
+import { PendingProposals } from "../../../../src/lib/raft/driver/requests/pending-proposals.ts";
+import { atOnce, type ClientResponse } from "../../../../src/lib/raft/ports/client-listener.ts";
+import { NAMESPACE_BUSY } from "../../../../src/lib/raft/ports/store.ts";
+import { SLICE_STEPS } from "../../../../src/lib/store/backlog.ts";
+import type { Store } from "../../../../src/lib/store/store.ts";
+import {
+  type ExtendedCommand,
+  extendedCommands,
+  type LoggedStoreCommand,
+  loggedCommands,
+  type StoreQuery,
+  storeQueries,
+  storeResults,
+} from "../../../../src/lib/wire/store-codec.ts";
+import { leaseId, StoreLeader, snapshotOf } from "./store-leader.ts";
+
+const COUNT = 400;
+const [OWNER, OTHER] = [{ id: leaseId("owner") }, { id: leaseId("other") }];
+const keyOf = (at: number): string => String(at).padStart(100, "k");
+
+/** In `shop`, OWNER has many ephemeral keys, and holds a lock for which many shared claims of OTHER wait. */
+function crowded() {
+  const leader = new StoreLeader();
+  leader.create("shop");
+  leader.read("shop", { watch: {} });
+  leader.claim("shop", "owner");
+  leader.execute("shop", { grantLease: { ...OTHER, ttlMs: 1000 } });
+  for (let at = 1; at <= COUNT; at += 1) {
+    leader.execute("shop", {
+      transaction: { lease: OWNER, writes: [{ key: keyOf(at), ephemeral: true, ttlMs: 5000 }] },
+    });
+    leader.execute("shop", { acquireLocks: { lease: OTHER, claim: at, names: ["job"], limit: COUNT } });
+  }
+  const { store } = leader;
+  return { leader, store, state: store.namespaces.get("shop")?.state ?? expect.unreachable() };
+}
+
+const byClient = (command: ExtendedCommand) => (store: Store) =>
+  store.applyExtendedCommand(extendedCommands.encode(command), 9000, "shop");
+const byLeader = (command: LoggedStoreCommand) => (store: Store) =>
+  store.applyLoggedCommand(loggedCommands.encode(command), 9000);
+const expiry = (...expiredLeases: string[]) =>
+  byLeader({ namespaceCommand: { namespace: "shop", id: 1, command: { elapsedMs: 9000, expiredLeases } } });
+const revoke = byClient({ revokeLease: OWNER });
+
+test.each<[string, (store: Store) => Uint8Array]>([
+  ["closing a client with many keys", revoke],
+  ["closing a client with many claims", byClient({ revokeLease: OTHER })],
+  ["a release that admits many waiters", byClient({ release: { lease: OWNER, claim: 1 } })],
+  ["an eviction", byLeader({ evictClient: { namespace: "shop", leaseId: OWNER.id, now: true } })],
+  ["the expiry of a lease", expiry(OWNER.id)],
+  ["the start and end of many TTLs", (store) => Buffer.concat([expiry()(store), expiry()(store), revoke(store)])],
+  [
+    "a deletion",
+    (store) =>
+      Buffer.concat([
+        byLeader({ deleteNamespace: { namespace: "shop", id: 1 } })(store),
+        expiry(OWNER.id, OTHER.id)(store),
+      ]),
+  ],
+])("%s is done in slices, with the same result and state as at once", (_, apply) => {
+  const [{ store, state }, { store: reference }] = [crowded(), crowded()];
+  const backlog = store.deferLongWork();
+  expect(apply(store)).toEqual(apply(reference));
+  expect(backlog.has("shop")).toBe(true);
+  while (!backlog.isEmpty()) {
+    const before = state.keys.size + state.queues.waiterCount;
+    backlog.runSlice();
+    expect(before - state.keys.size - state.queues.waiterCount).toBeLessThanOrEqual(SLICE_STEPS);
+  }
+  expect(snapshotOf(store).equals(snapshotOf(reference))).toBe(true);
+});
+
+test("the keys of a lease are removed in sorted order, as released versions remove them", () => {
+  const { store, state } = crowded();
+  revoke(store);
+  const removed = Array.from(state.history?.after(COUNT) ?? [], ({ changes }) => changes[0]?.key);
+  expect(removed).toEqual(Array.from({ length: COUNT }, (_, at) => keyOf(at + 1)).sort());
+});
+
+test.each<[string, (store: Store) => Uint8Array]>([
+  ["snapshot", snapshotOf],
+  ["command", byClient({ increment: { key: keyOf(9), by: 1 } })],
+])("a %s that cannot wait finishes the backlog first", (_, use) => {
+  const [{ store }, { store: reference }] = [crowded(), crowded()];
+  store.deferLongWork();
+  for (const each of [store, reference]) revoke(each);
+  expect(Buffer.compare(use(store), use(reference))).toBe(0);
+});
+
+test("during a backlog, renewals and other namespaces are served, and no read sees half of the change", () => {
+  const { leader, store } = crowded();
+  const held = leader.read("shop", { awaitClaim: { leaseId: OTHER.id, claim: 1 } }, 1000);
+  store.deferLongWork();
+  revoke(store);
+  const read = (namespace: string, query: StoreQuery) => {
+    const answers: ClientResponse[] = [];
+    const options = { namespace, waitMs: 0, isLinearizable: true, inTurn: atOnce };
+    leader.coordinator.open(storeQueries.encode(query), options, (answer) => answers.push(answer)).serve();
+    const [answer] = answers;
+    if (answer?.type !== "ok") return answer;
+    return storeResults.decode(answer.result)?.refusal ? "refused" : "served";
+  };
+  expect([read("shop", { countKeys: {} }), read("shop", { watch: {} })]).toEqual([NAMESPACE_BUSY, NAMESPACE_BUSY]);
+  expect([OWNER, OTHER].map((lease) => read("shop", { renewLease: { lease } }))).toEqual(["refused", "served"]);
+  expect(read("default", { countKeys: {} })).toBe("served");
+  leader.poll();
+  expect(held.response).toBeNull();
+  store.backlog.finish();
+  leader.poll();
+  expect(held.result?.claim?.token).toBe(9000);
+});
+
+test("a command of another namespace passes the backlog, and one of the same namespace waits for it", () => {
+  const { store, state } = crowded();
+  let nowMs = 0;
+  // Each slice takes a millisecond.
+  const runSlice = store.backlog.runSlice.bind(store.backlog);
+  store.backlog.runSlice = () => {
+    nowMs += 1;
+    runSlice();
+  };
+  const host = new StateMachineHost(new Sessions(null, store), new PendingProposals(0, () => 1), 0, {
+    nowMs: () => nowMs,
+  });
+  const entry = (index: number, namespace: string, command: ExtendedCommand) => {
+    const pipelining = { floor: 0, target: "extended" } as const;
+    const request = {
+      type: "propose",
+      clientId: 0,
+      sequence: 0,
+      command: extendedCommands.encode(command),
+      pipelining,
+      namespace,
+    } as const;
+    return { type: "command", index, term: 1, command: encodeEnvelope(request) } as const;
+  };
+  const put = { transaction: { writes: [{ key: keyOf(9) }] } };
+  host.apply([entry(1, "shop", { revokeLease: OWNER }), entry(2, "default", put), entry(3, "shop", put)]);
+  expect([host.appliedIndex, nowMs, state.isBusy]).toEqual([2, 5, true]);
+  for (; host.isBehind; host.apply([])) host.beginTurn();
+  expect([host.appliedIndex, state.keys.size]).toEqual([3, 1]);
+});
+
+test("many holders are probed over several polls", () => {
+  const leader = new StoreLeader();
+  for (let at = 0; at <= COUNT; at += 1) {
+    const lease = { id: leaseId(`c${at}`) };
+    leader.execute("default", { grantLease: { ...lease, ttlMs: 1000, presence: `_INBOX.${at}` } });
+    leader.execute("default", { acquire: { lease, claim: 1, name: "job", limit: COUNT } });
+  }
+  expect(new Set(leader.probed.splice(0)).size).toBe(COUNT);
+  leader.nowMs += 100;
+  leader.poll();
+  expect(leader.probed).toHaveLength(POLL_PROBES_MAX);
+});
