@@ -74,7 +74,9 @@ const isChange = (request: ListRequest | ChangeRequest): request is ChangeReques
 
 async function list(node: ManagedNode, request: ListRequest): Promise<ListingPage<object>> {
   const { host, store, coordinator } = node;
-  await resultOf((respond) => host.confirmLeader(respond));
+  // A listing must not show half of a large change.
+  do await resultOf((respond) => host.confirmLeader(respond));
+  while (!store.backlog.isEmpty);
   const ageOf: AgeOf = (revision) => coordinator.ageOf(revision);
   if (request.type === "namespaces")
     return namespacePage(store.namespaces, request.after, (each) => coordinator.watcherCountIn(each));

@@ -1,5 +1,5 @@
 /** A command that needs much stack, on real nodes in both thread modes and in a rescue of their folders. */
-import { readdirSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
@@ -19,9 +19,9 @@ async function cluster() {
   const broker = await startBroker({ port: 0 });
   onTestFinished(() => broker.close());
   const dataDir = join(await testFolder(), "n1");
-  const start = async (thread: "worker" | "same") => {
+  const start = async (thread: "worker" | "same", stateMachine = MODULE) => {
     const place = { cluster: { name: "c", size: 1 }, nats: { servers: broker.url }, dataDir };
-    const node = await startNode({ ...place, thread, stateMachine: MODULE, logLevel: "silent" });
+    const node = await startNode({ ...place, thread, stateMachine, logLevel: "silent" });
     onTestFinished(() => node.close());
     const failed = new Promise<GraftError>((resolve) => node.on("error", resolve));
     return { node, failed, ...node.client.machine<typeof definition>() };
@@ -57,10 +57,34 @@ test("a rescue keeps an acknowledged command that needs the stack of a worker", 
 test.each([
   ["same", FITS_A_WORKER],
   ["worker", FITS_NO_THREAD],
-] as const)('a node with thread: "%s" stops at a command that overflows its stack', async (thread, count) => {
-  const { commands, failed } = await (await cluster()).start(thread);
-  commands.spread(count).catch(() => undefined);
-  expect(await failed).toMatchObject(OVERFLOW);
+] as const)(
+  'a node with thread: "%s" refuses an input that overflows its stack, and stops at a state that does',
+  async (thread, count) => {
+    const { commands, failed } = await (await cluster()).start(thread);
+    await expect(commands.spread(count)).rejects.toMatchObject({ ...OVERFLOW, code: "INVALID_REQUEST" });
+    await commands.spread(1);
+    // Both are tried before either is applied.
+    void Promise.allSettled([commands.pad(count), commands.spread(1)]);
+    expect(await failed).toMatchObject(OVERFLOW);
+  },
+);
+
+test("a node that has stopped at a command names it, and starts with all its data once the handler is corrected", async () => {
+  const { start } = await cluster();
+  const { node, commands, failed } = await start("worker");
+  await commands.spread(1);
+  void Promise.allSettled([commands.pad(FITS_NO_THREAD), commands.spread(1)]);
+  expect((await failed).message).toMatch(/command "spread".*Correct its handler.*start the node with the new module/);
+  await node.close();
+
+  const corrected = join(await testFolder(), "corrected.mjs");
+  const text = readFileSync(MODULE, "utf8")
+    .replace("../../../../", new URL("../../../../", import.meta.url).href)
+    .replace("state.done +=", 'if (state.padding > 1000) throw new Error("too many"); state.done +=');
+  writeFileSync(corrected, text);
+  const again = await start("worker", corrected);
+  expect(await again.queries.done()).toBe(1);
+  await expect(again.commands.spread(1)).rejects.toMatchObject({ code: "MACHINE_REJECTED" });
 });
 
 test("a rescue in a worker changes nothing if it is not confirmed, a callback throws, or the module exits", async () => {

@@ -2,11 +2,15 @@
 import { defineMachine } from "../../../../dist/index.js";
 
 export default defineMachine({
-  initial: () => ({ done: 0 }),
+  initial: () => ({ done: 0, padding: 0 }),
   commands: {
     /** @param {number} count */
+    pad(state, count) {
+      state.padding = count;
+    },
+    /** @param {number} count */
     spread(state, count) {
-      state.done += Math.max(...Array(count).fill(1));
+      state.done += Math.max(...Array(count + state.padding).fill(1));
     },
   },
   queries: { done: (state) => state.done },

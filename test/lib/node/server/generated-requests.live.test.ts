@@ -138,6 +138,10 @@ describe.each(SAMPLED_SERVERS)("$name", ({ missing, start }) => {
       const subscribe = vi.spyOn(ClientLink.prototype, "subscribe");
       onTestFinished(() => subscribe.mockRestore());
       const errors: string[] = [];
+      // In production, this would end the thread of a node.
+      const onUncaught = (error: Error): number => errors.push(error.message);
+      process.on("uncaughtExceptionMonitor", onUncaught);
+      onTestFinished(() => void process.off("uncaughtExceptionMonitor", onUncaught));
       await ownCluster(3, {
         thread: "same",
         cluster: { name: "graft", size: 3 },
