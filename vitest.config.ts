@@ -15,17 +15,24 @@ const SIMULATION = "test/**/*.sim.test.ts";
 const LIVE = "test/**/*.live.test.ts";
 
 const QUICK_SIMULATION = "test/lab/simulator/seeds.sim.test.ts";
-const QUICK_LIVE = "test/e2e/{example,failover}.live.test.ts";
+const QUICK_LIVE = "test/{docs/walkthrough,e2e/coordination-examples,e2e/failover,e2e/nats-server}.live.test.ts";
+
+/** These live tests keep every core busy, or measure what a busy neighbour would change. */
+const ALONE = "test/long/{backup-cost,broker-load,live-scenarios,namespace-flood,namespaces,steady,why}.live.test.ts";
 
 /** The mutant runner sets this variable. Its runs share dist/, so they must not build. */
 const mutantEdits = process.env.GRAFT_MUTANT_EDITS;
+
+const live = {
+  // Many tests choose a fault or a TTL of one minute, so that it cannot end by itself before this limit does.
+  testTimeout: 60_000,
+  globalSetup: mutantEdits === undefined ? ["test/support/build-first.ts"] : [],
+};
 
 export default defineConfig(({ mode }) => ({
   root: import.meta.dirname,
   plugins: mutantEdits === undefined ? [] : [mutantPlugin(JSON.parse(mutantEdits))],
   test: {
-    // These limits only end a test that hangs. A busy machine must not reach them.
-    testTimeout: mode === "soak" ? 1_200_000 : 180_000,
     hookTimeout: 300_000,
     expect: { poll: POLL },
     maxWorkers: availableParallelism(),
@@ -44,6 +51,8 @@ export default defineConfig(({ mode }) => ({
           exclude: [SIMULATION, LIVE],
           // Loading the sources takes longer than most of these tests do, so the files share their modules.
           isolate: false,
+          setupFiles: ["test/support/restore-globals.ts"],
+          testTimeout: mode === "soak" ? 1_200_000 : 120_000,
           sequence: { groupOrder: 1 },
         },
       },
@@ -53,16 +62,29 @@ export default defineConfig(({ mode }) => ({
           // A simulation forbids real timers and randomness in its process, so each file has its own.
           name: "simulation",
           include: [mode === "quick" ? QUICK_SIMULATION : SIMULATION],
+          testTimeout: 1_200_000,
           sequence: { groupOrder: 2 },
         },
       },
       {
         extends: true,
         test: {
+          ...live,
           name: "live",
           include: [mode === "quick" ? QUICK_LIVE : LIVE],
-          globalSetup: mutantEdits === undefined ? ["test/support/build-first.ts"] : [],
+          exclude: [ALONE],
           sequence: { groupOrder: 3 },
+        },
+      },
+      {
+        extends: true,
+        test: {
+          ...live,
+          name: "live-alone",
+          include: mode === "quick" ? [] : [ALONE],
+          maxWorkers: 1,
+          maxConcurrency: 4,
+          sequence: { groupOrder: 4 },
         },
       },
     ],

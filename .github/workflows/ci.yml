@@ -4,6 +4,8 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 1 * * *"
 
 permissions:
   contents: read
@@ -15,7 +17,7 @@ jobs:
     container:
       image: node:20-bookworm
       options: --init --privileged
-    timeout-minutes: 60
+    timeout-minutes: ${{ github.event_name == 'schedule' && 330 || 90 }}
     steps:
       - uses: actions/checkout@v4
         with:
@@ -26,4 +28,11 @@ jobs:
           go-version-file: .ci/nats-server/go.mod
           cache: false
       - run: git config --global --add safe.directory "$PWD"
-      - run: .ci/run
+      - name: Gate
+        if: github.event_name != 'schedule'
+        run: .ci/run
+      - name: Nightly soak
+        if: github.event_name == 'schedule'
+        run: .ci/install && npm run soak -- --minutes 240
+        env:
+          GRAFT_CI: "1"

@@ -3,6 +3,10 @@ import { describe, expect, test } from "vitest";
 import { compare, interval } from "../../bench/compare.ts";
 import { BenchRecorder } from "../../bench/record.ts";
 import type { Better } from "../../bench/summary.ts";
+import { Rng } from "../../src/lab/scenario/rng.ts";
+import { SEED } from "../support/seed.ts";
+
+const rng = new Rng(`samples ${SEED}`);
 
 function spreadOf(samples: readonly number[], better: Better = "less") {
   const record = new BenchRecorder();
@@ -75,7 +79,7 @@ describe("the confidence interval of a percentile", () => {
   test("contains the true value in about 95% of trials", () => {
     let held = 0;
     for (let round = 0; round < 1_000; round += 1) {
-      const samples = Array.from({ length: 200 }, Math.random).sort((a, b) => a - b);
+      const samples = Array.from({ length: 200 }, () => rng.unit()).sort((a, b) => a - b);
       const { low, high } = interval(samples, 0.5);
       if (low <= 0.5 && 0.5 <= high) held += 1;
     }

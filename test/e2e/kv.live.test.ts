@@ -79,7 +79,7 @@ test("no acknowledged write is lost while the leader crashes again and again und
   for (const [key, value] of written)
     expect(Buffer.from((await client.get(key))?.value ?? []).toString(), key).toBe(String(value));
   await allApplied(cluster);
-}, 60_000);
+});
 
 test("a killed process comes back with all that it had acknowledged", async () => {
   const data = mkdtempSync(join(tmpdir(), "graft-data-"));
@@ -96,7 +96,7 @@ test("a killed process comes back with all that it had acknowledged", async () =
     running.child.kill("SIGKILL");
     await running.finished();
   }
-}, 60_000);
+});
 
 test("a value written before a graceful stop of the cluster is read after its restart", async () => {
   const data = mkdtempSync(join(tmpdir(), "graft-data-"));
@@ -115,7 +115,7 @@ test("a value written before a graceful stop of the cluster is read after its re
     expect((await running.finished()).code).toBe(0);
   }
   expect(reported[1]).toContain("你好");
-}, 30_000);
+});
 
 test("values, revisions and compare-and-set hold, also over a hand-over of leadership", async () => {
   const { cluster, client } = await clusterWithClient({ size: 3, timing: STEADY });
@@ -151,4 +151,4 @@ test("node dist/kv.js writes and reads over NATS", async () => {
   await expect(kv("get", "greeting")).rejects.toMatchObject({ code: 3 });
   running.child.kill("SIGINT");
   expect((await running.finished()).code).toBe(0);
-}, 30_000);
+});

@@ -5,7 +5,7 @@ import type { Cluster } from "../../src/lab/cluster/cluster.ts";
 import { startCluster } from "../../src/lab/cluster/cluster.ts";
 import { settledLeader } from "../support/live-cluster.ts";
 
-const TIMING = { electionTimeoutMinMs: 500, electionTimeoutMaxMs: 1000, heartbeatMs: 100 };
+const TIMING = { electionTimeoutMinMs: 1000, electionTimeoutMaxMs: 1500, heartbeatMs: 100 };
 
 async function cluster(options = {}): Promise<Cluster> {
   const running = await startCluster({ size: 3, timing: TIMING, logLevel: "silent", ...options });

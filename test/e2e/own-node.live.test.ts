@@ -89,7 +89,7 @@ describe.each(["same", "worker"] as const)("three nodes, thread: %s", (thread) =
 
   test("a closed leader stops serving, and restarts from its folder without a size and with its data", async () => {
     const { start } = await bench();
-    const nodes = await Promise.all(["n1", "n2", "n3"].map((id) => start(id, { thread })));
+    const nodes = await Promise.all(["n1", "n2", "n3"].map((id) => start(id, { thread, timing: STEADY })));
     const leader = await leaderOf(nodes[0] as RaftNode);
     const leading = nodes.find(({ id }) => id === leader) as RaftNode;
     await kvOf(leading).put("key", bytes("value"));
@@ -170,7 +170,7 @@ describe("an unsupervised node", () => {
   test("is refused with CLUSTER_FULL and the members' names if the cluster is complete", async () => {
     const { start } = await bench();
     const thread = "same";
-    const [, , third] = await Promise.all(["n1", "n2", "n3"].map((id) => start(id, { thread })));
+    const [, , third] = await Promise.all(["n1", "n2", "n3"].map((id) => start(id, { thread, timing: STEADY })));
     await leaderOf(third as RaftNode);
     await expect(start("n4", { thread })).rejects.toMatchObject({
       code: "CLUSTER_FULL",

@@ -18,10 +18,11 @@ import { testFolder, workerOptions } from "../support/live-cluster.ts";
 
 const PAUSES = 10;
 const HEARTBEAT_MS = 20;
+/** The leader must never be silent for this long, even on a busy machine. */
 const SHORT: Timing = {
   ...DEFAULT_TIMING,
-  electionTimeoutMinMs: 150,
-  electionTimeoutMaxMs: 300,
+  electionTimeoutMinMs: 500,
+  electionTimeoutMaxMs: 550,
   heartbeatMs: HEARTBEAT_MS,
 };
 /** A busy machine must not make those who are not frozen campaign. */
@@ -32,8 +33,6 @@ const QUIET: Logger = { debug: () => undefined, info: () => undefined, warn: () 
 function freeze(forMs: number): void {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, forMs);
 }
-
-const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 /** n1 and n2 in workers, n3 here; told of every announcement. */
 class Three {
@@ -116,7 +115,9 @@ test("a follower that is frozen for two election timeouts, ten times, reads the 
   for (let pause = 1; pause <= PAUSES; pause++) {
     const { heartbeats } = driver.report();
     freeze(2 * SHORT.electionTimeoutMaxMs);
-    while (driver.report().heartbeats < heartbeats + (2 * SHORT.electionTimeoutMaxMs) / HEARTBEAT_MS) await turn();
+    await expect
+      .poll(() => driver.report().heartbeats)
+      .toBeGreaterThanOrEqual(heartbeats + (2 * SHORT.electionTimeoutMaxMs) / HEARTBEAT_MS);
     expect(three.ofN3).toEqual([]);
     expect(driver.report()).toMatchObject({ role: "follower", leader, term });
   }

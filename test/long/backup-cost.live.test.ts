@@ -127,6 +127,8 @@ describe.skipIf(natsServerMissing || process.platform !== "linux")("on Linux wit
           expect(nodes.map(({ lines }) => lines.at(-1))).toContain("gained");
           return status;
         });
+      // Loading a large state can take longer than a poll waits.
+      await Promise.any(nodes.map((node) => node.shows("gained")));
       await settled();
       const pids = nodes.map(({ lines }) => Number(lines[0]));
       const runCommand = async (...args: string[]) => {

@@ -1,15 +1,18 @@
 import { fileURLToPath } from "node:url";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { type Graft, type KvChange, startNode } from "../../src/index.ts";
+import { Rng } from "../../src/lab/scenario/rng.ts";
 import { natsServerMissing, skipNote } from "../conformance/servers.ts";
 import { eventually } from "../support/eventually.ts";
 import { EXAMPLE } from "../support/nats-keys.ts";
 import { Program } from "../support/program.ts";
 import { repeats } from "../support/repeats.ts";
+import { SEED } from "../support/seed.ts";
 import { CLUSTER, MixedCluster } from "./upgrade-cluster.ts";
 
 const IDS = ["n1", "n2", "n3"];
 const REPLICAS = 10;
+const rng = new Rng(`kills ${SEED}`);
 const WATCHERS = repeats(25, 100);
 const LEADER_KILLS = repeats(2, 20);
 const CONCURRENT_CALLS = 256;
@@ -194,7 +197,7 @@ describe.skipIf(natsServerMissing)(`coordination${skipNote}`, { timeout: repeats
         expect(["n2", "n3"]).toContain(node.leader);
         return node.leader ?? "";
       });
-      const killAfter = 1 + Math.floor(Math.random() * CONCURRENT_CALLS);
+      const killAfter = 1 + rng.below(CONCURRENT_CALLS);
       let answers = 0;
       let killing: Promise<void> | undefined;
       const shouldGoOn = (): boolean => answers < 2 * CONCURRENT_CALLS;

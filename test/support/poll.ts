@@ -1,2 +1,2 @@
-/** How long and how often `expect.poll` and `eventually` try, in milliseconds. No test has a limit of its own. */
-export const POLL = { timeout: 120_000, interval: 50 };
+/** How long and how often `expect.poll` and `eventually` try, in milliseconds. A poll gives up before its test does, to show its last value. */
+export const POLL = { timeout: 50_000, interval: 50 };

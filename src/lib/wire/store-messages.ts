@@ -47,7 +47,6 @@ export type WatchMany = graft.store.v1.WatchMany.$Properties;
 export type Change = graft.store.v1.Change.$Properties;
 export type WatchResult = graft.store.v1.WatchResult.$Properties;
 export type Cursor = graft.store.v1.Cursor.$Properties;
-export type Limit = graft.store.v1.Limit.$Properties;
 export type StoreRefusal = graft.store.v1.Refusal.$Properties;
 
 export type LockKind = graft.store.v1.LockKind;

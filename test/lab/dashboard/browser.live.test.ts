@@ -1,11 +1,11 @@
 /**
- * Drives every control and story of the page in Chromium, and compares what the page shows with the cluster's API. The
- * tests share one cluster and one page, and each leaves the cluster healed.
+ * Drives every control and story of the page in Chromium, and compares what the page shows with the cluster's API.
+ * Each test has its own cluster and its own page.
  */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import type { Browser, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { CHROMIUM, launchChromium } from "../../../scripts/chromium.mjs";
 import { startDashboardCluster } from "../../../scripts/dashboard-cluster.mjs";
 import { openDashboard } from "../../../src/lab/dashboard/server.ts";
@@ -33,6 +33,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
 
     async function open(url: string): Promise<Page> {
       const opened = await browser.newPage({ viewport: { width: 1280, height: 800 }, locale: "en-US" });
+      onTestFinished(() => opened.close());
       opened.on("pageerror", (error) => problems.push(String(error.stack)));
       opened.on("console", (message) => /Failed to load/.test(message.text()) || problems.push(message.text()));
       opened.on("request", (request) => request.url().startsWith(new URL(url).origin) || problems.push(request.url()));
@@ -41,20 +42,21 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
     }
 
     beforeAll(async () => {
+      browser = await launchChromium();
+    });
+    beforeEach(async () => {
       // With these timeouts, a busy machine causes no election of its own.
-      [cluster, browser] = await Promise.all([
-        startDashboardCluster("--size", "3", "--election-timeout", "1200ms-1500ms"),
-        launchChromium(),
-      ]);
+      cluster = await startDashboardCluster("--size", "3", "--election-timeout", "1200ms-1500ms");
+      onTestFinished(() => cluster.stop());
       graft = await connect({ servers: cluster.nats, cluster: "graft", name: "tester" });
       operator = await openOperatorChannel({ servers: cluster.nats, cluster: "graft" });
+      onTestFinished(async () => void (await Promise.allSettled([graft.close(), operator.close()])));
       page = await open(cluster.url);
+      await agreesWithApi();
+      await count("#ring [data-kind=heartbeat]").toBeGreaterThan(0);
     });
     afterEach(() => expect(problems.splice(0)).toEqual([]));
-    afterAll(async () => {
-      await Promise.allSettled([graft?.close(), operator?.close(), browser?.close()]);
-      await cluster?.stop();
-    });
+    afterAll(() => browser?.close());
 
     const click = (name: string, on = page) => on.getByRole("button", { name, exact: true }).click();
     const tab = (name: string, on = page) => on.getByRole("tab", { name }).click();
@@ -121,8 +123,6 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
     }
 
     test("a new user crashes the leader, replays the election slowly, and sees why the winner won", async () => {
-      await agreesWithApi();
-      await count("#ring [data-kind=heartbeat]").toBeGreaterThan(0);
       const { node: old, term: oldTerm } = lastEvent("leaderChange");
       await click("Crash the leader");
       await expect.poll(() => lastEvent("why").why.previous).toBe(old);
@@ -343,7 +343,6 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       const attached = new Running(["dashboard", "--nats", cluster.nats, "--json"], {}, "graft");
       onTestFinished(() => void attached.child.kill("SIGKILL"));
       const other = await open(String((await attached.line(({ type }) => type === "dashboard")).url));
-      onTestFinished(() => other.close());
       await agreesWithApi(other);
       expect(await other.locator(".actions, #stories, form").filter({ visible: true }).count()).toBe(0);
       const { leader: old } = await status();
@@ -373,7 +372,6 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await shows("#lines").toContain("领导者");
       expect(await page.locator("#ring [data-kind]").count()).toBe(0);
       await expectAccessible();
-      await page.close();
     });
 
     test("the page says when its secret is wrong or its server is silent, and follows a new address", async () => {

@@ -1,6 +1,5 @@
 /** What tests of faults share: a cluster of real workers, a client, and waiting for what is to come. */
 
-import { setTimeout as sleep } from "node:timers/promises";
 import { onTestFinished } from "vitest";
 import { type Cluster, type ClusterOptions, startCluster } from "../../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../../src/lab/cluster/events.ts";
@@ -8,10 +7,11 @@ import type { KvClient } from "../../../src/lib/client/kv-client.ts";
 import { connectKv } from "../../../src/lib/client/session/connect.ts";
 import type { NodeId } from "../../../src/lib/raft/core/types.ts";
 import type { NodeReport } from "../../../src/lib/raft/driver/report.ts";
+import { eventually } from "../../support/eventually.ts";
 import { settledLeader } from "../../support/live-cluster.ts";
+import { POLL } from "../../support/poll.ts";
 
 const TIMING = { electionTimeoutMinMs: 500, electionTimeoutMaxMs: 900, heartbeatMs: 50 };
-const WAIT_MS = 15_000;
 
 export interface Bench {
   readonly cluster: Cluster;
@@ -70,7 +70,7 @@ export async function faultBench(options: Partial<ClusterOptions> = {}): Promise
           clearTimeout(timer);
           resolve(found);
         };
-        const timer = setTimeout(() => reject(new Error(`not told of: ${JSON.stringify(events)}`)), WAIT_MS);
+        const timer = setTimeout(() => reject(new Error(`not told of: ${JSON.stringify(events)}`)), POLL.timeout);
         checks.add(poll);
         poll();
       }),
@@ -83,19 +83,12 @@ export async function faultBench(options: Partial<ClusterOptions> = {}): Promise
   };
 }
 
-async function untilReport(
-  cluster: Cluster,
-  node: NodeId,
-  isWanted: (report: NodeReport) => boolean,
-): Promise<NodeReport> {
-  const untilMs = performance.now() + WAIT_MS;
-  for (;;) {
+const untilReport = (cluster: Cluster, node: NodeId, isWanted: (report: NodeReport) => boolean): Promise<NodeReport> =>
+  eventually(async () => {
     const report = await cluster.node(node).report();
-    if (isWanted(report)) return report;
-    if (performance.now() > untilMs) throw new Error(`${node} does not come to it: ${JSON.stringify(report)}`);
-    await sleep(10);
-  }
-}
+    if (!isWanted(report)) throw new Error(`${node} still reports ${JSON.stringify(report)}`);
+    return report;
+  });
 
 export const leads = (event: ClusterEvent): boolean => event.type === "leaderChange";
 

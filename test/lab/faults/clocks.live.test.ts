@@ -60,20 +60,19 @@ describe("a clock", () => {
 });
 
 test("a worker whose clock runs twice as fast gains uptime faster than the others, until it is healed", async () => {
-  const { cluster, followers } = await faultBench();
+  const { cluster, followers, until } = await faultBench();
   const [one = nobody(), other = nobody()] = followers;
-  const gain = async (untilMs: number): Promise<number> => {
+  const gain = async (forMs: number): Promise<number> => {
     const [fast, right] = await Promise.all([cluster.node(one).report(), cluster.node(other).report()]);
-    const endMs = performance.now() + untilMs;
-    while (performance.now() < endMs) await cluster.node(one).report();
+    await until(other, ({ uptimeMs }) => uptimeMs > right.uptimeMs + forMs);
     const [fastAfter, rightAfter] = await Promise.all([cluster.node(one).report(), cluster.node(other).report()]);
     return (fastAfter.uptimeMs - fast.uptimeMs) / (rightAfter.uptimeMs - right.uptimeMs);
   };
   await expect(cluster.node(one).clock({ rate: 2 })).rejects.toMatchObject({ code: "INVALID_OPTION" });
   await cluster.node(one).clock({ rate: 2, force: true });
-  expect(await gain(400)).toBeGreaterThan(1.5);
+  expect(await gain(1_500)).toBeGreaterThan(1.5);
   await cluster.heal();
-  expect(await gain(400)).toBeLessThan(1.5);
+  expect(await gain(1_500)).toBeLessThan(1.5);
 });
 
 test("a leader whose wall clock jumps ahead loses its lease, and a lease is granted again later", async () => {

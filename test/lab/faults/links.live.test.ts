@@ -94,10 +94,15 @@ test("a duplicating link delivers extra heartbeats until it is healed", async ()
   const { cluster, leader, followers } = bench;
   const [one = nobody()] = followers;
   const heartbeats = async (node: string): Promise<number> => (await cluster.node(node).report()).heartbeats;
+  // A busy machine can let more than 20 heartbeats pass, so the count is compared with the number that was sent.
+  const copiesPerHeartbeat = async (): Promise<number> => {
+    const sentBefore = await heartbeats(leader);
+    return (await growth(bench, heartbeats, one)) / ((await heartbeats(leader)) - sentBefore);
+  };
   await cluster.link(leader, one).duplicate(1, LASTING);
-  expect(await growth(bench, heartbeats, one)).toBeGreaterThan(30);
+  expect(await copiesPerHeartbeat()).toBeGreaterThan(1.5);
   await cluster.heal();
-  expect(await growth(bench, heartbeats, one)).toBeLessThan(30);
+  expect(await copiesPerHeartbeat()).toBeLessThan(1.5);
 });
 
 test("corrupted frames are counted as unauthenticated, and none is after heal", async () => {

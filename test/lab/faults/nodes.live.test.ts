@@ -3,10 +3,13 @@ import { expect, test } from "vitest";
 import type { ClusterEvent } from "../../../src/lab/cluster/events.ts";
 import { becomes, ended, faultBench, leads, nobody } from "./bench.ts";
 
+/** A fault must outlast the election that it causes, even if the votes split. */
+const LONGER_THAN_AN_ELECTION = "5s";
+
 test("a paused leader is replaced, and follows the new leader when the pause ends", async () => {
   const { cluster, leader, event, events, until } = await faultBench();
   const from = events.length;
-  await cluster.node(leader).pause("3s");
+  await cluster.node(leader).pause(LONGER_THAN_AN_ELECTION);
   let answered = false;
   const report = cluster
     .node(leader)
@@ -73,7 +76,7 @@ test("a slow event loop makes a node answer late, and healing ends the fault", a
 test("a disconnected leader says that it lost NATS, is replaced, and comes back by itself", async () => {
   const { cluster, leader, event, events, until } = await faultBench();
   const from = events.length;
-  await cluster.node(leader).disconnect("1s");
+  await cluster.node(leader).disconnect(LONGER_THAN_AN_ELECTION);
   await event(becomes(leader, "follower", "disconnected"), from);
   expect(await event(leads, from)).toMatchObject({ node: expect.not.stringMatching(leader) });
   expect(await cluster.node(leader).report()).toMatchObject({ connected: false, leader: null });
@@ -91,7 +94,7 @@ test("the broker announces a disconnected leader, so the followers need not wait
 test("a leader with a clogged connection is replaced, and follows the new leader when the clog ends", async () => {
   const { cluster, leader, event, events, until } = await faultBench();
   const from = events.length;
-  await cluster.node(leader).clog("1500ms");
+  await cluster.node(leader).clog(LONGER_THAN_AN_ELECTION);
   expect(await event(leads, from)).toMatchObject({ node: expect.not.stringMatching(leader) });
   await event(ended("clog"), from);
   const { connected } = await until(leader, (report) => report.leader === cluster.leader && report.leader !== leader);

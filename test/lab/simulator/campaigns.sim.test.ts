@@ -1,27 +1,23 @@
-/** A campaign of simulator seeds, with all kinds of faults. */
-import { availableParallelism } from "node:os";
+/** Campaigns of simulator seeds for every profile. */
 import { expect, test } from "vitest";
-import { seedFailureText } from "../../../src/cli/commands/simulate/command.ts";
-import { runCampaign } from "../../../src/lab/simulator/campaign.ts";
-import { repeats } from "../../support/repeats.ts";
+import { GREEDY_PROFILE, PROFILE_NAMES } from "../../../src/lab/simulator/faults/profiles.ts";
+import { SEED } from "../../support/seed.ts";
+import { expectNoViolation } from "./campaign.ts";
 
-const SEEDS = repeats(16, 2_000);
-/** A new thread needs longer to warm up than a few seeds need in this one. */
-const threads = repeats(1, availableParallelism());
+const SEEDS = 16;
 
-test(`a campaign of ${SEEDS} seeds finds no violation`, { timeout: 1_500_000 }, async () => {
-  const campaign = await runCampaign({ from: 1, count: SEEDS, nodes: null, threads, onProgress: () => undefined });
-  expect(campaign.failed === null ? "" : seedFailureText(campaign.failed, { nodes: null })).toBe("");
-  expect(campaign.seeds).toBe(SEEDS);
-  expect(Object.keys(campaign.faults).length).toBeGreaterThan(15);
-  expect(campaign.operations).toBeGreaterThan(1_000);
+test(`${SEEDS} seeds that draw their own profiles find no violation`, async () => {
+  const { faults, operations } = await expectNoViolation(null, SEEDS);
+  expect(Object.keys(faults).length).toBeGreaterThan(15);
+  expect(operations).toBeGreaterThan(1_000);
 });
 
-const GREEDY_SEEDS = repeats(6, 2_000);
-
-test(`a campaign of ${GREEDY_SEEDS} seeds with greedy clients finds no violation`, { timeout: 1_500_000 }, async () => {
-  const seeds = { from: 1, count: GREEDY_SEEDS, nodes: null, profile: "greedy" } as const;
-  const { failed, faults } = await runCampaign({ ...seeds, threads, onProgress: () => undefined });
-  expect(failed === null ? "" : seedFailureText(failed, seeds)).toBe("");
+test(`${SEEDS} seeds with all six kinds of greedy client find no violation`, async () => {
+  const { faults } = await expectNoViolation(GREEDY_PROFILE, SEEDS);
   expect(Object.keys(faults)).toHaveLength(6);
 });
+
+// A seed also decides the size and the timing of its cluster, so each profile gets other seeds.
+for (const [at, profile] of PROFILE_NAMES.filter((name) => name !== GREEDY_PROFILE).entries())
+  test(`${SEEDS} seeds of the profile ${profile} find no violation`, () =>
+    expectNoViolation(profile, SEEDS, SEED + 100 * (at + 1)));

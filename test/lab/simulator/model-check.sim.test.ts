@@ -36,7 +36,7 @@ describe("the model of an election of three servers", () => {
     expect({ depth, isCut }).toEqual({ depth: DEPTH, isCut: false });
     expect(states).toBeGreaterThan(100_000);
     expect(transitions).toBeGreaterThan(3 * states);
-    // Who leads the second term needs twelve events: those are seen in the gate.
+    // A leader of the second term needs twelve events. The soak searches that deep.
     expect(termsLed).toEqual([1]);
   });
 

@@ -1,5 +1,5 @@
 /**
- * Scenarios pass with further seeds, and fail with the mutants that name them in test/mutants/catalogue. Without GRAFT_FULL=1, only
+ * Scenarios pass with further seeds, and fail with the mutants that name them in test/mutants/catalogue. Outside the soak, only
  * a sample of each runs.
  */
 import { execFile } from "node:child_process";

@@ -24,10 +24,13 @@ afterEach(async () => {
 });
 
 const timing = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 300, heartbeatMs: 30 };
+/** This protocol has no PreVote, so one node that a busy machine holds up for an election timeout deposes the leader. */
+const steadyTiming = { ...timing, electionTimeoutMinMs: 750, electionTimeoutMaxMs: 1_500 };
 
 async function start(id: string, nats: GraftNodeOptions["nats"], size = 3): Promise<GraftNode> {
   const dataDir = join(folder, id);
-  const node = await startNode({ protocol: "graft", cluster: { name: "zy", size }, nats, dataDir, id, timing });
+  const own = { cluster: { name: "zy", size }, nats, dataDir, id, timing: size === 1 ? timing : steadyTiming };
+  const node = await startNode({ protocol: "graft", ...own });
   cleanups.push(() => node.close());
   return node;
 }

@@ -47,6 +47,7 @@ async function dismissed(at: number): Promise<{ readonly tries: number; readonly
     (event) => reported.push(event),
   );
   monitor.ended("n1", null, { how: "died", atMs: 0 });
+  await expect.poll(() => ward.isDismissed).toBe(true);
   await new Promise((resolve) => setTimeout(resolve, 150));
   monitor.close();
   return { tries: ward.tries, reported };
