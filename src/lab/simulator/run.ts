@@ -172,7 +172,7 @@ class SeedRun {
     const onBug = (error: unknown): void => checkers.report("client", `a client threw ${String(error)}`);
     this.#coordination = (hasCoordination ? drawNamespaces(rng.fork("namespaces")) : []).map((namespace, at) => {
       const own = rng.fork(at === 0 ? "coordination" : namespace);
-      return new CoordinationWorkload({ ...shared, namespace, rng: own, timing, checkers, callTimeoutMs });
+      return new CoordinationWorkload({ ...shared, cluster: this.#cluster, namespace, rng: own, timing, checkers, callTimeoutMs });
     });
     // The coordination workload replaces most of the plain clients, which limits the cost of a run.
     const clients = 2 + scale.below(5);
@@ -209,7 +209,7 @@ class SeedRun {
   async run(): Promise<void> {
     await this.#phases.form(this.voters, this.#leaseMs, this.#featureLevel);
     this.#tend(false);
-    if (!(await createNamespaces(this.#coordination, this.#cluster, this.#phases)))
+    if (!(await createNamespaces(this.#coordination, this.#phases)))
       return this.checkers.report("formation", "the namespaces were not created");
     for (const client of this.#clients) client.start();
     for (const workload of this.#coordination) workload.start();

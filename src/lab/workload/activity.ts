@@ -41,6 +41,8 @@ export interface ActivityDeps {
     requested(lock: string, claim: string): void;
     answered(lock: string, claim: string): void;
   };
+  /** Whether the namespace may have been absent at some time since the process started. */
+  readonly hasMetDeletion?: () => boolean;
   /** The TTL of the clients' leases. The durations of work are drawn around it. */
   readonly ttlMs: number;
   /** Aborts when the faults have ended. */
@@ -65,10 +67,24 @@ export const GIVEN_UP = new Error("the caller has given up");
 const EXPECTED: readonly ErrorCode[] = ["LOCK_LOST", "LEASE_EXPIRED", "FEATURE_NOT_ENABLED", "CLIENT_CLOSED"];
 
 /** Reports an error that no fault explains. Returns false, the result of a step that failed. */
-export function failed({ process, report }: ActivityDeps, error: unknown): false {
+export function failed({ process, report, hasMetDeletion }: ActivityDeps, error: unknown): false {
+  if (hasCode(error, "UNKNOWN_NAMESPACE") && hasMetDeletion?.()) return false;
   if (error !== GIVEN_UP && !isTemporary(error) && !EXPECTED.some((code) => hasCode(error, code)))
     report("client", `${process.name} threw ${String(error)}`);
   return false;
+}
+
+/** Calls `follow` again whenever the deletion of the namespace has ended it. */
+export async function acrossDeletions(deps: ActivityDeps, follow: () => Promise<void>): Promise<void> {
+  for (;;) {
+    try {
+      return await follow();
+    } catch (error) {
+      if (!hasCode(error, "UNKNOWN_NAMESPACE")) throw error;
+      failed(deps, error);
+    }
+    await deps.process.sleep(deps.ttlMs / 2);
+  }
 }
 
 /** Makes a put through `call`, and records it. Resolves to its revision, or to null if it failed. */

@@ -9,7 +9,7 @@ import { isLevelRefusal } from "../../lib/client/versions/refusals.ts";
 import type { Grant } from "../../lib/client/work.ts";
 import { SEMAPHORE_LIMIT_MAX } from "../../lib/store/limits.ts";
 import type { Rng } from "../scenario/rng.ts";
-import { type ActivityDeps, type CreateActivity, failed, GIVEN_UP, recordedPut } from "./activity.ts";
+import { type ActivityDeps, acrossDeletions, type CreateActivity, failed, GIVEN_UP, recordedPut } from "./activity.ts";
 
 const ELECTION = "election";
 
@@ -182,7 +182,7 @@ export const observer: CreateActivity = (deps) => {
     async step() {
       if (isObserving) return leader !== undefined;
       isObserving = true;
-      observe().catch((error: unknown) => {
+      acrossDeletions(deps, observe).catch((error: unknown) => {
         isObserving = failed(deps, error);
       });
       return false;

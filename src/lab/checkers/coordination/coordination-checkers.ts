@@ -62,7 +62,7 @@ export class CoordinationCheckers {
     }
     checkOnce(events, claims, DRIFT_MAX, as("once"));
     checkCallOrder(events, as("call order"));
-    if (areAllWritesReported) checkIncrements(events, as("increments"));
+    checkIncrements(events, areAllWritesReported, as("increments"));
     checkPrefixDeletes(events, as("prefix deletes"));
     checkWatches(events, areAllWritesReported, as("watch"));
     checkEarlyExpiry(events, claims, { driftMax: DRIFT_MAX, areAllWritesReported }, as("early expiry"));

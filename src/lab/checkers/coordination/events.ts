@@ -160,7 +160,15 @@ export interface RolledBack {
   readonly fromMs: number;
 }
 
+/** The deletion of the clients' namespace has begun. Report next that all its keys were deleted at `revision`. */
+export interface NamespaceDeleted {
+  readonly type: "namespace-deleted";
+  readonly atMs: number;
+  readonly revision: number;
+}
+
 export type CoordinationEvent =
+  | NamespaceDeleted
   | RolledBack
   | WorkFinished
   | OnceReturned

@@ -1,6 +1,6 @@
 /**
  * Checks the promises of `once`. A call returns only after some replica has finished the work. After a call has
- * reported that it ran the work, nobody runs it again for `keepMs`.
+ * reported that it ran the work, nobody runs it again for `keepMs`, unless the namespace is deleted.
  */
 import type { ReportViolation } from "../server-view.ts";
 import type { GrantedClaim } from "./claims.ts";
@@ -16,6 +16,7 @@ export function checkOnce(
   const names = new Map<string, string>();
   const finishedMs = new Map<string, number>();
   const finishedNames = new Set<string | undefined>();
+  const deletions = events.filter((event) => event.type === "namespace-deleted");
   for (const event of events) {
     if (event.type === "requested") names.set(event.claim, event.lock);
     if (event.type === "finished") {
@@ -29,8 +30,9 @@ export function checkOnce(
     const runner = claims.get(event.claim);
     if (!event.ran || runner === undefined) continue;
     const keptUntilMs = (finishedMs.get(runner.id) ?? 0) + event.keepMs / (1 + driftMax);
+    const forgottenAt = deletions.find(({ revision }) => revision > runner.token)?.revision ?? Number.POSITIVE_INFINITY;
     for (const { id, lock, token, grantedMs } of claims.values())
-      if (lock === name && token > runner.token && grantedMs < keptUntilMs)
+      if (lock === name && token > runner.token && token < forgottenAt && grantedMs < keptUntilMs)
         return report(`${id} ran ${name} again within ${event.keepMs} ms of its completion by ${runner.id}`);
   }
 }

@@ -1,12 +1,15 @@
 /**
  * Checks that `deletePrefix` deletes all keys that were written before the call and none that was written after it, returns their
- * number, and deletes nothing if it fails with another code than UNCERTAIN.
+ * number, and deletes nothing if it fails with another code than UNCERTAIN. The counts say nothing if the namespace was deleted
+ * between them.
  */
 import type { ReportViolation } from "../server-view.ts";
 import type { CoordinationEvent, PrefixDeleted } from "./events.ts";
 
 export function checkPrefixDeletes(events: readonly CoordinationEvent[], report: ReportViolation): void {
+  const deletions = events.filter((each) => each.type === "namespace-deleted");
   for (const event of events.filter((each) => each.type === "prefix-deleted")) {
+    if (deletions.some(({ atMs }) => event.calledMs <= atMs && atMs <= event.atMs)) continue;
     const problem = problemOf(event);
     if (problem !== null) return report(`the deletion of ${event.prefix} ${problem}`);
   }

@@ -29,6 +29,7 @@ export class Evidence {
     this.#checkers = checkers;
     this.store = new StoreRecorder(() => loop.nowMs, namespace);
     this.store.onChanges = (changes) => this.#written(changes);
+    this.store.onDeletion = (revision) => this.record({ type: "namespace-deleted", atMs: loop.nowMs, revision });
     this.store.onClaims = () => this.#checkForDeadlock();
     checkers.onExecuted.push((executed) => this.store.executes(executed));
   }

@@ -1,8 +1,6 @@
-/** Chooses the namespaces of a run, and acts as the operator who creates them and evicts clients. */
+/** Chooses the namespaces of a run, and creates them. */
 import { DEFAULT_NAMESPACE } from "../../../lib/raft/ports/store.ts";
-import { type LoggedStoreCommand, loggedCommands } from "../../../lib/wire/store-codec.ts";
 import type { Rng } from "../../scenario/rng.ts";
-import type { SimulatedCluster } from "../cluster.ts";
 import type { Phases } from "../phases.ts";
 import type { CoordinationWorkload } from "./workload.ts";
 
@@ -20,21 +18,14 @@ const CREATION_ATTEMPTS_MAX = 600;
 export const drawNamespaces = (rng: Rng): readonly string[] =>
   rng.chance(NAMESPACES_SHARE) ? rng.pick(PAIRS) : [DEFAULT_NAMESPACE];
 
-/** Hands a command to the leader, which may lose it. Returns false if there is no leader. */
-export function sendOperatorCommand({ leader }: SimulatedCluster, command: LoggedStoreCommand): boolean {
-  leader?.host?.input(() => leader.driver?.operatorHost.logCommand(loggedCommands.encode(command), () => undefined));
-  return leader !== null;
-}
-
-/** Resolves to whether all namespaces exist. Call this before the faults begin, so that every backup has them. */
+/** Resolves to whether all namespaces exist. Call this before the faults begin. */
 export async function createNamespaces(
   workloads: readonly CoordinationWorkload[],
-  cluster: SimulatedCluster,
   phases: Phases,
 ): Promise<boolean> {
-  const missing = (): CoordinationWorkload[] => workloads.filter(({ evidence }) => !evidence.store.exists);
+  const missing = (): CoordinationWorkload[] => workloads.filter(({ operator }) => !operator.isSettled);
   for (let attempt = 0; attempt < CREATION_ATTEMPTS_MAX && missing().length > 0; attempt += 1) {
-    for (const { namespace } of missing()) sendOperatorCommand(cluster, { createNamespace: { namespace } });
+    for (const { operator } of missing()) operator.poll();
     await phases.pass(CREATION_GAP_MS, () => missing().length === 0);
   }
   return missing().length === 0;

@@ -29,18 +29,22 @@ export interface RecordedClaim {
 }
 
 export class StoreRecorder {
+  readonly namespace: string;
+  /** The index of the entry that created the namespace. It is null while the namespace is absent or being deleted. */
+  id: number | null = null;
   /** The current value and revision of each key. */
   readonly entries = new Map<string, SeenChange>();
   /** Receives the changes of each command. */
   onChanges: (changes: readonly SeenChange[]) => void = () => undefined;
+  /** Called when a deletion of the namespace begins. `onChanges` then receives the deletion of all keys. */
+  onDeletion: (revision: number) => void = () => undefined;
   /** Called after each command that has added, granted or removed a claim. */
   onClaims: () => void = () => undefined;
   /** Each function is called once, when its key is next put. */
   readonly onNextPut = new Map<string, () => void>();
   readonly #nowMs: () => number;
-  readonly #namespace: string;
   readonly #store = new Store();
-  /** Null until the namespace is created. */
+  /** Null while the namespace is absent. */
   #state: StoreState | null = null;
   readonly #history = new History({ history: 1, position: 0, digest: 0 });
   /** In the order in which they joined their queues. */
@@ -50,12 +54,8 @@ export class StoreRecorder {
 
   constructor(nowMs: () => number, namespace: string) {
     this.#nowMs = nowMs;
-    this.#namespace = namespace;
+    this.namespace = namespace;
     this.#observe();
-  }
-
-  get exists(): boolean {
-    return this.#state !== null;
   }
 
   /** All claims so far, in the order in which they joined their queues. */
@@ -84,14 +84,14 @@ export class StoreRecorder {
 
   /** Called for each command that any node executes. */
   executes({ index, command, kind, namespace }: ExecutedCommand): void {
-    if (index <= this.#index || (kind !== "logged" && namespace !== this.#namespace)) return;
+    if (index <= this.#index || (kind !== "logged" && namespace !== this.namespace)) return;
     this.#index = index;
     const { position } = this.#history;
     if (kind === "leader") this.#store.applyLeaderCommand(command, index);
     else if (kind === "logged") this.#store.applyLoggedCommand(command, index);
     else if (kind === "extended") this.#store.applyExtendedCommand(command, index, namespace);
     else this.#store.apply(command, index);
-    if (this.#state === null) this.#observe();
+    if (kind === "logged") this.#observe();
     const decoded = kind === "client" || kind === "extended" ? extendedCommands.decode(command) : null;
     const acquire = decoded?.acquire ?? decoded?.acquireLocks;
     const added = acquire?.lease && this.#state?.queues.claim(acquire.lease.id, acquire.claim);
@@ -114,8 +114,15 @@ export class StoreRecorder {
     }
   }
 
+  /** Follows the creation, the deletion and the removal of the namespace. */
   #observe(): void {
-    this.#state = this.#store.namespaces.get(this.#namespace)?.state ?? null;
+    const namespace = this.#store.namespaces.get(this.namespace);
+    const id = namespace === null || namespace.isDeleting ? null : namespace.id;
+    if (this.id !== null && id !== this.id) this.#deleted();
+    this.id = id;
+    if ((namespace?.state ?? null) === this.#state) return;
+    this.#state = namespace?.state ?? null;
+    for (const claim of this.#claims.values()) claim.endedMs = Math.min(claim.endedMs, this.#nowMs());
     if (this.#state === null) return;
     this.#state.history = this.#history;
     this.#state.observer = {
@@ -123,6 +130,13 @@ export class StoreRecorder {
       leaseEnded: () => undefined,
       claimChanged: (claim) => this.#changedClaims.push(claim),
     };
+  }
+
+  #deleted(): void {
+    const revision = this.#index;
+    this.onDeletion(revision);
+    this.onChanges([...this.entries.keys()].map((key) => ({ key, revision, value: null })));
+    this.entries.clear();
   }
 
   #update(claim: Claim): void {

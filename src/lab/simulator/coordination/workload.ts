@@ -25,11 +25,14 @@ import type { Checkers } from "../checkers.ts";
 import type { Trace } from "../trace.ts";
 import { Evidence } from "./evidence.ts";
 import { MEMBER_PREFIX, member } from "./member-activity.ts";
+import { NamespaceOperator } from "./namespace-operator.ts";
+import type { SimulatedCluster } from "../cluster.ts";
 import { runOnce } from "./once-activity.ts";
 import { ClientProcess, type ProcessDeps, type SimulatedActivityDeps } from "./process.ts";
 
 export interface WorkloadDeps
   extends Pick<ProcessDeps, "loop" | "broker" | "clusterName" | "namespace" | "callTimeoutMs"> {
+  readonly cluster: SimulatedCluster;
   readonly rng: Rng;
   readonly timing: Timing;
   readonly trace: Trace;
@@ -63,6 +66,7 @@ interface Running {
 export class CoordinationWorkload {
   readonly namespace: string;
   readonly evidence: Evidence;
+  readonly operator: NamespaceOperator;
   readonly ttlMs: number;
   /** Describes what has not recovered yet. It is null once the run is complete. */
   missing: string | null = "the faults have not ended";
@@ -81,6 +85,8 @@ export class CoordinationWorkload {
     this.#deps = deps;
     this.namespace = namespace;
     this.evidence = new Evidence(loop, trace, checkers, namespace);
+    const report = (what: string): void => checkers.report("namespaces", what);
+    this.operator = new NamespaceOperator(deps.cluster, this.evidence.store, report);
     this.ttlMs = Math.ceil(Math.max(TTL_MS_MIN, timing.electionTimeoutMaxMs * rng.scaled(0.5, 2)));
     const kinds = rng.fork("kinds of claims");
     const plain = rng.pick(CLAIM_GROUPS);
@@ -108,12 +114,18 @@ export class CoordinationWorkload {
 
   start(): void {
     this.#tend();
+    if (this.namespace !== DEFAULT_NAMESPACE) this.#operate();
   }
 
   /** Called when the faults have ended. Dead processes stay dead. */
   end(): void {
     this.#phase = "calm";
     for (const { process, calm } of this.#running.values()) process.input(() => calm.abort(GIVEN_UP));
+  }
+
+  #operate(): void {
+    this.operator.poll();
+    this.#deps.loop.after(this.ttlMs / 4, () => this.#operate());
   }
 
   #tend(): void {
@@ -145,12 +157,14 @@ export class CoordinationWorkload {
     });
     trace.write(`${process.name} starts${process.releasesOnDisconnect ? " with releaseOnDisconnect" : ""}`);
     const calm = new AbortController();
+    const firstId = evidence.store.id;
     const deps: SimulatedActivityDeps = {
       ...{ process, store: evidence.store, prefix: "", ttlMs, calm: calm.signal, record },
       beginPut({ key, value }) {
         const id = evidence.puts.begin(process.name, key, { type: "put", value }, loop.nowMs);
         return (outcome) => evidence.puts.end(id, outcome, loop.nowMs);
       },
+      hasMetDeletion: () => !this.operator.isSettled || evidence.store.id !== firstId,
       nowMs: () => loop.nowMs,
       report: (checker, what) => checkers.report(checker, what),
     };
@@ -164,6 +178,7 @@ export class CoordinationWorkload {
   }
 
   #unsettled(): string | null {
+    if (!this.operator.isSettled) return `${this.namespace} has not been deleted and created again`;
     const { store } = this.evidence;
     const alive = [...this.#running.values()].filter(({ process }) => process.isAlive);
     const busy = alive.find(({ process, unfinished }) => unfinished > 0 || process.isClosing);

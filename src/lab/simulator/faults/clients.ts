@@ -1,7 +1,8 @@
 /** Faults of the processes of the coordination workload. Their durations are drawn around the TTL of a lease. */
 
+import { DEFAULT_NAMESPACE } from "../../../lib/raft/ports/store.ts";
 import { MEMBER_PREFIX, member } from "../coordination/member-activity.ts";
-import { sendOperatorCommand } from "../coordination/namespaces.ts";
+import { sendOperatorCommand } from "../coordination/namespace-operator.ts";
 import { runOnce } from "../coordination/once-activity.ts";
 import type { ClientProcess } from "../coordination/process.ts";
 import type { CoordinationWorkload } from "../coordination/workload.ts";
@@ -91,6 +92,13 @@ function faultsOf(tools: FaultTools, workload: CoordinationWorkload): FaultTable
     return true;
   }
 
+  /** The victim is often cut off, so that it misses the deletion and takes its lease, session and cursors to the new namespace. */
+  function recreateNamespace(victim: ClientProcess, forMs: number): boolean {
+    if (!workload.operator.recreate()) return false;
+    if (rng.chance(0.6)) rng.pick([cut, cut, delay])(victim, forMs);
+    return true;
+  }
+
   return {
     killClient: onVictim((victim, forMs) => (rng.chance(0.7) ? victim.die(0.1, false) : victim.die(forMs, true))),
     closeClient: onVictim((victim) => victim.close()),
@@ -101,6 +109,7 @@ function faultsOf(tools: FaultTools, workload: CoordinationWorkload): FaultTable
     clogClient: onVictim(({ link }, forMs) => link.clog(forMs)),
     // These runs are sure to be at feature level 3.
     ...(tools.coordination.length > 1 ? { evictClient: onVictim(evict) } : {}),
+    ...(workload.namespace === DEFAULT_NAMESPACE ? {} : { recreateNamespace: onVictim(recreateNamespace) }),
     ...(workload.has(member) ? { cutClientTwice: onVictim(cutTwice) } : {}),
     ...(workload.has(runOnce) ? { deafenAtCompletion } : {}),
   };
