@@ -4,7 +4,9 @@ import type { RecordedClient } from "../scenario/clients/recorded-client.ts";
 import type { Recorder } from "../scenario/clients/recorder.ts";
 import type { Rng } from "../scenario/rng.ts";
 import { type ActivityDeps, failed, GIVEN_UP, repeatActivity, type WorkloadProcess } from "../workload/activity.ts";
-import { election, lock, semaphore } from "../workload/claim-activities.ts";
+import { acquiring, election, lock, mixedLimits, readWrite, semaphore, severalNames } from "../workload/claim-activities.ts";
+import { conditional, mirroring } from "../workload/compared-activities.ts";
+import { COUNTERS, counting, sweeping, updating } from "../workload/extended-key-activities.ts";
 import { burst, expiring, transfer, watching } from "../workload/key-activities.ts";
 
 export interface CoordinationClientOptions extends Pick<ActivityDeps, "prefix" | "report"> {
@@ -12,17 +14,20 @@ export interface CoordinationClientOptions extends Pick<ActivityDeps, "prefix" |
   readonly recorder: Recorder;
   readonly rng: Rng;
   readonly isWatcher: boolean;
+  /** A deletion of a prefix that is interrupted leaves many keys, so only a namespace that is deleted later should have them. */
+  readonly deletesPrefixes: boolean;
   /** All clients that use the prefix. */
   readonly peers: readonly RecordedClient[];
   /** Aborts when the round is over. */
   readonly over: AbortSignal;
+  readonly evict: () => void;
   readonly onKilled: () => void;
 }
 
 export const CLIENT_TTL_MS = 1_000;
 
 /** The chance that a fault hits the holder of a claim. */
-const FAULT_CHANCE = 0.08;
+const FAULT_CHANCE = 0.04;
 
 /** The activities go on until the client has ended. */
 export function startActivities(options: CoordinationClientOptions): void {
@@ -45,17 +50,22 @@ export function startActivities(options: CoordinationClientOptions): void {
       else if (outcome.type === "refused" && outcome.code === "LOCK_LOST" && claim !== undefined)
         recorder.record({ type: "revoked", claim });
     },
-    queues: {
+  };
+  const queues: ActivityDeps["queues"] = {
       requested: (name, claim) => client.queued(name, claim),
       answered(name, claim) {
         client.answered(name, claim);
         client.queue(name, peers).catch((error: unknown) => failed(deps, error));
       },
-    },
   };
-  const watchers = options.isWatcher ? [watching([""])] : [];
-  for (const create of [lock, semaphore, election, expiring, burst, transfer, ...watchers])
-    void repeatActivity(create(deps), deps);
+  // A query shows a claim's place only if the claim waits for one lock.
+  for (const create of [lock, semaphore, readWrite, mixedLimits]) void repeatActivity(create({ ...deps, queues }), deps);
+  const others = [
+    ...[severalNames, acquiring, election, expiring, burst, transfer, conditional, counting, updating],
+    ...(options.isWatcher ? [watching([""])] : [watching(COUNTERS, "key"), mirroring]),
+    ...(options.deletesPrefixes ? [sweeping] : []),
+  ];
+  for (const create of others) void repeatActivity(create(deps), deps);
 }
 
 function processOf(client: RecordedClient, rng: Rng): WorkloadProcess {
@@ -72,12 +82,13 @@ function processOf(client: RecordedClient, rng: Rng): WorkloadProcess {
 }
 
 /** Starts a fault, and returns its duration. Most faults outlast the lease, so that the holder's next write is late. */
-function strike({ client, rng, onKilled }: CoordinationClientOptions): number {
+function strike({ client, rng, evict, onKilled }: CoordinationClientOptions): number {
   const forMs = CLIENT_TTL_MS * (0.5 + 2 * rng.unit());
   const kind = rng.unit();
-  if (kind < 0.4) client.process.clog(forMs);
-  else if (kind < 0.6) client.process.disconnect(forMs);
-  else if (kind < 0.8) client.pause(forMs);
+  if (kind < 0.35) client.process.clog(forMs);
+  else if (kind < 0.5) client.process.disconnect(forMs);
+  else if (kind < 0.7) client.pause(forMs);
+  else if (kind < 0.85) evict();
   else void client.kill().then(onKilled);
   return forMs;
 }

@@ -1,9 +1,9 @@
 /**
- * The part of a chaos run's load that uses locks, an election, keys that expire, transactions and watches.
+ * The part of a chaos run's load that uses locks, an election, keys that expire, counters, transactions and watches.
  *
  * The load runs in rounds. Each round has new clients, new names and its own checkers, which run when it ends. So a long
- * run needs no more memory than a short one, and reports a violation soon. Below feature level 2, the cluster refuses
- * all their calls except plain puts.
+ * run needs no more memory than a short one, and reports a violation soon. Every other round has a namespace of its own, which
+ * is deleted during the next round. The cluster refuses the calls that need a higher feature level than it has.
  */
 import { abortablePause, linkSignals, onAbort, sharedController } from "../../lib/client/signals.ts";
 import { within } from "../../lib/platform/deadline.ts";
@@ -15,6 +15,8 @@ import { noCounts, Recorder } from "../scenario/clients/recorder.ts";
 import { LiveClientProcess } from "../scenario/live/client-process.ts";
 import type { Rng } from "../scenario/rng.ts";
 import { LOCKS } from "../workload/claim-activities.ts";
+import { DEFAULT_NAMESPACE } from "../../lib/raft/ports/store.ts";
+import { ChaosOperator } from "./chaos-operator.ts";
 import { CLIENT_TTL_MS, startActivities } from "./coordination-client.ts";
 
 export interface CoordinationLoadOptions {
@@ -51,19 +53,27 @@ export class CoordinationLoad {
   readonly #options: CoordinationLoadOptions;
   readonly #ending = sharedController();
   readonly #running: Promise<void>;
+  readonly #operator: ChaosOperator;
   #rounds = 0;
+  /** That of the latest round. */
+  #namespace: string = DEFAULT_NAMESPACE;
 
   /** Starts the clients immediately. */
   constructor(options: CoordinationLoadOptions) {
     this.#options = options;
+    this.#operator = new ChaosOperator(options);
     this.#running = options.clients === 0 ? Promise.resolve() : this.#run();
   }
 
-  /** Stops the clients. Unless `withinMs` is 0, then checks that no lock of the last round stays taken for that long. */
+  /** Stops the clients. Unless `withinMs` is 0, then checks that no lock of the last round and no namespace stays for that long. */
   async end(withinMs: number): Promise<void> {
     this.#ending.abort();
     await this.#running;
     if (withinMs > 0 && this.counts.grants > 0) await this.#takeLocks(withinMs);
+    if (withinMs > 0)
+      for (const namespace of await this.#operator.deleteAll(AbortSignal.timeout(withinMs)))
+        this.#options.report("recovery", `the namespace ${namespace} could not be deleted after all faults were healed`);
+    await this.#operator.close();
   }
 
   get #prefix(): string {
@@ -80,13 +90,27 @@ export class CoordinationLoad {
   async #round(): Promise<void> {
     const { clients: count, nowMs, report } = this.#options;
     const over = sharedController();
+    const deleted = this.#operator.deleteAll(over.signal);
+    this.#namespace = `chaos-${this.#options.run}-round${this.#rounds}`;
+    if (this.#rounds % 2 === 0 || !(await this.#createNamespace())) this.#namespace = DEFAULT_NAMESPACE;
     const recorder = new Recorder(realClock, realClock.nowMs() - nowMs(), this.counts);
     const round: Round = { prefix: this.#prefix, recorder, clients: [], over: over.signal };
     const seats = Array.from({ length: Math.min(count, CLIENTS_MAX) }, (_, at) => this.#keepFilled(round, at + 1));
     await abortablePause(realClock, ROUND_MS, this.#ending.signal);
     over.abort();
-    await Promise.all(seats);
+    await Promise.all([...seats, deleted]);
     for (const { checker, what } of recorder.finish()) report(checker, what);
+  }
+
+  /** Resolves to whether clients can use the round's namespace. The permissions of NATS may allow only its creation. */
+  async #createNamespace(): Promise<boolean> {
+    if (!(await this.#operator.create(this.#namespace))) return false;
+    const { signal } = this.#ending;
+    const client = await this.#connect(`${this.#prefix}probe`, new Recorder(realClock, 0), false, signal);
+    if (client === null) return false;
+    const keys = await client.graft.kv.count({ signal }).catch(() => null);
+    await stop(client);
+    return keys !== null;
   }
 
   /** Runs one client at a time until the round is over. A client that is killed gets a successor. */
@@ -102,6 +126,8 @@ export class CoordinationLoad {
         ...{ client, recorder, prefix, over, report, peers: clients },
         rng: rng.fork(`${this.#rounds} ${seat} ${instance}`),
         isWatcher: seat <= WATCHERS,
+        deletesPrefixes: seat === 1 && this.#namespace !== DEFAULT_NAMESPACE,
+        evict: () => void this.#operator.evict(this.#namespace, name),
         onKilled: () => ended.abort(),
       });
       const { signal, unlink } = linkSignals(over, ended.signal);
@@ -118,7 +144,8 @@ export class CoordinationLoad {
     signal: AbortSignal,
   ): Promise<RecordedClient | null> {
     const { cluster, nats, report } = this.#options;
-    const options = { name, releaseOnDisconnect, ttlMs: CLIENT_TTL_MS, callTimeoutMs: CALL_TIMEOUT_MS };
+    const scope = this.#namespace === DEFAULT_NAMESPACE ? {} : { namespace: this.#namespace };
+    const options = { ...scope, name, releaseOnDisconnect, ttlMs: CLIENT_TTL_MS, callTimeoutMs: CALL_TIMEOUT_MS };
     while (!signal.aborted) {
       try {
         // Lease ids are drawn from `random`, and the same seed may be run twice on one cluster.

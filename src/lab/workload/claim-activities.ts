@@ -85,10 +85,13 @@ export function patience({ process, ttlMs, calm }: ActivityDeps, chance: number)
   return controller.signal;
 }
 
-/** The name and the limit of each lock. */
+const ACCOUNT_LOCKS = ["account0", "account1", "account2"];
+
+/** The name of each lock, and the lowest limit that its callers give. */
 export const LOCKS = [
   ["lock", 1],
   ["semaphore", 2],
+  ...["document", "pool", "acquired", ...ACCOUNT_LOCKS].map((name) => [name, 1] as const),
 ] as const;
 
 interface LockCall extends Pick<LockOptions, "mode" | "limit"> {
@@ -126,7 +129,7 @@ export const readWrite = locking((rng) => ({ names: ["document"], mode: rng.chan
 
 /** Takes one to three of three locks, in any order. */
 export const severalNames = locking((rng) => ({
-  names: rng.shuffled(["account0", "account1", "account2"]).slice(0, rng.pick([1, 2, 2, 3])),
+  names: rng.shuffled(ACCOUNT_LOCKS).slice(0, rng.pick([1, 2, 2, 3])),
   mode: rng.chance(0.3) ? "shared" : "exclusive",
 }));
 
@@ -141,6 +144,19 @@ export const mixedLimits: CreateActivity = (deps) => {
   const isTooEarly = (error: Error): boolean => hasCode(error, "INVALID_OPTION") && isLevelRefusal(error.cause);
   return { step: () => step().catch((error: Error) => (isTooEarly(error) ? false : Promise.reject(error))) };
 };
+
+/** Holds a lock from `locks.acquire` until `release`. */
+export const acquiring: CreateActivity = (deps) => ({
+  async step() {
+    const name = `${deps.prefix}acquired`;
+    const claim = requested(deps, name);
+    const held = await deps.process.graft.locks.acquire(name, { signal: patience(deps, 0.3) });
+    // A lock can be lost before its caller continues.
+    if (!held.lost.aborted) await work(deps, claim, held);
+    await held.release();
+    return true;
+  },
+});
 
 /** Campaigns until the process has led once after the faults, or has lost its patience. */
 export const election: CreateActivity = (deps) => ({

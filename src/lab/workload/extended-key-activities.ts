@@ -6,29 +6,41 @@ import { type ActivityDeps, type CreateActivity, failed, GIVEN_UP } from "./acti
 /** Amounts are drawn from so many that none repeats in a run, and the sum of a run is still a safe integer. */
 const AMOUNT_MAX = 2 ** 40;
 
+export const COUNTERS: readonly string[] = ["counter/0", "counter/1"];
+
 /** Calls several increments of shared counters without waiting for any of them, and aborts some. */
 export const counting: CreateActivity = (deps) => ({
   async step() {
     const { process } = deps;
     const calls: Promise<boolean>[] = [];
     for (let left = 1 + process.rng.below(5); left > 0; left--) {
-      calls.push(recordedIncrement(deps));
+      calls.push(recordedIncrement(deps, (key, by, signal) => process.graft.kv.increment(key, by, { signal })));
       if (process.rng.chance(0.5)) await process.sleep(process.rng.scaled(0.01, 5));
     }
     return !(await Promise.all(calls)).includes(false);
   },
 });
 
-async function recordedIncrement(deps: ActivityDeps): Promise<boolean> {
+/** Adds to the same counters by `kv.update`. */
+export const updating: CreateActivity = (deps) => ({
+  step: () =>
+    recordedIncrement(deps, async (key, by, signal) => {
+      const { kv } = deps.process.graft;
+      const written = await kv.update(key, (entry) => String((entry?.json<number>() ?? 0) + by), { signal });
+      return written.json<number>();
+    }),
+});
+
+async function recordedIncrement(deps: ActivityDeps, add: (key: string, by: number, signal: AbortSignal) => Promise<number>): Promise<boolean> {
   const { process, calm, nowMs, record } = deps;
-  const { graft, rng } = process;
-  const call = { key: `${deps.prefix}counter/${rng.below(2)}`, by: Math.round((rng.unit() - 0.5) * AMOUNT_MAX) };
+  const { rng } = process;
+  const call = { key: deps.prefix + rng.pick(COUNTERS), by: Math.round((rng.unit() - 0.5) * AMOUNT_MAX) };
   const calledMs = nowMs();
   record({ type: "increment", atMs: calledMs, ...call });
   const stop = new AbortController();
   if (!calm.aborted && rng.chance(0.2)) void process.sleep(rng.scaled(0.01, 500)).then(() => stop.abort(GIVEN_UP));
   try {
-    const sum = await graft.kv.increment(call.key, call.by, { signal: stop.signal });
+    const sum = await add(call.key, call.by, stop.signal);
     record({ type: "incremented", atMs: nowMs(), calledMs, ...call, sum });
     return true;
   } catch (error) {

@@ -37,7 +37,7 @@ export const burst: CreateActivity = (deps) => ({
 const balanceOf = (value: string | null): number => Number.parseInt(value ?? "", 10);
 
 /** The accounts are created in one transaction, so a reader sees none of them, or all with the same sum. */
-function checkSum({ process, report }: ActivityDeps, values: readonly (string | null)[]): void {
+export function checkSum({ process, report }: ActivityDeps, values: readonly (string | null)[]): void {
   const sum = values.reduce((total, value) => total + balanceOf(value), 0);
   if (values.length > 0 && sum !== ACCOUNTS.length * BALANCE)
     report("transactions", `${process.name} sees accounts with a sum of ${sum}: ${values.join(", ")}`);
@@ -70,9 +70,12 @@ export const transfer: CreateActivity = (deps) => ({
   },
 });
 
-/** Keeps a copy of one of `prefixes`, which must equal the store in the end. It sometimes stalls, or resumes from its cursor. */
+/**
+ * Keeps a copy of one of `prefixes`, which must equal the store in the end. It sometimes stalls, or resumes from its cursor.
+ * With the option "key", each of `prefixes` is a key with which no other key begins.
+ */
 export const watching =
-  (prefixes: readonly string[]): CreateActivity =>
+  (prefixes: readonly string[], option: "prefix" | "key" = "prefix"): CreateActivity =>
   (deps) => {
     const { process, ttlMs, calm, nowMs, record } = deps;
     const { graft, rng, name } = process;
@@ -81,7 +84,7 @@ export const watching =
     let cursor: string | null = null;
     let isWatching = false;
     async function watch(): Promise<void> {
-      for await (const batch of graft.kv.watch({ prefix, after: cursor })) {
+      for await (const batch of graft.kv.watch({ [option]: prefix, after: cursor })) {
         const changes = changesOf(batch);
         record({ type: batch.type, atMs: nowMs(), watcher: name, prefix, changes });
         cursor = batch.cursor;

@@ -22,7 +22,7 @@ test("the first seeds together use every coordination feature and inject every k
     ...['"isExpired":true', '"ran":true', '"ran":false', '"type":"reset"', '"type":"changes"', '"rolled-back"'],
     ...["kill", "close", "pause", "cut", "delay", "disconnect", "clog"].map((fault) => `fault ${fault}Client`),
     ...["fault cutClientTwice", "fault deafenAtCompletion", "/status", "fault evictClient", " shop1#", " billing1#"],
-    "with releaseOnDisconnect",
+    ...["with releaseOnDisconnect", "fault recreateNamespace", '"namespace-deleted"'],
   ];
   for (let seed = 1; seed <= 100 && missing.length > 0; seed++) {
     const lines: string[] = [];

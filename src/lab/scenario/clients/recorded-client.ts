@@ -19,6 +19,7 @@ import { changesOf, type Recorder } from "./recorder.ts";
 export interface RecordedClientOptions {
   /** Unique among all clients of the cluster. */
   readonly name: string;
+  readonly namespace?: string;
   readonly ttlMs?: number;
   readonly callTimeoutMs: number;
   readonly releaseOnDisconnect: boolean;

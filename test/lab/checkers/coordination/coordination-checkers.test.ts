@@ -296,6 +296,34 @@ describe("increments", () => {
   ])("reports an increment that %s", (_, events) => {
     expect(brokenBy(...events)).toEqual(["increments"]);
   });
+
+  it("accepts a counter that starts over only if its namespace was deleted", () => {
+    const history = [call(1, 1), call(10, 10), values(1)];
+    const after = [written({ key: "n", revision: 2, value: null }), written({ key: "n", revision: 3, value: "10" })];
+    expect(brokenBy(...history, { type: "namespace-deleted", atMs: 0, revision: 2 }, after)).toEqual([]);
+    expect(brokenBy(...history, after)).toEqual(["increments"]);
+  });
+
+  /** A watcher gets the first value in its reset, and the others as changes. */
+  const watched = (watcher: string, ...sums: number[]): CoordinationEvent[] =>
+    sums.map((sum, at) => ({
+      ...{ atMs: 0, watcher, prefix: "n", changes: [{ key: "n", revision: at + 1, value: `${sum}` }] },
+      type: at === 0 ? "reset" : "changes",
+    }));
+
+  it("without the store's history, accepts calls that several watchers or none have seen", () => {
+    const calls = [call(1, 1), call(10, 11), call(100, 111), call(1000, 1111)];
+    expect(broken([...calls, watched("v", 11, 111), watched("w", 11, 111)])).toEqual([]);
+  });
+
+  it.each<[string, Events]>([
+    ["counted twice", [call(1), watched("w", 0, 1, 2)]],
+    ["was acknowledged and lost", [call(1, 1), call(10), watched("w", 0, 10)]],
+    ["overwrote another that no watcher saw", [call(1, 1), call(10, 10)]],
+    ["was refused and counted", [call(1, null), watched("w", 0, 1)]],
+  ])("without the store's history, reports an increment that %s", (_, events) => {
+    expect(broken(events)).toEqual(["increments"]);
+  });
 });
 
 describe("prefix deletes", () => {
