@@ -15,9 +15,15 @@ import { natsServerMissing } from "../conformance/servers.ts";
 
 /** `bundledWith` lists the development dependencies that the release needs for its bundles. The others are large. */
 const RELEASES = {
-  "0.1.0": { commit: "2ca22b85f79dfc5d6509e544a8729e9c65617fd2", bundledWith: ["esbuild"] },
+  "0.1.0": { commit: "2ca22b85f79dfc5d6509e544a8729e9c65617fd2", script: ".ci/build.mjs", bundledWith: ["esbuild"] },
   "0.2.0": {
     commit: "d01bc5472699188e7e0cad7536325643a466a07b",
+    script: ".ci/build.mjs",
+    bundledWith: ["esbuild", "@jridgewell/sourcemap-codec", "string-width", "uplot"],
+  },
+  "0.3.0": {
+    commit: "93c15a27d9e7019c787c292febdb11f5b24a00b0",
+    script: "scripts/build.mjs",
     bundledWith: ["esbuild", "@jridgewell/sourcemap-codec", "string-width", "uplot"],
   },
 } as const;
@@ -66,14 +72,14 @@ export const libraryUrl = async (version: Version): Promise<string> =>
 export const releasedLibrary = async (release: Release): Promise<Library> => import(await libraryUrl(release));
 
 async function buildRelease(release: Release): Promise<void> {
-  const { commit, bundledWith } = RELEASES[release];
+  const { commit, script, bundledWith } = RELEASES[release];
   // The sources are unpacked outside the repository, where its node_modules cannot be found.
   const sources = await mkdtemp(join(tmpdir(), "graft-released-"));
   try {
     await run("git", ["archive", "--output", join(sources, "sources.tar"), commit], { cwd: ROOT });
     await run("tar", ["-xf", "sources.tar"], { cwd: sources });
     await install(sources, bundledWith);
-    await run(process.execPath, [".ci/build.mjs", "--bundles"], { cwd: sources });
+    await run(process.execPath, [script, "--bundles"], { cwd: sources });
     await addToCache(sources, packageOf(release));
   } finally {
     await rm(sources, { recursive: true, force: true });

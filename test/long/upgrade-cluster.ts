@@ -230,7 +230,7 @@ export class MixedCluster {
   }
 
   /** Connects a coordination client. Version 0.1.0 has none. */
-  async connect(options: Partial<ConnectOptions> = {}, version: "0.2.0" | "current" = "current"): Promise<Graft> {
+  async connect(options: Partial<ConnectOptions> = {}, version: Exclude<Version, "0.1.0"> = "current"): Promise<Graft> {
     const library = version === "current" ? { connect } : await releasedLibrary(version);
     const graft = await library.connect({
       cluster: CLUSTER,

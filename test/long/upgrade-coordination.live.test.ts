@@ -3,7 +3,6 @@
  * versions hold locks, ephemeral keys and watches, and the current client tries the calls that the release lacks.
  */
 import { join } from "node:path";
-import { setTimeout as pause } from "node:timers/promises";
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { clusterStatus, connectOperator, type Graft, type Operator, restore } from "../../src/index.ts";
 import { eventually } from "../support/eventually.ts";
@@ -11,37 +10,15 @@ import { testFolder } from "../support/live-cluster.ts";
 import { distOf, releasedLibrary, releasedMissing, releasedSkipNote } from "./released.ts";
 import { CLUSTER, MixedCluster } from "./upgrade-cluster.ts";
 import { extendedChecks } from "./upgrade-extended.ts";
-import { Holder } from "./upgrade-holder.ts";
+import { expectRenewals, Holder, LONG_TTL_MS } from "./upgrade-holder.ts";
 import { keyChecks } from "./upgrade-keys.ts";
 import { Load } from "./upgrade-load.ts";
 import { lockChecks } from "./upgrade-locks.ts";
 
 const CONFIGURATION = new URL("../released/fixtures/nats-server-d01bc547.conf", import.meta.url);
 const IDS = ["n1", "n2", "n3"];
-const VERSIONS = ["0.2.0", "current"] as const;
 /** The writes of each client between two steps. */
 const ROUNDS = 10;
-/** No pause of a busy machine costs a holder this lease. */
-const LONG_TTL_MS = 120_000;
-/** A busy machine can cost a client a short lease. The next TTL is then tried. */
-const SHORT_TTLS_MS = [600, 2_500, 10_000];
-
-/** Checks that the leader understands the renewals of both versions: a client of each holds a lock for longer than its TTL. */
-const expectRenewals = (cluster: MixedCluster): Promise<unknown> =>
-  Promise.all(
-    VERSIONS.map(async (version) => {
-      for (const ttlMs of SHORT_TTLS_MS) {
-        const graft = await cluster.connect({ ttlMs }, version);
-        try {
-          return await graft.locks.request(`renewed/${version}`, () => pause(1.25 * ttlMs));
-        } catch (error) {
-          if (ttlMs === SHORT_TTLS_MS.at(-1)) throw error;
-        } finally {
-          await graft.close();
-        }
-      }
-    }),
-  );
 
 const entriesOf = async ({ kv }: Graft): Promise<string[]> =>
   (await kv.list()).items.map((entry) => `${entry.key} ${entry.revision} ${entry.string()}`);
@@ -98,14 +75,14 @@ describe.skipIf(releasedMissing)(`an upgrade from version 0.2.0${releasedSkipNot
         await cluster.makeLeader("n3");
         await cluster.restartAs("n1", "current");
       },
-      "the upgraded node leads two old ones": () => cluster.makeLeader("n1").then(() => expectRenewals(cluster)),
+      "the upgraded node leads two old ones": () => cluster.makeLeader("n1").then(() => expectRenewals(cluster, "0.2.0")),
       "it is rolled back while the others are still old": () => cluster.restartAs("n1", "0.2.0"),
       "it is upgraded again": () => cluster.restartAs("n1", "current"),
       "a second node is upgraded": () => cluster.restartAs("n2", "current"),
       "the last old node leads two upgraded ones": async () => {
         await cluster.makeLeader("n3");
         const checks = features.map((feature) => feature.whileMixed("n3", true));
-        await Promise.all([expectRenewals(cluster), expectHealthyAtLevel2(cluster), ...checks]);
+        await Promise.all([expectRenewals(cluster, "0.2.0"), expectHealthyAtLevel2(cluster), ...checks]);
       },
       "an upgraded node leads the last old one": async () => {
         await cluster.makeLeader("n1");
@@ -115,7 +92,7 @@ describe.skipIf(releasedMissing)(`an upgrade from version 0.2.0${releasedSkipNot
         await cluster.makeLeader("n3");
         await cluster.restartAs("n3", "current");
         await cluster.atNewestLevel(IDS);
-        await Promise.all([expectRenewals(cluster), ...features.map((feature) => feature.afterwards())]);
+        await Promise.all([expectRenewals(cluster, "0.2.0"), ...features.map((feature) => feature.afterwards())]);
       },
     };
     for (const [name, step] of Object.entries(steps)) {

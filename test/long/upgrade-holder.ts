@@ -1,7 +1,32 @@
 /** A client that holds a lock, an ephemeral key and a watch of all keys, and notices if it loses any of them. */
+
 import { expect } from "vitest";
-import type { Graft, Grant, KvChange } from "../../src/index.ts";
+import type { ConnectOptions, Graft, Grant, KvChange } from "../../src/index.ts";
 import { eventually } from "../support/eventually.ts";
+import { setTimeout as pause } from "node:timers/promises";
+import type { MixedCluster } from "./upgrade-cluster.ts";
+
+/** No pause of a busy machine costs a holder this lease. */
+export const LONG_TTL_MS = 120_000;
+/** A busy machine can cost a client a short lease. The next TTL is then tried. */
+const SHORT_TTLS_MS = [600, 2_500, 10_000];
+
+/** Checks that the leader understands the renewals of both versions: a client of each holds a lock for longer than its TTL. */
+export const expectRenewals = (cluster: MixedCluster, release: "0.2.0" | "0.3.0", options: Partial<ConnectOptions> = {}): Promise<unknown> =>
+  Promise.all(
+    ([release, "current"] as const).map(async (version) => {
+      for (const ttlMs of SHORT_TTLS_MS) {
+        const graft = await cluster.connect({ ...options, ttlMs }, version);
+        try {
+          return await graft.locks.request(`renewed/${version}`, () => pause(1.25 * ttlMs));
+        } catch (error) {
+          if (ttlMs === SHORT_TTLS_MS.at(-1)) throw error;
+        } finally {
+          await graft.close();
+        }
+      }
+    }),
+  );
 
 export class Holder {
   readonly graft: Graft;

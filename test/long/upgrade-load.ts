@@ -24,6 +24,7 @@ export class Load {
   /** The rounds that `progress` waits for. */
   #targets: readonly number[] = [];
   #isStopped = false;
+  #resumed: Promise<unknown> = Promise.resolve();
 
   /** Starts one worker for each element of `clients`. A client may be listed several times. */
   constructor(clients: readonly KvClient[]) {
@@ -42,6 +43,12 @@ export class Load {
     const isDone = (): boolean => this.#rounds.every((done, worker) => done >= (this.#targets[worker] ?? 0));
     await eventually(() => expect(this.#errors.length > 0 || isDone(), "the clients make progress").toBe(true));
     this.#throwFirstError();
+  }
+
+  /** Begins no further round until `work` has ended. */
+  async paused(work: () => Promise<void>): Promise<void> {
+    this.#resumed = work();
+    await this.#resumed;
   }
 
   /** Waits for the calls in flight. Throws the first error that a worker has met. */
@@ -83,6 +90,7 @@ export class Load {
       expect(entry?.revision, `the revision of ${key}, read after its write`).toBe(outcome.revision);
       this.#rounds[worker] = round;
       if (round >= (this.#targets[worker] ?? 0)) await pause(PAUSE_MS);
+      await this.#resumed;
     }
   }
 

@@ -1,13 +1,17 @@
 /**
- * No name that the released version (commit 2ca22b8) exports may be lost. Types do not exist at run time, so they are looked up in
+ * No name that a released version exports may be lost. Types do not exist at run time, so they are looked up in
  * the API report, which `npm run check:api` keeps equal to the code.
  */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import * as client from "../../src/client.ts";
 import * as graft from "../../src/index.ts";
+import * as lab from "../../src/lab/index.ts";
+
 
 const words = (text: string): string[] => text.trim().split(/\s+/);
 
+/** The names of version 0.1.0. */
 const VALUES = words(`
   DEFAULT_TIMING GraftError KvClient connectClient connectKv connectMembers isGraftError runChaos startCluster
   startNode
@@ -24,13 +28,33 @@ const TYPES = words(`
   StateHash StateMachine StateMachineFactory Term TimelineEntry Timing Why WhyCause WhyEvidence
 `);
 
-test("every released function, class and constant is still exported", () => {
-  expect(VALUES.filter((name) => !(name in graft))).toEqual([]);
+/** The names of version 0.3.0, from its modules and its API reports. */
+const LATER: Record<"values" | "types", Record<string, string>> & { errorCodes: string } = JSON.parse(
+  readFileSync(new URL("fixtures/93c15a27/exports.json", import.meta.url), "utf8"),
+);
+
+const reportOf = (name: string): string => readFileSync(new URL(`../../scripts/api/${name}.api.md`, import.meta.url), "utf8");
+
+test.each([
+  ["graft-ts", "0.1.0", VALUES, graft],
+  ["graft-ts", "0.3.0", words(LATER.values.index ?? ""), graft],
+  ["graft-ts/client", "0.3.0", words(LATER.values.client ?? ""), client],
+  ["graft-ts/lab", "0.3.0", words(LATER.values.lab ?? ""), lab],
+])("%s still exports every function, class and constant of version %s", (_entry, _version, names, module) => {
+  expect(names.filter((name) => !(name in module))).toEqual([]);
 });
 
-test("every released type is still exported", () => {
-  const report = readFileSync(new URL("../../scripts/api/graft-ts.api.md", import.meta.url), "utf8");
-  const exports = report.matchAll(/^export (?:(?:abstract )?class |interface |type |\{ (?:\w+ as )?)(\w+)/gm);
+test.each([
+  ["graft-ts", "0.1.0", TYPES],
+  ["graft-ts", "0.3.0", words(LATER.types.index ?? "")],
+  ["graft-ts-lab", "0.3.0", words(LATER.types.lab ?? "")],
+])("the API report %s still has every type of version %s", (report, _version, names) => {
+  const exports = reportOf(report).matchAll(/^export (?:(?:abstract )?class |interface |type |\{ (?:\w+ as )?)(\w+)/gm);
   const exported = new Set([...exports].map(([, name]) => name));
-  expect(TYPES.filter((name) => !exported.has(name))).toEqual([]);
+  expect(names.filter((name) => !exported.has(name))).toEqual([]);
+});
+
+test("every error code of version 0.3.0 still exists", () => {
+  const [codes = ""] = /^export type ErrorCode =.*?";$/ms.exec(reportOf("graft-ts")) ?? [];
+  expect(words(LATER.errorCodes).filter((code) => !codes.includes(`"${code}"`))).toEqual([]);
 });

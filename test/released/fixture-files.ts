@@ -44,9 +44,12 @@ export function okResponse(bytes: Uint8Array): OkResponse {
 /** Returns a function that sends a request in hex to the cluster `fixture`. */
 export async function rawClient(
   servers: string,
+  namespace = "default",
 ): Promise<(subject: "propose" | "read", exchange: Exchange) => Promise<OkResponse>> {
-  const nats = await connect({ servers });
+  const [inboxPrefix, root] =
+ namespace === "default" ? ["_INBOX", "graft.fixture"] : [`graft-ns.fixture.${namespace}`, `graft.fixture.ns.${namespace}`];
+  const nats = await connect({ servers, inboxPrefix });
   onTestFinished(() => nats.close());
   return async (subject, { request }) =>
-    okResponse((await nats.request(`graft.fixture.${subject}`, fromHex(request), { timeout: 5_000 })).data);
+    okResponse((await nats.request(`${root}.${subject}`, fromHex(request), { timeout: 5_000 })).data);
 }

@@ -7,8 +7,8 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect as connectNats } from "nats";
 import { expect, onTestFinished, test } from "vitest";
-import { connect, type Graft, type LockState, type Member, restore, startNode } from "../../src/index.ts";
-import { startBroker } from "../../src/lab/broker/server.ts";
+import { type Graft, type LockState, type Member, restore } from "../../src/index.ts";
+import { clusterOn } from "./fixture-cluster.ts";
 import { replay } from "../../src/lab/simulator/replay.ts";
 import { parseObservation } from "../../src/lib/operations/diagnostics/leader-change/parse.ts";
 import { decodeRecording } from "../../src/lib/operations/diagnostics/recorder/recording.ts";
@@ -50,20 +50,7 @@ interface Manifest {
 
 const { manifest, unzipped, dataFolderOf } = fixturesOf<Manifest>("d01bc547");
 const { clusterId, voters, operator } = manifest;
-
-/** Starts a node on each folder, and connects a client. */
-async function clusterOn(folders: readonly string[]) {
-  const broker = await startBroker({ port: 0 });
-  onTestFinished(() => broker.close());
-  const servers = broker.url;
-  const stateMachine = new URL("stock-machine.mjs", import.meta.url);
-  const options = { cluster: { name: "fixture" }, nats: { servers }, stateMachine, logLevel: "silent" } as const;
-  const nodes = await Promise.all(folders.map((dataDir) => startNode({ ...options, dataDir })));
-  for (const node of nodes) onTestFinished(() => node.close());
-  const graft = await connect({ cluster: "fixture", servers, callTimeoutMs: 20_000 });
-  onTestFinished(() => graft.close());
-  return { servers, nodes, graft };
-}
+const OPTIONS = { stateMachine: new URL("stock-machine.mjs", import.meta.url) };
 
 /** Checks the state that a restore keeps too. */
 async function expectState(graft: Graft, entries: readonly string[]): Promise<void> {
@@ -85,7 +72,7 @@ test("the data folders hold snapshot files 3 with data of version 2, and the env
 });
 
 test("a cluster starts on the data folders with its keys, claims, sessions, cursors and state machine", async () => {
-  const { servers, nodes, graft } = await clusterOn(await Promise.all(voters.map(({ id }) => dataFolderOf(id))));
+  const { servers, nodes, graft } = await clusterOn(await Promise.all(voters.map(({ id }) => dataFolderOf(id))), OPTIONS);
   for (const node of nodes) expect(await node.report()).toMatchObject({ clusterId, voters });
   expect(await graft.locks.query()).toMatchObject(manifest.locks);
 
@@ -127,7 +114,7 @@ test.each([
   ["a backup is restored", restoredBackup],
   ["a restored folder opens", () => dataFolderOf("restored")],
 ])("%s without its ephemeral keys, and a TTL in it runs out", async (_, folder) => {
-  const { graft } = await clusterOn([await folder()]);
+  const { graft } = await clusterOn([await folder()], OPTIONS);
   await expect.poll(() => graft.kv.get("soon")).toBeNull();
   await expectState(
     graft,

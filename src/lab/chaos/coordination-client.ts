@@ -4,7 +4,15 @@ import type { RecordedClient } from "../scenario/clients/recorded-client.ts";
 import type { Recorder } from "../scenario/clients/recorder.ts";
 import type { Rng } from "../scenario/rng.ts";
 import { type ActivityDeps, failed, GIVEN_UP, repeatActivity, type WorkloadProcess } from "../workload/activity.ts";
-import { acquiring, election, lock, mixedLimits, readWrite, semaphore, severalNames } from "../workload/claim-activities.ts";
+import {
+  acquiring,
+  election,
+  lock,
+  mixedLimits,
+  readWrite,
+  semaphore,
+  severalNames,
+} from "../workload/claim-activities.ts";
 import { conditional, mirroring } from "../workload/compared-activities.ts";
 import { COUNTERS, counting, sweeping, updating } from "../workload/extended-key-activities.ts";
 import { burst, expiring, transfer, watching } from "../workload/key-activities.ts";
@@ -52,14 +60,15 @@ export function startActivities(options: CoordinationClientOptions): void {
     },
   };
   const queues: ActivityDeps["queues"] = {
-      requested: (name, claim) => client.queued(name, claim),
-      answered(name, claim) {
-        client.answered(name, claim);
-        client.queue(name, peers).catch((error: unknown) => failed(deps, error));
-      },
+    requested: (name, claim) => client.queued(name, claim),
+    answered(name, claim) {
+      client.answered(name, claim);
+      client.queue(name, peers).catch((error: unknown) => failed(deps, error));
+    },
   };
   // A query shows a claim's place only if the claim waits for one lock.
-  for (const create of [lock, semaphore, readWrite, mixedLimits]) void repeatActivity(create({ ...deps, queues }), deps);
+  for (const create of [lock, semaphore, readWrite, mixedLimits])
+    void repeatActivity(create({ ...deps, queues }), deps);
   const others = [
     ...[severalNames, acquiring, election, expiring, burst, transfer, conditional, counting, updating],
     ...(options.isWatcher ? [watching([""])] : [watching(COUNTERS, "key"), mirroring]),

@@ -9,13 +9,13 @@ import { abortablePause, linkSignals, onAbort, sharedController } from "../../li
 import { within } from "../../lib/platform/deadline.ts";
 import { realClock } from "../../lib/platform/real-clock.ts";
 import type { NatsAccess } from "../../lib/raft/ports/nats.ts";
+import { DEFAULT_NAMESPACE } from "../../lib/raft/ports/store.ts";
 import { outcomeOfError } from "../scenario/client-call.ts";
 import { RecordedClient } from "../scenario/clients/recorded-client.ts";
 import { noCounts, Recorder } from "../scenario/clients/recorder.ts";
 import { LiveClientProcess } from "../scenario/live/client-process.ts";
 import type { Rng } from "../scenario/rng.ts";
 import { LOCKS } from "../workload/claim-activities.ts";
-import { DEFAULT_NAMESPACE } from "../../lib/raft/ports/store.ts";
 import { ChaosOperator } from "./chaos-operator.ts";
 import { CLIENT_TTL_MS, startActivities } from "./coordination-client.ts";
 
@@ -72,7 +72,10 @@ export class CoordinationLoad {
     if (withinMs > 0 && this.counts.grants > 0) await this.#takeLocks(withinMs);
     if (withinMs > 0)
       for (const namespace of await this.#operator.deleteAll(AbortSignal.timeout(withinMs)))
-        this.#options.report("recovery", `the namespace ${namespace} could not be deleted after all faults were healed`);
+        this.#options.report(
+          "recovery",
+          `the namespace ${namespace} could not be deleted after all faults were healed`,
+        );
     await this.#operator.close();
   }
 

@@ -172,7 +172,15 @@ class SeedRun {
     const onBug = (error: unknown): void => checkers.report("client", `a client threw ${String(error)}`);
     this.#coordination = (hasCoordination ? drawNamespaces(rng.fork("namespaces")) : []).map((namespace, at) => {
       const own = rng.fork(at === 0 ? "coordination" : namespace);
-      return new CoordinationWorkload({ ...shared, cluster: this.#cluster, namespace, rng: own, timing, checkers, callTimeoutMs });
+      return new CoordinationWorkload({
+        ...shared,
+        cluster: this.#cluster,
+        namespace,
+        rng: own,
+        timing,
+        checkers,
+        callTimeoutMs,
+      });
     });
     // The coordination workload replaces most of the plain clients, which limits the cost of a run.
     const clients = 2 + scale.below(5);

@@ -31,7 +31,10 @@ export const updating: CreateActivity = (deps) => ({
     }),
 });
 
-async function recordedIncrement(deps: ActivityDeps, add: (key: string, by: number, signal: AbortSignal) => Promise<number>): Promise<boolean> {
+async function recordedIncrement(
+  deps: ActivityDeps,
+  add: (key: string, by: number, signal: AbortSignal) => Promise<number>,
+): Promise<boolean> {
   const { process, calm, nowMs, record } = deps;
   const { rng } = process;
   const call = { key: deps.prefix + rng.pick(COUNTERS), by: Math.round((rng.unit() - 0.5) * AMOUNT_MAX) };

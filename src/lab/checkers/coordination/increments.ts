@@ -31,7 +31,8 @@ export function checkIncrements(
     const { key, revision, before, sum } = change;
     const name = nameOf(key, sum - before);
     if (!called.has(name)) return report(`${key} went from ${before} to ${sum} at ${revision}, which no call explains`);
-    if ((executed.get(name) ?? change).revision !== revision) return report(`${name} was executed again at ${revision}`);
+    if ((executed.get(name) ?? change).revision !== revision)
+      return report(`${name} was executed again at ${revision}`);
     executed.set(name, change);
   }
   /** The call that has replaced each value of a counter. */

@@ -3,9 +3,10 @@
  * each is repeated until it has had its effect. Creations are also sent while a deletion goes on, so that the name is taken again as
  * early as the cluster allows.
  */
+
+import { type LoggedStoreCommand, loggedCommands } from "../../../lib/wire/store-codec.ts";
 import type { ReportViolation } from "../../checkers/server-view.ts";
 import type { SimulatedCluster } from "../cluster.ts";
-import { type LoggedStoreCommand, loggedCommands } from "../../../lib/wire/store-codec.ts";
 import type { StoreRecorder } from "./store-record.ts";
 
 /** Hands a command to the leader, which may lose it. Returns false if there is no leader. */

@@ -19,10 +19,7 @@ export const drawNamespaces = (rng: Rng): readonly string[] =>
   rng.chance(NAMESPACES_SHARE) ? rng.pick(PAIRS) : [DEFAULT_NAMESPACE];
 
 /** Resolves to whether all namespaces exist. Call this before the faults begin. */
-export async function createNamespaces(
-  workloads: readonly CoordinationWorkload[],
-  phases: Phases,
-): Promise<boolean> {
+export async function createNamespaces(workloads: readonly CoordinationWorkload[], phases: Phases): Promise<boolean> {
   const missing = (): CoordinationWorkload[] => workloads.filter(({ operator }) => !operator.isSettled);
   for (let attempt = 0; attempt < CREATION_ATTEMPTS_MAX && missing().length > 0; attempt += 1) {
     for (const { operator } of missing()) operator.poll();

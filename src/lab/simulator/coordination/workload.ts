@@ -22,11 +22,11 @@ import {
 import { counting, sweeping } from "../../workload/extended-key-activities.ts";
 import { BANK_PREFIX, burst, expiring, transfer, watching } from "../../workload/key-activities.ts";
 import type { Checkers } from "../checkers.ts";
+import type { SimulatedCluster } from "../cluster.ts";
 import type { Trace } from "../trace.ts";
 import { Evidence } from "./evidence.ts";
 import { MEMBER_PREFIX, member } from "./member-activity.ts";
 import { NamespaceOperator } from "./namespace-operator.ts";
-import type { SimulatedCluster } from "../cluster.ts";
 import { runOnce } from "./once-activity.ts";
 import { ClientProcess, type ProcessDeps, type SimulatedActivityDeps } from "./process.ts";
 

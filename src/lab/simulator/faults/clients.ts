@@ -19,8 +19,13 @@ export function clientFaults(tools: FaultTools): FaultTable {
 
 function faultsOf(tools: FaultTools, workload: CoordinationWorkload): FaultTable {
   const { rng, loop } = tools;
+  const { namespace, operator } = workload;
+  const isDeletable = namespace !== DEFAULT_NAMESPACE;
 
-  /** Strikes a process, with a bias towards those that hold a claim. */
+  /**
+   * Strikes a process, with a bias towards those that hold a claim. Its namespace is sometimes deleted and created meanwhile, so that
+   * it misses both, and takes its lease, its session and its cursors to the new namespace.
+   */
   const onVictim = (strike: (victim: ClientProcess, forMs: number) => unknown) => (): string | null => {
     const { ttlMs } = workload;
     const processes = workload.processes.filter(({ isSpared }) => !isSpared);
@@ -29,7 +34,9 @@ function faultsOf(tools: FaultTools, workload: CoordinationWorkload): FaultTable
     const victim = rng.pick(holders.length > 0 && rng.chance(0.7) ? holders : processes);
     const forMs = ttlMs * rng.between(0.5, 3);
     victim.busyUntilMs = loop.nowMs + forMs;
-    return strike(victim, forMs) === false ? null : `${victim.name} for ${Math.round(forMs)} ms`;
+    if (strike(victim, forMs) === false) return null;
+    const isDeleted = isDeletable && rng.chance(0.35) && operator.recreate();
+    return `${victim.name} for ${Math.round(forMs)} ms${isDeleted ? `, while ${namespace} is deleted` : ""}`;
   };
 
   function cut({ hostName }: ClientProcess, forMs: number): void {
@@ -81,21 +88,13 @@ function faultsOf(tools: FaultTools, workload: CoordinationWorkload): FaultTable
   /** Only a client whose work is fenced is evicted at once. The leader is sometimes replaced before the lease has run out. */
   function evict({ name, releasesOnDisconnect }: ClientProcess, forMs: number): boolean {
     const { cluster } = tools;
-    const { namespace, evidence } = workload;
-    const leaseId = evidence.store.leaseIdsOf(name).at(-1);
+    const leaseId = workload.evidence.store.leaseIdsOf(name).at(-1);
     const now = releasesOnDisconnect && rng.chance(0.5);
     if (leaseId === undefined || !sendOperatorCommand(cluster, { evictClient: { namespace, leaseId, now } }))
       return false;
     const transfer = ({ leader } = cluster): void =>
       leader?.host?.input(() => void leader.driver?.transferLeadership(null).catch(() => undefined));
     if (rng.chance(0.4)) tools.later(rng.scaled(0.1, forMs / 3), () => transfer());
-    return true;
-  }
-
-  /** The victim is often cut off, so that it misses the deletion and takes its lease, session and cursors to the new namespace. */
-  function recreateNamespace(victim: ClientProcess, forMs: number): boolean {
-    if (!workload.operator.recreate()) return false;
-    if (rng.chance(0.6)) rng.pick([cut, cut, delay])(victim, forMs);
     return true;
   }
 
@@ -109,7 +108,7 @@ function faultsOf(tools: FaultTools, workload: CoordinationWorkload): FaultTable
     clogClient: onVictim(({ link }, forMs) => link.clog(forMs)),
     // These runs are sure to be at feature level 3.
     ...(tools.coordination.length > 1 ? { evictClient: onVictim(evict) } : {}),
-    ...(workload.namespace === DEFAULT_NAMESPACE ? {} : { recreateNamespace: onVictim(recreateNamespace) }),
+    ...(isDeletable ? { recreateNamespace: () => (operator.recreate() ? namespace : null) } : {}),
     ...(workload.has(member) ? { cutClientTwice: onVictim(cutTwice) } : {}),
     ...(workload.has(runOnce) ? { deafenAtCompletion } : {}),
   };

@@ -1,0 +1,123 @@
+/**
+ * The current code reads what version 0.3.0 wrote. The fixtures come from `write-level-3-fixtures.mjs` and must never change.
+ *
+ * Namespaces, their sessions, deletions, evictions, counters and all kinds of claims are both in the snapshots and in the logs.
+ */
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { connect, connectOperator, type Graft, type LockState, type Member, restore } from "../../src/index.ts";
+import { statusFrom } from "../../src/lib/operations/operator/node-status.ts";
+import { realFileSystem } from "../../src/lib/storage/file-system.ts";
+import { readFolder } from "../../src/lib/storage/read-folder.ts";
+import { createCodec } from "../../src/lib/wire/codec.ts";
+import { fromHex, toHex } from "../lib/wire/bytes.ts";
+import { testFolder } from "../support/live-cluster.ts";
+import { clusterOn } from "./fixture-cluster.ts";
+import { type Exchange, fixturesOf, okResponse, rawClient } from "./fixture-files.ts";
+
+interface NamespaceFixture {
+  /** The key, the revision and the value in hex of every entry. */
+  readonly entries: readonly string[];
+  readonly locks: readonly LockState[];
+  /** A cursor of the prefix `late/`, and the key, the revision and the kind of each change after it. */
+  readonly cursor: string;
+  readonly changes: readonly string[];
+  /** Requests of released clients and the responses of the released leader, in hex. The commands are increments. */
+  readonly commands: Record<"inSnapshot" | "inLog", Exchange>;
+  readonly reads: Record<"get" | "count" | "list" | "locks", Exchange>;
+}
+
+interface Manifest {
+  readonly clusterId: string;
+  readonly voters: readonly Member[];
+  readonly namespaces: Record<"default" | "shop", NamespaceFixture>;
+  /** The operator's lists of namespaces and clients, and the leader's reply to `status`. */
+  readonly listed: readonly object[];
+  readonly clients: readonly object[];
+  readonly status: string;
+  /** Messages between the nodes, in hex. */
+  readonly frames: readonly string[];
+}
+
+const { manifest, dataFolderOf } = fixturesOf<Manifest>("93c15a27");
+const { clusterId, voters } = manifest;
+const ACCESS = { cluster: "fixture", callTimeoutMs: 30_000 };
+
+/** Checks the state that a restore keeps too. */
+async function expectState(graft: Graft, entries: readonly string[]): Promise<void> {
+  await using mirror = await graft.kv.mirror();
+  expect([...mirror].map(([key, { revision, value }]) => `${key} ${revision} ${toHex(value)}`)).toEqual(entries);
+  for (const name of ["early", "late"]) expect(await graft.once(name, () => undefined)).toMatchObject({ ran: false });
+  expect(await graft.kv.increment("counter")).toBe(15);
+}
+
+test("the data folders are at feature level 3, and hold a snapshot and the envelopes 4 to 7 after it", async () => {
+  const { recovered, snapshots, configuration, close } = await readFolder(realFileSystem, await dataFolderOf("a"));
+  await close();
+  const later = recovered.entries.filter(({ index }) => index > (snapshots.latest?.last.index ?? index));
+  const envelopes = new Set(later.flatMap((entry) => (entry.type === "command" ? [entry.command[0]] : [])));
+  expect([configuration?.featureLevel, envelopes]).toEqual([3, new Set([4, 5, 6, 7])]);
+});
+
+test("a cluster starts on the data folders with the keys, claims, sessions and cursors of each namespace", async () => {
+  const { servers, nodes } = await clusterOn(await Promise.all(voters.map(({ id }) => dataFolderOf(id))));
+  for (const node of nodes) expect(await node.report()).toMatchObject({ clusterId, voters });
+  const operator = await connectOperator({ ...ACCESS, servers });
+  onTestFinished(() => operator.close());
+  expect(await operator.namespaces()).toMatchObject(manifest.listed);
+  expect(await operator.clients()).toMatchObject(manifest.clients);
+
+  for (const [namespace, { locks, cursor, changes, commands, reads, entries }] of Object.entries(manifest.namespaces)) {
+    await using graft = await connect({ ...ACCESS, servers, namespace });
+    expect(await graft.locks.query()).toMatchObject(locks);
+    const { value: batch } = await graft.kv.watch({ prefix: "late/", after: cursor }).next();
+    const seen = batch?.type === "changes" ? batch.changes : [];
+    expect(seen.map((one) => `${one.key} ${one.revision} ${one.type === "put" ? "put" : one.cause}`)).toEqual(changes);
+
+    const send = await rawClient(servers, namespace);
+    // An increment that is sent again gets its first response, and does not count a second time.
+    for (const command of Object.values(commands))
+      await expect.poll(() => send("propose", command)).toEqual(okResponse(fromHex(command.response)));
+    for (const read of Object.values(reads))
+      await expect.poll(() => send("read", read)).toMatchObject({ result: okResponse(fromHex(read.response)).result });
+    await expectState(graft, entries);
+
+    const isFree = (name: string, options = {}): Promise<boolean> =>
+      graft.locks.request(name, { ...options, ifAvailable: true }, (lock) => lock !== null);
+    expect(await isFree("document", { mode: "shared" })).toBe(true);
+    expect([await isFree("document"), await isFree("pool", { limit: 3 })]).toEqual([false, false]);
+  }
+});
+
+async function restoredBackup(): Promise<string> {
+  const file = join(import.meta.dirname, "fixtures/93c15a27/fixture.backup.gz");
+  return (await restore(file, { dataDir: join(await testFolder(), "restored"), maxTtlMs: 0 })).folder;
+}
+
+test.each([
+  ["a backup is restored", restoredBackup],
+  ["a restored folder opens", () => dataFolderOf("restored")],
+])("%s with its namespaces and without its leases, and the deletions in it are completed", async (_, folder) => {
+  const { servers } = await clusterOn([await folder()]);
+  const operator = await connectOperator({ ...ACCESS, servers });
+  onTestFinished(() => operator.close());
+  const shop = { name: "shop", leases: 0, limits: { storeBytes: 2 ** 27, sessions: 77 } };
+  await expect.poll(() => operator.namespaces()).toMatchObject([{ name: "default", leases: 0 }, shop]);
+  for (const [namespace, { entries }] of Object.entries(manifest.namespaces)) {
+    await using graft = await connect({ ...ACCESS, servers, namespace });
+    const kept = entries.filter((entry) => !entry.includes("/ephemeral "));
+    await expectState(graft, kept);
+  }
+});
+
+test("the frames of feature level 3 are read and written again unchanged", () => {
+  const codec = createCodec();
+  const frames = manifest.frames.map((hex) => codec.decode(fromHex(hex))).flatMap((one) => (one.ok ? one.frame : []));
+  expect(frames.map((frame) => toHex(codec.encode(frame)))).toEqual(manifest.frames);
+  const marked = frames.flatMap(({ message }) => (message?.featureLevel === 3 ? message.body.type : []));
+  expect(marked.sort()).toEqual(["appendEntries", "heartbeat", "installSnapshot"]);
+});
+
+test("the reply to `status` is read whole", () => {
+  expect({ type: "status", ...statusFrom(Buffer.from(manifest.status)) }).toEqual(JSON.parse(manifest.status));
+});
