@@ -75,7 +75,8 @@ describe.skipIf(releasedMissing)(`an upgrade from version 0.2.0${releasedSkipNot
         await cluster.makeLeader("n3");
         await cluster.restartAs("n1", "current");
       },
-      "the upgraded node leads two old ones": () => cluster.makeLeader("n1").then(() => expectRenewals(cluster, "0.2.0")),
+      "the upgraded node leads two old ones": () =>
+        cluster.makeLeader("n1").then(() => expectRenewals(cluster, "0.2.0")),
       "it is rolled back while the others are still old": () => cluster.restartAs("n1", "0.2.0"),
       "it is upgraded again": () => cluster.restartAs("n1", "current"),
       "a second node is upgraded": () => cluster.restartAs("n2", "current"),

@@ -1,9 +1,9 @@
 /** A client that holds a lock, an ephemeral key and a watch of all keys, and notices if it loses any of them. */
 
+import { setTimeout as pause } from "node:timers/promises";
 import { expect } from "vitest";
 import type { ConnectOptions, Graft, Grant, KvChange } from "../../src/index.ts";
 import { eventually } from "../support/eventually.ts";
-import { setTimeout as pause } from "node:timers/promises";
 import type { MixedCluster } from "./upgrade-cluster.ts";
 
 /** No pause of a busy machine costs a holder this lease. */
@@ -12,7 +12,11 @@ export const LONG_TTL_MS = 120_000;
 const SHORT_TTLS_MS = [600, 2_500, 10_000];
 
 /** Checks that the leader understands the renewals of both versions: a client of each holds a lock for longer than its TTL. */
-export const expectRenewals = (cluster: MixedCluster, release: "0.2.0" | "0.3.0", options: Partial<ConnectOptions> = {}): Promise<unknown> =>
+export const expectRenewals = (
+  cluster: MixedCluster,
+  release: "0.2.0" | "0.3.0",
+  options: Partial<ConnectOptions> = {},
+): Promise<unknown> =>
   Promise.all(
     ([release, "current"] as const).map(async (version) => {
       for (const ttlMs of SHORT_TTLS_MS) {

@@ -8,7 +8,6 @@ import * as client from "../../src/client.ts";
 import * as graft from "../../src/index.ts";
 import * as lab from "../../src/lab/index.ts";
 
-
 const words = (text: string): string[] => text.trim().split(/\s+/);
 
 /** The names of version 0.1.0. */
@@ -33,7 +32,8 @@ const LATER: Record<"values" | "types", Record<string, string>> & { errorCodes: 
   readFileSync(new URL("fixtures/93c15a27/exports.json", import.meta.url), "utf8"),
 );
 
-const reportOf = (name: string): string => readFileSync(new URL(`../../scripts/api/${name}.api.md`, import.meta.url), "utf8");
+const reportOf = (name: string): string =>
+  readFileSync(new URL(`../../scripts/api/${name}.api.md`, import.meta.url), "utf8");
 
 test.each([
   ["graft-ts", "0.1.0", VALUES, graft],

@@ -15,4 +15,3 @@ export async function clusterOn(folders: readonly string[], more: Pick<RaftNodeO
   onTestFinished(() => graft.close());
   return { servers, nodes, graft };
 }
-

@@ -47,7 +47,9 @@ export async function rawClient(
   namespace = "default",
 ): Promise<(subject: "propose" | "read", exchange: Exchange) => Promise<OkResponse>> {
   const [inboxPrefix, root] =
- namespace === "default" ? ["_INBOX", "graft.fixture"] : [`graft-ns.fixture.${namespace}`, `graft.fixture.ns.${namespace}`];
+    namespace === "default"
+      ? ["_INBOX", "graft.fixture"]
+      : [`graft-ns.fixture.${namespace}`, `graft.fixture.ns.${namespace}`];
   const nats = await connect({ servers, inboxPrefix });
   onTestFinished(() => nats.close());
   return async (subject, { request }) =>

@@ -8,7 +8,6 @@ import { join } from "node:path";
 import { connect as connectNats } from "nats";
 import { expect, onTestFinished, test } from "vitest";
 import { type Graft, type LockState, type Member, restore } from "../../src/index.ts";
-import { clusterOn } from "./fixture-cluster.ts";
 import { replay } from "../../src/lab/simulator/replay.ts";
 import { parseObservation } from "../../src/lib/operations/diagnostics/leader-change/parse.ts";
 import { decodeRecording } from "../../src/lib/operations/diagnostics/recorder/recording.ts";
@@ -24,6 +23,7 @@ import { answerFrom } from "../../src/lib/wire/members-messages.ts";
 import { fromHex, toHex } from "../lib/wire/bytes.ts";
 import { testFolder } from "../support/live-cluster.ts";
 import { POLL } from "../support/poll.ts";
+import { clusterOn } from "./fixture-cluster.ts";
 import { type Exchange, fixturesOf, okResponse, rawClient } from "./fixture-files.ts";
 import type definition from "./stock-machine.mjs";
 
@@ -72,7 +72,10 @@ test("the data folders hold snapshot files 3 with data of version 2, and the env
 });
 
 test("a cluster starts on the data folders with its keys, claims, sessions, cursors and state machine", async () => {
-  const { servers, nodes, graft } = await clusterOn(await Promise.all(voters.map(({ id }) => dataFolderOf(id))), OPTIONS);
+  const { servers, nodes, graft } = await clusterOn(
+    await Promise.all(voters.map(({ id }) => dataFolderOf(id))),
+    OPTIONS,
+  );
   for (const node of nodes) expect(await node.report()).toMatchObject({ clusterId, voters });
   expect(await graft.locks.query()).toMatchObject(manifest.locks);
 
