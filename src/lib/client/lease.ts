@@ -124,7 +124,8 @@ export class ClientLease {
       return this.noted(await this.#store.execute(latest(), name, signal, update));
     } catch (error) {
       if (signal?.aborted && error === signal.reason) throw error;
-      if (hasCode(error, "LEASE_EXPIRED")) this.end();
+      // Delayed requests may still bring the lease and its claims into a new namespace of that name, without the refused release.
+      if (hasCode(error, "LEASE_EXPIRED") || hasCode(error, "UNKNOWN_NAMESPACE")) this.end();
       throw hasCode(error, "UNCERTAIN")
         ? error
         : await this.#granted.then(

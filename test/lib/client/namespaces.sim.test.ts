@@ -148,3 +148,30 @@ test.each([
   const connecting = connect({ cluster: "c", signal: AbortSignal.abort(), ...options });
   await expect(connecting).rejects.toMatchObject({ code: "INVALID_OPTION", values: { option } });
 });
+
+test(
+  "a lock does not stay taken if its release is refused during a deletion, and its delayed request reaches the new namespace",
+  simulated(async (sim) => {
+    await create(sim, "shop");
+    const client = sim.client({ namespace: "shop" });
+    await client.kv.put("k", "opens a session");
+    await operate(sim, { deleteNamespace: { namespace: "shop" } });
+    const { link } = client;
+    const publish = link.publish.bind(link);
+    const delayed: Parameters<typeof publish>[] = [];
+    link.publish = (subject, bytes, reply) => delayed.push([subject, Uint8Array.from(bytes), reply]) > 0;
+    const stop = new AbortController();
+    const outcome = client.locks.request("job", { signal: stop.signal }, () => "granted").catch(() => "given up");
+    await sim.sleep(10);
+    link.publish = publish;
+    stop.abort();
+    await sim.sleep(100);
+    await create(sim, "shop");
+    for (const message of delayed) publish(...message);
+    await sim.sleep(100);
+    const other = sim.client({ namespace: "shop" });
+    expect([await outcome, await other.locks.query()]).toMatchObject(["given up", [{ name: "job" }]]);
+    await sim.sleep(2 * TTL_MS);
+    expect(await other.locks.query()).toEqual([]);
+  }),
+);
