@@ -133,6 +133,21 @@ describe("a leader whose disk is full", () => {
     expect([requested.answers, again.answers]).toMatchObject([[{ code: "UNCERTAIN" }], [{ code: "UNCERTAIN" }]]);
   });
 
+  test("does not refuse such a retry after it is deposed, while the first answer still waits for the disk", async () => {
+    const rig = await readyLeader();
+    const request: ClientRequest = { type: "propose", clientId: levelOneClientId(9), sequence: 1, command: utf8("a") };
+    const requested = rig.request(request);
+    rig.clock.settle();
+    rig.storage.refuse();
+    rig.clock.settle();
+    rig.receive("n2", 2, heartbeatAck(1, 1));
+    const again = rig.request(request);
+    rig.clock.settle();
+    expect([requested.answers, again.answers]).toEqual([[], []]);
+    rig.sync();
+    expect([requested.answers, again.answers]).toMatchObject([[{ code: "UNCERTAIN" }], [{ code: "UNCERTAIN" }]]);
+  });
+
   test("answers the retry of an executed command with its result", async () => {
     const rig = await readyLeader();
     const sendRequest = (request: ClientRequest): ClientResponse[] => {
