@@ -37,7 +37,7 @@ const HISTORY_WAIT_MS = 1000;
 
 /** One poll matches about this many bytes of changed keys with the held watchers. One turn of ordinary commands changes fewer. */
 export const POLL_KEY_BYTES_MAX = 512 * 1024;
-const KEY_OVERHEAD_BYTES = 32;
+const KEY_OVERHEAD_BYTES = 128;
 
 const ID_LENGTH_MAX = 64;
 
