@@ -42,8 +42,28 @@ describe.each(["same", "worker"] as const)("thread: %s", (thread) => {
       await leader.close();
       return aborted;
     });
+    await leader.close();
     expect([wasLost, leader.state]).toEqual([true, "stopped"]);
   });
+
+  test.each(["awaits close()", "triggers a listener that calls close()"])(
+    "work that %s keeps the lease and its lock",
+    async (how) => {
+      const { leader } = await ownCluster(1, { thread, drainMs: FOR_EVER_MS });
+      const shutdown = new AbortController();
+      shutdown.signal.addEventListener("abort", () => leader.close());
+      const state = await leader.lead(() =>
+        leader.client.locks.request("job", async ({ kv }) => {
+          if (how === "awaits close()") await leader.close();
+          else shutdown.abort();
+          for (const step of ["1", "2", "3"]) await kv.put("step", step);
+          return leader.state;
+        }),
+      );
+      await leader.close();
+      expect([state, leader.state]).toEqual(["leader", "stopped"]);
+    },
+  );
 });
 
 test("work that awaits close() ends the wait of an earlier close()", async () => {

@@ -364,6 +364,17 @@ export const EN = {
     "the request has {bytes} {bytes|byte|bytes}, but the limit is {allowedBytes}; nothing was executed.",
   "error.SESSION_EXPIRED": "the session of this client has expired; the command was not executed. Try again.",
   "error.LOCK_LOST": "The claim on {name} is over, and another client may hold it.",
+  "lockLost.notRenewed":
+    "The claim on {name} is over, and another client may hold it. The lease was not renewed in time.",
+  "lockLost.disconnected":
+    "The claim on {name} is over, and another client may hold it. The connection to NATS was lost.",
+  "lockLost.ended": "The claim on {name} is over, and another client may hold it. The cluster has ended the lease.",
+  "lockLost.evicted":
+    "The claim on {name} is over, and another client may hold it. The operator has evicted this client.",
+  "lockLost.namespaceDeleted":
+    "The claim on {name} is over, and another client may hold it. Its namespace was deleted.",
+  "lockLost.rolledBack":
+    "The claim on {name} is over, and another client may hold it. The cluster's data was rolled back.",
   "error.UNKNOWN_NAMESPACE":
     "The namespace {namespace} does not exist, or is being deleted. Check the name, or create it.",
   "error.NAMESPACE_EXISTS": "The namespace {namespace} exists with other limits. Change them with graft limits set.",

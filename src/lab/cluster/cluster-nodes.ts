@@ -60,7 +60,7 @@ export class ClusterNodes {
   async drop(node: ClusterNode): Promise<boolean> {
     const others = this.ids.filter((id) => id !== node.id);
     node.retire(unknownNode(node.id, others));
-    await node.stop();
+    await node.drainAndStop();
     return this.#nodes.delete(node.id);
   }
 }

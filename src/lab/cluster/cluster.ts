@@ -18,6 +18,7 @@ import { isFirstPreVote } from "../../lib/operations/diagnostics/first-pre-vote.
 import type { Why } from "../../lib/operations/diagnostics/leader-change/explain.ts";
 import { within } from "../../lib/platform/deadline.ts";
 import { callIsolated } from "../../lib/platform/isolated-callback.ts";
+import { closedForCaller } from "../../lib/platform/running-jobs.ts";
 import { namingCluster } from "../../lib/platform/timeouts.ts";
 import { checkOptionNames, warnOfIgnored } from "../../lib/platform/unknown-options.ts";
 import type { Cause } from "../../lib/raft/core/effect.ts";
@@ -306,11 +307,13 @@ export class Cluster {
    * @example await cluster.close();
    */
   close(): Promise<void> {
-    // Every call drains, because the caller may be work that an earlier call is waiting for.
     for (const client of this.#clients) client.beginDrain();
     const drained = Promise.all(this.#nodes.all.map((node) => node.drain()));
     this.#closing ??= this.#close(drained);
-    return this.#closing;
+    return closedForCaller(
+      this.#closing,
+      [...this.#clients, ...this.#nodes.all].flatMap(({ jobs }) => jobs),
+    );
   }
 
   /** Calls `close`. */
@@ -338,10 +341,10 @@ export class Cluster {
     this.#beginEnd();
     // The leader needs its followers for its lease and its writes until the work has returned.
     await drained;
-    await Promise.all([...this.#clients].map((client) => client.close()));
+    await Promise.all([...this.#clients].map((client) => client.shutDown()));
     const { leader } = this;
-    await Promise.all(this.#nodes.all.filter(({ id }) => id !== leader).map((node) => node.stop()));
-    if (leader !== null) await this.#nodes.find(leader)?.stop();
+    await Promise.all(this.#nodes.all.filter(({ id }) => id !== leader).map((node) => node.drainAndStop()));
+    if (leader !== null) await this.#nodes.find(leader)?.drainAndStop();
     await this.#membership.settled();
     await this.#broker.then((broker) => broker.close()).catch(() => undefined);
     await this.#data.remove();

@@ -102,7 +102,7 @@ interface LockCall extends Pick<LockOptions, "mode" | "limit"> {
 const locking =
   (draw: (rng: Rng) => LockCall): CreateActivity =>
   (deps) => ({
-    step() {
+    async step() {
       const { graft, rng } = deps.process;
       const { names: suffixes, ...kind } = draw(rng);
       const [name = "", ...others] = suffixes.map((suffix) => deps.prefix + suffix);
@@ -112,12 +112,14 @@ const locking =
       // A query cannot tell a claim that was given up from the next claim of the same client.
       const signal = patience(deps, deps.queues === undefined ? 0.3 : 0);
       const options = { ...kind, signal, ifAvailable: !deps.calm.aborted && rng.chance(0.15) };
-      return graft.locks.request([name, ...others], options, async (grant) => {
+      const hasWorked = await graft.locks.request([name, ...others], options, async (grant) => {
         deps.queues?.answered(name, claim);
         // Holders would seldom meet with short work.
         if (grant !== null) await work(deps, claim, grant, { longChance: limit > 1 ? 0.7 : 0.1 });
         return grant !== null;
       });
+      if (hasWorked) deps.record({ type: "confirmed", atMs: deps.nowMs(), claim });
+      return hasWorked;
     },
   });
 

@@ -3,6 +3,7 @@
  *
  * Invariants:
  * - A claim is handed to the caller only while the client's lease is valid, and `lost` aborts when the lease stops being valid.
+ * - A claim counts as lost unless it is proven to have held until its release: by the clock, or by the cluster's answer to the release.
  * - Every claim that may exist in the cluster is released, whatever became of the request for it. The client chooses the claim's
  *   number, so it can release a claim of which it never heard. The release cannot overtake the request, because a client's commands
  *   are executed in order, and an abandoned one never after a later one.
@@ -15,8 +16,9 @@ import { ClaimState, type Fence, LockKind } from "../wire/store-messages.ts";
 import type { ClientContext } from "./context.ts";
 import { LazyAbort } from "./lazy-abort.ts";
 import type { ClientLease } from "./lease.ts";
+import { type LossReason, lockLost } from "./lock-lost.ts";
 import { abortable, onAbort } from "./signals.ts";
-import { hasCode, isTemporary, lockLost, type Result } from "./store-access.ts";
+import { hasCode, isTemporary, type Result } from "./store-access.ts";
 import type { ClaimCommand, ClaimRequest } from "./versions/claim-commands.ts";
 
 /** "refused": the lock is busy and `ifAvailable` is set, or the `once` is complete. "gone": the lease ended, so ask again. */
@@ -78,11 +80,15 @@ export class ClientClaim {
   isQueued = false;
   /** Aborts, with LOCK_LOST, before the claim can pass to another client. */
   readonly lost = new LazyAbort();
+  /** Set if the claim did not hold until its release. It is final when `release` has resolved. */
+  loss: GraftError | null = null;
   readonly #context: ClientContext;
   readonly #lease: ClientLease;
   readonly #id: number;
   /** How many requests for the claim were executed or may still be. */
   #requests = 0;
+  /** True once the cluster surely has no such claim, although the lease had not ended. */
+  #isGone = false;
   #released: Promise<void> | null = null;
   #stopWatchingLease: () => void = () => {};
   /** Null unless the claim is held. */
@@ -93,6 +99,7 @@ export class ClientClaim {
     this.#context = context;
     this.#lease = context.lease();
     this.#id = context.nextClaimId();
+    this.#lease.claims.begun += 1;
   }
 
   async request(request: ClaimRequest, signal: AbortSignal, onQueued: () => void): Promise<Outcome> {
@@ -107,15 +114,15 @@ export class ClientClaim {
     while (latest.claim?.state === ClaimState.WAITING && !lease.hasEnded)
       latest = lease.noted(await this.#context.store.wait({ awaitClaim: { leaseId: lease.id, claim } }, signal));
     const { claim: status } = latest;
-    if (status?.state === ClaimState.BUSY || status?.state === ClaimState.COMPLETE) return "refused";
-    if (request.kind === LockKind.ONCE && wasSentAway(queued, latest) && !lease.hasEnded) return "refused";
+    if (status?.state === ClaimState.BUSY || status?.state === ClaimState.COMPLETE) return this.#refused();
+    if (request.kind === LockKind.ONCE && wasSentAway(queued, latest) && !lease.hasEnded) return this.#refused();
     if (status?.state !== ClaimState.HELD) return "gone";
     // The grant may be old news, for example after a pause of this process. Only a valid lease proves that it still stands.
     while (!lease.isValid && !lease.hasEnded) await lease.nextRenewal(signal);
     if (lease.hasEnded) return "gone";
     signal.throwIfAborted();
     this.token = status.token;
-    this.#stopWatchingLease = lease.onChange(() => this.lose());
+    this.#stopWatchingLease = lease.onChange(() => this.lose(lease.lossReason));
     this.#heldAs = request.kind;
     this.#context.monitor.counts.claims += 1;
     return "held";
@@ -145,17 +152,33 @@ export class ClientClaim {
     return this.#released;
   }
 
+  /**
+   * Releases the claim of work that has ended well.
+   * @throws GraftError LOCK_LOST unless the claim is proven to have held until now
+   */
+  async releaseProven(): Promise<void> {
+    await this.release();
+    if (this.loss !== null) throw this.loss;
+  }
+
   async #release(): Promise<void> {
     const { releases, pendingClaims } = this.#context;
+    const lease = this.#lease;
+    if (this.#heldAs !== null) lease.checkValidity();
     const wasLost = this.lost.aborted;
+    const unprovenAs = lease.isCertain ? null : this.#heldAs;
     const answered = pendingClaims.begin();
-    // Nothing has gone wrong, and a stack trace would be the most expensive part of a release.
-    this.#end(() => withoutStack(() => lockLost(this.name)));
+    this.#endAsReleased();
     const firstTry = releases.run(async () => {
-      if (this.#requests > 0 && !this.#lease.hasEnded) await this.#sendRelease();
+      if (this.#requests === 0) this.#noteGone();
+      else if (!lease.hasEnded) await this.#sendRelease();
     });
     void firstTry.then(answered);
-    if (!wasLost) await firstTry;
+    if (wasLost) return;
+    await firstTry;
+    // A held claim ends only with its lease, so an accepted release or a later renewal proves that it has held.
+    if (unprovenAs !== null && !this.#isGone && !lease.isCertain)
+      this.#noteLoss(unprovenAs, lockLost(this.name, lease.lossReason));
   }
 
   /**
@@ -165,7 +188,7 @@ export class ClientClaim {
    */
   async complete(keepMs: number): Promise<void> {
     this.fence();
-    this.#end();
+    this.#endAsReleased();
     let doubt: unknown = null;
     const attempt = (): Promise<unknown> =>
       this.#sendRelease({ keepMs }).catch((error: unknown) => {
@@ -177,8 +200,10 @@ export class ClientClaim {
       await this.#context.store.persist(attempt, new AbortController().signal);
     } catch (error) {
       // While the lease lasts, only an earlier attempt can have removed the claim.
-      if (doubt !== null && hasCode(error, "LOCK_LOST")) return;
-      throw doubt ?? (hasCode(error, "LEASE_EXPIRED") ? lockLost(this.name) : error);
+      if (doubt !== null && hasCode(error, "LOCK_LOST")) return this.#noteGone();
+      if (doubt !== null || !hasCode(error, "LEASE_EXPIRED")) throw doubt ?? error;
+      this.#noteLoss(LockKind.ONCE, lockLost(this.name, this.#lease.lossReason));
+      throw this.loss;
     }
   }
 
@@ -194,19 +219,41 @@ export class ClientClaim {
     }
   }
 
-  #sendRelease(completion?: { readonly keepMs: number }): Promise<Result> {
-    return this.#lease.execute((lease) => ({ release: { lease, claim: this.#id, ...completion } }), this.name);
+  async #sendRelease(completion?: { readonly keepMs: number }): Promise<void> {
+    await this.#lease.execute((lease) => ({ release: { lease, claim: this.#id, ...completion } }), this.name);
+    this.#noteGone();
   }
 
-  /** Ends a claim that its holder has not given up. A closed client has given up all its claims. */
-  lose(): void {
+  #refused(): Outcome {
+    this.#noteGone();
+    return "refused";
+  }
+
+  #noteGone(): void {
+    if (!this.#isGone) this.#lease.claims.gone += 1;
+    this.#isGone = true;
+  }
+
+  /** Ends a claim that its holder has not given up. */
+  lose(reason: LossReason): void {
+    const error = lockLost(this.name, reason);
+    if (this.#heldAs !== null) this.#noteLoss(this.#heldAs, error);
+    this.#end(() => error);
+  }
+
+  /** A closed client has given up all its claims, so it reports no loss. */
+  #noteLoss(kind: LockKind, error: GraftError): void {
     const { monitor, closed } = this.#context;
-    const kind = this.#heldAs;
-    this.#end();
-    if (kind !== null && !closed.aborted) monitor.claimLost(kind, this.name, this.lost.signal.reason);
+    this.loss = error;
+    if (!closed.aborted) monitor.claimLost(kind, this.name, error);
   }
 
-  #end(createReason = (): GraftError => lockLost(this.name)): void {
+  #endAsReleased(): void {
+    // Nothing has gone wrong, and a stack trace would be the most expensive part of a release.
+    this.#end(() => withoutStack(() => lockLost(this.name, "released")));
+  }
+
+  #end(createReason: () => GraftError): void {
     if (this.#heldAs !== null) this.#context.monitor.counts.claims -= 1;
     this.#heldAs = null;
     this.#stopWatchingLease();

@@ -96,7 +96,7 @@ export class ClientContext {
 
   /** The lease can never be renewed again, so the claims that depend on it are lost now. */
   connectionEnded(): void {
-    this.#lease?.end();
+    this.#lease?.end("disconnected");
   }
 
   beginClosing(): void {
@@ -108,7 +108,7 @@ export class ClientContext {
     this.#closed.abort(this.closing.reason);
     const lease = this.#lease;
     if (lease === null || lease.hasEnded) return;
-    lease.end();
+    lease.end("closed");
     await this.store.execute({ revokeLease: { id: lease.id } }).catch(() => undefined);
   }
 

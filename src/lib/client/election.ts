@@ -138,6 +138,10 @@ export class Election {
     const failure = result.catch((error: unknown) => (signal.aborted ? undefined : Promise.reject(error)));
     try {
       await Promise.race([failure, drained.then(() => (signal.aborted ? undefined : failure))]);
+    } catch (error) {
+      // The work may have run into the loss of its claim before the client has noticed it.
+      await claim.release();
+      if (claim.loss === null) throw error;
     } finally {
       await claim.release();
     }

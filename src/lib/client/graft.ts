@@ -2,6 +2,7 @@
 
 import { isRecord } from "../errors.ts";
 import { type Listener, listenersFor } from "../platform/listeners.ts";
+import { closedForCaller, type RunningJob } from "../platform/running-jobs.ts";
 import { checkOptionNames } from "../platform/unknown-options.ts";
 import type { LinkWatcher } from "../raft/ports/nats-link.ts";
 import { DEFAULT_NAMESPACE } from "../raft/ports/store.ts";
@@ -162,16 +163,26 @@ export class Graft {
 
   /**
    * Ends all waiting, aborts the running work and waits for it (at most `drainMs`, by default 10 s), releases all claims and ephemeral keys
-   * at once, and closes the connection. Work that calls this is not waited for. May be called more than once.
+   * at once, and closes the connection. Work that awaits this keeps its claim, and continues when all other work has returned. May be
+   * called more than once.
    * @throws GraftError INVALID_OPTION, and the client stays open
    * @example
    * process.once("SIGTERM", () => graft.close());
    */
   close(options?: ClientCloseOptions): Promise<void> {
-    return this.#context.tracer.call("close", undefined, () => this.#drainAndClose(options));
+    return closedForCaller(
+      this.#context.tracer.call("close", undefined, () => this.shutDown(options)),
+      this.jobs,
+    );
   }
 
-  async #drainAndClose(options: ClientCloseOptions | undefined): Promise<void> {
+  /** The work that `close` would wait for. @internal */
+  get jobs(): RunningJob[] {
+    return this.#runner.jobs;
+  }
+
+  /** Works like `close`, but resolves only when the client is closed, whoever calls it. @internal */
+  async shutDown(options?: ClientCloseOptions): Promise<void> {
     // `close` is also used as a listener, which receives the name of a signal or an event.
     const given: ClientCloseOptions = isRecord(options) ? options : {};
     checkOptionNames("close", given, ["drainMs"]);
@@ -184,7 +195,6 @@ export class Graft {
 
   /** The first step of `close`. Reads and writes still work afterwards. @internal */
   beginDrain(): void {
-    this.#runner.exemptCaller();
     this.#context.beginClosing();
   }
 

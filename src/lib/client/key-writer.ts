@@ -187,7 +187,7 @@ export class KeyWriter {
       return await sent;
     } catch (error) {
       // The signal may be that of another claim, whose loss is its reason.
-      if (hasCode(error, "LOCK_LOST") && error !== signal?.reason) this.#claim?.lose();
+      if (hasCode(error, "LOCK_LOST") && error !== signal?.reason) this.#claim?.lose("ended");
       throw error;
     }
   }

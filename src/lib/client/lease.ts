@@ -10,16 +10,16 @@
  * A lease that is not valid may still exist, for example after an outage of the cluster. It is renewed until the cluster says that it
  * has ended, so the client keeps its ephemeral keys and its places in queues.
  */
+
+import { isGraftError } from "../errors.ts";
 import { leaseMarginMs } from "../raft/core/types.ts";
 import type { Clock, Timer, WallClock } from "../raft/ports/clock.ts";
 import type { ExtendedCommand, GrantLease, LeaseRef } from "../wire/store-messages.ts";
+import type { LossReason } from "./lock-lost.ts";
 import { abortable } from "./signals.ts";
 import { hasCode, isTemporary, type Result, type StoreAccess } from "./store-access.ts";
 
 const RENEWALS_PER_TTL = 4;
-
-/** After these refusals, no renewal can succeed. */
-const ENDS_LEASE = ["LEASE_EXPIRED", "FEATURE_NOT_ENABLED", "UNKNOWN_NAMESPACE"] as const;
 
 /** Besides the drift of clocks, the margin allows for a timer that fires late. */
 const TIMER_MARGIN_MS = 25;
@@ -39,7 +39,10 @@ const NEVER: Moment = { nowMs: Number.NEGATIVE_INFINITY, wallMs: Number.NEGATIVE
 
 export class ClientLease {
   readonly id: string;
+  /** How many claims the client has begun under this lease, and how many of them the cluster has surely removed or refused. */
+  readonly claims = { begun: 0, gone: 0 };
   readonly #ttlMs: number;
+  readonly #hasPresence: boolean;
   readonly #store: StoreAccess;
   readonly #clock: LeaseClock;
   readonly #listeners = new Set<() => void>();
@@ -57,7 +60,7 @@ export class ClientLease {
   /** Renewals that were sent before this time do not count. */
   #disconnectedMs = Number.NEGATIVE_INFINITY;
   #wasValid = false;
-  #hasEnded = false;
+  #endedBy: LossReason | null = null;
   #renewalTimer: Timer | null = null;
   #validityTimer: Timer | null = null;
 
@@ -65,6 +68,7 @@ export class ClientLease {
   constructor(request: LeaseRequest, store: StoreAccess, clock: LeaseClock) {
     this.id = request.id;
     this.#ttlMs = request.ttlMs;
+    this.#hasPresence = Boolean(request.presence);
     this.#store = store;
     this.#clock = clock;
     const sent = this.#now();
@@ -94,7 +98,19 @@ export class ClientLease {
   }
 
   get hasEnded(): boolean {
-    return this.#hasEnded;
+    return this.#endedBy !== null;
+  }
+
+  /** Whether the clock alone proves that the lease has lasted until now. */
+  get isCertain(): boolean {
+    return this.isValid && !this.#hasPresence;
+  }
+
+  /** Why the lease is not certain. */
+  get lossReason(): LossReason {
+    if (this.#endedBy !== null) return this.#endedBy;
+    if (this.isValid) return "unconfirmed";
+    return this.#renewed === NEVER ? "disconnected" : "notRenewed";
   }
 
   /** Calls `listener` whenever `isValid` or `hasEnded` has changed. Returns a function that cancels this. */
@@ -113,7 +129,8 @@ export class ClientLease {
 
   /**
    * Executes a command that names this lease. Each attempt names the latest version: after a rollback, commands with an older one
-   * would be executed, and raise the cluster's count until nothing seems to be lost.
+   * would be executed, and raise the cluster's count until nothing seems to be lost. A result's version is noted before the session
+   * sends the next command, whose floor would let it pass over the commands that a rollback has undone.
    * @throws GraftError LEASE_EXPIRED; the error with which the request for the lease failed
    */
   async execute(command: (lease: LeaseRef) => ExtendedCommand, name?: string, signal?: AbortSignal): Promise<Result> {
@@ -121,7 +138,7 @@ export class ClientLease {
     const latest = (): ExtendedCommand => command({ id: this.id, version: this.#version });
     const update = (): ExtendedCommand | null => (this.#version === firstVersion ? null : latest());
     try {
-      return this.noted(await this.#store.execute(latest(), name, signal, update));
+      return await this.#store.execute(latest(), name, signal, { update, onResult: (result) => this.noted(result) });
     } catch (error) {
       if (signal?.aborted && error === signal.reason) throw error;
       // Delayed requests may still bring the lease and its claims into a new namespace of that name, without the refused release.
@@ -149,9 +166,9 @@ export class ClientLease {
   }
 
   /** Stops the renewals. */
-  end(): void {
-    if (this.#hasEnded) return;
-    this.#hasEnded = true;
+  end(reason: LossReason = "ended"): void {
+    if (this.hasEnded) return;
+    this.#endedBy = reason;
     this.#renewalTimer?.cancel();
     this.#validityTimer?.cancel();
     this.#notify();
@@ -160,17 +177,23 @@ export class ClientLease {
 
   /** A renewal does not wait for the previous one, so that one lost message does not cost the lease. */
   #renewAt(atMs: number): void {
-    if (this.#hasEnded) return;
+    if (this.hasEnded) return;
     this.#renewalTimer = this.#clock.at(atMs, () => {
       this.checkValidity();
       const sent = this.#now();
       this.#requested = sent;
       this.#renewAt(sent.nowMs + this.#ttlMs / RENEWALS_PER_TTL);
+      const { gone } = this.claims;
       const renewLease = { lease: { id: this.id, version: this.#version } };
       this.#store.query({ renewLease }, { timeoutMs: this.#ttlMs }).then(
-        () => this.#acknowledged(sent),
+        ({ claimCount }) => {
+          // A delayed command can hide a rollback from the version, but not the claims that have come back.
+          if (claimCount > this.claims.begun - gone) this.end("rolledBack");
+          else this.#acknowledged(sent);
+        },
         (error: unknown) => {
-          if (ENDS_LEASE.some((code) => hasCode(error, code))) this.end();
+          const reason = endShownBy(error);
+          if (reason !== null) this.end(reason);
         },
       );
     });
@@ -179,7 +202,7 @@ export class ClientLease {
   #acknowledged(sent: Moment): void {
     // The validity may have lapsed without the timer having fired, if the event loop was blocked.
     this.checkValidity();
-    if (this.#hasEnded || sent.nowMs <= this.#renewed.nowMs || sent.nowMs < this.#disconnectedMs) return;
+    if (this.hasEnded || sent.nowMs <= this.#renewed.nowMs || sent.nowMs < this.#disconnectedMs) return;
     this.#renewed = sent;
     this.#validityTimer?.cancel();
     this.#validityTimer = this.#clock.at(sent.nowMs + this.#validMs + 1, () => this.checkValidity());
@@ -202,7 +225,7 @@ export class ClientLease {
   #remainingMsAfter(renewal: Moment): number {
     const { nowMs, wallMs } = this.#now();
     const elapsedMs = Math.max(nowMs - renewal.nowMs, wallMs - renewal.wallMs);
-    return this.#hasEnded ? 0 : Math.max(0, this.#validMs - elapsedMs);
+    return this.hasEnded ? 0 : Math.max(0, this.#validMs - elapsedMs);
   }
 
   get #validMs(): number {
@@ -223,6 +246,15 @@ export class ClientLease {
   #notify(): void {
     for (const listener of [...this.#listeners]) listener();
   }
+}
+
+/** Returns why no renewal can succeed after one has failed with `error`, or null if the next one may. */
+function endShownBy(error: unknown): LossReason | null {
+  if (!isGraftError(error)) return null;
+  if (error.code === "UNKNOWN_NAMESPACE") return "namespaceDeleted";
+  if (error.code !== "LEASE_EXPIRED" && error.code !== "FEATURE_NOT_ENABLED") return null;
+  const { reason } = error.values;
+  return reason === "evicted" || reason === "rolledBack" ? reason : "ended";
 }
 
 /** Chooses the error that says more: that of a command which was not executed, or that of the request for its lease. */

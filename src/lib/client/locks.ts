@@ -28,6 +28,8 @@ export interface LockGrant extends Grant {
 
 /** A lock that `Locks.acquire` has granted. It is held until `release` is called, or the `await using` block ends. */
 export interface HeldLock extends LockGrant {
+  /** Undefined until `release` has resolved. Then it is false only if the lock is proven to have held until that call. */
+  readonly wasLost?: boolean;
   /** Gives the lock up, and aborts `signal` and `lost`. It never rejects, not even if the lock was lost. May be called more than once. */
   release(): Promise<void>;
   /** Calls `release`. */
@@ -72,7 +74,7 @@ export class Locks {
   /**
    * Waits for the lock, calls `callback`, releases the lock, and settles as the callback did. A lock is not reentrant. Up to 64
    * names can be given as a list, and are granted together. Such a list and the mode "shared" need feature level 3.
-   * @throws GraftError LOCK_LOST if the lock was lost before the callback returned; NO_LEADER or TIMED_OUT if the request could not
+   * @throws GraftError LOCK_LOST unless the lock is proven to have held until the callback returned; NO_LEADER or TIMED_OUT if the request could not
    * be queued; INVALID_OPTION, LIMIT_EXCEEDED, FEATURE_NOT_ENABLED, CLIENT_CLOSED; the reason of `options.signal`
    * @example
    * await graft.locks.request("sweep", { ifAvailable: true }, async (lock) => {
@@ -105,7 +107,7 @@ export class Locks {
     if (claim === null) return work(null);
     try {
       const result = await this.#run(claim, request, work);
-      claim.fence();
+      await claim.releaseProven();
       return result;
     } finally {
       await claim.release();
@@ -137,9 +139,10 @@ export class Locks {
       const holdUntilReleased = (grant: LockGrant): Promise<void> =>
         new Promise((finish) => {
           const release = (): Promise<void> =>
-            this.#context.tracer.call("locks.release", name, () => {
+            this.#context.tracer.call("locks.release", name, async () => {
               finish();
-              return claim.release();
+              await claim.release();
+              Object.assign(grant, { wasLost: claim.loss !== null });
             });
           handOver(Object.assign(grant, { release, [Symbol.asyncDispose]: release }));
         });

@@ -109,7 +109,7 @@ export class ClientMonitor {
   claimLost(lockKind: LockKind, name: string, cause: GraftError): void {
     const kind = lockKind === LockKind.ELECTION ? "election" : lockKind === LockKind.ONCE ? "once" : "lock";
     this.counts.claimsLost += 1;
-    this.#log?.write("warn", { kind, claim: name }, "the client has lost a claim");
+    this.#log?.write("warn", { kind, claim: name, reason: cause.values.reason }, "the client has lost a claim");
     this.listeners.claimLost.emit({ kind, name, cause });
   }
 

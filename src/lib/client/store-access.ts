@@ -12,6 +12,7 @@ import {
 import type { Clock } from "../raft/ports/clock.ts";
 import { hasExtendedBody } from "../raft/ports/store.ts";
 import { ownProposalOf } from "../wire/client-codec.ts";
+import type { ProposalHooks } from "../wire/proposal.ts";
 import {
   type Decoded,
   decodeStoreResult,
@@ -23,6 +24,7 @@ import {
   type StoreRefusal,
   type StoreResult,
 } from "../wire/store-messages.ts";
+import { lockLost } from "./lock-lost.ts";
 import type { ProposalClient, StoreQueryOptions } from "./session/session-client.ts";
 import { abortable, abortablePause } from "./signals.ts";
 
@@ -50,9 +52,6 @@ export const isTemporary = (error: unknown): boolean => isGraftError(error) && T
 
 export const hasCode = (error: unknown, code: ErrorCode): boolean => isGraftError(error) && error.code === code;
 
-export const lockLost = (name: string): GraftError =>
-  new GraftError("LOCK_LOST", `the claim on ${name} is over, and another client may hold it`, { name });
-
 /** Repeats `call` for as long as the cluster cannot be reached. Rejects with the reason of `signal` when that aborts. */
 export async function persist<T>(call: () => Promise<T>, clock: Clock, signal: AbortSignal): Promise<T> {
   for (;;) {
@@ -65,6 +64,23 @@ export async function persist<T>(call: () => Promise<T>, clock: Clock, signal: A
     await abortablePause(clock, RETRY_MS, signal);
   }
 }
+
+/** The decoded form of `ProposalHooks`. */
+interface CommandHooks {
+  update(): ExtendedCommand | null;
+  onResult(result: Result): void;
+}
+
+const onBytes = (hooks: CommandHooks): ProposalHooks => ({
+  update() {
+    const updated = hooks.update();
+    return updated && encodeStoreCommand(updated);
+  },
+  onResult(bytes) {
+    const result = decodeStoreResult(bytes);
+    if (result !== null) hooks.onResult(result);
+  },
+});
 
 export class StoreAccess {
   readonly #client: ProposalClient;
@@ -83,22 +99,12 @@ export class StoreAccess {
 
   /**
    * The command takes its place in the order of the client's commands before this returns. `name` is the lock that it concerns.
-   * A body of StoreCommand is sent as one, so that it also reaches a cluster at feature level 2. Before each attempt, `update` may
-   * return a newer form of the command.
+   * A body of StoreCommand is sent as one, so that it also reaches a cluster at feature level 2.
    */
-  async execute(
-    command: ExtendedCommand,
-    name = "",
-    signal?: AbortSignal,
-    update?: () => ExtendedCommand | null,
-  ): Promise<Result> {
+  async execute(command: ExtendedCommand, name = "", signal?: AbortSignal, hooks?: CommandHooks): Promise<Result> {
     const bytes = encodeStoreCommand(command);
     const target = hasExtendedBody(bytes) ? "extended" : "store";
-    const updatedBytes = (): Uint8Array | null => {
-      const updated = update?.() ?? null;
-      return updated && encodeStoreCommand(updated);
-    };
-    const { result } = await this.#client.submit(ownProposalOf(bytes, updatedBytes), target, signal);
+    const { result } = await this.#client.submit(ownProposalOf(bytes, hooks && onBytes(hooks)), target, signal);
     return checkedResult(result, "UNCERTAIN", name);
   }
 
@@ -154,9 +160,9 @@ function checkedResult(bytes: Uint8Array, ifGarbled: ErrorCode, name: string): R
 function errorOf({ code, name, value, allowed }: Decoded<StoreRefusal>, lock: string): GraftError {
   switch (code) {
     case RefusalCode.LEASE_EXPIRED:
-      return new GraftError("LEASE_EXPIRED", "the client's lease has ended");
+      return new GraftError("LEASE_EXPIRED", "the client's lease has ended", name === "" ? {} : { reason: name });
     case RefusalCode.LOCK_LOST:
-      return lockLost(lock);
+      return lockLost(lock, "ended");
     case RefusalCode.LIMIT_EXCEEDED:
       return limitExceeded(name, Number(value), Number(allowed));
     case RefusalCode.NOT_A_COUNTER:

@@ -3,7 +3,8 @@
  * its time for that is over.
  */
 
-import { callersAmong, callInFrame, type FrameName, newFrameName } from "../platform/call-chain.ts";
+import { callInFrame } from "../platform/call-chain.ts";
+import { newRunningJob, type RunningJob } from "../platform/running-jobs.ts";
 import { WAIT_MS_MAX } from "../raft/core/types.ts";
 import type { Timer } from "../raft/ports/clock.ts";
 import { checkedWhole } from "./arguments.ts";
@@ -73,8 +74,7 @@ export const remainingMsOf = (grant: Grant): number => claims.get(grant)?.remain
 const withGrantSignals = lazySignals(["signal", "lost"]);
 
 /** Work that is not drained yet. */
-interface Job {
-  readonly frame: FrameName;
+interface Job extends RunningJob {
   readonly drained: Promise<void>;
   /** Stops waiting for the work after `drainMs` from now, instead of any earlier limit. */
   readonly limitDrain: (drainMs: number) => void;
@@ -117,9 +117,8 @@ export class WorkRunner {
     return { signal, result: run(), drained };
   }
 
-  /** Stops waiting for the work that the caller is part of, which would otherwise wait for itself. */
-  exemptCaller(): void {
-    for (const { giveUp } of callersAmong(this.#jobs)) giveUp();
+  get jobs(): RunningJob[] {
+    return [...this.#jobs];
   }
 
   /** Gives all running work `drainMs` from now, instead of its own limit. */
@@ -143,11 +142,12 @@ export class WorkRunner {
       timer?.cancel();
       timer = clock.at(clock.nowMs() + ms, giveUp);
     };
-    const job = { frame: newFrameName(), drained, limitDrain, giveUp };
+    const job = { ...newRunningJob(), drained, limitDrain, giveUp };
     this.#jobs.add(job);
     const cancel = onAbort(stop, () => limitDrain(drainMs));
     void drained.then(() => {
       this.#jobs.delete(job);
+      job.onYield();
       timer?.cancel();
       cancel();
     });

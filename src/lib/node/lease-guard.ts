@@ -8,8 +8,9 @@
 
 import { checkFunction } from "../client/arguments.ts";
 import { GraftError } from "../errors.ts";
-import { callersAmong, callInFrame, type FrameName, newFrameName } from "../platform/call-chain.ts";
+import { awaitersAmong, callInFrame } from "../platform/call-chain.ts";
 import { within } from "../platform/deadline.ts";
+import { newRunningJob, type RunningJob } from "../platform/running-jobs.ts";
 import type { MemberChange } from "../raft/core/event.ts";
 import { signalOf } from "./arguments.ts";
 import type { LeaseCell, LeaseReading } from "./lease-cell.ts";
@@ -52,8 +53,7 @@ interface Waiter {
 }
 
 /** One call of the work, until it returns. */
-interface Job {
-  readonly frame: FrameName;
+interface Job extends RunningJob {
   readonly term: number;
   readonly stop: AbortController;
   readonly lost: AbortController;
@@ -88,6 +88,10 @@ export class LeaseGuard {
     this.#drainMs = drainMs;
   }
 
+  get jobs(): RunningJob[] {
+    return [...this.#jobs];
+  }
+
   isLeader(): boolean {
     return !this.#isClosed && this.#held() !== null;
   }
@@ -120,12 +124,13 @@ export class LeaseGuard {
     if (failure !== null) throw failure;
   }
 
-  /** Calls `handOver`. If running work is the caller, no drain waits for that work until `handOver` has settled. */
+  /** Calls `handOver`. If running work awaits this call, no drain waits for that work until `handOver` has settled. */
   async exemptingCaller<T>(handOver: () => Promise<T>): Promise<T> {
-    const jobs = callersAmong(this.#jobs);
+    const handedOver = handOver();
+    const jobs = await awaitersAmong(this.#jobs);
     for (const job of jobs) this.#exempt(job, 1);
     try {
-      return await handOver();
+      return await handedOver;
     } finally {
       for (const job of jobs) this.#exempt(job, -1);
       // The worker's answer may overtake its notification that the lease has ended.
@@ -141,11 +146,11 @@ export class LeaseGuard {
 
   /**
    * Prepares for the node's stop: aborts all work and starts no more. Resolves when the work has returned, `drainMs` after the first
-   * call, or when the node has stopped. It does not wait for work that is itself the caller.
+   * call, or when the node has stopped.
    */
   drain(): Promise<void> {
     // Work that is overdue must not delay a later step of the stop by another drain.
-    for (const job of this.#isOverdue ? this.#jobs : callersAmong(this.#jobs)) this.#exempt(job, 1);
+    if (this.#isOverdue) for (const job of this.#jobs) this.#exempt(job, 1);
     this.#drained ??= this.#untilReturned();
     this.#endWork();
     return this.#drained;
@@ -210,7 +215,7 @@ export class LeaseGuard {
   /** The job is counted before the checks. So either this thread sees the drain, or the Raft thread sees the job. */
   #register(term: number): Job | null {
     const job = {
-      frame: newFrameName(),
+      ...newRunningJob(),
       term,
       stop: new AbortController(),
       lost: new AbortController(),
@@ -225,6 +230,7 @@ export class LeaseGuard {
 
   #unregister(job: Job): void {
     this.#jobs.delete(job);
+    job.onYield();
     this.#publishCounts();
   }
 

@@ -83,8 +83,8 @@ export class NodeClient {
   #openGraft(): Graft {
     const client: ProposalClient = {
       execute: (command) => this.propose(command),
-      query: (query, consistency) => this.read(query, consistency),
-      submit: async (proposal, target) => (await this.#commands()).submit(proposal, target),
+      query: async (query, consistency, options) => (await this.#commands()).query(query, consistency, options),
+      submit: async (proposal, target, signal) => (await this.#commands()).submit(proposal, target, signal),
       queryStore: async (query, options) => (await this.#commands()).queryStore(query, options),
     };
     const { id: name, clusterName: cluster, logger } = this.#deps;

@@ -16,6 +16,7 @@ import type { WhyUpdate } from "../operations/diagnostics/leader-change/history.
 import { nodeHealth, nodeMetrics, ProbedNode } from "../operations/probes/probes.ts";
 import type { Health, NodeSample } from "../operations/probes/sample.ts";
 import { type Listener, Listeners, type ListenersOf } from "../platform/listeners.ts";
+import { closedForCaller, type RunningJob } from "../platform/running-jobs.ts";
 import { explainTimeout, namingCluster } from "../platform/timeouts.ts";
 import { checkOptionNames } from "../platform/unknown-options.ts";
 import type { Cause, RoleName, RoleStatus } from "../raft/core/effect.ts";
@@ -46,8 +47,9 @@ export interface NodeEngine {
   isLeader(): boolean;
   lead<T>(work: Work<T>, options?: LeadOptions): Promise<T>;
   run(work: Work<unknown>, options?: RunOptions): Promise<void>;
-  /** Aborts the work and starts no more. Each call also exempts the work that makes it from being waited for. */
+  /** Aborts the work and starts no more. */
   drain(): Promise<void>;
+  readonly jobs: readonly RunningJob[];
   report(): Promise<NodeReport>;
   sample(): Promise<NodeSample | null>;
   transferLeadership(to: NodeId | null): Promise<void>;
@@ -57,7 +59,7 @@ export interface NodeEngine {
   /** Drains, then removes this node from its cluster. The node keeps running until `close`. */
   leave(timeoutMs: number): Promise<void>;
   /** Stops the node. A leader hands over first. */
-  close(): Promise<void>;
+  shutDown(): Promise<void>;
   /** Stops the node without a hand-over, even if it never started. */
   stop(): Promise<void>;
 }
@@ -320,8 +322,8 @@ export class RaftNode {
   }
 
   /**
-   * Stops the node gracefully. It aborts the `lead()` work and waits up to `drainMs` for it to return, unless that work is the
-   * caller. A leader keeps its lease meanwhile, and then hands over. Commands and reads work until the node has stopped. A borrowed
+   * Stops the node gracefully. It aborts the `lead()` work and waits up to `drainMs` for it to return. Work that awaits this
+   * continues before the node stops. A leader keeps its lease meanwhile, and then hands over. Commands and reads work until the node has stopped. A borrowed
    * connection stays open, and the data stays on disk. May be called more than once.
    *
    * With `leave`, the node also removes itself from the cluster, and needs an empty folder to join again. It stops even if that fails.
@@ -330,7 +332,12 @@ export class RaftNode {
    * @example
    * await node.close({ leave: true }); // this replica will not come back
    */
-  async close(options?: CloseOptions): Promise<void> {
+  close(options?: CloseOptions): Promise<void> {
+    const { engine, client } = this.#deps;
+    return closedForCaller(this.#shutDown(options), [...engine.jobs, ...(client?.usedGraft?.jobs ?? [])]);
+  }
+
+  async #shutDown(options: CloseOptions | undefined): Promise<void> {
     const { leave, timeoutMs } = checkedClose(options);
     const { engine } = this.#deps;
     this.probed.isStopping = true;
@@ -387,9 +394,9 @@ export class RaftNode {
   /** The client is closed last, because `lead()` work may use it for as long as the node leads. */
   async #close(drained: Promise<void>): Promise<void> {
     const graft = this.#deps.client?.usedGraft;
-    if (graft) await drained.then(() => graft.close());
+    if (graft) await drained.then(() => graft.shutDown());
     if (this.#leaving !== null) await this.#leaving.catch(() => undefined);
-    await this.#deps.engine.close();
+    await this.#deps.engine.shutDown();
     this.stopped(null);
     await this.#clientClosed;
   }

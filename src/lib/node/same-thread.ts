@@ -5,6 +5,7 @@
 
 import type { NodeSample } from "../operations/probes/sample.ts";
 import { within } from "../platform/deadline.ts";
+import type { RunningJob } from "../platform/running-jobs.ts";
 import type { MemberChange } from "../raft/core/event.ts";
 import type { StateHash } from "../raft/driver/apply/state-hash.ts";
 import type { NodeReport } from "../raft/driver/report.ts";
@@ -75,6 +76,10 @@ export class SameThreadEngine implements NodeEngine {
     return this.#guard.run(work, options);
   }
 
+  get jobs(): RunningJob[] {
+    return this.#guard.jobs;
+  }
+
   drain(): Promise<void> {
     return this.#guard.drain();
   }
@@ -110,7 +115,7 @@ export class SameThreadEngine implements NodeEngine {
     return this.#runtime.leave(timeoutMs);
   }
 
-  async close(): Promise<void> {
+  async shutDown(): Promise<void> {
     const drained = this.#guard.drain();
     const handedOver = this.#runtime.transferLeadership(null, "shutdown").catch(() => undefined);
     await drained;

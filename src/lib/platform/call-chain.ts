@@ -27,10 +27,18 @@ export function callInFrame<T>(name: FrameName, work: () => T | Promise<T>): Pro
   return Object.defineProperty(frame, "name", { value: name })();
 }
 
-/** Returns those of `running` that have called the current code, or await it. */
-export function callersAmong<Work extends { readonly frame: FrameName }>(running: Iterable<Work>): Work[] {
+/**
+ * Returns those of `running` that await the current function. A listener runs on the stack of the work that emits its event, so the
+ * trace is taken only when that stack is gone. Give the result only one handler.
+ */
+export async function awaitersAmong<Work extends { readonly frame: FrameName }>(
+  running: Iterable<Work>,
+): Promise<Work[]> {
   const all = [...running];
   if (all.length === 0) return all;
+  await null;
+  // An async function that has returned a promise needs one more microtask to attach itself to that promise.
+  await null;
   const names = new Set(stackTrace().match(new RegExp(`${PREFIX}\\d+`, "g")));
   return all.filter(({ frame }) => names.has(frame));
 }

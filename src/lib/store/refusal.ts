@@ -37,7 +37,9 @@ export const invalid = (name: string, value: string | number, allowed: string): 
     allowed,
   });
 
-export const leaseExpired = (): Refused => new Refused({ code: RefusalCode.LEASE_EXPIRED });
+/** Only a query gives a reason, because the result of a command must be the same on nodes of every version. */
+export const leaseExpired = (reason?: "evicted" | "rolledBack"): Refused =>
+  new Refused({ code: RefusalCode.LEASE_EXPIRED, ...(reason && { name: reason }) });
 
 export const lockLostRefusal = (): Refused => new Refused({ code: RefusalCode.LOCK_LOST });
 

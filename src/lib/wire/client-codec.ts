@@ -13,7 +13,7 @@ import { boundsProblem } from "./bounds.ts";
 import { requestEncoder, responseDecoder } from "./client-schema.ts";
 import { checkedCount, isCount } from "./counts.ts";
 import { isName } from "./names.ts";
-import { ClientProposal, type UpdateCommand } from "./proposal.ts";
+import { ClientProposal, type ProposalHooks } from "./proposal.ts";
 import { bytesFrom, copyOf, tryDecode } from "./protobuf.ts";
 import type { WireResponse } from "./schema.ts";
 import { CLIENT_RESPONSE } from "./shapes.ts";
@@ -75,8 +75,8 @@ export const proposalOf = (command: Uint8Array, bytesMax = COMMAND_BYTES_MAX): C
  * Works like `proposalOf`, without a copy, for a command that the library has encoded itself.
  * @throws GraftError TOO_LARGE
  */
-export const ownProposalOf = (command: Uint8Array, update?: UpdateCommand): ClientProposal =>
-  new ClientProposal(bounded(command, COMMAND_BYTES_MAX), update);
+export const ownProposalOf = (command: Uint8Array, hooks?: ProposalHooks): ClientProposal =>
+  new ClientProposal(bounded(command, COMMAND_BYTES_MAX), hooks);
 
 /** @throws GraftError TOO_LARGE, or INVALID_OPTION if `query` is not bytes */
 export const copiedQuery = (query: Uint8Array): Uint8Array =>

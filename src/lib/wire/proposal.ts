@@ -6,22 +6,27 @@ import { checkedCount } from "./counts.ts";
 /** Covers the tags, lengths and numbers around a command. */
 const HEAD_BYTES_MAX = 48;
 
-/** Is called before each attempt. Returns the bytes to send in place of the first ones, or null if those are still right. */
-export type UpdateCommand = () => Uint8Array | null;
+/** Lets a command depend on the results of the client's earlier commands. */
+export interface ProposalHooks {
+  /** Is called before each attempt. Returns the bytes to send in place of the first ones, or null if those are still right. */
+  update(): Uint8Array | null;
+  /** Receives the command's result before the session sends anything else. */
+  onResult(result: Uint8Array): void;
+}
 
 export class ClientProposal {
   readonly command: Uint8Array;
-  readonly #update: UpdateCommand | undefined;
+  readonly hooks: ProposalHooks | undefined;
 
   /** The bytes of `command` must not change afterwards. */
-  constructor(command: Uint8Array, update?: UpdateCommand) {
+  constructor(command: Uint8Array, hooks?: ProposalHooks) {
     this.command = command;
-    this.#update = update;
+    this.hooks = hooks;
   }
 
   /** Encodes the command as a ClientRequest of the given session. Without `pipelining`, nodes of every version understand it. */
   inSession(clientId: number, sequence: number, pipelining?: Pipelining): Uint8Array {
-    const command = this.#update?.() ?? this.command;
+    const command = this.hooks?.update() ?? this.command;
     checkedCount(clientId, "clientId");
     checkedCount(sequence, "sequence");
     const writer = writerFor(command.length + HEAD_BYTES_MAX);

@@ -35,7 +35,7 @@ test("a pause that is still being injected when the cluster closes leaves no nod
   const injector = new FaultInjector({
     ...{ nodeIds: ["n1"], isSigned: false, hasBroker: false },
     faultyNode: () => ({
-      ...{ ...node, crash: nothing, close: nothing, restart: nothing, setFaults: nothing },
+      ...{ ...node, crash: nothing, shutDown: nothing, restart: nothing, setFaults: nothing },
       freeze: async () => void Object.assign(node, { isFrozen: true }),
       thaw: () => void Object.assign(node, { isFrozen: false }),
     }),

@@ -1,9 +1,11 @@
 /** The application's side of a drain, and the `run()` loop. Time is virtual. */
+
 import { AsyncResource } from "node:async_hooks";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { GraftError } from "../../../src/lib/errors.ts";
 import { LeaseCell, newLeaseBuffer } from "../../../src/lib/node/lease-cell.ts";
 import { type Lead, LeaseGuard } from "../../../src/lib/node/lease-guard.ts";
+import { closedForCaller } from "../../../src/lib/platform/running-jobs.ts";
 
 const CLOCKS = { monotonicNs: () => BigInt(Date.now()) * 1_000_000n, wallMs: () => Date.now() };
 const DRAIN_MS = 1_000;
@@ -88,6 +90,7 @@ describe("a drain by the driver", () => {
     void guard.lead(async (lead) => {
       await Promise.resolve();
       await guard.exemptingCaller(async () => {
+        await new Promise(setImmediate);
         isAwaitedDuring = driver.isAwaited();
       });
       await work(lead);
@@ -97,17 +100,36 @@ describe("a drain by the driver", () => {
   });
 });
 
+test("a hand-over waits for work that has only triggered the listener which asks for it", async () => {
+  const { guard, driver, work } = leader();
+  const shutdown = new AbortController();
+  shutdown.signal.addEventListener("abort", () => guard.exemptingCaller(() => new Promise(() => {})));
+  void guard.lead((lead) => {
+    shutdown.abort();
+    return work(lead);
+  });
+  await settle();
+  expect(driver.isAwaited()).toBe(true);
+});
+
 describe("the drain before a stop", () => {
-  test("waits for all work but the caller's", async () => {
-    const { guard, calls, work } = leader();
+  test("lets work that awaits it continue after the other work, and lasts until that work has returned too", async () => {
+    const { guard, driver, calls, work } = leader();
     void guard.lead(work);
     await settle();
-    const closing = watch(guard.lead(() => guard.drain()));
+    void guard.lead(async (lead) => {
+      await closedForCaller(guard.drain(), guard.jobs);
+      await work(lead);
+    });
     await settle();
-    expect([closing.outcome, calls[0]?.signal.aborted]).toEqual(["pending", true]);
+    const drained = watch(guard.drain());
+    expect(calls.map(({ signal }) => signal.aborted)).toEqual([true]);
     calls[0]?.finish();
     await settle();
-    expect(closing.outcome).toBe("resolved");
+    expect([calls.length, drained.outcome, driver.isAwaited()]).toEqual([2, "pending", true]);
+    calls[1]?.finish();
+    await settle();
+    expect(drained.outcome).toBe("resolved");
   });
 
   test("waits for work although it is begun by a listener that this work has created", async () => {

@@ -117,7 +117,7 @@ test("lost disks are replaced one at a time, and a refused replacement is retrie
         running: node.running,
         dismissals: 0,
         crash: async () => void Object.assign(node, { running: false }),
-        close: nobody,
+        shutDown: nobody,
         restart: () => Promise.reject(new GraftError("INVALID_OPTION", "it has no folder")),
         freeze: nobody,
         thaw: () => undefined,
@@ -156,7 +156,7 @@ test("heal tries once to replace a lost disk, and rejects if there is no leader"
   let tries = 0;
   const nothing = async (): Promise<void> => undefined;
   const node = {
-    ...{ running: true, dismissals: 0, close: nobody, restart: nobody, freeze: nobody, thaw: nobody },
+    ...{ running: true, dismissals: 0, shutDown: nobody, restart: nobody, freeze: nobody, thaw: nobody },
     async crash() {
       node.running = false;
     },
@@ -194,7 +194,7 @@ test("a new node counts toward the quorum once it has caught up and votes", asyn
     const nothing = async (): Promise<void> => undefined;
     const does = {
       crash: nothing,
-      close: nothing,
+      shutDown: nothing,
       restart: nothing,
       freeze: nothing,
       thaw: nobody,

@@ -1,9 +1,11 @@
 /** For how long `close` waits for running work, and which work it does not wait for. */
+
 import { AsyncResource } from "node:async_hooks";
 import { describe, expect, test } from "vitest";
+import type { GrantedWork } from "../../../src/lib/client/work.ts";
 import { aborted, type Client, deferred, hold, present, simulated } from "./simulated.ts";
 
-type Call = (client: Client, work: () => unknown, options: { drainMs?: number }) => Promise<unknown>;
+type Call = (client: Client, work: GrantedWork<unknown>, options: { drainMs?: number }) => Promise<unknown>;
 
 const CALLS: [string, Call][] = [
   ["a lock", (client, work, options) => client.locks.request("job", options, work)],
@@ -98,4 +100,38 @@ test.each(CALLS)(
       await closed.promise;
       expect([await other, Math.round((sim.now - startMs) / 1000)]).toEqual([{ ran: true }, 1]);
     }, "cluster of 1")(),
+);
+
+describe.each(CALLS)("the work of %s keeps its claim until it returns", (_, call) => {
+  test.each([
+    { how: "awaits close()", order: ["close resolved", "last write"] },
+    { how: "triggers a listener that calls close()", order: ["last write", "close resolved"] },
+  ])("if it $how", ({ how, order }) =>
+    simulated(async (sim) => {
+      const client = sim.client();
+      const seen: string[] = [];
+      const close = () => client.close().then(() => seen.push("close resolved"));
+      const shutdown = new AbortController();
+      shutdown.signal.addEventListener("abort", close);
+      const work: GrantedWork<void> = async ({ kv }) => {
+        if (how === "awaits close()") await close();
+        else shutdown.abort();
+        await sim.sleep(1000);
+        await kv.put("state", "done");
+        seen.push("last write");
+      };
+      await call(client, work, {});
+      await sim.sleep(100);
+      expect([seen, client.state]).toEqual([order, "closed"]);
+    }, "cluster of 1")(),
+  );
+});
+
+test(
+  "two pieces of work that both await close() do not wait for each other",
+  simulated(async (sim) => {
+    const client = sim.client();
+    const work = (ms: number) => client.once(`after ${ms}`, () => sim.sleep(ms).then(() => client.close()));
+    expect(await Promise.all([work(500), work(1000)])).toEqual([{ ran: true }, { ran: true }]);
+  }, "cluster of 1"),
 );

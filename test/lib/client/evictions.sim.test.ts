@@ -30,14 +30,15 @@ async function evictHolder(
   await after();
   await sim.until(() => successor.grant);
   const grantedMs = sim.now - evictedMs;
-  return { lostMs: await lost, grantedMs, first, successor };
+  return { lostMs: await lost, grantedMs, first, successor, cause: holder.grant?.lost.reason };
 }
 
 describe.each(["default", "shop"])("an evicted holder in %s", (namespace) => {
   test(
     "learns of the loss at its next renewal, before its successor starts, and can take the lock again",
     simulated(async (sim) => {
-      const { lostMs, grantedMs, first, successor } = await evictHolder(sim, namespace, () => {});
+      const { lostMs, grantedMs, first, successor, cause } = await evictHolder(sim, namespace, () => {});
+      expect(cause).toMatchObject({ message: expect.stringContaining("evicted"), values: { reason: "evicted" } });
       expect(lostMs).toBeLessThan(TTL_MS / 4 + 50);
       expect(grantedMs).toBeGreaterThan((3 / 4) * TTL_MS - 50);
       expect(grantedMs).toBeLessThan(TTL_MS + 50);

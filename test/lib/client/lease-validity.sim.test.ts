@@ -14,7 +14,7 @@ async function renewing() {
   const query = () => {
     const { promise, resolve } = deferred();
     renewals.push(resolve);
-    return promise;
+    return promise.then(() => ({ claimCount: 0 }));
   };
   const store = { execute: async () => ({}), query } as unknown as StoreAccess;
   const lease = new ClientLease({ id: "a", ttlMs: 1000 }, store, clock);

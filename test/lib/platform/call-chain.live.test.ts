@@ -1,31 +1,36 @@
 /** Finding the work that waits for the current code. */
+
 import { execFileSync } from "node:child_process";
+import { EventEmitter } from "node:events";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
-import { callersAmong, callInFrame, newFrameName } from "../../../src/lib/platform/call-chain.ts";
+import { awaitersAmong, callInFrame, newFrameName } from "../../../src/lib/platform/call-chain.ts";
 
-type Shape = (probe: () => void) => unknown;
+type Shape = (probe: () => Promise<void>) => unknown;
 
 /** Runs `shape` as one of two pieces of work, and returns the work that its probe finds. */
 async function found(shape: Shape): Promise<string[]> {
   const [own, other] = [newFrameName(), newFrameName()];
   let names: string[] = ["the probe was not called"];
-  const probe = (): void => {
-    names = callersAmong([{ frame: own }, { frame: other }]).map(({ frame }) => (frame === own ? "own" : "other"));
+  const probe = async (): Promise<void> => {
+    names = (await awaitersAmong([{ frame: own }, { frame: other }])).map(({ frame }) =>
+      frame === own ? "own" : "other",
+    );
   };
   await Promise.all([callInFrame(other, () => nextTurn().then(nextTurn)), callInFrame(own, () => shape(probe))]);
   return names;
 }
 
-async function nested(depth: number, probe: () => void): Promise<void> {
+async function nested(depth: number, probe: () => Promise<void>): Promise<void> {
   if (depth > 0) return await nested(depth - 1, probe);
   await nextTurn();
-  probe();
+  await probe();
 }
 
 test.each<[string, Shape]>([
   ["at once", (probe) => probe()],
+  ["through async functions that return its promise", async (probe) => (async () => probe())()],
   ["under 100 awaits", (probe) => nested(100, probe)],
   ["in a chain of then and finally", (probe) => nextTurn().then(probe).finally(nextTurn)],
   ["under Promise.all", (probe) => Promise.all([nested(1, probe), nextTurn()])],
@@ -35,7 +40,8 @@ test.each<[string, Shape]>([
 });
 
 test.each<[string, Shape]>([
-  ["a timer", (probe) => new Promise((resolve) => setImmediate(() => resolve(probe())))],
+  ["a timer", (probe) => new Promise((resolve) => setImmediate(() => probe().then(() => resolve(null))))],
+  ["a listener on its own stack", (probe) => nextTurn(new EventEmitter().on("stop", probe).emit("stop"))],
   ["a task that it does not await", (probe) => nextTurn(void nested(1, probe))],
 ])("code that work has left to %s does not find that work", async (_, shape) => {
   expect(await found(shape)).toEqual([]);

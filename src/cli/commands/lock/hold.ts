@@ -4,12 +4,14 @@
  * The program shares the standard streams, so these commands print nothing of their own unless something fails,
  * `--json` is given, or a person waits at a terminal.
  */
+
 import { constants } from "node:os";
 import { printable } from "../../../i18n/text-width.ts";
 import { connect } from "../../../lib/client/connect.ts";
 import type { Graft } from "../../../lib/client/graft.ts";
+import { lockLost } from "../../../lib/client/lock-lost.ts";
 import { abortable, linkSignals } from "../../../lib/client/signals.ts";
-import { hasCode, lockLost } from "../../../lib/client/store-access.ts";
+import { hasCode } from "../../../lib/client/store-access.ts";
 import type { Grant } from "../../../lib/client/work.ts";
 import { storeOptions } from "../../args/client-flags.ts";
 import type { ExitCode } from "../../command.ts";
@@ -109,7 +111,7 @@ async function holdAndRun(run: CommandRun, settings: HoldSettings, hold: Hold): 
     const { fencingToken } = grant;
     running = runGuarded(grant, settings, (pid) => run.emitJson("started", { name, fencingToken, pid }));
     wait.end();
-    if ((await running.catch(() => null))?.wasLost) lost.abort(lockLost(name));
+    if ((await running.catch(() => null))?.wasLost) lost.abort(grant.lost.reason ?? lockLost(name, "notRenewed"));
   };
   const holdAndClose = async (): Promise<void> => {
     try {
@@ -146,7 +148,7 @@ async function reportOutcome(
     return 1;
   }
   const { end } = outcome;
-  if (end === null) throw lockLost(name);
+  if (end === null) throw lockLost(name, "notRenewed");
   if (end.type === "notStarted") {
     const { reason } = end;
     run.fail("PROGRAM_NOT_STARTED", text("notStarted", { program: printable(program), reason }), { program, reason });

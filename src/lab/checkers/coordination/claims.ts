@@ -22,13 +22,16 @@ export interface GrantedClaim {
 
 /**
  * `events` are sorted by time. A paused process cannot learn that it has lost a claim, so pauses do not count as held,
- * and neither do the first `reactionMs` after one.
+ * and neither do the first `reactionMs` after one. A claim whose call has reported success has no such excuse, nor that of
+ * `releaseOnDisconnect`.
  */
 export function grantedClaims(events: readonly CoordinationEvent[], reactionMs: number): Map<string, GrantedClaim> {
   const requests = new Map<string, ClaimRequested>();
   const endedMs = new Map<string, number>();
+  const confirmed = new Set<string>();
   for (const event of events) {
     if (event.type === "requested") requests.set(event.claim, event);
+    if (event.type === "confirmed" || (event.type === "once" && event.ran)) confirmed.add(event.claim);
     if (event.type === "ended" && !endedMs.has(event.claim)) endedMs.set(event.claim, event.atMs);
   }
   const stops = stopsByClient(events, reactionMs);
@@ -38,9 +41,10 @@ export function grantedClaims(events: readonly CoordinationEvent[], reactionMs: 
     const { claim: id, token, atMs: grantedMs } = event;
     const request = requests.get(id);
     if (request === undefined) throw new RangeError(`claim ${id} is granted, but no "requested" event names it`);
-    const { lock, otherLocks = [], limit = 1, isFencedOnly = false, atMs: requestedMs } = request;
+    const { lock, otherLocks = [], limit = 1, atMs: requestedMs } = request;
     const whole = { fromMs: grantedMs, untilMs: endedMs.get(id) ?? Number.POSITIVE_INFINITY };
-    const held = without(whole, stops.get(request.client) ?? []);
+    const isFencedOnly = request.isFencedOnly === true && !confirmed.has(id);
+    const held = confirmed.has(id) ? [whole] : without(whole, stops.get(request.client) ?? []);
     claims.set(id, { id, lock, otherLocks, limit, isFencedOnly, requestedMs, grantedMs, token, held });
   }
   return claims;

@@ -43,6 +43,13 @@ export interface ClaimEnded {
   readonly claim: string;
 }
 
+/** The call has reported success, which promises that the claim held from its grant to its end, even through a pause. */
+interface ClaimConfirmed {
+  readonly type: "confirmed";
+  readonly atMs: number;
+  readonly claim: string;
+}
+
 /** The cluster had ended the claim by `atMs`. For example, it refused a fenced write with LOCK_LOST. */
 export interface ClaimRevoked {
   readonly type: "revoked";
@@ -176,6 +183,7 @@ export type CoordinationEvent =
   | QueueSeen
   | ClaimGranted
   | ClaimEnded
+  | ClaimConfirmed
   | ClaimRevoked
   | FencedWrite
   | ClientFault

@@ -257,7 +257,7 @@ export class FaultInjector {
 
   async #takeDown(id: NodeId, type: Fault<NodeId>["type"]): Promise<void> {
     const node = this.#cluster.faultyNode(id);
-    if (type === "stop") return node.close();
+    if (type === "stop") return node.shutDown();
     await node.crash();
     if (type !== "wipe") return;
     this.#copies.lost(id);
@@ -316,7 +316,7 @@ export class FaultInjector {
         return this.#restarts.bringBack(id);
       }
       const node = this.#cluster.faultyNode(id);
-      await node.close();
+      await node.shutDown();
       await node.restart().catch((error: unknown) => {
         this.#restarts.isMissing(id);
         throw error;

@@ -23,7 +23,7 @@ export interface FaultyNode {
   readonly dismissals: number;
   crash(): Promise<void>;
   /** Stops the node gracefully. A leader transfers its leadership first. */
-  close(): Promise<void>;
+  shutDown(): Promise<void>;
   /** Has no effect on a running node. */
   restart(): Promise<void>;
   /** Freezes the node for `forMs`, or until `thaw` if `forMs` is null. */

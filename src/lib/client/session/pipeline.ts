@@ -265,6 +265,7 @@ export class Pipeline {
       this.#answeredAtMs = clock.nowMs();
       this.#window.acknowledge(flight, this.#answeredAtMs, sentBytes + answer.result.length);
       this.#expectedResultBytes = nextExpectedBytes(this.#expectedResultBytes, answer.result.length);
+      call.proposal.hooks?.onResult(answer.result);
       this.#settle(call).resolve(answer);
     } else {
       this.#window.abandon(flight);

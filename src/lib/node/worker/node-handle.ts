@@ -8,6 +8,7 @@
 import { GraftError, shownValue } from "../../errors.ts";
 import type { NodeSample } from "../../operations/probes/sample.ts";
 import { within } from "../../platform/deadline.ts";
+import { closedForCaller, type RunningJob } from "../../platform/running-jobs.ts";
 import { namingCluster } from "../../platform/timeouts.ts";
 import { checkOptionNames } from "../../platform/unknown-options.ts";
 import type { MemberChange } from "../../raft/core/event.ts";
@@ -275,6 +276,11 @@ export class NodeHandle<Worker extends NodeWorker = NodeWorker> {
       const message = `one program runs all nodes of the cluster ${cluster}: call cluster.remove("${this.id}")`;
       throw new GraftError("CLUSTER_SUPERVISED", message, { cluster });
     }
+    await closedForCaller(this.shutDown(), this.jobs);
+  }
+
+  /** Works like `close`, but resolves only when the node has stopped, whoever calls it. @internal */
+  async shutDown(): Promise<void> {
     const worker = this.#dismiss();
     const drained = worker.guard.drain();
     // The request is sent at once and the worker times the drain itself, so the hand-over is on time even if this
@@ -290,7 +296,17 @@ export class NodeHandle<Worker extends NodeWorker = NodeWorker> {
    * Drains the `lead()` work, then stops the node without a hand-over.
    * @example await cluster.node("n1").stop();
    */
-  async stop(): Promise<void> {
+  stop(): Promise<void> {
+    return closedForCaller(this.drainAndStop(), this.jobs);
+  }
+
+  /** The work that a stop would wait for. @internal */
+  get jobs(): RunningJob[] {
+    return this.#worker.guard.jobs;
+  }
+
+  /** Works like `stop`, but resolves only when the node has stopped, whoever calls it. @internal */
+  async drainAndStop(): Promise<void> {
     const worker = this.#dismiss();
     await worker.guard.drain();
     await stopped(worker);

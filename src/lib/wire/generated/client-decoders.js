@@ -514,6 +514,7 @@ export const graft = $root.graft = (() => {
                 StoreResult.prototype.deletion = null;
                 StoreResult.prototype.keys = null;
                 StoreResult.prototype.keyCount = 0;
+                StoreResult.prototype.claimCount = 0;
 
                 StoreResult.decode = function (reader, length, _end, _depth, _target) {
                     if (!(reader instanceof $Reader))
@@ -624,6 +625,15 @@ export const graft = $root.graft = (() => {
                                     message.keyCount = value;
                                 else
                                     delete message.keyCount;
+                                continue;
+                            }
+                        case 15: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
+                                    message.claimCount = value;
+                                else
+                                    delete message.claimCount;
                                 continue;
                             }
                         }

@@ -3730,6 +3730,9 @@ export namespace graft {
                 /** StoreResult keyCount. */
                 keyCount: number;
 
+                /** StoreResult claimCount. */
+                claimCount: number;
+
                 /**
                  * Encodes the specified StoreResult message. Does not implicitly {@link graft.store.v1.StoreResult.verify|verify} messages.
                  * @param message StoreResult message or plain object to encode
@@ -3792,6 +3795,9 @@ export namespace graft {
 
                     /** StoreResult keyCount */
                     keyCount?: (number|null);
+
+                    /** StoreResult claimCount */
+                    claimCount?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

@@ -9269,6 +9269,7 @@ export const graft = $root.graft = (() => {
                  * @property {graft.store.v1.Deletion.$Properties|null} [deletion] StoreResult deletion
                  * @property {graft.store.v1.KeyList.$Properties|null} [keys] StoreResult keys
                  * @property {number|null} [keyCount] StoreResult keyCount
+                 * @property {number|null} [claimCount] StoreResult claimCount
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -9405,6 +9406,14 @@ export const graft = $root.graft = (() => {
                 StoreResult.prototype.keyCount = 0;
 
                 /**
+                 * StoreResult claimCount.
+                 * @member {number} claimCount
+                 * @memberof graft.store.v1.StoreResult
+                 * @instance
+                 */
+                StoreResult.prototype.claimCount = 0;
+
+                /**
                  * Encodes the specified StoreResult message. Does not implicitly {@link graft.store.v1.StoreResult.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.StoreResult
@@ -9446,6 +9455,8 @@ export const graft = $root.graft = (() => {
                         $root.graft.store.v1.KeyList.encode(message.keys, writer.uint32(/* id 13, wireType 2 =*/106).fork(), _depth + 1).ldelim();
                     if (message.keyCount != null && $Object.hasOwnProperty.call(message, "keyCount") && (typeof message.keyCount === "object" ? message.keyCount.low || message.keyCount.high : message.keyCount !== 0))
                         writer.uint32(/* id 14, wireType 0 =*/112).uint64(message.keyCount);
+                    if (message.claimCount != null && $Object.hasOwnProperty.call(message, "claimCount") && (typeof message.claimCount === "object" ? message.claimCount.low || message.claimCount.high : message.claimCount !== 0))
+                        writer.uint32(/* id 15, wireType 0 =*/120).uint64(message.claimCount);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -9572,6 +9583,15 @@ export const graft = $root.graft = (() => {
                                     message.keyCount = value;
                                 else
                                     delete message.keyCount;
+                                continue;
+                            }
+                        case 15: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
+                                    message.claimCount = value;
+                                else
+                                    delete message.claimCount;
                                 continue;
                             }
                         }

@@ -75,6 +75,12 @@ describe("the checker `one holder`", () => {
     expect(broken([hold("a", 1, 1, 9, { isFencedOnly: true }), hold("b", 2, 4, 9)])).toEqual([]);
   });
 
+  it("counts a holder that is paused or fenced only, if its call has reported success", () => {
+    const rest: Events = [hold("b", 2, 4, 6), { type: "confirmed", atMs: 9, claim: "a" }];
+    expect(broken([hold("a", 1, 1, 9), { type: "paused", atMs: 3, client: "a" }, ...rest])).toEqual(["one holder"]);
+    expect(broken([hold("a", 1, 1, 9, { isFencedOnly: true }), ...rest])).toEqual(["one holder"]);
+  });
+
   it("counts a paused holder again once it has had time to react", () => {
     const events: Events = [
       hold("a", 1, 1, 8),

@@ -19,6 +19,7 @@ import {
   leaderCommands,
   loggedCommands,
   type StoreQuery,
+  type StoreResult,
 } from "../../../wire/store-codec.ts";
 import { ClaimWaiters } from "./claim-waiters.ts";
 import { LeaseDeadlines } from "./lease-deadlines.ts";
@@ -117,8 +118,16 @@ export class TermDuties {
     else if (awaitClaim) this.#waiters.awaitClaim(awaitClaim.leaseId, awaitClaim.claim, reply);
     else if (observeElection)
       this.#waiters.observe(observeElection.name, observeElection.knownToken, reply, checkWatchers);
-    else if (this.renew(renewLease?.lease ?? null)) reply.send({});
-    else throw leaseExpired();
+    else reply.send(this.#answerRenewal(renewLease?.lease ?? null));
+  }
+
+  #answerRenewal(ref: Decoded<LeaseRef> | null): StoreResult {
+    const { leases, queues } = this.#state;
+    const lease = ref && leases.get(ref.id);
+    if (lease === null) throw leaseExpired();
+    if (this.renew(ref)) return { claimCount: queues.claimCountOf(lease.id) };
+    if (lease.isEvicted) throw leaseExpired("evicted");
+    throw leases.find(ref) === null ? leaseExpired("rolledBack") : leaseExpired();
   }
 
   poll(): readonly LeaderCommand[] {

@@ -1,0 +1,32 @@
+/**
+ * The work that runs under the claims of a client or the lease of a node, and what `close` returns to such work.
+ *
+ * Invariant: nothing here ends a claim or a lease. A close waits for all work, whoever has called it. Only the promise that work itself
+ * awaits resolves sooner, because that work would otherwise wait for itself.
+ */
+import { reasonOf } from "../errors.ts";
+import { awaitersAmong, type FrameName, newFrameName } from "./call-chain.ts";
+
+export interface RunningJob {
+  readonly frame: FrameName;
+  /** Resolves when the work has returned, or has itself begun to await a close. */
+  readonly yielded: Promise<void>;
+  readonly onYield: () => void;
+}
+
+export function newRunningJob(): RunningJob {
+  let onYield = (): void => {};
+  const yielded = new Promise<void>((resolve) => (onYield = resolve));
+  return { frame: newFrameName(), yielded, onYield };
+}
+
+/** Settles like `closed`. For a caller among `jobs`, it resolves as soon as the other jobs have returned. */
+export async function closedForCaller(closed: Promise<void>, jobs: readonly RunningJob[]): Promise<void> {
+  const callers = await awaitersAmong(jobs);
+  if (callers.length === 0) return await closed;
+  for (const { onYield } of callers) onYield();
+  await Promise.race([closed, Promise.all(jobs.map(({ yielded }) => yielded))]);
+  closed.catch((error: unknown) =>
+    process.emitWarning(`close has failed after the work that called it returned: ${reasonOf(error)}`, "GraftWarning"),
+  );
+}

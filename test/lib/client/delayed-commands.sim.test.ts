@@ -1,0 +1,63 @@
+/** A command that is sent before a rollback and arrives after it does not hide that rollback from its client. */
+import { expect, test } from "vitest";
+import { type Client, deferred, simulated } from "./simulated.ts";
+
+const OPTIONS = { ttlMs: 20_000, callTimeoutMs: 2000 };
+
+/** Holds back all copies of an ephemeral put, which raises the lease's version. Resolves with a function that sends the first copy. */
+async function delayedPut({ link, kv }: Client): Promise<() => void> {
+  const publish = link.publish.bind(link);
+  const copies: (() => void)[] = [];
+  link.publish = (subject, bytes, reply) => {
+    const copy = Buffer.from(bytes);
+    return copy.includes("delayed")
+      ? copies.push(() => publish(subject, copy, reply)) > 0
+      : publish(subject, bytes, reply);
+  };
+  await expect(kv.put("delayed", "", { ephemeral: true })).rejects.toMatchObject({ code: "UNCERTAIN" });
+  return () => copies[0]?.();
+}
+
+test(
+  "a command that leaves with the answer to a release is refused after a rollback, and the lock comes free",
+  simulated(async (sim) => {
+    const [client, other] = [sim.client(OPTIONS), sim.client()];
+    const [lock, kept] = [await client.locks.acquire("job"), await client.locks.acquire("kept")];
+    const restore = sim.backUp();
+    await sim.leader();
+    // The large write and the release fill the window, so the put is sent when the release is answered.
+    const large = () => client.kv.put("large", Buffer.alloc(250_000));
+    const [, , deliver] = await Promise.all([lock.release(), large(), delayedPut(client)]);
+    restore();
+    await sim.leader();
+    deliver();
+    await sim.sleep(100);
+    expect(await other.kv.get("delayed")).toBeNull();
+    await other.locks.request("job", () => {});
+    expect(kept.lost.reason.values.reason).toBe("rolledBack");
+  }, "cluster of 1"),
+);
+
+test(
+  "a claim that a rollback brings back ends, although a delayed command has made up for the lost version",
+  simulated(async (sim) => {
+    const [client, other] = [sim.client(OPTIONS), sim.client(OPTIONS)];
+    const finished = deferred();
+    const running = other.once("job", () => finished.promise);
+    const kept = await client.locks.acquire("kept");
+    const waiting = client.once("job", () => {});
+    await sim.sleep(100);
+    const restore = sim.backUp();
+    await sim.leader();
+    const deliver = await delayedPut(client);
+    finished.resolve();
+    expect(await Promise.all([running, waiting])).toEqual([{ ran: true }, { ran: false }]);
+    restore();
+    await sim.leader();
+    deliver();
+    await sim.sleep(100);
+    expect(await other.kv.get("delayed")).not.toBeNull();
+    await sim.until(() => kept.lost.aborted);
+    expect(await sim.client().once("job", () => {})).toEqual({ ran: true });
+  }, "cluster of 1"),
+);
