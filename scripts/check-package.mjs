@@ -11,7 +11,7 @@ import { ROOT, readJson, runTool } from "./project.mjs";
 const PACKED_BYTES_MAX = 2_500_000;
 const TIMEOUT_MS = 180_000;
 /** Only this check needs Jest, so it is installed into the project that uses the package. */
-const JEST = "jest@30.5.2";
+const JEST = ["jest@30.5.2", "jest-environment-jsdom@30.5.2"];
 
 const step = (text) => process.stdout.write(`== ${text}\n`);
 
@@ -42,7 +42,7 @@ function installInto(project, tarball) {
   cpSync(join(ROOT, "test/package"), project, { recursive: true });
   writeFileSync(join(project, "package.json"), JSON.stringify({ private: true }));
   const nodeTypes = `@types/node@${readJson(join(ROOT, "node_modules/@types/node/package.json")).version}`;
-  npm(project, "install", "--prefer-offline", "--no-audit", "--no-fund", tarball, nodeTypes, JEST, ...RUNTIMES);
+  npm(project, "install", "--prefer-offline", "--no-audit", "--no-fund", tarball, nodeTypes, ...JEST, ...RUNTIMES);
 }
 
 function useFromJavaScript(project) {
@@ -56,8 +56,14 @@ function useFromJavaScript(project) {
 function useUnderFakeTimers(project) {
   step("fake timers of Vitest");
   runTool("vitest", "vitest", ["run", "--globals", "--testTimeout=60000", "vitest.spec.mjs"], project);
-  step("fake timers of Jest");
-  const jest = ["node_modules/jest/bin/jest.js", "--detectOpenHandles", "--testTimeout=60000", "jest.spec.cjs"];
+  step("fake timers and jsdom of Jest");
+  const jest = [
+    "node_modules/jest/bin/jest.js",
+    "--detectOpenHandles",
+    "--testTimeout=60000",
+    "jest.spec.cjs",
+    "jsdom.spec.cjs",
+  ];
   const { status, stderr } = spawnSync(process.execPath, jest, { cwd: project, encoding: "utf8", timeout: TIMEOUT_MS });
   process.stdout.write(stderr);
   assert.equal(status, 0);

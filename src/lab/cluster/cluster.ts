@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { checkFunction } from "../../lib/client/arguments.ts";
 import { type ConnectOptions, connect } from "../../lib/client/connect.ts";
 import type { Graft } from "../../lib/client/graft.ts";
+import { checkAbortSignals } from "../../lib/client/signals.ts";
 import { GraftError, invalidOption, isRecord, optionalOptions } from "../../lib/errors.ts";
 import { toStderr } from "../../lib/node/json-log.ts";
 import { preferencesOf } from "../../lib/node/options.ts";
@@ -447,6 +448,7 @@ export const startCluster = async (options: ClusterOptions = {}): Promise<Cluste
 
 /** Starts a cluster from checked options. Scenarios use this to set limits below those that users may set. */
 export async function startChecked(checked: CheckedOptions): Promise<Cluster> {
+  checkAbortSignals();
   const cluster = new Cluster(checked, await openDataFolder(checked.dataDir));
   try {
     await cluster.start();

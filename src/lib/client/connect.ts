@@ -15,6 +15,7 @@ import { type Graft, graftOver, LEASE_TTL_MS } from "./graft.ts";
 import { checkedText } from "./kv-arguments.ts";
 import { checkClientOptions, OPTIONS } from "./session/connect.ts";
 import { checkedNamespace, checkInboxOwner } from "./session/namespace.ts";
+import { checkAbortSignals } from "./signals.ts";
 import { persist } from "./store-access.ts";
 
 /** The options of `connect`. */
@@ -72,6 +73,7 @@ export const secureRandom = (): number => randomInt(RANDOM_RANGE) / RANDOM_RANGE
  * await graft.close();
  */
 export async function connect(options: ConnectOptions): Promise<Graft> {
+  checkAbortSignals();
   checkClientOptions(options, KNOWN);
   const {
     cluster,

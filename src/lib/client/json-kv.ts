@@ -1,11 +1,12 @@
 /** `JsonKv`: the keys of one prefix, whose values are JSON and are checked by a schema on every write and every read. */
 
+import { isDeepStrictEqual } from "node:util";
 import { invalidOption } from "../errors.ts";
 import type { InputSchema } from "../store/machine/definition.ts";
 import { checkedOptions, checkFunction } from "./arguments.ts";
 import { bindMethods } from "./bind-methods.ts";
 import type { ClientContext } from "./context.ts";
-import { checkedInput, type InvalidEntry, type JsonEntry, parsedEntry } from "./json-value.ts";
+import { type CheckedJson, checkedInput, type InvalidEntry, type JsonEntry, parsedEntry } from "./json-value.ts";
 import type { KeyWriter } from "./key-writer.ts";
 import { checkedText } from "./kv-arguments.ts";
 import type { DeleteOptions, ListOptions, ListPage } from "./kv-client.ts";
@@ -13,6 +14,7 @@ import type { StoredEntry } from "./kv-entry.ts";
 import { type Mirror, type MirrorBatch, type MirrorOptions, openMirror } from "./mirror.ts";
 import { type CallOptions, checkedQueryOptions, type QueryOptions, signalIn } from "./session/arguments.ts";
 import { abortable } from "./signals.ts";
+import { StrippedFields } from "./stripped-fields.ts";
 import type { PutOptions } from "./transactions.ts";
 import { type KvChange, type WatchOptions, watch } from "./watch.ts";
 import type { OnCurrent } from "./watch-subscription.ts";
@@ -85,7 +87,7 @@ export class JsonKv<Input, Output = Input> {
     });
   }
 
-  /** Works like `Kv.update`. */
+  /** Works like `Kv.update`. Stored fields that the schema has stripped are kept, or else a warning names the key. */
   update(
     key: string,
     compute: (entry: JsonEntry<Output> | null) => Input | Promise<Input>,
@@ -96,9 +98,17 @@ export class JsonKv<Input, Output = Input> {
       checkFunction("compute", compute);
       let value!: Output;
       const computeText = async (entry: StoredEntry | null): Promise<string> => {
-        const next = await checkedInput(this.#schema, fullKey, await compute(entry && (await this.#valid(entry))));
+        const current = entry && (await this.#valid(entry));
+        const stripped = new StrippedFields(entry?.json(), current?.value);
+        const input = await compute(current);
+        const next = await checkedInput(this.#schema, fullKey, input);
         value = next.output;
-        return next.text;
+        if (stripped.isEmpty) return next.text;
+        const whole = await textIfOutputIs(next.output, () =>
+          checkedInput(this.#schema, fullKey, stripped.addedTo(input)),
+        );
+        if (whole === null || stripped.isIncomplete) this.#context.monitor.fieldsDropped(fullKey);
+        return whole ?? next.text;
       };
       const { revision } = await this.#writer.update(fullKey, computeText, options);
       return { key, revision, value };
@@ -188,4 +198,17 @@ function itemOf<Value>(change: JsonChange<Value>): JsonEntry<Value> | InvalidEnt
   if (change.type === "delete") return null;
   const { type: _, ...item } = change;
   return item;
+}
+
+/** A schema that renames a field only seems to strip it. So fields are put back only if that does not change the schema's output. */
+async function textIfOutputIs<Output>(
+  expected: Output,
+  check: () => CheckedJson<Output> | Promise<CheckedJson<Output>>,
+): Promise<string | null> {
+  try {
+    const { text, output } = await check();
+    return isDeepStrictEqual(output, expected) ? text : null;
+  } catch {
+    return null;
+  }
 }

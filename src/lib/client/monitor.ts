@@ -72,6 +72,7 @@ export class ClientMonitor {
   #onUnnoticed: MonitorDeps["onUnnoticed"];
   #current: GraftEvents["state"];
   #hasWarnedOfListener = false;
+  #hasWarnedOfFields = false;
 
   constructor({ cluster, clock, activity, logger, onUnnoticed }: MonitorDeps) {
     this.#activity = activity;
@@ -99,6 +100,15 @@ export class ClientMonitor {
     if (!this.#hasWarnedOfListener) process.emitWarning(`${message}: ${reasonOf(error)}`, "GraftWarning");
     this.#hasWarnedOfListener = true;
   };
+
+  /** Without a logger, the first such update causes a process warning. */
+  fieldsDropped(key: string): void {
+    const message =
+      "an update may drop stored fields that its schema does not know; use a schema that keeps unknown fields";
+    if (this.#log !== null) return this.#log.write("warn", { key }, message);
+    if (!this.#hasWarnedOfFields) process.emitWarning(`${JSON.stringify(key)}: ${message}`, "GraftWarning");
+    this.#hasWarnedOfFields = true;
+  }
 
   callFailed(error: unknown): void {
     if (!isGraftError(error)) return;

@@ -1,11 +1,24 @@
 /** Helpers for abort signals. None leaves a listener behind, because a signal may live as long as the process. */
+
 import { setMaxListeners } from "node:events";
+import { invalidOption } from "../errors.ts";
 import type { Clock } from "../raft/ports/clock.ts";
+
+/** @throws GraftError INVALID_OPTION under the jsdom of Jest 29 and older, whose signals are incomplete */
+export function checkAbortSignals(): void {
+  if (typeof new AbortController().signal.throwIfAborted === "function") return;
+  const allowed = "that of Node.js; under Jest, put @jest-environment node in the first comment of the test file";
+  throw invalidOption("AbortSignal", "a global class without throwIfAborted", allowed);
+}
 
 /** Returns a controller to whose signal any number of calls may listen. */
 export function sharedController(): AbortController {
   const controller = new AbortController();
-  setMaxListeners(0, controller.signal);
+  try {
+    setMaxListeners(0, controller.signal);
+  } catch {
+    // Node.js refuses the signals of another implementation, such as jsdom. Those have no limit.
+  }
   return controller;
 }
 

@@ -2,7 +2,12 @@
  * The build substitutes these exports for the globals of the same names, in all bundled code. The sources, and the `nats` client, can
  * thus call a plain `setTimeout`, and the package still runs on real time under a test's fake timers.
  */
+import { TextDecoder, TextEncoder } from "node:util";
 import { type HostTime, hostTime } from "./host-time.ts";
+
+// The global object of jsdom lacks these, and protobufjs needs them as soon as it is loaded.
+if (!("TextDecoder" in globalThis)) Object.assign(globalThis, { TextDecoder });
+if (!("TextEncoder" in globalThis)) Object.assign(globalThis, { TextEncoder });
 
 export const setTimeout: HostTime["setTimeout"] = (...args) => hostTime.setTimeout(...args);
 export const setInterval: HostTime["setInterval"] = (...args) => hostTime.setInterval(...args);

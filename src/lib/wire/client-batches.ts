@@ -32,3 +32,7 @@ export function answersFrom(bytes: Uint8Array): readonly BatchAnswer[] | null {
   const answers = tryDecode(responseDecoder, bytes)?.answers?.answers;
   return answers?.map(({ position, response }) => ({ position: position ?? 0, response: bytesFrom(response) })) ?? null;
 }
+
+/** Whether `bytes` are a ClientResponse of any kind. Other subscribers of a subject, such as a JetStream stream, reply too. */
+export const isClientResponse = (bytes: Uint8Array): boolean =>
+  boundsProblem(bytes, CLIENT_ANSWERS) === null && tryDecode(responseDecoder, bytes)?.body !== undefined;

@@ -12,6 +12,7 @@ import { warnOfIgnored } from "../../platform/unknown-options.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { NatsLink } from "../../raft/ports/nats-link.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
+import { isClientResponse } from "../../wire/client-batches.ts";
 import { createCallerCodec } from "../../wire/client-codec.ts";
 import { isName } from "../../wire/names.ts";
 import { KvClient } from "../kv-client.ts";
@@ -177,7 +178,7 @@ function clientOver<Client>(
   make: (commands: ProposalClient) => Client,
 ): ClientConnection<Client> {
   const subjects = { propose: proposals(cluster, namespace), read: reads(cluster, namespace) };
-  const requester = createRequester({ link, clusterName: cluster, namespace, clock });
+  const requester = createRequester({ link, clusterName: cluster, namespace, clock, isAnswer: isClientResponse });
   activity?.reachability.follow(link);
   const deps: SessionClientDeps = {
     transport: {

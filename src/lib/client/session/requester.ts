@@ -111,6 +111,8 @@ export interface RequesterOptions {
   readonly namespace?: string;
   /** The default is the real clock. */
   readonly clock?: Clock;
+  /** Other replies are ignored, and the request keeps waiting for its answer. By default any reply is the answer. */
+  readonly isAnswer?: (bytes: Uint8Array) => boolean;
 }
 
 export const createRequester = (options: RequesterOptions): Requester => new LinkRequester(options);
@@ -121,6 +123,7 @@ class LinkRequester implements Requester {
   readonly #readSubject: string;
   readonly #discoverySubject: string;
   readonly #clock: Clock;
+  readonly #isAnswer: (bytes: Uint8Array) => boolean;
   readonly #inbox: string;
   #answers: LinkSubscription;
   readonly #events: LinkSubscription;
@@ -147,12 +150,19 @@ class LinkRequester implements Requester {
   #endedBy: GraftError | null = null;
   #isClosed = false;
 
-  constructor({ link, clusterName, namespace = DEFAULT_NAMESPACE, clock = realClock }: RequesterOptions) {
+  constructor({
+    link,
+    clusterName,
+    namespace = DEFAULT_NAMESPACE,
+    clock = realClock,
+    isAnswer = () => true,
+  }: RequesterOptions) {
     this.#link = link;
     this.#namespace = namespace;
     this.#readSubject = reads(clusterName, namespace);
     this.#discoverySubject = whoListens(clusterName, namespace);
     this.#clock = clock;
+    this.#isAnswer = isAnswer;
     this.#refusals = new PermissionRefusals(clock);
     this.#inbox = `${newInboxIn(link, clusterName, namespace)}.`;
     this.#answers = this.#listen();
@@ -312,10 +322,15 @@ class LinkRequester implements Requester {
     if (isNoResponders && sent.to !== null) return this.#resend(token, sent);
     if (isNoResponders) return this.#settleMessage(token, sent, { kind: "noResponders" });
     const answers = sent.all.length === 1 ? null : answersFrom(bytes);
-    // Any other reply applies to the whole batch. A node that does not support batches answers this way.
+    if (answers === null && !this.#isAnswerTo(sent, bytes)) return;
+    // Any other answer applies to the whole batch. A node that does not support batches answers this way.
     if (answers === null) return this.#settleMessage(token, sent, { kind: "reply", bytes });
     for (const { position, response } of answers)
       this.#settleOne(token, sent, position, { kind: "reply", bytes: response });
+  }
+
+  #isAnswerTo({ subject }: SentMessage, bytes: Uint8Array): boolean {
+    return subject === this.#discoverySubject ? listenerIn(bytes) !== null : this.#isAnswer(bytes);
   }
 
   #settleMessage(token: string, sent: SentMessage, outcome: RequestOutcome): void {

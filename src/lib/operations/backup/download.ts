@@ -122,7 +122,8 @@ export class Download {
       signal?.throwIfAborted();
       if (this.#isClosed) return null;
       try {
-        return decodeReply(await channel.request(BACKUP_VERB, node, this.#encode(step), REPLY_MS));
+        const isAnswer = (reply: Uint8Array): boolean => decodeReply(reply) !== null;
+        return decodeReply(await channel.request(BACKUP_VERB, node, this.#encode(step), REPLY_MS, isAnswer));
       } catch (error) {
         if (!isGraftError(error) || !WORTH_REPEATING.includes(error.code)) throw error;
         if (error.code === "NODE_STOPPED") unheard += 1;

@@ -14,7 +14,7 @@ import type { LinkFrame } from "../../raft/ports/nats-link.ts";
 import type { OperatorChannel } from "../operator/channel.ts";
 import { statusFrom } from "../operator/node-status.ts";
 import { requestStatus } from "../operator/status.ts";
-import { MANAGE_VERB } from "./messages.ts";
+import { isManageAnswer, MANAGE_VERB } from "./messages.ts";
 
 /** A frozen leader never answers, so each attempt ends after this time. Each further attempt gets twice as long. */
 const FIRST_ATTEMPT_MS = 1000;
@@ -55,7 +55,7 @@ export class LeaderRequests {
         this.#leader = leader;
         isSent = true;
         return await this.#channel
-          .request(MANAGE_VERB, leader, bytes, Math.min(attemptMs, leftMs()))
+          .request(MANAGE_VERB, leader, bytes, Math.min(attemptMs, leftMs()), isManageAnswer)
           .catch(byName(leader));
       } catch (error) {
         if (!isGraftError(error) || ABOUT_THE_STATE.includes(error.code)) throw error;

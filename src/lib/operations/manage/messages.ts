@@ -126,3 +126,9 @@ export function listingPageFrom<Item>(bytes: Uint8Array, isItem: Check<Item>): L
   const page = objectIn(bytes);
   return shaped<ListingPage<Item>>({ items: listOf(isItem), next: orNull(isText) })(page) ? page : null;
 }
+
+/** Whether `bytes` are a page, or the answer to a change. */
+export function isManageAnswer(bytes: Uint8Array): boolean {
+  const answer = objectIn(bytes);
+  return answer !== null && ("items" in answer || Object.keys(answer).length === 0);
+}

@@ -99,17 +99,24 @@ export class OperatorChannel {
   }
 
   /**
-   * Sends `verb` to the node `id`, and resolves to a copy of the first reply. The request is not repeated.
+   * Sends `verb` to the node `id`, and resolves to a copy of the first reply that passes `isAnswer`. Other subscribers of the subject,
+   * such as a JetStream stream, reply too. The request is not repeated.
    * @throws GraftError NODE_STOPPED if the node does not listen; TIMED_OUT; NATS_REFUSED, NATS_UNREACHABLE, CLIENT_CLOSED; the
    * error that the node's handler threw
    */
-  async request(verb: string, id: string, bytes: Uint8Array, timeoutMs: number): Promise<Uint8Array> {
+  async request(
+    verb: string,
+    id: string,
+    bytes: Uint8Array,
+    timeoutMs: number,
+    isAnswer: (reply: Uint8Array) => boolean = () => true,
+  ): Promise<Uint8Array> {
     let end = (): void => undefined;
     const answered = new Promise<Uint8Array>((resolve, onError) => {
       const onReply = (frame: LinkFrame): void => {
         const error = frame.isNoResponders ? notListening(id) : errorIn(frame.bytes);
-        if (error === null) resolve(Uint8Array.from(frame.bytes));
-        else onError(error);
+        if (error !== null) onError(error);
+        else if (isAnswer(frame.bytes)) resolve(Uint8Array.from(frame.bytes));
       };
       end = this.send(verb, id, bytes, { onReply, onError });
     });

@@ -255,3 +255,15 @@ describe("the size of the reads", () => {
     expect(size.bytes).toBe(100_000);
   });
 });
+
+test("the data arrives whole although a stream acknowledges every request first", async () => {
+  const { data, link, download } = fixture();
+  link.subscribe(
+    "graft.c.operator.>",
+    ({ reply }) => link.publish(reply, Buffer.from('{"stream":"audit","seq":1}')),
+    () => {},
+  );
+  const one = download();
+  expect((await copy(one)).equals(data)).toBe(true);
+  one.close();
+});
