@@ -142,7 +142,8 @@ export class ClientLease {
     } catch (error) {
       if (signal?.aborted && error === signal.reason) throw error;
       // Delayed requests may still bring the lease and its claims into a new namespace of that name, without the refused release.
-      if (hasCode(error, "LEASE_EXPIRED") || hasCode(error, "UNKNOWN_NAMESPACE")) this.end();
+      if (hasCode(error, "LEASE_EXPIRED") || hasCode(error, "UNKNOWN_NAMESPACE"))
+        this.end(endShownBy(error) ?? "ended");
       throw hasCode(error, "UNCERTAIN")
         ? error
         : await this.#granted.then(
