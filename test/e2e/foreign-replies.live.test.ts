@@ -16,9 +16,9 @@ test("the operator does not take the reply of a stream for the success of a chan
   // The leader is frozen until the stream has replied, so the stream is first.
   const requests = stream.subscribe("graft.graft.operator.>", { max: 1 });
   await Promise.all([stream.flush(), leader.freeze(null)]);
-  const outcome = operator.createNamespace("shop").catch((error: unknown) => error);
+  const outcome = operator.setLimits("absent", { watchers: 10 }).catch((error: unknown) => error);
   for await (const request of requests) request.respond('{"stream":"audit","seq":1}');
   await stream.flush();
   leader.thaw();
-  expect(await outcome).toMatchObject({ code: "NAMESPACE_EXISTS" });
+  expect(await outcome).toMatchObject({ code: "UNKNOWN_NAMESPACE" });
 });
