@@ -40,6 +40,8 @@ export interface Progress {
   /** AppendEntries that were sent and not acknowledged, oldest first. */
   inFlight: InFlight[];
   inFlightBytes: number;
+  /** The oldest part of `inFlight`, which the follower has received and not stored yet. Absent until it has reported that. */
+  received?: { messages: number; bytes: number };
   /** The snapshot being sent, and how many of its bytes the follower has confirmed. */
   snapshot: { readonly last: LogPosition; offset: number } | null;
   /** The latest heartbeat round when the last AppendEntries was sent. Any later round travelled behind that message. */
@@ -62,7 +64,14 @@ export interface Progress {
   window?: SendWindow;
 }
 
+/** The most AppendEntries on the link to a follower. */
 export const IN_FLIGHT_MESSAGES_MAX = 64;
+
+/** The most that may wait in a follower's memory for its disk. */
+export const UNSTORED_MAX = { messages: 4096, bytes: 8 * 1024 * 1024 };
+
+export const messagesOnLink = ({ inFlight, received }: Progress): number => inFlight.length - (received?.messages ?? 0);
+export const bytesOnLink = ({ inFlightBytes, received }: Progress): number => inFlightBytes - (received?.bytes ?? 0);
 
 export const newProgress = (
   member: Member,
@@ -92,7 +101,9 @@ export function maySend(progress: Progress): boolean {
     case "probe":
       return progress.inFlight.length === 0;
     case "stream":
-      return progress.inFlight.length < IN_FLIGHT_MESSAGES_MAX && progress.inFlightBytes < windowBytes(progress.window);
+      if (progress.inFlight.length >= UNSTORED_MAX.messages || progress.inFlightBytes >= UNSTORED_MAX.bytes)
+        return false;
+      return messagesOnLink(progress) < IN_FLIGHT_MESSAGES_MAX && bytesOnLink(progress) < windowBytes(progress.window);
     case "snapshot":
       return false;
   }
@@ -104,14 +115,28 @@ export function recordSent(progress: Progress, lastIndex: Index, bytes: number, 
   progress.sentInRound = round;
   progress.sentAtMs = nowMs;
   if (progress.window !== undefined)
-    timeData(progress.window, { end: lastIndex, bytes: progress.inFlightBytes, round, sentAtMs: nowMs });
+    timeData(progress.window, { end: lastIndex, bytes: bytesOnLink(progress), round, sentAtMs: nowMs });
   if (progress.mode === "stream") progress.nextIndex = lastIndex + 1;
+}
+
+/** Records that the follower has received all entries up to `index`. A slow disk then does not keep further entries from its next sync. */
+export function recordReceived(progress: Progress, index: Index): void {
+  progress.received ??= { messages: 0, bytes: 0 };
+  for (const { lastIndex, bytes } of progress.inFlight.slice(progress.received.messages)) {
+    if (lastIndex > index) return;
+    progress.received.messages += 1;
+    progress.received.bytes += bytes;
+  }
 }
 
 /** Records that the follower has stored all entries up to `matchIndex`. */
 export function recordMatch(progress: Progress, matchIndex: Index): void {
   while (progress.inFlight[0] !== undefined && progress.inFlight[0].lastIndex <= matchIndex) {
     progress.inFlightBytes -= progress.inFlight[0].bytes;
+    if (progress.received !== undefined && progress.received.messages > 0) {
+      progress.received.messages -= 1;
+      progress.received.bytes -= progress.inFlight[0].bytes;
+    }
     progress.inFlight.shift();
   }
   progress.matchIndex = Math.max(progress.matchIndex, matchIndex);
@@ -149,6 +174,7 @@ function startStream(progress: Progress): void {
 function clearInFlight(progress: Progress): void {
   progress.inFlight = [];
   progress.inFlightBytes = 0;
+  if (progress.received !== undefined) progress.received = { messages: 0, bytes: 0 };
   if (progress.window !== undefined) progress.window.data = null;
 }
 

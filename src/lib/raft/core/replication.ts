@@ -10,11 +10,29 @@
  */
 
 import { type Entry, entryBytes } from "./entry.ts";
-import { replaysVersion01 } from "./extensions/old-recordings.ts";
-import { dataAcknowledged, heartbeatAcknowledged, messageBytes, newWindow } from "./extensions/send-window.ts";
+import { replaysVersion01, replaysVersion03 } from "./extensions/old-recordings.ts";
+import {
+  dataAcknowledged,
+  heartbeatAcknowledged,
+  messageBytes,
+  newWindow,
+  probeIdleLink,
+  windowBytes,
+} from "./extensions/send-window.ts";
 import { entryAt, lastIndexWithTermAtMost, lastPosition, slice, termAt } from "./log.ts";
 import type { AppendAck, AppendRefusal, HeartbeatAck, Message } from "./message.ts";
-import { lowerMatchIndex, maySend, type Progress, pace, probeFrom, recordMatch, recordSent } from "./progress.ts";
+import {
+  bytesOnLink,
+  lowerMatchIndex,
+  maySend,
+  messagesOnLink,
+  type Progress,
+  pace,
+  probeFrom,
+  recordMatch,
+  recordReceived,
+  recordSent,
+} from "./progress.ts";
 import { beginSnapshot, resumeSnapshot } from "./snapshot.ts";
 import { configurationIn, type Leader, progressOf, quorumProgress, type ServerState } from "./state.ts";
 import { send, type Turn } from "./turn.ts";
@@ -56,8 +74,8 @@ function timeHeartbeat(leader: Leader, progress: Progress): void {
   window.heartbeat = {
     round: latest.round,
     sentAtMs: latest.sentAtMs,
-    bytesAhead: isSnapshot ? window.limitBytes : progress.inFlightBytes,
-    isBehindOneMessage: !isSnapshot && progress.inFlight.length <= 1,
+    bytesAhead: isSnapshot ? windowBytes(window) : bytesOnLink(progress),
+    isBehindOneMessage: !isSnapshot && messagesOnLink(progress) <= 1,
   };
 }
 
@@ -155,7 +173,7 @@ export function handleAppendRefusal(
  * millisecond, and a follower with a full disk accepts no entries until it has space again.
  */
 export function detectLostEntries(turn: Turn, leader: Leader, progress: Progress, ack: HeartbeatAck): void {
-  if (progress.window !== undefined) heartbeatAcknowledged(progress.window, ack.round, turn.nowMs, turn.state.timing);
+  measureLink(turn, progress, ack);
   if (ack.matchIndex > progress.matchIndex) recordMatch(progress, ack.matchIndex);
   if (progress.mode === "snapshot") return resumeSnapshot(turn, leader, progress, ack.round);
   const lastSent = progress.inFlight.at(-1)?.lastIndex ?? progress.matchIndex;
@@ -164,6 +182,17 @@ export function detectLostEntries(turn: Turn, leader: Leader, progress: Progress
   if (progress.mode === "probe" && turn.nowMs - progress.sentAtMs < turn.state.timing.heartbeatMs / 2) return;
   const known = progress.mode === "probe" ? progress.nextIndex : progress.matchIndex + 1;
   probeFrom(progress, ack.verifiedIndex > 0 ? ack.verifiedIndex + 1 : known);
+}
+
+/** The answer to a heartbeat shows the delay of the link, and which entries have left it. */
+function measureLink({ state, nowMs }: Turn, progress: Progress, { round, verifiedIndex }: HeartbeatAck): void {
+  const { window } = progress;
+  if (window === undefined) return;
+  if (!replaysVersion03(state)) probeIdleLink(window, round, nowMs, state.timing);
+  heartbeatAcknowledged(window, round, nowMs, state.timing);
+  if (replaysVersion03(state) || progress.mode !== "stream") return;
+  recordReceived(progress, verifiedIndex);
+  dataAcknowledged(window, verifiedIndex, nowMs, state.timing);
 }
 
 /**

@@ -11,6 +11,7 @@
  * A server of version 0.3 or earlier does not measure its disk:
  * - It gives up leadership or a candidacy whenever its disk is stalled, and a candidacy for any rival.
  * - As the leader it applies only entries that are on its own disk, and it expects a learner to store uncommitted ones.
+ * - Its send windows count entries until the follower has stored them, and do not probe.
  */
 import type { Preferences } from "../types.ts";
 

@@ -11,6 +11,10 @@
  * - The round trip of a heartbeat shows the queue on the link. Only this measurement shrinks the window, because a
  *   heartbeat, unlike an acknowledgement of data, does not wait for the follower's disk.
  *
+ * Entries that the follower has received wait only for its disk, and no longer count against the window.
+ *
+ * The round trip of the idle link is a minimum that is renewed by probing, as in BBR (`platform/flow-window.ts`).
+ *
  * The window decides when data is sent and never what is committed, so a wrong estimate costs only time.
  */
 import type { Timing } from "../types.ts";
@@ -33,6 +37,12 @@ const EXTRAPOLATION_MAX = 2 * MESSAGES_PER_WINDOW;
 
 /** Shorter delays are caused by scheduling and garbage collection as often as by the link. */
 const TARGET_MS_MIN = 50;
+
+/** The windows of all followers probe at multiples of this time, because each would otherwise measure the queue of the others. */
+const PROBE_INTERVAL_MS = 2000;
+
+/** The first heartbeat of a probe may still wait behind data. */
+const PROBE_HEARTBEATS = 2;
 
 /** Data whose acknowledgement is being timed. */
 interface TimedData {
@@ -61,6 +71,10 @@ export interface SendWindow {
   idleRoundTripMs: number | null;
   data: TimedData | null;
   heartbeat: TimedHeartbeat | null;
+  /** The shortest round trip since the last probe. Unlike `idleRoundTripMs`, it is never a guess. */
+  baseRoundTripMs?: number;
+  /** Present while heartbeats take longer than on the idle link. From `atMs` on, the window is held at its minimum. */
+  probe?: { readonly atMs: number; shortestMs: number; heartbeatsLeft: number | null };
 }
 
 export const newWindow = (): SendWindow => ({
@@ -71,7 +85,8 @@ export const newWindow = (): SendWindow => ({
 });
 
 /** The bytes that may be in flight. A follower without a window gets the maximum. */
-export const windowBytes = (window: SendWindow | undefined): number => window?.limitBytes ?? WINDOW_BYTES_MAX;
+export const windowBytes = (window: SendWindow | undefined): number =>
+  window?.probe?.heartbeatsLeft ? WINDOW_BYTES_MIN : (window?.limitBytes ?? WINDOW_BYTES_MAX);
 
 /** The size of one message. An entry that is larger travels alone. */
 export const messageBytes = (window: SendWindow | undefined): number =>
@@ -103,6 +118,28 @@ export function dataAcknowledged(window: SendWindow, end: number, nowMs: number,
   // On a long link the factor stays close to 1 however fast the link is. The window doubles there until a queue forms.
   const hasQueued = tookMs - idleMs > targetMs(timing) / 4;
   grow(window, data.bytes * Math.min(hasQueued ? factor : Math.max(factor, 2), EXTRAPOLATION_MAX));
+}
+
+/** Finds out whether slow heartbeats mean a queue or a longer link. Call this before `heartbeatAcknowledged`. */
+export function probeIdleLink(window: SendWindow, round: number, nowMs: number, timing: Timing): void {
+  const { heartbeat } = window;
+  if (heartbeat?.round !== round) return;
+  const tookMs = nowMs - heartbeat.sentAtMs;
+  window.baseRoundTripMs = Math.min(window.baseRoundTripMs ?? tookMs, tookMs);
+  if (tookMs - window.baseRoundTripMs <= targetMs(timing) / 8) {
+    delete window.probe;
+    return;
+  }
+  const atMs = Math.round(nowMs / PROBE_INTERVAL_MS + 1) * PROBE_INTERVAL_MS;
+  window.probe ??= { atMs, shortestMs: tookMs, heartbeatsLeft: null };
+  const { probe } = window;
+  probe.shortestMs = Math.min(probe.shortestMs, tookMs);
+  if (nowMs < probe.atMs) return;
+  probe.heartbeatsLeft = probe.heartbeatsLeft === null ? PROBE_HEARTBEATS : probe.heartbeatsLeft - 1;
+  if (probe.heartbeatsLeft > 0) return;
+  window.baseRoundTripMs = probe.shortestMs;
+  window.idleRoundTripMs = probe.shortestMs;
+  delete window.probe;
 }
 
 /** The follower has answered the heartbeat of `round`. */
