@@ -8,8 +8,17 @@ import { isName } from "./names.ts";
 /** No valid event is this large. */
 const BYTES_MAX = 1024;
 
-export const encodeListensEvent = (node: string): Uint8Array =>
-  new TextEncoder().encode(JSON.stringify({ type: "listens", node }));
+/** The reply to a request that is not empty, such as this one, also estimates the time for a commit. */
+export const LEADER_PING = new TextEncoder().encode("ping");
+
+export const encodeListensEvent = (node: string, commitMs?: number): Uint8Array =>
+  new TextEncoder().encode(JSON.stringify({ type: "listens", node, commitMs }));
+
+/** Returns the estimate in a reply, or 0 if it has none. */
+export function commitMsIn(bytes: Uint8Array): number {
+  const { commitMs } = objectIn(bytes, BYTES_MAX) ?? {};
+  return typeof commitMs === "number" && commitMs > 0 ? commitMs : 0;
+}
 
 /** Returns the id of the listening node, or null if `bytes` are not such an event. */
 export function listenerIn(bytes: Uint8Array): string | null {

@@ -1,26 +1,50 @@
 import { expect, test } from "vitest";
-import { type Flight, FlowWindow } from "../../../src/lib/platform/flow-window.ts";
+import { Rng } from "../../../src/lab/scenario/rng.ts";
+import { Fifo } from "../../../src/lib/platform/fifo.ts";
+import { BATCHED_PATH, type Flight, FlowWindow } from "../../../src/lib/platform/flow-window.ts";
 
-const OPTIONS = { targetMs: 20, bytesMin: 8000, bytesMax: 4_000_000 };
+const OPTIONS = { ...BATCHED_PATH, latencyMs: () => 1, targetMs: 20, gain: 2, bytesMin: 8000, bytesMax: 8_000_000 };
 
-/** Keeps a line full with messages of 2000 bytes, and returns its use and the longest delay in the last of five seconds. */
-function saturate(window: FlowWindow, bytesPerMs: number, roundTripMs: number, startMs = 0) {
-  const flights: { flight: Flight; arrivalMs: number }[] = [];
-  let [nowMs, freeAtMs, carried, longestMs] = [startMs, startMs, 0, 0];
-  for (let next: (typeof flights)[0] | undefined; nowMs < startMs + 5000 || flights.length > 0; ) {
-    while (window.roomBytes > 0 && nowMs < startMs + 5000) {
-      freeAtMs = Math.max(freeAtMs, nowMs) + 2000 / bytesPerMs;
-      flights.push({ flight: window.send(2000, nowMs), arrivalMs: freeAtMs + roundTripMs });
+interface Conditions {
+  readonly bytesPerMs?: number;
+  readonly roundTripMs?: number;
+  /** Behind the line is a disk. All that arrives during a sync shares the next one. */
+  readonly syncMs?: () => number;
+  /** The time between two messages of the sender. By default it always has one. */
+  readonly everyMs?: number;
+  readonly bytes?: number;
+}
+
+/** Returns a function that lets time pass on a path. It returns the use of the line, and the longest wait of a message in that time. */
+function newPath(gain = OPTIONS.gain) {
+  const window = new FlowWindow({ ...OPTIONS, gain });
+  const flights = new Fifo<{ flight: Flight; madeMs: number; arrivalMs: number }>();
+  let [nowMs, freeAtMs, nextMs, syncStartMs, syncEndMs] = [0, 0, 0, 0, 0];
+  return (
+    forMs: number,
+    { bytesPerMs = 12_500, roundTripMs = 1, syncMs, everyMs = 0, bytes = 2000 }: Conditions = {},
+  ) => {
+    const seen = { use: 0, longestMs: 0 };
+    for (const endMs = nowMs + forMs; nowMs < endMs; ) {
+      for (; nextMs <= nowMs && window.admits(); nextMs += everyMs) {
+        freeAtMs = Math.max(freeAtMs, nowMs) + bytes / bytesPerMs;
+        if (freeAtMs > syncStartMs) {
+          syncStartMs = Math.max(freeAtMs, syncEndMs);
+          syncEndMs = syncStartMs + (syncMs?.() ?? 0);
+        }
+        const madeMs = everyMs > 0 ? nextMs : nowMs;
+        flights.push({ flight: window.send(bytes, nowMs), madeMs, arrivalMs: syncEndMs + roundTripMs });
+      }
+      const { first } = flights;
+      nowMs = Math.max(nowMs, Math.min(first?.arrivalMs ?? endMs, nextMs > nowMs ? nextMs : endMs));
+      if (first === undefined || first.arrivalMs > nowMs) continue;
+      flights.shift();
+      window.acknowledge(first.flight, nowMs);
+      seen.use += bytes / bytesPerMs / forMs;
+      seen.longestMs = Math.max(seen.longestMs, nowMs - first.madeMs);
     }
-    next = flights.shift();
-    if (next === undefined) break;
-    nowMs = next.arrivalMs;
-    window.acknowledge(next.flight, nowMs);
-    if (nowMs < startMs + 4000 || nowMs > startMs + 5000) continue;
-    carried += 2000;
-    longestMs = Math.max(longestMs, nowMs - next.flight.sentAtMs);
-  }
-  return { use: carried / 1000 / bytesPerMs, longestMs };
+    return seen;
+  };
 }
 
 test.each([
@@ -30,27 +54,89 @@ test.each([
 ])(
   "a line of %i bytes per ms with a round trip of %i ms stays full, and its queue short",
   (bytesPerMs, roundTripMs) => {
-    const { use, longestMs } = saturate(new FlowWindow(OPTIONS), bytesPerMs, roundTripMs);
+    const pass = newPath();
+    pass(4000, { bytesPerMs, roundTripMs });
+    const { use, longestMs } = pass(10_000, { bytesPerMs, roundTripMs });
     expect(use).toBeGreaterThan(0.95);
     expect(longestMs).toBeLessThan(1.5 * (2 * roundTripMs + OPTIONS.targetMs));
   },
 );
 
 test("the window shrinks when the line becomes slower", () => {
-  const window = new FlowWindow(OPTIONS);
-  saturate(window, 12_500, 1);
-  expect(saturate(window, 1000, 1, 6000).longestMs).toBeLessThan(35);
+  const pass = newPath();
+  pass(1000);
+  pass(4000, { bytesPerMs: 1000 });
+  expect(pass(1000, { bytesPerMs: 1000 }).longestMs).toBeLessThan(35);
+});
+
+test("large messages on a line that has become slower are not sent at the rate of the old line", () => {
+  const pass = newPath();
+  pass(1000, { bytes: 100_000 });
+  expect(pass(5000, { bytes: 100_000, bytesPerMs: 1000 }).longestMs).toBeLessThan(600);
 });
 
 test("the window does not grow far beyond what was ever carried", () => {
   const window = new FlowWindow(OPTIONS);
-  for (let nowMs = 0; nowMs < 10_000; nowMs++) window.acknowledge(window.send(100, nowMs), nowMs + 0.5);
+  for (let nowMs = 0; nowMs < 1000; nowMs++) window.acknowledge(window.send(1000, nowMs), nowMs + 0.5);
   expect(window.limitBytes).toBe(OPTIONS.bytesMin);
 });
 
-test("small messages teach the window that the path has become longer", () => {
+test("a message that travels alone teaches the window that the path has become longer", () => {
   const window = new FlowWindow(OPTIONS);
-  saturate(window, 12_500, 1);
-  for (let nowMs = 6000; nowMs < 9000; nowMs += 100) window.acknowledge(window.send(100, nowMs), nowMs + 80);
-  expect(saturate(window, 12_500, 80, 10_000).use).toBeGreaterThan(0.95);
+  window.acknowledge(window.send(100, 0), 1);
+  window.acknowledge(window.send(100, 10), 90);
+  expect(window.delayMs).toBe(80);
+});
+
+test.each([
+  [1, 23],
+  [1, 30],
+  [1, 100],
+  [40, 110],
+  [100, 1],
+])("5 s after the round trip goes from %i to %i ms, the line is full and its queue short", (beforeMs, roundTripMs) => {
+  const pass = newPath();
+  pass(3000, { roundTripMs: beforeMs });
+  pass(5000, { roundTripMs });
+  const { use, longestMs } = pass(4000, { roundTripMs });
+  expect(use).toBeGreaterThan(0.8);
+  expect(longestMs).toBeLessThan(1.5 * (2 * roundTripMs + OPTIONS.targetMs));
+});
+
+test.each([60, 300, 1200])("5 s or 20 syncs after syncs begin to take %i ms, a sender fills the line again", (ms) => {
+  const pass = newPath(BATCHED_PATH.gain);
+  const slow = { bytesPerMs: 1000, syncMs: () => ms };
+  pass(1000, { bytesPerMs: 1000 });
+  pass(Math.max(5000, 20 * ms), slow);
+  expect(pass(100 * ms, slow).use).toBeGreaterThan(0.8);
+});
+
+test.each([60, 1200, 5000])("8 syncs after syncs begin to take %i ms, a steady load waits for two of them", (ms) => {
+  const pass = newPath(BATCHED_PATH.gain);
+  const load = { everyMs: 16, bytes: 4000 };
+  pass(1000, load);
+  pass(8 * ms, { ...load, syncMs: () => ms });
+  const { use, longestMs } = pass(100 * ms, { ...load, syncMs: () => ms });
+  expect(use * 12_500).toBeCloseTo(4000 / 16, -1);
+  expect(longestMs).toBeLessThan(2.1 * ms);
+});
+
+test("a steady load is carried by a disk whose syncs vary between 10 and 100 ms", () => {
+  const [pass, rng] = [newPath(BATCHED_PATH.gain), new Rng("syncs")];
+  const load = { everyMs: 4, bytes: 4000 };
+  pass(1000, load);
+  pass(5000, { ...load, syncMs: () => rng.scaled(10, 100) });
+  expect(pass(60_000, { ...load, syncMs: () => rng.scaled(10, 100) }).longestMs).toBeLessThan(500);
+});
+
+test("a probe whose message is lost sends another", () => {
+  const window = new FlowWindow(OPTIONS);
+  window.acknowledge(window.send(100, 0), 1);
+  const flights = [window.send(5000, 2), window.send(5000, 2)];
+  expect(window.admits()).toBe(false);
+  for (const flight of flights) window.acknowledge(flight, 1000);
+  const lost = window.send(100, 1000);
+  expect(window.admits()).toBe(false);
+  window.abandon(lost);
+  expect(window.admits()).toBe(true);
 });

@@ -176,7 +176,7 @@ const unserved = (namespace: string): Failure =>
     `nobody serves the namespace ${namespace}: the cluster has no leader, its leader runs version 0.2 or older, or NATS does not let it subscribe`,
     false,
   );
-const NO_ANSWER = failing("TIMED_OUT", "no answer in time", true);
+export const NO_ANSWER = failing("TIMED_OUT", "no answer in time", true);
 /** The new leader already listens, so the retry does not wait. */
 const LEADER_CHANGED = failing("TIMED_OUT", "the leader changed before it answered", true);
 

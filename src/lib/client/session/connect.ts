@@ -186,6 +186,7 @@ function clientOver<Client>(
       namespace: namespace === DEFAULT_NAMESPACE ? undefined : namespace,
       propose: (bytes, timeoutMs, options) => requester.request(subjects.propose, bytes, timeoutMs, options),
       read: (bytes, timeoutMs, options) => requester.request(subjects.read, bytes, timeoutMs, options),
+      pingLeader: () => requester.pingLeader(),
       onLeader: (callback) => requester.onLeader(callback),
       get leaderAnnouncements() {
         return requester.leaderAnnouncements;

@@ -16,7 +16,7 @@
  * - An aborted command is not sent again. Its last attempt keeps its place in the window, so aborting lets nobody send faster.
  */
 import { reasonOf } from "../../errors.ts";
-import { FlowWindow } from "../../platform/flow-window.ts";
+import type { Flight } from "../../platform/flow-window.ts";
 import type { Target } from "../../raft/ports/client-listener.ts";
 import type { ClientProposal } from "../../wire/proposal.ts";
 import { onAbort } from "../signals.ts";
@@ -30,13 +30,15 @@ import {
   classify,
   errorOf,
   type Failure,
+  NO_ANSWER,
   NOT_SENT,
   OUT_OF_ORDER,
   type Outcome,
   retry,
   uncertain,
 } from "./attempts.ts";
-import { CLIENT_WINDOW, nextExpectedBytes, QueueBudget, REQUEST_OVERHEAD_BYTES } from "./send-limits.ts";
+import { ClientWindow } from "./client-window.ts";
+import { nextExpectedBytes, QueueBudget, REQUEST_OVERHEAD_BYTES } from "./send-limits.ts";
 
 /** On a line that takes longer than this, a second large command would keep a renewal waiting too long. */
 const SECOND_COMMAND_DELAY_MS_MAX = 500;
@@ -66,6 +68,8 @@ interface Call extends Attempts {
   failure: Failure;
   /** The count of leader announcements when the last attempt was sent. */
   announcements: number;
+  /** The command's place in the window. It outlasts an unanswered attempt, so a slow commit is measured from the first copy. */
+  flight: Flight | null;
   isInFlight: boolean;
   isSettled: boolean;
   previous: Call | null;
@@ -75,6 +79,8 @@ interface Call extends Attempts {
 interface Session {
   readonly clientId: number;
   lastSequence: number;
+  /** The sequence of the command that was last answered with a result. */
+  answeredSequence: number;
   /** The cluster's refusal, once it has said that the session has expired. */
   expiry: Failure | null;
 }
@@ -92,7 +98,7 @@ export class Pipeline {
   readonly #deps: AttemptDeps;
   readonly #fallback: Fallback;
   readonly #options: PipelineOptions;
-  readonly #window = new FlowWindow(CLIENT_WINDOW);
+  readonly #window: ClientWindow;
   readonly #budget: QueueBudget;
   #expectedResultBytes = 0;
   #calls = 0;
@@ -111,6 +117,7 @@ export class Pipeline {
     this.#deps = deps;
     this.#fallback = fallback;
     this.#options = options;
+    this.#window = new ClientWindow(deps);
     this.#budget = new QueueBudget(deps.activity);
     this.#answeredAtMs = deps.clock.nowMs();
   }
@@ -134,6 +141,7 @@ export class Pipeline {
         inDoubt: false,
         failure: NOT_SENT,
         announcements: 0,
+        flight: null,
         isInFlight: false,
         isSettled: false,
         previous: this.#newest,
@@ -198,7 +206,7 @@ export class Pipeline {
   async #register({ deadlineMs, signal }: Call): Promise<Session> {
     const request = this.#deps.codec.encodeRequest({ type: "register" });
     const { index } = await retry(this.#deps, request, { subject: "propose", deadlineMs, signal });
-    return { clientId: index, lastSequence: 0, expiry: null };
+    return { clientId: index, lastSequence: 0, answeredSequence: 0, expiry: null };
   }
 
   async #sendRound(session: Session): Promise<void> {
@@ -238,9 +246,19 @@ export class Pipeline {
     if (call === this.#oldest) return true;
     const sequence = call.sequence || session.lastSequence + 1;
     const commandsMax = this.#fallback.isActive ? 1 : this.#options.commandsMax;
-    // A large command fills the window alone. Without a second one on its way, the leader's line would idle between the two.
-    const hasRoom = this.#window.roomBytes > 0 || (inFlight < 2 && this.#window.delayMs < SECOND_COMMAND_DELAY_MS_MAX);
-    return sequence - (this.#oldest?.sequence ?? 0) < commandsMax && hasRoom;
+    return sequence - (this.#oldest?.sequence ?? 0) < commandsMax && (call.flight !== null || this.#hasRoom(inFlight));
+  }
+
+  /** A large command fills the window alone. Without a second one on its way, the leader's line would idle between the two. */
+  #hasRoom(inFlight: number): boolean {
+    const window = this.#window;
+    return window.admits() || (inFlight < 2 && !window.isProbing && window.delayMs < SECOND_COMMAND_DELAY_MS_MAX);
+  }
+
+  /** The answer to an earlier command restarts the timeout of an attempt, as an acknowledgement does in TCP (RFC 6298, 5.3). */
+  #postponedToMs(call: Call, session: Session): number {
+    if (session.answeredSequence >= call.sequence || this.#isOverdue(call)) return Number.NEGATIVE_INFINITY;
+    return this.#answeredAtMs + attemptTimeoutMs(call, this.#answeredAtMs, this.#window.delayMs);
   }
 
   async #attempt(call: Call, round: Round): Promise<void> {
@@ -250,32 +268,42 @@ export class Pipeline {
     const isOldForm = this.#fallback.usesOldForm(call); // Only the oldest call is sent in that form, because it is its own floor.
     const pipelining = { floor: this.#oldest?.sequence ?? call.sequence, target: call.target };
     const bytes = call.proposal.inSession(session.clientId, call.sequence, isOldForm ? undefined : pipelining);
+    if (call.announcements !== transport.leaderAnnouncements) this.#abandonFlight(call);
     call.announcements = transport.leaderAnnouncements;
     call.isInFlight = true;
     if (call.failure !== NOT_SENT) this.#deps.activity?.countRetry(call.failure.code);
     round.inFlight += 1;
     const sentBytes = bytes.length + REQUEST_OVERHEAD_BYTES;
-    const flight = this.#window.send(sentBytes + this.#expectedResultBytes, clock.nowMs());
-    const timeoutMs = attemptTimeoutMs(call, flight.sentAtMs, this.#window.delayMs);
-    const answer = await transport.propose(bytes, timeoutMs, { deadlineMs: call.deadlineMs }).then(
-      (reply) => classify(this.#deps, reply, { sentAtMs: flight.sentAtMs, holdMs: 0, needsMajority: true }),
+    const sentAtMs = clock.nowMs();
+    call.flight ??= this.#window.send(sentBytes + this.#expectedResultBytes, sentAtMs);
+    const { flight, deadlineMs } = call;
+    const timeoutMs = attemptTimeoutMs(call, sentAtMs, this.#window.delayMs);
+    const postponedToMs = (): number => this.#postponedToMs(call, session);
+    const answer = await transport.propose(bytes, timeoutMs, { deadlineMs, postponedToMs }).then(
+      (reply) => classify(this.#deps, reply, { sentAtMs, holdMs: 0, needsMajority: true }),
       (error: unknown) => this.#reject(call, error),
     );
     if (answer !== undefined && "result" in answer) {
       this.#answeredAtMs = clock.nowMs();
+      session.answeredSequence = call.sequence;
+      call.flight = null;
       this.#window.acknowledge(flight, this.#answeredAtMs, sentBytes + answer.result.length);
       this.#expectedResultBytes = nextExpectedBytes(this.#expectedResultBytes, answer.result.length);
       call.proposal.hooks?.onResult(answer.result);
       this.#settle(call).resolve(answer);
     } else {
-      this.#window.abandon(flight);
-      if (transport.leaderAnnouncements !== call.announcements) this.#window.forgetDelay();
+      if (answer !== NO_ANSWER) this.#abandonFlight(call);
       if (answer !== undefined) this.#handleFailure(call, answer, round, isOldForm);
     }
     call.isInFlight = false;
     if (call.signal?.aborted) this.#settle(call);
     round.inFlight -= 1;
     this.#sendMore(round);
+  }
+
+  #abandonFlight(call: Call): void {
+    if (call.flight !== null) this.#window.abandon(call.flight);
+    call.flight = null;
   }
 
   #handleFailure(call: Call, failure: Failure, round: Round, isOldForm: boolean): void {
@@ -305,6 +333,7 @@ export class Pipeline {
     if (call.isSettled) return call;
     call.isSettled = true;
     call.stopListening?.();
+    this.#abandonFlight(call);
     this.#budget.release(call.proposal.command.length);
     const { previous, next } = call;
     if (previous === null) this.#oldest = next;

@@ -8,11 +8,11 @@
  * A read's time limit counts from its call, or from the last answer that arrived while it waited here.
  */
 import { Fifo } from "../../platform/fifo.ts";
-import { FlowWindow } from "../../platform/flow-window.ts";
 import type { ClientRequest } from "../../raft/ports/client-listener.ts";
 import { onAbort } from "../signals.ts";
 import { type AttemptDeps, abortError, errorOf, type Failure, NOT_SENT, type Outcome, repeat } from "./attempts.ts";
-import { CLIENT_WINDOW, nextExpectedBytes, QueueBudget, REQUEST_OVERHEAD_BYTES } from "./send-limits.ts";
+import { ClientWindow } from "./client-window.ts";
+import { nextExpectedBytes, QueueBudget, REQUEST_OVERHEAD_BYTES } from "./send-limits.ts";
 
 /** Half of what a leader lets one client have waiting. */
 const READS_IN_FLIGHT_MAX = 1024;
@@ -36,7 +36,7 @@ interface Read {
 
 export class ReadQueue {
   readonly #deps: AttemptDeps;
-  readonly #window = new FlowWindow(CLIENT_WINDOW);
+  readonly #window: ClientWindow;
   readonly #budget: QueueBudget;
   readonly #unsent = new Fifo<Read>();
   /** The reads whose results were too large. They are older than the unsent ones. */
@@ -49,6 +49,7 @@ export class ReadQueue {
 
   constructor(deps: AttemptDeps) {
     this.#deps = deps;
+    this.#window = new ClientWindow(deps);
     this.#budget = new QueueBudget(deps.activity);
   }
 
@@ -67,19 +68,20 @@ export class ReadQueue {
   }
 
   #sendMore(): void {
-    while (this.#inFlight < READS_IN_FLIGHT_MAX && this.#window.roomBytes > 0) {
-      const read = this.#deferred.shift() ?? this.#unsent.shift();
-      if (read === undefined) return;
+    while (this.#inFlight < READS_IN_FLIGHT_MAX) {
+      const queue = this.#deferred.size > 0 ? this.#deferred : this.#unsent;
+      const read = queue.first;
+      if (read === undefined || !this.#window.admits()) return;
+      queue.shift();
       void this.#send(read);
     }
   }
 
   async #send(read: Read): Promise<void> {
-    const { clock, transport } = this.#deps;
+    const { clock } = this.#deps;
     const requestBytes = read.request.query.length + REQUEST_OVERHEAD_BYTES;
     const flight = this.#window.send(requestBytes + (read.resultBytes ?? this.#expectedBytes), clock.nowMs());
     const attempts = { deadlineMs: Math.max(read.calledAtMs, this.#answeredAtMs) + read.timeoutMs, count: 0 };
-    const { leaderAnnouncements } = transport;
     this.#inFlight += 1;
     let answer: Outcome | Failure | { readonly error: unknown };
     try {
@@ -89,7 +91,6 @@ export class ReadQueue {
       answer = await { error }; // Like every answer, it is handled after `#sendMore` has returned.
     }
     this.#inFlight -= 1;
-    if (transport.leaderAnnouncements !== leaderAnnouncements) this.#window.forgetDelay();
     if ("result" in answer && attempts.count === 0)
       this.#window.acknowledge(flight, clock.nowMs(), requestBytes + answer.result.length);
     else this.#window.abandon(flight);

@@ -26,7 +26,7 @@ import type { Clock, Timer } from "../../raft/ports/clock.ts";
 import type { LinkFrame, LinkSubscription, NatsLink } from "../../raft/ports/nats-link.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { answersFrom, encodeBatch } from "../../wire/client-batches.ts";
-import { listenerIn } from "../../wire/listener-events.ts";
+import { commitMsIn, LEADER_PING, listenerIn } from "../../wire/listener-events.ts";
 import { copyOf } from "../../wire/protobuf.ts";
 import { newInboxIn } from "./namespace.ts";
 import { PermissionRefusals } from "./permission-refusals.ts";
@@ -53,6 +53,8 @@ export interface Requester {
    * function.
    */
   onLeader(callback: () => void): () => void;
+  /** Works as `ClientTransport` describes. */
+  pingLeader(): Promise<number | null>;
   /** How many such announcements have arrived. */
   readonly leaderAnnouncements: number;
   /** The node that last announced that it listens, or null. */
@@ -71,7 +73,8 @@ interface QueuedRequest {
   /** When the request is next looked at, if it has not settled. */
   deadlineMs: number;
   /** When the request times out, however busy the line is. */
-  readonly finalDeadlineMs: number;
+  finalDeadlineMs: number;
+  readonly postponedToMs?: (() => number) | undefined;
   /** How many more pings may put the timeout off. */
   pingsLeft: number;
   readonly settle: Settle;
@@ -99,6 +102,7 @@ interface HeldMessage {
  * How long requests are held during discovery. An answer takes far less, and a request to a frozen node costs far more.
  */
 const DISCOVERY_TIMEOUT_MS = 500;
+const LEADER_PING_TIMEOUT_MS = 5000;
 
 /** A ping that takes longer than this has waited in a queue. The requests before it get `AFTER_QUEUE_MS` more for their replies. */
 const PROMPT_PING_MS = 100;
@@ -225,7 +229,8 @@ class LinkRequester implements Requester {
     if (!this.#refusals.isEmpty) this.#checkRefusals(subject);
     if (bytes.length > this.#link.payloadBytesMax) throw tooLarge(bytes.length, this.#link.payloadBytesMax);
     const deadlineMs = this.#clock.nowMs() + timeoutMs;
-    const request = { bytes, deadlineMs, finalDeadlineMs: options?.deadlineMs ?? deadlineMs, pingsLeft: 2, settle };
+    const { deadlineMs: finalDeadlineMs = deadlineMs, postponedToMs } = options ?? {};
+    const request = { bytes, deadlineMs, finalDeadlineMs, postponedToMs, pingsLeft: 2, settle };
     const isAlone = this.#waiting === 0;
     this.#waiting += 1;
     this.#wakeAt(request.deadlineMs);
@@ -237,6 +242,15 @@ class LinkRequester implements Requester {
     if (this.#isClosed) callback();
     else this.#leaderWaiters.add(callback);
     return () => this.#leaderWaiters.delete(callback);
+  }
+
+  pingLeader(): Promise<number | null> {
+    return new Promise((resolve) => {
+      if (this.#isClosed || !this.#link.isUp || !this.#mayRequestDirectly) return resolve(null);
+      this.#askWhoListens(LEADER_PING, LEADER_PING_TIMEOUT_MS, (outcome) =>
+        resolve(outcome.kind === "reply" ? commitMsIn(outcome.bytes) : null),
+      );
+    });
   }
 
   close(): void {
@@ -278,12 +292,18 @@ class LinkRequester implements Requester {
   #discoverListener(): void {
     if (this.#held !== null || this.#isClosed || !this.#link.isUp || !this.#mayRequestDirectly) return;
     this.#held = [];
+    this.#askWhoListens(NOTHING, DISCOVERY_TIMEOUT_MS, (outcome) =>
+      this.#onListener(outcome.kind === "reply" ? listenerIn(outcome.bytes) : null),
+    );
+  }
+
+  #askWhoListens(bytes: Uint8Array, timeoutMs: number, settle: Settle): void {
     this.#waiting += 1;
-    const deadlineMs = this.#clock.nowMs() + DISCOVERY_TIMEOUT_MS;
+    const deadlineMs = this.#clock.nowMs() + timeoutMs;
     this.#wakeAt(deadlineMs);
-    const settle: Settle = (outcome) => this.#onListener(outcome.kind === "reply" ? listenerIn(outcome.bytes) : null);
-    const request = { bytes: NOTHING, deadlineMs, finalDeadlineMs: deadlineMs, pingsLeft: 0, settle };
-    this.#sendTo(null, this.#discoverySubject, [request]);
+    this.#sendTo(null, this.#discoverySubject, [
+      { bytes, deadlineMs, finalDeadlineMs: deadlineMs, pingsLeft: 0, settle },
+    ]);
   }
 
   /** `node` is null if discovery got no answer, or was ended by an announcement. */
@@ -400,7 +420,7 @@ class LinkRequester implements Requester {
     const overdue: QueuedRequest[] = [];
     for (const [token, sent] of [...this.#sent])
       for (const [position, request] of sent.all.entries()) {
-        if (request === null || request.deadlineMs > untilMs) continue;
+        if (request === null || request.deadlineMs > untilMs || postpone(request, untilMs)) continue;
         if (request.pingsLeft > 0 && request.finalDeadlineMs > untilMs) overdue.push(request);
         else this.#timeOut(token, sent, position);
       }
@@ -475,6 +495,15 @@ class LinkRequester implements Requester {
     this.#answers.drain();
     this.#answers = this.#listen();
   }
+}
+
+/** Moves the timeout of a request past `untilMs`, if its sender wants that. Returns whether it has. */
+function postpone(request: QueuedRequest, untilMs: number): boolean {
+  const deadlineMs = request.postponedToMs?.() ?? untilMs;
+  if (deadlineMs <= untilMs) return false;
+  request.deadlineMs = deadlineMs;
+  request.finalDeadlineMs = Math.max(request.finalDeadlineMs, deadlineMs);
+  return true;
 }
 
 const addressOf = ({ subject, to }: SentMessage): string => (to === null ? subject : directSubject(to, subject));

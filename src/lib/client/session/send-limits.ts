@@ -1,9 +1,5 @@
 /** The limits of what a client has in flight, and of what waits in its own queues. They apply to commands and to reads separately. */
 import { GraftError } from "../../errors.ts";
-import type { FlowWindowOptions } from "../../platform/flow-window.ts";
-
-/** Renewals of the client's lease share the line, and wait behind what is in flight. */
-export const CLIENT_WINDOW: FlowWindowOptions = { targetMs: 40, bytesMin: 8 * 1024, bytesMax: 2 * 1024 * 1024 };
 
 /** What a request costs on the line, besides its own bytes and those of its result. */
 export const REQUEST_OVERHEAD_BYTES = 64;

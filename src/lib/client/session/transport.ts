@@ -23,6 +23,8 @@ export type RequestOutcome =
 export interface RequestOptions {
   /** The request may wait until this time instead of its timeout, while the line is too busy to have carried it and its reply. */
   readonly deadlineMs?: number;
+  /** Called when the request's time is over. A later time replaces the timeout, and `deadlineMs` if that is earlier. */
+  readonly postponedToMs?: () => number;
   /** The request does not wait for others to share its message. */
   readonly isUrgent?: boolean;
 }
@@ -35,6 +37,8 @@ export interface ClientTransport {
   propose(bytes: Uint8Array, timeoutMs: number, options?: RequestOptions): Promise<Reply>;
   /** Sends a request to `graft.<cluster>.read`. */
   read(bytes: Uint8Array, timeoutMs: number, options?: RequestOptions): Promise<Reply>;
+  /** Resolves with the leader's estimate of the time for a commit, which is 0 before version 0.4, or with null if no leader answers. */
+  pingLeader?(): Promise<number | null>;
   /**
    * Calls `callback` once, when a node next announces that it listens or when the transport closes. Returns a cancel
    * function.

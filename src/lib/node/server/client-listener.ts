@@ -87,6 +87,8 @@ export interface ClientListenerCounters {
 
 export interface NatsClientListener extends ClientListener {
   readonly counters: Readonly<ClientListenerCounters>;
+  /** How long the oldest command in the queue has waited, or 0 if there is none. */
+  readonly commandWaitMs: number;
   load(): ClientLoad;
   /** Returns the recent use of the client that renews this lease, or null if that is not known. */
   useOfLease(namespace: string, leaseId: string): ClientUse | null;
@@ -130,6 +132,7 @@ class LinkClientListener implements NatsClientListener {
   readonly #commands: CommandScheduler;
   readonly #reads: ReadScheduler;
   #onRequest: OnRequest | null = null;
+  #commitLatencyMs: (() => number) | undefined;
   #whoListens: LinkSubscription[] = [];
   #namespaceRefusal: { readonly subject: string; readonly untilMs: number } | null = null;
   readonly counters: ClientListenerCounters = {
@@ -150,7 +153,7 @@ class LinkClientListener implements NatsClientListener {
     this.#uplink = new Uplink(link, clock, () => this.#reads.requestTurn());
     const admit: OnRequest = (request, respond, inTurn) =>
       this.#onRequest === null ? respond(NOT_LEADER) : this.#onRequest(request, respond, inTurn);
-    this.#commands = new CommandScheduler(clock, admit);
+    this.#commands = new CommandScheduler(clock, admit, () => this.#commitLatencyMs?.() ?? 0);
     this.#reads = new ReadScheduler({ clock, admit, uplink: this.#uplink });
     this.#group = new QueueGroup({
       link,
@@ -171,9 +174,10 @@ class LinkClientListener implements NatsClientListener {
     });
   }
 
-  open(onRequest: OnRequest): void {
+  open(onRequest: OnRequest, commitLatencyMs?: () => number): void {
     this.close();
     this.#onRequest = onRequest;
+    this.#commitLatencyMs = commitLatencyMs;
     this.#reads.open();
     for (const namespace of [DEFAULT_NAMESPACE, ANY_NAMESPACE]) {
       this.#subscribe(proposals(this.#clusterName, namespace), "propose");
@@ -194,6 +198,10 @@ class LinkClientListener implements NatsClientListener {
 
   useOfLease(namespace: string, leaseId: string): ClientUse | null {
     return this.#accounts.useOfLease(namespace, leaseId, this.#clock.nowMs());
+  }
+
+  get commandWaitMs(): number {
+    return this.#commands.waitMs;
   }
 
   load(): ClientLoad {
@@ -229,7 +237,10 @@ class LinkClientListener implements NatsClientListener {
       subject,
       (frame) => {
         if (this.#onRequest !== null && isAnswerable(this.#clusterName, frame))
-          this.#link.publish(frame.reply, encodeListensEvent(this.#nodeId));
+          this.#link.publish(
+            frame.reply,
+            encodeListensEvent(this.#nodeId, frame.bytes.length > 0 ? this.#commitLatencyMs?.() : undefined),
+          );
       },
       (reason) => this.#logRefusal("NATS does not let this node subscribe to the discovery subject", subject, reason),
     );

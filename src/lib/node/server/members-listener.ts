@@ -40,9 +40,9 @@ export class MembersListener implements ClientListener {
     this.#logOnce = onceLog(options.log);
   }
 
-  open(onRequest: OnRequest): void {
+  open(onRequest: OnRequest, commitLatencyMs?: () => number): void {
     this.#leave();
-    this.#options.listener.open(onRequest);
+    this.#options.listener.open(onRequest, commitLatencyMs);
     this.#subscription = this.#listen();
   }
 

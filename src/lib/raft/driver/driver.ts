@@ -41,6 +41,7 @@ import { createDriverParts, type DriverParts } from "./driver-parts.ts";
 import { type Drained, Inbox } from "./inbox.ts";
 import { type MembersReport, reportOfMembers } from "./members-report.ts";
 import { NodeCounters, type NodeReport } from "./report.ts";
+import { commitLatencyMs } from "./requests/commit-latency.ts";
 import { refused, STOPPED } from "./requests/pending-proposals.ts";
 import { SettingsLog } from "./settings-log.ts";
 import { SleepWatch } from "./sleep-watch.ts";
@@ -277,7 +278,8 @@ export class Driver {
     const isOpen = mayWin || (name === "leader" && !hasSentTimeoutNow(state));
     if (isOpen === this.#isListening) return;
     this.#isListening = isOpen;
-    if (isOpen) listener.open((request, respond, inTurn) => this.request(request, respond, inTurn));
+    const latencyMs = (): number => commitLatencyMs(state, clock.nowMs());
+    if (isOpen) listener.open((request, respond, inTurn) => this.request(request, respond, inTurn), latencyMs);
     else listener.close();
   }
 

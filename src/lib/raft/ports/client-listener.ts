@@ -111,7 +111,8 @@ export interface ClientListener {
   /**
    * Calls `onRequest` for each request that can be decoded, and responds to the others with INVALID_REQUEST. A
    * command's bytes are valid only during that call, so the handler must copy them to keep them.
+   * `commitLatencyMs` estimates the time for the commit of an empty entry, which flow control uses.
    */
-  open(onRequest: OnRequest): void;
+  open(onRequest: OnRequest, commitLatencyMs?: () => number): void;
   close(): void;
 }

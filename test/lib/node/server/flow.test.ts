@@ -1,7 +1,11 @@
 /** How the leader shares the log, its line and its CPU time among clients. */
 import { describe, expect, test } from "vitest";
 import { ClientAccount, ClientAccounts } from "../../../../src/lib/node/server/flow/client-accounts.ts";
-import { CommandScheduler, QUEUED_COST_MAX } from "../../../../src/lib/node/server/flow/command-scheduler.ts";
+import {
+  ADMITTED_WITHIN_MS,
+  CommandScheduler,
+  QUEUED_COST_MAX,
+} from "../../../../src/lib/node/server/flow/command-scheduler.ts";
 import { FairQueue } from "../../../../src/lib/node/server/flow/fair-queue.ts";
 import {
   CLAIMS_WITHOUT_ROOM_MAX,
@@ -64,7 +68,7 @@ describe("commands", () => {
       }
       return log.map(({ name }) => name);
     };
-    return { scheduler, log, answers, submit, executeAll, a: new ClientAccount("a"), b: new ClientAccount("b") };
+    return { clock, scheduler, log, answers, submit, executeAll, a: new ClientAccount("a"), b: new ClientAccount("b") };
   }
 
   test("a small command of another client passes the large ones that wait for the log", () => {
@@ -88,6 +92,46 @@ describe("commands", () => {
     for (const name of [0, 1, 2, 3, 4]) submit(a, name, 100_000);
     for (const name of [11, 12]) submit(b, name, 100_000);
     expect(executeAll()).toEqual([0, 1, 2, 11, 3, 12, 4]);
+  });
+
+  test("a large command, and the small one behind it, wait for few of another client's small commands", () => {
+    const { log, submit, clock, a, b } = rig();
+    for (let at = 0; at < 2000; at++) submit(a, 1, 20);
+    submit(b, 2, 250_000);
+    submit(b, 3, 20);
+    for (const { respond } of log) {
+      respond(ok());
+      clock.settle();
+    }
+    const names = log.map(({ name }) => name);
+    expect(names.slice(0, 100).filter((name) => name > 1)).toEqual([2, 3]);
+  });
+
+  test("a command that has waited too long is refused with the later ones of its client, and never admitted", () => {
+    const { clock, scheduler, answers, submit, executeAll, a, b } = rig();
+    for (const name of [1, 2, 3]) submit(a, name, 100_000);
+    clock.pass(ADMITTED_WITHIN_MS - 1000);
+    submit(a, 4, 10);
+    submit(b, 5, 100_000);
+    expect([scheduler.waitMs, answers]).toEqual([ADMITTED_WITHIN_MS - 1000, []]);
+    clock.pass(1500);
+    expect(answers).toEqual(["3 OVERLOADED", "4 OVERLOADED"]);
+    expect([scheduler.waitMs, scheduler.queued, scheduler.refused, a.queuedCommandCost]).toEqual([1500, 1, 2, 0]);
+    submit(a, 6, 100_000);
+    expect(executeAll()).toEqual([1, 2, 5, 6]);
+    expect(scheduler.waitMs).toBe(0);
+  });
+
+  test("a retry that is answered with its first copy does not make a slow log look fast", () => {
+    const { clock, scheduler, log, submit, a } = rig();
+    const propose = (sequence: number) =>
+      scheduler.submit(a, { type: "propose", clientId: 7, sequence, command: new Uint8Array(3000) }, () => {});
+    for (const sequence of [1, 2]) propose(sequence);
+    clock.pass(1000);
+    propose(2);
+    for (const { respond } of log.splice(0)) respond(ok());
+    for (let at = 0; at < 5; at++) submit(a, 1, 3000);
+    expect(log).toHaveLength(5);
   });
 
   test("a client whose queue is full is refused, and another client is not", () => {

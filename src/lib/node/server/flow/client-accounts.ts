@@ -24,6 +24,8 @@ export class ClientAccount {
   queuedCommandCost = 0;
   /** The cost of the commands that were admitted and not answered. */
   admittedCommandCost = 0;
+  /** The highest admitted sequence of each session, until that command is answered. */
+  readonly admittedSequences = new Map<number, number>();
   /** The lease that the client has renewed last, or null. */
   leaseId: string | null = null;
   /** The use in the current period. */

@@ -9,18 +9,18 @@
  * - The commands of one client are admitted in the order of their arrival.
  * - A copy of a command that is refused here was never admitted.
  */
-import { type Flight, FlowWindow } from "../../../platform/flow-window.ts";
+import { BATCHED_PATH, type Flight, FlowWindow } from "../../../platform/flow-window.ts";
 import { freeIfLarge } from "../../../platform/large-buffers.ts";
 import { FairBudget } from "../../../raft/driver/requests/fair-budget.ts";
 import { atOnce, type ClientRequest, type OnRequest, type Respond } from "../../../raft/ports/client-listener.ts";
-import type { Clock } from "../../../raft/ports/clock.ts";
+import type { Clock, Timer } from "../../../raft/ports/clock.ts";
 import { copyOf } from "../../../wire/protobuf.ts";
 import type { ClientAccount } from "./client-accounts.ts";
 import type { Job } from "./fair-queue.ts";
 import { NamespaceQueue } from "./namespace-queue.ts";
 import { failureResponse, NOT_LEADER } from "./refusals.ts";
 
-const WINDOW = { targetMs: 20, bytesMin: 8 * 1024, bytesMax: 4 * 1024 * 1024 };
+const WINDOW = { ...BATCHED_PATH, targetMs: 20, bytesMin: 8 * 1024, bytesMax: 8 * 1024 * 1024 };
 
 /** A client may always have this much in the log, so the small commands of a modest client never wait for a turn. */
 const ALLOWANCE_COST = 2 * 1024;
@@ -39,43 +39,61 @@ export const QUEUED_COST_MAX = { client: 4 * 1024 * 1024, all: 64 * 1024 * 1024 
 
 /**
  * Where each entry is slow, as with a slow disk or state machine, small commands take far longer than their bytes say. Without this
- * limit the largest command would wait for a thousand of them from another namespace, and time out.
+ * limit the largest command would wait for a thousand of them from each other client, and time out.
  */
-const NAMESPACE_TURN_COST_MAX = 16 * 1024;
+const TURN_COST_MAX = 16 * 1024;
+
+/** A client has given an attempt up after this time and twice the usual delay. The queue is searched for such commands at intervals. */
+export const ADMITTED_WITHIN_MS = 4000;
+const EXPIRY_INTERVAL_MS = 500;
 
 /** The most commands that are admitted from the queue in one turn of the event loop. */
 const TURN_COMMANDS_MAX = 2048;
 
 const TOO_MANY = failureResponse("OVERLOADED", "too many commands are waiting for the log: try again later");
+const TOO_LATE = failureResponse("OVERLOADED", "the command has waited too long for the log: try again later");
 
 export type ClientCommand = Exclude<ClientRequest, { type: "read" }>;
 
-interface Waiting extends Job {
+interface Submitted extends Job {
   readonly client: ClientAccount;
   readonly command: ClientCommand;
   readonly respond: Respond;
 }
 
+interface Waiting extends Submitted {
+  readonly queuedAtMs: number;
+}
+
 export class CommandScheduler {
   readonly #clock: Clock;
   readonly #admit: OnRequest;
-  readonly #window = new FlowWindow(WINDOW);
-  readonly #queue = new NamespaceQueue<Waiting>(NAMESPACE_TURN_COST_MAX);
+  readonly #window: FlowWindow;
+  readonly #queue = new NamespaceQueue<Waiting>(TURN_COST_MAX);
   readonly #queuedCost = new FairBudget(QUEUED_COST_MAX.all);
   readonly #allowances = new FairBudget(ALLOWANCES_COST_MAX);
   /** A command that is larger than the window. The next one may follow it, so that the line is busy while the disks sync. */
   #oversized: Flight | null = null;
   #isTurnRequested = false;
-  /** The total of commands that were refused because too many were waiting. */
+  #expiryTimer: Timer | null = null;
+  /** The total of commands that were refused because too many were waiting, or because they had waited too long. */
   refused = 0;
 
-  constructor(clock: Clock, admit: OnRequest) {
+  /** `latencyMs` estimates the time for the commit of an empty entry. */
+  constructor(clock: Clock, admit: OnRequest, latencyMs: () => number = () => 0) {
+    this.#window = new FlowWindow({ ...WINDOW, latencyMs });
     this.#clock = clock;
     this.#admit = admit;
   }
 
   get queued(): number {
     return this.#queue.size;
+  }
+
+  /** How long the oldest command in the queue has waited, or 0. */
+  get waitMs(): number {
+    const nowMs = this.#clock.nowMs();
+    return this.#queue.firstJobs.reduce((longestMs, { queuedAtMs }) => Math.max(longestMs, nowMs - queuedAtMs), 0);
   }
 
   /** The bytes of `command` need to be valid only during this call. */
@@ -93,32 +111,56 @@ export class CommandScheduler {
     client.queuedCommandCost += cost;
     this.#queuedCost.add(client.namespace, cost);
     const copy = command.type === "propose" ? { ...command, command: copyOf(command.command) } : command;
-    this.#queue.push({ client, command: copy, respond, expectedCost: cost });
+    this.#queue.push({ client, command: copy, respond, expectedCost: cost, queuedAtMs: this.#clock.nowMs() });
+    this.#expireLater();
     this.#requestTurn();
   }
 
   /** Refuses the commands that wait, because this node no longer listens. */
   refuseAll(): void {
-    this.#window.forgetDelay();
+    this.#expiryTimer?.cancel();
+    this.#expiryTimer = null;
     while (this.#takeNext(({ respond }) => respond(NOT_LEADER)));
   }
 
   get #hasRoom(): boolean {
     const excusedBytes = this.#window.delayMs < SECOND_COMMAND_DELAY_MS_MAX ? (this.#oversized?.bytes ?? 0) : 0;
-    return this.#window.roomBytes + excusedBytes > 0;
+    return this.#window.admits(-excusedBytes);
   }
 
   #takeNext(handle: (waiting: Waiting) => void): boolean {
     return this.#queue.runNext((waiting) => {
-      waiting.client.queuedCommandCost -= waiting.expectedCost;
-      this.#queuedCost.add(waiting.client.namespace, -waiting.expectedCost);
-      handle(waiting);
-      if (waiting.command.type === "propose") freeIfLarge(waiting.command.command);
+      this.#leaveQueue(waiting, handle);
       return waiting.expectedCost;
     });
   }
 
-  #runOnAllowance({ client, command, respond, expectedCost }: Waiting): void {
+  #leaveQueue(waiting: Waiting, handle: (waiting: Waiting) => void): void {
+    waiting.client.queuedCommandCost -= waiting.expectedCost;
+    this.#queuedCost.add(waiting.client.namespace, -waiting.expectedCost);
+    handle(waiting);
+    if (waiting.command.type === "propose") freeIfLarge(waiting.command.command);
+  }
+
+  #expireLater(): void {
+    this.#expiryTimer ??= this.#clock.at(this.#clock.nowMs() + EXPIRY_INTERVAL_MS, () => {
+      this.#expiryTimer = null;
+      this.#expire();
+      if (this.#queue.size > 0) this.#expireLater();
+    });
+  }
+
+  /** A client's later commands are refused with the one that has expired, because its session would not execute them out of order. */
+  #expire(): void {
+    const expiredAtMs = this.#clock.nowMs() - ADMITTED_WITHIN_MS - 2 * this.#window.delayMs;
+    const expired = this.#queue.firstJobs.filter(({ queuedAtMs }) => queuedAtMs <= expiredAtMs);
+    for (const waiting of expired.flatMap(({ client }) => this.#queue.remove(client))) {
+      this.refused += 1;
+      this.#leaveQueue(waiting, ({ respond }) => respond(TOO_LATE));
+    }
+  }
+
+  #runOnAllowance({ client, command, respond, expectedCost }: Submitted): void {
     this.#allowances.add(client.namespace, expectedCost);
     const answer: Respond = (response) => {
       this.#allowances.add(client.namespace, -expectedCost);
@@ -127,21 +169,25 @@ export class CommandScheduler {
     this.#run({ client, command, respond: answer, expectedCost });
   }
 
-  #run({ client, command, respond, expectedCost: cost }: Waiting): void {
+  #run({ client, command, respond, expectedCost: cost }: Submitted): void {
     const flight = this.#window.send(cost, this.#clock.nowMs());
     if (cost >= this.#window.limitBytes) this.#oversized ??= flight;
     client.admittedCommandCost += cost;
+    const { clientId, sequence } = command.type === "propose" ? command : { clientId: 0, sequence: 0 };
+    const isRetry = clientId !== 0 && sequence <= (client.admittedSequences.get(clientId) ?? 0);
+    if (!isRetry) client.admittedSequences.set(clientId, sequence);
     let isInLog = false;
     const answer: Respond = (response) => {
       client.admittedCommandCost -= cost;
-      this.#finish(flight, isInLog && response.type === "ok");
+      if (client.admittedSequences.get(clientId) === sequence) client.admittedSequences.delete(clientId);
+      this.#finish(flight, isInLog && !isRetry && response.type === "ok");
       respond(response);
     };
     this.#admit(command, answer, atOnce);
     isInLog = true;
   }
 
-  /** A refusal, or a result that a session has kept, says nothing about the log. */
+  /** A refusal, or a result that a session has kept, says nothing about the log. Nor does a retry, which shares the answer of its first copy. */
   #finish(flight: Flight, wasExecuted: boolean): void {
     if (this.#oversized === flight) this.#oversized = null;
     if (wasExecuted) this.#window.acknowledge(flight, this.#clock.nowMs());

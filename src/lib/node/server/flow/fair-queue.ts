@@ -31,12 +31,18 @@ const precedes = <Queued>(a: Flow<Queued>, b: Flow<Queued>): boolean =>
 
 export class FairQueue<Queued extends Job> {
   readonly #flows = new Map<string, Flow<Queued>>();
-  /** A binary heap of the flows that have jobs. */
+  /** A binary heap of the flows that have jobs, or had some until `remove` took them. */
   readonly #heap: Flow<Queued>[] = [];
+  readonly #turnCostMax: number;
   #now = 0;
   #arrivals = 0;
   #size = 0;
   #sweepAtFlows = SWEEP_FLOWS_MIN;
+
+  /** No job counts for more than `turnCostMax`. That limits the jobs of others for which a large one waits. */
+  constructor(turnCostMax = Number.POSITIVE_INFINITY) {
+    this.#turnCostMax = turnCostMax;
+  }
 
   /** The number of jobs. */
   get size(): number {
@@ -55,12 +61,13 @@ export class FairQueue<Queued extends Job> {
    * queue, but does not get the jobs of its own client from it.
    */
   runNext(run: (job: Queued) => number): boolean {
-    const flow = this.#takeFirstFlow();
+    let flow = this.#takeFirstFlow();
+    while (flow?.jobs.size === 0) flow = this.#takeFirstFlow();
     const job = flow?.jobs.first;
     if (flow === undefined || job === undefined) return false;
     this.#now = Math.max(this.#now, flow.start);
     try {
-      flow.start += run(job);
+      flow.start += Math.min(run(job), this.#turnCostMax);
     } finally {
       flow.jobs.shift();
       this.#size -= 1;
@@ -68,6 +75,25 @@ export class FairQueue<Queued extends Job> {
       else if (this.#size === 0) this.#flows.clear();
     }
     return true;
+  }
+
+  /** The oldest job of each client that has one. */
+  get firstJobs(): Queued[] {
+    return this.#heap.flatMap(({ jobs }) => jobs.first ?? []);
+  }
+
+  /** Removes and returns the oldest `count` jobs of a client, at no cost to it. Do not call this from `run`. */
+  remove(client: string, count = Number.POSITIVE_INFINITY): Queued[] {
+    const flow = this.#flows.get(client);
+    const removed: Queued[] = [];
+    for (let job = flow?.jobs.first; job !== undefined && removed.length < count; job = flow?.jobs.first) {
+      removed.push(job);
+      flow?.jobs.shift();
+    }
+    this.#size -= removed.length;
+    // The empty flow stays in the heap until its turn, and the client's next job begins a new one.
+    if (flow?.jobs.size === 0) this.#flows.delete(client);
+    return removed;
   }
 
   /** Forgets the idle flows that are not ahead of the present, whenever their number has doubled. */
@@ -84,7 +110,7 @@ export class FairQueue<Queued extends Job> {
 
   #enter(flow: Flow<Queued>): void {
     flow.start = Math.max(flow.start, this.#now);
-    flow.finish = flow.start + (flow.jobs.first?.expectedCost ?? 0);
+    flow.finish = flow.start + Math.min(flow.jobs.first?.expectedCost ?? 0, this.#turnCostMax);
     flow.arrival = this.#arrivals++;
     const heap = this.#heap;
     let at = heap.length;

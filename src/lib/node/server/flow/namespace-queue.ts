@@ -12,14 +12,15 @@ interface Ticket extends Job {
 }
 
 export class NamespaceQueue<Queued extends Job & { readonly client: ClientAccount }> {
-  readonly #tickets = new FairQueue<Ticket>();
+  readonly #tickets: FairQueue<Ticket>;
   /** Holds only the namespaces that have jobs. */
   readonly #jobs = new Map<string, FairQueue<Queued>>();
   readonly #turnCostMax: number;
 
-  /** Among namespaces, no job counts for more than `turnCostMax`. That limits the jobs of others for which a large one waits. */
+  /** No job counts for more than `turnCostMax`, among namespaces and among clients. */
   constructor(turnCostMax = Number.POSITIVE_INFINITY) {
     this.#turnCostMax = turnCostMax;
+    this.#tickets = new FairQueue(turnCostMax);
   }
 
   /** The number of jobs. */
@@ -33,10 +34,24 @@ export class NamespaceQueue<Queued extends Job & { readonly client: ClientAccoun
 
   push(job: Queued): void {
     const { id, namespace } = job.client;
-    const jobs = this.#jobs.get(namespace) ?? new FairQueue<Queued>();
+    const jobs = this.#jobs.get(namespace) ?? new FairQueue<Queued>(this.#turnCostMax);
     this.#jobs.set(namespace, jobs);
     jobs.push(id, job);
-    this.#tickets.push(namespace, { namespace, expectedCost: Math.min(job.expectedCost, this.#turnCostMax) });
+    this.#tickets.push(namespace, { namespace, expectedCost: job.expectedCost });
+  }
+
+  /** The oldest job of each client that has one. */
+  get firstJobs(): Queued[] {
+    return [...this.#jobs.values()].flatMap((jobs) => jobs.firstJobs);
+  }
+
+  /** Removes and returns all jobs of a client. */
+  remove({ id, namespace }: ClientAccount): Queued[] {
+    const jobs = this.#jobs.get(namespace);
+    const removed = jobs?.remove(id) ?? [];
+    this.#tickets.remove(namespace, removed.length);
+    if (jobs?.size === 0) this.#jobs.delete(namespace);
+    return removed;
   }
 
   /** Works like `FairQueue.runNext`. `run` does not get the jobs of its own namespace from the queue. */
@@ -49,7 +64,7 @@ export class NamespaceQueue<Queued extends Job & { readonly client: ClientAccoun
         return cost;
       });
       if (jobs?.size === 0) this.#jobs.delete(namespace);
-      return Math.min(cost, this.#turnCostMax);
+      return cost;
     });
   }
 }

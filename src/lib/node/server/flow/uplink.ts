@@ -8,7 +8,15 @@ import { FlowWindow } from "../../../platform/flow-window.ts";
 import type { Clock } from "../../../raft/ports/clock.ts";
 import type { NatsLink } from "../../../raft/ports/nats-link.ts";
 
-const WINDOW = { targetMs: 20, bytesMin: 8 * 1024, bytesMax: 1024 * 1024 };
+/** A ping waits for no batch, and a higher gain would only keep heartbeats waiting. */
+const WINDOW = {
+  targetMs: 20,
+  gain: 1.5,
+  bytesMin: 8 * 1024,
+  bytesMax: 1024 * 1024,
+  smallBytesMax: 0,
+  isFlightOneMessage: false,
+};
 
 /** A ping follows each such part of the window. The answers that no ping follows therefore never fill the window. */
 const PINGS_PER_WINDOW = 4;
@@ -30,7 +38,7 @@ export class Uplink {
   }
 
   get hasRoom(): boolean {
-    return this.#window.roomBytes > this.#builtBytes + this.#unpingedBytes;
+    return !this.#window.isProbing && this.#window.admits(this.#builtBytes + this.#unpingedBytes);
   }
 
   /** Starts measuring afresh. The pings of a connection that was lost may never be answered. */
@@ -49,7 +57,9 @@ export class Uplink {
   published(builtBytes: number): void {
     this.#builtBytes -= builtBytes;
     this.#unpingedBytes += builtBytes;
-    if (this.#unpingedBytes >= this.#window.limitBytes / PINGS_PER_WINDOW) this.#ping();
+    if (this.#window.isProbing) {
+      if (this.#window.admits()) this.#ping();
+    } else if (this.#unpingedBytes >= this.#window.limitBytes / PINGS_PER_WINDOW) this.#ping();
     if (this.hasRoom) this.#onRoom();
   }
 

@@ -34,14 +34,14 @@ export class MeteredListener implements ClientListener {
     this.#clock = clock;
   }
 
-  open(onRequest: OnRequest): void {
+  open(onRequest: OnRequest, commitLatencyMs?: () => number): void {
     this.isOpen = true;
     this.#listener.open((request, respond, inTurn) => {
       const tally = request.type === "read" ? this.reads : this.proposals;
       // A query that waits for a change would only distort the latency.
       const mayBeHeld = request.type === "read" && (request.store?.waitMs ?? 0) > 0;
       onRequest(request, mayBeHeld ? respond : this.#metered(tally, respond, request.namespace === undefined), inTurn);
-    });
+    }, commitLatencyMs);
   }
 
   close(): void {

@@ -1,0 +1,15 @@
+/** Estimates how long the commit of an empty entry would take now, from the round trips and the syncs of the best majority. */
+import { ownSyncMs } from "../../core/extensions/sync-time.ts";
+import type { Progress } from "../../core/progress.ts";
+import { quorumProgress, type ServerState } from "../../core/state.ts";
+
+/** A follower that does not report its syncs is taken to have the leader's disk. The result is infinite without a majority. */
+export function commitLatencyMs(state: ServerState, nowMs: number): number {
+  const ownMs = ownSyncMs(state, nowMs);
+  if (state.role.name !== "leader") return ownMs;
+  const latencyOf = ({ answeredMs, window, status }: Progress): number =>
+    nowMs - answeredMs > state.timing.electionTimeoutMaxMs
+      ? Number.POSITIVE_INFINITY
+      : (window?.baseRoundTripMs ?? 0) + (status?.syncMs ?? ownMs);
+  return -quorumProgress(state, state.role, -ownMs, (progress) => -latencyOf(progress));
+}
