@@ -45,6 +45,8 @@ export class LinkConditions {
   readonly #rng: Rng;
   readonly #latency: Latency;
   readonly #rules = new Set<LinkRule>();
+  /** What each hop between a host and the broker takes besides the usual latency. */
+  readonly extraHopMs = new Map<string, number>();
 
   constructor(rng: Rng, latency: Latency) {
     this.#rng = rng;
@@ -63,9 +65,9 @@ export class LinkConditions {
     this.#rules.clear();
   }
 
-  hopMs(): number {
+  hopMs(host: string): number {
     const { hopMs, spikeChance, spikeMs } = this.#latency;
-    const usualMs = this.#rng.between(hopMs[0], hopMs[1]);
+    const usualMs = this.#rng.between(hopMs[0], hopMs[1]) + (this.extraHopMs.get(host) ?? 0);
     return this.#rng.chance(spikeChance) ? usualMs + this.#rng.unit() * spikeMs : usualMs;
   }
 

@@ -142,7 +142,7 @@ export class SimulatedLink implements NatsLink {
     };
     const arrived = (): void => this.#host.input(onArrival);
     const readyMs = Math.max(loop.nowMs, this.#cloggedUntilMs);
-    const earliestMs = (this.#line?.toClient.carry(readyMs, wireBytes) ?? readyMs) + conditions.hopMs();
+    const earliestMs = (this.#line?.toClient.carry(readyMs, wireBytes) ?? readyMs) + conditions.hopMs(this.name);
     if (extraMs !== null) return void loop.at(earliestMs + extraMs, arrived);
     this.#lastToClientMs = Math.max(this.#lastToClientMs, earliestMs);
     loop.at(this.#lastToClientMs, arrived);
@@ -192,7 +192,7 @@ export class SimulatedLink implements NatsLink {
   #arrivalMs(wireBytes = 0): number {
     const { loop, conditions } = this.#broker.options;
     const readyMs = Math.max(loop.nowMs, this.#cloggedUntilMs);
-    const earliestMs = (this.#line?.toBroker.carry(readyMs, wireBytes) ?? readyMs) + conditions.hopMs();
+    const earliestMs = (this.#line?.toBroker.carry(readyMs, wireBytes) ?? readyMs) + conditions.hopMs(this.name);
     this.#lastToBrokerMs = Math.max(this.#lastToBrokerMs, earliestMs);
     return this.#lastToBrokerMs;
   }

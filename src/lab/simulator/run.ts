@@ -13,9 +13,10 @@ import { Checkers } from "./checkers.ts";
 import { SimulatedCluster } from "./cluster.ts";
 import { createNamespaces, drawNamespaces } from "./coordination/namespaces.ts";
 import { CoordinationWorkload } from "./coordination/workload.ts";
+import { DegradedRun } from "./degraded/run.ts";
 import { forbidNondeterminism } from "./determinism-guard.ts";
 import { EventLoop } from "./event-loop.ts";
-import { drawProfile, drawsCoordination, GREEDY_PROFILE, profileNamed } from "./faults/profiles.ts";
+import { DEGRADED_PROFILE, drawProfile, drawsCoordination, GREEDY_PROFILE, profileNamed } from "./faults/profiles.ts";
 import { Faults, type RecordedFault } from "./faults.ts";
 import { GreedyRun } from "./greedy-run.ts";
 import { LATENCIES, LinkConditions } from "./link-conditions.ts";
@@ -89,7 +90,7 @@ const TEND_MS = 100;
 export async function simulate(options: SimulationOptions): Promise<Verdict> {
   const guard = forbidNondeterminism();
   try {
-    const seedRun = options.profile === GREEDY_PROFILE ? new GreedyRun(options) : new SeedRun(options);
+    const seedRun = runOf(options);
     await seedRun.run();
     options.onPlan?.(seedRun.drawn, seedRun.voters);
     for (const name of new Set(guard.caught)) seedRun.checkers.report("real world", `${name} was called`);
@@ -97,6 +98,11 @@ export async function simulate(options: SimulationOptions): Promise<Verdict> {
   } finally {
     guard.lift();
   }
+}
+
+function runOf(options: SimulationOptions): GreedyRun | DegradedRun | SeedRun {
+  if (options.profile === GREEDY_PROFILE) return new GreedyRun(options);
+  return options.profile === DEGRADED_PROFILE ? new DegradedRun(options) : new SeedRun(options);
 }
 
 class SeedRun {

@@ -68,8 +68,11 @@ export const PROFILES: Readonly<Record<string, Profile>> = {
 /** Greedy clients take the place of all faults (`greedy-run.ts`). No seed draws this profile. */
 export const GREEDY_PROFILE = "greedy";
 
+/** Disks, links and CPUs change their speed under a steady load (`degraded/run.ts`). No seed draws this profile. */
+export const DEGRADED_PROFILE = "degraded";
+
 /** The profiles that can be requested. */
-export const PROFILE_NAMES: readonly string[] = [...Object.keys(PROFILES), GREEDY_PROFILE];
+export const PROFILE_NAMES: readonly string[] = [...Object.keys(PROFILES), GREEDY_PROFILE, DEGRADED_PROFILE];
 
 export const profileNamed = (name: string): Profile => PROFILES[name] ?? about();
 
