@@ -14,7 +14,7 @@ import {
   severalNames,
 } from "../workload/claim-activities.ts";
 import { conditional, mirroring } from "../workload/compared-activities.ts";
-import { COUNTERS, counting, sweeping, updating } from "../workload/extended-key-activities.ts";
+import { COUNTER_KEYS, counting, sweeping, updating } from "../workload/extended-key-activities.ts";
 import { burst, expiring, transfer, watching } from "../workload/key-activities.ts";
 
 export interface CoordinationClientOptions extends Pick<ActivityDeps, "prefix" | "report"> {
@@ -71,7 +71,7 @@ export function startActivities(options: CoordinationClientOptions): void {
     void repeatActivity(create({ ...deps, queues }), deps);
   const others = [
     ...[severalNames, acquiring, election, expiring, burst, transfer, conditional, counting, updating],
-    ...(options.isWatcher ? [watching([""])] : [watching(COUNTERS, "key"), mirroring]),
+    ...(options.isWatcher ? [watching([""])] : [watching(COUNTER_KEYS, "key"), mirroring]),
     ...(options.deletesPrefixes ? [sweeping] : []),
   ];
   for (const create of others) void repeatActivity(create(deps), deps);

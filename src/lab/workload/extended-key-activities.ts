@@ -6,7 +6,7 @@ import { type ActivityDeps, type CreateActivity, failed, GIVEN_UP } from "./acti
 /** Amounts are drawn from so many that none repeats in a run, and the sum of a run is still a safe integer. */
 const AMOUNT_MAX = 2 ** 40;
 
-export const COUNTERS: readonly string[] = ["counter/0", "counter/1"];
+export const COUNTER_KEYS: readonly string[] = ["counter/0", "counter/1"];
 
 /** Calls several increments of shared counters without waiting for any of them, and aborts some. */
 export const counting: CreateActivity = (deps) => ({
@@ -37,7 +37,7 @@ async function recordedIncrement(
 ): Promise<boolean> {
   const { process, calm, nowMs, record } = deps;
   const { rng } = process;
-  const call = { key: deps.prefix + rng.pick(COUNTERS), by: Math.round((rng.unit() - 0.5) * AMOUNT_MAX) };
+  const call = { key: deps.prefix + rng.pick(COUNTER_KEYS), by: Math.round((rng.unit() - 0.5) * AMOUNT_MAX) };
   const calledMs = nowMs();
   record({ type: "increment", atMs: calledMs, ...call });
   const stop = new AbortController();
