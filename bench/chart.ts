@@ -15,6 +15,8 @@ const WIDTH = 860;
 const GRID_HEIGHT = 360;
 const TOP = 56;
 const BOTTOM = 48;
+/** The height of a bar's row, in which a label of two lines fits. */
+const BAR_ROW = 28;
 const LEGEND_ROW = 20;
 const PUBLISHED = "printed in the Raft paper";
 const FONT = "DejaVu Sans";
@@ -45,7 +47,8 @@ export async function draw(picture: Picture): Promise<DrawnPicture> {
 async function drawSvg(picture: Picture): Promise<string> {
   const { init } = await import("echarts");
   const rows = picture.type === "bars" ? 0 : legendRows(picture.curves, picture.marks ?? []);
-  const size = { width: WIDTH, height: TOP + GRID_HEIGHT + BOTTOM + rows * LEGEND_ROW };
+  const gridHeight = Math.max(GRID_HEIGHT, picture.type === "bars" ? picture.bars.length * BAR_ROW : 0);
+  const size = { width: WIDTH, height: TOP + gridHeight + BOTTOM + rows * LEGEND_ROW };
   const chart = init(null, null, { renderer: "svg", ssr: true, ...size });
   try {
     chart.setOption(optionsOf(picture, rows));
@@ -61,14 +64,17 @@ async function drawSvg(picture: Picture): Promise<string> {
 const withoutHover = (svg: string): string =>
   svg.replace(/<style[^>]*>[\s\S]*?<\/style>/g, "").replace(/ class="[^"]*"/g, "");
 
-const legendRows = (curves: readonly Curve[], marks: readonly Mark[]): number =>
-  Math.ceil((curves.length + (marks.length > 0 ? 1 : 0)) / 2);
+/** A longer name would run into the next column. */
+const legendColumns = (curves: readonly Curve[]): number => (curves.some(({ name }) => name.length > 64) ? 1 : 2);
 
-/** Places two legend items in each row, at fixed positions, because text width cannot be measured without a screen. */
-const legendAt = (top: number) => (name: string, place: number) => ({
+const legendRows = (curves: readonly Curve[], marks: readonly Mark[]): number =>
+  Math.ceil((curves.length + (marks.length > 0 ? 1 : 0)) / legendColumns(curves));
+
+/** Places the legend items at fixed positions, because text width cannot be measured without a screen. */
+const legendAt = (top: number, columns: number) => (name: string, place: number) => ({
   data: [name],
-  left: 40 + (place % 2) * (WIDTH / 2 - 20),
-  top: top + Math.floor(place / 2) * LEGEND_ROW,
+  left: 40 + (place % columns) * (WIDTH / 2 - 20),
+  top: top + Math.floor(place / columns) * LEGEND_ROW,
   itemWidth: 18,
   itemHeight: 8,
   textStyle: { fontSize: 10.5, fontFamily: FONT },
@@ -87,7 +93,9 @@ function optionsOf(picture: Picture, rows: number): EChartsOption {
   if (picture.type === "bars") return { ...common, ...bars(picture) };
   const { curves, marks = [] } = picture;
   const published = marks.length > 0 ? [PUBLISHED] : [];
-  const legend = [...curves.map(({ name }) => name), ...published].map(legendAt(TOP + GRID_HEIGHT + BOTTOM));
+  const legend = [...curves.map(({ name }) => name), ...published].map(
+    legendAt(TOP + GRID_HEIGHT + BOTTOM, legendColumns(curves)),
+  );
   const series = [...curves.map(lineOf(picture.type === "lines")), ...(marks.length > 0 ? [pointsOf(marks)] : [])];
   return { ...common, legend, series, ...axes(picture) };
 }
@@ -100,7 +108,8 @@ function bars({ unit, isRatio = false, bars: all }: Extract<Picture, { type: "ba
       type: "category",
       inverse: true,
       data: all.map(({ name }) => name),
-      axisLabel: { width: 380, overflow: "break" },
+      // Without `interval`, the renderer leaves out labels that it finds too close.
+      axisLabel: { interval: 0, width: 380, overflow: "break" },
     },
     series: [
       {
@@ -115,14 +124,15 @@ function bars({ unit, isRatio = false, bars: all }: Extract<Picture, { type: "ba
 
 const lineOf =
   (hasSymbols: boolean) =>
-  ({ name, points }: Curve): LineSeriesOption => ({
+  ({ name, points }: Curve, place: number): LineSeriesOption => ({
     type: "line",
     name,
     data: points.map(([x, y]) => [x, y]),
     showSymbol: hasSymbols,
-    symbol: "circle",
+    // The colours repeat, so later curves differ in shape.
+    symbol: place < COLORS.length ? "circle" : "emptyTriangle",
     symbolSize: 5,
-    lineStyle: { width: 1.6 },
+    lineStyle: { width: 1.6, type: place < COLORS.length ? "solid" : "dashed" },
   });
 
 function pointsOf(marks: readonly Mark[]): ScatterSeriesOption {

@@ -35,6 +35,12 @@ const PICTURES: readonly Picture[] = [
 ];
 
 describe("a chart", () => {
+  test("of many bars has a label for each", async () => {
+    const bars = Array.from({ length: 40 }, (_, at) => ({ name: `bar ${at}`, value: at }));
+    const { svg } = await draw({ type: "bars", title: "Many", unit: "ms", bars });
+    expect(svg.match(/>bar \d+</g)).toHaveLength(40);
+  });
+
   test.each(PICTURES)("of type $type is drawn as an SVG with its labels, and as a PNG", async (picture) => {
     const { svg, png } = await draw(picture);
     expect(svg.startsWith("<svg ")).toBe(true);

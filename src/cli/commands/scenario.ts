@@ -215,17 +215,24 @@ async function playOne(
     });
   const { failure, seed: _, ...measured } = verdict;
   const statements = scenario.statements.length;
-  if (json) stdout.write(`${printableJson({ scenario: file, seed, failure, statements, ...measured })}\n`);
-  else if (failure === null) stdout.write(`${passedText(translate, file, statements, verdict)}\n`);
+  const { leaseMs } = scenario.cluster;
+  const lease = leaseMs === 0 ? translate("scenario.withoutLease") : translate("scenario.withLease", { leaseMs });
+  if (json) stdout.write(`${printableJson({ scenario: file, seed, failure, statements, leaseMs, ...measured })}\n`);
+  else if (failure === null) stdout.write(`${passedText(translate, file, { statements, lease }, verdict)}\n`);
   const replay = trace === null && backend === "simulator" ? replayText(run, seed, file) : "";
-  if (failure !== null) stderr.write(`${failureText(translate, file, failure)}\n${replay}`);
+  if (failure !== null) stderr.write(`${failureText(translate, file, failure)}\n  (${lease})\n${replay}`);
   return failure === null;
 }
 
-function passedText(translate: Translate, file: string, statements: number, verdict: ScenarioVerdict): string {
+function passedText(
+  translate: Translate,
+  file: string,
+  played: { statements: number; lease: string },
+  verdict: ScenarioVerdict,
+): string {
   if ("elapsedMs" in verdict)
-    return translate("scenario.passedLive", { file, statements, seconds: (verdict.elapsedMs / 1_000).toFixed(1) });
-  return translate("scenario.passed", { file, statements, seconds: (verdict.simulatedMs / 1_000).toFixed(1) });
+    return translate("scenario.passedLive", { file, ...played, seconds: (verdict.elapsedMs / 1_000).toFixed(1) });
+  return translate("scenario.passed", { file, ...played, seconds: (verdict.simulatedMs / 1_000).toFixed(1) });
 }
 
 const replayText = ({ translate, program }: Run, seed: number, file: string): string =>

@@ -26,6 +26,7 @@ export const SCENARIO_EN = {
   "scenario.expected.end": "the end of the line",
   "scenario.expected.clusterFirst": '"cluster of" and a number of nodes as the first statement',
   "scenario.expected.noSecondCluster": "a statement; the cluster has been described already",
+  "scenario.expected.noPromptCommand": "a statement (status, why, chaos, help and quit work only at the prompt)",
   "scenario.expected.timeouts": "an election timeout range whose minimum is below its maximum, such as 500ms..1s",
   "scenario.expected.heartbeat": "a heartbeat of at most a third of the shortest election timeout",
   "scenario.expected.lease": "a lease shorter than the shortest election timeout",
@@ -42,8 +43,11 @@ export const SCENARIO_EN = {
   "scenario.expected.totalKeys": "at most 100000 keys in the whole scenario",
   "scenario.expected.totalBytes": "keys whose values have at most 256 MiB in the whole scenario",
 
-  "scenario.passed": "{file}: passed; {statements} {statements|statement|statements}, {seconds} s of virtual time",
-  "scenario.passedLive": "{file}: passed; {statements} {statements|statement|statements}, {seconds} s",
+  "scenario.passed":
+    "{file}: passed; {statements} {statements|statement|statements}, {seconds} s of virtual time, {lease}",
+  "scenario.passedLive": "{file}: passed; {statements} {statements|statement|statements}, {seconds} s, {lease}",
+  "scenario.withLease": "lease {leaseMs} ms",
+  "scenario.withoutLease": "no lease",
   "scenario.unfit": "{file}:{line}: only the simulator can do this (npm run simulate -- --scenario {file}): {text}",
   "scenario.failed": "{file}:{line}: failed after {seconds} s: {text}",
   "scenario.failed.notTrue": "The condition was false.",

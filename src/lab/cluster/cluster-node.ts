@@ -40,6 +40,7 @@ const ACKNOWLEDGE_MS = 2_000;
 export interface ClusterNodeHooks extends Omit<NodeHooks, "spawn"> {
   readonly inject: Inject;
   readonly isDiskFull: (id: NodeId) => Promise<boolean>;
+  readonly onCrashed: (id: NodeId) => void;
   /** Called when the node's worker is about to exit in the middle of a write. */
   readonly onTorn: (id: NodeId) => void;
 }
@@ -53,6 +54,7 @@ export interface ClusterNodeHooks extends Omit<NodeHooks, "spawn"> {
 export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
   readonly #inject: Inject;
   readonly #isDiskFull: (id: NodeId) => Promise<boolean>;
+  readonly #onCrashed: (id: NodeId) => void;
   #faults: NodeFaults = NO_FAULTS;
 
   /** @internal */
@@ -60,6 +62,7 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
     const onTorn = (): void => hooks.onTorn(options.nodeId);
     super(options, natsServers, { ...hooks, spawn: (settings, onEvent) => new LabWorker(settings, onEvent, onTorn) });
     this.#inject = hooks.inject;
+    this.#onCrashed = hooks.onCrashed;
     this.#isDiskFull = hooks.isDiskFull;
   }
 
@@ -73,6 +76,23 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
       const values = { ...error.values, node: to, reason: "diskFull" };
       throw new GraftError("TIMED_OUT", `${to} did not take over leadership, because its disk is full`, values);
     }
+  }
+
+  /**
+   * Terminates the worker without flushing its writes or notifying its peers. The node stays down until `restart`, `Cluster.heal` or
+   * the end of `forMs`. Unlike other faults, a crash may break the quorum unless `force` is false.
+   * @example await cluster.node("n1").crash({ forMs: "2s" });
+   */
+  override async crash(options?: FaultOptions): Promise<void> {
+    const given = optionalOptions("options", options, "an object with forMs and force");
+    if (Object.keys(given).length > 0) return this.#do({ type: "crash", nodes: [this.id] }, { force: true, ...given });
+    if (this.running) this.#onCrashed(this.id);
+    await this.terminate();
+  }
+
+  /** Like `crash`, but `Cluster.heal` leaves the node down. @internal */
+  terminate(): Promise<void> {
+    return super.crash();
   }
 
   /**

@@ -32,7 +32,7 @@ import { ClusterNodes, firstIds } from "./cluster-nodes.ts";
 import { type DataFolder, openDataFolder } from "./data-folder.ts";
 import type { ClusterEvent } from "./events.ts";
 import type { ActiveFault, InjectOptions } from "./faults/active-fault.ts";
-import { BrokerFaults, LinkFaults } from "./faults/fault-api.ts";
+import { BrokerFaults, type FaultOptions, injectOptions, LinkFaults } from "./faults/fault-api.ts";
 import { FaultInjector } from "./faults/fault-injector.ts";
 import { faultyCluster } from "./faults/faulty-cluster.ts";
 import { byNumber } from "./formation.ts";
@@ -243,8 +243,17 @@ export class Cluster {
    * Drops all messages between nodes on different sides, for 60 s. A node that is on no side reaches all nodes.
    * @example await cluster.partition(["n1"], ["n2", "n3"]);
    */
-  partition(...sides: readonly (readonly NodeId[])[]): Promise<void> {
-    return this.inject({ type: "partition", sides });
+  partition(...sides: readonly (readonly NodeId[])[]): Promise<void>;
+  /**
+   * Takes `forMs` and `force` after the sides.
+   * @example await cluster.partition(["n1"], ["n2"], ["n3"], { forMs: "2s", force: true });
+   */
+  partition(...sidesAndOptions: readonly [...(readonly NodeId[])[], FaultOptions]): Promise<void>;
+  async partition(...given: readonly unknown[]): Promise<void> {
+    const last = given.at(-1);
+    // `inject` checks the shape of the sides.
+    const sides = (isRecord(last) ? given.slice(0, -1) : given) as readonly NodeId[][];
+    await this.inject({ type: "partition", sides }, injectOptions(isRecord(last) ? last : {}));
   }
 
   /**
@@ -329,7 +338,7 @@ export class Cluster {
   kill(): void {
     this.#beginEnd();
     for (const client of this.#clients) void client.close();
-    const ended = this.#nodes.all.map((node) => node.crash());
+    const ended = this.#nodes.all.map((node) => node.terminate());
     void this.#broker.then((broker) => broker.kill()).catch(() => undefined);
     // A folder that cannot be removed yet is removed when the process exits.
     void Promise.allSettled(ended)
@@ -386,6 +395,7 @@ export class Cluster {
       onStopped: (id: NodeId, error: PlainError | null, end: WorkerExit) => this.#stopped(id, error, end),
       inject: (fault: Fault<NodeId>, options?: InjectOptions) => this.inject(fault, options),
       isDiskFull: (id: NodeId) => this.#isDiskFull(id),
+      onCrashed: (id: NodeId) => this.#faults.nodeCrashed(id),
       onTorn: (id: NodeId) => this.#faults.writeTorn(id),
       ending: this.#ending.signal,
     };

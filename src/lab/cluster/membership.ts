@@ -174,7 +174,7 @@ export class MembershipManager {
     } catch (error) {
       if (isGraftError(error) && error.code === "UNCERTAIN") throw error;
       // A node that failed to start is already down, and `crash` would mark it as stopped on request.
-      if (node.running) await node.crash();
+      if (node.running) await node.terminate();
       await undo();
       throw error;
     }

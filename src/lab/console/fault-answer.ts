@@ -5,8 +5,14 @@
 
 import { formatSpan } from "../../i18n/format.ts";
 import type { MessageKey, Translate } from "../../i18n/messages.ts";
-import { isDoneOnce } from "../cluster/faults/kinds-of-fault.ts";
-import type { DiskFault, Fault, FaultLink, Filter, LinkCondition } from "../scenario/language/syntax.ts";
+import {
+  type DiskFault,
+  type Fault,
+  type FaultLink,
+  type Filter,
+  isDoneOnce,
+  type LinkCondition,
+} from "../scenario/language/syntax.ts";
 
 /** `lastsMs` is null for a fault that lasts until it is healed. */
 export function faultAnswer(translate: Translate, fault: Fault<string>, lastsMs: number | null): string {

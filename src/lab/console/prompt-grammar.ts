@@ -2,25 +2,16 @@
  * Parses a line of the prompt into a command.
  *
  * The parser never throws. It returns either a complete command, or a problem with its column and the tokens that were
- * expected. Faults are read by the parser of the scenario language, so their syntax is the same. At the prompt, a fault
- * may also end with a duration (`5s`, `for 5s`) and with `force` or `!`, which overrides the quorum guard.
- *
- * Unlike in a scenario, keys and values are free text. A value is either quoted or the rest of the line.
+ * expected. Faults and the commands for keys are read by the parser of the scenario language, so their syntax is the same.
  */
 
 import { toHalfWidth } from "../../lib/platform/full-width.ts";
 import { CHAOS_LEVELS } from "../chaos/plan.ts";
-import { isDoneOnce } from "../cluster/faults/kinds-of-fault.ts";
-import {
-  type ExpectedKind,
-  type ExpectedToken,
-  ParseError,
-  type SyntaxProblem,
-  TokenCursor,
-} from "../scenario/language/cursor.ts";
+import { type ExpectedToken, ParseError, type SyntaxProblem, TokenCursor } from "../scenario/language/cursor.ts";
 import { Names, NODE_ID, needNode, needNumber, takeLifetime, takeNode } from "../scenario/language/keywords.ts";
-import { takeFault } from "../scenario/language/parse-fault.ts";
-import { type Fault, isSimulatedOnly, type NodeName, SIMULATED_KEYWORDS } from "../scenario/language/syntax.ts";
+import { takeFault, takeFaultEnding } from "../scenario/language/parse-fault.ts";
+import { failAt, type KeyCommand, needKeyCommand } from "../scenario/language/parse-key.ts";
+import { SIMULATED_KEYWORDS } from "../scenario/language/syntax.ts";
 import { type ParsedLine, type PromptCommand, SEED_MAX } from "./prompt-command.ts";
 import { isPromptKeyword, LIVE_FAULT_KEYWORDS, PROMPT_KEYWORDS, type PromptKeyword } from "./prompt-tokens.ts";
 
@@ -60,7 +51,7 @@ const ALIASES: Readonly<Record<string, string>> = Object.assign(Object.create(nu
 
 /** @throws ParseError */
 function commandOf(keyword: PromptKeyword, line: string, names: Names): PromptCommand {
-  if (keyword === "put" || keyword === "get" || keyword === "delete") return parseKeyCommand(keyword, line);
+  if (keyword === "put" || keyword === "get" || keyword === "delete") return keyCommand(keyword, line);
   const cursor = new TokenCursor(line, 1);
   if (LIVE_FAULT_KEYWORDS.includes(keyword)) return fault(cursor, names);
   cursor.takeType("end", "word", "unknown");
@@ -104,40 +95,15 @@ function needSeed(cursor: TokenCursor): number {
 
 function fault(cursor: TokenCursor, names: Names): PromptCommand {
   const taken = takeFault(cursor, names) ?? cursor.fail();
-  const isTimed = lasts(taken) && !("forMs" in taken);
-  const forMs = isTimed ? takeLifetime(cursor) : null;
-  const force = cursor.take("force") || cursor.take("!");
+  const ending = takeFaultEnding(cursor, taken);
   cursor.end();
-  return { type: "fault", fault: taken, forMs, force };
+  return { type: "fault", fault: taken, ...ending };
 }
 
-const lasts = (one: Fault<NodeName>): boolean => !isDoneOnce(one) && !isSimulatedOnly(one);
-
-/** Matches the key after the command, bare or quoted, and the rest of the line. */
-const KEYED = /^\s*\S+\s*(?:"(?<quoted>[^"]*)"|(?<bare>[^\s"]\S*))?(?<rest>.*)$/su;
-
-function parseKeyCommand(type: "put" | "get" | "delete", line: string): PromptCommand {
-  const { quoted, bare, rest = "" } = KEYED.exec(line)?.groups ?? {};
-  const key = quoted ?? bare;
-  const restAt = line.length - rest.length;
-  if (key === undefined || key === "" || key === PROBE_CHARACTER)
-    throw missing(line, restAt - (key ?? "").length, "key");
-  const after = rest.trim();
-  const afterAt = restAt + rest.length - rest.trimStart().length;
-  if (type === "put") return { type, key, value: textOfValue(line, after, afterAt) };
-  if (after !== "") throw missing(line, afterAt, "end");
-  return { type, key };
-}
-
-function textOfValue(line: string, text: string, at: number): string {
-  if (text === "") throw missing(line, at, "value");
-  return /^"(?<inside>[^"]*)"$/su.exec(text)?.groups?.inside ?? text;
-}
-
-function missing(text: string, at: number, kind: ExpectedKind): ParseError {
-  const found = /^\S*/u.exec(text.slice(at))?.[0] ?? "";
-  const column = found === "" ? text.trimEnd().length + 1 : at + 1;
-  return new ParseError({ line: 1, column, text, expected: [{ type: "kind", kind }], found });
+function keyCommand(type: KeyCommand["type"], line: string): PromptCommand {
+  const cursor = new TokenCursor(line, 1);
+  const command = needKeyCommand(cursor, type, line);
+  return command.key === PROBE_CHARACTER ? failAt(cursor, line.indexOf(PROBE_CHARACTER), "key") : command;
 }
 
 /**

@@ -22,7 +22,7 @@ export interface DelayedCopy {
 
 const ARRIVES: Delivery = { copies: [{ ms: 0, inOrder: true }], isCorrupt: false };
 
-const appliesTo = ({ from, to }: LinkFault, sender: NodeId, receiver: NodeId): boolean =>
+const appliesTo = ({ from, to }: Pick<LinkFault, "from" | "to">, sender: NodeId, receiver: NodeId): boolean =>
   (from === null || from === sender) && (to === null || to === receiver);
 
 /** Applies the rules to one message. `typeOf` is called only if a rule depends on the message type. */
@@ -33,7 +33,7 @@ export function deliveryOf(
 ): Delivery {
   let delivery = ARRIVES;
   for (const rule of rules) {
-    if (!appliesTo(rule, from, to)) continue;
+    if (!appliesTo(rule, from, to) || rule.except?.some((link) => appliesTo(link, from, to))) continue;
     if (rule.types !== null && !rule.types.some((type) => type === typeOf())) continue;
     delivery = withEffect(delivery, rule.effect, random);
   }

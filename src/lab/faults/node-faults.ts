@@ -27,6 +27,8 @@ export interface LinkFault {
   /** null matches any node. */
   readonly from: NodeId | null;
   readonly to: NodeId | null;
+  /** Earlier links of the same fault. Their messages are left out, so that one fault hits a message only once. */
+  readonly except?: readonly Pick<LinkFault, "from" | "to">[];
   /** null matches any message type. */
   readonly types: readonly Body["type"][] | null;
   readonly effect: LinkEffect;

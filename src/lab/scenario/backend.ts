@@ -94,8 +94,8 @@ export interface Backend {
   until(check: (view: ClusterView) => boolean, withinMs: number): Promise<boolean>;
   /** Never rejects. */
   request(request: ScenarioRequest): Promise<ScenarioAnswer>;
-  /** @throws UnsupportedAction if the backend cannot inject the fault */
-  fault(fault: Fault<string>): Promise<void>;
+  /** With `forMs`, the fault is undone after that time. @throws UnsupportedAction if the backend cannot inject the fault */
+  fault(fault: Fault<string>, forMs?: number): Promise<void>;
   /** Starts the processes of named clients. The caller ends them. */
   readonly clientHost: ClientHost;
   /** The violations that the checkers have found so far. */

@@ -196,6 +196,8 @@ class Play {
         return this.#audit();
       case "operate":
         return this.#operate(action);
+      case "timed":
+        return this.#fault(action.fault, action.forMs);
       default:
         return this.#fault(action);
     }
@@ -238,14 +240,14 @@ class Play {
     return clients.length === 0 ? { nodes } : { nodes, clients };
   }
 
-  async #fault(named: Fault<NodeName>): Promise<void> {
+  async #fault(named: Fault<NodeName>, forMs?: number): Promise<void> {
     const backend = this.#backend;
     const view = backend.currentView();
     // A node that has not been added yet can be partitioned off, but no other fault applies to it.
     const roster = rosterOf(named.type === "partition" ? view : withoutReserve(view));
     const idsOf = (name: NodeName): readonly string[] => severalIn(roster, name) ?? [this.#node(name, view)];
     const fault = resolvedFault(named, (name) => this.#node(name, view), idsOf);
-    await backend.fault(fault);
+    await backend.fault(fault, forMs);
     if (fault.type === "restart") await backend.until((now) => areBack(now, fault.nodes), RESTART_MS);
   }
 

@@ -158,13 +158,22 @@ export class SimulatedBroker implements LinkServer {
     return chosen;
   }
 
-  #route(from: SimulatedLink, { link, onFrame }: SimulatedSubscription, frame: LinkFrame): void {
-    if (this.options.intercept?.({ from: from.name, to: link.name, frame }) === true) return;
+  #route({ name: from }: SimulatedLink, receiver: SimulatedSubscription, frame: LinkFrame): void {
+    if (this.options.intercept?.({ from, to: receiver.link.name, frame }) !== true) this.#carry(from, receiver, frame);
+  }
+
+  /** Sends a delayed frame on. Unlike with `pass`, the link may still lose, duplicate or reorder it. */
+  forward({ from, to, frame }: InTransit): void {
+    for (const receiver of this.#subscriptions.to(frame.subject).all)
+      if (receiver.link.name === to) this.#carry(from, receiver, frame);
+  }
+
+  #carry(from: string, { link, onFrame }: SimulatedSubscription, frame: LinkFrame): void {
     const receive = (): void => {
-      this.options.onDelivery(from.name, link.name, frame.bytes);
+      this.options.onDelivery(from, link.name, frame.bytes);
       onFrame(frame);
     };
-    for (const { extraMs } of this.options.conditions.copies(from.name, link.name, frame.bytes.length))
+    for (const { extraMs } of this.options.conditions.copies(from, link.name, frame.bytes.length))
       link.deliver(extraMs, receive, wireBytesOf(frame.subject, frame.reply, frame.bytes));
   }
 

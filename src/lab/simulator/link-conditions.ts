@@ -30,6 +30,8 @@ export interface LinkRule {
   /** The probability that a frame leaves the order and is delayed by up to `reorderMs`. */
   readonly reordering: number;
   readonly reorderMs: number;
+  /** The shortest such delay. Default: 0. */
+  readonly reorderMinMs?: number;
   /** The rule applies only to frames larger than this. Default: all frames. */
   readonly overBytes?: number;
 }
@@ -82,9 +84,11 @@ export class LinkConditions {
     return copies;
   }
 
-  #through({ loss, duplication, reordering, reorderMs }: LinkRule, copy: Copy): readonly Copy[] {
+  #through({ loss, duplication, reordering, reorderMs, reorderMinMs = 0 }: LinkRule, copy: Copy): readonly Copy[] {
     if (this.#rng.chance(loss)) return [];
-    const extraMs = this.#rng.chance(reordering) ? (copy.extraMs ?? 0) + this.#rng.unit() * reorderMs : copy.extraMs;
+    const extraMs = this.#rng.chance(reordering)
+      ? (copy.extraMs ?? 0) + this.#rng.between(reorderMinMs, reorderMs)
+      : copy.extraMs;
     const twin = this.#rng.chance(duplication) ? [{ extraMs: this.#rng.unit() * reorderMs }] : [];
     return [{ extraMs }, ...twin];
   }

@@ -58,6 +58,12 @@ export class MessageInterceptor {
     this.#delays.push(delay);
   }
 
+  /** Removes one block or delay. */
+  end(rule: Filter<string> | LinkDelay): void {
+    this.#blocks = this.#blocks.filter((one) => one !== rule);
+    this.#delays = this.#delays.filter((one) => one !== rule);
+  }
+
   /** Removes all blocks and delays. Held messages stay held. */
   heal(): void {
     this.#blocks = [];
@@ -117,13 +123,13 @@ export class MessageInterceptor {
 
   #isLate(transit: InTransit): boolean {
     const { from, to } = transit;
-    const delay = this.#delays.find((one) => one.from === from && one.to === to);
-    if (delay === undefined) return false;
+    const delays = this.#delays.filter((one) => one.from === from && one.to === to);
+    if (delays.length === 0) return false;
     const link = `${from} > ${to}`;
-    const dueMs = this.#loop.nowMs + this.#rng.between(delay.minMs, delay.maxMs);
+    const dueMs = delays.reduce((ms, { minMs, maxMs }) => ms + this.#rng.between(minMs, maxMs), this.#loop.nowMs);
     const atMs = Math.max(dueMs, this.#lateUntilMs.get(link) ?? 0);
     this.#lateUntilMs.set(link, atMs);
-    this.#loop.at(atMs, () => this.broker?.pass(transit));
+    this.#loop.hop(atMs, () => this.broker?.forward(transit));
     return true;
   }
 }

@@ -1,31 +1,41 @@
 /** Injects a scenario's faults into the simulator. Each fault takes full effect at the instant of its line. */
 
+import { mayTakeDown, nodesOf, split, takesDown } from "../cluster/faults/kinds-of-fault.ts";
+import { planFor } from "../cluster/faults/node-plan.ts";
 import { UnsupportedAction } from "../scenario/backend.ts";
-import type { DiskFault, Fault, FaultLink, LinkCondition } from "../scenario/language/syntax.ts";
-import { cutLink } from "./link-conditions.ts";
+import type { DiskFault, Fault } from "../scenario/language/syntax.ts";
 import type { SimulatedNode } from "./node.ts";
 import { CLUSTER_NAME, type ScriptEnvironment } from "./script-environment.ts";
+import { beginNetworkFault } from "./script-network.ts";
+import type { ScriptRequests } from "./script-requests.ts";
 import { SimulatedClient } from "./workload.ts";
 
 /** The default duration of a clog or a disconnect. */
 const CLOGGED_MS = 1_000;
 /** The time that a client needs to notice a disconnect. */
 const NOTICED_MS = 1;
+const REPLACE_AGAIN_MS = 2_000;
 const LOAD_KEYS = 5;
 const THINK_MS = 100;
 const CALL_TIMEOUT_MS = 3_000;
 
 export class ScriptFaults {
   readonly #environment: ScriptEnvironment;
+  readonly #requests: ScriptRequests;
+  /** The faults that keep a node down or affect its disk or clock. Each names one node. */
+  readonly #active = new Set<Fault<string>>();
   #clients: SimulatedClient[] = [];
   #clientCount = 0;
 
-  constructor(environment: ScriptEnvironment) {
+  constructor(environment: ScriptEnvironment, requests: ScriptRequests) {
+    this.#requests = requests;
     this.#environment = environment;
   }
 
-  async perform(fault: Fault<string>): Promise<void> {
+  /** With `forMs`, the fault is undone after that time. */
+  async perform(fault: Fault<string>, forMs?: number): Promise<void> {
     this.#environment.trace.write(`scenario: ${JSON.stringify(fault)}`);
+    this.#remember(fault, forMs);
     switch (fault.type) {
       case "pause":
       case "suspend":
@@ -56,10 +66,15 @@ export class ScriptFaults {
       case "cut":
       case "partition":
       case "isolate":
-      case "heal":
       case "link":
-        return this.#network(fault);
-      case "block":
+      case "block": {
+        const end = beginNetworkFault(this.#environment, fault);
+        if (forMs !== undefined) this.#environment.loop.after(forMs, end);
+        return;
+      }
+      case "heal":
+        this.#environment.conditions.clear();
+        return this.#environment.interceptor.heal();
       case "hold":
       case "release":
       case "deliver":
@@ -68,6 +83,15 @@ export class ScriptFaults {
         return this.#intercept(fault);
       default:
         return this.#each(fault.nodes, (node) => this.#fate(node, fault.type));
+    }
+  }
+
+  #remember(fault: Fault<string>, forMs: number | undefined): void {
+    if (!takesDown(fault) && !["disk", "drift", "jump"].includes(fault.type)) return;
+    for (const name of nodesOf(fault)) if (this.#node(name).isUp) this.#forgetCrashes(name);
+    for (const part of split(fault)) {
+      this.#active.add(part);
+      if (forMs !== undefined) this.#environment.loop.after(forMs, () => this.#undo(part));
     }
   }
 
@@ -150,70 +174,40 @@ export class ScriptFaults {
     for (const client of this.#clients) client.start();
   }
 
-  #network(fault: Extract<Fault<string>, { type: "cut" | "partition" | "isolate" | "heal" | "link" }>): void {
-    const { conditions: setCondition, interceptor } = this.#environment;
-    switch (fault.type) {
-      case "heal":
-        setCondition.clear();
-        return interceptor.heal();
-      case "cut":
-        return this.#cut(this.#pairs(fault.links));
-      case "link":
-        return this.#setCondition(this.#pairs(fault.links), fault.weather);
-      case "isolate":
-        return this.#cut(
-          this.#pairs(
-            fault.nodes.flatMap((one) => [
-              { from: one, to: null },
-              { from: null, to: one },
-            ]),
-          ),
-        );
-      case "partition":
-        return this.#cut(between(fault.sides));
-    }
+  /** Undoes a fault of one node, as far as no other active fault has the same effect. */
+  #undo(fault: Fault<string>): void {
+    if (!this.#active.delete(fault)) return;
+    const [name = ""] = nodesOf(fault);
+    const node = this.#node(name);
+    const others = [...this.#active].filter((other) => nodesOf(other).includes(name));
+    const { clockRate, disk } = planFor(name, others);
+    if (fault.type === "jump") node.setWall(-fault.ms);
+    if (fault.type === "drift") node.setClockRate(clockRate);
+    if (fault.type === "disk" && disk?.type !== "stuck") mend(node);
+    if (fault.type === "disk" && disk !== null) this.#disk(node, disk);
+    if (!mayTakeDown(fault) || others.some(takesDown)) return;
+    if (fault.type === "wipe") void this.#replace(name);
+    else this.#environment.cluster.start(node);
   }
 
-  #cut(pairs: readonly Pair[]): void {
-    for (const [from, to] of pairs) this.#environment.conditions.begin(cutLink(from, to));
+  /** Tries until there is a leader that accepts the change. */
+  async #replace(node: string): Promise<void> {
+    const { type } = await this.#requests.request({ type: "replace", node });
+    if (type === "refused") this.#environment.loop.after(REPLACE_AGAIN_MS, () => void this.#replace(node));
   }
 
-  #setCondition(pairs: readonly Pair[], how: LinkCondition): void {
-    const { interceptor, conditions: setCondition } = this.#environment;
-    if (how.type === "corrupt") throw new UnsupportedAction("the simulator does not support corrupted frames");
-    for (const [from, to] of pairs) {
-      const usual = { from, to, loss: 0, duplication: 0, reordering: 0, reorderMs: 0 };
-      if (how.type === "delay") interceptor.delay({ from, to, minMs: how.minMs, maxMs: how.maxMs });
-      else if (how.type === "reorder") setCondition.begin({ ...usual, reordering: 1, reorderMs: how.maxMs });
-      else setCondition.begin({ ...usual, [how.type === "drop" ? "loss" : "duplication"]: how.chance });
-    }
+  /** Forgets the faults that kept a node down before it was restarted. */
+  #forgetCrashes(name: string): void {
+    for (const fault of this.#active) if (takesDown(fault) && nodesOf(fault).includes(name)) this.#active.delete(fault);
   }
 
-  /** Expands links into pairs of nodes. The clients' links are not affected. */
-  #pairs(links: readonly FaultLink<string>[]): Pair[] {
-    const all = this.#environment.nodes.map(({ name }) => name);
-    const ends = (name: string | null): readonly string[] => (name === null ? all : [name]);
-    return links.flatMap(({ from, to }) =>
-      ends(from).flatMap((one) => ends(to).flatMap((other): Pair[] => (one === other ? [] : [[one, other]]))),
-    );
-  }
-
-  #intercept(
-    fault: Extract<Fault<string>, { type: "block" | "hold" | "release" | "deliver" | "drop" | "duplicate" }>,
-  ): void {
+  #intercept(fault: Extract<Fault<string>, { type: "hold" | "release" | "deliver" | "drop" | "duplicate" }>): void {
     const { interceptor } = this.#environment;
     if (fault.type === "release") return interceptor.release();
-    if (fault.type === "block" || fault.type === "hold") return interceptor[fault.type](fault.filter);
+    if (fault.type === "hold") return interceptor.hold(fault.filter);
     if (interceptor[fault.type](fault.filter) === 0) throw new UnsupportedAction("no matching message is held");
   }
 }
-
-type Pair = readonly [from: string, to: string];
-
-const between = (sides: readonly (readonly string[])[]): Pair[] =>
-  sides.flatMap((side) =>
-    sides.flatMap((other) => (side === other ? [] : side.flatMap((a) => other.map((b): Pair => [a, b])))),
-  );
 
 const failing = (does: boolean, code: string): Error | null =>
   does ? Object.assign(new Error(`${code}: simulated`), { code }) : null;

@@ -83,7 +83,7 @@ class SimulatedBackend implements Backend {
     const environment = new ScriptEnvironment(options, nodes, this.#options.seed, this.#options.onLine ?? null);
     this.#environment = environment;
     this.#requests = new ScriptRequests(environment);
-    this.#faults = new ScriptFaults(environment);
+    this.#faults = new ScriptFaults(environment, this.#requests);
     await environment.form();
     this.#beganMs = environment.loop.nowMs;
   }
@@ -102,8 +102,8 @@ class SimulatedBackend implements Backend {
     return this.#requests?.request(request) ?? Promise.resolve({ type: "refused", code: "NO_LEADER" });
   }
 
-  async fault(fault: Fault<string>): Promise<void> {
-    await this.#faults?.perform(fault);
+  async fault(fault: Fault<string>, forMs?: number): Promise<void> {
+    await this.#faults?.perform(fault, forMs);
   }
 
   async end(uncheckedKeys: ReadonlySet<string>): Promise<void> {

@@ -44,7 +44,7 @@ describe("npm run simulate -- --scenario", () => {
   test("plays a file, and says that it passed", async () => {
     const { run, out, errors, played } = setup(["--scenario", "good.scenario", "--seed", "7"]);
     expect(await run()).toBe(0);
-    expect(out.join("")).toBe("good.scenario: passed; 2 statements, 1.2 s of virtual time\n");
+    expect(out.join("")).toBe("good.scenario: passed; 2 statements, 1.2 s of virtual time, lease 450 ms\n");
     expect(errors).toEqual([]);
     expect(played).toMatchObject([{ seed: 7, scenario: { nodes: 3 } }]);
   });
@@ -62,7 +62,7 @@ describe("npm run simulate -- --scenario", () => {
     const { run, errors } = setup(["--scenario=good.scenario"], FAILURE);
     expect(await run()).toBe(1);
     expect(errors.join("")).toBe(
-      "good.scenario:4: failed after 1.000 s: crash leader\n  There is no leader now.\n" +
+      "good.scenario:4: failed after 1.000 s: crash leader\n  There is no leader now.\n  (lease 450 ms)\n" +
         "  To see every event: npm run simulate -- --scenario good.scenario --seed 1 --trace trace.txt\n",
     );
   });
@@ -103,6 +103,7 @@ describe("npm run simulate -- --scenario", () => {
       seed: 1,
       failure: FAILURE,
       statements: 2,
+      leaseMs: 450,
       simulatedMs: 1_234,
       traceHash: "ab",
     });
@@ -160,7 +161,7 @@ describe("graft-cluster --scenario", () => {
   test("plays a file on the chosen broker, and says how long it took", async () => {
     const { run, out, places } = live(["--scenario", "good.scenario", "--broker", "nats-server"]);
     expect(await run()).toBe(0);
-    expect(out.join("")).toBe("good.scenario: passed; 2 statements, 2.3 s\n");
+    expect(out.join("")).toBe("good.scenario: passed; 2 statements, 2.3 s, lease 450 ms\n");
     expect(places).toEqual([{ nats: null, broker: "nats-server" }]);
   });
 

@@ -70,7 +70,7 @@ test("a node whose replacement is refused gets its data folder back at once", as
       node.running = true;
       return { id: "n1", incarnation: "new" };
     },
-    async crash() {
+    async terminate() {
       setImmediate(() => (isThere = existsSync(join(own, "log"))));
     },
   };

@@ -4,7 +4,7 @@ import { invalidOption } from "../../../lib/errors.ts";
 import { type DurationRange, parseDurationRange } from "../../../lib/platform/duration.ts";
 import { parseDuration } from "../../../lib/platform/timer-duration.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
-import type { Fault, LinkCondition } from "../../scenario/language/syntax.ts";
+import { type Fault, type LinkCondition, reorderingOf } from "../../scenario/language/syntax.ts";
 import type { InjectOptions } from "./active-fault.ts";
 import { checkedFaultOptions } from "./check-fault.ts";
 
@@ -95,7 +95,7 @@ export class LinkFaults {
 
   /** Delays each message independently by `minMs` to `maxMs`, so that messages can overtake each other. */
   async reorder(minMs: Duration, maxMs?: Duration, options?: FaultOptions): Promise<void> {
-    return this.#setCondition({ type: "reorder", ...rangeOf(minMs, maxMs) }, options);
+    return this.#setCondition(reorderingOf(rangeOf(minMs, maxMs), maxMs === undefined), options);
   }
 
   /** Drops all messages of one kind, named as in scenarios: `AppendEntries`, `RequestVote` and so on. */

@@ -11,7 +11,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { type ErrorCode, GraftError, isGraftError } from "../../../lib/errors.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
-import type { Fault } from "../../scenario/language/syntax.ts";
+import { type Fault, isDoneOnce } from "../../scenario/language/syntax.ts";
 import { faultText } from "../../scenario/language/write-fault.ts";
 import { allOrFirstError } from "../all.ts";
 import type { ActiveFault, InjectOptions } from "./active-fault.ts";
@@ -23,16 +23,7 @@ import {
   refuseUnsignedCorruption,
 } from "./check-fault.ts";
 import type { FaultyCluster, FaultyNode } from "./faulty-cluster.ts";
-import {
-  isDoneOnce,
-  isOfBroker,
-  isOfNetwork,
-  lifetimeOf,
-  mayTakeDown,
-  nodesOf,
-  split,
-  takesDown,
-} from "./kinds-of-fault.ts";
+import { isOfBroker, isOfNetwork, lifetimeOf, mayTakeDown, nodesOf, split, takesDown } from "./kinds-of-fault.ts";
 import { LogCopies } from "./log-copies.ts";
 import { planFor } from "./node-plan.ts";
 import { type QuorumShortage, shortageOf } from "./quorum.ts";
@@ -156,6 +147,11 @@ export class FaultInjector {
    */
   nodeIsNew(id: NodeId): () => void {
     return this.#copies.learning(id);
+  }
+
+  /** Called when a node is crashed without a fault, so that `heal` starts it again. */
+  nodeCrashed(id: NodeId): void {
+    this.#restarts.isMissing(id);
   }
 
   /** Called when a node has been removed. Ends the faults that concerned only that node. */

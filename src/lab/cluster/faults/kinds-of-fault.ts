@@ -11,7 +11,6 @@ type Type = Fault<NodeId>["type"];
 /** These faults keep a node down until it is restarted. */
 const DOWN: readonly Type[] = ["crash", "stop", "powerLoss", "wipe"];
 const NETWORK: readonly Type[] = ["cut", "partition", "isolate", "link", "block"];
-const ONCE: readonly Type[] = ["restart", "resume", "heal", "corrupt", "broker"];
 
 export const takesDown = ({ type }: Fault<NodeId>): boolean => DOWN.includes(type);
 export const isOfNetwork = ({ type }: Fault<NodeId>): boolean => NETWORK.includes(type);
@@ -19,8 +18,6 @@ export const isOfNetwork = ({ type }: Fault<NodeId>): boolean => NETWORK.include
 export const isOfBroker = ({ type }: Fault<NodeId>): boolean => type === "brokerStop" || type === "brokerPause";
 /** `clients` is refused because the clients belong to a scenario, not to the cluster. */
 export const isRefused = (fault: Fault<NodeId>): boolean => isSimulatedOnly(fault) || fault.type === "clients";
-export const isDoneOnce = (fault: Fault<NodeId>): boolean =>
-  ONCE.includes(fault.type) || (fault.type === "disk" && fault.how.type === "well");
 
 /** Returns whether the fault can leave a node down. Such a node is restarted when the fault ends. */
 export const mayTakeDown = (fault: Fault<NodeId>): boolean =>

@@ -20,7 +20,12 @@ export function linkFaults(fault: Fault<NodeId>): readonly LinkFault[] {
     case "isolate":
       return fault.nodes.flatMap((one) => [cut({ from: one, to: null }), cut({ from: null, to: one })]);
     case "link":
-      return fault.links.map((link) => ({ ...link, types: null, effect: fault.weather }));
+      return fault.links.map((link, at, all) => ({
+        ...link,
+        except: all.slice(0, at),
+        types: null,
+        effect: fault.weather,
+      }));
     case "block": {
       const { kind, from, to } = fault.filter;
       const types = kind === null ? null : (MESSAGE_KINDS[kind] ?? []);

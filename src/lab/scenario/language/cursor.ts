@@ -31,6 +31,7 @@ export type ExpectedKind =
   | "end"
   | "clusterFirst"
   | "noSecondCluster"
+  | "noPromptCommand"
   | "timeouts"
   | "heartbeat"
   | "lease"
@@ -138,6 +139,11 @@ export class TokenCursor {
   within(range: RangeName, token: Token, value: number = token.value): number {
     const [min, max] = RANGES[range];
     return value >= min && value <= max ? value : this.fail(range, token);
+  }
+
+  /** Consumes all remaining tokens, for a rule that reads the text itself. */
+  skipRest(): void {
+    while (this.next.type !== "end") this.#step();
   }
 
   /** Fails unless the line ends here. */

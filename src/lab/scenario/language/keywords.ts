@@ -22,11 +22,21 @@ export class Names {
   readonly #claims = new Map<string, ClaimKind>();
   /** The highest node number seen so far. */
   highest = 0;
+  /** The highest number of a node that is in the cluster, or has been added to it. */
+  highestMember = 0;
   /** What `write N keys` has written so far. */
   readonly bulk = { keys: 0, bytes: 0 };
 
   give(name: string, what: "node" | "term"): void {
     (what === "node" ? this.#nodes : this.#terms).add(name);
+  }
+
+  /** Records that a node is added, and returns it. Null stands for the next free id. */
+  add(given: NodeName | null): NodeName {
+    const node = given ?? `n${this.highestMember + 1}`;
+    if (NODE_ID.test(node)) this.highestMember = Math.max(this.highestMember, Number(node.slice(1)));
+    this.highest = Math.max(this.highest, this.highestMember);
+    return node;
   }
 
   giveClient(name: string): void {

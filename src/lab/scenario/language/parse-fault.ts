@@ -13,7 +13,16 @@ import {
   needTimes,
   takeLifetime,
 } from "./keywords.ts";
-import { type DiskFault, type Fault, type LinkCondition, NODE_FAULTS, type NodeName } from "./syntax.ts";
+import {
+  type DiskFault,
+  type Fault,
+  isDoneOnce,
+  isSimulatedOnly,
+  type LinkCondition,
+  NODE_FAULTS,
+  type NodeName,
+  reorderingOf,
+} from "./syntax.ts";
 
 type Rule = (cursor: TokenCursor, names: Names) => Fault<NodeName>;
 
@@ -36,8 +45,9 @@ function link(cursor: TokenCursor, names: Names): Fault<NodeName> {
 
 function needLinkCondition(cursor: TokenCursor, type: LinkCondition["type"]): LinkCondition {
   if (type === "drop" || type === "duplicate" || type === "corrupt") return { type, chance: needChance(cursor) };
+  const isOneValue = cursor.next.type === "time";
   const [minMs, maxMs] = needTimes(cursor);
-  return { type, minMs, maxMs };
+  return type === "delay" ? { type, minMs, maxMs } : reorderingOf({ minMs, maxMs }, isOneValue);
 }
 
 /** `clock n2 drift +1%`, `clock n3 jump 5m` */
@@ -166,4 +176,11 @@ export const FAULT_KEYWORDS = Object.keys(FAULTS);
 export function takeFault(cursor: TokenCursor, names: Names): Fault<NodeName> | null {
   const keyword = cursor.takeOneOf(FAULT_KEYWORDS);
   return keyword === null ? null : (FAULTS[keyword]?.(cursor, names) ?? null);
+}
+
+/** Parses what may follow a fault: a duration (`5s`, `for 5s`) if the fault has none of its own, and then `force` or `!`. */
+export function takeFaultEnding(cursor: TokenCursor, fault: Fault<NodeName>): { forMs: number | null; force: boolean } {
+  const lasts = !isDoneOnce(fault) && !isSimulatedOnly(fault) && fault.type !== "clients";
+  const forMs = lasts && !("forMs" in fault) ? takeLifetime(cursor) : null;
+  return { forMs, force: cursor.take("force") || cursor.take("!") };
 }

@@ -5,6 +5,7 @@
 import type { TokenCursor } from "./cursor.ts";
 import { type Names, needNewValue, needNode, needNumber, needText, needTime, takeNode } from "./keywords.ts";
 import { takeClientOperation } from "./parse-client.ts";
+import { needKeyCommand, withoutComment } from "./parse-key.ts";
 import type { Operate, ScenarioOperation } from "./syntax.ts";
 
 const OPERATION_MS = 10_000;
@@ -54,7 +55,7 @@ function cas(cursor: TokenCursor, names: Names): ScenarioOperation {
 }
 
 const ofNode =
-  (type: "add" | "remove" | "replace" | "snapshot"): Rule =>
+  (type: "remove" | "replace" | "snapshot"): Rule =>
   (cursor, names) => ({ type, node: needNode(cursor, names) });
 
 const OPERATIONS: Readonly<Record<string, Rule>> = {
@@ -62,7 +63,7 @@ const OPERATIONS: Readonly<Record<string, Rule>> = {
   read,
   cas,
   delete: (cursor) => ({ type: "delete", key: needText(cursor, "key") }),
-  add: ofNode("add"),
+  add: (cursor, names) => ({ type: "add", node: names.add(takeNode(cursor, names)) }),
   remove: ofNode("remove"),
   replace: ofNode("replace"),
   snapshot: ofNode("snapshot"),
@@ -71,15 +72,34 @@ const OPERATIONS: Readonly<Record<string, Rule>> = {
 
 export const OPERATION_KEYWORDS = Object.keys(OPERATIONS);
 
+/** Parses `put a 1`, `get a` or `delete config/a`. A client may be named `put` or `get`. */
+function takeKeyOperation(cursor: TokenCursor, names: Names): ScenarioOperation | null {
+  const { text: type, column } = cursor.next;
+  if ((type !== "put" && type !== "get" && type !== "delete") || names.isClient(type)) return null;
+  const line = withoutComment(cursor.text);
+  // With a quoted key, a comment or further words such as `fails`, a `delete` is read token by token.
+  if (type === "delete" && !/^\S+\s+[^\s"“＂#＃]+\s*$/u.test(line.slice(column - 1))) return null;
+  const keyToken = cursor.afterNext;
+  const command = needKeyCommand(cursor, type, line);
+  const { key } = command;
+  if (command.type !== "put")
+    return command.type === "get" ? { type: "read", key, from: null, isStale: false } : { type: "delete", key };
+  if (!names.write(key, command.value)) cursor.fail("newValue", { ...keyToken, written: command.value });
+  return { type: "write", key, value: command.value, on: null };
+}
+
+function takeOperation(cursor: TokenCursor, names: Names): Operate["operation"] | null {
+  const keyword = cursor.takeOneOf(OPERATION_KEYWORDS);
+  return keyword === null ? takeClientOperation(cursor, names) : (OPERATIONS[keyword] ?? cursor.fail())(cursor, names);
+}
+
 /**
  * Parses `begin write k = v`, `try add n4` or `write k = v on n1 fails with OVERLOADED within 2s`. Returns null if no
  * operation is next.
  */
 export function takeOperate(cursor: TokenCursor, names: Names): Operate | null {
   const how = cursor.takeOneOf(["begin", "try"]);
-  const keyword = cursor.takeOneOf(OPERATION_KEYWORDS);
-  const operation =
-    keyword === null ? takeClientOperation(cursor, names) : (OPERATIONS[keyword] ?? cursor.fail())(cursor, names);
+  const operation = takeKeyOperation(cursor, names) ?? takeOperation(cursor, names);
   if (operation === null) return how === null ? null : cursor.fail();
   const fails = how === null && cursor.take("fails");
   const code = fails && cursor.take("with") ? needText(cursor, "code") : null;

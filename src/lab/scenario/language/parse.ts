@@ -19,7 +19,7 @@ import { Names, needTime, takeTimeAfter } from "./keywords.ts";
 import { needClientStart, takeClientFault } from "./parse-client.ts";
 import { needClusterOptions } from "./parse-cluster.ts";
 import { needCondition } from "./parse-condition.ts";
-import { FAULT_KEYWORDS, takeFault } from "./parse-fault.ts";
+import { FAULT_KEYWORDS, takeFault, takeFaultEnding } from "./parse-fault.ts";
 import { OPERATION_KEYWORDS, takeOperate } from "./parse-operation.ts";
 import {
   type Action,
@@ -32,6 +32,9 @@ import {
 } from "./syntax.ts";
 
 const WAIT_MS = 10_000;
+
+/** These commands operate the terminal of a running cluster. */
+const PROMPT_ONLY = ["status", "why", "help", "quit", "exit", "chaos"];
 
 /** The keywords that can begin a statement, used to suggest corrections. */
 export const STATEMENT_KEYWORDS: readonly string[] = [
@@ -52,6 +55,7 @@ export function parseScenario(text: string): Scenario {
     if (cursor.isEmpty) continue;
     if (cluster === null) {
       cluster = needCluster(cursor, names);
+      names.highestMember = cluster.size;
       if (cluster.isSelfFormed) firstUnfit = { line: at + 1, text: line.trim() };
     } else statements.push(needStatement(cursor, names));
     cursor.end();
@@ -85,9 +89,15 @@ function needAction(cursor: TokenCursor, names: Names): Action {
   if (cursor.take("expect")) return expect(cursor, names);
   if (cursor.take("let")) return give(cursor, names);
   if (cursor.take("client")) return needClientStart(cursor, names, STATEMENT_KEYWORDS);
-  return (
-    takeOperate(cursor, names) ?? takeClientFault(cursor, names) ?? takeFault(cursor, names) ?? cursor.fail("statement")
-  );
+  return takeOperate(cursor, names) ?? takeClientFault(cursor, names) ?? needFault(cursor, names);
+}
+
+/** `force` changes nothing, because a scenario may always break the quorum. */
+function needFault(cursor: TokenCursor, names: Names): Action {
+  if (PROMPT_ONLY.includes(cursor.next.text)) cursor.fail("noPromptCommand");
+  const fault = takeFault(cursor, names) ?? cursor.fail("statement");
+  const { forMs } = takeFaultEnding(cursor, fault);
+  return forMs === null ? fault : { type: "timed", fault, forMs };
 }
 
 /** `wait 3s`, `wait n2 leader within 1s` */
@@ -136,6 +146,7 @@ function onlyOf(action: Action): Statement["only"] {
     case "let":
     case "pass":
     case "audit":
+    case "timed":
     case "operate":
     case "client":
       return null;

@@ -4,6 +4,7 @@
  * The types are independent of any backend. A statement that only the simulator can play is marked by `only`, so that a
  * live backend can refuse the scenario before it starts.
  */
+import type { DurationRange } from "../../../lib/platform/duration.ts";
 import type { ClientCondition, ClientFaultStep, ClientOperation, ClientStart } from "./client-syntax.ts";
 
 /** `n2`, `leader`, `follower`, `followers`, `all`, or a name defined by `let`. */
@@ -74,6 +75,8 @@ export type Action =
   | Operate
   | ClientStart
   | ClientFaultStep
+  /** A fault that has no duration of its own, and is undone after `forMs`. */
+  | { readonly type: "timed"; readonly fault: Fault<NodeName>; readonly forMs: number }
   | Fault<NodeName>;
 
 /** A request to the cluster, with the expected kind of answer. */
@@ -236,6 +239,12 @@ export const SIMULATED_KEYWORDS: readonly string[] = SIMULATED;
 
 export const isSimulatedOnly = ({ type }: Fault<NodeName>): boolean => SIMULATED.includes(type);
 
+const ONCE: readonly Fault<NodeName>["type"][] = ["restart", "resume", "heal", "corrupt", "broker"];
+
+/** Returns whether the fault is a single action, which does not last. */
+export const isDoneOnce = (fault: Fault<NodeName>): boolean =>
+  ONCE.includes(fault.type) || (fault.type === "disk" && fault.how.type === "well");
+
 /** The two ends of a link. */
 export interface FaultLink<Node> {
   /** An end of null matches any node. */
@@ -251,6 +260,13 @@ export type LinkCondition =
   | { readonly type: "corrupt"; readonly chance: number }
   | { readonly type: "delay"; readonly minMs: number; readonly maxMs: number }
   | { readonly type: "reorder"; readonly minMs: number; readonly maxMs: number };
+
+/** A single time is the longest delay, because equal delays would reorder nothing. */
+export const reorderingOf = ({ minMs, maxMs }: DurationRange, isOneValue: boolean): LinkCondition => ({
+  type: "reorder",
+  minMs: isOneValue && minMs === maxMs ? 0 : minMs,
+  maxMs,
+});
 
 /** A fault of a disk, with its parameters. */
 export type DiskFault =

@@ -145,8 +145,8 @@ class LiveBackend implements Backend {
     return answer;
   }
 
-  async fault(fault: Fault<string>): Promise<void> {
-    await this.#playing.faults.perform(fault);
+  async fault(fault: Fault<string>, forMs?: number): Promise<void> {
+    await this.#playing.faults.perform(fault, forMs);
     await this.refresh();
   }
 

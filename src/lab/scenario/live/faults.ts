@@ -34,12 +34,12 @@ export class LiveFaults {
   }
 
   /** Resolves once the fault is in force. @throws UnsupportedAction */
-  async perform(fault: Fault<string>): Promise<void> {
+  async perform(fault: Fault<string>, forMs = lifetimeMs(fault)): Promise<void> {
     const { clients } = this.#deps;
     if (fault.type === "clients") return clients.load(fault.count);
     if (fault.type === "restart") return this.#restart(fault.nodes);
-    if (fault.type === "wipe") for (const id of fault.nodes) this.#wiped.add(id);
-    const injected = this.#inject(fault);
+    if (fault.type === "wipe" && forMs === null) for (const id of fault.nodes) this.#wiped.add(id);
+    const injected = this.#inject(fault, forMs);
     // A broker restart resolves only when the broker is back, and the scenario continues meanwhile.
     if (fault.type === "broker") await within(injected, AT_ONCE_MS);
     else await injected;
@@ -53,9 +53,9 @@ export class LiveFaults {
     for (const id of nodes) void this.start(id);
   }
 
-  async #inject(fault: Fault<string>): Promise<void> {
+  async #inject(fault: Fault<string>, forMs: number | null): Promise<void> {
     try {
-      await this.#deps.cluster.inject(fault, { force: true, forMs: lifetimeMs(fault) });
+      await this.#deps.cluster.inject(fault, { force: true, forMs });
     } catch (error) {
       throw isGraftError(error) ? new UnsupportedAction(error.message) : error;
     }
