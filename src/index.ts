@@ -14,6 +14,7 @@ import type { FolderInfo } from "./lib/operations/backup/verify.ts";
 export * from "./client.ts";
 export type { ChaosReport, ChaosViolation, TimelineEntry } from "./lab/chaos/report.ts";
 export type { ChaosLevel, ChaosOptions } from "./lab/chaos/run-chaos.ts";
+export type { ClusterClient } from "./lab/cluster/clients/cluster-client.ts";
 export type { Cluster } from "./lab/cluster/cluster.ts";
 export type { ClockFaultOptions, ClusterNode, DiskFaultKind } from "./lab/cluster/cluster-node.ts";
 export type { ClusterEvent } from "./lab/cluster/events.ts";
@@ -21,7 +22,14 @@ export type { ActiveFault, InjectOptions } from "./lab/cluster/faults/active-fau
 export type { BrokerFaults, Duration, FaultOptions, LinkFaults } from "./lab/cluster/faults/fault-api.ts";
 export type { ClusterOptions, RestartOptions } from "./lab/cluster/options.ts";
 export type { ClockTrouble, DiskTrouble, Link, LinkWeather } from "./lab/deprecated.ts";
-export type { DiskFault, Fault, FaultLink, Filter, LinkCondition } from "./lab/scenario/language/syntax.ts";
+export type {
+  ClientFault,
+  DiskFault,
+  Fault,
+  FaultLink,
+  Filter,
+  LinkCondition,
+} from "./lab/scenario/language/syntax.ts";
 export type { PositionHooks } from "./lib/node/compat/election-driver.ts";
 export type { GraftReport, Guard } from "./lib/node/compat/election-report.ts";
 export type {

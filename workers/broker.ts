@@ -3,15 +3,33 @@
  * `src/lab/broker/protocol.ts` defines the messages between this worker and its parent.
  */
 import { type MessagePort, parentPort, workerData } from "node:worker_threads";
-import type { BrokerMessage, BrokerRequest, BrokerWorkerData } from "../src/lab/broker/protocol.ts";
-import { startBroker } from "../src/lab/broker/server.ts";
+import type {
+  BrokerMessage,
+  BrokerRequest,
+  BrokerWorkerData,
+  LineDelays,
+  LineMessage,
+} from "../src/lab/broker/protocol.ts";
+import { type Broker, startBroker } from "../src/lab/broker/server.ts";
 import { FreezeCell } from "../src/lab/cluster/freeze-cell.ts";
 import { isGraftError } from "../src/lib/errors.ts";
 
-async function run(port: MessagePort, { options, freeze }: BrokerWorkerData): Promise<void> {
+function serveLines(broker: Broker, first: LineDelays, port: MessagePort): void {
+  const emit = (message: LineMessage): void => port.postMessage(message);
+  broker.setDelays(first);
+  broker.onName = (name) => emit({ type: "connected", name });
+  port.on("message", (delays: LineDelays) => {
+    broker.setDelays(delays);
+    emit({ type: "delaysSet" });
+  });
+  port.unref();
+}
+
+async function run(port: MessagePort, { options, freeze, lines }: BrokerWorkerData): Promise<void> {
   const emit = (message: BrokerMessage): void => port.postMessage(message);
   try {
     const broker = await startBroker(options);
+    if (lines !== undefined) serveLines(broker, lines.delays, lines.port);
     const freezeCell = freeze === undefined ? null : new FreezeCell(freeze);
     // The listener is registered before "ready" is sent. Once the port is closed, nothing keeps the worker alive.
     port.on("message", async ({ type }: BrokerRequest) => {

@@ -8,6 +8,7 @@
  */
 import type { Socket } from "node:net";
 import { codeOf } from "../../lib/errors.ts";
+import { SlowLine } from "../faults/slow-line.ts";
 import type { EndOfTurn, TurnTask } from "./end-of-turn.ts";
 import type { CloseReason } from "./error-texts.ts";
 import { Outbox } from "./outbox.ts";
@@ -29,6 +30,9 @@ export class ClientSocket implements TurnTask {
   readonly #handlers: ClientSocketHandlers;
   readonly #turn: EndOfTurn;
   readonly #outbox = new Outbox();
+  readonly #line = new SlowLine();
+  /** The bytes that a slow or silent line holds, in both directions. */
+  #delayedBytes = 0;
   #inFlightBytes = 0;
   #ended = false;
   /** True if `endOfTurn` is scheduled for this turn. */
@@ -40,19 +44,44 @@ export class ClientSocket implements TurnTask {
     this.#turn = turn;
     this.#handlers = handlers;
     socket.on("data", (packet) => {
-      if (!this.#ended) handlers.onBytes(packet);
+      if (this.#ended) return;
+      if (this.#line.isClear) handlers.onBytes(packet);
+      else this.#delay(packet.length, () => handlers.onBytes(packet));
     });
-    socket.on("end", () => this.#lost("Client Closed"));
-    socket.on("error", (error) => this.#lost(codeOf(error) === "EPIPE" ? "Write Error" : "Read Error"));
-    socket.on("close", () => this.#closed());
+    // The end of a connection travels on its line too.
+    const lose = (reason: CloseReason): void => this.#line.send(() => this.#lost(reason));
+    socket.on("end", () => lose("Client Closed"));
+    socket.on("error", (error) => lose(codeOf(error) === "EPIPE" ? "Write Error" : "Read Error"));
+    socket.on("close", () => this.#line.send(() => this.#closed()));
   }
 
   get pendingBytes(): number {
-    return this.#outbox.bytes + this.#inFlightBytes;
+    return this.#outbox.bytes + this.#inFlightBytes + this.#delayedBytes;
+  }
+
+  /** Delays the traffic in each direction. Infinity holds it. */
+  setDelay(delayMs: number): void {
+    this.#line.setDelay(delayMs);
+  }
+
+  #delay(bytes: number, arrive: () => void): void {
+    this.#delayedBytes += bytes;
+    this.#handlers.onPending(bytes);
+    this.#line.send(() => {
+      if (this.#ended) return;
+      this.#delayedBytes -= bytes;
+      this.#handlers.onPending(-bytes);
+      arrive();
+    });
   }
 
   addText(text: string): void {
     if (this.#ended) return;
+    if (this.#line.isClear) this.#queueText(text);
+    else this.#delay(text.length, () => this.#queueText(text));
+  }
+
+  #queueText(text: string): void {
     this.#outbox.addText(text);
     this.#added(text.length);
   }
@@ -63,6 +92,12 @@ export class ClientSocket implements TurnTask {
    */
   addMessage(line: string, source: Buffer, start: number, end: number): void {
     if (this.#ended) return;
+    if (this.#line.isClear) return this.#queueMessage(line, source, start, end);
+    const payload = Buffer.from(source.subarray(start, end));
+    this.#delay(line.length + payload.length, () => this.#queueMessage(line, payload, 0, payload.length));
+  }
+
+  #queueMessage(line: string, source: Buffer, start: number, end: number): void {
     const before = this.#outbox.bytes;
     this.#outbox.addText(line);
     this.#outbox.addBytes(source, start, end);
@@ -83,6 +118,7 @@ export class ClientSocket implements TurnTask {
     if (this.#ended) return;
     if (this.pendingBytes > FINAL_FLUSH_BYTES_MAX) return this.destroy();
     this.#ended = true;
+    this.#line.setDelay(0);
     this.#write();
     this.#socket.end();
     this.#linger = setTimeout(() => this.#socket.destroy(), lingerMs);
@@ -91,6 +127,7 @@ export class ClientSocket implements TurnTask {
   /** Closes the connection at once. Pending bytes are dropped and no longer counted. */
   destroy(): void {
     this.#ended = true;
+    this.#line.setDelay(0);
     this.#release();
     this.#socket.destroy();
   }
@@ -147,6 +184,7 @@ export class ClientSocket implements TurnTask {
   #release(): void {
     const bytes = this.pendingBytes;
     this.#inFlightBytes = 0;
+    this.#delayedBytes = 0;
     this.#outbox.clear();
     this.#handlers.onPending(-bytes);
   }

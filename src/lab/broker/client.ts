@@ -33,6 +33,8 @@ export interface BrokerClientDeps {
   readonly options: ResolvedOptions;
   readonly router: Router;
   readonly counters: BrokerCounters;
+  /** Called when a client has sent CONNECT, before any reply. */
+  clientConnected(client: Client): void;
   /** Called once for each client, after its last subscription has been removed. */
   clientEnded(client: Client, reason: CloseReason): void;
 }
@@ -75,6 +77,10 @@ export class Client implements Receiver, OperationHandlers {
     return this.#parser.heldBytes;
   }
 
+  setDelay(delayMs: number): void {
+    this.#socket.setDelay(delayMs);
+  }
+
   take(packet: Buffer): void {
     this.#hasReceived = true;
     this.#parser.feed(packet);
@@ -100,6 +106,7 @@ export class Client implements Receiver, OperationHandlers {
     const connect = readConnect(json, this.connect);
     if (connect === null) return this.onProblem("parserError");
     this.connect = connect;
+    if (!this.introduced) this.#deps.clientConnected(this);
     this.introduced = true;
     if (connect.noResponders && !connect.headers) {
       return this.end("No Responders Requires Headers", ERROR_TEXTS.noRespondersNeedsHeaders);

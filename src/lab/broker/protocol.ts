@@ -5,6 +5,7 @@
  * `freeze` it replies `freezing`, and then blocks for as long as the shared cell `freeze` says. On `close` it closes
  * the broker and exits.
  */
+import type { MessagePort } from "node:worker_threads";
 import type { ErrorCode, ErrorValues } from "../../lib/errors.ts";
 import type { BrokerSettings } from "./options.ts";
 
@@ -12,7 +13,14 @@ export interface BrokerWorkerData {
   readonly options: BrokerSettings;
   /** The shared cell that freezes the thread. Without it, the thread cannot be frozen. */
   readonly freeze?: SharedArrayBuffer;
+  /** The first delays, and the port on which the worker receives later ones and sends `LineMessage`s. */
+  readonly lines?: { readonly delays: LineDelays; readonly port: MessagePort };
 }
+
+/** The delay in each direction, by the name of a connection. Infinity stands for a silent line. */
+export type LineDelays = ReadonlyMap<string, number>;
+
+export type LineMessage = { readonly type: "connected"; readonly name: string } | { readonly type: "delaysSet" };
 
 export type BrokerRequest = { readonly type: "close" | "freeze" };
 

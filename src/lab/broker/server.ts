@@ -17,6 +17,7 @@ import { EndOfTurn } from "./end-of-turn.ts";
 import { type CloseReason, ERROR_TEXTS } from "./error-texts.ts";
 import { infoLine, newServerId, type ServerInfo } from "./info.ts";
 import { type BrokerOptions, type ResolvedOptions, resolveOptions } from "./options.ts";
+import type { LineDelays } from "./protocol.ts";
 import { Router } from "./router.ts";
 import { type BrokerStats, newCounters } from "./stats.ts";
 
@@ -28,6 +29,10 @@ export interface Broker {
   readonly port: number;
   readonly serverId: string;
   stats(): BrokerStats;
+  /** Slows the present and future connections of these names, and no others. */
+  setDelays(delays: LineDelays): void;
+  /** Receives the name of each new connection, before the client learns that it is connected. */
+  onName: (name: string) => void;
   /** Ends every connection and frees the port. It publishes no disconnect events, because no subscriber remains. */
   close(): Promise<void>;
 }
@@ -68,6 +73,8 @@ class RunningBroker implements Broker, BrokerClientDeps {
   readonly #info: ServerInfo;
   readonly #turn = new EndOfTurn();
   readonly #clients = new Set<Client>();
+  onName: (name: string) => void = () => {};
+  #delays: LineDelays = new Map();
   #nextClientId = 1;
   #eventSequence = 0;
   #pendingBytes = 0;
@@ -109,6 +116,17 @@ class RunningBroker implements Broker, BrokerClientDeps {
       for (const client of [...this.#clients]) client.end("Server Shutdown", null);
     });
     return this.#closing;
+  }
+
+  setDelays(delays: LineDelays): void {
+    this.#delays = delays;
+    for (const client of [...this.#clients]) client.setDelay(delays.get(client.connect.name) ?? 0);
+  }
+
+  clientConnected(client: Client): void {
+    const { name } = client.connect;
+    this.onName(name);
+    client.setDelay(this.#delays.get(name) ?? 0);
   }
 
   clientEnded(client: Client, reason: CloseReason): void {

@@ -11,6 +11,7 @@ import { WORKER_LIMITS, workerFile } from "../../lib/node/worker/worker-file.ts"
 import { within } from "../../lib/platform/deadline.ts";
 import { type NatsServer, startNatsServer } from "../broker/nats-server.ts";
 import type { BrokerMessage, BrokerRequest, BrokerWorkerData } from "../broker/protocol.ts";
+import { BrokerLines } from "./clients/broker-lines.ts";
 import type { FaultyBroker } from "./faults/faulty-cluster.ts";
 import { FreezeCell, newFreezeBuffer } from "./freeze-cell.ts";
 import { threadStarts } from "./memory.ts";
@@ -66,12 +67,18 @@ async function nextMessage(worker: Worker): Promise<BrokerMessage> {
   }
 }
 
-async function startEmbedded(port: number): Promise<RunningBroker> {
+async function startEmbedded(port: number, brokerLines: BrokerLines): Promise<RunningBroker> {
   const freeze = newFreezeBuffer();
   const cell = new FreezeCell(freeze);
-  const workerData: BrokerWorkerData = { options: { port }, freeze };
+  const lines = brokerLines.attach();
+  const workerData: BrokerWorkerData = { options: { port }, freeze, lines };
   const hasStarted = threadStarts();
-  const worker = new Worker(workerFile("broker.cjs"), { workerData, name: "broker", resourceLimits: WORKER_LIMITS });
+  const worker = new Worker(workerFile("broker.cjs"), {
+    workerData,
+    transferList: [lines.port],
+    name: "broker",
+    resourceLimits: WORKER_LIMITS,
+  });
   const ended = endOf(worker);
   const send = (type: BrokerRequest["type"]): void => worker.postMessage({ type } satisfies BrokerRequest);
   const message = await nextMessage(worker).finally(hasStarted);
@@ -258,8 +265,9 @@ export async function openBroker(
   broker: "embedded" | "nats-server",
   onDied: OnBrokerDied = () => undefined,
   port = 0,
+  lines = new BrokerLines(),
 ): Promise<BrokerHandle> {
   if (servers.length > 0) return usingServers(servers);
-  const start = broker === "embedded" ? startEmbedded : startReal;
+  const start = broker === "embedded" ? (at: number) => startEmbedded(at, lines) : startReal;
   return new ManagedBroker(start, await start(port), onDied);
 }

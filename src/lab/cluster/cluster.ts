@@ -27,6 +27,8 @@ import type { NodeId, Timing } from "../../lib/raft/core/types.ts";
 import type { NatsAccess } from "../../lib/raft/ports/nats.ts";
 import type { Fault } from "../scenario/language/syntax.ts";
 import { type BrokerHandle, openBroker } from "./broker-handle.ts";
+import { ClusterClient } from "./clients/cluster-client.ts";
+import { ClusterClients } from "./clients/cluster-clients.ts";
 import { ClusterNode } from "./cluster-node.ts";
 import { ClusterNodes, firstIds } from "./cluster-nodes.ts";
 import { type DataFolder, openDataFolder } from "./data-folder.ts";
@@ -76,6 +78,7 @@ export class Cluster {
   readonly #leaders = new LeaderWatch();
   readonly #monitor: WorkerMonitor;
   readonly #clients = new Set<Graft>();
+  readonly #namedClients: ClusterClients;
   readonly #listeners = new Set<(event: ClusterEvent) => void>();
   /** The cause of each node's latest announcement since it started. */
   readonly #lastCauses = new Map<NodeId, Cause>();
@@ -95,9 +98,13 @@ export class Cluster {
     this.#nodes = nodes;
     this.#monitor = new WorkerMonitor(options, (id) => nodes.find(id), emit);
     const onBrokerDied = (reason: string): void => emit({ type: "brokerDied", reason });
-    this.#broker = openBroker(options.nats, options.broker, onBrokerDied, options.port);
+    const clients = new ClusterClients(options);
+    this.#namedClients = clients;
+    this.#broker = openBroker(options.nats, options.broker, onBrokerDied, options.port, clients.brokerLines);
     this.#broker.catch(() => undefined);
-    const faults = new FaultInjector(faultyCluster(this, data, this.#broker, options, emit));
+    const faults = new FaultInjector(
+      faultyCluster(this, data, this.#broker, options, emit, (all) => clients.setFaults(all)),
+    );
     this.#faults = faults;
     const { drainMs } = options;
     this.#membership = new MembershipManager({
@@ -122,6 +129,22 @@ export class Cluster {
    */
   node(id: NodeId): ClusterNode {
     return this.#nodes.get(id);
+  }
+
+  /**
+   * Returns the fault methods for the clients of this name. On the embedded broker, `isolate` and `delay` also reach a client that
+   * another process has connected.
+   * @throws GraftError INVALID_OPTION, with the names that exist
+   * @example await cluster.client("worker").expire();
+   */
+  client(name: string): ClusterClient {
+    const clients = this.#namedClients;
+    clients.check(name, "line");
+    return new ClusterClient(name, {
+      inject: (fault, options) => this.inject(fault, options),
+      expire: () => clients.expire(name),
+      failNextWrite: (executed) => clients.failNextWrite(name, executed),
+    });
   }
 
   /** The node that leads in the highest term that any node has announced, or null. */
@@ -222,6 +245,8 @@ export class Cluster {
    */
   async inject(fault: Fault<NodeId>, options: InjectOptions = {}): Promise<void> {
     this.#ending.signal.throwIfAborted();
+    if (fault?.type === "ofClient")
+      this.#namedClients.check(fault.client, fault.how?.type === "pause" ? "session" : "line");
     await this.#faults.inject(fault, options);
   }
 
@@ -231,6 +256,7 @@ export class Cluster {
    * @example await cluster.heal();
    */
   heal(): Promise<void> {
+    this.#namedClients.forgetWriteFaults();
     return this.#faults.heal();
   }
 
@@ -306,7 +332,9 @@ export class Cluster {
     const given = optionalOptions("options", options, "the options of connect");
     if ((Reflect.get(given, "cluster") ?? this.name) !== this.name)
       warnOfIgnored("cluster", `the cluster's name is ${this.name}`);
-    const graft = await connect({ ...(await this.access()).nats, ...given, cluster: this.name });
+    const all = { ...(await this.access()).nats, ...given, cluster: this.name };
+    const { name } = all;
+    const graft = await (name === undefined ? connect(all) : this.#namedClients.connect({ ...all, name }));
     this.#clients.add(graft);
     return graft;
   }

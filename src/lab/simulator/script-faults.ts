@@ -56,6 +56,7 @@ export class ScriptFaults {
         return this.#corrupt(fault.nodes, fault.file);
       case "broker":
         return this.#environment.broker.restart(fault.downMs);
+      case "ofClient":
       case "slowLoop":
       case "tornWrite":
       case "brokerStop":

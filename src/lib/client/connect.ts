@@ -72,7 +72,12 @@ export const secureRandom = (): number => randomInt(RANDOM_RANGE) / RANDOM_RANGE
  * await graft.locks.request("invoice/42", () => pay(42));
  * await graft.close();
  */
-export async function connect(options: ConnectOptions): Promise<Graft> {
+export function connect(options: ConnectOptions): Promise<Graft> {
+  return connectWith(options, graftOver);
+}
+
+/** Checks the options, opens the connection, and lets `assemble` make the client of them. */
+export async function connectWith(options: ConnectOptions, assemble: typeof graftOver): Promise<Graft> {
   checkAbortSignals();
   checkClientOptions(options, KNOWN);
   const {
@@ -105,7 +110,7 @@ export async function connect(options: ConnectOptions): Promise<Graft> {
   const servers = nats.servers ?? (process.env.NATS_URL || "nats://127.0.0.1:4222");
   const link =
     connection === undefined ? await openLink(cluster, { ...nats, servers, name }, signal) : adoptNats(connection);
-  const graft = graftOver({ ...settings, link, clock: realClock, random: secureRandom });
+  const graft = assemble({ ...settings, link, clock: realClock, random: secureRandom });
   try {
     if (signal !== undefined) await graft.reachCluster(signal);
     return graft;

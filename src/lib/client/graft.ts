@@ -231,13 +231,16 @@ export interface GraftOverDeps
 }
 
 /** Creates the client over an existing link, which is closed with it. */
-export function graftOver(deps: GraftOverDeps): Graft {
+export const graftOver = (deps: GraftOverDeps): Graft => new Graft(graftDepsOver(deps));
+
+/** Creates the session of a client on an existing link. */
+export function graftDepsOver(deps: GraftOverDeps): GraftDeps {
   const { cluster, link, clock, ttlMs = LEASE_TTL_MS, name = "", releaseOnDisconnect = false } = deps;
   const activity = new SessionActivity(cluster, clock);
   const { client, close: closeConnection } = commandsOver({ ...deps, activity });
   const watchConnection = (watcher: LinkWatcher): void => link.watch(watcher);
   const common = { ...deps, client, activity, ttlMs, name, watchConnection, closeConnection };
-  if (!releaseOnDisconnect) return new Graft({ ...common, presence: "" });
+  if (!releaseOnDisconnect) return { ...common, presence: "" };
   // The subscription is all that the leader's probes look for.
   const presence = newInboxIn(link, cluster, deps.namespace ?? DEFAULT_NAMESPACE);
   link.subscribe(
@@ -245,5 +248,5 @@ export function graftOver(deps: GraftOverDeps): Graft {
     () => {},
     () => {},
   );
-  return new Graft({ ...common, presence });
+  return { ...common, presence };
 }

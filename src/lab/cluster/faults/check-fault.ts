@@ -50,7 +50,8 @@ export function checkFault(fault: Fault<NodeId>, known: readonly NodeId[], force
     case "block":
       return checkKind(fault.filter.kind);
     case "disk":
-      if (fault.how.type === "slow") between("ms", fault.how.ms, 0, DURATION_MS_MAX);
+    case "ofClient":
+      if (fault.how.type === "slow" || fault.how.type === "delay") between("ms", fault.how.ms, 0, DURATION_MS_MAX);
       return;
     case "slowLoop":
       between("everyMs", fault.everyMs, 1, EVERY_MS_MAX);

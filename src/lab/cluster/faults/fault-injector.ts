@@ -173,6 +173,7 @@ export class FaultInjector {
     for (const timer of this.#timers.values()) clearTimeout(timer);
     this.#timers.clear();
     this.#ending.abort(reason);
+    if (this.faults.some(({ fault }) => fault.type === "ofClient")) void this.#settleClients();
     for (const id of this.#cluster.nodeIds) this.#cluster.faultyNode(id).thaw();
     if (this.faults.some(({ fault }) => fault.type === "brokerPause"))
       void this.#cluster.faultyBroker().then((broker) => broker.thaw());
@@ -243,12 +244,18 @@ export class FaultInjector {
   /** Applies the effects that the workers cannot apply themselves. */
   async #strike(active: ActiveFault): Promise<void> {
     const { fault } = active;
+    if (fault.type === "ofClient") return this.#settleClients();
     if (isOfBroker(fault)) return this.#settleBroker();
     if (fault.type === "pause") return each(fault.nodes, () => this.#refreeze(fault.nodes));
     if (!takesDown(fault)) return;
     await each(nodesOf(fault), (id) => this.#restarts.falls(id, this.#takeDown(id, fault.type)));
     // If the fault ended while the nodes were still stopping, its end found them running and did not restart them.
     if (!this.#active.has(active.id)) await each(nodesOf(fault), (id) => this.#restarts.bringBack(id));
+  }
+
+  /** The clients of a closing cluster have no faults, so that they can close at once. */
+  #settleClients(): Promise<void> {
+    return this.#cluster.setClientFaults(this.#ending.signal.aborted ? [] : this.faults.map(({ fault }) => fault));
   }
 
   async #takeDown(id: NodeId, type: Fault<NodeId>["type"]): Promise<void> {
@@ -364,6 +371,7 @@ export class FaultInjector {
   async #end(active: ActiveFault): Promise<void> {
     if (!this.#forget(active)) return;
     const { fault } = active;
+    if (fault.type === "ofClient") await this.#settleClients();
     if (isOfBroker(fault)) await this.#settleBroker();
     if (fault.type === "pause") await this.#refreeze(fault.nodes);
     await this.#distribute();

@@ -82,6 +82,7 @@ const FAULTS: Partial<Record<Fault<NodeId>["type"], Fields>> = {
   link: { links, weather: variantOf(LINK_CONDITIONS) },
   partition: { sides: listOf(nodes, "arrays of node ids") },
   block: { filter: objectWith({ kind, from: nodeOrAny, to: nodeOrAny }) },
+  ofClient: { how: variantOf({ isolate: {}, pause: {}, delay: { ms: number } }) },
   heal: {},
   broker: { downMs: number },
   brokerStop: {},

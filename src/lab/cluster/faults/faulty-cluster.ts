@@ -8,6 +8,7 @@ import type { NodeHandle } from "../../../lib/node/worker/node-handle.ts";
 import { within } from "../../../lib/platform/deadline.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { NodeFaults } from "../../faults/node-faults.ts";
+import type { Fault } from "../../scenario/language/syntax.ts";
 import { faultText } from "../../scenario/language/write-fault.ts";
 import type { DataFolder } from "../data-folder.ts";
 import type { ClusterEvent } from "../events.ts";
@@ -60,6 +61,8 @@ export interface FaultyCluster {
   hasCaughtUp(id: NodeId): Promise<boolean>;
   /** The node must be down. */
   flipBit(id: NodeId, file: "log" | "snapshot"): Promise<void>;
+  /** Gives the clients all active faults. */
+  setClientFaults(faults: readonly Fault<NodeId>[]): Promise<void>;
   onBegan(active: ActiveFault): void;
   onEnded(active: ActiveFault): void;
   /** Called when a node failed to restart and will not be retried automatically. */
@@ -83,7 +86,9 @@ export const faultyCluster = (
   broker: Promise<{ readonly faults: FaultyBroker | null }>,
   { nats, clusterKeyFile }: Pick<CheckedOptions, "nats" | "clusterKeyFile">,
   emit: (event: ClusterEvent) => void,
+  setClientFaults: FaultyCluster["setClientFaults"],
 ): FaultyCluster => ({
+  setClientFaults,
   get nodeIds() {
     return cluster.nodeIds;
   },

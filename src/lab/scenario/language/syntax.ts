@@ -225,6 +225,8 @@ export type Fault<Node> =
   | { readonly type: "broker"; readonly downMs: number }
   /** "brokerStop" closes the connections and the port. "brokerPause" leaves them open but forwards nothing. */
   | { readonly type: "brokerStop" | "brokerPause"; readonly forMs: number | null }
+  /** Hits the application's clients of this name on a live cluster. */
+  | { readonly type: "ofClient"; readonly client: string; readonly how: ClientFault }
   /** Runs `count` clients that write and read until the scenario ends or the count changes. */
   | { readonly type: "clients"; readonly count: number };
 
@@ -273,3 +275,6 @@ export type DiskFault =
   | { readonly type: "slow"; readonly ms: number }
   /** "stuck" never responds, "full" refuses writes, "failsFsync" fails each sync, and "well" ends any disk fault. */
   | { readonly type: "stuck" | "full" | "failsFsync" | "well" };
+
+/** A lasting fault of a client. `ClusterClient` describes each. */
+export type ClientFault = { readonly type: "isolate" | "pause" } | { readonly type: "delay"; readonly ms: number };

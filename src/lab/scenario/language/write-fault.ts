@@ -1,6 +1,6 @@
 /**
  * Formats a fault in the scenario language. `parse-fault.ts` reads the text back as the same fault, so a line from a
- * log or a timeline can be pasted into a scenario.
+ * log or a timeline can be pasted into a scenario. Only the faults of an application's clients have no statement.
  */
 import type { DiskFault, Fault, FaultLink, Filter, LinkCondition, NodeName } from "./syntax.ts";
 
@@ -81,6 +81,8 @@ export function faultText(fault: Fault<NodeName>): string {
       return `broker stop${lasting(fault.forMs)}`;
     case "brokerPause":
       return `broker pause${lasting(fault.forMs)}`;
+    case "ofClient":
+      return `${fault.how.type} client ${fault.client}${fault.how.type === "delay" ? ` ${fault.how.ms}ms` : ""}`;
     case "clients":
       return fault.count === 0 ? "clients stop" : `clients ${fault.count}`;
     default:

@@ -6,8 +6,9 @@
 import { connectNats, type NatsOptions } from "../../../lib/nats/connection.ts";
 import { realClock } from "../../../lib/platform/real-clock.ts";
 import type { Clock, Timer, WallClock } from "../../../lib/raft/ports/clock.ts";
-import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../../lib/raft/ports/nats-link.ts";
+import type { NatsLink } from "../../../lib/raft/ports/nats-link.ts";
 import { FaultyLink } from "../../faults/faulty-link.ts";
+import { GatedLink } from "../../faults/gated-link.ts";
 import type { ScenarioProcess } from "../clients/process.ts";
 
 export interface LiveProcessOptions {
@@ -34,7 +35,7 @@ export class LiveClientProcess implements ScenarioProcess {
     this.cluster = cluster;
     this.random = random;
     this.#faulty = faulty;
-    this.link = new GatedLink(faulty, this);
+    this.link = new GatedLink(faulty, { input: (callback) => this.input(callback), output: (send) => send() });
   }
 
   /** @throws GraftError NATS_UNREACHABLE, NATS_REFUSED */
@@ -119,73 +120,5 @@ export class LiveClientProcess implements ScenarioProcess {
         timer.cancel();
       },
     };
-  }
-}
-
-/** Delivers everything that a link reports as input of a process. */
-class GatedLink implements NatsLink {
-  readonly #inner: NatsLink;
-  readonly #process: LiveClientProcess;
-
-  constructor(inner: NatsLink, process: LiveClientProcess) {
-    this.#inner = inner;
-    this.#process = process;
-  }
-
-  get servers(): readonly string[] {
-    return this.#inner.servers;
-  }
-
-  get isUp(): boolean {
-    return this.#inner.isUp;
-  }
-
-  get connection(): string {
-    return this.#inner.connection;
-  }
-
-  get payloadBytesMax(): number {
-    return this.#inner.payloadBytesMax;
-  }
-
-  publish(subject: string, bytes: Uint8Array, reply?: string): boolean {
-    return this.#inner.publish(subject, bytes, reply);
-  }
-
-  subscribe(
-    subject: string,
-    onFrame: (frame: LinkFrame) => void,
-    onRefused: (reason: string) => void,
-    queue?: string,
-  ): LinkSubscription {
-    const receive = (frame: LinkFrame): void => {
-      // The bytes are a view of the socket's buffer, so a frame that has to wait needs a copy.
-      const { subject, reply, isNoResponders, bytes } = frame;
-      const kept = this.#process.isRunning ? frame : { subject, reply, isNoResponders, bytes: Uint8Array.from(bytes) };
-      this.#process.input(() => onFrame(kept));
-    };
-    return this.#inner.subscribe(subject, receive, (reason) => this.#process.input(() => onRefused(reason)), queue);
-  }
-
-  newInbox(): string {
-    return this.#inner.newInbox();
-  }
-
-  async flush(): Promise<void> {
-    await this.#inner.flush().finally(() => new Promise<void>((resolve) => this.#process.input(resolve)));
-  }
-
-  watch(watcher: LinkWatcher): void {
-    const process = this.#process;
-    this.#inner.watch({
-      onDown: (reason) => process.input(() => watcher.onDown?.(reason)),
-      onUp: () => process.input(() => watcher.onUp?.()),
-      onPublicationRefused: (subject, reason) => process.input(() => watcher.onPublicationRefused?.(subject, reason)),
-      onKeptOut: (reason) => process.input(() => watcher.onKeptOut?.(reason)),
-    });
-  }
-
-  close(): Promise<void> {
-    return this.#inner.close();
   }
 }

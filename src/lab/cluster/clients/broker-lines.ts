@@ -1,0 +1,51 @@
+/** The supervisor's side of the embedded broker's lines: the names of its connections, and their delays. Both outlast a restart. */
+import { MessageChannel, type MessagePort, receiveMessageOnPort } from "node:worker_threads";
+import { within } from "../../../lib/platform/deadline.ts";
+import type { BrokerWorkerData, LineDelays, LineMessage } from "../../broker/protocol.ts";
+
+/** Beyond this many names, the one that connected longest ago is forgotten. */
+const NAMES_MAX = 10_000;
+/** A paused broker does not answer. It applies the delays when it resumes. */
+const ACKNOWLEDGE_MS = 2_000;
+
+export class BrokerLines {
+  readonly #names = new Set<string>();
+  readonly #unacknowledged: (() => void)[] = [];
+  #delays: LineDelays = new Map();
+  #port: MessagePort | null = null;
+
+  /** The names under which clients have connected. The port is read first, so a client that has just connected is included. */
+  get names(): readonly string[] {
+    const receive = () => (this.#port === null ? undefined : receiveMessageOnPort(this.#port));
+    for (let next = receive(); next !== undefined; next = receive()) this.#handle(next.message);
+    return [...this.#names];
+  }
+
+  /** Returns what the worker of a new broker needs. */
+  attach(): NonNullable<BrokerWorkerData["lines"]> {
+    const { port1: own, port2: port } = new MessageChannel();
+    this.#port = own;
+    own.on("message", (message: LineMessage) => this.#handle(message));
+    own.once("close", () => {
+      if (this.#port === own) this.#port = null;
+      for (const resolve of this.#unacknowledged.splice(0)) resolve();
+    });
+    own.unref();
+    return { delays: this.#delays, port };
+  }
+
+  async setDelays(delays: LineDelays): Promise<void> {
+    this.#delays = delays;
+    if (this.#port === null) return;
+    this.#port.postMessage(delays);
+    await within(new Promise<void>((resolve) => this.#unacknowledged.push(resolve)), ACKNOWLEDGE_MS);
+  }
+
+  #handle(message: LineMessage): void {
+    if (message.type === "delaysSet") return this.#unacknowledged.shift()?.();
+    this.#names.delete(message.name);
+    this.#names.add(message.name);
+    const [oldest = ""] = this.#names;
+    if (this.#names.size > NAMES_MAX) this.#names.delete(oldest);
+  }
+}

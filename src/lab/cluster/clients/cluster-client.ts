@@ -1,0 +1,79 @@
+/** The methods with which a test breaks a client of its application. */
+import { invalidOption, isRecord } from "../../../lib/errors.ts";
+import { checkOptionNames } from "../../../lib/platform/unknown-options.ts";
+import type { ClientFault } from "../../scenario/language/syntax.ts";
+import type { Inject } from "../cluster-node.ts";
+import { type Duration, durationOf, type FaultOptions, injectOptions } from "../faults/fault-api.ts";
+
+/** @internal */
+export interface ClusterClientDeps {
+  readonly inject: Inject;
+  readonly expire: () => Promise<void>;
+  readonly failNextWrite: (executed: boolean) => void;
+}
+
+/**
+ * Injects faults into the clients of one name. A fault that lasts ends after `forMs`, by default 60 s, or with `Cluster.heal`.
+ * @example
+ * const graft = await cluster.connect({ name: "worker" });
+ * await cluster.client("worker").isolate("5s");
+ */
+export class ClusterClient {
+  readonly name: string;
+  readonly #deps: ClusterClientDeps;
+
+  /** Use `Cluster.client`. @internal */
+  constructor(name: string, deps: ClusterClientDeps) {
+    this.name = name;
+    this.#deps = deps;
+  }
+
+  /**
+   * Makes the client's line silent. What was sent meanwhile arrives when the fault ends.
+   * @example await cluster.client("worker").isolate("5s");
+   */
+  isolate(forMs?: Duration | FaultOptions): Promise<void> {
+    return this.#inject({ type: "isolate" }, forMs);
+  }
+
+  /**
+   * Delays the client's traffic by `ms` in each direction.
+   * @example await cluster.client("worker").delay(200, { forMs: "10s" });
+   */
+  async delay(ms: Duration, options?: FaultOptions): Promise<void> {
+    await this.#inject({ type: "delay", ms: durationOf("ms", ms) }, options);
+  }
+
+  /**
+   * Ends the client's lease now. `lost` aborts, and then the next holder starts.
+   * @example await cluster.client("worker").expire();
+   */
+  expire(): Promise<void> {
+    return this.#deps.expire();
+  }
+
+  /**
+   * Ends the client's lease without telling it, as if its process had been frozen. Its work goes on while a successor starts, and its
+   * fenced writes are refused.
+   * @example await cluster.client("worker").pause();
+   */
+  pause(forMs?: Duration | FaultOptions): Promise<void> {
+    return this.#inject({ type: "pause" }, forMs);
+  }
+
+  /**
+   * Makes the client's next write to the store or the state machine fail with UNCERTAIN. `executed` says whether the write is made.
+   * @example await cluster.client("worker").failNextWrite({ executed: true });
+   */
+  async failNextWrite(options: { readonly executed: boolean }): Promise<void> {
+    checkOptionNames("failNextWrite", options, ["executed"]);
+    const executed: unknown = isRecord(options) ? options.executed : undefined;
+    if (typeof executed !== "boolean") throw invalidOption("executed", executed, "the boolean true or false");
+    this.#deps.failNextWrite(executed);
+  }
+
+  async #inject(how: ClientFault, given: Duration | FaultOptions | undefined): Promise<void> {
+    const options = typeof given === "object" && given !== null ? injectOptions(given) : injectOptions({}, given);
+    await this.#deps.inject({ type: "ofClient", client: this.name, how }, options);
+  }
+}

@@ -1,0 +1,131 @@
+/**
+ * The named clients of a cluster, as the targets of faults. A fault hits all clients of one name.
+ *
+ * The embedded broker slows a line itself, so that it works for any process. With another server, the line is part of the client's link.
+ */
+import { type ConnectOptions, connectWith } from "../../../lib/client/connect.ts";
+import { Graft, type GraftOverDeps, graftDepsOver } from "../../../lib/client/graft.ts";
+import { commandsOver } from "../../../lib/client/session/connect.ts";
+import { hasCode, StoreAccess } from "../../../lib/client/store-access.ts";
+import { invalidOption } from "../../../lib/errors.ts";
+import { connectNats } from "../../../lib/nats/connection.ts";
+import type { NodeId } from "../../../lib/raft/core/types.ts";
+import { GatedLink } from "../../faults/gated-link.ts";
+import { SlowLine } from "../../faults/slow-line.ts";
+import type { Fault } from "../../scenario/language/syntax.ts";
+import { allOrFirstError } from "../all.ts";
+import type { CheckedOptions } from "../options.ts";
+import { BrokerLines } from "./broker-lines.ts";
+import { FaultySession } from "./faulty-session.ts";
+
+/** The name of the short connections on which leases are revoked. */
+const REVOKER = "graft-lab-revoker";
+const NAMES_SHOWN_MAX = 50;
+
+type NamedOptions = ConnectOptions & { readonly name: string; readonly servers: readonly string[] };
+
+export class ClusterClients {
+  readonly brokerLines = new BrokerLines();
+  readonly #isEmbedded: boolean;
+  readonly #nodeConnection: RegExp;
+  readonly #open = new Set<{ readonly name: string; readonly session: FaultySession; readonly line: SlowLine }>();
+  /** For each name, whether each of its next failing writes is executed. */
+  readonly #writeFaults = new Map<string, boolean[]>();
+  #delays = new Map<string, number>();
+
+  constructor({ name, nats, broker }: Pick<CheckedOptions, "name" | "nats" | "broker">) {
+    this.#isEmbedded = nats.length === 0 && broker === "embedded";
+    this.#nodeConnection = new RegExp(`^graft-${name}-n\\d+(-client)?$`);
+  }
+
+  connect(options: NamedOptions): Promise<Graft> {
+    const { name } = options;
+    return connectWith(options, (given) => {
+      const line = new SlowLine();
+      line.setDelay(this.#delays.get(name) ?? 0);
+      const send = (arrive: () => void): void => line.send(arrive);
+      const link = this.#isEmbedded ? given.link : new GatedLink(given.link, { input: send, output: send });
+      const deps = graftDepsOver({ ...given, link });
+      const session = new FaultySession({
+        inner: deps.client,
+        revoke: (id) => revokeLease(options, given, id),
+        takeWriteFault: () => this.#writeFaults.get(name)?.shift(),
+      });
+      const client = { name, session, line };
+      this.#open.add(client);
+      return new Graft({
+        ...deps,
+        client: session,
+        watchConnection: (watcher) => {
+          session.watchers.push(watcher);
+          deps.watchConnection?.(watcher);
+        },
+        closeConnection: () => {
+          this.#open.delete(client);
+          return deps.closeConnection();
+        },
+      });
+    });
+  }
+
+  /**
+   * Only a client of `Cluster.connect` has a session that the lab can reach.
+   * @throws GraftError INVALID_OPTION, with the names that exist
+   */
+  check(name: string, part: "line" | "session"): void {
+    const isClient = (one: string): boolean => one !== "" && one !== REVOKER && !this.#nodeConnection.test(one);
+    const others = part === "line" ? this.brokerLines.names.filter(isClient) : [];
+    const known = new Set([...[...this.#open].map((client) => client.name), ...others]);
+    if (known.has(name)) return;
+    const kind = part === "line" ? "a client that has connected" : "an open client of cluster.connect({ name })";
+    const names = [...known].slice(0, NAMES_SHOWN_MAX).join(", ");
+    throw invalidOption("client", name, `the name of ${kind} (${names || "there is none"})`);
+  }
+
+  async expire(name: string): Promise<void> {
+    this.check(name, "session");
+    await allOrFirstError([...this.#open].filter((one) => one.name === name).map(({ session }) => session.expire()));
+  }
+
+  failNextWrite(name: string, executed: boolean): void {
+    this.check(name, "session");
+    this.#writeFaults.set(name, [...(this.#writeFaults.get(name) ?? []), executed]);
+  }
+
+  forgetWriteFaults(): void {
+    this.#writeFaults.clear();
+  }
+
+  /** Takes all active faults of the cluster. The delays of one name add up. */
+  async setFaults(faults: readonly Fault<NodeId>[]): Promise<void> {
+    const delays = new Map<string, number>();
+    const paused = new Set<string>();
+    for (const { client, how } of faults.filter((fault) => fault.type === "ofClient")) {
+      if (how.type === "pause") paused.add(client);
+      else delays.set(client, (delays.get(client) ?? 0) + (how.type === "delay" ? how.ms : Infinity));
+    }
+    this.#delays = delays;
+    const clients = [...this.#open].map(async ({ name, session, line }) => {
+      line.setDelay(delays.get(name) ?? 0);
+      if (paused.has(name)) await session.pause();
+      else session.resume();
+    });
+    await allOrFirstError([this.brokerLines.setDelays(delays), ...clients]);
+  }
+}
+
+/** Uses a connection of its own, with the client's credentials and namespace. */
+async function revokeLease(
+  options: NamedOptions,
+  { callTimeoutMs: _, ...deps }: GraftOverDeps,
+  id: string,
+): Promise<void> {
+  const { client, close } = commandsOver({ ...deps, link: await connectNats({ ...options, name: REVOKER }) });
+  try {
+    await new StoreAccess(client, deps.clock).execute({ revokeLease: { id } });
+  } catch (error) {
+    if (!hasCode(error, "LEASE_EXPIRED")) throw error;
+  } finally {
+    await close();
+  }
+}

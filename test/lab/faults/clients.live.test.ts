@@ -1,0 +1,131 @@
+/** What an application sees when a test breaks its client with `cluster.client(name)`. */
+import { execFile } from "node:child_process";
+import { once } from "node:events";
+import { promisify } from "node:util";
+import { expect, onTestFinished, test } from "vitest";
+import { findNatsServer } from "../../../src/lab/broker/nats-server.ts";
+import { type ClusterOptions, startCluster } from "../../../src/lab/cluster/cluster.ts";
+import { connect } from "../../../src/lib/client/connect.ts";
+import type { Graft } from "../../../src/lib/client/graft.ts";
+import type { Grant } from "../../../src/lib/client/work.ts";
+
+/** Longer than a test may take, so a test cannot pass by waiting for it. */
+const LONG_TTL_MS = 600_000;
+const hasNatsServer = (await findNatsServer()) !== null;
+
+async function start(ttlMs: number, options: ClusterOptions = {}) {
+  const cluster = await startCluster({ size: 1, logLevel: "silent", ...options });
+  onTestFinished(() => cluster.close());
+  const worker = await cluster.connect({ name: "worker", ttlMs });
+  return { cluster, worker, other: await cluster.connect({ name: "other" }), faults: cluster.client("worker") };
+}
+
+/** Holds the lock until its signal aborts. */
+const hold = (graft: Graft, name = "job"): Promise<Grant> =>
+  new Promise((resolve, reject) => {
+    const work = (grant: Grant): Promise<unknown> => {
+      resolve(grant);
+      return once(grant.signal, "abort");
+    };
+    graft.locks.request(name, work).catch(reject);
+  });
+
+test("expire aborts lost before the next holder starts, even on a silent line, and the client works afterwards", async () => {
+  const { cluster, worker, other, faults } = await start(LONG_TTL_MS);
+  const { lost } = await hold(worker);
+  const wasLostFirst = other.locks.request("job", () => lost.aborted);
+  await faults.isolate();
+  await faults.expire();
+  expect(await wasLostFirst).toBe(true);
+  await cluster.heal();
+  expect((await hold(worker)).lost.aborted).toBe(false);
+});
+
+test("pause starts a successor at once, and the cluster refuses the unaware holder's fenced write", async () => {
+  const { worker, other, faults } = await start(LONG_TTL_MS);
+  const { lost, kv } = await hold(worker);
+  await faults.pause();
+  await hold(other);
+  await worker.kv.put("unfenced", "1");
+  expect(lost.aborted).toBe(false);
+  await expect(kv.put("fenced", "1")).rejects.toMatchObject({ code: "LOCK_LOST" });
+  expect(await other.kv.get("fenced")).toBeNull();
+});
+
+test("a paused client stays unaware beyond its TTL, and learns of the loss when it is healed", async () => {
+  const { cluster, worker, other, faults } = await start(3000);
+  const { lost } = await hold(worker);
+  await faults.pause();
+  await other.kv.put("timer", "1", { ttlMs: 3100 });
+  await expect.poll(() => other.kv.get("timer")).toBeNull();
+  expect(lost.aborted).toBe(false);
+  await cluster.heal();
+  expect(lost.aborted).toBe(true);
+});
+
+test("failNextWrite fails one write, which is made or not, and neither a lock nor a read", async () => {
+  const { cluster, worker, faults } = await start(LONG_TTL_MS);
+  for (const executed of [true, false])
+    for (const isFenced of [true, false]) {
+      const key = `${executed}/${isFenced}`;
+      await faults.failNextWrite({ executed });
+      const { kv } = isFenced ? await hold(worker, key) : worker;
+      expect(await kv.get(key)).toBeNull();
+      await expect(kv.put(key, "1")).rejects.toMatchObject({ code: "UNCERTAIN" });
+      expect((await kv.get(key)) !== null).toBe(executed);
+    }
+  await faults.failNextWrite({ executed: false });
+  await cluster.heal();
+  await worker.kv.put("healed", "1");
+});
+
+test.for(["embedded", "nats-server"] as const)(
+  "with the %s broker, a line is slow or silent until it heals",
+  async (broker, { skip }) => {
+    if (broker === "nats-server" && !hasNatsServer) skip();
+    const { cluster, worker, other, faults } = await start(1000, { broker });
+    await faults.delay(100);
+    const beganMs = performance.now();
+    await worker.kv.get("a");
+    expect(performance.now() - beganMs).toBeGreaterThanOrEqual(200);
+    const { lost } = await hold(worker);
+    await faults.isolate();
+    expect(cluster.faults).toHaveLength(2);
+    expect(await other.locks.request("job", () => lost.aborted)).toBe(true);
+    await cluster.heal();
+    await worker.kv.put("a", "1");
+  },
+);
+
+test("a client that connects by itself stays isolated across a restart of the broker", async () => {
+  const { cluster, other } = await start(LONG_TTL_MS);
+  const own = await connect({ ...(await cluster.access()).nats, cluster: "graft", name: "own", callTimeoutMs: 1000 });
+  onTestFinished(() => own.close());
+  await cluster.client("own").isolate();
+  await expect(own.ping()).rejects.toThrow();
+  await cluster.broker.restart();
+  await other.ping();
+  await expect(own.ping()).rejects.toThrow();
+  await cluster.heal();
+  await expect.poll(() => own.ping().then(() => true)).toBe(true);
+  await expect(cluster.client("own").pause()).rejects.toThrow("cluster.connect({ name }) (worker, other)");
+});
+
+test("an unknown name and bad values are refused, and a fault ends after forMs", async () => {
+  const { cluster, worker, faults } = await start(LONG_TTL_MS);
+  expect(() => cluster.client("wroker")).toThrow("(worker, other)");
+  await expect(faults.delay(-1)).rejects.toMatchObject({ code: "INVALID_OPTION" });
+  await expect(faults.failNextWrite({} as never)).rejects.toMatchObject({ code: "INVALID_OPTION" });
+  await faults.isolate({ forMs: 200 });
+  await worker.ping();
+  expect(cluster.faults).toEqual([]);
+});
+
+test("the example's payment job passes with fencing, and pays twice without it", { timeout: 120_000 }, async () => {
+  const run = (FENCING: string) =>
+    promisify(execFile)(process.execPath, ["--test", "--test-reporter=tap", "examples/payment-job.test.js"], {
+      env: { ...process.env, FENCING },
+    });
+  expect((await run("on")).stdout).toContain("# pass 6");
+  await expect(run("off")).rejects.toMatchObject({ stdout: expect.stringMatching(/'200'.*# fail 3/s) });
+});
