@@ -6,11 +6,13 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { plainArguments, typedValues } from "../src/cli/args/arguments.ts";
 import { type Flag, sharedFlags, valueFlag } from "../src/cli/args/flags.ts";
-import { UsageError } from "../src/cli/args/usage.ts";
+import { UsageError, usageMessage } from "../src/cli/args/usage.ts";
 import type { Language } from "../src/i18n/language.ts";
 import { parseLanguageTag } from "../src/i18n/language-tag.ts";
+import { translatorFor } from "../src/i18n/messages.ts";
 import { suggest } from "../src/i18n/suggest.ts";
 import { type BenchTranslate, benchTranslatorFor } from "./messages.ts";
+import { type BenchSetting, benchSettingOf, SETTING_FLAGS } from "./setting.ts";
 
 export const BENCH_BROKERS = ["embedded", "nats-server"] as const;
 export const PEERS = ["graft", "etcd", "jetstream", "redlock"] as const;
@@ -48,6 +50,8 @@ export interface BenchOptions {
   readonly seconds: number;
   /** How many runs the medians are taken from. */
   readonly runs: number;
+  /** Absent for the default timing on an undisturbed network. */
+  readonly setting?: BenchSetting;
 }
 
 /** What a benchmark says about its options. */
@@ -62,6 +66,8 @@ export interface BenchDefaults {
   readonly acceptsManySizes: boolean;
   /** The values that `--case` accepts. The list is empty if the benchmark has no cases to select. */
   readonly cases: readonly string[];
+  /** The cases that can run with a `setting`, if not all can. */
+  readonly casesWithSetting?: readonly string[];
   /** The default of `--seconds`, if it is not 3. */
   readonly seconds?: number;
 }
@@ -105,6 +111,7 @@ type Values = Readonly<Partial<Record<FlagName, string>>>;
 
 const FLAGS: readonly Flag[] = [
   ...OPTIONS.map((name) => ({ ...valueFlag(name, PATH_OPTIONS.includes(name) ? "FILE" : "N"), acceptsEmpty: true })),
+  ...SETTING_FLAGS,
   ...sharedFlags("json", "help"),
 ];
 
@@ -113,6 +120,7 @@ export const OWNERS: Readonly<Partial<Record<FlagName, readonly string[]>>> = {
   trials: ["election", "failover", "transfer", "heartbeat", "commit", "coordination", "figure16", "scale", "deployed"],
   nodes: ["election", "failover", "transfer", "heartbeat", "commit", "coordination", "figure16", "scale", "endurance"],
   broker: ["election", "failover", "transfer", "heartbeat", "commit", "coordination"],
+  ...Object.fromEntries(SETTING_FLAGS.map(({ name }) => [name, ["election", "failover", "heartbeat"]])),
   outstanding: ["commit"],
   connections: ["commit"],
   "value-bytes": ["commit"],
@@ -158,7 +166,7 @@ export function parse(
   if (more[0] !== undefined)
     throw new BenchUsageError((translate) => translate("usage.extra", { value: JSON.stringify(more[0]) }));
   const bench = Object.hasOwn(benches, name) ? benches[name] : undefined;
-  if (bench === undefined) throw unknown("Bench", name, Object.keys(benches));
+  if (bench === undefined) throw unknown("Bench", name, [...Object.keys(benches), "timing"]);
   for (const flag of given) refuseForeign(flag, name);
   const nodes = list("nodes", values.nodes, bench.nodes, bench.nodesMin, 99);
   if (nodes.length > 1 && !bench.acceptsManySizes)
@@ -173,7 +181,7 @@ export function parse(
     trials: one("trials", values.trials, bench.trials, 1, 1_000_000),
     nodes,
     broker: among("broker", values.broker ?? BENCH_BROKERS[0], BENCH_BROKERS),
-    cases: choices("case", values.case, bench.cases) ?? bench.cases,
+    ...casesAndSetting(values, bench),
     outstanding: list("outstanding", values.outstanding, [1, 16, 128, 256, 1024], 1, 16_384),
     connections: list("connections", values.connections, [1, 8], 1, CONNECTIONS_MAX),
     valueBytes,
@@ -243,6 +251,22 @@ function refuseBesidePeers(
       throw new BenchUsageError((translate) =>
         translate("usage.oneBesidePeers", { option: `--${flag}`, value: each.join(",") }),
       );
+}
+
+function casesAndSetting(values: Values, bench: BenchDefaults): Pick<BenchOptions, "cases" | "setting"> {
+  try {
+    const setting = benchSettingOf(values);
+    const allowed = (setting && bench.casesWithSetting) ?? bench.cases;
+    const cases = choices("case", values.case, allowed) ?? allowed;
+    if (setting === null) return { cases };
+    if (values.peers === undefined) return { cases, setting };
+    throw new BenchUsageError((translate) => translate("usage.notBesidePeers", { option: setting.flags }));
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    throw new BenchUsageError(({ language }) =>
+      usageMessage(translatorFor(language), error.problem, "npm run bench --", { flags: SETTING_FLAGS }),
+    );
+  }
 }
 
 function neighbourOptions(values: Values): Pick<BenchOptions, "systems" | "lines" | "released"> {

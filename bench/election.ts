@@ -10,7 +10,10 @@ import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { type BenchBroker, sizeOf } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
+import { withDeadline } from "./harness.ts";
 import { distributions } from "./picture.ts";
+import type { BenchSetting } from "./setting.ts";
+import { WorkerCluster } from "./worker-cluster.ts";
 
 export const electionBench: Bench = {
   trials: 40,
@@ -19,10 +22,10 @@ export const electionBench: Bench = {
   acceptsManySizes: false,
   cases: [],
   sync: "fdatasync before each vote",
-  run: benchElection,
+  run: (run) => (run.options.setting === undefined ? benchElection(run) : benchRestart(run, run.options.setting)),
   picture: (recorded) => ({
     type: "distribution",
-    title: "Cold start to the first leader, default timeouts",
+    title: "Cold start to the first leader",
     unit: "ms",
     curves: distributions(recorded, "ms"),
   }),
@@ -41,6 +44,27 @@ async function benchElection({ options, record, signal, progress }: BenchRun): P
     start.add(leaderMs);
     ready.add(leaderMs - readyMs);
     progress(trial, options.trials);
+  }
+}
+
+/** A new process cannot begin with slow links, so all nodes of one cluster are crashed and started again instead. */
+async function benchRestart({ options, record, signal, progress }: BenchRun, setting: BenchSetting): Promise<void> {
+  const { broker, trials } = options;
+  const workers = await WorkerCluster.open({ nodes: sizeOf(options), broker, ...setting.cluster });
+  const { cluster } = workers;
+  const nodes = cluster.nodeIds.map((id) => cluster.node(id));
+  const ready = record.spread(`workers ready to leader, ${nodes.length} nodes, ${broker}, ${setting.flags}`, "ms");
+  try {
+    for (let trial = 1; trial <= trials && !signal.aborted; trial += 1) {
+      await Promise.all(nodes.map((node) => node.crash()));
+      await Promise.all(nodes.map((node) => node.restart()));
+      const readyMs = performance.now();
+      await withDeadline("a leader", cluster.waitForLeader({ timeoutMs: 60_000 }), signal);
+      ready.add(performance.now() - readyMs);
+      progress(trial, trials);
+    }
+  } finally {
+    await workers.close();
   }
 }
 

@@ -12,6 +12,7 @@ import { pause, runTrial, type TrialCluster, type TrialFault } from "./harness.t
 import { contestElections } from "./peers/election-contest.ts";
 import { distributionOf } from "./picture.ts";
 import { ProcessCluster } from "./process-cluster.ts";
+import { type BenchSetting, settingSuffix } from "./setting.ts";
 import { WorkerCluster, type WorkerClusterOptions } from "./worker-cluster.ts";
 import { WritingClient } from "./writing-client.ts";
 
@@ -29,7 +30,7 @@ interface Setup {
 
 interface FailoverCase {
   readonly title: string;
-  setUp(nodes: number, broker: BenchBroker): Promise<Setup>;
+  setUp(nodes: number, broker: BenchBroker, setting?: BenchSetting): Promise<Setup>;
 }
 
 const timing = (electionTimeoutMinMs: number, electionTimeoutMaxMs: number, heartbeatMs: number) => ({
@@ -60,14 +61,14 @@ const crashIdle: FaultOf = (trialCluster) => ({ ...crash(trialCluster), isIdle: 
 
 const healed =
   (fault: (trialCluster: WorkerCluster, leader: string) => Promise<void>): FaultOf =>
-  (trialCluster) => ({ do: (leader) => fault(trialCluster, leader), heal: () => trialCluster.cluster.heal() });
+  (trialCluster) => ({ do: (leader) => fault(trialCluster, leader), heal: () => trialCluster.heal() });
 
 const lasting = { forMs: LASTING_MS, force: true };
 
-const paused = healed(({ cluster }, leader) => cluster.node(leader).pause(LASTING_MS));
+const paused = healed(({ cluster }, leader) => cluster.node(leader).pause(LASTING_MS, lasting));
 const cutOut = healed(({ cluster }, leader) => cluster.link(leader, null).cut(lasting));
 const cutIn = healed(({ cluster }, leader) => cluster.link(null, leader).cut(lasting));
-const disconnected = healed(({ cluster }, leader) => cluster.node(leader).disconnect(LASTING_MS));
+const disconnected = healed(({ cluster }, leader) => cluster.node(leader).disconnect(LASTING_MS, lasting));
 const brokerRestarted = healed(({ cluster }) => cluster.broker.restart(BROKER_DOWN_MS));
 
 const workers = (
@@ -76,8 +77,8 @@ const workers = (
   own: Omit<Partial<WorkerClusterOptions>, "nodes"> = {},
 ): FailoverCase => ({
   title,
-  async setUp(nodes, broker) {
-    const trialCluster = await WorkerCluster.open({ nodes, broker, ...own });
+  async setUp(nodes, broker, setting) {
+    const trialCluster = await WorkerCluster.open({ nodes, broker, ...setting?.cluster, ...own });
     return { trialCluster, fault: faultOf(trialCluster) };
   },
 });
@@ -123,6 +124,8 @@ export const failover: Bench = {
   nodesMin: 3,
   acceptsManySizes: false,
   cases: Object.keys(CASES),
+  // Processes take no faults, and the other cases that are left out have timeouts of their own.
+  casesWithSetting: Object.keys(CASES).filter((name) => name !== "kill" && !name.startsWith("timeout-")),
   sync: "fdatasync of each batch on every node",
   run: benchFailover,
   picture: (recorded) => ({
@@ -153,10 +156,10 @@ async function benchFailover(run: BenchRun): Promise<void> {
 }
 
 async function runCase({ options, record, signal }: BenchRun, one: FailoverCase, onTrial: () => void): Promise<void> {
-  const { broker, trials } = options;
+  const { broker, trials, setting } = options;
   const nodes = sizeOf(options);
-  const title = `${one.title}, ${nodes} nodes${one.title.includes("nats-server") ? "" : `, ${broker}`}`;
-  const { trialCluster, fault } = await one.setUp(nodes, broker);
+  const title = `${one.title}, ${nodes} nodes${one.title.includes("nats-server") ? "" : `, ${broker}`}${settingSuffix(setting)}`;
+  const { trialCluster, fault } = await one.setUp(nodes, broker, setting);
   const writer = await WritingClient.open(trialCluster.servers);
   const led = record.spread(`${title}${TO_LEADER}`, "ms");
   const leased = record.spread(`${title}: to its lease`, "ms");

@@ -12,11 +12,11 @@ import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Cluster } from "../src/lab/cluster/cluster.ts";
 import { decodeRecording, type RecordedStep } from "../src/lib/operations/diagnostics/recorder/recording.ts";
-import { DEFAULT_TIMING } from "../src/lib/raft/core/types.ts";
 import { sizeOf } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
 import { pause } from "./harness.ts";
 import { distributions } from "./picture.ts";
+import { settingSuffix } from "./setting.ts";
 import { WorkerCluster } from "./worker-cluster.ts";
 
 const SETTLE_SECONDS = 2;
@@ -39,7 +39,7 @@ export const heartbeat: Bench = {
   run: benchHeartbeat,
   picture: (recorded) => ({
     type: "distribution",
-    title: `Gaps between heartbeats at the followers, every ${DEFAULT_TIMING.heartbeatMs} ms`,
+    title: "Gaps between heartbeats at the followers",
     unit: "ms",
     curves: distributions(
       recorded.filter(({ name }) => name.includes("gap")),
@@ -64,8 +64,12 @@ async function benchHeartbeat(run: BenchRun): Promise<void> {
 /** Measures from `settleSeconds` after the first election. `when` describes that moment in the name of the case. */
 async function cpu(run: BenchRun, when: string, settleSeconds: number, second: () => void): Promise<void> {
   const { options, record, signal } = run;
-  const cluster = await WorkerCluster.open({ nodes: sizeOf(options), broker: options.broker });
-  const which = `${sizeOf(options)} nodes, ${options.broker}`;
+  const cluster = await WorkerCluster.open({
+    nodes: sizeOf(options),
+    broker: options.broker,
+    ...options.setting?.cluster,
+  });
+  const which = `${sizeOf(options)} nodes, ${options.broker}${settingSuffix(options.setting)}`;
   const used = record.spread(`CPU of an idle cluster ${when}, by the second, ${which}`, "% of a core");
   try {
     for (let left = settleSeconds; left > 0 && !signal.aborted; left -= 1) {
@@ -89,7 +93,9 @@ async function gaps(run: BenchRun, name: Extract<CaseName, "idle" | "busy">, sec
   const folder = mkdtempSync(join(tmpdir(), "graft-bench-"));
   const busy = name === "busy" ? takeCores(options.trials) : [];
   const settings = { nodes: sizeOf(options), broker: options.broker, record: { bytes: RECORD_BYTES, folder } };
-  const { cluster } = await WorkerCluster.open(settings);
+  const { cluster, heartbeatMs, leaseMs } = await WorkerCluster.open({ ...settings, ...options.setting?.cluster });
+  // The leader sends at least three heartbeats in one lease.
+  const intervalMs = Math.min(heartbeatMs, leaseMs / 3);
   let changes = 0;
   try {
     const leader = await cluster.waitForLeader();
@@ -104,10 +110,10 @@ async function gaps(run: BenchRun, name: Extract<CaseName, "idle" | "busy">, sec
       second();
     }
     const after = await recordings(cluster, followers, join(folder, "after"));
-    const which = `${busy.length === 0 ? "idle machine" : `${busy.length} cores busy`}, ${sizeOf(options)} nodes, ${options.broker}`;
+    const which = `${busy.length === 0 ? "idle machine" : `${busy.length} cores busy`}, ${sizeOf(options)} nodes, ${options.broker}${settingSuffix(options.setting)}`;
     const found = after.flatMap((steps, place) => gapsOf(steps, before[place]?.at(-1)?.nowMs ?? 0));
     record.spread(`gap between heartbeats, ${which}`, "ms").addAll(found);
-    const late = found.map((gapMs) => Math.abs(gapMs - DEFAULT_TIMING.heartbeatMs));
+    const late = found.map((gapMs) => Math.abs(gapMs - intervalMs));
     record.spread(`off the interval by, ${which}`, "ms").addAll(late);
     record.rate(`leader changes, ${which}`, "changes", changes, { better: "less" });
   } finally {

@@ -5,8 +5,11 @@
  * tenth of the speed. Some benchmarks start this file again as a subprocess (`BENCH_PROCESSES`).
  */
 import { spawnSync } from "node:child_process";
+import { firstPositional } from "../src/cli/args/arguments.ts";
 import { isShortVersionOption } from "../src/cli/args/command-line.ts";
-import { exitWith, stopSignal } from "../src/cli/this-process.ts";
+import { runCommand } from "../src/cli/command.ts";
+import { TIMING_COMMAND } from "../src/cli/commands/timing/command.ts";
+import { exitWith, stopSignal, thisProcess } from "../src/cli/this-process.ts";
 import { VERSION } from "../src/cli/version.ts";
 import { environmentLanguage } from "../src/i18n/language.ts";
 import { tuneGarbageCollection } from "../src/lab/cluster/memory.ts";
@@ -37,9 +40,13 @@ process.stdout.on("error", () => process.exit(1)); // The reader has closed the 
 
 const [first = "", ...rest] = process.argv.slice(2);
 const subprocess = Object.hasOwn(BENCH_PROCESSES, first) ? BENCH_PROCESSES[first] : undefined;
+const nameAt = firstPositional(thisProcess.args, TIMING_COMMAND.flags ?? []);
 if (subprocess !== undefined) await subprocess(rest);
 else if (first === "--version" || isShortVersionOption(first)) process.stdout.write(`${VERSION}\n`);
-else {
+else if (thisProcess.args[nameAt] === "timing") {
+  const environment = { ...thisProcess, args: thisProcess.args.toSpliced(nameAt, 1) };
+  await exitWith(await runCommand(TIMING_COMMAND, environment, "npm run bench -- timing"));
+} else {
   const exitCode = await runBenchCommand({
     args: process.argv.slice(2),
     stdout: process.stdout,

@@ -3,6 +3,8 @@ import { type NatsServer, startNatsServer } from "../src/lab/broker/nats-server.
 import { type Cluster, startChecked } from "../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../src/lab/cluster/events.ts";
 import { type CheckedOptions, type ClusterOptions, checkOptions } from "../src/lab/cluster/options.ts";
+import type { TimingConditions } from "../src/lab/timing/conditions.ts";
+import { imposeConditions, keepPausing } from "../src/lab/timing/live.ts";
 import type { HintSources } from "../src/lib/raft/ports/transport.ts";
 import {
   type KnownLeader,
@@ -34,6 +36,7 @@ export interface WorkerClusterOptions
   /** "plain" is a nats-server that does not publish disconnect events. "metered" is one whose `serverPids` are known. */
   readonly broker: "embedded" | "nats-server" | "plain" | "metered";
   readonly hints?: HintSources;
+  readonly conditions?: TimingConditions;
 }
 
 export class WorkerCluster implements TrialCluster {
@@ -42,12 +45,13 @@ export class WorkerCluster implements TrialCluster {
   readonly heartbeatMs: number;
   readonly leaseMs: number;
   readonly #server: NatsServer | null;
+  readonly #conditions: TimingConditions | undefined;
   readonly #closed = new AbortController();
   /** The highest term in which a leader was observed. */
   #newestTerm = 0;
 
   /** Resolves once the cluster has a leader. */
-  static async open({ nodes, broker, hints, ...options }: WorkerClusterOptions): Promise<WorkerCluster> {
+  static async open({ nodes, broker, hints, conditions, ...options }: WorkerClusterOptions): Promise<WorkerCluster> {
     const isOwn = broker === "plain" || broker === "metered";
     const server = isOwn ? await startNatsServer(broker === "plain" ? { configuration: "" } : {}) : null;
     const nats = isOwn ? { nats: server === null ? [] : [server.url] } : { broker };
@@ -64,7 +68,11 @@ export class WorkerCluster implements TrialCluster {
       });
       cluster = await startChecked({ ...checked, ...(hints === undefined ? {} : { hints }) });
       await cluster.waitForLeader(LONG_WAIT);
-      return new WorkerCluster(cluster, (await cluster.access()).nats.servers, checked, server);
+      if (conditions !== undefined) {
+        await imposeConditions(cluster, conditions);
+        keepPausing(cluster, conditions);
+      }
+      return new WorkerCluster(cluster, (await cluster.access()).nats.servers, { ...checked, conditions }, server);
     } catch (error) {
       await cluster?.close();
       await server?.close();
@@ -75,7 +83,7 @@ export class WorkerCluster implements TrialCluster {
   private constructor(
     cluster: Cluster,
     servers: readonly string[],
-    options: CheckedOptions,
+    options: CheckedOptions & { readonly conditions: TimingConditions | undefined },
     server: NatsServer | null,
   ) {
     this.cluster = cluster;
@@ -83,6 +91,7 @@ export class WorkerCluster implements TrialCluster {
     this.heartbeatMs = options.fullTiming.heartbeatMs;
     this.leaseMs = options.leaseMs;
     this.#server = server;
+    this.#conditions = options.conditions;
     cluster.observe((event) => {
       if (event.type === "leaderChange") this.#newestTerm = Math.max(this.#newestTerm, event.term);
     });
@@ -90,6 +99,12 @@ export class WorkerCluster implements TrialCluster {
 
   get serverPids(): number[] {
     return this.#server === null ? [] : [this.#server.pid];
+  }
+
+  /** Ends the faults of a trial. The network and the disks stay as slow as they were. */
+  async heal(): Promise<void> {
+    await this.cluster.heal();
+    if (this.#conditions !== undefined) await imposeConditions(this.cluster, this.#conditions);
   }
 
   /** Crashes the leader, returns the time until another node leads, and starts the crashed node again. */

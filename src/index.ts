@@ -23,11 +23,11 @@ export type { BrokerFaults, Duration, FaultOptions, LinkFaults } from "./lab/clu
 export type { ClusterOptions, RestartOptions } from "./lab/cluster/options.ts";
 export type { ClockTrouble, DiskTrouble, Link, LinkWeather } from "./lab/deprecated.ts";
 export type {
-  ClientFault,
   DiskFault,
   Fault,
   FaultLink,
   Filter,
+  LastingClientFault,
   LinkCondition,
 } from "./lab/scenario/language/syntax.ts";
 export type { PositionHooks } from "./lib/node/compat/election-driver.ts";

@@ -58,6 +58,7 @@ const SUBCOMMANDS = {
     },
     normalize: plainSimulateArguments,
   },
+  timing: { load: async () => (await import("./commands/timing/command.ts")).TIMING_COMMAND },
   completion: { load: async () => (await import("./commands/completion.ts")).completionCommand(loadSubcommands) },
 } satisfies Record<string, Subcommand>;
 

@@ -9,4 +9,11 @@ export type { ClusterEvent } from "./cluster/events.ts";
 export type { ActiveFault, InjectOptions } from "./cluster/faults/active-fault.ts";
 export type { BrokerFaults, Duration, FaultOptions, LinkFaults } from "./cluster/faults/fault-api.ts";
 export type { ClusterOptions, RestartOptions } from "./cluster/options.ts";
-export type { ClientFault, DiskFault, Fault, FaultLink, Filter, LinkCondition } from "./scenario/language/syntax.ts";
+export type {
+  DiskFault,
+  Fault,
+  FaultLink,
+  Filter,
+  LastingClientFault,
+  LinkCondition,
+} from "./scenario/language/syntax.ts";

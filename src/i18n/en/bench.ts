@@ -5,6 +5,7 @@ export const BENCH_EN = {
   deployed      three processes and the public client, beside etcd, JetStream and redlock
   neighbours    a modest client beside a greedy one, compared with etcd; one change to 256 watches
   degraded      steady writes while disks or lines become slow, compared with etcd
+  timing        which election timeout and heartbeat suit a network (has its own --help)
   election      time from the start of the process to the first leader
   failover      time from a fault to the next leader, its lease, and the first acknowledged write
   transfer      duration of a leadership transfer, and the gap in a client's writes
@@ -30,6 +31,8 @@ Options of some benchmarks:
   --broker embedded|nats-server      election, failover, transfer, heartbeat, commit, coordination (embedded)
   --peers NAME,NAME                  also measure, in turns: graft (failover); etcd (commit, deployed, scale);
                                      jetstream (commit, deployed); redlock (deployed)
+  --rtt, --jitter, --loss, --sync, --pause, --pause-every, --election-timeout, --heartbeat, --lease
+                                     election, failover, heartbeat: one setting on one network (see timing --help)
   --seconds N                        deployed (3), neighbours (5), degraded (8): time for each figure
   --runs N                           deployed, neighbours, degraded, scale (keys, clients): runs to combine (1)
   --keys N,N                         scale: sizes of the store (100000,1000000)

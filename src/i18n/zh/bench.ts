@@ -7,6 +7,7 @@ export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
   deployed      三个进程加公开的客户端，并与 etcd、JetStream、redlock 对比
   neighbours    贪婪客户端旁边的普通客户端，并与 etcd 对比；一次变更送达 256 个监听
   degraded      磁盘或线路变慢时的持续写入，并与 etcd 对比
+  timing        哪种选举超时和心跳间隔适合某个网络（有单独的 --help）
   election      从进程启动到选出第一个领导者
   failover      从故障发生到新领导者产生、取得租约、客户端的第一次写入得到确认
   transfer      计划内的领导权移交，以及客户端写入的中断时长
@@ -32,6 +33,8 @@ export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
   --broker embedded|nats-server      election、failover、transfer、heartbeat、commit、coordination（embedded）
   --peers 名称,名称                  轮流测量：graft（failover）；etcd（commit、deployed、scale）；
                                      jetstream（commit、deployed）；redlock（deployed）
+  --rtt, --jitter, --loss, --sync, --pause, --pause-every, --election-timeout, --heartbeat, --lease
+                                     election、failover、heartbeat：在指定网络上测一组配置（见 timing --help）
   --seconds 秒数                     deployed（3）、neighbours（5）、degraded（8）：每项指标测量多久
   --runs 次数                        deployed、neighbours、degraded、scale（keys、clients）：运行多次并汇总（1）
   --keys 数目,数目                   scale：存储中有多少个键（100000,1000000）

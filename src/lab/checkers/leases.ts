@@ -10,6 +10,8 @@ interface Stretch {
 }
 
 export class LeaderLeases {
+  /** The sum of all intervals. */
+  totalMs = 0;
   readonly #report: ReportViolation;
   /** The intervals of each instance. Adjacent intervals are merged. */
   readonly #held = new Map<string, Stretch[]>();
@@ -24,6 +26,7 @@ export class LeaderLeases {
    */
   held(instance: string, fromMs: number, untilMs: number): void {
     if (untilMs <= fromMs) return;
+    this.totalMs += untilMs - fromMs;
     for (const [other, stretches] of this.#held) {
       const both =
         other === instance ? undefined : stretches.findLast((one) => one.fromMs < untilMs && fromMs < one.untilMs);

@@ -56,7 +56,7 @@ export class SimulatedBroker implements LinkServer {
   readonly options: SimulatedBrokerOptions;
   readonly #subscriptions = new Subscriptions<SimulatedSubscription>();
   readonly #links = new Set<SimulatedLink>();
-  readonly #ended: EndedEvents;
+  disconnectEvents: EndedEvents;
   #inboxes = 0;
   #connections = 0;
   #isUp = true;
@@ -64,7 +64,7 @@ export class SimulatedBroker implements LinkServer {
   constructor(options: SimulatedBrokerOptions) {
     this.options = options;
     const { rng } = options;
-    this.#ended = { areSent: !rng.chance(0.2), lateMs: rng.chance(0.2) ? 2_000 : 2 };
+    this.disconnectEvents = { areSent: !rng.chance(0.2), lateMs: rng.chance(0.2) ? 2_000 : 2 };
   }
 
   get isUp(): boolean {
@@ -87,10 +87,10 @@ export class SimulatedBroker implements LinkServer {
   /** Publishes a disconnect event for `connection` after a delay, whether or not the connection has really ended. */
   emitDisconnect(connection: string): void {
     const { loop, rng } = this.options;
-    if (!this.#ended.areSent) return;
+    if (!this.disconnectEvents.areSent) return;
     const event = { server: { id: SERVER_ID }, client: { id: Number(connection.slice(SERVER_ID.length + 1)) } };
     const bytes = new TextEncoder().encode(JSON.stringify(event));
-    loop.after(rng.scaled(0.1, this.#ended.lateMs), () => {
+    loop.after(rng.scaled(0.1, this.disconnectEvents.lateMs), () => {
       for (const { link, onFrame } of this.#subscriptions.to(DISCONNECTS).all)
         link.deliver(null, () => onFrame({ subject: DISCONNECTS, bytes, reply: "", isNoResponders: false }));
     });

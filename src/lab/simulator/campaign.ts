@@ -4,8 +4,8 @@
  * first, it finishes the seeds that it has started, so the range has no gaps.
  */
 import { createHash } from "node:crypto";
-import { Piscina } from "piscina";
 import { addedUp } from "./fault-counts.ts";
+import { simulationPool } from "./pool.ts";
 import { simulate, type Verdict } from "./run.ts";
 
 export interface SeedsTask {
@@ -46,19 +46,6 @@ export interface Campaign {
 /** A seed takes about a second. Tasks are small, so that progress shows and Ctrl-C is answered soon. */
 const TASK_SEEDS = 2;
 
-/**
- * The young generation of each thread. A run lasts a few hundred ms, so with this size most objects die before they are
- * copied.
- */
-const YOUNG_GENERATION_MB = 96;
-
-/** The worker is next to the running bundle, or under dist/ when tests run the sources. */
-function workerFile(): string {
-  const fromSources = import.meta.url.endsWith(".ts");
-  const path = fromSources ? "../../../dist/workers/simulation.js" : "./workers/simulation.js";
-  return new URL(path, import.meta.url).href;
-}
-
 /** Runs seeds in this thread, and stops after the first one that fails. */
 export async function runSeeds({ from, count, nodes, profile = null }: SeedsTask): Promise<Verdict[]> {
   const verdicts: Verdict[] = [];
@@ -73,12 +60,7 @@ export async function runSeeds({ from, count, nodes, profile = null }: SeedsTask
 export async function runCampaign(options: CampaignOptions): Promise<Campaign> {
   const { threads } = options;
   if (threads === 1) return gather(options, runSeeds, 1);
-  const pool = new Piscina<SeedsTask, Verdict[]>({
-    filename: workerFile(),
-    minThreads: threads,
-    maxThreads: threads,
-    resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB },
-  });
+  const pool = simulationPool<SeedsTask, Verdict[]>(threads);
   try {
     return await gather(options, (task) => pool.run(task), threads);
   } finally {

@@ -134,6 +134,11 @@ export class Checkers {
     this.#election.leads(instance, term);
   }
 
+  /** The total time for which nodes have reported a lease. */
+  get leasedMs(): number {
+    return this.#leases.totalMs;
+  }
+
   held(instance: string, fromMs: number, untilMs: number): void {
     this.#leases.held(instance, fromMs, untilMs);
   }

@@ -52,6 +52,8 @@ export class ScriptEnvironment {
   readonly interceptor: MessageInterceptor;
   readonly cluster: SimulatedCluster;
   readonly options: ScenarioCluster;
+  /** The number of frames that have arrived. */
+  deliveries = 0;
   readonly #surroundings: NodeSurroundings;
   readonly #copies: SimulatedNode[] = [];
   readonly #rivals: { readonly cluster: SimulatedCluster; readonly checkers: Checkers }[] = [];
@@ -78,7 +80,10 @@ export class ScriptEnvironment {
       loop,
       rng: this.rng.fork("broker"),
       conditions: this.conditions,
-      onDelivery: (from, to, bytes) => this.trace.frame(from, to, bytes),
+      onDelivery: (from, to, bytes) => {
+        this.deliveries += 1;
+        this.trace.frame(from, to, bytes);
+      },
       intercept: (transit) => interceptor.intercept(transit),
     });
     interceptor.broker = this.broker;

@@ -158,6 +158,8 @@ const RECORD_BYTES_MIN = 64 * 1024;
 const RECORD_BYTES_MAX = 256 * 1024 * 1024;
 /** The default lease, as a share of the minimum election timeout. */
 const LEASE_SHARE = 0.6;
+
+export const defaultLeaseMs = (electionTimeoutMinMs: number): number => Math.floor(electionTimeoutMinMs * LEASE_SHARE);
 const SNAPSHOT_EVERY_MIN = 100;
 
 const MODULE_FOR_WORKER =
@@ -320,7 +322,7 @@ function checkTiming(given: Partial<Timing> = {}): Timing {
 }
 
 function checkLease({ leaseMs }: SharedOptions, { electionTimeoutMinMs: minMs }: Timing): number {
-  if (leaseMs === undefined) return Math.floor(minMs * LEASE_SHARE);
+  if (leaseMs === undefined) return defaultLeaseMs(minMs);
   const allowed = `whole ms from 0, below electionTimeoutMinMs, ${minMs}`;
   must(isWhole(leaseMs, 0) && leaseMs < minMs, "leaseMs", leaseMs, allowed);
   return leaseMs;

@@ -1,7 +1,7 @@
 /** The methods with which a test breaks a client of its application. */
 import { invalidOption, isRecord } from "../../../lib/errors.ts";
 import { checkOptionNames } from "../../../lib/platform/unknown-options.ts";
-import type { ClientFault } from "../../scenario/language/syntax.ts";
+import type { LastingClientFault } from "../../scenario/language/syntax.ts";
 import type { Inject } from "../cluster-node.ts";
 import { type Duration, durationOf, type FaultOptions, injectOptions } from "../faults/fault-api.ts";
 
@@ -72,7 +72,7 @@ export class ClusterClient {
     this.#deps.failNextWrite(executed);
   }
 
-  async #inject(how: ClientFault, given: Duration | FaultOptions | undefined): Promise<void> {
+  async #inject(how: LastingClientFault, given: Duration | FaultOptions | undefined): Promise<void> {
     const options = typeof given === "object" && given !== null ? injectOptions(given) : injectOptions({}, given);
     await this.#deps.inject({ type: "ofClient", client: this.name, how }, options);
   }

@@ -226,7 +226,7 @@ export type Fault<Node> =
   /** "brokerStop" closes the connections and the port. "brokerPause" leaves them open but forwards nothing. */
   | { readonly type: "brokerStop" | "brokerPause"; readonly forMs: number | null }
   /** Hits the application's clients of this name on a live cluster. */
-  | { readonly type: "ofClient"; readonly client: string; readonly how: ClientFault }
+  | { readonly type: "ofClient"; readonly client: string; readonly how: LastingClientFault }
   /** Runs `count` clients that write and read until the scenario ends or the count changes. */
   | { readonly type: "clients"; readonly count: number };
 
@@ -277,4 +277,6 @@ export type DiskFault =
   | { readonly type: "stuck" | "full" | "failsFsync" | "well" };
 
 /** A lasting fault of a client. `ClusterClient` describes each. */
-export type ClientFault = { readonly type: "isolate" | "pause" } | { readonly type: "delay"; readonly ms: number };
+export type LastingClientFault =
+  | { readonly type: "isolate" | "pause" }
+  | { readonly type: "delay"; readonly ms: number };

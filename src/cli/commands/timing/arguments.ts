@@ -1,0 +1,99 @@
+/** The flags that describe a network and a timing. `graft timing` shares them with the benchmarks that try one setting. */
+import type { TIMING_EN } from "../../../i18n/en/timing.ts";
+import { heartbeatsToTry, timeoutsToTry } from "../../../lab/timing/choice.ts";
+import type { TimingConditions, TimingSetting } from "../../../lab/timing/conditions.ts";
+import { defaultLeaseMs } from "../../../lib/node/options.ts";
+import { type DurationRange, parseDurationMs } from "../../../lib/platform/duration.ts";
+import { toHalfWidth } from "../../../lib/platform/full-width.ts";
+import { WAIT_MS_MAX } from "../../../lib/raft/core/types.ts";
+import { type GivenValues, optionalFlag, required } from "../../args/arguments.ts";
+import { durationWithin, parseTimeoutRange, parseWaitMs } from "../../args/duration.ts";
+import { type Flag, valueFlag } from "../../args/flags.ts";
+import { UsageError } from "../../args/usage.ts";
+import { timingText } from "./text.ts";
+
+type After<Prefix extends string, Key = keyof typeof TIMING_EN> = Key extends `${Prefix}.${infer Name}` ? Name : never;
+
+const DELAY_MS_MAX = 10_000;
+const LIST_MAX = 10;
+
+/** These flags have no variables, because GRAFT_HEARTBEAT and its like configure real nodes. */
+export const timingFlag = (
+  name: After<"help">,
+  value: string,
+  byDefault: string | null,
+  allowed: After<"allowed">,
+): Flag =>
+  valueFlag(name, value, byDefault, {
+    help: timingText(`help.${name}`),
+    allowed: timingText(`allowed.${allowed}`),
+    variable: null,
+  });
+
+/** `defaults` replace those of a perfect network. */
+export const conditionFlags = (defaults: { readonly rtt?: string; readonly pause?: string } = {}): Flag[] => [
+  timingFlag("rtt", "TIME", defaults.rtt ?? "0ms", "delay"),
+  timingFlag("jitter", "TIME", "0ms", "delay"),
+  timingFlag("loss", "PERCENT", "0%", "loss"),
+  timingFlag("sync", "TIME", "0ms", "delay"),
+  timingFlag("pause", "TIME", defaults.pause ?? "0ms", "delay"),
+  timingFlag("pause-every", "TIME", "1m", "interval"),
+];
+
+function parseDelay(text: string): number | null {
+  const ms = parseDurationMs(text, 1);
+  return ms !== null && ms <= DELAY_MS_MAX ? ms : null;
+}
+
+function parseLoss(text: string): number | null {
+  const percent = Number(/^(\d+(?:\.\d+)?)%$/.exec(text === "0" ? "0%" : toHalfWidth(text))?.[1]);
+  return percent <= 100 ? percent / 100 : null;
+}
+
+export const timingConditionsOf = (given: GivenValues): TimingConditions => ({
+  rttMs: required(given, "rtt", parseDelay),
+  jitterMs: required(given, "jitter", parseDelay),
+  loss: required(given, "loss", parseLoss),
+  syncMs: required(given, "sync", parseDelay),
+  pauseMs: Math.ceil(required(given, "pause", parseDelay)),
+  pauseEveryMs: required(given, "pause-every", durationWithin(1000, WAIT_MS_MAX)),
+});
+
+const listOf =
+  <Item>(parse: (text: string) => Item | null) =>
+  (text: string): Item[] | null => {
+    const items = [...new Set(toHalfWidth(text).split(","))].map((item) => parse(item.trim()));
+    return items.length <= LIST_MAX && items.every((item) => item !== null) ? items : null;
+  };
+
+/** A single time stands for the range up to twice as much. */
+function parseTimeout(text: string): DurationRange | null {
+  const ms = parseWaitMs(text);
+  const range = parseTimeoutRange(ms === null ? text : `${ms}-${2 * ms}`);
+  return range !== null && range.minMs < range.maxMs ? range : null;
+}
+
+/**
+ * Returns every combination of the timeouts, heartbeats and leases that a node would accept.
+ * @throws UsageError if a given value is part of no such combination
+ */
+export function settingsToTry(given: GivenValues, conditions: TimingConditions): TimingSetting[] {
+  const timeouts = optionalFlag(given, "election-timeout", listOf(parseTimeout));
+  const heartbeats = optionalFlag(given, "heartbeat", listOf(parseWaitMs));
+  const leases = optionalFlag(given, "lease", listOf(parseWaitMs));
+  const combinations = ({ minMs, maxMs }: DurationRange): TimingSetting[] =>
+    (heartbeats ?? heartbeatsToTry({ minMs, maxMs }))
+      .flatMap((heartbeatMs) => (leases ?? [defaultLeaseMs(minMs)]).map((leaseMs) => ({ heartbeatMs, leaseMs })))
+      .filter(({ heartbeatMs, leaseMs }) => 3 * heartbeatMs <= minMs && leaseMs < minMs)
+      .map((rest) => ({ electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs, ...rest }));
+  const ranges = timeouts ?? timeoutsToTry(conditions);
+  const longestMs = Math.max(...ranges.map(({ minMs }) => minMs));
+  const unused = {
+    heartbeat: heartbeats?.find((ms) => 3 * ms > longestMs),
+    lease: leases?.find((ms) => ms >= longestMs),
+    "election-timeout": timeouts?.find((range) => combinations(range).length === 0)?.minMs,
+  };
+  for (const [option, ms] of Object.entries(unused))
+    if (ms !== undefined) throw new UsageError({ type: "badValue", option, value: `${ms}ms` });
+  return ranges.flatMap(combinations);
+}

@@ -1,0 +1,161 @@
+/** `graft timing`: simulates election timeouts and heartbeats on a described network, recommends one, and checks it on live nodes. */
+
+import { once } from "node:events";
+import { mkdir, writeFile } from "node:fs/promises";
+import { availableParallelism } from "node:os";
+import { join } from "node:path";
+import { formatSpan } from "../../../i18n/format.ts";
+import { printable } from "../../../i18n/text-width.ts";
+import { recommendTiming } from "../../../lab/timing/choice.ts";
+import type { TimingSetting } from "../../../lab/timing/conditions.ts";
+import type { TimingResult, TimingTask } from "../../../lab/timing/measure.ts";
+import { invalidOption, reasonOf } from "../../../lib/errors.ts";
+import { fileName, optionalFlag, required, wholeNumber } from "../../args/arguments.ts";
+import { durationWithin } from "../../args/duration.ts";
+import { type CommandRun, defineCommand } from "../../define-command.ts";
+import { ProgressBar } from "../../terminal/progress-bar.ts";
+import { stopSignal, thisProcess } from "../../this-process.ts";
+import { conditionFlags, settingsToTry, timingConditionsOf, timingFlag } from "./arguments.ts";
+import { timingChart } from "./chart.ts";
+import { liveVerdictOf, timingFlagsOf, timingOptionsOf, timingTable } from "./report.ts";
+import { timingText, timingTranslator } from "./text.ts";
+
+interface Sweep {
+  readonly settings: readonly TimingSetting[];
+  readonly simulated: Omit<TimingTask, "setting">;
+  readonly live: Pick<TimingTask, "durationMs" | "trials">;
+  readonly threads: number;
+  readonly out: string | null;
+}
+
+interface SweepRun extends CommandRun {
+  readonly signal: AbortSignal;
+  readonly progress: ProgressBar;
+}
+
+const parseWatchTime = durationWithin(1000, 24 * 3_600_000);
+
+export const TIMING_COMMAND = defineCommand({
+  name: "graft timing",
+  summary: timingText("summary"),
+  intro: timingText("intro"),
+  flags: [
+    ...conditionFlags({ rtt: "1ms", pause: "100ms" }),
+    timingFlag("nodes", "N", "3", "nodes"),
+    timingFlag("election-timeout", "MIN-MAX,...", null, "timeouts"),
+    timingFlag("heartbeat", "TIME,...", null, "heartbeats"),
+    timingFlag("lease", "TIME,...", null, "leases"),
+    timingFlag("duration", "TIME", "1h", "duration"),
+    timingFlag("trials", "N", "100", "trials"),
+    timingFlag("live-duration", "TIME", "15s", "duration"),
+    timingFlag("live-trials", "N", "9", "liveTrials"),
+    timingFlag("threads", "N", null, "threads"),
+    timingFlag("out", "DIR", null, "folder"),
+  ],
+  examples: [["--rtt 80ms --sync 20ms", timingText("example")]],
+  exit: timingText("exit"),
+  settingsOf({ given }): Sweep {
+    const conditions = timingConditionsOf(given);
+    return {
+      settings: settingsToTry(given, conditions),
+      simulated: {
+        nodes: required(given, "nodes", wholeNumber(3, 9)),
+        conditions,
+        durationMs: required(given, "duration", parseWatchTime),
+        trials: required(given, "trials", wholeNumber(1, 10_000)),
+      },
+      live: {
+        durationMs: required(given, "live-duration", parseWatchTime),
+        trials: required(given, "live-trials", wholeNumber(given.has("live-duration") ? 1 : 0, 1000)),
+      },
+      threads: optionalFlag(given, "threads", wholeNumber(1, 256)) ?? availableParallelism(),
+      out: optionalFlag(given, "out", fileName),
+    };
+  },
+  async perform(run, sweep, environment) {
+    const { out } = sweep;
+    if (out !== null)
+      await mkdir(out, { recursive: true }).catch((error: unknown) => {
+        throw invalidOption("--out", out, `a folder that can be created (${reasonOf(error)})`);
+      });
+    const signal = stopSignal();
+    const progress = new ProgressBar(environment.stderr, environment.nowMs);
+    try {
+      return await runSweep({ ...run, signal, progress }, sweep);
+    } catch (error) {
+      progress.clear();
+      if (signal.aborted) return 130;
+      throw error;
+    }
+  },
+  processEnvironment: () => thisProcess,
+});
+
+async function runSweep(run: SweepRun, sweep: Sweep): Promise<number> {
+  const translate = timingTranslator(run.language);
+  const { nodes, conditions, durationMs } = sweep.simulated;
+  const loss = Number((conditions.loss * 100).toFixed(6));
+  run.print(translate("conditions", { ...conditions, nodes, loss, every: formatSpan(conditions.pauseEveryMs) }));
+  const results = await simulateAll(run, sweep);
+  run.print(`\n${translate("simulated", { duration: formatSpan(durationMs) })}\n${timingTable(translate, results)}\n`);
+  run.signal.throwIfAborted();
+  const best = recommendTiming(results);
+  const live = best === null || sweep.live.trials === 0 ? null : await checkLive(run, sweep, best);
+  const flags = best && timingFlagsOf(best.setting);
+  const report = { ...sweep.simulated, results, recommended: best, live, flags };
+  if (sweep.out !== null) {
+    const [json, svg] = [join(sweep.out, "timing.json"), join(sweep.out, "timing.svg")];
+    await writeFile(json, `${JSON.stringify({ format: 1, ...report })}\n`);
+    await writeFile(svg, timingChart(translate, results, best));
+    run.print(`${translate("written", { json: printable(json), svg: printable(svg) })}\n`);
+  }
+  run.emitJson("timing", report);
+  run.print(`${translate("rule")}\n`);
+  if (best === null) run.print(translate("none"));
+  else
+    run.print(translate("recommended", { options: timingOptionsOf(best.setting), flags: timingFlagsOf(best.setting) }));
+  return best === null || live?.isStable === false ? 3 : 0;
+}
+
+/** After an interruption, it returns the results so far. */
+async function simulateAll(
+  { language, signal, progress }: SweepRun,
+  { settings, simulated, threads }: Sweep,
+): Promise<TimingResult[]> {
+  const { simulationPool } = await import("../../../lab/simulator/pool.ts");
+  const pool = simulationPool<TimingTask, TimingResult>(Math.min(threads, settings.length));
+  const results = new Map<TimingSetting, TimingResult>();
+  const beganMs = performance.now();
+  const show = (): void => {
+    const label = timingText("simulating", { done: results.size, count: settings.length })(language);
+    progress.showText(label, formatSpan(performance.now() - beganMs));
+  };
+  const timer = setInterval(show, 200);
+  const simulate = async (setting: TimingSetting) =>
+    results.set(setting, await pool.run({ ...simulated, setting }, { name: "simulateTiming" }));
+  try {
+    await Promise.race([Promise.all(settings.map(simulate)), signal.aborted || once(signal, "abort")]);
+    return settings.flatMap((setting) => results.get(setting) ?? []);
+  } finally {
+    clearInterval(timer);
+    progress.clear();
+    await pool.destroy();
+  }
+}
+
+async function checkLive(
+  run: SweepRun,
+  sweep: Sweep,
+  best: TimingResult,
+): Promise<TimingResult & { readonly verdict: string }> {
+  const translate = timingTranslator(run.language);
+  const { measureLive } = await import("../../../lab/timing/live.ts");
+  const show = (share: number): void => run.progress.showText(translate("checking"), `${Math.floor(share * 100)}%`);
+  show(0);
+  const live = await measureLive({ ...sweep.simulated, ...sweep.live, setting: best.setting }, run.signal, show);
+  run.progress.clear();
+  const verdict = liveVerdictOf(best, live);
+  run.print(translate("live", { duration: formatSpan(live.watchedMs) }));
+  run.print(`${timingTable(translate, [live])}\n${translate(`live.${verdict}`)}\n`);
+  return { ...live, verdict };
+}

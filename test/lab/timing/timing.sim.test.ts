@@ -1,0 +1,48 @@
+/** The simulated measurement of a timing follows the network that it is given, and the rule picks from the results. */
+import { expect, test } from "vitest";
+import { simulateTiming } from "../../../src/lab/simulator/timing-run.ts";
+import { recommendTiming } from "../../../src/lab/timing/choice.ts";
+import type { TimingConditions } from "../../../src/lab/timing/conditions.ts";
+
+const setting = { electionTimeoutMinMs: 500, electionTimeoutMaxMs: 1000, heartbeatMs: 100, leaseMs: 300 };
+const PERFECT = { rttMs: 0, jitterMs: 0, loss: 0, syncMs: 0, pauseMs: 0, pauseEveryMs: 3000 };
+const measure = (conditions: Partial<TimingConditions>) =>
+  simulateTiming({ nodes: 3, setting, conditions: { ...PERFECT, ...conditions }, durationMs: 20_000, trials: 3 });
+
+test("a crash costs a round trip and a sync, a pause costs a timeout, and an idle cluster sends only heartbeats", async () => {
+  const result = await measure({ rttMs: 80, syncMs: 20 });
+  expect(result).toMatchObject({ isStable: true, leaseShare: 1, falseElectionsPerHour: 0, watchedMs: 20_000 });
+  expect(result.crash.p50).toBeGreaterThan(100);
+  expect(result.crash.p50).toBeLessThan(160);
+  expect(result.pause.p50).toBeGreaterThan(500);
+  expect(result.idleMessagesPerSecond).toBeCloseTo(40, 0);
+});
+
+test("a round trip that leaves the lease too little time keeps the leader, but is not stable", async () => {
+  const result = await measure({ rttMs: 244 });
+  expect(result).toMatchObject({ isStable: false, falseElectionsPerHour: 0 });
+  // Each round's lease lasts 294 ms from its sending, which leaves 50 ms of every 100.
+  expect(result.leaseShare).toBeCloseTo(0.5, 1);
+});
+
+test("pauses beyond the timeout cause false elections", async () => {
+  expect((await measure({ pauseMs: 1200 })).falseElectionsPerHour).toBeGreaterThan(0);
+});
+
+test("a network that loses everything has no failover and no recommendation", async () => {
+  const result = await measure({ loss: 1 });
+  expect(result).toMatchObject({ leaseShare: 0, crash: { n: 0, p50: null } });
+  expect(recommendTiming([result])).toBeNull();
+});
+
+test("of the stable settings that are about the fastest, the one with the fewest messages is recommended", async () => {
+  const base = await measure({});
+  const resultOf = (p50: number, idleMessagesPerSecond: number, isStable = true) => ({
+    ...base,
+    pause: { ...base.pause, p50 },
+    idleMessagesPerSecond,
+    isStable,
+  });
+  const results = [resultOf(100, 1, false), resultOf(500, 80), resultOf(540, 40), resultOf(560, 20)];
+  expect(recommendTiming(results)).toBe(results[2]);
+});
