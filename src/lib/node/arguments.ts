@@ -5,6 +5,7 @@
  * INVALID_OPTION, which names the argument, its value and what is allowed.
  */
 
+import { MessageChannel } from "node:worker_threads";
 import { invalidOption, isRecord } from "../errors.ts";
 import { checkOptionNames } from "../platform/unknown-options.ts";
 import type { MemberChange } from "../raft/core/event.ts";
@@ -34,10 +35,14 @@ export function signalOf(
 }
 
 export function checkTransferable(option: string, value: unknown): void {
+  // `structuredClone` makes the same copy, but jsdom lacks it.
+  const { port1 } = new MessageChannel();
   try {
-    structuredClone(value);
+    port1.postMessage(value);
   } catch {
     throw invalidOption(option, value, "plain values without functions, because they are copied to a worker thread");
+  } finally {
+    port1.close();
   }
 }
 
