@@ -63,7 +63,7 @@ export abstract class ClientLink implements NatsLink {
   publish(subject: string, bytes: Uint8Array, reply?: string): boolean {
     if (!this.isUp) return false;
     if (bytes.length > this.payloadBytesMax) return this.#refuseTooLarge(subject);
-    this.#client.publish(subject, bytes, reply === undefined ? undefined : { reply });
+    this.#client.publish(subject, asPayload(bytes), reply === undefined ? undefined : { reply });
     return true;
   }
 
@@ -249,3 +249,7 @@ class NatsFrame implements LinkFrame {
     }
   }
 }
+
+/** The NATS client checks a payload with `instanceof`, which a Buffer fails in the context of Jest's jsdom. */
+const asPayload = (bytes: ArrayBufferView): Uint8Array =>
+  bytes instanceof Uint8Array ? bytes : new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength);
