@@ -30,6 +30,33 @@ groups:
         annotations:
           summary: "{{ $labels.member }} is short of memory, so the store of {{ $labels.job }} refuses to grow."
 
+      - alert: GraftDiskHung
+        expr: max by (job, member) (graft_alarm{type="diskHung"}) == 1
+        labels: { severity: critical }
+        annotations:
+          summary: "The disk of {{ $labels.member }} hangs."
+
+      - alert: GraftDiskSlowAlarm
+        expr: max by (job, member) (graft_alarm{type="diskSlow"}) == 1
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "The syncs of {{ $labels.member }} keep taking more than 100 ms."
+
+      - alert: GraftLeaseTooShort
+        expr: max by (job, member) (graft_alarm{type="leaseTooShort"}) == 1
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "The round trip of {{ $labels.member }} is too long for its lease. graft status gives timeouts that work."
+
+      - alert: GraftCommandsQueued
+        expr: max by (job, member) (graft_alarm{type="commandsQueued"}) == 1
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "Commands wait for seconds on {{ $labels.member }}."
+
       - alert: GraftNodeDown
         expr: up{job=~"graft.*"} == 0 or graft_live == 0
         for: 1m

@@ -39,6 +39,10 @@ tests:
       - { series: 'graft_diverged_index{job="graft",instance="a",member="n3"}', values: 12345678x40 }
       - { series: 'graft_diverged_index{job="graft",instance="b",member="n3"}', values: 12345678x40 }
       - { series: 'graft_alarm{job="graft",instance="a",type="diskFull",member="n1"}', values: 1x40 }
+      - { series: 'graft_alarm{job="graft",instance="a",type="diskHung",member="n1"}', values: 1x40 }
+      - { series: 'graft_alarm{job="graft",instance="a",type="diskSlow",member="n1"}', values: 1x40 }
+      - { series: 'graft_alarm{job="graft",instance="a",type="leaseTooShort",member="n1"}', values: 1x40 }
+      - { series: 'graft_alarm{job="graft",instance="a",type="commandsQueued",member="n1"}', values: 1x40 }
       - { series: 'graft_alarm{job="graft",instance="a",type="memory",member="n2"}', values: 1x40 }
       - { series: 'graft_alarm{job="graft",instance="b",type="memory",member="n2"}', values: 1x40 }
       - { series: 'graft_memory_budget_ratio{job="graft",instance="a"}', values: 0.85x40 }
@@ -57,6 +61,10 @@ tests:
           - { value: 1, labels: '{alertname="GraftNoLeader"}' }
           - { value: 1, labels: '{alertname="GraftReplicaDiverged",member="n3"}' }
           - { value: 1, labels: '{alertname="GraftDiskFull",member="n1"}' }
+          - { value: 1, labels: '{alertname="GraftDiskHung",member="n1"}' }
+          - { value: 1, labels: '{alertname="GraftDiskSlowAlarm",member="n1"}' }
+          - { value: 1, labels: '{alertname="GraftLeaseTooShort",member="n1"}' }
+          - { value: 1, labels: '{alertname="GraftCommandsQueued",member="n1"}' }
           - { value: 1, labels: '{alertname="GraftNodeDown",instance="b"}' }
           - { value: 1, labels: '{alertname="GraftNodeDown",instance="c"}' }
           - { value: 1, labels: '{alertname="GraftMemberMissing"}' }

@@ -17,7 +17,7 @@ import {
   timingOf,
   wholeNumber,
 } from "./arguments.ts";
-import { parseDuration } from "./duration.ts";
+import { parseDuration, parseWaitMs } from "./duration.ts";
 import type { EnvVars } from "./env-vars.ts";
 import { CLUSTER_SIZE_MAX, type Flag, sharedFlags, valueFlag } from "./flags.ts";
 import { parseLimitValue } from "./limit-values.ts";
@@ -52,14 +52,20 @@ export interface RaftSettings extends SharedRaftSettings {
   /** Whether to join an existing cluster and never form a new one. */
   readonly join: boolean;
   readonly memoryLimitBytes?: number;
+  readonly leaseMs?: number;
+  readonly priority?: number;
 }
 
 export type NodeInvocation = Invocation<NodeCommandSettings>;
+
+const PRIORITY_MAX = 1_000_000;
 
 const JOIN: Flag = { name: "join", value: null, default: null };
 
 const RAFT_FLAGS = [
   JOIN,
+  valueFlag("lease", "TIME"),
+  valueFlag("priority", "N", "0"),
   valueFlag("listen", "HOST:PORT"),
   valueFlag("memory-limit", "SIZE"),
   ...sharedFlags("cluster-key-file", "state-machine", "snapshot-every", "feature-level", "record", "log-level"),
@@ -104,6 +110,8 @@ function settingsOf(given: GivenValues, env: EnvVars): NodeCommandSettings {
 const raftSettingsOf = (given: GivenValues): RaftSettings => ({
   join: given.has("join"),
   ...(given.has("memory-limit") ? { memoryLimitBytes: required(given, "memory-limit", parseMemoryLimit) } : {}),
+  ...(given.has("lease") && { leaseMs: required(given, "lease", leaseWithin(timingOf(given))) }),
+  ...(given.has("priority") && { priority: required(given, "priority", wholeNumber(0, PRIORITY_MAX)) }),
   ...sharedRaftSettingsOf(given),
 });
 
@@ -111,6 +119,13 @@ function parseMemoryLimit(text: string): number | null {
   const bytes = parseLimitValue("memoryLimitBytes", text) ?? 0;
   return Number.isSafeInteger(bytes) && bytes >= MEMORY_LIMIT_BYTES_MIN ? bytes : null;
 }
+
+const leaseWithin =
+  ({ electionTimeoutMinMs }: Timing) =>
+  (text: string): number | null => {
+    const leaseMs = /^0(m?s)?$/.test(text) ? 0 : parseWaitMs(text);
+    return leaseMs !== null && leaseMs < electionTimeoutMinMs ? leaseMs : null;
+  };
 
 function noneOfRaft(given: GivenValues): null {
   for (const { name } of RAFT_FLAGS)

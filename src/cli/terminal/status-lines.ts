@@ -1,6 +1,6 @@
 /** Describes the status of a cluster for people: the verdict, a table of the nodes, the store, the last leader change and the alarms. */
 import { STATUS_EN } from "../../i18n/en/status.ts";
-import { formatBytes, formatTime } from "../../i18n/format.ts";
+import { formatBytes, formatSpan, formatTime } from "../../i18n/format.ts";
 import type { Language } from "../../i18n/language.ts";
 import { createTranslator, translatorFor } from "../../i18n/messages.ts";
 import { printable, tableLines } from "../../i18n/text-width.ts";
@@ -104,6 +104,15 @@ function alarmText({ type, node, values, message }: Alarm, language: Language): 
       node: node ?? "",
       others: values.differsFrom ?? "",
       index: values.index ?? "",
+    });
+  if (type === "diskSlow" || type === "diskHung" || type === "commandsQueued")
+    return translate(`alarm.${type}`, { node: node ?? "", time: formatSpan(Number(values.syncMs ?? values.waitMs)) });
+  if (type === "leaseTooShort")
+    return translate("alarm.leaseTooShort", {
+      node: node ?? "",
+      lease: formatSpan(Number(values.leaseMs)),
+      time: formatSpan(Number(values.roundTripMs)),
+      flags: `--lease ${values.advisedLeaseMs} --election-timeout ${values.advisedTimeoutMinMs}-${values.advisedTimeoutMaxMs}`,
     });
   // A node of a later version may raise other alarms.
   return message;

@@ -45,6 +45,8 @@ export const EN = {
   "allowed.broker": "embedded or nats-server",
   "allowed.data": "a folder",
   "allowed.election-timeout": "MIN-MAX, each from 3ms to 1h, as in 500ms-1s, or 500-1000 in milliseconds",
+  "allowed.lease": "a time below the shortest election timeout, as in 400ms, or 0 for no lease",
+  "allowed.priority": "a whole number from 0 to 1000000",
   "allowed.heartbeat": "a time from 1ms to 1h, as in 50ms or 1.5s, or 50 in milliseconds",
   "allowed.scenario": "a file",
   "allowed.trace": "a file",
@@ -84,6 +86,8 @@ export const EN = {
   "help.broker": "broker to start without --nats; nats-server runs the one on PATH",
   "help.data": "keep the nodes' data here, and start the cluster again from it (default: a temporary folder)",
   "help.election-timeout": "range of election timeouts, such as 500ms-1s; numbers alone are ms",
+  "help.lease": "length of the leader's lease, the same on all nodes; without it, 60% of the shortest election timeout",
+  "help.priority": "leadership moves to the caught-up node with the highest priority",
   "help.heartbeat":
     "heartbeat interval, such as 50ms, at most a third of the shortest election timeout; a number alone is ms",
   "help.feature-level":
@@ -418,7 +422,8 @@ export const EN = {
   "error.successorDiskFull": "{node} did not take over leadership, because its disk is full.",
   "error.successorReplaying":
     "the successor is still replaying its log, so the leader has not changed. Try again later.",
-  "error.successorSilent": "{node} did not take over leadership in time: it does not answer, or its disk is full.",
+  "error.successorSilent":
+    "{node} did not take over leadership in time: it does not answer, or its disk is full or too slow.",
   "error.memberDataLost":
     "{node} is a member of the cluster {cluster} ({members}), but its data is gone: its data folder is empty. If the data still exists, for example on a volume that is not mounted, start the node on it. Otherwise start the node with --join while a majority of the members runs; it then gets the data from them. If this is meant to be an additional node, give it its own --id as well.",
   "error.fullAndSupervised":

@@ -38,6 +38,7 @@ export const STATUS_EN = {
   "node.notMember": "not a member",
   "node.noLeader": "not in touch with a leader",
   "node.catchingUp": "catching up",
+  "node.diskHung": "its disk hangs",
   "node.stopping": "stopping",
   "node.stopped": "stopped",
   "node.unresponsive": "unresponsive",
@@ -58,6 +59,14 @@ export const STATUS_EN = {
   "memory.unguarded": "Below feature level {level} nothing keeps the node from running out of memory.",
   alarm: "ALARM: {text}",
   "alarm.diskFull": "the disk of {node} is full. Free some space there.",
+  "alarm.diskSlow":
+    "the disk of {node} is slow: a sync has taken {time}. Check whether its volume is throttled or shared.",
+  "alarm.diskHung":
+    "the disk of {node} hangs: a sync has not ended within {time}. Repair its volume, or replace the node.",
+  "alarm.leaseTooShort":
+    "the leader's lease of {lease} keeps lapsing, because a majority takes {time} to answer {node}. Restart the nodes one at a time with: {flags}",
+  "alarm.commandsQueued":
+    "commands wait {time} for their turn on {node}, because the clients send more than the cluster commits. graft clients shows their load.",
   "alarm.quota":
     "the namespace {namespace} has nearly reached its quota. Delete keys, or run: graft limits set --namespace {namespace} storeBytes=SIZE",
   "alarm.permissions":

@@ -45,6 +45,8 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "allowed.broker": " embedded 或 nats-server",
   "allowed.data": "一个目录",
   "allowed.election-timeout": "“最小值-最大值”，均在 3ms 到 1h 之间，例如 500ms-1s，或以毫秒计的 500-1000",
+  "allowed.lease": "短于最短选举超时的时长，例如 400ms；0 表示不使用租约",
+  "allowed.priority": " 0 到 1000000 之间的整数",
   "allowed.heartbeat": " 1ms 到 1h 之间的时长，例如 50ms、1.5s，或以毫秒计的 50",
   "allowed.scenario": "一个文件",
   "allowed.trace": "一个文件",
@@ -83,6 +85,8 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "help.broker": "没有 --nats 时启动哪一种；nats-server 指 PATH 上的程序",
   "help.data": "数据保存目录，下次启动时集群由此恢复（默认用临时目录，退出时删除）",
   "help.election-timeout": "选举超时的范围，例如 500ms-1s；不带单位时按毫秒计",
+  "help.lease": "领导者租约的时长，所有节点须一致；不指定时为最短选举超时的 60%",
+  "help.priority": "领导权会移交给已追上日志且优先级最高的节点",
   "help.heartbeat": "心跳间隔，例如 50ms，不超过最短选举超时的三分之一；不带单位时按毫秒计",
   "help.feature-level": "节点接受的最高特性级别；设为 2 可保留回退到 0.2 版的余地，设为 1 则可回退到 0.1 版",
   "help.state-machine": "导出自定义状态机的模块（见 docs/zh/state-machines.md）",
@@ -383,7 +387,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "error.notTakenOver": "没有其他节点及时接过领导权；领导者可能没有变。",
   "error.successorDiskFull": "{node} 没有接过领导权：它的磁盘已满。",
   "error.successorReplaying": "继任者还在重放日志，领导者没有变更；请稍后再试。",
-  "error.successorSilent": "{node} 没有及时接过领导权：它没有应答，或者磁盘已满。",
+  "error.successorSilent": "{node} 没有及时接过领导权：它没有应答，或者磁盘已满或太慢。",
   "error.memberDataLost":
     "{node} 是集群 {cluster} 的成员（{members}），但它的数据已经丢失：数据目录是空的。如果数据还在（例如只是存储卷没有挂载），请用原来的数据启动；否则请在多数成员运行时加上 --join 启动，它会从其他成员取回数据。如果本意是新增一个节点，还要用 --id 另取一个编号。",
   "error.fullAndSupervised":

@@ -35,6 +35,7 @@ export const STATUS_ZH = {
   "node.notMember": "不是成员",
   "node.noLeader": "联系不上领导者",
   "node.catchingUp": "正在追赶",
+  "node.diskHung": "磁盘卡死",
   "node.stopping": "正在停止",
   "node.stopped": "已停止",
   "node.unresponsive": "无响应",
@@ -53,6 +54,12 @@ export const STATUS_ZH = {
   "memory.unguarded": "特性级别低于 {level} 时，没有机制能防止该节点耗尽内存。",
   alarm: "告警：{text}",
   "alarm.diskFull": "{node} 的磁盘已满。请释放该节点的磁盘空间。",
+  "alarm.diskSlow": "{node} 的磁盘很慢：一次同步已耗时 {time}。请检查它的存储卷是否被限流或与其他程序共用。",
+  "alarm.diskHung": "{node} 的磁盘卡死：一次同步过了 {time} 仍未结束。请修复它的存储卷，或替换该节点。",
+  "alarm.leaseTooShort":
+    "多数节点要 {time} 才能应答 {node}，导致领导者 {lease} 的租约反复失效。请用以下参数逐个重启节点：{flags}",
+  "alarm.commandsQueued":
+    "客户端的写入超过了集群的提交能力，命令在 {node} 上要排队 {time}。可用 graft clients 查看各客户端的负载。",
   "alarm.quota":
     "命名空间 {namespace} 即将达到配额。请删除一些键，或运行：graft limits set --namespace {namespace} storeBytes=SIZE",
   "alarm.permissions": "已有命名空间，但其客户端无法访问领导者。请更新 NATS 服务器的配置。",

@@ -10,6 +10,7 @@ import { MeteredListener } from "../operations/diagnostics/metrics/metered-liste
 import { startNatsService } from "../operations/diagnostics/metrics/micro-service.ts";
 import { FlightRecorder } from "../operations/diagnostics/recorder/flight-recorder.ts";
 import { saveAs, saveInFolder } from "../operations/diagnostics/recorder/recording-file.ts";
+import { SlownessMonitor } from "../operations/diagnostics/slowness.ts";
 import { Tracing } from "../operations/diagnostics/trace/tracing.ts";
 import { createViewer } from "../operations/diagnostics/trace/viewer.ts";
 import { lastPosition } from "../raft/core/log.ts";
@@ -78,6 +79,12 @@ export function assembleDriver(
   });
   const tracing = new Tracing(state, viewer);
   environment.onTracing?.(tracing);
+  const slowness = new SlownessMonitor({
+    state,
+    log,
+    commandWaitMs: () => node.inspector.listener?.commandWaitMs ?? 0,
+  });
+  node.inspector.addAlarmSource(() => slowness.alarms);
   const driver = new Driver({
     state,
     identity: { clusterName, clusterId, nodeId, incarnation },
@@ -114,6 +121,7 @@ export function assembleDriver(
       store: node.store,
     },
     tracer: tracing,
+    afterDrain: (nowMs, isDiskFull) => slowness.poll(nowMs, isDiskFull),
     snapshotEvery,
     ...(sizes.chunkBytes === undefined ? {} : { chunkBytesMax: sizes.chunkBytes }),
     clock: environment.clock,

@@ -52,7 +52,7 @@ export class NodeInspector {
   readonly metrics: NodeMetrics;
   running: RunningParts | null = null;
   coordinator: StoreCoordinator | null = null;
-  listener: Pick<NatsClientListener, "load" | "useOfLease"> | null = null;
+  listener: Pick<NatsClientListener, "load" | "commandWaitMs" | "useOfLease"> | null = null;
   waitingFor: FormationWait | null = null;
   readonly #deps: InspectorDeps;
   readonly #alarmSources: (() => readonly Alarm[])[] = [];
@@ -94,7 +94,7 @@ export class NodeInspector {
     const own = ownAlarms(report, namespaces, this.#deps.store.memoryAlarm);
     const alarms = [...own, ...this.#alarmSources.flatMap((source) => source())];
     const memory = running.memory();
-    const notReady = whyNotReady(running.state, report);
+    const notReady = whyNotReady(running.state, report, alarms);
     return { ...known, notReady, report, waitingFor: null, alarms, ...(memory && { memory }) };
   }
 }
@@ -106,16 +106,21 @@ export class NodeInspector {
 export function whyNotReady(
   state: ServerState,
   { role, leader, lastContactMs }: Pick<NodeReport, "role" | "leader" | "lastContactMs">,
+  alarms: readonly Alarm[] = [],
 ): NotReadyReason | null {
   if (role === "stopped") return "stopped";
   if (!state.connected) return "disconnected";
   const configuration = configurationIn(state);
   if (!allMembers(configuration).some((member) => sameMember(member, state.self))) return "notMember";
+  if (alarms.some(({ type }) => type === "diskHung")) return "diskHung";
   if (leader === null || lastContactMs === null || lastContactMs > state.timing.electionTimeoutMaxMs) return "noLeader";
   if (!isVoter(configuration, state.self)) return "catchingUp";
   // A new leader's commit index may be far too low until it has committed an entry of its own term (§8).
   if (termAt(state.log, state.appliedIndex) !== state.term) return "catchingUp";
-  return role === "leader" || state.applyLag?.isReplaying === false ? null : "catchingUp";
+  if (role === "leader") return null;
+  // The core excuses a lag that the disk causes, but a full disk will not catch up by itself.
+  const isStuck = applyLagOf(state) > 0 && alarms.some(({ type }) => type === "diskFull");
+  return state.applyLag?.isReplaying === false && !isStuck ? null : "catchingUp";
 }
 
 /** A follower that lacks entries has a low commit index of its own, so the leader's counts if the follower knows it. */

@@ -126,3 +126,19 @@ test("--listen takes a host and a port", () => {
   for (const text of ["9464", "localhost", "a:65536", "::1:80", "[a]:80", "http://a:80"])
     expect(parseListenAddress(text)).toBeNull();
 });
+
+test.each([
+  ["diskSlow", { syncMs: 800 }, "the disk of n1 is slow: a sync has taken 800 ms"],
+  ["diskHung", { syncMs: 30_000 }, "the disk of n1 hangs"],
+  ["commandsQueued", { waitMs: 2_500 }, "commands wait 2.5 s for their turn on n1"],
+  [
+    "leaseTooShort",
+    { roundTripMs: 200, leaseMs: 300, advisedLeaseMs: 500, advisedTimeoutMinMs: 750, advisedTimeoutMaxMs: 1500 },
+    "--lease 500 --election-timeout 750-1500",
+  ],
+])("the alarm %s says what slows the cluster", async (type, values, text) => {
+  const slow = statusOf("n1", {}, { alarms: [{ type, node: "n1", message: "", values }] });
+  const { fake, exitCode } = start({}, judged([slow, statusOf("n2"), statusOf("n3")]));
+  expect(await exitCode).toBe(3);
+  expect(fake.stdout.text).toContain(text);
+});

@@ -33,6 +33,15 @@ test("a leader whose disk is stuck steps down, and catches up after the disk is 
   await until(leader, (report) => report.leader === cluster.leader && report.commitIndex >= commitIndex);
 });
 
+test("a leader whose disk stays slow hands over, and the leader change names its disk", async () => {
+  const { cluster, leader, event, events, putMs } = await faultBench({ timing: STEADY });
+  const from = events.length;
+  await cluster.node(leader).disk("slow", { ms: 400 });
+  while (cluster.leader === leader) await putMs();
+  const explained = await event((one) => one.type === "why" && one.why.final && one.why.previous === leader, from);
+  expect(explained.why).toMatchObject({ cause: "diskStalled", blamed: [leader] });
+});
+
 test("a follower whose disk is full stops appending, and catches up once there is space", async () => {
   const { cluster, leader, followers, until, putMs } = await faultBench();
   const [one = nobody()] = followers;

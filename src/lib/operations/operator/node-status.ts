@@ -22,7 +22,17 @@ import type { Why, WhyCause } from "../diagnostics/leader-change/explain.ts";
 import { isFormationWait, isMemoryUsage, isReport, isWhy } from "./status-checks.ts";
 
 /** All types of alarms. */
-export const ALARM_TYPES = ["diskFull", "quota", "diverged", "memory", "permissions"] as const;
+export const ALARM_TYPES = [
+  "diskFull",
+  "quota",
+  "diverged",
+  "memory",
+  "permissions",
+  "diskSlow",
+  "diskHung",
+  "leaseTooShort",
+  "commandsQueued",
+] as const;
 
 /** A condition that needs an operator. Any alarm makes the cluster unhealthy. */
 export interface Alarm {
@@ -30,7 +40,8 @@ export interface Alarm {
    * `diskFull`: the disk of `node` is full. `quota`: the namespace `values.namespace` has reached 95% of its limit `storeBytes`.
    * `diverged`: the replica of `node` differs from those of other members, and `values.index` is the first index at which that was seen.
    * `memory`: `node` has used up its memory budget, so the built-in store refuses to grow. `permissions`: namespaces exist, but NATS does
-   * not let the leader `node` serve them.
+   * not let the leader `node` serve them. `diskSlow` and `diskHung`: a sync on `node` takes `values.syncMs`. `leaseTooShort`: the
+   * round trip of the leader `node` is too long for its lease. `commandsQueued`: commands wait `values.waitMs` for their turn.
    */
   readonly type: (typeof ALARM_TYPES)[number];
   /** The node that the alarm is about, which need not be the node that raised it. Null if it is about the whole cluster. */
@@ -56,6 +67,7 @@ export type NotReadyReason =
   | "notMember"
   | "noLeader"
   | "catchingUp"
+  | "diskHung"
   | "stopping"
   | "stopped"
   | "unresponsive";
@@ -113,7 +125,9 @@ export function encodeStatus(status: NodeStatus): Uint8Array {
   const why = status.lastLeaderChange;
   const isLater = why !== null && LATER_CAUSES.includes(why.cause);
   const lastLeaderChange = isLater ? { ...why, cause: "eventLoopBlocked", exactCause: why.cause } : why;
-  return Buffer.from(JSON.stringify({ type: "status", ...status, lastLeaderChange }));
+  // Released versions do not know this reason. `statusFrom` restores it from the alarm.
+  const notReady = status.notReady === "diskHung" ? "catchingUp" : status.notReady;
+  return Buffer.from(JSON.stringify({ type: "status", ...status, notReady, lastLeaderChange }));
 }
 
 function withExactCause({ exactCause, ...why }: Why & { readonly exactCause?: unknown }): Why {
@@ -152,5 +166,10 @@ const isStatus = shaped<NodeStatus>({
 export function statusFrom(bytes: Uint8Array): NodeStatus | null {
   const { type, ...status } = objectIn(bytes) ?? {};
   if (type !== "status" || !isStatus(status)) return null;
-  return { ...status, lastLeaderChange: status.lastLeaderChange && withExactCause(status.lastLeaderChange) };
+  const isHung = status.notReady === "catchingUp" && status.alarms.some((alarm) => alarm.type === "diskHung");
+  return {
+    ...status,
+    notReady: isHung ? "diskHung" : status.notReady,
+    lastLeaderChange: status.lastLeaderChange && withExactCause(status.lastLeaderChange),
+  };
 }

@@ -11,7 +11,6 @@
  * follower's send window allows.
  */
 import { entryBytes } from "./entry.ts";
-import { replaysVersion03 } from "./extensions/old-recordings.ts";
 import { dataAcknowledged, restartWindow, timeData } from "./extensions/send-window.ts";
 import { commitThrough, recordLeaderContact, resetElectionTimer } from "./follower.ts";
 import { compactTo, entryAt, resetTo, termAt } from "./log.ts";
@@ -35,7 +34,7 @@ export function snapshotSaved(turn: Turn, snapshot: SnapshotMeta): void {
   const before = state.log.base.index;
   const baseIndex = snapshot.last.index - trailingCount(state, snapshot.last.index);
   // A leader's snapshot can be ahead of its log on disk, and storage can drop only entries that it has.
-  compactTo(state.log, replaysVersion03(state) ? baseIndex : Math.min(baseIndex, state.log.durableIndex));
+  compactTo(state.log, Math.min(baseIndex, state.log.durableIndex));
   if (state.log.base.index > before) turn.effects.push({ type: "compactLog", base: state.log.base });
 }
 

@@ -72,6 +72,8 @@ export interface DriverDeps {
   readonly applyObserver?: ApplyObserver | undefined;
   /** If absent, the node neither measures its memory nor raises the memory alarm. */
   readonly memory?: MemoryGuardPorts | undefined;
+  /** Called after each batch of steps. */
+  readonly afterDrain?: (nowMs: number, isDiskFull: boolean) => void;
   /** Records each step of the core. If absent, nothing is recorded. */
   readonly recorder?: StepRecorder | undefined;
   /** Observes steps and messages for the dashboard. */

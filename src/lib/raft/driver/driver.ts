@@ -149,6 +149,7 @@ export class Driver {
       requests.expire(nowMs);
       this.#inbox.wakeAt(Math.min(state.wakeAtMs, requests.expiresAtMs, coordinator.wakeAtMs), nowMs);
       diskSpace.watch();
+      this.#deps.afterDrain?.(nowMs, diskSpace.full);
     });
   }
 

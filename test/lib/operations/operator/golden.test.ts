@@ -41,3 +41,11 @@ test("the replies to `backup` are understood", () => {
   ]);
   expect(decodeReply(ready)).toMatchObject({ type: "ready", dataCrc: 7, chunkBytesMax: 262_144 });
 });
+
+test("a hung disk reaches released versions as a reason that they know", () => {
+  const alarms = [{ type: "diskHung", node: "n1", message: "", values: { syncMs: 30_000 } }] as const;
+  const status = statusOf("n1", {}, { notReady: "diskHung", alarms });
+  const bytes = encodeStatus(status);
+  expect(JSON.parse(Buffer.from(bytes).toString()).notReady).toBe("catchingUp");
+  expect(statusFrom(bytes)).toEqual(status);
+});

@@ -1,0 +1,133 @@
+/**
+ * Names what slows a node down: its disk, a round trip that is too long for the leader's lease, or queued commands.
+ * Each is an alarm, and is logged when it begins and when it ends. The monitor only reads the core's state.
+ */
+import type { Lease } from "../../raft/core/effect.ts";
+import { heartbeatIntervalMs } from "../../raft/core/extensions/lease.ts";
+import { HUNG_SYNC_MS, ownSyncMs, pendingSyncMs, SLOW_SYNC_MS } from "../../raft/core/extensions/sync-time.ts";
+import { configurationIn, type ServerState } from "../../raft/core/state.ts";
+import { heldLeaseMs, leaseMarginMs } from "../../raft/core/types.ts";
+import type { Logger } from "../../raft/ports/log.ts";
+import type { Alarm } from "../operator/node-status.ts";
+
+const SAMPLE_EVERY_MS = 100;
+
+/** An alarm is raised when RAISING_SAMPLES of the latest KEPT_SAMPLES are bad, and ends when none is. A spike raises none. */
+const KEPT_SAMPLES = 30;
+const RAISING_SAMPLES = 10;
+
+const COMMAND_WAIT_MS_MAX = 2_000;
+
+export interface SlownessDeps {
+  readonly state: ServerState;
+  readonly log: Logger;
+  /** Returns how long the oldest command has waited for its turn. */
+  readonly commandWaitMs: () => number;
+}
+
+export class SlownessMonitor {
+  readonly #deps: SlownessDeps;
+  readonly #disk: Condition;
+  readonly #lease: Condition;
+  readonly #queue: Condition;
+  #sampleAtMs = Number.NEGATIVE_INFINITY;
+  #lastLease: Lease | null = null;
+  /** How long a majority took to answer the heartbeat that last renewed the lease, or 0 without a lease. */
+  #roundTripMs = 0;
+
+  constructor(deps: SlownessDeps) {
+    const { state, log } = deps;
+    this.#deps = deps;
+    this.#disk = new Condition(log, (ms) => diskAlarm(state, ms));
+    this.#lease = new Condition(log, (ms) => leaseAlarm(state, ms));
+    this.#queue = new Condition(log, (ms) => queueAlarm(state, ms));
+  }
+
+  get alarms(): Alarm[] {
+    return [this.#disk, this.#lease, this.#queue].flatMap(({ alarm }) => alarm ?? []);
+  }
+
+  /** Call this after each batch of steps. Heartbeats cause enough of those, so the monitor needs no timer. */
+  poll(nowMs: number, isDiskFull: boolean): void {
+    const { state, commandWaitMs } = this.#deps;
+    if (state.lease !== this.#lastLease) this.#leaseChanged(nowMs);
+    if (nowMs < this.#sampleAtMs) return;
+    this.#sampleAtMs = nowMs + SAMPLE_EVERY_MS;
+    // A full disk confirms no write either, but it has its own alarm.
+    const isSyncing = !isDiskFull && pendingSyncMs(state, nowMs) > 0;
+    this.#disk.sample(isSyncing ? ownSyncMs(state, nowMs) : 0, SLOW_SYNC_MS);
+    this.#lease.sample(this.#roundTripMs, roundTripMsMax(state));
+    this.#queue.sample(commandWaitMs(), COMMAND_WAIT_MS_MAX);
+  }
+
+  #leaseChanged(nowMs: number): void {
+    const { state } = this.#deps;
+    const { lease } = state;
+    this.#lastLease = lease;
+    const sentAtMs = lease === null ? nowMs : lease.untilMs + lease.marginMs - heldLeaseMs(configurationIn(state));
+    this.#roundTripMs = nowMs - sentAtMs;
+  }
+}
+
+/** One measurement that may exceed its limit, and the alarm that it raises. */
+class Condition {
+  alarm: Alarm | null = null;
+  readonly #log: Logger;
+  readonly #describe: (ms: number) => Alarm;
+  /** The latest samples, with 0 in place of each good one. */
+  readonly #samples: number[] = [];
+
+  constructor(log: Logger, describe: (ms: number) => Alarm) {
+    this.#log = log;
+    this.#describe = describe;
+  }
+
+  sample(ms: number, limitMs: number): void {
+    if (this.#samples.push(ms > limitMs ? ms : 0) > KEPT_SAMPLES) this.#samples.shift();
+    if (ms <= limitMs && this.alarm === null) return;
+    const before = this.alarm;
+    const bad = this.#samples.filter((sample) => sample > 0);
+    const isRaised = bad.length >= (before === null ? RAISING_SAMPLES : 1);
+    const alarm = isRaised ? this.#describe(Math.round(Math.max(...bad))) : null;
+    this.alarm = alarm;
+    if (alarm?.type === before?.type) return;
+    if (alarm === null) this.#log.info({ alarm: before?.type }, `the alarm ${before?.type} has ended`);
+    else this.#log.warn({ alarm: alarm.type, ...alarm.values }, alarm.message);
+  }
+}
+
+/** With a longer round trip, a lease ends before the next heartbeat has renewed it. */
+function roundTripMsMax(state: ServerState): number {
+  const leaseMs = heldLeaseMs(configurationIn(state));
+  return leaseMs === 0 ? Number.POSITIVE_INFINITY : leaseMs - leaseMarginMs(leaseMs) - heartbeatIntervalMs(state);
+}
+
+function diskAlarm({ self: { id } }: ServerState, syncMs: number): Alarm {
+  const about = { node: id, values: { syncMs } };
+  return syncMs > HUNG_SYNC_MS
+    ? { type: "diskHung", ...about, message: `the disk of ${id} hangs: a sync has not ended within ${syncMs} ms` }
+    : { type: "diskSlow", ...about, message: `the disk of ${id} is slow: a sync has taken ${syncMs} ms` };
+}
+
+/** The advised lease holds a heartbeat interval and two round trips, and the timeouts leave half as much again. */
+function leaseAlarm(state: ServerState, roundTripMs: number): Alarm {
+  const { timing, self } = state;
+  const roundedUp = (ms: number): number => Math.ceil(ms / 50) * 50;
+  const leaseMs = heldLeaseMs(configurationIn(state));
+  const advisedLeaseMs = roundedUp(2 * roundTripMs + timing.heartbeatMs);
+  const advisedTimeoutMinMs = Math.max(timing.electionTimeoutMinMs, roundedUp(1.5 * advisedLeaseMs));
+  const advisedTimeoutMaxMs = Math.max(timing.electionTimeoutMaxMs, 2 * advisedTimeoutMinMs);
+  return {
+    type: "leaseTooShort",
+    node: self.id,
+    message: `the lease of ${leaseMs} ms keeps lapsing, because a majority takes ${roundTripMs} ms to answer the leader ${self.id}: give every node leaseMs ${advisedLeaseMs} and election timeouts of ${advisedTimeoutMinMs} to ${advisedTimeoutMaxMs} ms`,
+    values: { roundTripMs, leaseMs, advisedLeaseMs, advisedTimeoutMinMs, advisedTimeoutMaxMs },
+  };
+}
+
+const queueAlarm = ({ self: { id } }: ServerState, waitMs: number): Alarm => ({
+  type: "commandsQueued",
+  node: id,
+  message: `commands wait ${waitMs} ms for their turn on the leader ${id}: the clients send more than the cluster commits`,
+  values: { waitMs },
+});
