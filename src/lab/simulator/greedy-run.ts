@@ -35,7 +35,7 @@ export class GreedyRun extends LoadRun {
     const scale = rng.fork("scale");
     const load = { ...drawGreedyLoad(options.seed, rng.fork("load")), ...changes };
     const ttlMs = scale.pick(TTLS_MS);
-    super(options, { rng, scale, nodeRate: load.nodeRate, segmentBytesMax: 1_048_576 });
+    super(options, { rng, scale, nodeRate: load.nodeRate });
     this.#load = load;
     this.#ttlMs = ttlMs;
     this.#faultMs = options.faultMs ?? null;

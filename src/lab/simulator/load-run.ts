@@ -20,7 +20,13 @@ const CLUSTER = "sim";
 /** The default of a node with the default timeouts. */
 const LEASE_MS = 300;
 const SYNC_MS = [0.1, 5] as const;
-const SIZES = { segmentBytes: 262_144, batchEntries: 2_048, trailingEntries: TRAILING_ENTRIES, chunkBytes: 262_144 };
+const SIZES = {
+  segmentBytes: 262_144,
+  segmentBytesMax: 1_048_576,
+  batchEntries: 2_048,
+  trailingEntries: TRAILING_ENTRIES,
+  chunkBytes: 262_144,
+};
 const ELECTION_MS_MAX = 10_000;
 
 interface Site {
@@ -29,7 +35,6 @@ interface Site {
   readonly scale: Rng;
   /** The bandwidth of each node's line, in bytes per second. */
   readonly nodeRate: number;
-  readonly segmentBytesMax: number;
 }
 
 export abstract class LoadRun {
@@ -50,7 +55,7 @@ export abstract class LoadRun {
   readonly #broker: SimulatedBroker;
   #connections = 0;
 
-  constructor({ seed, nodes, onLine }: SimulationOptions, { rng, scale, nodeRate, segmentBytesMax }: Site) {
+  constructor({ seed, nodes, onLine }: SimulationOptions, { rng, scale, nodeRate }: Site) {
     const { loop, checkers } = this;
     const trace = new Trace(() => loop.nowMs, onLine ?? null);
     this.#seed = seed;
@@ -71,7 +76,7 @@ export abstract class LoadRun {
     });
     const surroundings = {
       ...{ loop, broker: this.#broker, checkers, trace, clusterName: CLUSTER, timing: DEFAULT_TIMING },
-      sizes: { ...SIZES, segmentBytesMax },
+      sizes: SIZES,
       snapshotEvery: 100_000,
       driftMax: 0.001,
       onSend: () => undefined,

@@ -7,7 +7,7 @@
  *     window = rate × (gain × base delay + targetMs)
  *
  * - The rate is the highest delivery rate of the last few round trips.
- * - The base delay is the shortest delay since the last probe. A longer path and a queue both make acknowledgements late, and only
+ * - The base delay is the delay of the last probe, until a much shorter one is seen. A longer path and a queue both make acknowledgements late, and only
  *   an empty path tells them apart. So a probe (BBR's ProbeRTT) lets the path drain, and then sends one message alone. Only a window
  *   that holds its sender back probes.
  *

@@ -24,7 +24,7 @@ export interface DegradedPlan {
 const HEALTHY: Episode = { slow: "nothing", of: "all", ms: 0 };
 
 /** A longer run has a lower rate, which keeps it cheap. */
-const PUTS_MAX = 700;
+const PUTS_MAX = 350;
 
 /** The time within which a leader with a slow disk has handed over, besides some of its syncs. */
 const HANDOVER_MS = 10_000;
@@ -40,8 +40,6 @@ const KINDS: readonly ((rng: Rng) => Episode)[] = [
   (rng) => ({ slow: "cpu", of: rng.pick(["all", "leader", "follower"] as const), ms: rng.between(30, 80) }),
   (rng) => ({ slow: "disk", of: "all", ms: rng.scaled(200, 5000), killsLeader: true }),
 ];
-
-export const EPISODE_KINDS = KINDS.length;
 
 /** What the episode adds to one commit of the best majority. A leader may keep its role with a disk that is only a little slow. */
 export function commitMs({ slow, of, ms }: Episode): number {
@@ -78,7 +76,7 @@ export function drawPlan(seed: number, rng: Rng): DegradedPlan {
   return {
     episodes,
     writers: rng.pick([1, 1, 2, 5]),
-    putsPerSecond: Math.ceil(PUTS_MAX / seconds),
-    valueBytes: rng.pick([100, 4000, 4000, 10_000]),
+    putsPerSecond: Math.max(2, Math.ceil(PUTS_MAX / seconds)),
+    valueBytes: rng.pick([100, 4000, 4000, 6000]),
   };
 }

@@ -7,7 +7,7 @@ export interface TimedCall {
   tookMs: number;
 }
 
-export interface Demand {
+interface Demand {
   readonly fromMs: number;
   readonly untilMs: number;
   readonly msMax: { readonly median: number; readonly longest: number };

@@ -15,15 +15,15 @@ import { progressProblem, type TimedCall } from "./progress.ts";
 
 const CLIENT_HOST = "clients";
 /** The lines carry 1 Gbit/s. */
-const SITE = { nodeRate: 125_000_000, segmentBytesMax: 8 * 1024 * 1024 };
+const NODE_RATE = 125_000_000;
 const WARM_UP_MS = 1000;
-const GET_INTERVAL_MS = 400;
+const GET_INTERVAL_MS = 500;
 const THROTTLING_PERIOD_MS = 100;
 /** Writers raise `callTimeoutMs` to this many syncs, as docs/load.md advises. */
 const SYNCS_PER_CALL_TIMEOUT = 6;
 
 export class DegradedRun extends LoadRun {
-  readonly puts: TimedCall[] = [];
+  readonly #puts: TimedCall[] = [];
   readonly #gets: TimedCall[] = [];
   readonly #plan: DegradedPlan;
   readonly #rng: Rng;
@@ -34,7 +34,7 @@ export class DegradedRun extends LoadRun {
   /** `changes` replaces parts of the plan that the seed draws. */
   constructor(options: SimulationOptions, changes: Partial<DegradedPlan> = {}) {
     const rng = new Rng(`degraded seed ${options.seed}`);
-    super(options, { rng, scale: rng.fork("scale"), ...SITE });
+    super(options, { rng, scale: rng.fork("scale"), nodeRate: NODE_RATE });
     this.#plan = { ...drawPlan(options.seed, rng.fork("plan")), ...changes };
     this.#rng = rng.fork("load");
   }
@@ -70,7 +70,7 @@ export class DegradedRun extends LoadRun {
     const value = new Uint8Array(valueBytes);
     for (const name of times(writers, (at) => `writer ${at + 1}`)) {
       const client = this.connect(CLIENT_HOST, this.newHost(), { callTimeoutMs });
-      this.#repeat(name, this.puts, (1000 * writers) / putsPerSecond, () => client.put(name, value));
+      this.#repeat(name, this.#puts, (1000 * writers) / putsPerSecond, () => client.put(name, value));
     }
   }
 
@@ -98,7 +98,7 @@ export class DegradedRun extends LoadRun {
     const period = { fromMs, untilMs: this.loop.nowMs };
     const getMs = episode.slow === "disk" ? 0 : commitMs(episode);
     const problem =
-      progressProblem(this.puts, { ...period, msMax: putMsMax(episode) }) ??
+      progressProblem(this.#puts, { ...period, msMax: putMsMax(episode) }) ??
       progressProblem(this.#gets, { ...period, msMax: { median: 3 * getMs + 50, longest: 5 * getMs + 400 } });
     if (problem !== null) this.report("progress", problem);
     // A disk that is slower than the others, or still busy with a slow sync, is a reason to hand over once.

@@ -1,7 +1,14 @@
 /** The leader's send window, step by step. `test/lib/raft/driver/slow-link.sim.test.ts` measures it over whole links. */
 import { expect, test } from "vitest";
 import type { Effect } from "../../../../src/lib/raft/core/effect.ts";
-import { WINDOW_BYTES_MAX } from "../../../../src/lib/raft/core/extensions/send-window.ts";
+import {
+  newWindow,
+  probeIdleLink,
+  WINDOW_BYTES_MAX,
+  WINDOW_BYTES_MIN,
+  windowBytes,
+} from "../../../../src/lib/raft/core/extensions/send-window.ts";
+import { IN_FLIGHT_MESSAGES_MAX, UNSTORED_MAX } from "../../../../src/lib/raft/core/progress.ts";
 import type { ServerState } from "../../../../src/lib/raft/core/state.ts";
 import {
   appendAck,
@@ -60,6 +67,26 @@ test("a late acknowledgement of entries does not shrink the window, because the 
   receiveFrom(state, b, 1, heartbeatAck(2, lastSent, matchIndex), heartbeatAtMs + 1);
   receiveFrom(state, b, 1, appendAck(lastSent), heartbeatAtMs + 8 * TIMING.heartbeatMs);
   expect(windowOfB(state)?.limitBytes).toBe(WINDOW_BYTES_MAX);
+});
+
+test("entries that wait only for the follower's disk leave the window, up to the limit of its memory", () => {
+  const { state, heartbeatAtMs, matchIndex, lastSent } = busyLeader();
+  propose(state, 12_000, heartbeatAtMs);
+  let received = lastSent;
+  for (let answers = 0; answers < IN_FLIGHT_MESSAGES_MAX; answers++)
+    received += entriesToB(receiveFrom(state, b, 1, heartbeatAck(2, received, matchIndex), heartbeatAtMs + 1)).length;
+  expect(((received - matchIndex) * COMMAND.length) / UNSTORED_MAX.bytes).toBeCloseTo(1, 1);
+});
+
+test("when all heartbeats take longer, the window is briefly held at its minimum, and learns the new round trip", () => {
+  const window = newWindow();
+  const limits = Array.from({ length: 40 }, (_, round) => {
+    window.heartbeat = { round, sentAtMs: 100 * round, bytesAhead: 10_000, isBehindOneMessage: false };
+    probeIdleLink(window, round, 100 * round + (round === 0 ? 1 : 90), TIMING);
+    return windowBytes(window);
+  });
+  expect(limits.filter((bytes) => bytes === WINDOW_BYTES_MIN)).toHaveLength(2);
+  expect(window).toMatchObject({ idleRoundTripMs: 90, baseRoundTripMs: 90 });
 });
 
 test("after a loss the leader starts again with a small message", () => {

@@ -1,0 +1,51 @@
+/** A client tells slow commits from a slow line. */
+import { expect, test } from "vitest";
+import { times } from "../../../src/lab/greedy/load-client.ts";
+import { newLine } from "../../../src/lab/simulator/line.ts";
+import { hold, simulated } from "./simulated.ts";
+
+test.each([1200, 3000, 4500])(
+  "with syncs of %i ms and the default call timeout, steady writes soon take two syncs and are sent once",
+  (syncMs) =>
+    simulated(async (sim) => {
+      const client = sim.client();
+      const writeFor = async (syncs: number) => {
+        const waits: Promise<number>[] = [];
+        for (let count = 0; count < 12 * syncs; count++) {
+          const startMs = sim.now;
+          waits.push(
+            client.kv.put("k", new Uint8Array(500)).then(
+              () => sim.now - startMs,
+              () => Number.POSITIVE_INFINITY,
+            ),
+          );
+          await sim.sleep(syncMs / 12);
+        }
+        return waits;
+      };
+      await writeFor(1);
+      for (const { disk } of sim.nodes) disk.slowMs = syncMs;
+      await writeFor(10);
+      const sentBefore = client.traffic.sent;
+      const waits = await Promise.all(await writeFor(5));
+      expect(Math.max(...waits)).toBeLessThan(2.1 * syncMs);
+      expect(client.traffic.sent - sentBefore).toBeLessThan(600 * waits.length);
+    }, "cluster of 1")(),
+);
+
+test(
+  "clients that fill one line do not lengthen its queue until a lock is lost",
+  simulated(async (sim) => {
+    const line = newLine(100_000);
+    const holder = hold(sim.client({ line }), "import");
+    await sim.until(() => holder.grant);
+    const write = async (at: number) => {
+      await sim.sleep(1500 * at);
+      const { kv } = sim.client({ line });
+      await Promise.all(times(150, () => kv.put("k", new Uint8Array(4000))));
+    };
+    await Promise.all(times(5, write));
+    holder.release();
+    expect(await holder.outcome).toBe("released");
+  }, "cluster of 1"),
+);
