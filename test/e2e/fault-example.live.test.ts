@@ -1,0 +1,8 @@
+import { expect, test } from "vitest";
+import { Program } from "../support/program.ts";
+
+test("examples/partition-a-leader.test.js passes in Node's own test runner", async () => {
+  const example = new Program("examples/partition-a-leader.test.js", []);
+  expect(await example.exited, example.lines.join("\n")).toBe(0);
+  expect(example.lines).toContainEqual(expect.stringContaining("pass 1"));
+});
