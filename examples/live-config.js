@@ -10,14 +10,8 @@ import { connect } from "graft-ts";
 const graft = await connect({ cluster: "graft" });
 for (const name of ["SIGINT", "SIGTERM"]) process.once(name, () => graft.close());
 
-let config = new Map();
-for await (const batch of graft.kv.watch({ prefix: "config/" })) {
-  if (batch.type === "reset") config = new Map(batch.entries.map((entry) => [entry.key, entry.string()]));
-  else if (batch.changes.length === 0) continue;
-  else
-    for (const change of batch.changes) {
-      if (change.type === "put") config.set(change.key, change.string());
-      else config.delete(change.key);
-    }
-  console.log(JSON.stringify(Object.fromEntries(config)));
-}
+const config = await graft.kv.mirror({ prefix: "config/" });
+const print = () =>
+  console.log(JSON.stringify(Object.fromEntries([...config].map(([key, entry]) => [key, entry.string()]))));
+print();
+config.on("change", print);

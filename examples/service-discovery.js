@@ -13,14 +13,8 @@ for (const name of ["SIGINT", "SIGTERM"]) process.once(name, () => graft.close()
 
 await graft.kv.put(`services/api/${crypto.randomUUID()}`, address, { ephemeral: true });
 
-let instances = new Map();
-for await (const batch of graft.kv.watch({ prefix: "services/api/" })) {
-  if (batch.type === "reset") instances = new Map(batch.entries.map((entry) => [entry.key, entry.string()]));
-  else if (batch.changes.length === 0) continue;
-  else
-    for (const change of batch.changes) {
-      if (change.type === "put") instances.set(change.key, change.string());
-      else instances.delete(change.key);
-    }
-  console.log(`instances: ${[...instances.values()].sort().join(", ")}`);
-}
+const instances = await graft.kv.mirror({ prefix: "services/api/" });
+const addresses = () => [...instances.values()].map((entry) => entry.string());
+const print = () => console.log(`instances: ${addresses().sort().join(", ")}`);
+print();
+instances.on("change", print);

@@ -105,7 +105,11 @@ function refuseGarbled<Settings>(
 }
 
 /** Reports the error that ended the command, and returns the exit code for it. */
-export function reportFailure(request: CommandRequest<unknown>, error: unknown, atMs: number): ExitCode {
+export function reportFailure(
+  request: Omit<CommandRequest<unknown>, "settings">,
+  error: unknown,
+  atMs: number,
+): ExitCode {
   if (request.json) request.stdout.write(failureJson(error, atMs));
   request.stderr.write(`${request.program}: ${failureMessage(request.language, error)}\n`);
   return failureExitCode(error);

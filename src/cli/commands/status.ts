@@ -50,7 +50,7 @@ export const STATUS_COMMAND = defineCommand<StatusSettings, StatusEnvironment>({
       return await (settings.isWatching ? watch(run, source, environment) : showOnce(run, source));
     } catch (error) {
       if (!isGraftError(error) || error.code !== "NATS_REFUSED") throw error;
-      const exitCode = reportFailure({ ...run, settings }, error, environment.nowMs());
+      const exitCode = reportFailure(run, error, environment.nowMs());
       run.printError(statusTranslator(run.language)("notPermitted", { cluster: settings.name }));
       return exitCode;
     } finally {

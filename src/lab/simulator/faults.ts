@@ -42,13 +42,19 @@ export class Faults {
   /** The plan to replay, or null to draw faults during the run. */
   readonly #plan: readonly RecordedFault[] | null;
 
-  constructor(options: FaultDeps, profile: string, plan: readonly RecordedFault[] | null = null) {
+  /** `ownFaults` takes the place of the usual kinds. */
+  constructor(
+    options: FaultDeps,
+    profile: string,
+    plan: readonly RecordedFault[] | null = null,
+    ownFaults?: (tools: FaultTools) => FaultTable,
+  ) {
     this.#options = options;
     this.#plan = plan;
     const tools = new FaultTools(options);
     this.#tools = tools;
     const ofClients = clientFaults(tools);
-    this.#faultTable = {
+    this.#faultTable = ownFaults?.(tools) ?? {
       ...machineFaults(tools),
       ...networkFaults(tools),
       ...diskFaults(tools),

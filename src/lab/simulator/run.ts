@@ -16,9 +16,17 @@ import { CoordinationWorkload } from "./coordination/workload.ts";
 import { DegradedRun } from "./degraded/run.ts";
 import { forbidNondeterminism } from "./determinism-guard.ts";
 import { EventLoop } from "./event-loop.ts";
-import { DEGRADED_PROFILE, drawProfile, drawsCoordination, GREEDY_PROFILE, profileNamed } from "./faults/profiles.ts";
+import {
+  DEGRADED_PROFILE,
+  drawProfile,
+  drawsCoordination,
+  GREEDY_PROFILE,
+  JOBS_PROFILE,
+  profileNamed,
+} from "./faults/profiles.ts";
 import { Faults, type RecordedFault } from "./faults.ts";
 import { GreedyRun } from "./greedy-run.ts";
+import { JobsRun } from "./jobs/run.ts";
 import { LATENCIES, LinkConditions } from "./link-conditions.ts";
 import { Phases } from "./phases.ts";
 import { LocalReader } from "./reader.ts";
@@ -100,7 +108,8 @@ export async function simulate(options: SimulationOptions): Promise<Verdict> {
   }
 }
 
-function runOf(options: SimulationOptions): GreedyRun | DegradedRun | SeedRun {
+function runOf(options: SimulationOptions): GreedyRun | DegradedRun | JobsRun | SeedRun {
+  if (options.profile === JOBS_PROFILE) return new JobsRun(options);
   if (options.profile === GREEDY_PROFILE) return new GreedyRun(options);
   return options.profile === DEGRADED_PROFILE ? new DegradedRun(options) : new SeedRun(options);
 }

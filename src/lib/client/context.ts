@@ -55,7 +55,7 @@ export class ClientContext {
     this.reader = new KvClient(storeClientOf(client));
     this.clock = clock;
     this.releases = new ReleaseRetries(store, this.closed);
-    this.versions = new VersionAdapter({ client, reader: this.reader, store, clock, randomId: () => this.#randomId() });
+    this.versions = new VersionAdapter({ client, reader: this.reader, store, clock, randomId: () => this.randomId() });
     this.#random = random;
     this.#settings = settings;
     // This keeps the one listener that all callbacks share, which each lock would otherwise add and remove twice.
@@ -77,7 +77,7 @@ export class ClientContext {
     this.closed.throwIfAborted();
     if (this.#lease === null || this.#lease.hasEnded) {
       const { ttlMs, name: client, presence } = this.#settings;
-      const lease = new ClientLease({ id: this.#randomId(), ttlMs, client, presence }, this.store, this.clock);
+      const lease = new ClientLease({ id: this.randomId(), ttlMs, client, presence }, this.store, this.clock);
       lease.onChange(() => {
         if (lease.lacksAnswer) this.monitor.reachability.leaseLapsed();
       });
@@ -112,7 +112,7 @@ export class ClientContext {
     await this.store.execute({ revokeLease: { id: lease.id } }).catch(() => undefined);
   }
 
-  #randomId(): string {
+  randomId(): string {
     const part = (): string =>
       Math.floor(this.#random() * 2 ** 32)
         .toString(16)

@@ -11,7 +11,11 @@ import { ClosableClient } from "./closable-client.ts";
 import { ClientContext, type LeaseSettings } from "./context.ts";
 import { Election } from "./election.ts";
 import { EphemeralKeys } from "./ephemeral-keys.ts";
+import type { JobDeps } from "./jobs/job.ts";
+import { Schedule, type ScheduleOptions } from "./jobs/schedule.ts";
+import { checkedShards, Shards } from "./jobs/shards.ts";
 import { Kv } from "./kv.ts";
+import type { LeaseClock } from "./lease.ts";
 import { Limits } from "./limits.ts";
 import { Locks } from "./locks.ts";
 import { type MachineClient, machineClient } from "./machine.ts";
@@ -28,6 +32,7 @@ export const LEASE_TTL_MS = 5000;
 
 export interface GraftDeps extends LeaseSettings, MonitorDeps {
   readonly client: ProposalClient;
+  readonly clock: LeaseClock;
   /** Returns a number in [0, 1). Lease ids are drawn from it. */
   readonly random: () => number;
   readonly watchConnection?: (watcher: LinkWatcher) => void;
@@ -53,6 +58,7 @@ export class Graft {
   readonly #deps: GraftDeps;
   readonly #context: ClientContext;
   readonly #runner: WorkRunner;
+  readonly #jobDeps: JobDeps;
   /** Reaches the state machine and the store until the client is closed. */
   readonly #client: ClosableClient;
   #closing: Promise<void> | null = null;
@@ -70,6 +76,15 @@ export class Graft {
     this.kv = new Kv(kvDeps, null);
     this.locks = new Locks(context, this.#runner);
     this.limits = new Limits(context);
+    this.#jobDeps = {
+      context,
+      runner: this.#runner,
+      kvOf: (claim) => new Kv(kvDeps, claim),
+      locks: this.locks,
+      clientName: deps.name,
+      wallMs: () => clock.wallMs?.() ?? Date.now(),
+      logger: deps.logger,
+    };
     deps.watchConnection?.({
       onDown: () => {
         if (deps.presence !== "") context.disconnected();
@@ -102,6 +117,30 @@ export class Graft {
     return this.#context.tracer.call("once", name, () =>
       once({ context: this.#context, runner: this.#runner }, name, work, options),
     );
+  }
+
+  /**
+   * Returns the schedule of that name, whose ticks each run on one of all replicas.
+   * @throws GraftError INVALID_OPTION
+   * @example
+   * await graft.schedule("report", { cron: "0 3 * * *", timeZone: "Asia/Shanghai" }).run(sendReport);
+   */
+  schedule(name: string, options: ScheduleOptions): Schedule {
+    return new Schedule(name, options, this.#jobDeps);
+  }
+
+  /**
+   * Returns the group of shards of that name, which the replicas divide among them. It takes up to 4096 names, or their count.
+   * @throws GraftError INVALID_OPTION
+   * @example
+   * await graft.shards("mailboxes", ["eu", "us", "asia"]).run(({ shard, signal }) => serve(shard, signal));
+   */
+  shards<Name extends string>(name: string, shards: readonly Name[]): Shards<Name>;
+  shards(name: string, count: number): Shards<number>;
+  shards(name: string, shards: number | readonly string[], options?: unknown): Shards<string | number> {
+    // These are options of `run`.
+    checkOptionNames("shards", options, [], ["signal", "drainMs", "onError"]);
+    return new Shards(name, checkedShards(shards), this.#jobDeps);
   }
 
   /**

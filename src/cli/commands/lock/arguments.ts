@@ -26,7 +26,7 @@ const flag = (
   byDefault: string | null = null,
 ): Flag => valueFlag(name, value, byDefault, { help: text(`help.${name}`), allowed: text(`allowed.${name}`) });
 
-const HOLD_FLAGS = [NAMESPACE_FLAG, flag("ttl", "TIME", "10s"), flag("grace", "TIME")];
+export const HOLD_FLAGS = [NAMESPACE_FLAG, flag("ttl", "TIME", "10s"), flag("grace", "TIME")];
 export const LOCK_FLAGS = clientFlags(
   "5s",
   ...HOLD_FLAGS,
@@ -38,7 +38,7 @@ export const ELECT_FLAGS = clientFlags("5s", ...HOLD_FLAGS, flag("value", "TEXT"
 
 const orZero = (value: string): number | null => (/^0(ms|s)?$/.test(value) ? 0 : parseDuration(value));
 
-function holdSettingsOf(typed: TypedCommand): HoldSettings {
+export function holdSettingsOf(typed: TypedCommand): HoldSettings {
   const { operands, afterDashes: argv, given } = typed;
   const [claim = ""] = operands;
   if (claim === "" || !argv[0] || operands.length !== argv.length + 1) throw typed.badArguments();

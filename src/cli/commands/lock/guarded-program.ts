@@ -21,6 +21,8 @@ export interface GuardSettings {
   readonly argv: readonly string[];
   readonly ttlMs: number;
   readonly graceMs: number;
+  /** Further environment variables of the program. */
+  readonly variables?: NodeJS.ProcessEnv;
 }
 
 export type ProgramOutcome = Omit<Extract<WatchdogReport, { type: "ended" }>, "type">;
@@ -55,7 +57,8 @@ export function runGuarded(
     // After a loss the last deadline stands, so that the program keeps what is left of its grace period.
     if (!grant.lost.aborted) send({ type: "deadline", deadline: deadlineOf(() => remainingMsOf(grant), ttlMs) });
   };
-  send({ type: "run", program: { argv, graceMs, env: programEnvironment(grant), descriptors: INHERITED_DESCRIPTORS } });
+  const env = { ...programEnvironment(grant), ...settings.variables };
+  send({ type: "run", program: { argv, graceMs, env, descriptors: INHERITED_DESCRIPTORS } });
   sendDeadline();
   const timer = setInterval(sendDeadline, ttlMs / DEADLINES_PER_TTL);
   const stopWatching = onAbort(grant.lost, () => send({ type: "lost" }));

@@ -13,6 +13,7 @@ import { lockLost } from "../../../lib/client/lock-lost.ts";
 import { abortable, linkSignals } from "../../../lib/client/signals.ts";
 import { hasCode } from "../../../lib/client/store-access.ts";
 import type { Grant } from "../../../lib/client/work.ts";
+import type { Logger } from "../../../lib/raft/ports/log.ts";
 import { storeOptions } from "../../args/client-flags.ts";
 import type { ExitCode } from "../../command.ts";
 import { type CommandRun, defineCommand } from "../../define-command.ts";
@@ -95,14 +96,19 @@ class Wait {
   }
 }
 
-async function holdAndRun(run: CommandRun, settings: HoldSettings, hold: Hold): Promise<ExitCode> {
-  const { claim: name, ttlMs } = settings;
+/** Prepares this process for running a program, and connects. */
+export function connectForProgram(run: CommandRun, settings: HoldSettings, logger?: Logger): Promise<Graft> {
   for (const variable of garbledVariables(process.env))
     run.printError(lockTranslator(run.language)("garbledVariable", { variable: printable(variable) }));
   passOnInterrupt();
   // This signal is meant for the program, for example to reopen its logs. A standby has none yet, and must keep waiting.
   onSignal("SIGUSR2", () => undefined);
-  const graft = await connect({ ...storeOptions(settings), ttlMs });
+  return connect({ ...storeOptions(settings), ttlMs: settings.ttlMs, ...(logger && { logger }) });
+}
+
+async function holdAndRun(run: CommandRun, settings: HoldSettings, hold: Hold): Promise<ExitCode> {
+  const { claim: name } = settings;
+  const graft = await connectForProgram(run, settings);
   const wait = new Wait(run, settings);
   const lost = new AbortController();
   let running = null as Promise<ProgramOutcome> | null;
@@ -135,7 +141,7 @@ async function holdAndRun(run: CommandRun, settings: HoldSettings, hold: Hold): 
 }
 
 /** Returns the exit code that a shell would give for the program. */
-async function reportOutcome(
+export async function reportOutcome(
   run: CommandRun,
   { claim: name, argv: [program = ""] }: HoldSettings,
   running: Promise<ProgramOutcome>,

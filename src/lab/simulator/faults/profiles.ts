@@ -71,8 +71,16 @@ export const GREEDY_PROFILE = "greedy";
 /** Disks, links and CPUs change their speed under a steady load (`degraded/run.ts`). No seed draws this profile. */
 export const DEGRADED_PROFILE = "degraded";
 
+/** Replicas run a schedule and shards under faults of their own (`jobs/run.ts`). No seed draws this profile. */
+export const JOBS_PROFILE = "jobs";
+
 /** The profiles that can be requested. */
-export const PROFILE_NAMES: readonly string[] = [...Object.keys(PROFILES), GREEDY_PROFILE, DEGRADED_PROFILE];
+export const PROFILE_NAMES: readonly string[] = [
+  ...Object.keys(PROFILES),
+  GREEDY_PROFILE,
+  DEGRADED_PROFILE,
+  JOBS_PROFILE,
+];
 
 export const profileNamed = (name: string): Profile => PROFILES[name] ?? about();
 

@@ -1,0 +1,61 @@
+/** The flags of `graft schedule`, and the settings that they are parsed to. */
+import { JOB_NAME_BYTES_MAX } from "../../../lib/client/jobs/job.ts";
+import { isCatchUp, type ScheduleOptions, TICK_RETRIES_MAX } from "../../../lib/client/jobs/schedule.ts";
+import { EVERY_MS_MIN, type ScheduleTimes, timetableOf } from "../../../lib/client/jobs/timetable.ts";
+import { toHalfWidth } from "../../../lib/platform/full-width.ts";
+import { KEY_TTL_MS_MAX } from "../../../lib/store/limits.ts";
+import { optionalFlag, required, wholeNumber } from "../../args/arguments.ts";
+import { clientFlags } from "../../args/client-flags.ts";
+import { durationWithin } from "../../args/duration.ts";
+import { type Flag, valueFlag } from "../../args/flags.ts";
+import { usageError } from "../../args/usage.ts";
+import type { TypedCommand } from "../../define-command.ts";
+import { HOLD_FLAGS, type HoldSettings, holdSettingsOf } from "../lock/arguments.ts";
+import { scheduleText } from "./text.ts";
+
+export interface ScheduledProgram extends HoldSettings {
+  readonly schedule: ScheduleOptions;
+}
+
+type FlagName = "cron" | "time-zone" | "every" | "catch-up" | "retries";
+
+const flag = (name: FlagName, value: string, byDefault: string | null = null): Flag =>
+  valueFlag(name, value, byDefault, { help: scheduleText(`help.${name}`), allowed: scheduleText(`allowed.${name}`) });
+
+export const SCHEDULE_FLAGS = clientFlags(
+  "5s",
+  ...HOLD_FLAGS,
+  flag("cron", "EXPR"),
+  flag("time-zone", "ZONE"),
+  flag("every", "TIME"),
+  flag("catch-up", "latest|all|none", "latest"),
+  flag("retries", "N", "0"),
+);
+
+function validTimes(times: ScheduleTimes): ScheduleTimes | null {
+  try {
+    return timetableOf(times).times;
+  } catch {
+    return null;
+  }
+}
+
+function timesOf({ given: all }: TypedCommand): ScheduleTimes {
+  const given = all.exclusive("cron", "every");
+  if (given.has("cron") === given.has("every")) throw usageError(scheduleText("cronOrEvery"));
+  if (given.has("cron")) {
+    const inUtc = required(given, "cron", (cron) => validTimes({ cron: toHalfWidth(cron) }));
+    return optionalFlag(given, "time-zone", (timeZone) => validTimes({ ...inUtc, timeZone })) ?? inUtc;
+  }
+  if (given.typed.has("time-zone")) throw usageError(scheduleText("zoneWithoutCron"));
+  return { everyMs: required(given, "every", durationWithin(EVERY_MS_MIN, KEY_TTL_MS_MAX)) };
+}
+
+export function scheduledProgramOf(typed: TypedCommand): ScheduledProgram {
+  const settings = holdSettingsOf(typed);
+  const bytes = Buffer.byteLength(settings.claim);
+  if (bytes > JOB_NAME_BYTES_MAX) throw usageError(scheduleText("longName", { bytes, max: JOB_NAME_BYTES_MAX }));
+  const catchUp = required(typed.given, "catch-up", (value) => (isCatchUp(value) ? value : null));
+  const retries = required(typed.given, "retries", wholeNumber(0, TICK_RETRIES_MAX));
+  return { ...settings, schedule: { ...timesOf(typed), catchUp, retries } };
+}

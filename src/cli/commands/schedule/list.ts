@@ -1,0 +1,87 @@
+/** `graft schedules`: shows the last run and the next tick of each schedule. */
+import { formatSpan } from "../../../i18n/format.ts";
+import { columns, printable } from "../../../i18n/text-width.ts";
+import { connect } from "../../../lib/client/connect.ts";
+import {
+  SCHEDULES_PREFIX,
+  type ScheduleStatus,
+  scheduleStateOf,
+  scheduleStatusOf,
+} from "../../../lib/client/jobs/schedule-state.ts";
+import type { StoredEntry } from "../../../lib/client/kv-entry.ts";
+import { clientFlags, NAMESPACE_FLAG, storeOptions, storeTargetOf } from "../../args/client-flags.ts";
+import { reportFailure } from "../../command.ts";
+import { type CommandRun, defineCommand } from "../../define-command.ts";
+import { thisProcess } from "../../this-process.ts";
+import { scheduleText, scheduleTranslator } from "./text.ts";
+
+export const SCHEDULES_COMMAND = defineCommand({
+  name: "graft schedules",
+  summary: scheduleText("list.summary"),
+  intro: scheduleText("list.intro"),
+  operands: "[PREFIX]",
+  flags: clientFlags("5s", NAMESPACE_FLAG),
+  examples: [["report", scheduleText("list.example")]],
+  exit: scheduleText("list.exit"),
+  settingsOf(typed) {
+    const [prefix = "", ...others] = typed.operands;
+    if (others.length > 0) throw typed.badArguments();
+    return { ...storeTargetOf(typed), prefix };
+  },
+  async perform(run, settings) {
+    const { prefix, namespace } = settings;
+    const graft = await connect(storeOptions(settings));
+    const shown: boolean[] = [];
+    try {
+      for (let after: string | null = ""; after !== null; ) {
+        const page = await graft.kv.list({ prefix: SCHEDULES_PREFIX + prefix, after });
+        for (const entry of page.items) shown.push(show(run, entry));
+        after = page.next;
+      }
+    } finally {
+      await graft.close();
+    }
+    run.emitJson("schedules", { prefix, count: shown.filter(Boolean).length });
+    if (shown.length === 0 && !run.json) run.printError(scheduleTranslator(run.language)("list.none", { namespace }));
+    return shown.includes(false) ? 1 : 0;
+  },
+  processEnvironment: () => thisProcess,
+});
+
+/** Returns false for a key that holds no schedule, which must not hide the others. */
+function show(run: CommandRun, entry: StoredEntry): boolean {
+  try {
+    const status = scheduleStatusOf(
+      entry.key.slice(SCHEDULES_PREFIX.length),
+      scheduleStateOf(entry),
+      thisProcess.wallMs(),
+    );
+    run.emitJson("schedule", status);
+    run.print(described(scheduleTranslator(run.language), status).join("\n"));
+    return true;
+  } catch (error) {
+    reportFailure(run, error, thisProcess.nowMs());
+    return false;
+  }
+}
+
+function described(translate: ReturnType<typeof scheduleTranslator>, status: ScheduleStatus): string[] {
+  const { name, cron, timeZone = "", everyMs = 0, lastRun, nextAt, skipped } = status;
+  const rows: [string, string][] = [];
+  const add = (label: "last" | "error" | "next" | "skipped" | "warning", cell: string): void =>
+    void rows.push([translate(`list.${label}`), printable(cell)]);
+  if (lastRun === null) add("last", translate("list.never"));
+  else {
+    const { dueAt, runner, outcome, attempt, error } = lastRun;
+    add("last", translate(`list.${outcome}`, { dueAt: dueAt.toISOString(), runner, attempt }));
+    if (error) add("error", error);
+  }
+  add("next", nextAt.toISOString());
+  if (skipped > 0) add("skipped", String(skipped));
+  if (lastRun?.isInFuture) add("warning", translate("list.future", { key: SCHEDULES_PREFIX + name }));
+  const title =
+    cron === undefined
+      ? translate("list.every", { name, every: formatSpan(everyMs) })
+      : translate("list.cron", { name, cron, timeZone });
+  return [printable(title), ...columns(rows)];
+}

@@ -1,0 +1,106 @@
+/** `graft schedule`: runs a program at each tick of a schedule, on one of all hosts, under the watchdog of `graft lock`. */
+
+import { printable } from "../../../i18n/text-width.ts";
+import { logText } from "../../../lib/client/jobs/job.ts";
+import { type TickGrant, TickInterrupted } from "../../../lib/client/jobs/schedule-turn.ts";
+import type { Logger } from "../../../lib/raft/ports/log.ts";
+import { type ExitCode, reportFailure } from "../../command.ts";
+import { type CommandRun, defineCommand } from "../../define-command.ts";
+import { thisProcess } from "../../this-process.ts";
+import { runGuarded } from "../lock/guarded-program.ts";
+import { connectForProgram, reportOutcome } from "../lock/hold.ts";
+import { SCHEDULE_FLAGS, type ScheduledProgram, scheduledProgramOf } from "./arguments.ts";
+import { scheduleText, scheduleTranslator } from "./text.ts";
+
+export const SCHEDULE_COMMAND = defineCommand({
+  name: "graft schedule",
+  summary: scheduleText("run.summary"),
+  intro: scheduleText("run.intro"),
+  operands: "NAME -- PROGRAM [ARG...]",
+  flags: SCHEDULE_FLAGS,
+  examples: [
+    ["report --cron @daily -- ./report.sh", scheduleText("run.example")],
+    ["sweep --every 5m --retries 2 -- ./sweep.sh", scheduleText("run.exampleEvery")],
+  ],
+  exit: scheduleText("run.exit"),
+  settingsOf: scheduledProgramOf,
+  perform: (run, settings) => new ProgramSchedule(run, settings).perform(),
+  processEnvironment: () => thisProcess,
+});
+
+class ProgramSchedule {
+  readonly #run: CommandRun;
+  readonly #settings: ScheduledProgram;
+  readonly #stop = new AbortController();
+  /** Null until the command is to end. */
+  #exitCode: ExitCode | null = null;
+  #isRunning = false;
+
+  constructor(run: CommandRun, settings: ScheduledProgram) {
+    this.#run = run;
+    this.#settings = settings;
+  }
+
+  async perform(): Promise<ExitCode> {
+    const run = this.#run;
+    const { claim: name, schedule } = this.#settings;
+    const graft = await connectForProgram(run, this.#settings, this.#logger());
+    const cancels = (["SIGINT", "SIGTERM", "SIGHUP"] as const).map((signal) =>
+      thisProcess.onSignal(signal, () => {
+        this.#exitCode ??= 130;
+        // A running program gets the signal too, and keeps the claim for as long as it takes to end.
+        if (!this.#isRunning) this.#stop.abort();
+      }),
+    );
+    run.emitJson("waiting", { name });
+    if (run.stderr.isTTY) run.printError(scheduleTranslator(run.language)("waiting", { name: printable(name) }));
+    const work = (tick: TickGrant): Promise<void> => {
+      this.#isRunning = true;
+      return this.#runProgram(tick).finally(() => {
+        this.#isRunning = false;
+        if (this.#exitCode !== null) this.#stop.abort();
+      });
+    };
+    try {
+      // `#runProgram` has already reported what it throws.
+      await graft.schedule(name, schedule).run(work, { signal: this.#stop.signal, onError: () => undefined });
+    } finally {
+      for (const cancel of cancels) cancel();
+      await graft.close();
+    }
+    if (this.#exitCode === 130) run.emitJson("interrupted", { name });
+    return this.#exitCode ?? 1;
+  }
+
+  async #runProgram(tick: TickGrant): Promise<void> {
+    const run = this.#run;
+    const translate = scheduleTranslator(run.language);
+    const { name, fencingToken, attempt } = tick;
+    const dueAt = tick.dueAt.toISOString();
+    const settings = { ...this.#settings, variables: { GRAFT_DUE_AT: dueAt } };
+    const running = runGuarded(tick, settings, (pid) =>
+      run.emitJson("started", { name, dueAt, attempt, fencingToken, pid }),
+    );
+    const outcome = await running.catch(() => null);
+    if (outcome?.wasLost) {
+      run.emitJson("lost", { name, dueAt });
+      run.printError(translate("lost", { dueAt }));
+      throw new TickInterrupted();
+    }
+    const exitCode = await reportOutcome(run, settings, running).catch((error: unknown) =>
+      reportFailure(run, error, thisProcess.nowMs()),
+    );
+    if (exitCode === 0) return;
+    // A host that cannot run the program leaves the schedule to the others.
+    if (outcome === null || outcome.end?.type === "notStarted") this.#exitCode = exitCode;
+    if (this.#exitCode !== null) throw new TickInterrupted();
+    run.printError(translate("failed", { dueAt, exitCode }));
+    throw new Error(`exit code ${exitCode}`);
+  }
+
+  /** The command runs unattended, so the client's warnings, such as of an outage or of skipped ticks, go to stderr. */
+  #logger(): Logger {
+    const write = (values: object, message: string): void => this.#run.printError(printable(logText(values, message)));
+    return { debug: () => undefined, info: write, warn: write, error: write };
+  }
+}

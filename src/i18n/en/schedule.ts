@@ -1,0 +1,46 @@
+/** English messages of `graft schedule` and `graft schedules`. */
+export const SCHEDULE_EN = {
+  "run.summary": "run a program on a schedule, on one host at a time",
+  "run.intro":
+    "Takes turns with other hosts at running a program, once for each tick of a schedule, until it is stopped.\n" +
+    "The program is guarded as by graft lock, and gets the time of its tick in GRAFT_DUE_AT.",
+  "run.example": "one report each day, at midnight in UTC",
+  "run.exampleEvery": "repeat a failed sweep up to twice",
+  "run.exit": "Exit codes: 1 failure, 2 wrong usage, 126 program not executable, 127 program not found, 130 stopped.",
+
+  "help.cron": 'when to run, as a cron expression in quotes, such as "0 3 * * *"',
+  "help.time-zone": "the time zone of --cron (default: UTC)",
+  "help.every": "run at this interval, in place of --cron",
+  "help.catch-up": "which missed ticks to run; all means the latest 1000",
+  "help.retries": "how often to repeat a tick whose program has failed",
+  "allowed.cron": 'a cron expression of five or six fields whose day exists, as in "0 3 * * *"',
+  "allowed.time-zone": "an IANA time zone, as in Asia/Shanghai",
+  "allowed.every": "a time from 10ms to 87600h, as in 30s or 5m",
+  "allowed.catch-up": "latest, all or none",
+  "allowed.retries": "a whole number from 0 to 100",
+
+  cronOrEvery: "give either --cron or --every.",
+  zoneWithoutCron: "--time-zone needs --cron.",
+  longName: "the name has {bytes} bytes, but at most {max} are allowed.",
+  waiting: "waiting for the ticks of {name}; graft schedules shows the next one.",
+  lost: "the claim could not be renewed, so the program was stopped; the tick {dueAt} will run again.",
+  failed: "the program ended with exit code {exitCode} for the tick {dueAt}.",
+
+  "list.summary": "show the last run and the next tick of each schedule",
+  "list.intro": "Shows the last run and the next tick of each schedule whose name begins with PREFIX.",
+  "list.example": "the schedules of reports",
+  "list.exit": "Exit codes: 0 success, 1 failure, 2 wrong usage.",
+  "list.none": "no schedule was found in the namespace {namespace}.",
+  "list.cron": "schedule {name}, {cron} in {timeZone}",
+  "list.every": "schedule {name}, every {every}",
+  "list.last": "last run",
+  "list.error": "error",
+  "list.next": "next tick",
+  "list.skipped": "skipped",
+  "list.warning": "warning",
+  "list.never": "none",
+  "list.running": "{dueAt}, running on {runner}, attempt {attempt}",
+  "list.succeeded": "{dueAt}, succeeded on {runner}, attempt {attempt}",
+  "list.failed": "{dueAt}, failed on {runner}, attempt {attempt}",
+  "list.future": "the last run lies in the future; correct the clocks, and then delete the key {key}",
+} as const;

@@ -1,0 +1,120 @@
+/** One process that runs a schedule and a group of shards. Its work is sometimes slow, and sometimes throws. */
+import { type Graft, graftOver } from "../../../lib/client/graft.ts";
+import type { CatchUp, TickGrant } from "../../../lib/client/jobs/schedule-turn.ts";
+import type { ShardGrant } from "../../../lib/client/jobs/shards.ts";
+import { abortablePause } from "../../../lib/client/signals.ts";
+import { type Grant, remainingMsOf } from "../../../lib/client/work.ts";
+import { DRIFT_MAX } from "../../../lib/raft/core/types.ts";
+import type { JobOwners, TickAttempt } from "../../checkers/jobs.ts";
+import type { Rng } from "../../scenario/rng.ts";
+import { Host } from "../host.ts";
+import type { SimulatedLink } from "../link.ts";
+import { CLUSTER_NAME, type ScriptEnvironment } from "../script-environment.ts";
+
+export interface JobsWorkload {
+  readonly environment: ScriptEnvironment;
+  readonly ttlMs: number;
+  readonly everyMs: number;
+  readonly catchUp: CatchUp;
+  readonly retries: number;
+  readonly shards: readonly string[];
+  readonly owners: JobOwners;
+  readonly attempts: TickAttempt[];
+  /** Once the faults have ended, all work behaves well. */
+  isCalm: boolean;
+}
+
+const FOREVER_MS = 3_600_000;
+
+export class JobReplica {
+  readonly name: string;
+  readonly host: Host;
+  readonly link: SimulatedLink;
+  /** Some replicas list only a part of the shards, as during a deployment. */
+  readonly listed: readonly string[];
+  isLeaving = false;
+  readonly #workload: JobsWorkload;
+  readonly #rng: Rng;
+  readonly #graft: Graft;
+  readonly #stop = new AbortController();
+  #skewMs = 0;
+
+  constructor(name: string, workload: JobsWorkload) {
+    const { environment, ttlMs, everyMs, catchUp, retries, shards, isCalm } = workload;
+    const { loop, broker, checkers, trace } = environment;
+    const rng = environment.rng.fork(name);
+    this.name = name;
+    this.#workload = workload;
+    this.#rng = rng;
+    this.host = new Host({ loop, clockRate: 1 + rng.pick([-DRIFT_MAX, 0, DRIFT_MAX]), onTurn: () => undefined });
+    this.link = broker.connect(name, this.host);
+    this.listed = !isCalm && rng.chance(0.2) ? rng.shuffled(shards).slice(rng.below(shards.length)) : shards;
+    if (!isCalm) this.skewClock(everyMs * rng.between(-1, 1));
+    const log = (_: object, message: string): void => trace.write(`${name}: ${message}`);
+    const logger = { debug: log, info: log, warn: log, error: log };
+    const [link, clock, random] = [this.link, this.host.clock, () => rng.unit()];
+    this.#graft = graftOver({ cluster: CLUSTER_NAME, name, link, clock, random, ttlMs, logger, callTimeoutMs: ttlMs });
+    const options = { signal: this.#stop.signal, drainMs: rng.pick([0, ttlMs, 10_000]) };
+    // Both forms give the same ticks.
+    const times = rng.chance(0.5) ? { everyMs } : { cron: `*/${everyMs / 1000} * * * * *` };
+    Promise.all([
+      this.#graft.schedule("schedule", { ...times, catchUp, retries }).run((tick) => this.#runTick(tick), options),
+      this.#graft.shards("shards", this.listed).run((grant) => this.#runShard(grant), options),
+    ]).catch((error: unknown) => checkers.report("client", `${name} threw ${String(error)}`));
+  }
+
+  /** Sets how far the wall clock is ahead of true time. */
+  skewClock(skewMs: number): void {
+    this.host.setWall(skewMs - this.#skewMs);
+    this.#skewMs = skewMs;
+  }
+
+  kill(): void {
+    this.host.die();
+    this.link.abandon(0.1, false);
+  }
+
+  close(): void {
+    this.isLeaving = true;
+    this.host.input(() => void this.#graft.close().then(() => this.kill()));
+  }
+
+  /** Ends both jobs, but keeps the client and its lease. */
+  stop(): void {
+    this.isLeaving = true;
+    this.host.input(() => this.#stop.abort());
+  }
+
+  async #runTick(tick: TickGrant): Promise<void> {
+    const { attempts, everyMs, retries } = this.#workload;
+    const attempt = { dueMs: tick.dueAt.getTime(), runner: this.name, token: tick.fencingToken, isFinished: false };
+    attempts.push(attempt);
+    const end = this.#begin("the schedule", tick, `the tick ${attempt.dueMs}`);
+    await abortablePause(this.host.clock, everyMs * this.#rng.between(0, this.#misbehaves(0.3) ? 2 : 0.1), tick.signal);
+    end();
+    if (tick.signal.aborted) return;
+    const fails = this.#misbehaves(0.15);
+    attempt.isFinished = !fails || tick.attempt > retries;
+    if (fails) throw new Error("the tick has failed");
+  }
+
+  async #runShard(grant: ShardGrant): Promise<void> {
+    const { ttlMs } = this.#workload;
+    const { shard, signal, lost } = grant;
+    const end = this.#begin(shard, grant, shard);
+    await abortablePause(this.host.clock, this.#misbehaves(0.2) ? ttlMs * this.#rng.unit() : FOREVER_MS, signal);
+    if (this.#misbehaves(0.3)) await abortablePause(this.host.clock, 2 * ttlMs * this.#rng.unit(), lost);
+    end();
+    if (this.#misbehaves(0.3)) throw new Error("the shard has failed");
+  }
+
+  #begin(subject: string, grant: Grant, what: string): () => void {
+    const { environment, owners } = this.#workload;
+    environment.trace.write(`${this.name} begins ${what} with token ${grant.fencingToken}`);
+    return owners.begin({ subject, replica: this.name, isValid: () => this.host.isAlive && remainingMsOf(grant) > 0 });
+  }
+
+  #misbehaves(chance: number): boolean {
+    return !this.#workload.isCalm && this.#rng.chance(chance);
+  }
+}

@@ -1,0 +1,42 @@
+/** Divides shards evenly among replicas, and moves as few as it can. */
+
+export interface Share {
+  /** The shards that the replica can take. */
+  readonly listed: ReadonlySet<string>;
+  /** The shards that it has. All of them are listed. */
+  readonly assigned: Set<string>;
+}
+
+/** Changes the shares until each listed shard is in exactly one, and no replica could give a shard to one that has two fewer. */
+export function balance(shares: readonly Share[]): void {
+  const taken = new Set<string>();
+  for (const { assigned } of shares)
+    for (const shard of assigned) {
+      if (taken.has(shard)) assigned.delete(shard);
+      taken.add(shard);
+    }
+  for (const list of new Set(shares.map(({ listed }) => listed)))
+    for (const shard of list) {
+      if (!taken.has(shard)) smallestFirst(shares.filter(({ listed }) => listed.has(shard)))[0]?.assigned.add(shard);
+      taken.add(shard);
+    }
+  for (let hasMoved = true; hasMoved; ) {
+    hasMoved = false;
+    // The largest shares give first, so that no replica gives a shard away and then needs another.
+    for (let size = Math.max(0, ...shares.map(({ assigned }) => assigned.size)); size > 1; size--)
+      for (const giver of shares) if (giver.assigned.size === size && giveOne(giver, shares)) hasMoved = true;
+  }
+}
+
+const smallestFirst = (shares: Share[]): Share[] => shares.sort((a, b) => a.assigned.size - b.assigned.size);
+
+function giveOne(giver: Share, shares: readonly Share[]): boolean {
+  for (const taker of smallestFirst(shares.filter(({ assigned }) => assigned.size <= giver.assigned.size - 2)))
+    for (const shard of giver.assigned)
+      if (taker.listed.has(shard)) {
+        giver.assigned.delete(shard);
+        taker.assigned.add(shard);
+        return true;
+      }
+  return false;
+}

@@ -1,0 +1,130 @@
+/** Schedules and shards with real processes: `graft schedule`, `graft schedules`, and the example for shards. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { GraftCluster, type GraftProcess } from "../support/graft-cluster.ts";
+import { Program } from "../support/program.ts";
+
+let cluster: GraftCluster;
+beforeAll(async () => {
+  cluster = await GraftCluster.start({ size: 1 });
+});
+afterAll(() => cluster.close());
+
+const schedule = (flags: string, script: string, on = cluster): GraftProcess =>
+  on.spawn(["schedule", ...flags.split(" "), "--json", "--", "sh", "-c", script]);
+const startsOf = ({ json }: GraftProcess) => json.filter(({ type }) => type === "started");
+
+test("30 shards on three processes give 10 each, and a fourth process moves 7", async () => {
+  const start = () => new Program("examples/shards.js", [], { NATS_URL: cluster.url });
+  const sharesOf = (all: Program[]) => all.map(({ lines }) => Number(lines.at(-1)?.split(" ").at(-1))).sort();
+  const three = [start(), start(), start()];
+  await expect.poll(() => sharesOf(three)).toEqual([10, 10, 10]);
+  const linesBefore = three.flatMap(({ lines }) => lines).length;
+  const fourth = start();
+  await expect.poll(() => sharesOf([...three, fourth])).toEqual([7, 7, 8, 8]);
+  expect([three.flatMap(({ lines }) => lines).length - linesBefore, fourth.lines.length]).toEqual([7, 7]);
+  expect(await fourth.kill("SIGTERM")).toBe(0);
+  await expect.poll(() => sharesOf(three)).toEqual([10, 10, 10]);
+});
+
+describe.concurrent("graft schedule", () => {
+  test("runs each tick that falls into an outage of 10 s once afterwards", async ({ onTestFinished }) => {
+    const own = await GraftCluster.start({ size: 1 });
+    onTestFinished(() => own.close());
+    const replicas = [1, 2].map(() => schedule("outage --every 5s --catch-up all", 'echo "$GRAFT_DUE_AT" >&2', own));
+    await Promise.all(replicas.map((replica) => replica.prints(/"waiting"/)));
+    await Promise.any(replicas.map((replica) => replica.prints(/"exited"/)));
+    await own.node("n1").kill();
+    const firstMs = Math.ceil(Date.now() / 5000) * 5000;
+    const missed = [0, 1].map((at) => new Date(firstMs + at * 5000).toISOString());
+    const ran = () => replicas.flatMap(({ stderr }) => stderr.split("\n")).filter((line) => missed.includes(line));
+    await sleep(10_000); // This is the length of the outage.
+    expect(ran()).toEqual([]);
+    own.startNode("n1");
+    await Promise.any(replicas.map((replica) => replica.prints(new RegExp(new Date(firstMs + 10_000).toISOString()))));
+    expect(ran().sort()).toEqual(missed);
+  });
+
+  test.for([
+    ["SIGKILL", "SIGKILL"],
+    ["SIGTERM", 130],
+  ] as const)("leaves a tick that %s has cut short to another host", async ([signal, code]) => {
+    const first = schedule(`${signal} --every 500ms --ttl 5s`, "exec sleep 600");
+    await first.prints(/"started"/);
+    const second = schedule(`${signal} --every 500ms`, "true");
+    expect((await first.kill(signal)).code).toBe(code);
+    await second.prints(/"exited"/);
+    await second.kill();
+    expect(startsOf(second)[0]).toMatchObject({ dueAt: startsOf(first)[0]?.dueAt, attempt: 1 });
+  });
+
+  test("completes the tick of a program that handles SIGTERM and exits with 0", async () => {
+    const replica = schedule("graceful --every 500ms", "trap 'exit 0' TERM; echo trapped >&2; sleep 600 & wait");
+    await replica.prints(/trapped/);
+    expect((await replica.kill("SIGTERM")).json.map(({ type }) => type)).toEqual([
+      "waiting",
+      "started",
+      "exited",
+      "interrupted",
+    ]);
+    expect((await cluster.run("schedules", "graceful", "--json")).json).toMatchObject([
+      { type: "schedule", name: "graceful", lastRun: { outcome: "succeeded", dueAt: startsOf(replica)[0]?.dueAt } },
+      { type: "schedules", count: 1 },
+    ]);
+  });
+
+  test("repeats a program that fails, and then goes on to the next tick", async () => {
+    const replica = schedule("failing --every 500ms --retries 1", "exit 7");
+    await replica.prints(/(exit code 7.*){3}/s);
+    await replica.kill();
+    expect(startsOf(replica).slice(0, 3)).toMatchObject([{ attempt: 1 }, { attempt: 2 }, { attempt: 1 }]);
+  });
+
+  test("exits with 127 if the program does not exist", async () => {
+    expect((await cluster.run("schedule", "absent", "--cron", "* * * * * *", "--", "./no-such-program")).code).toBe(
+      127,
+    );
+  });
+
+  test.for([
+    ["--cron nightly", "nightly"],
+    ["--cron @daily --time-zone Mars", "Mars"],
+    ["--cron @daily --every 1s", "either --cron or --every"],
+    ["--every 1s --time-zone UTC", "needs --cron"],
+  ] as const)("refuses %s with exit code 2", async ([flags, message]) => {
+    const { code, json } = await schedule(`bad ${flags}`, "true").ended;
+    expect([code, json]).toMatchObject([2, [{ code: "INVALID_OPTION", message: expect.stringContaining(message) }]]);
+  });
+});
+
+test("graft schedules shows a failure and a last run in the future, beside a key that is no schedule", async () => {
+  const dueMs = Date.parse("2999-01-01T00:00Z");
+  const lastRun = {
+    dueMs,
+    startedMs: dueMs,
+    endedMs: dueMs,
+    runner: "web-1",
+    outcome: "failed",
+    attempt: 2,
+    error: "no disk",
+  };
+  const state = {
+    times: { cron: "@daily", timeZone: "UTC" },
+    nextMs: dueMs + 86_400_000,
+    decidedMs: dueMs,
+    skipped: 3,
+    lastRun,
+  };
+  await cluster.run("kv", "put", "_graft/schedules/shown/a", "?");
+  await cluster.run("kv", "put", "_graft/schedules/shown/b", JSON.stringify(state));
+  const { code, stdout, stderr } = await cluster.run("schedules", "shown/");
+  expect([code, stderr]).toEqual([1, expect.stringContaining("_graft/schedules/shown/a")]);
+  expect(stdout.trimEnd().split("\n")).toEqual([
+    "schedule shown/b, @daily in UTC",
+    "  last run   2999-01-01T00:00:00.000Z, failed on web-1, attempt 2",
+    "  error      no disk",
+    "  next tick  2999-01-02T00:00:00.000Z",
+    "  skipped    3",
+    "  warning    the last run lies in the future; correct the clocks, and then delete the key _graft/schedules/shown/b",
+  ]);
+});

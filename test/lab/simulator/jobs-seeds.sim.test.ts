@@ -1,0 +1,31 @@
+/** Seeds with a schedule and shards. Each checker has a test of its own, so that a mutant can name the checker that must catch it. */
+import { beforeAll, expect, test } from "vitest";
+import type { RecordedFault } from "../../../src/lab/simulator/faults.ts";
+import { simulate, type Verdict } from "../../../src/lab/simulator/run.ts";
+
+const verdicts: Verdict[] = [];
+const violations = () => verdicts.flatMap(({ seed, violations }) => violations.map((one) => ({ seed, ...one })));
+
+beforeAll(async () => {
+  for (let seed = 1; seed <= 8; seed++) verdicts.push(await simulate({ seed, nodes: null, profile: "jobs" }));
+}, 120_000);
+
+test.each(["ticks run once", "no missing tick", "one owner", "even shards"])(
+  "the checker of %s finds nothing",
+  (name) => {
+    expect(violations().filter(({ checker }) => checker === name)).toEqual([]);
+  },
+);
+
+test("the seeds pass under kills, pauses, outages and skewed clocks", () => {
+  expect(violations()).toEqual([]);
+  const kinds = verdicts.flatMap(({ faults }) => Object.keys(faults));
+  expect(kinds).toEqual(expect.arrayContaining(["killReplica", "pauseReplica", "outage", "skewReplica"]));
+});
+
+test("a seed gives the same trace again, also from its recorded faults", async () => {
+  const plan: RecordedFault[] = [];
+  const options = { seed: 1, nodes: null, profile: "jobs" };
+  const { traceHash } = await simulate({ ...options, onPlan: (drawn) => plan.push(...drawn) });
+  expect([verdicts[0], await simulate({ ...options, plan })]).toMatchObject([{ traceHash }, { traceHash }]);
+});

@@ -1,0 +1,38 @@
+/** The division of shards among replicas. */
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { balance, type Share } from "../../../../src/lib/client/jobs/balance.ts";
+
+test("after each join or departure the shares are even, and no shard moves between the replicas that stay", () => {
+  fc.assert(
+    fc.property(fc.integer({ min: 1, max: 100 }), fc.array(fc.nat(8), { minLength: 10 }), (count, steps) => {
+      const listed = new Set(Array.from({ length: count }, (_, at) => String(at)));
+      const shares: Share[] = [{ listed, assigned: new Set(listed) }];
+      for (const step of steps) {
+        const [left] = shares.length > 1 ? shares.splice(step, 1) : [];
+        if (left === undefined) shares.push({ listed, assigned: new Set() });
+        const before = shares.map(({ assigned }) => new Set(assigned));
+        balance(shares);
+        const moved = shares.flatMap(({ assigned }, at) => [...assigned].filter((shard) => !before[at]?.has(shard)));
+        const sizes = shares.map(({ assigned }) => assigned.size);
+        expect(moved).toHaveLength(left?.assigned.size ?? Math.floor(count / shares.length));
+        expect(Math.max(...sizes) - Math.min(...sizes)).toBeLessThanOrEqual(1);
+      }
+    }),
+  );
+});
+
+test("with different lists each shard goes to one replica that lists it, and a second pass changes nothing", () => {
+  fc.assert(
+    fc.property(fc.array(fc.tuple(fc.subarray([..."abcdefghij"]), fc.nat(10))), (replicas) => {
+      const shares = replicas.map(([list, had]) => ({ listed: new Set(list), assigned: new Set(list.slice(0, had)) }));
+      balance(shares);
+      const all = new Set(replicas.flatMap(([list]) => list));
+      expect(shares.flatMap(({ assigned }) => [...assigned]).sort()).toEqual([...all].sort());
+      expect(shares.flatMap(({ listed, assigned }) => [...assigned].filter((one) => !listed.has(one)))).toEqual([]);
+      const settled = structuredClone(shares);
+      balance(shares);
+      expect(shares).toEqual(settled);
+    }),
+  );
+});
