@@ -4,6 +4,7 @@
  */
 
 import type { LockOptions } from "../../lib/client/lock-arguments.ts";
+import { onAbort } from "../../lib/client/signals.ts";
 import { hasCode } from "../../lib/client/store-access.ts";
 import { isLevelRefusal } from "../../lib/client/versions/refusals.ts";
 import type { Grant } from "../../lib/client/work.ts";
@@ -48,7 +49,8 @@ export async function work(deps: ActivityDeps, claim: string, grant: Grant, shap
   const { rng } = process;
   const ended = (): void => record({ type: "ended", atMs: nowMs(), claim });
   record({ type: "granted", atMs: nowMs(), claim, token: grant.fencingToken });
-  grant.lost.addEventListener("abort", ended);
+  // In real time, the lease can lapse between the grant and the start of the work.
+  const stopListening = onAbort(grant.lost, ended);
   const heedsSignal = rng.chance(0.7);
   process.working += 1;
   const isBusy = (): boolean => nowMs() < process.busyUntilMs && !grant.signal.aborted;
@@ -63,7 +65,7 @@ export async function work(deps: ActivityDeps, claim: string, grant: Grant, shap
   process.working -= 1;
   // This write may still be in transit when the claim is released.
   if (rng.chance(0.3)) void fencedPut(deps, claim, grant);
-  grant.lost.removeEventListener("abort", ended);
+  stopListening();
   ended();
 }
 
@@ -153,8 +155,7 @@ export const acquiring: CreateActivity = (deps) => ({
     const name = `${deps.prefix}acquired`;
     const claim = requested(deps, name);
     const held = await deps.process.graft.locks.acquire(name, { signal: patience(deps, 0.3) });
-    // A lock can be lost before its caller continues.
-    if (!held.lost.aborted) await work(deps, claim, held);
+    await work(deps, claim, held);
     await held.release();
     return true;
   },
