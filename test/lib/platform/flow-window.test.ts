@@ -73,6 +73,7 @@ test("large messages on a line that has become slower are not sent at the rate o
   const pass = newPath();
   pass(1000, { bytes: 100_000 });
   expect(pass(5000, { bytes: 100_000, bytesPerMs: 1000 }).longestMs).toBeLessThan(600);
+  expect(pass(5000, { bytes: 100_000, bytesPerMs: 1000 }).longestMs).toBeLessThan(150);
 });
 
 test("the window does not grow far beyond what was ever carried", () => {

@@ -122,6 +122,16 @@ describe("commands", () => {
     expect(scheduler.waitMs).toBe(0);
   });
 
+  test("the retry of a queued command needs no turn of its own, and gets the same answer", () => {
+    const { scheduler, answers, submit, executeAll, a, b } = rig();
+    for (const name of [1, 2]) submit(a, name, 100_000);
+    const command = new Uint8Array(100_000).fill(3);
+    for (const copy of ["first", "retry"])
+      scheduler.submit(b, { type: "propose", clientId: 7, sequence: 1, command }, () => answers.push(copy));
+    expect(executeAll()).toEqual([1, 2, 3]);
+    expect(answers).toEqual(["1 ok", "2 ok", "first", "retry"]);
+  });
+
   test("a retry that is answered with its first copy does not make a slow log look fast", () => {
     const { clock, scheduler, log, submit, a } = rig();
     const propose = (sequence: number) =>
@@ -132,6 +142,10 @@ describe("commands", () => {
     for (const { respond } of log.splice(0)) respond(ok());
     for (let at = 0; at < 5; at++) submit(a, 1, 3000);
     expect(log).toHaveLength(5);
+    // The log is known to be slow, so the commands in the queue get more time.
+    for (let at = 0; at < 20; at++) submit(a, 1, 3000);
+    clock.pass(ADMITTED_WITHIN_MS + 1500);
+    expect(scheduler.refused).toBe(0);
   });
 
   test("a client whose queue is full is refused, and another client is not", () => {

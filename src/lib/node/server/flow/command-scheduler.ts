@@ -16,6 +16,7 @@ import { atOnce, type ClientRequest, type OnRequest, type Respond } from "../../
 import type { Clock, Timer } from "../../../raft/ports/clock.ts";
 import { copyOf } from "../../../wire/protobuf.ts";
 import type { ClientAccount } from "./client-accounts.ts";
+import { CommandCopies } from "./command-copies.ts";
 import type { Job } from "./fair-queue.ts";
 import { NamespaceQueue } from "./namespace-queue.ts";
 import { failureResponse, NOT_LEADER } from "./refusals.ts";
@@ -70,6 +71,7 @@ export class CommandScheduler {
   readonly #admit: OnRequest;
   readonly #window: FlowWindow;
   readonly #queue = new NamespaceQueue<Waiting>(TURN_COST_MAX);
+  readonly #copies = new CommandCopies();
   readonly #queuedCost = new FairBudget(QUEUED_COST_MAX.all);
   readonly #allowances = new FairBudget(ALLOWANCES_COST_MAX);
   /** A command that is larger than the window. The next one may follow it, so that the line is busy while the disks sync. */
@@ -98,6 +100,7 @@ export class CommandScheduler {
 
   /** The bytes of `command` need to be valid only during this call. */
   submit(client: ClientAccount, command: ClientCommand, respond: Respond): void {
+    if (this.#copies.joins(client, command, respond)) return;
     const cost = FRAME_COST + (command.type === "propose" ? command.command.length : 0);
     const isFree = this.#queue.size === 0 && this.#hasRoom;
     const isModest = client.queuedCommandCost === 0 && client.admittedCommandCost + cost <= ALLOWANCE_COST;
@@ -111,7 +114,8 @@ export class CommandScheduler {
     client.queuedCommandCost += cost;
     this.#queuedCost.add(client.namespace, cost);
     const copy = command.type === "propose" ? { ...command, command: copyOf(command.command) } : command;
-    this.#queue.push({ client, command: copy, respond, expectedCost: cost, queuedAtMs: this.#clock.nowMs() });
+    const answer = this.#copies.track(client, command, respond);
+    this.#queue.push({ client, command: copy, respond: answer, expectedCost: cost, queuedAtMs: this.#clock.nowMs() });
     this.#expireLater();
     this.#requestTurn();
   }
