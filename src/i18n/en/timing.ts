@@ -37,7 +37,7 @@ export const TIMING_EN = {
   "allowed.threads": "a whole number from 1 to 256",
   "allowed.folder": "the path of a folder",
   conditions:
-    "{nodes} nodes, round trip {rttMs} ms, jitter {jitterMs} ms, loss {loss}%, pauses of {pauseMs} ms about every {every}.\nEvery vote and entry is synced, which takes {syncMs} ms more than on a fast disk.",
+    "{nodes} {nodes|node|nodes}, round trip {rttMs} ms, jitter {jitterMs} ms, loss {loss}%, pauses of {pauseMs} ms about every {every}.\nEvery vote and entry is synced, which takes {syncMs} ms more than on a fast disk.",
   simulating: "Simulated {done} of {count} settings",
   checking: "Checking on worker threads",
   simulated:

@@ -20,7 +20,7 @@ const refusing = (code: ErrorCode) => changing(() => Promise.reject(new GraftErr
 
 function changing(changeMembers: Changes) {
   const nodes = new ClusterNodes(
-    (id) => ({ id, retire: () => undefined, stop: () => Promise.resolve() }) as unknown as ClusterNode,
+    (id) => ({ id, retire: () => undefined, drainAndStop: () => Promise.resolve() }) as unknown as ClusterNode,
   );
   for (const id of ["n1", "n2", "n3"]) nodes.spawn(id);
   const leaders = { waitForLeader: () => Promise.resolve("n2"), node: () => ({ changeMembers }) } as unknown as Leaders;
