@@ -81,6 +81,9 @@ const LATE_FACTOR = 2;
 /** Behind large messages every delay can be that long, so it starts a probe at most this often. */
 const LATE_PROBE_AFTER_MS = 500;
 
+/** On a path this slow, probes are rare and costly. The owner's estimate then raises the base delay without one. */
+const SLOW_PATH_MS = 200;
+
 /** Messages that are sent within this time may travel together. */
 const BATCH_MS = 1;
 
@@ -214,6 +217,8 @@ export class FlowWindow {
     const isLone = probe === null && flight === this.#lone;
     const measuredMs = isLone || flight === probe?.flight ? this.#baseFrom(bytes, probe?.shortestMs ?? tookMs) : null;
     if (measuredMs !== null) return this.#endProbe(measuredMs, nowMs);
+    const knownMs = tookMs > SLOW_PATH_MS ? Math.min(tookMs, this.#options.latencyMs?.() ?? 0) : 0;
+    if (knownMs > Math.max(SLOW_PATH_MS, this.#baseMs)) return this.#endProbe(knownMs, nowMs);
     if (probe === null && this.#isProbeDue(nowMs, isLate))
       this.#probe = {
         afterFlight: this.#flights,

@@ -130,6 +130,15 @@ test("a steady load is carried by a disk whose syncs vary between 10 and 100 ms"
   expect(pass(60_000, { ...load, syncMs: () => rng.scaled(10, 100) }).longestMs).toBeLessThan(500);
 });
 
+test("a long latency that the owner knows becomes the base delay without a probe", () => {
+  const window = new FlowWindow({ ...OPTIONS, latencyMs: () => 900 });
+  window.acknowledge(window.send(100, 0), 1);
+  const flights = [window.send(5000, 2), window.send(5000, 2)];
+  expect(window.admits()).toBe(false);
+  for (const flight of flights) window.acknowledge(flight, 1000);
+  expect([window.delayMs, window.isProbing]).toEqual([900, false]);
+});
+
 test("a probe whose message is lost sends another", () => {
   const window = new FlowWindow(OPTIONS);
   window.acknowledge(window.send(100, 0), 1);

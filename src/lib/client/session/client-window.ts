@@ -34,7 +34,7 @@ export class ClientWindow extends FlowWindow {
 
   override acknowledge(flight: Flight, nowMs: number, bytes?: number): void {
     super.acknowledge(flight, nowMs, bytes);
-    if (this.delayMs > LINE_DELAY_MS_MAX) void this.#ping("busy", nowMs);
+    if (nowMs - flight.sentAtMs > LINE_DELAY_MS_MAX) void this.#ping("busy", nowMs);
   }
 
   async #ping(path: "empty" | "busy", nowMs: number): Promise<void> {
