@@ -45,6 +45,8 @@ export class ClientWindow extends FlowWindow {
     const tookMs = this.#deps.clock.nowMs() - nowMs;
     this.#commitMs = commitMs;
     if (path === "empty") this.#roundTripMs = tookMs;
-    this.allowedMsMax = tookMs > LINE_DELAY_MS_MAX ? 2 * LINE_DELAY_MS_MAX : Number.POSITIVE_INFINITY;
+    // A queue that the cap has shortened would return without it, so only slow commits lift the cap.
+    if (tookMs > LINE_DELAY_MS_MAX) this.allowedMsMax = 2 * LINE_DELAY_MS_MAX;
+    else if (WINDOW.gain * commitMs > this.allowedMsMax) this.allowedMsMax = Number.POSITIVE_INFINITY;
   }
 }
