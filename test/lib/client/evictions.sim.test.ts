@@ -1,6 +1,6 @@
 /** The operator evicts the holder of a lock, on a simulated cluster. */
 import { describe, expect, test } from "vitest";
-import { sendOperatorCommand } from "../../../src/lab/simulator/coordination/namespaces.ts";
+import { sendOperatorCommand } from "../../../src/lab/simulator/coordination/namespace-operator.ts";
 import { StoreRecorder } from "../../../src/lab/simulator/coordination/store-record.ts";
 import { aborted, hold, present, type Simulation, simulated, TTL_MS } from "./simulated.ts";
 
