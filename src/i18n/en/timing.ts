@@ -12,7 +12,7 @@ export const TIMING_EN = {
   "help.pause": "how long a process stands still, as in a garbage collection",
   "help.pause-every": "the mean time between two pauses of one process",
   "help.nodes": "the number of nodes",
-  "help.election-timeout": "the timeouts to try (default: five that suit the network)",
+  "help.election-timeout": "the timeouts to try (default: six that suit the network)",
   "help.heartbeat": "the heartbeats to try (default: a fifth and a tenth of each timeout)",
   "help.lease": "the leases to try (default: 60% of each timeout)",
   "help.duration": "the simulated time in which false elections are counted",
@@ -59,7 +59,7 @@ export const TIMING_EN = {
   "live.unstable":
     "Warning: the live cluster was not stable. If your hosts are as busy as this one, try a longer --pause.",
   written: "Written: {json}, {svg}",
-  rule: "Rule: a setting is stable if it had no false election, never lost its lease, and completed every failover.\nOf the stable settings within 10% of the fastest median after a pause, the one with the fewest messages wins.",
+  rule: "Rule: a setting is stable if it had no false election, never lost its lease, and completed every failover.\nThe shortest stable timeout wins, with the heartbeat and lease that leave the most room for delays.",
   none: "No setting works on this network. Try longer timeouts with --election-timeout, or shorter heartbeats.",
   recommended: "For startNode:\n  {options}\nFor graft node:\n  {flags}",
   "chart.title": "Failover time against false elections",

@@ -11,27 +11,29 @@ const TIMEOUTS_MS = [
   ...[1000, 10_000, 100_000].flatMap((ms) => [1, 1.5, 2, 3, 5, 7.5].map((times) => ms * times)),
 ];
 const TIMEOUTS_TRIED = 5;
-/** Medians that differ by less than this count as equal. */
-const TIE = 1.1;
+const TOO_SHORT_MS_MIN = 50;
+/** Shorter heartbeats take long to simulate, and real timers do not keep them. */
+const SHORT_HEARTBEAT_MS_MIN = 10;
 
-/** Begins with a timeout that just covers the longest silence, so that the results show where a timing stops working. */
+/** Returns a timeout that is too short, to show what that costs, and then those from the longest silence on. */
 export function timeoutsToTry({ rttMs, jitterMs, syncMs, pauseMs }: TimingConditions): DurationRange[] {
   const silenceMs = Math.max(rttMs + 2 * jitterMs + pauseMs, syncMs);
-  return TIMEOUTS_MS.filter((ms) => ms >= silenceMs)
-    .slice(0, TIMEOUTS_TRIED)
-    .map((minMs) => ({ minMs, maxMs: 2 * minMs }));
+  const tooShortMs = TIMEOUTS_MS.findLast((ms) => ms <= silenceMs / 2) ?? TOO_SHORT_MS_MIN;
+  const longEnough = TIMEOUTS_MS.filter((ms) => ms >= silenceMs).slice(0, TIMEOUTS_TRIED);
+  return [tooShortMs, ...longEnough].map((minMs) => ({ minMs, maxMs: 2 * minMs }));
 }
 
 /** The default lease already makes the leader send five heartbeats in one timeout. */
-export const heartbeatsToTry = ({ minMs }: DurationRange): number[] => [
-  ...new Set([5, 10].map((count) => Math.max(1, Math.floor(minMs / count)))),
-];
+export function heartbeatsToTry({ minMs }: DurationRange): number[] {
+  const [usualMs, shortMs] = [Math.max(1, Math.floor(minMs / 5)), Math.floor(minMs / 10)];
+  return shortMs < SHORT_HEARTBEAT_MS_MIN ? [usualMs] : [usualMs, shortMs];
+}
 
-/** Of the stable settings whose failover after a pause is about the fastest, returns the one with the fewest messages. */
+/** Of the stable settings with the shortest mean timeout, returns the one whose lease survives the longest delay. */
 export function recommendTiming(results: readonly TimingResult[]): TimingResult | null {
-  const failoverMs = ({ pause }: TimingResult): number => pause.p50 ?? Infinity;
+  const timeoutMs = ({ setting }: TimingResult): number =>
+    (setting.electionTimeoutMinMs + setting.electionTimeoutMaxMs) / 2;
+  const marginMs = ({ setting }: TimingResult): number => setting.leaseMs - setting.heartbeatMs;
   const stable = results.filter(({ isStable }) => isStable);
-  const fastestMs = Math.min(...stable.map(failoverMs));
-  const fastest = stable.filter((result) => failoverMs(result) <= fastestMs * TIE);
-  return fastest.sort((a, b) => (a.idleMessagesPerSecond ?? 0) - (b.idleMessagesPerSecond ?? 0))[0] ?? null;
+  return stable.sort((a, b) => timeoutMs(a) - timeoutMs(b) || marginMs(b) - marginMs(a))[0] ?? null;
 }

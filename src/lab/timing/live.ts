@@ -14,6 +14,8 @@ import {
 const LASTING = { forMs: null, force: true };
 const LEASE_SAMPLE_MS = 5;
 const POLL_MS = 20;
+/** A restarted thread takes CPU from the others while V8 compiles its code. */
+const WARM_UP_MS = 700;
 
 /** Slows the links and the disks until `heal`. */
 export async function imposeConditions(cluster: Cluster, conditions: TimingConditions): Promise<void> {
@@ -120,6 +122,7 @@ class LiveTiming implements MeasuredCluster {
     while (tookMs === null && this.nowMs < beganMs + withinMs) await this.pass(POLL_MS);
     stopObserving();
     await (failure === "crash" ? leader.restart() : leader.resume());
+    if (failure === "crash") await this.pass(WARM_UP_MS);
     return tookMs;
   }
 }

@@ -16,8 +16,8 @@ test("lists give every combination that a node accepts", () => {
   expect(timing("--election-timeout 150ms,1s-1.5s --heartbeat 50，100ms")).toMatchObject({ settings: { settings } });
 });
 
-test("the slowest network still has ten settings, whatever a node's variables say", () => {
-  expect(timing("--rtt 10s --jitter 10s --pause 10s")).toHaveProperty("settings.settings.length", 10);
+test("the slowest network still has twelve settings, whatever a node's variables say", () => {
+  expect(timing("--rtt 10s --jitter 10s --pause 10s")).toHaveProperty("settings.settings.length", 12);
 });
 
 test.each([

@@ -35,14 +35,13 @@ test("a network that loses everything has no failover and no recommendation", as
   expect(recommendTiming([result])).toBeNull();
 });
 
-test("of the stable settings that are about the fastest, the one with the fewest messages is recommended", async () => {
+test("the shortest stable timeout is recommended, with the heartbeat that leaves the lease the most room", async () => {
   const base = await measure({});
-  const resultOf = (p50: number, idleMessagesPerSecond: number, isStable = true) => ({
+  const resultOf = (electionTimeoutMinMs: number, heartbeatMs: number, isStable = true) => ({
     ...base,
-    pause: { ...base.pause, p50 },
-    idleMessagesPerSecond,
+    setting: { ...setting, electionTimeoutMinMs, heartbeatMs },
     isStable,
   });
-  const results = [resultOf(100, 1, false), resultOf(500, 80), resultOf(540, 40), resultOf(560, 20)];
+  const results = [resultOf(400, 40, false), resultOf(500, 100), resultOf(500, 50), resultOf(750, 20)];
   expect(recommendTiming(results)).toBe(results[2]);
 });
