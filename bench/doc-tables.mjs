@@ -1,4 +1,4 @@
-/** Defines the runs behind docs/benchmarks.md and its translation, and the figures that each table takes from them. See `write-docs.mjs`. */
+/** Defines the runs behind docs/reference/benchmarks.md and its translation, and the figures that each table takes from them. See `write-docs.mjs`. */
 
 /**
  * @typedef {readonly [english: string, chinese: string]} Text
@@ -137,7 +137,7 @@ const growth = (size, type, chinese) =>
 function fault(label, title) {
   const name = `${title}, 3 nodes, embedded`;
   return row(label, "failover", [
-    ...fields(`${name}: to a new leader`, "n", "p50", "p99"),
+    ...fields(`${name}: to a new leader`, "n", "p50"),
     [`${name}: to the first acknowledged write`, "p50"],
     [`${name}: to its lease`, "p50"],
   ]);
@@ -145,10 +145,11 @@ function fault(label, title) {
 
 const besideGo = (name, timing) =>
   row([`${name}, ${timing}`, `${name}，${timing}`], "graft", [
-    ...fields(`${name}: kill -9 of the leader's process to a new leader, ${timing}`, "p50", "p99"),
+    ...fields(`${name}: kill -9 of the leader's process to a new leader, ${timing}`, "p50"),
     [`${name}: CPU of the idle nodes, ${timing}`, "rate"],
   ]);
 
+const median = (label, run, casePart) => row(label, run, fields(casePart, "n", "p50"));
 const spread = (label, run, casePart) => row(label, run, fields(casePart, "n", "p50", "p99"));
 
 /** @type {Record<string, Table>} */
@@ -212,8 +213,8 @@ export const TABLES = {
   },
   failover: {
     head: [
-      "fault | n | new leader, p50 | p99 | first write, p50 | lease, p50",
-      "故障 | n | 新领导者 p50 | p99 | 首次写入 p50 | 租约 p50",
+      "fault | n | new leader, p50 | first write, p50 | lease, p50",
+      "故障 | n | 新领导者 p50 | 首次写入 p50 | 租约 p50",
     ],
     rows: [
       fault(["worker crash", "工作线程崩溃"], "leader's worker"),
@@ -227,8 +228,8 @@ export const TABLES = {
   },
   graft: {
     head: [
-      "library, timeouts/heartbeat | new leader, p50 ms | p99 ms | idle CPU, % of a core",
-      "库，超时/心跳 | 新领导者 p50（毫秒） | p99（毫秒） | 空闲 CPU（单核 %）",
+      "library, timeouts/heartbeat | new leader, p50 ms | idle CPU, % of a core",
+      "库，超时/心跳 | 新领导者 p50（毫秒） | 空闲 CPU（单核 %）",
     ],
     rows: ["500-1000/100", "12-24/3"].flatMap((timing) => [besideGo("graft-ts", timing), besideGo("Go graft", timing)]),
   },
@@ -244,15 +245,15 @@ export const TABLES = {
     ],
   },
   succession: {
-    head: ["until the successor starts, ms | n | p50 | p99", "到继任者开始工作的时间（毫秒） | n | p50 | p99"],
+    head: ["until the successor starts, ms | n | p50", "到继任者开始工作的时间（毫秒） | n | p50"],
     rows: [
-      spread(["from `kill -9`, TTL 5000", "从 `kill -9` 算起，TTL 为 5000"], "coordination", "start, TTL"),
-      spread(
+      median(["from `kill -9`, TTL 5000", "从 `kill -9` 算起，TTL 为 5000"], "coordination", "start, TTL"),
+      median(
         ["from `kill -9`, `releaseOnDisconnect`", "从 `kill -9` 算起，`releaseOnDisconnect`"],
         "coordination",
         "releaseOnDisconnect",
       ),
-      spread(["from the end of the drained work, SIGTERM", "从工作收尾完毕算起，SIGTERM"], "coordination", "SIGTERM"),
+      median(["from the end of the drained work, SIGTERM", "从工作收尾完毕算起，SIGTERM"], "coordination", "SIGTERM"),
     ],
   },
   figure16: {

@@ -1,5 +1,5 @@
 /**
- * Writes the tables and charts of docs/benchmarks.md and its translation from benchmark results. `doc-tables.mjs` defines them.
+ * Writes the tables and charts of docs/reference/benchmarks.md and its translation from benchmark results. `doc-tables.mjs` defines them.
  *
  *   node bench/write-docs.mjs RESULTS                            uses the results in the folder RESULTS
  *   node bench/write-docs.mjs --measure RESULTS                  runs the benchmarks first; use an otherwise idle host
@@ -19,9 +19,18 @@ const { version } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"))
 
 /** The languages, in the order of the texts in `doc-tables.mjs`. */
 const LANGUAGES = [
-  { file: "benchmarks.md", conditions: (host, load) => ` (graft-ts ${version}, ${host.join(", ")}, load ${load})` },
-  { file: "zh/benchmarks.md", conditions: (host, load) => `（graft-ts ${version}，${host.join("，")}，负载 ${load}）` },
+  {
+    file: "reference/benchmarks.md",
+    conditions: (host, load) => ` (graft-ts ${version}, ${host.join(", ")}, load ${load})`,
+  },
+  {
+    file: "zh/reference/benchmarks.md",
+    conditions: (host, load) => `（graft-ts ${version}，${host.join("，")}，负载 ${load}）`,
+  },
 ];
+
+/** With fewer samples, the 99th percentile is merely the maximum. */
+const P99_SAMPLES_MIN = 100;
 
 /** @type {(value: number) => string} */
 const rounded = (value) => (value >= 100 ? String(Math.round(value)) : String(Number(value.toPrecision(3))));
@@ -33,10 +42,11 @@ const resultPath = (folder, run, extension) => join(folder, run, `${RUNS[run].sp
 function figure({ bench, cases }, cell) {
   if (cell === null) return "–";
   const [casePart, field, presence] = cell;
-  const value = cases.find(({ name }) => name.includes(casePart))?.[field];
+  const found = cases.find(({ name }) => name.includes(casePart));
+  const value = found?.[field];
   if (value === undefined && presence === "optional") return "–";
   if (value === undefined) throw new Error(`The results of ${bench} have no ${field} for "${casePart}".`);
-  return rounded(value);
+  return field === "p99" && found.n < P99_SAMPLES_MIN ? "–" : rounded(value);
 }
 
 /**

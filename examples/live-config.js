@@ -1,9 +1,9 @@
 /**
- * Live configuration: the process keeps a copy of the keys under `config/`, and prints it after each change. Start a
- * nats-server and `npx graft-cluster --nats nats://127.0.0.1:4222`, then:
+ * Live configuration: the process keeps a copy of the keys under `config/`, and prints it after each change. Start
+ * `npx graft cluster --port 4222`, then:
  *
  *     node examples/live-config.js
- *     npx graft-kv put config/limit 10        in another terminal
+ *     npx graft kv put config/limit 10        in another terminal
  */
 import { connect } from "graft-ts";
 

@@ -1,6 +1,6 @@
 /**
- * A lock around a payment: however many processes try to pay an invoice, one pays it. Start a nats-server and
- * `npx graft-cluster --nats nats://127.0.0.1:4222`, then run this in several terminals at once:
+ * A lock around a payment: however many processes try to pay an invoice, one pays it. Start
+ * `npx graft cluster --port 4222`, then run this in several terminals at once:
  *
  *     node examples/payment-lock.js 42
  */

@@ -1,4 +1,4 @@
-"""A lock and a watch from Python, as docs/clients.md describes them. Start `npx graft cluster --port 4222`, then:
+"""A lock and a watch from Python, as docs/reference/protocol.md describes them. Start `npx graft cluster --port 4222`, then:
 
     pip install -r examples/python-requirements.txt
     python -m grpc_tools.protoc -I proto --python_out=examples raft.proto store.proto

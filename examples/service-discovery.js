@@ -1,7 +1,7 @@
 /**
  * Service discovery: each process announces its address in an ephemeral key, and prints the addresses of all. A process
- * that stops disappears at once, and one that is killed disappears after its TTL. Start a nats-server and
- * `npx graft-cluster --nats nats://127.0.0.1:4222`, then run this in several terminals:
+ * that stops disappears at once, and one that is killed disappears after its TTL. Start
+ * `npx graft cluster --port 4222`, then run this in several terminals:
  *
  *     node examples/service-discovery.js 10.0.0.1:8080        then with other addresses
  */

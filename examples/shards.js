@@ -1,6 +1,6 @@
 /**
- * Shards: the running copies divide 30 mailboxes evenly, and each prints what it takes and gives up. Start a nats-server and
- * `npx graft-cluster --nats nats://127.0.0.1:4222`, then start and stop this in several terminals:
+ * Shards: the running copies divide 30 mailboxes evenly, and each prints what it takes and gives up. Start
+ * `npx graft cluster --port 4222`, then start and stop this in several terminals:
  *
  *     node examples/shards.js
  */

@@ -4,19 +4,30 @@ import { Translations } from "./api-translations.mjs";
 
 const NOTICE = '<!-- Written by "npm run api" from the doc comments. Do not edit. -->';
 
+/** A name that several entries export stands on one page only, so each page leaves out the exports of the entries in `without`. */
 const PAGES = [
   {
-    entry: "index",
-    file: "api",
-    title: "API reference",
+    entry: "client",
+    without: [],
+    file: "api-client",
+    title: "Client API reference",
     intro:
-      "These are the exports of `graft-ts`. It also exports everything in [the test API](api-lab.md). Begin with [`connect`](#connect) or [`startNode`](#startnode).",
+      "These are the exports of `graft-ts/client`, which `graft-ts` exports too. Begin with [`connect`](#connect).",
+  },
+  {
+    entry: "index",
+    without: ["client", "lab"],
+    file: "api",
+    title: "Node API reference",
+    intro:
+      "`graft-ts` exports these names for nodes and their operation, besides [the client API](api-client.md) and [the test API](api-lab.md). Begin with [`startNode`](#startnode).",
   },
   {
     entry: "lab",
+    without: ["client"],
     file: "api-lab",
     title: "Test API reference",
-    intro: "These are the exports of `graft-ts/lab`. [Testing with faults](faults.md) shows how to use them.",
+    intro: "These are the exports of `graft-ts/lab`. [Testing](../testing.md) shows how to use them.",
   },
 ];
 
@@ -79,8 +90,8 @@ function renderDeclaration({ name, comment, code, members }, translate) {
 }
 
 /** Returns the exports of an entry in alphabetical order, each with its declarations. An overloaded function has several. */
-function exportsOf({ declarations, entries }, entry) {
-  const names = [...entries[entry].keys()].filter((name) => entry === "lab" || !entries.lab.has(name));
+function exportsOf({ declarations, entries }, { entry, without }) {
+  const names = [...entries[entry].keys()].filter((name) => !without.some((other) => entries[other].has(name)));
   return names
     .sort((a, b) => a.localeCompare(b, "en"))
     .map((name) => {
@@ -105,8 +116,8 @@ function supportingTypes({ declarations, entries }, exports) {
     .map((declaration) => ({ name: declaration.name, declarations: [declaration] }));
 }
 
-function renderPage(model, { entry, title, intro }, { otherLanguage, translate }) {
-  const exports = exportsOf(model, entry);
+function renderPage(model, { entry, without, title, intro }, { otherLanguage, translate }) {
+  const exports = exportsOf(model, { entry, without });
   const renderExport = ({ name, declarations }) => [
     `### ${name}`,
     ...declarations.map((declaration) => renderDeclaration(declaration, translate)),
@@ -134,13 +145,14 @@ export function referencePages(source) {
   const exportedNames = new Map(
     Object.values(model.entries).flatMap((names) => [...names].map(([name, local]) => [local, name])),
   );
-  const renamed = (text) => text.replace(/\b\w+_\d\b/g, (local) => exportedNames.get(local) ?? local);
+  const renamed = (text) =>
+    text.replace(/\b\w+_\d\b/g, (local) => exportedNames.get(local) ?? local.replace(/_\d$/, ""));
   const chinese = new Translations();
   const pages = PAGES.flatMap((page) => {
-    const [english, translated] = [`${page.file}.md`, `zh/${page.file}.md`];
+    const [english, translated] = [`reference/${page.file}.md`, `zh/reference/${page.file}.md`];
     return [
-      { file: english, otherLanguage: `[简体中文](${translated})`, translate: (text) => text },
-      { file: translated, otherLanguage: `[English](../${english})`, translate: (text) => chinese.translate(text) },
+      { file: english, otherLanguage: `[简体中文](../${translated})`, translate: (text) => text },
+      { file: translated, otherLanguage: `[English](../../${english})`, translate: (text) => chinese.translate(text) },
     ].map((language) => [`docs/${language.file}`, renamed(`${renderPage(model, page, language)}\n`)]);
   });
   chinese.check();

@@ -7,7 +7,7 @@ x-node: &node
   depends_on: [nats]
   # At SIGTERM a leader transfers leadership before it stops.
   stop_grace_period: 30s
-  # This fits the default quota of 1 GiB. docs/production.md has a table for other sizes.
+  # This fits the default quota of 1 GiB. docs/deployment.md has the rule for other sizes.
   mem_limit: 3g
   healthcheck:
     test: [CMD, node, -e, "fetch('http://127.0.0.1:9464/readyz').then((r) => process.exit(r.ok ? 0 : 1))"]

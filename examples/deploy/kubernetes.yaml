@@ -93,7 +93,7 @@ spec:
             timeoutSeconds: 5
             failureThreshold: 6
           # There is no CPU limit, because a throttled leader misses its heartbeats.
-          # The memory fits the default quota of 1 GiB. docs/production.md has a table for other sizes.
+          # The memory fits the default quota of 1 GiB. docs/deployment.md has the rule for other sizes.
           resources:
             requests: { cpu: 500m, memory: 3Gi }
             limits: { memory: 3Gi }

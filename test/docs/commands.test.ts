@@ -7,7 +7,7 @@ const subcommands = await loadSubcommands();
 
 const flagsIn = (text: string): string[] => [...text.matchAll(/`--([a-z][a-z-]*)/g)].map(([, name = ""]) => name);
 
-describe.each(["docs/commands.md", "docs/zh/commands.md"])("%s", (page) => {
+describe.each(["docs/reference/commands.md", "docs/zh/reference/commands.md"])("%s", (page) => {
   const [overview = "", shared = "", ...sections] = read(page).split(/^## /m);
 
   test.each(subcommands)(

@@ -14,7 +14,10 @@ const pagesIn = (folder: string): string[] =>
     .map((name) => (folder === "." ? name : `${folder}/${name}`));
 
 /** The paths of all pages, in both languages. */
-export const PAGES = [...pagesIn("."), ...pagesIn("docs"), ...pagesIn("docs/zh")];
+export const PAGES = [
+  ".",
+  ...["docs", "docs/zh"].flatMap((top) => [top, `${top}/reference`, `${top}/internals`]),
+].flatMap(pagesIn);
 
 export const isChinese = (page: string): boolean => /^docs\/zh\/|\.zh-CN\.md$/.test(page);
 

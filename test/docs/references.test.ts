@@ -12,17 +12,20 @@ const matchesOf = (text: string, pattern: RegExp): string[][] =>
 const commandCodes = (): string[] =>
   sourcesUnder("src/cli").flatMap(({ text }) => matchesOf(text, /(?:\.fail\(\s*|\bcode: )"([A-Z_]+)"/g).flat());
 
-test.each(["docs/errors.md", "docs/zh/errors.md"])("%s gives every error code a cause and a remedy", (page) => {
-  const codes = [...matchesOf(read("src/lib/errors.ts"), /^ {2}\| "([A-Z_]+)";?$/gm).flat(), ...commandCodes()];
-  const documented = matchesOf(read(page), /^\| `([A-Z_]+)` \| [^|]+ \| [^|]+ \|$/gm).flat();
-  expect(codes).toEqual(expect.arrayContaining(["UNCERTAIN", "INVALID_FILE", "UNEXPECTED"]));
-  expect(documented.sort()).toEqual([...new Set(codes)].sort());
-});
+test.each(["docs/reference/errors.md", "docs/zh/reference/errors.md"])(
+  "%s gives every error code a cause and a remedy",
+  (page) => {
+    const codes = [...matchesOf(read("src/lib/errors.ts"), /^ {2}\| "([A-Z_]+)";?$/gm).flat(), ...commandCodes()];
+    const documented = matchesOf(read(page), /^\| `([A-Z_]+)` \| [^|]+ \| [^|]+ \|$/gm).flat();
+    expect(codes).toEqual(expect.arrayContaining(["UNCERTAIN", "INVALID_FILE", "UNEXPECTED"]));
+    expect(documented.sort()).toEqual([...new Set(codes)].sort());
+  },
+);
 
-describe("docs/raft-explained.md", () => {
+describe("docs/internals/raft-explained.md", () => {
   const FUNCTION_LINK = /\[`(\w+)`\]\((?:\.\.\/)+(src\/\S+?\.ts)\)/g;
   const TEST_LINK = /\[([^\]]+)\]\((?:\.\.\/)+(test\/\S+?\.test\.ts)\)/g;
-  const text = read("docs/raft-explained.md");
+  const text = read("docs/internals/raft-explained.md");
 
   test("names functions that their files declare", () => {
     const links = matchesOf(text, FUNCTION_LINK);
@@ -42,7 +45,7 @@ describe("docs/raft-explained.md", () => {
 
   test("names the same functions and tests in Chinese", () => {
     for (const pattern of [FUNCTION_LINK, TEST_LINK])
-      expect(matchesOf(read("docs/zh/raft-explained.md"), pattern)).toEqual(matchesOf(text, pattern));
+      expect(matchesOf(read("docs/zh/internals/raft-explained.md"), pattern)).toEqual(matchesOf(text, pattern));
   });
 });
 
@@ -56,14 +59,23 @@ test("every path of the repository that a page names exists", () => {
   expect(missing).toEqual([]);
 });
 
-test.each(["docs/architecture.md", "docs/zh/architecture.md"])("%s describes every folder of src/lib", (page) => {
-  const folders = readdirSync(join(ROOT, "src/lib"), { withFileTypes: true }).filter((entry) => entry.isDirectory());
-  const rows = matchesOf(read(page), /^\| (`[^|]+`) \|/gm).join();
-  expect(folders.map(({ name }) => name).filter((name) => !rows.includes(`\`${name}\``))).toEqual([]);
+test("every page that a message or a comment of the source names exists", () => {
+  const named = sourcesUnder("src").flatMap(({ text }) => matchesOf(text, /\b(docs\/[\w/-]+\.md)/g).flat());
+  expect(named.length).toBeGreaterThan(30);
+  expect(named.filter((page) => !PAGES.includes(page))).toEqual([]);
 });
 
-test.each(["README.md", "README.zh-CN.md"])("%s quotes its figures from docs/benchmarks.md", (page) => {
+test.each(["docs/internals/architecture.md", "docs/zh/internals/architecture.md"])(
+  "%s describes every folder of src/lib",
+  (page) => {
+    const folders = readdirSync(join(ROOT, "src/lib"), { withFileTypes: true }).filter((entry) => entry.isDirectory());
+    const rows = matchesOf(read(page), /^\| (`[^|]+`) \|/gm).join();
+    expect(folders.map(({ name }) => name).filter((name) => !rows.includes(`\`${name}\``))).toEqual([]);
+  },
+);
+
+test.each(["README.md", "README.zh-CN.md"])("%s quotes its figures from docs/reference/benchmarks.md", (page) => {
   const rows = matchesOf(read(page), /^\| [^|]+ ((?:\| [\d.–]+ ){4}\|)$/gm).flat();
   expect(rows.length).toBeGreaterThan(2);
-  expect(rows.filter((figures) => !read("docs/benchmarks.md").includes(figures))).toEqual([]);
+  expect(rows.filter((figures) => !read("docs/reference/benchmarks.md").includes(figures))).toEqual([]);
 });

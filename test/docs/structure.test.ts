@@ -52,12 +52,6 @@ describe("links", () => {
     expect(wrong).toEqual([]);
   });
 
-  test("the index lists every page of the manual", () => {
-    const pages = ENGLISH_PAGES.filter((page) => page.startsWith("docs/") && page !== "docs/README.md");
-    expect(linkedFrom("docs/README.md")).toEqual(expect.arrayContaining(pages));
-    expect(linkedFrom("docs/zh/README.md")).toEqual(expect.arrayContaining(pages.map(chineseOf)));
-  });
-
   test.each(["README.md", "README.zh-CN.md"])("%s lists every page", (readme) => {
     const pages = PAGES.filter((page) => page !== readme && isChinese(page) === isChinese(readme));
     expect(pages.filter((page) => !linkedFrom(readme).includes(page))).toEqual([]);
@@ -82,7 +76,7 @@ describe("the two languages", () => {
 
 test.each([
   ["README.md", 1200],
-  ["docs/benchmarks.md", 3000],
+  ["docs/reference/benchmarks.md", 3000],
 ])("%s has at most %i words", (page, limit) => {
   const words = read(page)
     .split(/\s+/)

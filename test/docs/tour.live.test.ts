@@ -24,7 +24,7 @@ interface Run {
   readonly output: string;
 }
 
-const PAGE = "docs/raft-explained.md";
+const PAGE = "docs/internals/raft-explained.md";
 const tour = read(PAGE);
 const catalogue: readonly Mutant[] = readCatalogue();
 

@@ -1,5 +1,5 @@
 /**
- * Follows the README and the getting-started page in both languages, block by block, in a project that has the package.
+ * Follows the README and the tutorials in both languages, block by block, in a project that has the package.
  *
  * - A `js` block whose first line is `// NAME` is saved under that name.
  * - A line of an `sh` block with the comment `# terminal N` runs until the end, and is then stopped as by Ctrl-C. Any other line
@@ -95,7 +95,7 @@ async function waitForCluster(url: string): Promise<void> {
 
 const withoutLastNumbers = (text: string): string => text.replace(/ \d+( \(\w+\))?$/gm, " N");
 
-async function follow(page: string): Promise<{ commands: number; outputs: number }> {
+async function follow(page: string, text = read(page)): Promise<{ commands: number; outputs: number }> {
   const [folder, port] = [newProject(), await freePort()];
   const url = `nats://127.0.0.1:${port}`;
   const env = { NATS_URL: url, TMPDIR: folder, LC_ALL: isChinese(page) ? "zh_CN.UTF-8" : "C" };
@@ -119,7 +119,7 @@ async function follow(page: string): Promise<{ commands: number; outputs: number
     if (typed.includes(" --port ")) await waitForCluster(url);
   }
 
-  for (const { language, code } of codeBlocksOf(read(page).replaceAll("4222", String(port)))) {
+  for (const { language, code } of codeBlocksOf(text.replaceAll("4222", String(port)))) {
     const lines = code.trimEnd().split("\n");
     if (language === "js") writeFileSync(join(folder, code.slice("// ".length, code.indexOf("\n"))), code);
     else if (language === "sh") {
@@ -141,7 +141,17 @@ test.each(["README.md", "README.zh-CN.md"])("%s works as it is written", async (
 });
 
 test.each(["docs/getting-started.md", "docs/zh/getting-started.md"])("%s works as it is written", async (page) => {
-  expect(await follow(page)).toEqual({ commands: 10, outputs: 3 });
+  expect(await follow(page)).toEqual({ commands: 5, outputs: 2 });
+});
+
+test.each([
+  { page: "docs/deployment.md", commands: 4, outputs: 0 },
+  { page: "docs/zh/deployment.md", commands: 4, outputs: 0 },
+  { page: "docs/reference/go-graft.md", commands: 3, outputs: 1 },
+  { page: "docs/zh/reference/go-graft.md", commands: 3, outputs: 1 },
+])("the first section of $page works as it is written", async ({ page, ...counts }) => {
+  const [, section = ""] = read(page).split(/^## /m);
+  expect(await follow(page, section)).toEqual(counts);
 });
 
 test("the README's `npm start` elects a leader, and stops on Ctrl-C", async () => {

@@ -1,4 +1,4 @@
-/** The examples of docs/applications.md, each run as processes of its own against one cluster. */
+/** The examples of docs/client.md, each run as processes of its own against one cluster. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
 import type { Graft } from "../../src/lib/client/graft.ts";

@@ -1,5 +1,5 @@
 /**
- * Follows "Take a lock" and "Watch a prefix" of docs/clients.md as a client in another language would: with a plain NATS connection
+ * Follows "Take a lock" and "Watch a prefix" of docs/reference/protocol.md as a client in another language would: with a plain NATS connection
  * and the two .proto files. The messages are read from that page. The library's own client is the other party.
  */
 import { randomUUID } from "node:crypto";
@@ -21,7 +21,7 @@ const schema = new protobuf.Root().loadSync([pathOf("proto/raft.proto"), pathOf(
 const messagesOf = (page: string): string[] =>
   [...readFileSync(pathOf(page), "utf8").matchAll(/^ {3}```\n {3}(.+)\n {3}```$/gm)].map(([, text = ""]) => text);
 
-const MESSAGES = messagesOf("docs/clients.md");
+const MESSAGES = messagesOf("docs/reference/protocol.md");
 const [GRANT, RENEW, ACQUIRE, AWAIT, WRITE, RELEASE, REVOKE, WATCH, WATCH_MORE, WATCH_NEXT] = MESSAGES;
 
 /** The fields that this test reads. */
@@ -86,7 +86,7 @@ async function setUp() {
 
 test("both languages of the page show the same ten messages", () => {
   expect(MESSAGES).toHaveLength(10);
-  expect(messagesOf("docs/zh/clients.md")).toEqual(MESSAGES);
+  expect(messagesOf("docs/zh/reference/protocol.md")).toEqual(MESSAGES);
 });
 
 test("a client waits for a lock, writes under it, and releases it", async () => {
@@ -129,8 +129,8 @@ test("a new lease is refused with the version of an earlier one, as both languag
   Object.assign(values, { ID: `"${randomUUID()}"`, VERSION: 0 });
   await submit(grant);
   expect(await read(RENEW)).toEqual({});
-  expect(readFileSync(pathOf("docs/clients.md"), "utf8")).toContain("A version belongs to one lease");
-  expect(readFileSync(pathOf("docs/zh/clients.md"), "utf8")).toContain("版本只属于一个租约");
+  expect(readFileSync(pathOf("docs/reference/protocol.md"), "utf8")).toContain("A version belongs to one lease");
+  expect(readFileSync(pathOf("docs/zh/reference/protocol.md"), "utf8")).toContain("版本只属于一个租约");
 });
 
 test("a client reads a prefix in pages, and then follows its changes", async () => {

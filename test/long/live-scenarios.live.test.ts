@@ -11,7 +11,7 @@ import { afterAll, expect, test } from "vitest";
 import { parseScenario } from "../../src/lab/scenario/language/parse.ts";
 import { SEED } from "../support/seed.ts";
 
-const docs = fileURLToPath(new URL("../../docs/scenarios.md", import.meta.url));
+const docs = fileURLToPath(new URL("../../docs/reference/scenarios.md", import.meta.url));
 const folder = fileURLToPath(new URL("../scenarios", import.meta.url));
 const command = fileURLToPath(new URL("../../dist/cluster.js", import.meta.url));
 const BROKERS = ["embedded", "nats-server"] as const;

@@ -1,4 +1,4 @@
-// Reads the mutants in catalogue/*.txt and applies their edits in memory. docs/mutants.md describes the format.
+// Reads the mutants in catalogue/*.txt and applies their edits in memory. docs/internals/verification.md describes the format.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "../../scripts/project.mjs";

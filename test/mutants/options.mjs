@@ -1,4 +1,4 @@
-// Parses the command line of the mutant runner. docs/mutants.md describes the options.
+// Parses the command line of the mutant runner. docs/internals/verification.md describes the options.
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 import { KINDS } from "./catalogue.mjs";
@@ -9,7 +9,7 @@ const VALUES = ["only", "kind", "seed", "seeds", "faults", "jobs", "duration", "
 export const USAGE = `npm run test:mutants -- [WORDS] [--only NAME,NAME] [--kind ${KINDS.join(",")}] [--jobs N] [--json]
   [--seed S] [--seeds N] [--faults PROFILE] [--duration TIME] [--write-seeds] [--check]
 npm run test:mutants -- --model --only NAME [--depth D]
-docs/mutants.md (简体中文: docs/zh/mutants.md)`;
+docs/internals/verification.md (简体中文: docs/zh/internals/verification.md)`;
 
 /** An error in the command line. The runner prints the message and exits with code 2. */
 export class UsageError extends Error {}

@@ -1,5 +1,5 @@
 // Puts each known bug of the catalogue into the code, one at a time, and checks that the named test, seed, scenario or chaos run
-// catches it. Exits with code 1 if a mutant survives or does not fit the code. See docs/mutants.md.
+// catches it. Exits with code 1 if a mutant survives or does not fit the code. See docs/internals/verification.md.
 import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { withScratchFolder } from "../../scripts/project.mjs";

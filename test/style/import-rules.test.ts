@@ -1,4 +1,4 @@
-/** The import rules of docs/architecture.md. Imports of types count too. */
+/** The import rules of docs/internals/architecture.md. Imports of types count too. */
 import { describe, expect, test } from "vitest";
 import { importsOf, isGenerated, type Source, sourcesUnder } from "./sources.ts";
 

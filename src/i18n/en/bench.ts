@@ -46,7 +46,7 @@ Options of some benchmarks:
 
 Ctrl-C stops the run cleanly and prints the results so far.
 Results include the host's load, because other work on the host distorts them.
-See docs/benchmarks.md for details.
+See docs/reference/benchmarks.md for details.
 `,
   "usage.noBench": "name a benchmark. Available: {known}",
   "usage.unknownBench": "there is no benchmark {value}. Available: {known}",

@@ -97,7 +97,7 @@ export const EN = {
   "help.record": "record each node's recent events, and write them to a file if an error stops the node",
   "help.dashboard": "serve a dashboard to browsers on this host, on this port (0 selects a free port)",
   "help.duration": "stop after this time, such as 500ms, 10s or 2m (default: on Ctrl-C)",
-  "help.scenario": "play a scenario on a new cluster instead (docs/scenarios.md); see --scenario FILE --help",
+  "help.scenario": "play a scenario on a new cluster instead (docs/reference/scenarios.md); see --scenario FILE --help",
   "help.trace": "write every event to this file",
   "help.json": "print one JSON object per line on stdout, and logs on stderr",
   "help.log-level": "trace, debug, info, warn, error, fatal or silent; logs go to stderr",

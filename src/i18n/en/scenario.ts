@@ -5,7 +5,7 @@ export const SCENARIO_EN = {
   "scenario.suggest": 'Did you mean "{suggestion}"?',
   "scenario.or": " or ",
   "scenario.expected.statement":
-    'a statement, such as "crash leader", "wait leader within 5s" or "expect term = 2" (docs/scenarios.md lists all)',
+    'a statement, such as "crash leader", "wait leader within 5s" or "expect term = 2" (docs/reference/scenarios.md lists all)',
   "scenario.expected.condition": 'a condition, such as "leader = n1", "n2 applied" or "no vote from n2 in term 3"',
   "scenario.expected.node": 'a node: n1 to n99, "leader", "follower", or a name defined with "let"',
   "scenario.expected.time": "a time, such as 200ms, 2s or 5m",
@@ -76,9 +76,9 @@ export const SCENARIO_EN = {
 
   "scenario.unreadable": "{file} cannot be read: {reason}.",
   "scenario.unwritable": "{file} cannot be written: {reason}.",
-  "scenario.intro": "Plays scenarios in virtual time. docs/scenarios.md describes their language.",
+  "scenario.intro": "Plays scenarios in virtual time. docs/reference/scenarios.md describes their language.",
   "scenario.introLive":
-    "Plays scenarios one after another, each on a new live cluster. docs/scenarios.md describes their language.",
+    "Plays scenarios one after another, each on a new live cluster. docs/reference/scenarios.md describes their language.",
   "scenario.usage": "Usage: {program} FILE [--scenario FILE ...] [options]",
   "scenario.file": "the scenario to play; may be given several times",
   "scenario.seed": "seed for the delays of messages and disks",

@@ -23,7 +23,7 @@ export const SIMULATE_COMMAND_EN = {
   --mutants     put known bugs into the code, one at a time, and check that each is caught; needs a checkout
   --replay FILE replay the recording of a node, and compare each step
   --model       check every state that an election among three servers can reach
-  --scenario F  play a scenario (docs/scenarios.md)
+  --scenario F  play a scenario (docs/reference/scenarios.md)
 
 Examples:
   {program} --seeds 1000 --nodes 5    a thousand runs with five voters

@@ -48,7 +48,7 @@ export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
 
 按 Ctrl-C 会有序结束，并给出已经测得的结果。
 每个数字旁都有机器负载：机器同时在忙别的事情时，测得的数字说明不了什么。
-各项测的是什么，见 docs/zh/benchmarks.md。
+各项测的是什么，见 docs/zh/reference/benchmarks.md。
 `,
   "usage.noBench": "要跑哪一项？可选：{known}",
   "usage.unknownBench": "没有 {value} 这一项。可选：{known}",

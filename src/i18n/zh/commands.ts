@@ -94,7 +94,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "help.record": "保留每个节点最近的事件，节点因故障停止时写成文件",
   "help.dashboard": "在此端口上为本机浏览器提供集群页面（0 表示任选空闲端口）",
   "help.duration": "运行多久后停止，例如 500ms、10s、2m（默认直到按下 Ctrl-C）",
-  "help.scenario": "改为在专用的集群上运行场景（docs/zh/scenarios.md）；详见 --scenario 文件 --help",
+  "help.scenario": "改为在专用的集群上运行场景（docs/zh/reference/scenarios.md）；详见 --scenario 文件 --help",
   "help.trace": "把所有事件写入此文件",
   "help.json": "在标准输出上每行一个 JSON 对象，日志写到标准错误",
   "help.log-level": "trace、debug、info、warn、error、fatal 或 silent；日志写到标准错误",

@@ -7,7 +7,7 @@ export const SCENARIO_ZH: Readonly<Record<keyof typeof SCENARIO_EN, string>> = {
   "scenario.suggest": "是不是想写“{suggestion}”？",
   "scenario.or": " 或 ",
   "scenario.expected.statement":
-    "一条语句，例如 crash leader、wait leader within 5s、expect term = 2（全部语句见 docs/zh/scenarios.md）",
+    "一条语句，例如 crash leader、wait leader within 5s、expect term = 2（全部语句见 docs/zh/reference/scenarios.md）",
   "scenario.expected.condition": "一个条件，例如 leader = n1、n2 applied、no vote from n2 in term 3",
   "scenario.expected.node": "一个节点：n1 到 n99、leader、follower，或用 let 起过的名字",
   "scenario.expected.time": "一段时间，例如 200ms、2s、5m",
@@ -75,8 +75,8 @@ export const SCENARIO_ZH: Readonly<Record<keyof typeof SCENARIO_EN, string>> = {
 
   "scenario.unreadable": "无法读取 {file}：{reason}。",
   "scenario.unwritable": "无法写入 {file}：{reason}。",
-  "scenario.intro": "在虚拟时间里运行场景；脚本语言见 docs/zh/scenarios.md。",
-  "scenario.introLive": "在真实集群上逐个运行场景，每个都用新集群；脚本语言见 docs/zh/scenarios.md。",
+  "scenario.intro": "在虚拟时间里运行场景；脚本语言见 docs/zh/reference/scenarios.md。",
+  "scenario.introLive": "在真实集群上逐个运行场景，每个都用新集群；脚本语言见 docs/zh/reference/scenarios.md。",
   "scenario.usage": "用法：{program} 文件 [--scenario 文件 ...] [选项]",
   "scenario.file": "要运行的场景；可以写多次",
   "scenario.seed": "决定消息和磁盘的延迟",

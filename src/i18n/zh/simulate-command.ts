@@ -25,7 +25,7 @@ export const SIMULATE_COMMAND_ZH: Readonly<Record<keyof typeof SIMULATE_COMMAND_
   --mutants        每次往代码里植入一个已知缺陷，检查能否被发现；需要源码仓库
   --replay 文件    回放节点的运行记录，逐步比对
   --model          穷举三个节点的选举所能到达的每个状态
-  --scenario 文件  运行场景（docs/zh/scenarios.md）
+  --scenario 文件  运行场景（docs/zh/reference/scenarios.md）
 
 示例：
   {program} --seeds 1000 --nodes 5    用五个投票成员运行一千次

@@ -1,7 +1,7 @@
 /**
  * Formats an operation as a line of `history.jsonl`, for external checkers. The fields are a published format
- * (`docs/chaos.md`) and keep their names and meanings. Times are in ms since the start of the run. A write with an
- * unknown outcome has no end time.
+ * (`docs/reference/files.md`) and keep their names and meanings. Times are in ms since the start of the run. A write
+ * with an unknown outcome has no end time.
  */
 import type { KvOperation } from "../checkers/history.ts";
 

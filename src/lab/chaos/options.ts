@@ -20,7 +20,7 @@ export interface ChaosOptions {
    * elections and watches.
    */
   readonly clients?: number;
-  /** A file that receives one line of JSON for each client operation (`docs/chaos.md`). Default: no file. */
+  /** A file that receives one line of JSON for each client operation (`docs/reference/files.md`). Default: no file. */
   readonly historyFile?: string;
   readonly onTimeline?: (entry: TimelineEntry) => void;
 }

@@ -1,7 +1,7 @@
 /**
- * Checks that the outcomes reported to clients are true (docs/architecture.md, rule 10). An acknowledged write was
- * executed at the reported revision, a refused write was never executed, no command was executed twice, and even a
- * stale read returns a value that was really written.
+ * Checks that the outcomes reported to clients are true (docs/internals/architecture.md, rule 10). An acknowledged
+ * write was executed at the reported revision, a refused write was never executed, no command was executed twice, and
+ * even a stale read returns a value that was really written.
  */
 import { type KvOperation, operationText } from "./history.ts";
 import type { ReportViolation } from "./server-view.ts";

@@ -1,6 +1,7 @@
 /**
  * Checks that no leader starts a membership change before it has committed an entry of its own term (Ongaro, 2015;
- * docs/architecture.md, rule 3). Until then, the leader does not know which of the changes in its log are committed.
+ * docs/internals/architecture.md, rule 3). Until then, the leader does not know which of the changes in its log are
+ * committed.
  */
 import type { ReportViolation, ServerView } from "./server-view.ts";
 

@@ -1,6 +1,7 @@
 /**
- * Checks that state is "updated on stable storage before responding to RPCs" (Figure 2; docs/architecture.md, rule 1).
- * When a member sends a response, its disk must have confirmed the term, the granted vote and the acknowledged entries.
+ * Checks that state is "updated on stable storage before responding to RPCs" (Figure 2; docs/internals/architecture.md,
+ * rule 1). When a member sends a response, its disk must have confirmed the term, the granted vote and the acknowledged
+ * entries.
  */
 import type { Body, Message } from "../../lib/raft/core/message.ts";
 import type { ServerState } from "../../lib/raft/core/state.ts";

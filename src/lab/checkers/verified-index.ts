@@ -1,7 +1,7 @@
 /**
- * Checks that a follower's log matches the log of its term's leader up to `verifiedIndex` (docs/architecture.md, rule
- * 4). By Log Matching, comparing the terms at that index is enough. A follower's commitIndex depends on
- * `verifiedIndex`, so this check catches an error before the follower commits a wrong entry.
+ * Checks that a follower's log matches the log of its term's leader up to `verifiedIndex`
+ * (docs/internals/architecture.md, rule 4). By Log Matching, comparing the terms at that index is enough. A follower's
+ * commitIndex depends on `verifiedIndex`, so this check catches an error before the follower commits a wrong entry.
  */
 import type { ServerState } from "../../lib/raft/core/state.ts";
 import type { Term } from "../../lib/raft/core/types.ts";

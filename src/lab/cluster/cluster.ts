@@ -237,7 +237,7 @@ export class Cluster {
   }
 
   /**
-   * Injects a fault that lasts for `forMs`, and resolves once the fault is in effect. `docs/faults.md` lists the
+   * Injects a fault that lasts for `forMs`, and resolves once the fault is in effect. `docs/testing.md` lists the
    * faults, which are the same as in the simulator.
    * @throws GraftError INVALID_OPTION, UNKNOWN_NODE, NODE_RUNNING, CLUSTER_STOPPED; FAULT_BREAKS_QUORUM if no working
    * majority would remain and `force` is not set. Nothing was changed in these cases.
@@ -315,8 +315,9 @@ export class Cluster {
 
   /**
    * Returns the servers, credentials and settings with which a client can reach the cluster.
-   * @example const { nats } = await cluster.access(); const { client } = await connectKv({ ...nats, name: "test",
-   * cluster: cluster.name });
+   * @example
+   * const { nats } = await cluster.access();
+   * const graft = await connect({ ...nats, cluster: cluster.name });
    */
   async access(): Promise<ClusterAccess> {
     const { servers } = await this.#broker;

@@ -2,9 +2,9 @@
  * Determines from the opened nodes which cluster they belong to and who its members are.
  *
  * A first configuration is created only if all folders are empty. An existing cluster keeps its configuration, and
- * completes a formation that a crash interrupted (docs/architecture.md, Formation). The members come from the most
- * up-to-date log (Raft paper §5.4.1), not from the number of folders: every committed change is in that log, or in the
- * log of a member that it names.
+ * completes a formation that a crash interrupted (docs/internals/architecture.md, Formation). The members come from the
+ * most up-to-date log (Raft paper §5.4.1), not from the number of folders: every committed change is in that log, or in
+ * the log of a member that it names.
  */
 
 import { GraftError } from "../../lib/errors.ts";

@@ -1,10 +1,10 @@
 /**
  * Submits a membership change to the current leader, and retries it across leader changes.
  *
- * The outcome that the caller receives is true (docs/architecture.md, rule 10). If a leader is lost during the change,
- * the change is in doubt and is submitted to the next leader. ALREADY_MEMBER or UNKNOWN_NODE then means that the first
- * attempt succeeded. CHANGE_UNDER_WAY then proves nothing, because the new leader may be completing this very change.
- * Without such doubt, a refusal is passed on and means that nothing was changed.
+ * The outcome that the caller receives is true (docs/internals/architecture.md, rule 10). If a leader is lost during
+ * the change, the change is in doubt and is submitted to the next leader. ALREADY_MEMBER or UNKNOWN_NODE then means
+ * that the first attempt succeeded. CHANGE_UNDER_WAY then proves nothing, because the new leader may be completing this
+ * very change. Without such doubt, a refusal is passed on and means that nothing was changed.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { type ErrorCode, GraftError, isGraftError } from "../../lib/errors.ts";

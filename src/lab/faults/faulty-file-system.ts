@@ -3,8 +3,8 @@
  * affects the calls made after it is set. Calls that wait on a stuck disk complete when the fault ends.
  *
  * A full disk refuses all writes to new files, and all but very small writes to existing ones, like a copy-on-write
- * file system. The small writes stand for the space that the log reserves for votes and terms (docs/architecture.md,
- * Storage).
+ * file system. The small writes stand for the space that the log reserves for votes and terms
+ * (docs/internals/architecture.md, Storage).
  */
 
 import type { File, FileLock, FileSystem, OpenMode } from "../../lib/raft/ports/file-system.ts";

@@ -8,7 +8,7 @@ import { type CallOptions, onlySignalIn } from "./session/arguments.ts";
 import type { Result } from "./store-access.ts";
 
 /**
- * The limits of the built-in store. They are part of the replicated state, so a change applies to the whole cluster.
+ * The limits of the client's namespace. They are replicated, so a change applies to all clients of that namespace.
  * @example
  * await graft.limits.set({ storeBytes: 4 * 2 ** 30 });
  */

@@ -1,11 +1,11 @@
 /**
  * Opens a data folder. The folder is read and validated first, and changed only afterwards.
  *
- * Invariant: a refused folder is left unchanged and unlocked (docs/architecture.md, rule 7).
+ * Invariant: a refused folder is left unchanged and unlocked (docs/internals/architecture.md, rule 7).
  *
  * Invariant: the recovered state is durable. A killed process may have written it without syncing, so it is written
  * back and synced before it is used. A sync alone would not be enough: after a failed sync, the page cache marks bytes
- * as clean that the disk may not have (docs/architecture.md, rule 6).
+ * as clean that the disk may not have (docs/internals/architecture.md, rule 6).
  */
 import { join } from "node:path";
 import { GraftError, invalidOption, isGraftError } from "../errors.ts";

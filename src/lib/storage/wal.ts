@@ -1,9 +1,9 @@
 /**
  * The open write-ahead log: appends batches, rolls over to new segments, and releases old ones.
  *
- * Invariant: `done` is called without an error only when the batch is durable (docs/architecture.md, rule 1). A failed
- * write or sync is never retried and nothing is written after it (rule 6), because the kernel's view of those pages can
- * no longer be trusted.
+ * Invariant: `done` is called without an error only when the batch is durable (docs/internals/architecture.md, rule 1).
+ * A failed write or sync is never retried and nothing is written after it (rule 6), because the kernel's view of those
+ * pages can no longer be trusted.
  *
  * An append is one write of the batch and its end mark, and one sync. A batch that does not fit starts a new segment (a
  * roll):

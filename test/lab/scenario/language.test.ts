@@ -238,7 +238,7 @@ describe("a syntax error is reported with its line, its column and what was expe
   test("in English, with the line and a mark", () => {
     expect(errorText("cluster of 3\nat 2s crsh leader")).toBe(
       'story:2:7: expected a statement, such as "crash leader", "wait leader within 5s" or "expect term = 2" ' +
-        '(docs/scenarios.md lists all), but found "crsh". Did you mean "crash"?\n  at 2s crsh leader\n        ^',
+        '(docs/reference/scenarios.md lists all), but found "crsh". Did you mean "crash"?\n  at 2s crsh leader\n        ^',
     );
     expect(errorText("cluster of 3\ncut n1 n2")).toMatch(/2:8: expected ">" or "<>", but found "n2"\./);
     expect(errorText("cluster of 3\nhold RequestVotes")).toMatch(/Did you mean "RequestVote"\?/);

@@ -86,7 +86,7 @@ describe("a scenario with named clients", () => {
     expect(unfit("suspend alice")).toMatchObject({ line: 5 });
   });
 
-  test.each(["scenarios.md", "zh/scenarios.md"])("passes as it is written in %s", async (file) => {
+  test.each(["reference/scenarios.md", "zh/reference/scenarios.md"])("passes as it is written in %s", async (file) => {
     const text = readFileSync(new URL(`../../../docs/${file}`, import.meta.url), "utf8");
     const example = [...text.matchAll(/^```\n([\s\S]*?)^```$/gm)].find(([block]) => block.includes("client alice"));
     expect((await simulateScenario(parseScenario(example?.[1] ?? ""), { seed: 1 })).failure).toBeNull();

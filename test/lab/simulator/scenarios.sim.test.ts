@@ -57,7 +57,7 @@ describe("a scenario with its faults removed", () => {
   });
 });
 
-describe.each(["docs/scenarios.md", "docs/zh/scenarios.md"])("%s", (path) => {
+describe.each(["docs/reference/scenarios.md", "docs/zh/reference/scenarios.md"])("%s", (path) => {
   const text = readFileSync(`${root}${path}`, "utf8");
 
   test("has an example scenario that passes", async () => {

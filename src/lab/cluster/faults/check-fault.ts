@@ -12,8 +12,8 @@ import { checkFaultShape } from "./fault-shape.ts";
 import { isOfBroker, isOfNetwork, isRefused, nodesOf } from "./kinds-of-fault.ts";
 
 /**
- * The clock drift that leases tolerate (docs/architecture.md, Leases). Within this limit, no fault may break a
- * guarantee.
+ * The clock drift that leases tolerate (docs/internals/architecture.md, Leases). Within this limit, no fault may break
+ * a guarantee.
  */
 const DRIFT_MAX = 0.01;
 /** The longest period of a `slowLoop` fault. */

@@ -19,7 +19,7 @@ const NODE_RATE = 125_000_000;
 const WARM_UP_MS = 1000;
 const GET_INTERVAL_MS = 500;
 const THROTTLING_PERIOD_MS = 100;
-/** Writers raise `callTimeoutMs` to this many syncs, as docs/load.md advises. */
+/** Writers raise `callTimeoutMs` to this many syncs, as docs/timing.md advises. */
 const SYNCS_PER_CALL_TIMEOUT = 6;
 
 export class DegradedRun extends LoadRun {

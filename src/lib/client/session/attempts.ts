@@ -1,9 +1,9 @@
 /**
  * Sends single attempts of a request, classifies their failures, and repeats a request until its deadline.
  *
- * Invariant: errors are truthful (docs/architecture.md, rule 10). Only UNCERTAIN means that a command may have been
- * executed or may still be. After one attempt with an unknown outcome, the call can fail only with UNCERTAIN, whatever
- * later attempts are refused for.
+ * Invariant: errors are truthful (docs/internals/architecture.md, rule 10). Only UNCERTAIN means that a command may
+ * have been executed or may still be. After one attempt with an unknown outcome, the call can fail only with UNCERTAIN,
+ * whatever later attempts are refused for.
  */
 import { type ErrorCode, GraftError, reasonOf } from "../../errors.ts";
 import { explainTimeout } from "../../platform/timeouts.ts";

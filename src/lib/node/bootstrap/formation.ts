@@ -1,6 +1,6 @@
 /**
- * The protocol by which separate processes form a cluster or join one (docs/architecture.md, Formation). Like the Raft
- * core, it is a pure state machine: `stepFormation` takes an event and the time, and returns effects.
+ * The protocol by which separate processes form a cluster or join one (docs/internals/architecture.md, Formation). Like
+ * the Raft core, it is a pure state machine: `stepFormation` takes an event and the time, and returns effects.
  *
  * Each node repeatedly broadcasts its status: free, proposing, bound to a proposal, formed, or joining. The free node
  * with the lowest id proposes the first members, and yields to a proposer with a lower id. A node that knows of a

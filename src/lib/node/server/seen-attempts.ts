@@ -3,8 +3,8 @@
  * subject.
  *
  * A client treats the first response to an attempt as the only one. If both copies were served, one could be refused as
- * "not executed" while the other is executed (docs/architecture.md, rule 10). NATS promises at-most-once delivery, so
- * this check is a safety net.
+ * "not executed" while the other is executed (docs/internals/architecture.md, rule 10). NATS promises at-most-once
+ * delivery, so this check is a safety net.
  *
  * Invariant: the last `ATTEMPTS_KEPT` attempts are remembered, and never more than twice as many.
  */

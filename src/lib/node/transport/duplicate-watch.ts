@@ -1,6 +1,6 @@
 /**
  * Detects that this node runs twice, because its data folder was copied and both copies were started
- * (docs/architecture.md, rule 8).
+ * (docs/internals/architecture.md, rule 8).
  *
  * Each run of a process has a random `boot` id. A frame with this node's id and incarnation but another boot id comes
  * from a duplicate node or from a previous run, whose frames a congested network may deliver at any time. Only a live

@@ -1,7 +1,7 @@
 /**
- * Learns from NATS that the leader is gone, long before an election timeout (docs/architecture.md, Elections). There
- * are two optional sources: the server's disconnect events, and a 503 (no responders) on a subject that only the leader
- * subscribes to.
+ * Learns from NATS that the leader is gone, long before an election timeout (docs/internals/architecture.md,
+ * Elections). There are two optional sources: the server's disconnect events, and a 503 (no responders) on a subject
+ * that only the leader subscribes to.
  *
  * The detector emits only hints. A disconnect event names a connection, and the core decides which node that connection
  * belongs to.

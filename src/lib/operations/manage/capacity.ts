@@ -14,7 +14,7 @@ export interface StoreCapacity {
   readonly isOvercommitted: boolean;
 }
 
-/** docs/production.md has the measurements for this rule. */
+/** docs/reference/benchmarks.md has the measurements for this rule. */
 const capacityOf = (memoryBytes: number): number => Math.max(0, Math.floor((memoryBytes - 256 * 2 ** 20) / 2));
 
 export function storeCapacity(namespaces: readonly ListedNamespace[], nodes: readonly MemberStatus[]): StoreCapacity {

@@ -4,7 +4,7 @@
  * Invariants:
  * - No entry at or below `commitIndex` is ever truncated.
  * - A leader's commit index raises `commitIndex` no further than `verifiedIndex`. Beyond `verifiedIndex` the log may
- *   still hold entries from a deposed leader (docs/architecture.md, rule 4).
+ *   still hold entries from a deposed leader (docs/internals/architecture.md, rule 4).
  */
 import type { Entry } from "./entry.ts";
 import { commitThrough, recordLeaderContact, resetElectionTimer } from "./follower.ts";

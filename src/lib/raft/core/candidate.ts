@@ -6,7 +6,8 @@
  *   disturbs nobody when it returns. There are two exceptions, in which the leader is stepping down anyway: the target
  *   of a TimeoutNow, and the successor of a leader whose connection has ended (`extensions/hint.ts`).
  * - `granted` holds each voter's id at most once. A candidate adds its own id only when its own vote is durable.
- *   Otherwise a crash would let the candidate vote again in a term that it has won (docs/architecture.md, rule 1).
+ *   Otherwise a crash would let the candidate vote again in a term that it has won (docs/internals/architecture.md,
+ *   rule 1).
  *
  * A refused vote suggests a split vote, which may elect nobody (§5.2). The candidate then starts a new PreVote after a
  * random one to two heartbeat intervals. A PreVote is harmless, so the candidate need not wait a whole election

@@ -37,7 +37,7 @@ export type Event =
   | { readonly type: "persisted"; readonly writeId: number }
   /** The host was suspended and the monotonic clock stood still, so an unknown amount of time has passed. */
   | { readonly type: "suspended" }
-  /** A write or fsync failed. The server stops and never retries (docs/architecture.md, rule 6). */
+  /** A write or fsync failed. The server stops and never retries (docs/internals/architecture.md, rule 6). */
   | { readonly type: "persistFailed" }
   /** The server is closing and takes no further part in the cluster. */
   | { readonly type: "stop" }

@@ -3,7 +3,7 @@
  *
  * Invariant: once `votedFor` is set, it changes only when `term` increases. In particular, a message from the term's
  * leader does not clear it. nats-io/graft clears the vote at that point, and can therefore vote twice in one term
- * (docs/architecture.md, rule 2).
+ * (docs/internals/architecture.md, rule 2).
  */
 
 import type { Cause } from "./effect.ts";

@@ -167,7 +167,7 @@ export function handleAppendRefusal(
  *
  * `verifiedIndex` can also be below entries that the follower has already acknowledged. The follower has then
  * restarted, and cannot advance its commit index until a new AppendEntries matches. The leader therefore probes even if
- * it has no entries to send (docs/architecture.md, rule 4).
+ * it has no entries to send (docs/internals/architecture.md, rule 4).
  *
  * A probe is repeated at most every half heartbeat interval, not with every round. Reads can start a round every
  * millisecond, and a follower with a full disk accepts no entries until it has space again.

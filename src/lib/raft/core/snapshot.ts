@@ -115,7 +115,7 @@ const containsPosition = (state: ServerState, last: LogPosition): boolean =>
 
 /**
  * Acknowledges a snapshot. Its entries are committed, and count as verified by the leader that sent it
- * (docs/architecture.md, rule 4).
+ * (docs/internals/architecture.md, rule 4).
  */
 function confirm(turn: Turn, leader: NodeId, last: LogPosition): void {
   const { state } = turn;

@@ -66,7 +66,7 @@ interface ContactState {
   leaderContactAtMs: number;
   /**
    * The highest index that an AppendEntries or a snapshot of the current term has matched. It is 0 at startup and in
-   * every new term (docs/architecture.md, rule 4).
+   * every new term (docs/internals/architecture.md, rule 4).
    */
   verifiedIndex: Index;
   /** Counts messages from senders outside the configuration, by reason. */
@@ -200,7 +200,7 @@ export interface Transfer {
   timeoutNowSent: boolean;
 }
 
-/** A server that was closed or whose disk failed (docs/architecture.md, rule 6). It ignores all events. */
+/** A server that was closed or whose disk failed (docs/internals/architecture.md, rule 6). It ignores all events. */
 export interface Stopped {
   readonly name: "stopped";
 }

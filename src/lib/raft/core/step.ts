@@ -209,8 +209,9 @@ function wake(turn: Turn): void {
  * 4.1). Responses from a non-member are ignored, and so are their terms. Otherwise a removed server with a higher term
  * would unseat the leader by responding to a heartbeat.
  *
- * Another incarnation of a member's id is a non-member too (docs/architecture.md, rule 8). It may have replaced that
- * member and become the leader while this server was down, and then no other server will report the change.
+ * Another incarnation of a member's id is a non-member too (docs/internals/architecture.md, rule 8). It may have
+ * replaced that member and become the leader while this server was down, and then no other server will report the
+ * change.
  */
 function acceptsSender(state: ServerState, { from, body }: Message): boolean {
   if (from.id === state.self.id) return false;

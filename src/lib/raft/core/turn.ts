@@ -3,7 +3,7 @@
  * decides when each message may leave.
  *
  * Invariant: whatever a message promises is durable before the message is sent: "Updated on stable storage before
- * responding to RPCs" (Figure 2; docs/architecture.md, rule 1).
+ * responding to RPCs" (Figure 2; docs/internals/architecture.md, rule 1).
  * - `send` is for requests, which promise nothing. A VoteRequest may travel while the candidate's own vote is being
  *   synced, and entries may travel while the leader's own copy is. Neither the vote nor the copy counts before it is
  *   durable.

@@ -43,8 +43,8 @@ export function leaderIsAlive(state: ServerState, nowMs: number): boolean {
  * made this server a voter, and may need the vote to win (thesis 4.1). The candidate's configuration decides whether
  * the vote counts.
  *
- * A server that finds its id under another incarnation has lost its disk, and must not vote (docs/architecture.md, rule
- * 8).
+ * A server that finds its id under another incarnation has lost its disk, and must not vote
+ * (docs/internals/architecture.md, rule 8).
  */
 function mayVote(state: ServerState): boolean {
   const known = memberOf(configurationIn(state), state.self.id);

@@ -287,7 +287,8 @@ export class Driver {
   // The node stops.
 
   /**
-   * Stops the node and releases its connection and data folder. The state stays on disk (docs/architecture.md, rule 7).
+   * Stops the node and releases its connection and data folder. The state stays on disk
+   * (docs/internals/architecture.md, rule 7).
    */
   close(): Promise<void> {
     return this.#stop({ type: "stop" }, null);

@@ -1,6 +1,6 @@
 /**
  * Writes the core's hard state and entries to storage, and holds back messages until their writes are durable
- * (docs/architecture.md, rule 1).
+ * (docs/internals/architecture.md, rule 1).
  *
  * Invariants:
  * - A held message is sent after the sync that covers its write, in the order of the writes.

@@ -1,4 +1,4 @@
-/** Runs the example of docs/getting-started.md as three processes with a server, and checks their logs. */
+/** Runs the example of docs/reference/go-graft.md as three processes with a server, and checks their logs. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtemp, readFile, rm } from "node:fs/promises";

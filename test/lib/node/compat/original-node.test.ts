@@ -1,4 +1,4 @@
-/** The original's own tests of a node, each by its name there (node_test.go); docs/graft-protocol.md has the table. */
+/** The original's own tests of a node, each by its name there (node_test.go); README.md has the table. */
 import { afterEach, describe, expect, test } from "vitest";
 import { isGraftError } from "../../../../src/lib/errors.ts";
 import { type GraftNodeOptions, startGraftNode } from "../../../../src/lib/node/compat/graft-node.ts";

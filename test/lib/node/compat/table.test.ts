@@ -1,4 +1,4 @@
-/** The table of the original's tests (docs/graft-protocol.md) against the tests that are there. */
+/** The table of the original's tests (README.md) against the tests that are there. */
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -10,9 +10,7 @@ const read = (...path: readonly string[]): string => readFileSync(join(HERE, ...
 
 /** Name in Go, and the file here. */
 const rowsOf = (document: string): string[] =>
-  [...read("../../../../docs", document).matchAll(/^\| `(Test\w+)`[^|]*\| ([\w-]+) \|/gm)].map(
-    ([, name, file]) => `${file} ${name}`,
-  );
+  [...read(document).matchAll(/^\| `(Test\w+)`[^|]*\| ([\w-]+) \|/gm)].map(([, name, file]) => `${file} ${name}`);
 
 /** Named in the title of a test, or of a group of tests. */
 const present = readdirSync(HERE)
@@ -22,24 +20,27 @@ const present = readdirSync(HERE)
   );
 
 describe("the table of the original's tests", () => {
-  const rows = rowsOf("graft-protocol.md");
+  const rows = rowsOf("README.md");
 
   test("lists exactly the ported tests, each with its file", () => {
     expect(rows.length).toBeGreaterThan(25);
     expect([...new Set(present)].sort()).toEqual([...rows].sort());
   });
 
-  test("is the same in Chinese", () => expect(rowsOf("zh/graft-protocol.md")).toEqual(rows));
+  test("is the same in Chinese", () => expect(rowsOf("README.zh-CN.md")).toEqual(rows));
 
-  test.each(["graft-protocol.md", "zh/graft-protocol.md"])("%s lists the error codes of protocol graft", (document) => {
-    const codes: ErrorCode[] = [
-      "STATE_MISSING",
-      "STATE_EMPTY",
-      "STATE_CORRUPT",
-      "STATE_NOT_SAVED",
-      "TWO_LEADERS",
-      "HOOK_FAILED",
-    ];
-    for (const code of codes) expect(read("../../../../docs", document)).toContain(`\`${code}\``);
-  });
+  test.each(["reference/errors.md", "zh/reference/errors.md"])(
+    "%s lists the error codes of protocol graft",
+    (document) => {
+      const codes: ErrorCode[] = [
+        "STATE_MISSING",
+        "STATE_EMPTY",
+        "STATE_CORRUPT",
+        "STATE_NOT_SAVED",
+        "TWO_LEADERS",
+        "HOOK_FAILED",
+      ];
+      for (const code of codes) expect(read("../../../../docs", document)).toContain(`\`${code}\``);
+    },
+  );
 });

@@ -10,8 +10,8 @@
  *
  * Followers that receive the same hint start one after the other: first the successor that the leader has named, then
  * the others by id. They start with a PreVote, which is harmless if the leader is alive. Only the successor of a leader
- * whose connection has ended skips the PreVote. That leader steps down even if it is alive (docs/architecture.md, rule
- * 9), so there is no leader to disturb.
+ * whose connection has ended skips the PreVote. That leader steps down even if it is alive
+ * (docs/internals/architecture.md, rule 9), so there is no leader to disturb.
  */
 
 import { campaign, startPreVote } from "../candidate.ts";

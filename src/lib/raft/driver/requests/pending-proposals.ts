@@ -3,9 +3,9 @@
  * read index to be confirmed and applied (thesis 6.4).
  *
  * Invariants:
- * - Each request is answered once, and the answer is true (docs/architecture.md, rule 10). A command is reported as not
- *   executed only if the core refused it or another entry was committed at its index. An accepted command whose outcome
- *   this node can no longer observe is reported as UNCERTAIN.
+ * - Each request is answered once, and the answer is true (docs/internals/architecture.md, rule 10). A command is
+ *   reported as not executed only if the core refused it or another entry was committed at its index. An accepted
+ *   command whose outcome this node can no longer observe is reported as UNCERTAIN.
  * - A retry of a command that is still pending gets the same answer as the original. Refusing the retry would wrongly
  *   tell the client that neither copy was executed.
  */
