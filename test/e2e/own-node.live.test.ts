@@ -133,7 +133,7 @@ test("a closing node serves calls until it has stopped, and repeated close() cal
     closes += 1;
     return ended;
   };
-  const engine = { close, drain: async () => undefined } as Partial<NodeEngine> as NodeEngine;
+  const engine = { shutDown: close, jobs: [], drain: async () => undefined } as Partial<NodeEngine> as NodeEngine;
   const connection = await connect({ servers: url });
   onTestFinished(() => connection.close());
   const client = new NodeClient({ id: "n2", clusterName: "zy", nats: { connection } });
