@@ -320,6 +320,15 @@ const COMMAND_CLIENT: Methods = { execute: [bytes], query: [bytes, consistency] 
 
 const ABORTED = AbortSignal.abort(new GraftError("TIMED_OUT", "the test has aborted the call"));
 
+const jobRun = [
+  work,
+  skipping(
+    strict({ signal: only(ABORTED, "undefined", "null"), drainMs: absent(number()), onError: handler }),
+    "undefined",
+    "null",
+  ),
+];
+
 const NODE: Methods = {
   isLeader: [],
   report: [],
@@ -366,9 +375,13 @@ export const PUBLIC_API = {
     ],
     observe: [absent(strict({ signal }))],
   },
+  Schedule: { run: jobRun, status: [absent(strict({ signal }))] },
+  Shards: { run: jobRun, owners: [absent(strict({ signal }))] },
   Limits: { get: [], set: [optional(strict({ watchers: absent(number()) }))] },
   Graft: {
     election: [key],
+    schedule: [key, strict({ everyMs: number(60_000), catchUp: absent(only("all")), retries: absent(number()) })],
+    shards: [key, only(["eu"], "number")],
     once: [key, work, absent(strict({ keepMs: absent(number()), signal }))],
     machine: [],
     on: [only("state"), work],
@@ -426,9 +439,17 @@ export const PUBLIC_API = {
     close: [],
     restart: [],
   },
+  ClusterClient: {
+    isolate: [tolerating(duration, "object", "bareObject")],
+    delay: [number(1), tolerating(faultOptions, "number")],
+    pause: [tolerating(duration, "object", "bareObject")],
+    expire: [],
+    failNextWrite: [strict({ executed: flag(true) })],
+  },
   BrokerFaults: { stop: [duration, faultOptions], pause: [duration, faultOptions], restart: [duration] },
   Cluster: {
     node: [nodeId],
+    client: [text("worker")],
     why: [],
     waitForLeader: [tolerating(absent(record({ timeoutMs: absent(number()) })), "number")],
     access: [],

@@ -62,6 +62,7 @@ beforeEach(async () => {
   const commands = (await kept(graft.connectClient(access))).client;
   environment = { cluster, commands, servers, folder, connection: await kept(connect({ servers })) };
   const client = await cluster.connect();
+  await cluster.connect({ name: "worker" });
   targets = {
     exports: graft,
     KvClient: (await kept(graft.connectKv(access))).client,
@@ -69,6 +70,8 @@ beforeEach(async () => {
     JsonKv: client.kv.json("json/", ANY_JSON),
     Locks: client.locks,
     Election: client.election("test"),
+    Schedule: client.schedule("test", { everyMs: 60_000 }),
+    Shards: client.shards("test", 2),
     Limits: client.limits,
     Graft: client,
     CommandClient: commands,
@@ -81,6 +84,7 @@ beforeEach(async () => {
     "RaftNode (same thread)": await kept(graft.startNode({ ...node("same"), ...quiet, thread: "same" })),
     LinkFaults: cluster.link("n1", null),
     ClusterNode: cluster.node("n1"),
+    ClusterClient: cluster.client("worker"),
     BrokerFaults: cluster.broker,
     Cluster: cluster,
   };

@@ -15,7 +15,7 @@ import { Program } from "../support/program.ts";
 /** Returns the source files that were bundled into the given scripts of dist/. */
 const sourcesOf = (scripts: readonly string[]): string[] =>
   scripts
-    .filter((url) => url.includes("/dist/"))
+    .filter((url) => url.includes("/dist/") && !url.includes("/node_modules/"))
     .flatMap((url) => JSON.parse(readFileSync(new URL(`${url}.map`), "utf8")).sources);
 
 /** Starts a cluster of one node, named "graft". */

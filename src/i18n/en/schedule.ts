@@ -21,7 +21,7 @@ export const SCHEDULE_EN = {
 
   cronOrEvery: "give either --cron or --every.",
   zoneWithoutCron: "--time-zone needs --cron.",
-  longName: "the name has {bytes} bytes, but at most {max} are allowed.",
+  longName: "the name has {bytes} {bytes|byte|bytes}, but at most {max} are allowed.",
   waiting: "waiting for the ticks of {name}; graft schedules shows the next one.",
   lost: "the claim could not be renewed, so the program was stopped; the tick {dueAt} will run again.",
   failed: "the program ended with exit code {exitCode} for the tick {dueAt}.",

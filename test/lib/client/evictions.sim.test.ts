@@ -14,7 +14,7 @@ async function evictHolder(
   const { cluster, checkers } = sim.environment;
   const store = new StoreRecorder(() => sim.now, namespace);
   checkers.onExecuted.push((executed) => store.executes(executed));
-  await sim.until(() => store.exists || !sendOperatorCommand(cluster, { createNamespace: { namespace } }));
+  await sim.until(() => store.id !== null || !sendOperatorCommand(cluster, { createNamespace: { namespace } }));
   const options = namespace === "default" ? {} : { namespace };
   const [first, second] = [sim.client(options), sim.client(options)];
   const holder = hold(first, "job");

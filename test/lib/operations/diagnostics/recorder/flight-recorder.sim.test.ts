@@ -150,8 +150,8 @@ describe("the replay of a changed core", () => {
   });
 
   test("reports a difference in state even when the effects are the same", () => {
-    const { instance } = busyLeader(60);
-    const { recorder } = recorded(instance, 16_384);
+    const { instance } = busyLeader(400);
+    const { recorder } = recorded(instance, 65_536);
     const { header, chunks } = decodeRecording(bytesOf(recorder));
     expect(chunks.length).toBeGreaterThan(2);
     const atEnd = replay({ header: { ...header, stateHash: "0" }, chunks });
