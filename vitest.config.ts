@@ -22,11 +22,12 @@ const ALONE = "test/long/{backup-cost,broker-load,live-scenarios,namespace-flood
 
 /** The mutant runner sets this variable. Its runs share dist/, so they must not build. */
 const mutantEdits = process.env.GRAFT_MUTANT_EDITS;
+const globalSetup = mutantEdits === undefined ? ["test/support/build-first.ts"] : [];
 
 const live = {
   // Many tests choose a fault or a TTL of one minute, so that it cannot end by itself before this limit does.
   testTimeout: 60_000,
-  globalSetup: mutantEdits === undefined ? ["test/support/build-first.ts"] : [],
+  globalSetup,
 };
 
 export default defineConfig(({ mode }) => ({
@@ -62,6 +63,7 @@ export default defineConfig(({ mode }) => ({
           // A simulation forbids real timers and randomness in its process, so each file has its own.
           name: "simulation",
           include: [mode === "quick" ? QUICK_SIMULATION : SIMULATION],
+          globalSetup,
           testTimeout: 1_200_000,
           sequence: { groupOrder: 2 },
         },

@@ -40,6 +40,8 @@ class House implements BrokerClientDeps {
   readonly #turn = new EndOfTurn();
   #ids = 0;
 
+  clientConnected(): void {}
+
   clientEnded(): void {}
 
   /** What is answered to a stream that comes in these packets; "|" marks the end of each connection. */
