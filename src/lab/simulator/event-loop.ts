@@ -19,6 +19,9 @@ export interface Scheduled {
 const BATCH = 512;
 const macrotask = hostTime.setImmediate;
 
+/** Computing takes no virtual time, so code that keeps waking itself would never let a run end. */
+const EVENTS_AT_ONE_TIME_MAX = 1_000_000;
+
 export class EventLoop {
   #nowMs = 0;
   #order = 0;
@@ -29,6 +32,7 @@ export class EventLoop {
    */
   #due: Scheduled[] = [];
   #dueAt = 0;
+  #eventsAtThisTime = 0;
   /** Called after each event, once all promises have settled. */
   afterEvent: () => void = () => undefined;
   events = 0;
@@ -97,6 +101,9 @@ export class EventLoop {
         this.#nowMs = Math.max(this.#nowMs, untilMs);
         return false;
       }
+      this.#eventsAtThisTime = next.atMs === this.#nowMs ? this.#eventsAtThisTime + 1 : 0;
+      if (this.#eventsAtThisTime > EVENTS_AT_ONE_TIME_MAX)
+        throw new Error(`a busy loop keeps the time at ${this.#nowMs} ms`);
       this.#nowMs = next.atMs;
       if (next.run === null) continue;
       this.events += 1;

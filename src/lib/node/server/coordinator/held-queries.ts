@@ -63,6 +63,7 @@ export class HeldQueries<Query extends HeldQuery> {
   }
 
   takeAll(): readonly Query[] {
+    this.#scanAtMs = Number.POSITIVE_INFINITY;
     return this.#remove([...this.#all]);
   }
 
