@@ -22,7 +22,7 @@ const declarationOf = (source) => source.replace(/\.ts$/, ".d.ts");
 /** Users never construct the coordination client's classes, and the parameters would bring its internal types into the API. */
 function hideConstructors(folder) {
   const constructors = /\/\*\* [^\n]*@internal \*\/\s*constructor\([^;]*\);/g;
-  for (const path of readdirSync(folder).map((name) => join(folder, name)))
+  for (const path of readdirSync(folder, { recursive: true }).map((name) => join(folder, name)))
     if (path.endsWith(".d.ts"))
       writeFileSync(path, readFileSync(path, "utf8").replace(constructors, "private constructor();"));
 }
