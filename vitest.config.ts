@@ -85,7 +85,8 @@ export default defineConfig(({ mode }) => ({
           name: "live-alone",
           include: mode === "quick" ? [] : [ALONE],
           maxWorkers: 1,
-          maxConcurrency: 4,
+          // Each scenario has up to seven threads, and a starved one cannot start a node within its time limit.
+          maxConcurrency: 3,
           sequence: { groupOrder: 4 },
         },
       },
