@@ -43,9 +43,11 @@ export default defineConfig(({ mode }) => ({
     experimental: { fsModuleCache: true },
     // The generated code is large plain JavaScript, which Node loads faster by itself.
     server: { deps: { external: [/wire\/generated\/[\w-]+\.js$/] } },
+    // Each project loads this file again, with the mode that it is given.
     projects: [
       {
         extends: true,
+        mode,
         test: {
           name: "unit",
           include: ["test/**/*.test.ts"],
@@ -59,6 +61,7 @@ export default defineConfig(({ mode }) => ({
       },
       {
         extends: true,
+        mode,
         test: {
           // A simulation forbids real timers and randomness in its process, so each file has its own.
           name: "simulation",
@@ -70,6 +73,7 @@ export default defineConfig(({ mode }) => ({
       },
       {
         extends: true,
+        mode,
         test: {
           ...live,
           name: "live",
@@ -80,6 +84,7 @@ export default defineConfig(({ mode }) => ({
       },
       {
         extends: true,
+        mode,
         test: {
           ...live,
           name: "live-alone",
