@@ -5,7 +5,8 @@ export class LoginRefused extends Error {}
 
 /** Converts an OpenSSL error to a readable reason. `offered` is true if the client has a certificate to present. */
 export function tlsReason(code: string, message: string, offered: boolean): string {
-  switch (code) {
+  // Newer versions of OpenSSL have another prefix for the same alerts.
+  switch (code.replace("SSL/TLS_ALERT", "SSLV3_ALERT")) {
     case "UNABLE_TO_VERIFY_LEAF_SIGNATURE":
     case "SELF_SIGNED_CERT_IN_CHAIN":
     case "DEPTH_ZERO_SELF_SIGNED_CERT":
