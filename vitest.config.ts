@@ -2,7 +2,8 @@
  * The suffix of a test file chooses its project. `--mode quick` is the selection of `npm test`, and `--mode soak` runs the tests at
  * their full size.
  */
-import { availableParallelism } from "node:os";
+import { availableParallelism, tmpdir } from "node:os";
+import { join } from "node:path";
 import { defineConfig } from "vitest/config";
 import { mutantPlugin } from "./test/mutants/plugin.ts";
 import { POLL } from "./test/support/poll.ts";
@@ -10,6 +11,9 @@ import { POLL } from "./test/support/poll.ts";
 // Node reads these certificates at every start, which takes 0.1 s, and the tests start thousands of processes that use none.
 process.env.GRAFT_NPM_CA_CERTS ??= process.env.NODE_EXTRA_CA_CERTS ?? "";
 delete process.env.NODE_EXTRA_CA_CERTS;
+
+// On newer versions of Node the commands keep a compile cache. It must not land in the temporary folders that tests expect to be empty.
+const env = { NODE_COMPILE_CACHE: join(tmpdir(), "node-compile-cache") };
 
 const SIMULATION = "test/**/*.sim.test.ts";
 const LIVE = "test/**/*.live.test.ts";
@@ -27,6 +31,7 @@ const globalSetup = mutantEdits === undefined ? ["test/support/build-first.ts"] 
 const live = {
   // Many tests choose a fault or a TTL of one minute, so that it cannot end by itself before this limit does.
   testTimeout: 60_000,
+  env,
   globalSetup,
 };
 
