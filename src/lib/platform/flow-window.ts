@@ -102,6 +102,8 @@ export class FlowWindow {
   #acknowledgedAtMs: number | null = null;
   #acknowledgedSentAtMs: number | null = null;
   #baseMs: number | null = null;
+  /** The shortest delay since the base delay was measured. Only a low `latencyMs` keeps the base delay below it. */
+  #shortestMs = 0;
   #averageMs = 0;
   #round: Round = { afterFlight: 0, bytesPerMs: 0, largestBytes: 0, wasFull: false };
   /** The rounds before the current one, the newest first. */
@@ -205,6 +207,17 @@ export class FlowWindow {
     if (probe?.flight === flight) probe.flight = null;
   }
 
+  /** Whether the window holds its sender back because `latencyMs` explains only a part of the delay. The estimate may be outdated. */
+  get needsEstimate(): boolean {
+    return this.#round.wasFull && this.#shortestMs > (this.#baseMs ?? 0) + this.#options.targetMs;
+  }
+
+  /** Raises the base delay as far as a new `latencyMs` explains the delay, without waiting for the next probe. */
+  estimateChanged(): void {
+    if (this.#baseMs !== null)
+      this.#baseMs = Math.max(this.#baseMs, Math.min(this.#shortestMs, this.#options.latencyMs?.() ?? 0));
+  }
+
   get #allowedMs(): number {
     return Math.min(this.allowedMsMax, this.#options.gain * (this.#baseMs ?? 0) + this.#options.targetMs);
   }
@@ -216,6 +229,7 @@ export class FlowWindow {
     this.#baseMs = Math.min(this.#baseMs ?? tookMs, JITTER_FACTOR * tookMs);
     const isLone = probe === null && flight === this.#lone;
     const measuredMs = isLone || flight === probe?.flight ? this.#baseFrom(bytes, probe?.shortestMs ?? tookMs) : null;
+    this.#shortestMs = measuredMs === null ? Math.min(this.#shortestMs, tookMs) : tookMs;
     if (measuredMs !== null) return this.#endProbe(measuredMs, nowMs);
     const knownMs = tookMs > SLOW_PATH_MS ? Math.min(tookMs, this.#options.latencyMs?.() ?? 0) : 0;
     if (knownMs > Math.max(SLOW_PATH_MS, this.#baseMs)) return this.#endProbe(knownMs, nowMs);

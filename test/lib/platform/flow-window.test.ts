@@ -150,3 +150,14 @@ test("a probe whose message is lost sends another", () => {
   window.abandon(lost);
   expect(window.admits()).toBe(true);
 });
+
+test("a base delay that rests on an outdated estimate follows the new one, up to the measured delay", () => {
+  let estimateMs = 1;
+  const window = new FlowWindow({ ...OPTIONS, latencyMs: () => estimateMs });
+  window.acknowledge(window.send(10_000, 0), 200);
+  window.send(10_000, 200);
+  expect([window.admits(), window.needsEstimate]).toEqual([false, true]);
+  estimateMs = 500;
+  window.estimateChanged();
+  expect([window.delayMs, window.needsEstimate]).toEqual([200, false]);
+});

@@ -2,7 +2,8 @@
  * The window of a client's commands or of its reads. Renewals of the client's lease share the line, and wait behind what is in flight.
  *
  * Slow answers alone do not say whether the time is spent on a line or on a disk, so the window also pings the leader:
- * - A ping in front of a large message gives the delay that an empty one would have.
+ * - A ping in front of a large message gives the delay that an empty one would have. The leader's part of that delay lags
+ *   behind a change, so the ping is repeated while that may hold the client back.
  * - A ping beside very slow answers shows a queue on the line. A probe drains only this client's data, so clients that share a line
  *   would otherwise take each other's queue for the base delay, and lengthen it with every probe.
  */
@@ -33,6 +34,7 @@ export class ClientWindow extends FlowWindow {
   }
 
   override acknowledge(flight: Flight, nowMs: number, bytes?: number): void {
+    if (this.needsEstimate) void this.#ping("busy", nowMs);
     super.acknowledge(flight, nowMs, bytes);
     if (nowMs - flight.sentAtMs > LINE_DELAY_MS_MAX) void this.#ping("busy", nowMs);
   }
@@ -45,6 +47,7 @@ export class ClientWindow extends FlowWindow {
     const tookMs = this.#deps.clock.nowMs() - nowMs;
     this.#commitMs = commitMs;
     if (path === "empty") this.#roundTripMs = tookMs;
+    this.estimateChanged();
     // A queue that the cap has shortened would return without it, so only slow commits lift the cap.
     if (tookMs > LINE_DELAY_MS_MAX) this.allowedMsMax = 2 * LINE_DELAY_MS_MAX;
     else if (WINDOW.gain * commitMs > this.allowedMsMax) this.allowedMsMax = Number.POSITIVE_INFINITY;
