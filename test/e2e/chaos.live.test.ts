@@ -24,7 +24,7 @@ test("a short chaos run finds no violation, and reports its operations, faults a
   const folder = mkdtempSync(join(tmpdir(), "graft-test-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const historyFile = join(folder, "history.jsonl");
-  const report = await runChaos(await chaosCluster(), { level: "rough", seed: 5, durationMs: 6_000, historyFile });
+  const report = await runChaos(await chaosCluster(), { level: "rough", seed: 5, durationMs: 12_000, historyFile });
   expect(report).toMatchObject({ verdict: "ok", violations: [], seed: 5, level: "rough" });
   const { operations, faults, leases, sighted, timeline } = report;
   expect(operations).toBeGreaterThan(50);

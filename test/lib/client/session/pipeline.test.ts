@@ -22,7 +22,7 @@ const UNKNOWN = refusal("INVALID_REQUEST", "not a ClientRequest that this node u
 const PUT = encodeCommand({ type: "put", key: "a", value: new Uint8Array() });
 
 /** `answer` gets each request except registrations, and its line. It returns null to leave the request unanswered. */
-function rig(answer: (line: string, request: ClientRequest) => Reply | null) {
+function rig(answer: (line: string, request: ClientRequest) => Reply | null, options = {}) {
   const clock = new VirtualClock();
   const sent: string[] = [];
   let clients = 0;
@@ -42,7 +42,7 @@ function rig(answer: (line: string, request: ClientRequest) => Reply | null) {
     );
   };
   const transport = { propose: send, read: send, onLeader: () => () => {}, leaderAnnouncements: 0, listener: "n2" };
-  const client = new SessionClient({ transport, codec, clock, random: () => 0.5 });
+  const client = new SessionClient({ transport, codec, clock, random: () => 0.5, ...options });
   const pass = async (ms: number) => {
     for (let passed = 0; passed <= ms; passed += 100) {
       await new Promise(setImmediate);
@@ -245,4 +245,18 @@ test("an aborted read rejects with the reason at once, and is not repeated", asy
   await expect(client.query(PUT, "stale", { signal: stop.signal })).rejects.toBe(STOP);
   await pass(6000);
   expect(sent).toEqual(["read"]);
+});
+
+test("the result of a command is noted before the command that waited for it is encoded", async () => {
+  const { client } = rig(() => ok(), { window: 1 });
+  const steps: string[] = [];
+  const submit = (name: string) => {
+    const update = () => {
+      steps.push(`encode ${name}`);
+      return null;
+    };
+    return client.submit(ownProposalOf(PUT, { update, onResult: () => steps.push(`note ${name}`) }), "store");
+  };
+  await Promise.all([submit("release"), submit("put")]);
+  expect(steps).toEqual(["encode release", "note release", "encode put", "note put"]);
 });
