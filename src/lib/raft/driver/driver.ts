@@ -38,7 +38,7 @@ import { hashOf, type StateHash } from "./apply/state-hash.ts";
 import type { Announcement, DriverDeps } from "./driver-deps.ts";
 import { duplicateId, notLeader, notRecording, withErrorCode } from "./driver-errors.ts";
 import { createDriverParts, type DriverParts } from "./driver-parts.ts";
-import { type Drained, Inbox } from "./inbox.ts";
+import { type Drained, Inbox, isWakeDue } from "./inbox.ts";
 import { type MembersReport, reportOfMembers } from "./members-report.ts";
 import { NodeCounters, type NodeReport } from "./report.ts";
 import { commitLatencyMs } from "./requests/commit-latency.ts";
@@ -137,7 +137,7 @@ export class Driver {
       if (this.#sleep.hasSlept(nowMs, marginMs)) this.#step({ type: "suspended" }, nowMs);
       for (const event of events) this.#step(event, nowMs);
       for (const event of admission.take(nowMs)) this.#step(event, nowMs);
-      if (firedAtMs !== null && state.wakeAtMs <= firedAtMs) this.#step({ type: "wake" }, nowMs);
+      if (firedAtMs !== null && isWakeDue(state, firedAtMs, nowMs)) this.#step({ type: "wake" }, nowMs);
       this.#takeApplied(nowMs);
       const leaderCommands = admission.takeLeaderCommands(nowMs);
       if (leaderCommands !== null) this.#step(leaderCommands, nowMs);

@@ -9,6 +9,7 @@
  * - A deadline counts only if it had passed when the timer fired (`firedAtMs`). A pause can also occur between the
  *   timer and the drain, and messages that arrived during that pause may still be unread.
  */
+import type { ServerState } from "../core/state.ts";
 import type { Clock, Timer } from "../ports/clock.ts";
 
 export interface Drained<Event> {
@@ -16,6 +17,15 @@ export interface Drained<Event> {
   readonly nowMs: number;
   /** The time at which the timer fired, or null if it has not fired since the previous drain. */
   readonly firedAtMs: number | null;
+}
+
+/**
+ * Returns whether the core gets its `wake` event. A follower's timer may have fired only for a probe. If its election deadline has
+ * passed since then, the core would campaign instead, so the timer must fire once more.
+ */
+export function isWakeDue({ wakeAtMs, role }: ServerState, firedAtMs: number, nowMs: number): boolean {
+  const wouldCampaign = role.name === "follower" && role.electionDeadlineMs <= nowMs;
+  return (wouldCampaign ? role.electionDeadlineMs : wakeAtMs) <= firedAtMs;
 }
 
 export class Inbox<Event> {

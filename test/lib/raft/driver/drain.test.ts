@@ -90,6 +90,20 @@ describe("when its timer fires late after a pause", () => {
     expect(rig.role).toBe("preCandidate");
   });
 
+  test("a follower whose timer fired for a probe just before the pause reads its input before it campaigns", async () => {
+    const rig = await follower();
+    rig.transport.handlers.onConnected("connection");
+    rig.receiveHeartbeat("n2", 1, 2);
+    rig.clock.freeze(rig.state.role.probeAtMs - rig.clock.now);
+    rig.clock.fireDue();
+    rig.clock.freeze(2 * electionTimeoutMaxMs);
+    rig.clock.settle();
+    expect(rig.role).toBe("follower");
+    rig.clock.fireDue();
+    rig.clock.settle();
+    expect(rig.role).toBe("preCandidate");
+  });
+
   test("a follower campaigns if no heartbeat arrived", async () => {
     const rig = await follower();
     rig.clock.freeze(2 * electionTimeoutMaxMs);
