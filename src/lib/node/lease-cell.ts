@@ -20,7 +20,8 @@ const SUSPEND_THRESHOLD_US = 5;
 const DRAINING = 6;
 const JOBS_RUNNING = 7;
 const JOBS_AWAITED = 8;
-const SLOT_COUNT = 9;
+const REVOCATIONS = 9;
+const SLOT_COUNT = 10;
 
 type Values = readonly (readonly [slot: number, value: bigint])[];
 const NO_LEASE: Values = [[UNTIL_NS, 0n]];
@@ -140,9 +141,15 @@ export class LeaseCell {
     const values = lease === null ? NO_LEASE : this.#valuesOf(lease, nowMs);
     Atomics.add(this.#slots, VERSION, 1n);
     for (const [slot, value] of values) Atomics.store(this.#slots, slot, value);
+    if (lease === null) Atomics.add(this.#slots, REVOCATIONS, 1n);
     Atomics.add(this.#slots, VERSION, 1n);
     if (before === null || lease === null) return before !== lease;
     return !wasHeld || lease.fromMs < before.fromMs || before.untilMs - CLOCK_SKEW_MS <= nowMs();
+  }
+
+  /** Counts how often the writer has given up its lease. It may gain another in the same term before a reader looks. */
+  revocations(): bigint {
+    return Atomics.load(this.#slots, REVOCATIONS);
   }
 
   /** Returns the current or upcoming lease, or null. An upcoming lease may need a renewal before it begins. */

@@ -55,6 +55,8 @@ interface Waiter {
 /** One call of the work, until it returns. */
 interface Job extends RunningJob {
   readonly term: number;
+  /** The cell's count when the job began. */
+  readonly revocations: bigint;
   readonly stop: AbortController;
   readonly lost: AbortController;
   /** A drain waits for the job only while this is 0. Each hand-over that the job itself is waiting for adds 1. */
@@ -167,7 +169,7 @@ export class LeaseGuard {
     this.#schedulePoll(found === null ? null : nextPollMs(found));
     const isDraining = this.#drained !== null || this.#cell.work.isDraining();
     for (const job of [...this.#jobs])
-      if (job.term !== held?.term) this.#abortLost(job);
+      if (job.term !== held?.term || job.revocations !== this.#cell.revocations()) this.#abortLost(job);
       else if (isDraining && !job.stop.signal.aborted) job.stop.abort(handingOver(this.#nodeId));
     if (held !== null && !isDraining) for (const { begin } of [...this.#waiting]) begin(held);
   }
@@ -217,6 +219,7 @@ export class LeaseGuard {
     const job = {
       ...newRunningJob(),
       term,
+      revocations: this.#cell.revocations(),
       stop: new AbortController(),
       lost: new AbortController(),
       exemptions: 0,

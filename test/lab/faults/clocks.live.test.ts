@@ -1,6 +1,7 @@
 /** Clock drift and wall clock jumps, in isolation and in a real worker. */
 import { describe, expect, test } from "vitest";
 import { FaultyClock } from "../../../src/lab/faults/faulty-clock.ts";
+import { STEADY } from "../../support/live-cluster.ts";
 import { faultBench, nobody } from "./bench.ts";
 
 const TRUE = { clockRate: 1, wallAheadMs: 0 };
@@ -76,14 +77,14 @@ test("a worker whose clock runs twice as fast gains uptime faster than the other
 });
 
 test("a leader whose wall clock jumps ahead loses its lease, and a lease is granted again later", async () => {
-  const { cluster, leader, event } = await faultBench();
+  const { cluster, leader } = await faultBench({ timing: STEADY });
   const lost = cluster
     .node(leader)
     .lead(({ signal }) => new Promise((resolve) => signal.addEventListener("abort", resolve)));
   await cluster.node(leader).lead(() => undefined);
-  await cluster.node(leader).clock({ jumpMs: 3_600_000, forMs: 3_000 });
+  await cluster.node(leader).clock({ jumpMs: 3_600_000 });
   await lost;
   expect(cluster.faults).toHaveLength(1);
-  await event(({ type }) => type === "faultEnded");
-  await cluster.node(cluster.leader ?? nobody()).lead(() => undefined);
+  await cluster.heal();
+  await cluster.node(leader).lead(() => undefined);
 });

@@ -179,6 +179,21 @@ describe("lead()", () => {
     expect(seen).toEqual(["began under 3", "LEAD_LOST"]);
   });
 
+  test("aborts the work if the node has cleared its lease and gained another before this thread looks", async () => {
+    const node = new Node();
+    node.renew(300);
+    const [earlier, later] = [work(), work()];
+    void node.guard.lead(earlier.run);
+    await vi.advanceTimersByTimeAsync(0);
+    node.clear();
+    node.renew(300);
+    node.guard.poll();
+    expect(earlier.seen).toEqual(["began under 3", "LEAD_LOST"]);
+    void node.guard.lead(later.run);
+    await vi.advanceTimersByTimeAsync(100);
+    expect(later.seen).toEqual(["began under 3"]);
+  });
+
   test("aborts the work of one term when the node holds a lease of another", async () => {
     const node = new Node();
     node.renew(300);
