@@ -15,7 +15,7 @@ import { type BenchTranslate, benchTranslatorFor } from "./messages.ts";
 import { type BenchSetting, benchSettingOf, SETTING_FLAGS } from "./setting.ts";
 
 export const BENCH_BROKERS = ["embedded", "nats-server"] as const;
-export const PEERS = ["graft", "etcd", "jetstream", "redlock"] as const;
+export const PEERS = ["graft", "etcd", "jetstream", "redlock", "floor"] as const;
 /** "released" is graft-ts with the greedy client of an earlier release. */
 export const NEIGHBOUR_SYSTEMS = ["graft-ts", "released", "etcd", "jetstream"] as const;
 export const LINES = ["loopback", "100mbit"] as const;
@@ -127,7 +127,7 @@ export const OWNERS: Readonly<Partial<Record<FlagName, readonly string[]>>> = {
   peers: ["failover", "commit", "deployed", "scale"],
   systems: ["neighbours"],
   lines: ["neighbours"],
-  released: ["neighbours"],
+  released: ["deployed", "neighbours"],
   seconds: ["deployed", "neighbours", "degraded"],
   runs: ["deployed", "neighbours", "degraded", "scale"],
   keys: ["scale"],

@@ -1,6 +1,7 @@
 /**
  * Measures what a user gets: three processes on one host, called through the public client with its default options. With `--peers`,
- * etcd, JetStream and redlock take turns with graft-ts, each on a fresh cluster (`deployed/turn.ts`).
+ * the floor, etcd, JetStream and redlock take turns with graft-ts, each on a fresh cluster (`deployed/turn.ts`). So does the release
+ * that `--released` names.
  *
  * A ratio compares figures of the same run. With several runs, each figure and each ratio is the median of the runs.
  */
@@ -13,10 +14,14 @@ import { summarise } from "./summary.ts";
 
 const OURS = "graft-ts";
 const RATIO = ": ratio to ";
+/** The chart shows the systems that a user could choose instead. */
+const CHARTED = ["etcd", "jetstream", "redlock"];
+
+type Participant = SystemName | "released";
 
 export interface RunMeasurement extends Measurement {
   readonly run: number;
-  readonly system: SystemName;
+  readonly system: Participant;
 }
 
 export const deployed: Bench = {
@@ -25,11 +30,11 @@ export const deployed: Bench = {
   nodesMin: 3,
   acceptsManySizes: false,
   cases: Object.keys(ROWS),
-  sync: "graft-ts and etcd: fdatasync on a majority before the answer; JetStream: sync_interval always; Redis: nothing",
+  sync: "graft-ts, the floor and etcd: fdatasync on a majority before the answer; JetStream: sync_interval always; Redis: nothing",
   run: benchDeployed,
   picture(recorded) {
     const bars = recorded.flatMap((one) =>
-      "rate" in one && one.name.includes(RATIO)
+      "rate" in one && CHARTED.some((peer) => one.name.endsWith(RATIO + peer))
         ? [{ name: one.name.replace(RATIO, ": "), value: one.better === "more" ? one.rate : 1 / one.rate }]
         : [],
     );
@@ -39,7 +44,7 @@ export const deployed: Bench = {
 };
 
 async function benchDeployed(run: BenchRun): Promise<void> {
-  const { cases: rows, seconds, trials, runs } = run.options;
+  const { cases: rows, seconds, trials, runs, released } = run.options;
   const systems = await presentSystems(run);
   const all: RunMeasurement[] = [];
   let turns = 0;
@@ -48,7 +53,8 @@ async function benchDeployed(run: BenchRun): Promise<void> {
       for (const system of systems) {
         if (run.signal.aborted) return;
         run.progress(turns++, runs * systems.length);
-        const job: TurnJob = { system, rows, seconds, trials };
+        const which = system === "released" ? ({ system: OURS, released } as const) : { system, released: null };
+        const job: TurnJob = { ...which, rows, seconds, trials };
         await runJob<Measurement>(DEPLOYED_TURN, job, run.signal, (one) => all.push({ ...one, run: round, system }));
       }
   } finally {
@@ -56,10 +62,10 @@ async function benchDeployed(run: BenchRun): Promise<void> {
   }
 }
 
-async function presentSystems({ options, note }: BenchRun): Promise<SystemName[]> {
+async function presentSystems({ options, note }: BenchRun): Promise<Participant[]> {
   const missing = await SYSTEMS[OURS].absent();
   if (missing !== null) throw new Error(missing);
-  const systems: SystemName[] = [OURS];
+  const systems: Participant[] = options.released === null ? [OURS] : [OURS, "released"];
   for (const peer of options.peers) {
     const reason = peer === "graft" ? "it only elects leaders and has no log" : await SYSTEMS[peer].absent();
     if (reason !== null) note(`${peer}: skipped, ${reason}`);
@@ -74,7 +80,7 @@ const median = (values: readonly number[]): number => summarise("", "", values).
 export function recordMedians(record: BenchRecorder, all: readonly RunMeasurement[]): void {
   for (const [figure, { title, unit, better }] of Object.entries(FIGURES)) {
     const of = (system: string) => all.filter((one) => one.figure === figure && one.system === system);
-    for (const system of Object.keys(SYSTEMS)) {
+    for (const system of [...Object.keys(SYSTEMS), "released"]) {
       const runs = of(system);
       if (runs[0] === undefined) continue;
       record.rate(`${title}: ${runs[0].title}`, unit, median(runs.map(({ value }) => value)), { better });
@@ -82,6 +88,9 @@ export function recordMedians(record: BenchRecorder, all: readonly RunMeasuremen
       for (const { samplesMs = [] } of runs) times.addAll(samplesMs);
       const cpu = runs.flatMap(({ cpuUs }) => cpuUs ?? []);
       if (cpu.length > 0) record.rate(`${title}: CPU of ${system}`, "us each", median(cpu), { better: "less" });
+      const messages = runs.flatMap((one) => one.messages ?? []);
+      if (messages.length > 0)
+        record.rate(`${title}: NATS messages of ${system}`, "each", median(messages), { better: "less" });
       const ratios = runs.flatMap(({ run, value }) =>
         of(OURS).flatMap((own) => (own.run === run ? own.value / value : [])),
       );

@@ -25,6 +25,7 @@ export class ProcessCluster implements TrialCluster {
   /** How often the `lead()` work of a node has ended. */
   endedLeases = 0;
   readonly #broker: BrokerHandle;
+  readonly #program: string;
   readonly #folder = new Scratch();
   readonly #ids: readonly string[];
   readonly #children = new Map<string, ChildProcess>();
@@ -34,13 +35,18 @@ export class ProcessCluster implements TrialCluster {
   #failure: Error | null = null;
   #isClosed = false;
 
-  static async open(nodes: number, broker: "embedded" | "nats-server"): Promise<ProcessCluster> {
-    const trialCluster = new ProcessCluster(nodes, await openBroker([], broker));
+  static async open(
+    nodes: number,
+    broker: "embedded" | "nats-server",
+    program: string = BENCH_PROGRAM,
+  ): Promise<ProcessCluster> {
+    const trialCluster = new ProcessCluster(nodes, await openBroker([], broker), program);
     for (const id of trialCluster.#ids) trialCluster.start(id);
     return trialCluster;
   }
 
-  private constructor(nodes: number, broker: BrokerHandle) {
+  private constructor(nodes: number, broker: BrokerHandle, program: string) {
+    this.#program = program;
     this.#broker = broker;
     this.servers = broker.servers;
     this.#ids = Array.from({ length: nodes }, (_, place) => `n${place + 1}`);
@@ -53,7 +59,7 @@ export class ProcessCluster implements TrialCluster {
   start(id: string): void {
     const dataDir = join(this.#folder.path, id);
     const options: OwnNodeOptions = { id, dataDir, servers: this.servers, nodes: this.#ids.length };
-    const child = fork(BENCH_PROGRAM, ["own-node", JSON.stringify(options)], { detached: true });
+    const child = fork(this.#program, ["own-node", JSON.stringify(options)], { detached: true });
     this.#children.set(id, child);
     child.on("message", (message: OwnNodeMessage) => {
       if (message.type === "leads") this.#newestTerm = Math.max(this.#newestTerm, message.term);

@@ -5,6 +5,7 @@ import { coordination } from "./coordination.ts";
 import { REPLICA, runReplica } from "./coordination-replica.ts";
 import { DEGRADED_TURN, serveDegradedTurn } from "./degraded/turn.ts";
 import { degraded } from "./degraded.ts";
+import { FLOOR_MEMBER, runFloorMember } from "./deployed/floor-member.ts";
 import { DEPLOYED_TURN, serveTurn } from "./deployed/turn.ts";
 import { deployed } from "./deployed.ts";
 import { electionBench } from "./election.ts";
@@ -19,7 +20,6 @@ import { GREEDY_PROCESS, serveGreedy } from "./neighbours/greedy-process.ts";
 import { NEIGHBOURS_TURN, serveNeighboursTurn } from "./neighbours/turn.ts";
 import { neighbours } from "./neighbours.ts";
 import { runOwnNode } from "./own-node.ts";
-import { MODEL_NODE, runModelNode } from "./peers/model-node.ts";
 import { scale } from "./scale.ts";
 import { SCALE_CLUSTER, serveScale } from "./scale-cluster.ts";
 import { transferBench } from "./transfer.ts";
@@ -51,5 +51,5 @@ export const BENCH_PROCESSES: Readonly<Record<string, (args: readonly string[]) 
   [FAN_OUT_TURN]: ([json = "{}"]) => serveFanOut(JSON.parse(json)),
   [GROWTH]: ([json = "{}"]) => serveGrowth(JSON.parse(json)),
   [REPLICA]: ([json = "{}"]) => runReplica(JSON.parse(json)),
-  [MODEL_NODE]: runModelNode,
+  [FLOOR_MEMBER]: ([json = "{}"]) => runFloorMember(JSON.parse(json)),
 };

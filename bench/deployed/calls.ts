@@ -1,6 +1,9 @@
 /** Keeps a number of calls outstanding for a while, and times them. A failed call ends the benchmark. */
+
+import { pause } from "../harness.ts";
 import { cpuUsOf } from "../peers/scratch.ts";
 import { Samples } from "../samples.ts";
+import { type Deployment, serverPidsOf } from "./system.ts";
 
 export interface Calls {
   readonly perSecond: number;
@@ -17,12 +20,14 @@ export interface CallLimits {
   readonly callers: number;
   readonly ms?: number;
   readonly count?: number;
+  /** A caller waits for this long after each call. */
+  readonly gapMs?: number;
 }
 
 /** `pids` are the processes whose CPU time counts, besides this one. */
 export async function measureCalls(
   pids: readonly number[],
-  { callers, ms = Number.POSITIVE_INFINITY, count = Number.POSITIVE_INFINITY }: CallLimits,
+  { callers, ms = Number.POSITIVE_INFINITY, count = Number.POSITIVE_INFINITY, gapMs = 0 }: CallLimits,
   call: LoadCall,
 ): Promise<Calls> {
   const tookMs = new Samples();
@@ -35,9 +40,28 @@ export async function measureCalls(
       await call(started++, caller);
       nowMs = performance.now();
       tookMs.add(nowMs - calledMs);
+      if (gapMs > 0) nowMs = await pause(gapMs).then(() => performance.now());
     }
   }
   await Promise.all(Array.from({ length: callers }, loop));
   const perSecond = (1000 * started) / (performance.now() - startedMs);
   return { perSecond, tookMs, cpuUs: (cpuUsOf(pids) - cpuBeforeUs) / started };
+}
+
+export interface CountedCalls extends Calls {
+  /** The NATS messages that members and clients have published, for each call, if the system has a broker that counts them. */
+  readonly messages?: number;
+}
+
+export async function measureDeployedCalls(
+  deployment: Deployment,
+  limits: CallLimits,
+  call: LoadCall,
+): Promise<CountedCalls> {
+  const before = await deployment.broker?.published?.();
+  const calls = await measureCalls(serverPidsOf(deployment), limits, call);
+  const after = await deployment.broker?.published?.();
+  return before === undefined || after === undefined
+    ? calls
+    : { ...calls, messages: (after - before) / calls.tookMs.count };
 }

@@ -44,7 +44,6 @@ export const etcdSystem: System = {
     return {
       title: `etcd ${(await healthy()).version}`,
       members,
-      otherPids: [],
       retriesItself: false,
       leader: async () => (await healthy()).index,
       term: async () => (await healthy()).term,

@@ -1,5 +1,6 @@
 /** The figures of the deployed benchmark, in the order in which they are reported. */
 import type { Better } from "../summary.ts";
+import { FAN_OUT_TITLE } from "./fan-out.ts";
 
 export interface Figure {
   readonly title: string;
@@ -23,6 +24,7 @@ export const FIGURES = {
   fleetLocks: rate("free locks taken and released by 64 connections"),
   largePuts: rate("32 concurrent puts of 64 KiB"),
   lock: rate("hand-overs of one lock among 16 clients"),
+  fanOut: cost(`${FAN_OUT_TITLE}, p50`),
   kill: cost("longest wait at kill -9, p50"),
   stop: cost("longest wait at SIGSTOP, p50"),
   term: cost("longest wait at SIGTERM, p50"),
@@ -40,4 +42,5 @@ export interface Measurement {
   /** The times of the calls or trials behind the figure. */
   readonly samplesMs?: readonly number[];
   readonly cpuUs?: number;
+  readonly messages?: number;
 }

@@ -1,11 +1,15 @@
-/** Deploys graft-ts as a user does: three `graft node` processes, a nats-server without any configuration, and `connect`. */
+/** Deploys graft-ts as a user does: three `graft node` processes, a broker, and `connect`. */
+
+import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { VERSION } from "../../src/cli/version.ts";
-import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
-import { loadClientOf } from "../../src/lab/greedy/load-client.ts";
+import { type LoadClient, loadClientOf } from "../../src/lab/greedy/load-client.ts";
 import { connect } from "../../src/lib/client/connect.ts";
-import { natsServerProgram, until } from "../peers/scratch.ts";
+import type { BenchBroker } from "../arguments.ts";
+import { until } from "../peers/scratch.ts";
 import { BENCH_PROGRAM, CLUSTER } from "../program.ts";
+import { brokerAbsence, type DeployedBroker, deployBroker } from "./broker.ts";
 import {
   type Deployment,
   DIRECT,
@@ -17,9 +21,6 @@ import {
   type System,
 } from "./system.ts";
 
-const NODE_PROGRAM = join(dirname(BENCH_PROGRAM), "node.js");
-const IDS = Array.from({ length: MEMBERS }, (_, index) => `n${index + 1}`);
-
 /** A line that `graft node --json` prints. */
 interface NodeLine {
   readonly type: string;
@@ -27,19 +28,37 @@ interface NodeLine {
   readonly term?: number;
 }
 
-export const graftSystem: System = {
-  absent: async () => (natsServerProgram() === null ? "there is no nats-server on PATH" : null),
-  deploy: (folder, route, _size, launcher) => deployGraft(folder, route, launcher),
-  connect: async (servers) => loadClientOf(await connect({ cluster: CLUSTER, servers })),
-};
+/** `released` is the entry file of another release, whose nodes and client then run instead of this one's. */
+export const graftSystem = (kind: BenchBroker, released: string | null = null): System => ({
+  absent: async () => brokerAbsence(kind),
+  deploy: async (...place) => deployGraft(await deployBroker(kind), released, ...place),
+  connect: (servers) => connectGraft(released, servers),
+});
 
-async function deployGraft(folder: string, route: Route = DIRECT, launcher: Launcher = () => []): Promise<Deployment> {
-  const server = await startNatsServer({ executable: natsServerProgram() ?? "nats-server", configuration: "" });
-  const ports = await Promise.all(IDS.map((_, member) => route(member, Number(new URL(server.url).port))));
+export async function connectGraft(released: string | null, servers: string): Promise<LoadClient> {
+  const release: { connect: typeof connect } =
+    released === null ? { connect } : await import(pathToFileURL(released).href);
+  return loadClientOf(await release.connect({ cluster: CLUSTER, servers }));
+}
+
+const nameOf = (released: string | null): string =>
+  released === null ? `graft-ts ${VERSION}` : `released ${createRequire(released)("../package.json").version}`;
+
+async function deployGraft(
+  broker: DeployedBroker,
+  released: string | null,
+  folder: string,
+  route: Route = DIRECT,
+  size: number = MEMBERS,
+  launcher: Launcher = () => [],
+): Promise<Deployment> {
+  const program = join(dirname(released ?? BENCH_PROGRAM), "node.js");
+  const ids = Array.from({ length: size }, (_, index) => `n${index + 1}`);
+  const ports = await Promise.all(ids.map((_, member) => route(member, Number(new URL(broker.url).port))));
   // `execArgv` passes `--cpu-prof` on to the nodes.
-  const commands = IDS.map((id, member) => [
+  const commands = ids.map((id, member) => [
     ...launcher(member),
-    ...[process.execPath, ...process.execArgv, NODE_PROGRAM, "--json"],
+    ...[process.execPath, ...process.execArgv, program, "--json", "--size", `${size}`],
     ...["--name", CLUSTER, "--id", id, "--data", join(folder, id), "--nats", `nats://127.0.0.1:${ports[member]}`],
   ]);
   /** Maps the id of a process to the leader that it has reported last. */
@@ -51,22 +70,22 @@ async function deployGraft(folder: string, route: Route = DIRECT, launcher: Laun
     if (type === "leaderChange") leaders.set(members.pids[index], node);
   });
   return {
-    title: `graft-ts ${VERSION}, nats-server ${server.version}`,
+    title: `${nameOf(released)}, ${broker.title}`,
     members,
-    otherPids: [server.pid],
+    broker,
     retriesItself: true,
     leader: () =>
       until("the election of graft-ts", HEALTHY_MS_MAX, async () => {
         members.checkAlive();
         const [leader, ...others] = new Set(members.pids.map((pid) => leaders.get(pid)));
-        return leader === undefined || others.length > 0 ? null : IDS.indexOf(leader);
+        return leader === undefined || others.length > 0 ? null : ids.indexOf(leader);
       }),
     term: async () => newestTerm,
-    address: () => server.url,
-    connect: () => graftSystem.connect(server.url),
+    address: () => broker.url,
+    connect: () => connectGraft(released, broker.url),
     async close() {
       await members.close();
-      await server.close();
+      await broker.close();
     },
   };
 }

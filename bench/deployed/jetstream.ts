@@ -1,17 +1,14 @@
 /** Deploys nats-servers, and calls a key-value bucket with a replica on each through `nats`. */
 import { writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { join } from "node:path";
 import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { freePorts, isInstalled, natsServerProgram, until } from "../peers/scratch.ts";
+import { loadNats } from "./broker.ts";
 import { HEALTHY_MS_MAX, MEMBERS, Members, type System } from "./system.ts";
 
-export const BUCKET = "bench";
+const BUCKET = "bench";
 const MINOR_WITH_SYNC = 10;
 const API = { timeout: 1_000 };
-
-/** The copy of `nats` in the bundles lacks JetStream, so the installed package is loaded. */
-const loadNats = (): typeof import("nats") => createRequire(import.meta.url)("nats");
 
 export const jetStreamSystem = (syncAlways: boolean): System => ({
   absent: () => absence(syncAlways),
@@ -59,7 +56,6 @@ export const jetStreamSystem = (syncAlways: boolean): System => ({
     return {
       title: `JetStream ${(await healthy()).version}`,
       members,
-      otherPids: [],
       retriesItself: false,
       leader: async () => (await healthy()).index,
       address: (member) => addresses[member] ?? "",

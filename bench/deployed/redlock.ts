@@ -59,7 +59,6 @@ export const redlockSystem: System = {
     return {
       title: `redlock on Redis ${version}`,
       members,
-      otherPids: [],
       retriesItself: true,
       leader: async () => 0,
       address: () => ports.join(),

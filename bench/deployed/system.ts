@@ -1,6 +1,7 @@
 /** The interface of a system that is deployed as three processes and called through its own Node client. */
 import type { LoadClient } from "../../src/lab/greedy/load-client.ts";
-import { cpuUsOf, Scratch, ServerProcess } from "../peers/scratch.ts";
+import { ServerProcess } from "../peers/scratch.ts";
+import type { DeployedBroker } from "./broker.ts";
 
 export const MEMBERS = 3;
 /** The longest wait for a cluster to become healthy. */
@@ -25,8 +26,8 @@ export interface Deployment {
   /** The system's name and version. */
   readonly title: string;
   readonly members: Members;
-  /** The server processes that are not members. */
-  readonly otherPids: readonly number[];
+  /** The broker between the members, if they need one. */
+  readonly broker?: DeployedBroker;
   /** True if the client repeats a request that gets no answer. Otherwise its caller has to. */
   readonly retriesItself: boolean;
   /** Waits until all members follow one leader, and returns the leader's index. */
@@ -51,24 +52,7 @@ export interface System {
   connect(address: string): Promise<StoreClient>;
 }
 
-/** Deploys a system for a benchmark that brings its own client. `close` also removes the data. */
-export async function deployInScratch(system: System, size: number): Promise<ServerSet> {
-  const scratch = new Scratch();
-  const deployment = await system.deploy(scratch.path, DIRECT, size);
-  return {
-    leader: deployment.address(await deployment.leader()),
-    cpuUs: () => cpuUsOf(deployment.members.pids),
-    close: () => deployment.close().then(() => scratch.remove()),
-  };
-}
-
-export interface ServerSet {
-  /** The leader's address. */
-  readonly leader: string;
-  /** Returns the CPU time that the servers and this process have used, in microseconds. */
-  cpuUs(): number;
-  close(): Promise<void>;
-}
+export const serverPidsOf = ({ members, broker }: Deployment): number[] => [...members.pids, ...(broker?.pids ?? [])];
 
 /** The processes of a cluster's members. */
 export class Members {

@@ -1,15 +1,18 @@
 /** One system's turn in the deployed benchmark. This process deploys a fresh cluster, is its client, and measures the chosen rows. */
 import { randomBytes } from "node:crypto";
+import { dirname, join } from "node:path";
 import { pause } from "../harness.ts";
 import { serveJob } from "../job-process.ts";
 import { KEYS, keyName } from "../peers/peer.ts";
 import { cpuUsOfOther, residentMibOf, Scratch } from "../peers/scratch.ts";
 import { ProcessCluster } from "../process-cluster.ts";
 import { summarise } from "../summary.ts";
-import { type Calls, type LoadCall, measureCalls } from "./calls.ts";
+import { type CountedCalls, type LoadCall, measureDeployedCalls } from "./calls.ts";
 import { etcdSystem } from "./etcd.ts";
+import { measureFanOut } from "./fan-out.ts";
 import { longestWait } from "./faults.ts";
 import type { FigureName, Measurement } from "./figures.ts";
+import { floorSystem } from "./floor.ts";
 import { graftSystem } from "./graft.ts";
 import { jetStreamSystem } from "./jetstream.ts";
 import { redlockSystem } from "./redlock.ts";
@@ -17,7 +20,8 @@ import { type Deployment, MEMBERS, type StoreClient } from "./system.ts";
 
 export const DEPLOYED_TURN = "deployed-turn";
 export const SYSTEMS = {
-  "graft-ts": graftSystem,
+  "graft-ts": graftSystem("nats-server"),
+  floor: floorSystem("nats-server"),
   etcd: etcdSystem,
   jetstream: jetStreamSystem(true),
   redlock: redlockSystem,
@@ -26,6 +30,8 @@ export type SystemName = keyof typeof SYSTEMS;
 
 export interface TurnJob {
   readonly system: SystemName;
+  /** The entry file of another release of graft-ts, which is then measured instead of this one. */
+  readonly released: string | null;
   readonly rows: readonly string[];
   /** How long each rate is measured. */
   readonly seconds: number;
@@ -37,7 +43,7 @@ interface Turn extends TurnJob {
   readonly deployment: Deployment;
   /** A client of the leader, which saves etcd and JetStream a hop. */
   readonly client: StoreClient;
-  report(figure: FigureName, value: number, details?: Pick<Measurement, "samplesMs" | "cpuUs">): void;
+  report(figure: FigureName, value: number, details?: Pick<Measurement, "samplesMs" | "cpuUs" | "messages">): void;
 }
 
 const CONCURRENT = 256;
@@ -57,8 +63,6 @@ const HAND_OVERS_PER_TRIAL = 4;
 const SMALL = randomBytes(256);
 const LARGE = randomBytes(64 * 1024);
 
-const pidsOf = ({ members, otherPids }: Deployment): number[] => [...members.pids, ...otherPids];
-
 const smallPuts =
   ({ client }: Turn): LoadCall =>
   (number) =>
@@ -69,14 +73,14 @@ export const ROWS: Readonly<Record<string, (turn: Turn) => Promise<void>>> = {
   idle: measureIdle,
   async puts(turn) {
     const measure = (seconds: number) =>
-      measureCalls(pidsOf(turn.deployment), { callers: CONCURRENT, ms: 1000 * seconds }, smallPuts(turn));
+      measureDeployedCalls(turn.deployment, { callers: CONCURRENT, ms: 1000 * seconds }, smallPuts(turn));
     const firstSeconds = Math.min(FIRST_SECONDS_MAX, 2 * turn.seconds);
     reportRate(turn, "firstPuts", await measure(firstSeconds));
     await measure(firstSeconds);
     reportRate(turn, "puts", await measure(turn.seconds));
   },
   async gets(turn) {
-    await measureCalls(pidsOf(turn.deployment), { callers: CONCURRENT, count: KEYS }, smallPuts(turn));
+    await measureDeployedCalls(turn.deployment, { callers: CONCURRENT, count: KEYS }, smallPuts(turn));
     const calls = await afterRunUp(turn, CONCURRENT, async (number) => {
       if ((await turn.client.get(keyName(number % KEYS))) === null)
         throw new Error("a key that was written is missing");
@@ -85,10 +89,9 @@ export const ROWS: Readonly<Record<string, (turn: Turn) => Promise<void>>> = {
   },
   memory: async ({ deployment, report }) => report("memory", Math.max(...deployment.members.pids.map(residentMibOf))),
   async latency(turn) {
-    const { tookMs, cpuUs } = await afterRunUp(turn, 1, smallPuts(turn));
-    const { p50, p99 } = summarise("", "ms", tookMs);
-    turn.report("putP50", p50, { samplesMs: tookMs.kept, cpuUs });
-    turn.report("putP99", p99);
+    const calls = await afterRunUp(turn, 1, smallPuts(turn));
+    reportTime(turn, "putP50", calls);
+    turn.report("putP99", summarise("", "ms", calls.tookMs).p99);
   },
   "fleet-puts": (turn) =>
     measureClients(turn, "fleetPuts", FLEET, (client, number) => client.put(keyName(number % KEYS), SMALL)),
@@ -103,6 +106,7 @@ export const ROWS: Readonly<Record<string, (turn: Turn) => Promise<void>>> = {
     reportRate(turn, "largePuts", await afterRunUp(turn, LARGE_CONCURRENT, put));
   },
   lock: measureLock,
+  "fan-out": async (turn) => reportTime(turn, "fanOut", await measureFanOut(turn.deployment, turn.seconds)),
   kill: (turn) => measureFault(turn, "kill", "SIGKILL"),
   stop: (turn) => measureFault(turn, "stop", "SIGSTOP"),
   term: (turn) => measureFault(turn, "term", "SIGTERM"),
@@ -111,24 +115,27 @@ export const ROWS: Readonly<Record<string, (turn: Turn) => Promise<void>>> = {
 
 export const serveTurn = (job: TurnJob): Promise<never> =>
   serveJob<Measurement>(async (send) => {
-    const { rows } = SYSTEMS[job.system];
-    const deployment = await SYSTEMS[job.system].deploy(new Scratch().path);
+    const system = job.released === null ? SYSTEMS[job.system] : graftSystem("nats-server", job.released);
+    const deployment = await system.deploy(new Scratch().path);
     const client = await deployment.connect(await deployment.leader());
     const report: Turn["report"] = (figure, value, details) =>
       send({ figure, title: deployment.title, value, ...details });
     for (const row of job.rows)
-      if (rows?.includes(row) ?? true) await ROWS[row]?.({ ...job, deployment, client, report });
+      if (system.rows?.includes(row) ?? true) await ROWS[row]?.({ ...job, deployment, client, report });
     await client.close();
     await deployment.close();
   });
 
-async function afterRunUp({ deployment, seconds }: Turn, callers: number, call: LoadCall): Promise<Calls> {
-  await measureCalls(pidsOf(deployment), { callers, ms: 1000 * seconds * RUN_UP_SHARE }, call);
-  return measureCalls(pidsOf(deployment), { callers, ms: 1000 * seconds }, call);
+async function afterRunUp({ deployment, seconds }: Turn, callers: number, call: LoadCall): Promise<CountedCalls> {
+  await measureDeployedCalls(deployment, { callers, ms: 1000 * seconds * RUN_UP_SHARE }, call);
+  return measureDeployedCalls(deployment, { callers, ms: 1000 * seconds }, call);
 }
 
-const reportRate = (turn: Turn, figure: FigureName, { perSecond, tookMs, cpuUs }: Calls): void =>
-  turn.report(figure, perSecond, { samplesMs: tookMs.kept, cpuUs });
+const reportRate = (turn: Turn, figure: FigureName, { perSecond, tookMs, ...costs }: CountedCalls): void =>
+  turn.report(figure, perSecond, { samplesMs: tookMs.kept, ...costs });
+
+const reportTime = (turn: Turn, figure: FigureName, { perSecond: _, tookMs, ...costs }: CountedCalls): void =>
+  turn.report(figure, summarise("", "ms", tookMs).p50, { samplesMs: tookMs.kept, ...costs });
 
 const reportMedian = (turn: Turn, figure: FigureName, samplesMs: readonly number[]): void =>
   turn.report(figure, summarise("", "ms", samplesMs).p50, { samplesMs });
@@ -178,7 +185,8 @@ async function measureFault(turn: Turn, figure: FigureName, signal: NodeJS.Signa
 /** `graft node` runs no `lead()` work, so this row has its own cluster of processes that call `startNode`. */
 async function measureHandOver(turn: Turn): Promise<void> {
   if (turn.system !== "graft-ts") return;
-  const cluster = await ProcessCluster.open(MEMBERS, "nats-server");
+  const program = turn.released === null ? undefined : join(dirname(turn.released), "bench.js");
+  const cluster = await ProcessCluster.open(MEMBERS, "nats-server", program);
   const gapsMs: number[] = [];
   while (gapsMs.length < turn.trials * HAND_OVERS_PER_TRIAL) {
     await pause(cluster.heartbeatMs * (3 + Math.random()));

@@ -2,10 +2,11 @@
 import type { Harm } from "../../src/lab/greedy/bystander.ts";
 import type { GreedyKind } from "../../src/lab/greedy/greedy-client.ts";
 import type { NeighbourSystem } from "../arguments.ts";
+import { FAN_OUT_TITLE } from "../deployed/fan-out.ts";
 import { MEMBERS } from "../deployed/system.ts";
 import type { BenchRecorder } from "../record.ts";
 import { summarise } from "../summary.ts";
-import { FAN_OUT_SIZES, type FanOutResult } from "./fan-out.ts";
+import type { FanOutResult } from "./fan-out.ts";
 import type { NeighboursJob, NeighboursResult } from "./turn.ts";
 
 export const RATIO = " ratio to ";
@@ -64,10 +65,11 @@ export function recordNeighbours(
 }
 
 export function recordFanOut(record: BenchRecorder, results: BySystem<FanOutResult>): void {
-  const row = `one change to ${FAN_OUT_SIZES.watches} watches on ${FAN_OUT_SIZES.watchConnections} connections`;
   for (const [system, runs] of results)
-    record.spread(`${row}, ${system}: until the last`, "ms").addAll(runs.flatMap(({ changesMs }) => changesMs));
-  recordRatios(record, row, "p50", results, ({ changesMs }) => changesMs);
+    record
+      .spread(`${FAN_OUT_TITLE}, ${system}: until the last`, "ms")
+      .addAll(runs.flatMap(({ changesMs }) => changesMs));
+  recordRatios(record, FAN_OUT_TITLE, "p50", results, ({ changesMs }) => changesMs);
 }
 
 function recordRatios<Result>(

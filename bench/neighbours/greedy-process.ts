@@ -1,18 +1,16 @@
 /** The greedy client of the neighbours benchmark. It has its own process, which repeats rounds for a while and then exits in the middle of one. */
-import { pathToFileURL } from "node:url";
 import { type GreedyKind, type GreedySizes, prepareGreedy } from "../../src/lab/greedy/greedy-client.ts";
-import { type LoadClient, loadClientOf } from "../../src/lab/greedy/load-client.ts";
-import type { connect } from "../../src/lib/client/connect.ts";
+import type { LoadClient } from "../../src/lab/greedy/load-client.ts";
 import { sharedController } from "../../src/lib/client/signals.ts";
 import { reasonOf } from "../../src/lib/errors.ts";
+import { connectGraft } from "../deployed/graft.ts";
 import { SYSTEMS, type SystemName } from "../deployed/turn.ts";
 import { pause } from "../harness.ts";
 import { serveJob } from "../job-process.ts";
-import { CLUSTER } from "../program.ts";
 
 export const GREEDY_PROCESS = "neighbours-greedy";
 
-export const GREEDY_SIZES: GreedySizes = {
+const GREEDY_SIZES: GreedySizes = {
   valueBytes: 200_000,
   reads: 600,
   writes: 32,
@@ -54,7 +52,7 @@ export const serveGreedy = ({ system, address, released, kind, seconds }: Greedy
       counts.firstFailure ??= reasonOf(error);
     };
     const round = await prepareGreedy(kind, {
-      connect: () => (released === null ? connectLoad(system, address) : connectReleased(released, address)),
+      connect: () => (released === null ? connectLoad(system, address) : connectGraft(released, address)),
       prefix: "greedy/",
       sizes: GREEDY_SIZES,
       signal: sharedController().signal,
@@ -78,9 +76,4 @@ export const serveGreedy = ({ system, address, released, kind, seconds }: Greedy
 export async function connectLoad(system: SystemName, address: string): Promise<LoadClient> {
   const withLock = () => Promise.reject(new Error(`${system} has no locks`));
   return { withLock, ...(await SYSTEMS[system].connect(address)) };
-}
-
-async function connectReleased(entryFile: string, servers: string): Promise<LoadClient> {
-  const release: { connect: typeof connect } = await import(pathToFileURL(entryFile).href);
-  return loadClientOf(await release.connect({ cluster: CLUSTER, servers }));
 }

@@ -1,5 +1,6 @@
 /**
- * Compares commits and reads with etcd, JetStream and the floor (`model.ts`) in one run.
+ * Compares commits and reads with etcd, JetStream and the floor in one run. Every system, graft-ts too, runs as processes
+ * and is called through its own Node client.
  *
  * Only figures from the same run are compared. The systems take turns (A B A B), each block runs alone on a fresh
  * cluster, and the samples of a system's blocks are pooled. A system that is not installed is skipped with a note.
@@ -7,14 +8,15 @@
 import { performance } from "node:perf_hooks";
 import { type BenchOptions, sizeOf } from "../arguments.ts";
 import type { BenchRun } from "../bench.ts";
+import { etcdSystem } from "../deployed/etcd.ts";
+import { floorSystem } from "../deployed/floor.ts";
+import { graftSystem } from "../deployed/graft.ts";
+import { jetStreamSystem } from "../deployed/jetstream.ts";
 import type { BenchRecorder } from "../record.ts";
 import { summarise } from "../summary.ts";
-import { etcd } from "./etcd.ts";
-import { jetStream } from "./jetstream.ts";
+import { deployedPeer } from "./deployed-peer.ts";
 import { type BenchOperation, drive, driveSteadily } from "./load.ts";
-import { model } from "./model.ts";
-import { ours } from "./ours.ts";
-import { KEYS, type Peer, type PeerKind, READ_NOTHING } from "./peer.ts";
+import { KEYS, type Peer, type PeerKind } from "./peer.ts";
 
 const ROUNDS = 2;
 /** This exceeds the number of keys, so the warm-up writes every key. */
@@ -109,9 +111,13 @@ const clusterOf = (options: BenchOptions) => ({ nodes: sizeOf(options), valueByt
 
 async function present({ options, note }: BenchRun, measures: readonly Measure[]): Promise<Contender[]> {
   const { peers, broker } = options;
-  const kinds: PeerKind[] = [ours({ broker, consistency: "linearizable" }), model(broker)];
-  if (peers.includes("etcd")) kinds.push(etcd);
-  if (peers.includes("jetstream")) kinds.push(jetStream({ syncAlways: false }), jetStream({ syncAlways: true }));
+  const kinds: PeerKind[] = [deployedPeer("graft-ts", graftSystem(broker)), deployedPeer("floor", floorSystem(broker))];
+  if (peers.includes("etcd")) kinds.push(deployedPeer("etcd (synced)", etcdSystem));
+  if (peers.includes("jetstream"))
+    kinds.push(
+      deployedPeer("JetStream (synced every 2 min)", jetStreamSystem(false)),
+      deployedPeer("JetStream (synced)", jetStreamSystem(true)),
+    );
   if (peers.includes("redlock")) note("redlock: skipped, it only locks");
   if (peers.includes("graft")) note("Go graft: skipped, it only elects leaders and has no log");
   const contenders: Contender[] = [];
@@ -146,7 +152,7 @@ async function block({ kind, pools }: Contender, { options, signal }: BenchRun):
   }
 }
 
-const can = (peer: Peer, { operation }: Measure): boolean => operation === "put" || peer.reads !== READ_NOTHING;
+const can = (peer: Peer, { operation }: Measure): boolean => operation === "put" || peer.canRead;
 
 const perSecond = ({ tookMs, elapsedMs }: Pool): number => (1000 * tookMs.length) / elapsedMs;
 
@@ -177,7 +183,7 @@ function recordPool(record: BenchRecorder, { kind }: Contender, title: string, m
   record.rate(`${kind.name}: rate of ${title}`, "/s", perSecond(pool), { better: "more", place });
   const each = (us: number): number => us / pool.tookMs.length;
   record.rate(`${kind.name}: CPU of ${title}`, "us each", each(pool.cpuUs), { better: "less" });
-  // If a peer runs in its own processes, this is the CPU of the client alone.
+  // This is the CPU of the client, and of the embedded broker if there is one.
   record.rate(`${kind.name}: CPU in this process of ${title}`, "us each", each(pool.ownCpuUs), { better: "less" });
 }
 

@@ -1,5 +1,5 @@
 /**
- * A minimal gRPC client for etcd's key-value API: concurrent unary calls over one HTTP/2 connection. `node:http2` is
+ * A minimal gRPC client for etcd's Lock service: concurrent unary calls over one HTTP/2 connection. `node:http2` is
  * not used because it takes a third to a half of all CPU, so the benchmark would measure the client.
  *
  * A call succeeds when its stream ends with one complete message; a failed unary call carries none. A reset stream

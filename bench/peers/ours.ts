@@ -1,20 +1,20 @@
 /**
  * Runs a graft-ts cluster in this process, and accesses it over NATS with the ordinary client protocol.
  *
- * Puts use no session, so one client can have many outstanding, as with the other systems. A retried put may be applied
- * twice.
+ * Puts use no session, so one client can have many outstanding. A retried put may be applied twice.
  */
 import { createRequester, type Requester } from "../../src/lib/client/session/requester.ts";
+import { connectNats } from "../../src/lib/nats/connection.ts";
 import { proposals, reads } from "../../src/lib/nats/subjects.ts";
 import type { Consistency } from "../../src/lib/raft/ports/client-listener.ts";
 import type { NatsLink } from "../../src/lib/raft/ports/nats-link.ts";
-import { encodeQuery } from "../../src/lib/store/keys/format.ts";
+import { encodeCommand, encodeQuery } from "../../src/lib/store/keys/format.ts";
 import { createClientCodec } from "../../src/lib/wire/listener-codec.ts";
 import { CLUSTER } from "../program.ts";
 import { WorkerCluster } from "../worker-cluster.ts";
-import { openLinks, preparedPuts } from "./over-nats.ts";
 import {
   type Done,
+  filledValue,
   keyName,
   type Peer,
   type PeerConnection,
@@ -48,7 +48,10 @@ export async function startOurs(options: StartOptions): Promise<Ours> {
   const broker = options.broker === "nats-server" ? "metered" : "embedded";
   const snapshots = snapshotEvery === undefined ? {} : { snapshotEvery };
   const cluster = await WorkerCluster.open({ nodes, broker, dataDir: scratch.path, ...snapshots });
-  return new Ours({ cluster, links: await openLinks(cluster.servers, connections), scratch }, options);
+  const links = await Promise.all(
+    Array.from({ length: connections }, () => connectNats({ servers: [...cluster.servers], name: "bench" })),
+  );
+  return new Ours({ cluster, links, scratch }, options);
 }
 
 interface OursDeps {
@@ -59,19 +62,21 @@ interface OursDeps {
 
 export class Ours implements Peer {
   readonly name = "graft-ts";
-  readonly sync = "fdatasync on a majority before the answer";
-  readonly reads: string;
+  readonly canRead = true;
   readonly cluster: WorkerCluster;
   readonly connections: readonly PeerConnection[];
   readonly #deps: OursDeps;
   readonly #requesters: readonly Requester[];
 
   constructor(deps: OursDeps, { valueBytes, consistency = "linearizable" }: StartOptions) {
-    this.reads = consistency === "stale" ? "stale: from what the leader has applied" : "linearizable";
     this.cluster = deps.cluster;
     this.#deps = deps;
     const codec = createClientCodec();
-    const puts = preparedPuts(valueBytes);
+    const value = filledValue(valueBytes);
+    const puts = prepared((key) => {
+      const command = encodeCommand({ type: "put", key: keyName(key), value });
+      return codec.encodeRequest({ type: "propose", clientId: 0, sequence: 0, command });
+    });
     const gets = prepared((key) => {
       const query = encodeQuery({ type: "get", key: keyName(key) });
       return codec.encodeRequest({ type: "read", consistency, query });

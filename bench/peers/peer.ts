@@ -1,10 +1,4 @@
-/**
- * The interface of a replicated key-value store under test, whether graft-ts or another system.
- *
- * All systems get the same operations and values from equally lean clients: requests are prepared in advance, and a
- * response is only checked for success. A put counts when its response arrives. Each peer states what a response
- * guarantees (`sync`, `reads`).
- */
+/** The interface through which the commit benchmark drives a replicated key-value store. A put counts when its response arrives. */
 
 /** Called once, with null on success. */
 export type Done = (error: Error | null) => void;
@@ -18,10 +12,7 @@ export interface PeerConnection {
 
 export interface Peer {
   readonly name: string;
-  /** Describes the durability of an acknowledged write. */
-  readonly sync: string;
-  /** Describes the consistency of a read. */
-  readonly reads: string;
+  readonly canRead: boolean;
   readonly connections: readonly PeerConnection[];
   /** Returns the CPU time that the servers and clients have used so far, in microseconds. */
   cpuUs(): number;
@@ -41,9 +32,6 @@ export interface PeerKind {
   absent(): Promise<string | null>;
   start(options: PeerOptions): Promise<Peer>;
 }
-
-/** The value of `reads` for a peer that supports only writes. */
-export const READ_NOTHING = "nothing";
 
 /** Keys are numbered from 0 to KEYS - 1. */
 export const KEYS = 4096;

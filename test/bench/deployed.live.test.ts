@@ -21,6 +21,7 @@ describe("the deployed benchmark", () => {
 
   test.for([
     ["graft-ts", ["memory", "fleet-puts", "lock", "term"], ["memory", "fleetPuts", "lock", "term"]],
+    ["floor", ["gets", "fleet-locks", "large"], ["fleetLocks", "largePuts"]],
     ["redlock", ["memory", "fleet-locks"], ["fleetLocks"]],
     ["etcd", ["latency", "lock"], ["putP50", "putP99", "lock"]],
     ["jetstream", ["large", "lock"], ["largePuts"]],
@@ -28,9 +29,24 @@ describe("the deployed benchmark", () => {
     const reason = await SYSTEMS[system].absent();
     skip(reason !== null, `${system}: ${reason}`);
     const found: Measurement[] = [];
-    const job: TurnJob = { system, rows, seconds: 0.2, trials: 1 };
+    const job: TurnJob = { system, released: null, rows, seconds: 0.2, trials: 1 };
     await runJob<Measurement>(DEPLOYED_TURN, job, signal, (one) => found.push(one));
     expect(found.map(({ figure }) => figure)).toEqual(figures);
     for (const { value } of found) expect(value).toBeGreaterThan(0);
+  });
+
+  test("counts the NATS messages of a put, and one more for a watched put, on the floor", { timeout: 120_000 }, async ({
+    skip,
+    signal,
+  }) => {
+    const reason = await SYSTEMS.floor.absent();
+    skip(reason !== null, `floor: ${reason}`);
+    const counts: number[] = [];
+    const job: TurnJob = { system: "floor", released: null, rows: ["latency", "fan-out"], seconds: 1, trials: 1 };
+    await runJob<Measurement>(DEPLOYED_TURN, job, signal, ({ messages }) => {
+      if (messages !== undefined) counts.push(Math.round(messages));
+    });
+    // A put takes a request, an append, two acknowledgements and an answer.
+    expect(counts).toEqual([5, 6]);
   });
 });

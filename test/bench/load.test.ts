@@ -8,8 +8,7 @@ const NEVER = new AbortController().signal;
 /** Answers when told to, in the order of the questions. */
 class FakePeer implements Peer {
   readonly name = "fake";
-  readonly sync = "none";
-  readonly reads = "whatever";
+  readonly canRead = true;
   readonly connections: readonly PeerConnection[];
   readonly waiting: Done[] = [];
   readonly requested: { readonly by: number; readonly operation: string; readonly key: number }[] = [];

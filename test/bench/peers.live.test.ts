@@ -1,12 +1,14 @@
 /** Each installed peer serves a benchmark's operations, and leaves nothing behind. */
 import { readdirSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { etcd } from "../../bench/peers/etcd.ts";
-import { jetStream } from "../../bench/peers/jetstream.ts";
+import { etcdSystem } from "../../bench/deployed/etcd.ts";
+import { floorSystem } from "../../bench/deployed/floor.ts";
+import { graftSystem } from "../../bench/deployed/graft.ts";
+import { jetStreamSystem } from "../../bench/deployed/jetstream.ts";
+import { deployedPeer } from "../../bench/peers/deployed-peer.ts";
 import { drive } from "../../bench/peers/load.ts";
-import { model } from "../../bench/peers/model.ts";
 import { ours } from "../../bench/peers/ours.ts";
-import { type Done, KEYS, type PeerKind, READ_NOTHING } from "../../bench/peers/peer.ts";
+import { type Done, KEYS, type PeerKind } from "../../bench/peers/peer.ts";
 import { ownTemporaryFolder } from "../support/live-cluster.ts";
 
 const NEVER = new AbortController().signal;
@@ -17,10 +19,11 @@ const PEER_MS_MAX = 60_000;
 const KINDS: readonly (readonly [string, PeerKind])[] = [
   ["graft-ts", ours({ broker: "embedded", consistency: "linearizable" })],
   ["graft-ts with stale reads", ours({ broker: "embedded", consistency: "stale" })],
-  ["the floor", model("embedded")],
-  ["etcd", etcd],
-  ["JetStream", jetStream({ syncAlways: false })],
-  ["JetStream, synced", jetStream({ syncAlways: true })],
+  ["graft-ts as processes", deployedPeer("graft-ts", graftSystem("embedded"))],
+  ["the floor", deployedPeer("floor", floorSystem("embedded"))],
+  ["etcd", deployedPeer("etcd", etcdSystem)],
+  ["JetStream", deployedPeer("JetStream", jetStreamSystem(false))],
+  ["JetStream, synced", deployedPeer("JetStream", jetStreamSystem(true))],
 ];
 
 const foldersIn = (folder: string): string[] => readdirSync(folder).filter((name) => name.startsWith("graft-bench-"));
@@ -39,7 +42,7 @@ describe.each(KINDS)("%s", (_name, kind) => {
       expect(tookMs.length).toBe(PUTS.count);
       expect(Math.max(...tookMs)).toBeLessThanOrEqual(elapsedMs);
       expect(Math.min(...tookMs)).toBeGreaterThan(0);
-      if (peer.reads === READ_NOTHING) return;
+      if (!peer.canRead) return;
       expect((await drive(peer, { ...PUTS, operation: "get" }, NEVER)).tookMs.length).toBe(PUTS.count);
       const [connection] = peer.connections;
       // Not written: a peer that answers whatever it is asked would be fast.

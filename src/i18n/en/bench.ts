@@ -30,7 +30,7 @@ Common options:
 Options of some benchmarks:
   --broker embedded|nats-server      election, failover, transfer, heartbeat, commit, coordination (embedded)
   --peers NAME,NAME                  also measure, in turns: graft (failover); etcd (commit, deployed, scale);
-                                     jetstream (commit, deployed); redlock (deployed)
+                                     jetstream, floor (commit, deployed); redlock (deployed)
   --rtt, --jitter, --loss, --sync, --pause, --pause-every, --election-timeout, --heartbeat, --lease
                                      election, failover, heartbeat: one setting on one network (see timing --help)
   --seconds N                        deployed (3), neighbours (5), degraded (8): time for each figure
@@ -38,7 +38,7 @@ Options of some benchmarks:
   --keys N,N                         scale: sizes of the store (100000,1000000)
   --systems NAME,NAME                neighbours: graft-ts, released, etcd, jetstream (all)
   --lines loopback,100mbit           neighbours: the line of each member (both)
-  --released DIR                     neighbours: also run the greedy client of the built package in DIR
+  --released DIR                     deployed: also measure the built package in DIR; neighbours: its greedy client
   --outstanding N,N                  commit: concurrent requests (1,16,128,256,1024)
   --connections N,N                  commit: client connections (1,8)
   --value-bytes N,N                  commit: value sizes (256)

@@ -32,7 +32,7 @@ export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
 部分项目的选项：
   --broker embedded|nats-server      election、failover、transfer、heartbeat、commit、coordination（embedded）
   --peers 名称,名称                  轮流测量：graft（failover）；etcd（commit、deployed、scale）；
-                                     jetstream（commit、deployed）；redlock（deployed）
+                                     jetstream、floor（commit、deployed）；redlock（deployed）
   --rtt, --jitter, --loss, --sync, --pause, --pause-every, --election-timeout, --heartbeat, --lease
                                      election、failover、heartbeat：在指定网络上测一组配置（见 timing --help）
   --seconds 秒数                     deployed（3）、neighbours（5）、degraded（8）：每项指标测量多久
@@ -40,7 +40,7 @@ export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
   --keys 数目,数目                   scale：存储中有多少个键（100000,1000000）
   --systems 名称,名称                neighbours：graft-ts、released、etcd、jetstream（全部）
   --lines loopback,100mbit           neighbours：每个成员的线路（两种都测）
-  --released 目录                    neighbours：再用该目录下已构建的包作为贪婪客户端测一遍
+  --released 目录                    deployed：同时测量该目录下已构建的包；neighbours：再用它作为贪婪客户端测一遍
   --outstanding 数目,数目            commit：同时有多少个请求在途（1,16,128,256,1024）
   --connections 数目,数目            commit：客户端开多少个连接（1,8）
   --value-bytes 字节,字节            commit（256）
