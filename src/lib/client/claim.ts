@@ -5,8 +5,8 @@
  * - A claim is handed to the caller only while the client's lease is valid, and `lost` aborts when the lease stops being valid.
  * - A claim counts as lost unless it is proven to have held until its release: by the clock, or by the cluster's answer to the release.
  * - Every claim that may exist in the cluster is released, whatever became of the request for it. The client chooses the claim's
- *   number, so it can release a claim of which it never heard. The release cannot overtake the request, because a client's commands
- *   are executed in order, and an abandoned one never after a later one.
+ *   number, so it can release a claim of which it never heard. The release cannot overtake the request, because it passes only
+ *   requests for other claims, and an abandoned command is never executed after a later one.
  */
 
 import { GraftError, reasonOf } from "../errors.ts";
@@ -14,6 +14,7 @@ import { withoutStack } from "../platform/call-chain.ts";
 import { explainTimeout } from "../platform/timeouts.ts";
 import { ClaimState, type Fence, LockKind } from "../wire/store-messages.ts";
 import type { ClientContext } from "./context.ts";
+import { Ticket } from "./grant-order.ts";
 import { LazyAbort } from "./lazy-abort.ts";
 import type { ClientLease } from "./lease.ts";
 import { type LossReason, lockLost } from "./lock-lost.ts";
@@ -49,7 +50,7 @@ async function requestUntilDecided(
   onQueued: () => void,
 ): Promise<ClientClaim | null> {
   for (let wasQueued = false; !signal.aborted; ) {
-    const claim = new ClientClaim(context, request.name);
+    const claim = new ClientClaim(context, request);
     const giveUp = (): void => void claim.release();
     // The release leaves in the turn of the abort, so that it precedes the caller's next request.
     const cancel = onAbort(signal, giveUp);
@@ -85,6 +86,8 @@ export class ClientClaim {
   readonly #context: ClientContext;
   readonly #lease: ClientLease;
   readonly #id: number;
+  /** Stands for the latest request in the order of grants. */
+  #ticket: Ticket;
   /** How many requests for the claim were executed or may still be. */
   #requests = 0;
   /** True once the cluster surely has no such claim, although the lease had not ended. */
@@ -94,8 +97,9 @@ export class ClientClaim {
   /** Null unless the claim is held. */
   #heldAs: LockKind | null = null;
 
-  constructor(context: ClientContext, name: string) {
+  constructor(context: ClientContext, { kind, name, otherNames = [] }: ClaimRequest) {
     this.name = name;
+    this.#ticket = new Ticket([name, ...otherNames].map((each) => `${kind}${each}`));
     this.#context = context;
     this.#lease = context.lease();
     this.#id = context.nextClaimId();
@@ -105,15 +109,19 @@ export class ClientClaim {
   async request(request: ClaimRequest, signal: AbortSignal, onQueued: () => void): Promise<Outcome> {
     const [lease, claim] = [this.#lease, this.#id];
     // Join the queue.
-    const requested = this.#context.versions.requestClaim(request, (command) => this.#sendRequest(command));
+    const requested = this.#context.versions.requestClaim(request, (command) => this.#sendRequest(command, request));
     const queued = await abortable(requested, signal);
     onQueued();
+    if (queued.claim?.state === ClaimState.WAITING) lease.grants.noteWaiting(this.#ticket);
     this.isQueued = queued.claim?.state === ClaimState.WAITING;
     // Wait for the claim's turn.
     let latest = queued;
     while (latest.claim?.state === ClaimState.WAITING && !lease.hasEnded)
       latest = lease.noted(await this.#context.store.wait({ awaitClaim: { leaseId: lease.id, claim } }, signal));
     const { claim: status } = latest;
+    if (status?.state !== ClaimState.HELD) lease.grants.leave(this.#ticket);
+    // A refusal takes this step too, so that its callback does not start before that of an earlier grant.
+    await lease.grants.turn(this.#ticket, status?.token ?? 0);
     if (status?.state === ClaimState.BUSY || status?.state === ClaimState.COMPLETE) return this.#refused();
     if (request.kind === LockKind.ONCE && wasSentAway(queued, latest) && !lease.hasEnded) return this.#refused();
     if (status?.state !== ClaimState.HELD) return "gone";
@@ -207,20 +215,34 @@ export class ClientClaim {
     }
   }
 
-  async #sendRequest(command: ClaimCommand): Promise<Result> {
+  async #sendRequest(command: ClaimCommand, { ifAvailable }: ClaimRequest): Promise<Result> {
     // A request that followed the release would leave a claim behind.
     this.lost.throwIfAborted();
     this.#requests += 1;
+    const [{ grants }, ticket] = [this.#lease, this.#ticket];
+    // A later release of the same lock would change the answer to `ifAvailable`, so it must not pass.
+    const keys = ifAvailable ? [this.#id, ...ticket.locks] : [this.#id];
+    const hooks = { order: { type: "request", keys }, onSend: () => grants.noteSent(ticket) } as const;
     try {
-      return await this.#lease.execute((lease) => command(lease, this.#id));
+      return await this.#lease.execute((lease) => command(lease, this.#id), "", undefined, hooks);
     } catch (error) {
+      grants.leave(ticket);
+      this.#ticket = new Ticket(ticket.locks);
       if (!isUncertain(error)) this.#requests -= 1;
       throw error;
     }
   }
 
   async #sendRelease(completion?: { readonly keepMs: number }): Promise<void> {
-    await this.#lease.execute((lease) => ({ release: { lease, claim: this.#id, ...completion } }), this.name);
+    const order = { type: "release", keys: [this.#id, ...this.#ticket.locks] } as const;
+    // A completion passes nothing. Its record could expire before an earlier request arrives, which would run the work again.
+    const hooks = completion === undefined ? { order } : {};
+    await this.#lease.execute(
+      (lease) => ({ release: { lease, claim: this.#id, ...completion } }),
+      this.name,
+      undefined,
+      hooks,
+    );
     this.#noteGone();
   }
 
@@ -257,6 +279,7 @@ export class ClientClaim {
     if (this.#heldAs !== null) this.#context.monitor.counts.claims -= 1;
     this.#heldAs = null;
     this.#stopWatchingLease();
+    this.#lease.grants.leave(this.#ticket);
     this.lost.abort(createReason);
   }
 }

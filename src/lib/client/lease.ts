@@ -14,7 +14,9 @@
 import { isGraftError } from "../errors.ts";
 import { leaseMarginMs } from "../raft/core/types.ts";
 import type { Clock, Timer, WallClock } from "../raft/ports/clock.ts";
+import type { ClaimOrder } from "../wire/proposal.ts";
 import type { ExtendedCommand, GrantLease, LeaseRef } from "../wire/store-messages.ts";
+import { GrantOrder } from "./grant-order.ts";
 import type { LossReason } from "./lock-lost.ts";
 import { abortable } from "./signals.ts";
 import { hasCode, isTemporary, type Result, type StoreAccess } from "./store-access.ts";
@@ -35,12 +37,19 @@ interface Moment {
   readonly wallMs: number;
 }
 
+interface ClaimHooks {
+  readonly order?: ClaimOrder;
+  /** Is called before each attempt. */
+  readonly onSend?: () => void;
+}
+
 const NEVER: Moment = { nowMs: Number.NEGATIVE_INFINITY, wallMs: Number.NEGATIVE_INFINITY };
 
 export class ClientLease {
   readonly id: string;
   /** How many claims the client has begun under this lease, and how many of them the cluster has surely removed or refused. */
   readonly claims = { begun: 0, gone: 0 };
+  readonly grants = new GrantOrder();
   readonly #ttlMs: number;
   readonly #hasPresence: boolean;
   readonly #store: StoreAccess;
@@ -133,12 +142,24 @@ export class ClientLease {
    * sends the next command, whose floor would let it pass over the commands that a rollback has undone.
    * @throws GraftError LEASE_EXPIRED; the error with which the request for the lease failed
    */
-  async execute(command: (lease: LeaseRef) => ExtendedCommand, name?: string, signal?: AbortSignal): Promise<Result> {
+  async execute(
+    command: (lease: LeaseRef) => ExtendedCommand,
+    name?: string,
+    signal?: AbortSignal,
+    { order, onSend }: ClaimHooks = {},
+  ): Promise<Result> {
     const firstVersion = this.#version;
     const latest = (): ExtendedCommand => command({ id: this.id, version: this.#version });
-    const update = (): ExtendedCommand | null => (this.#version === firstVersion ? null : latest());
+    const update = (): ExtendedCommand | null => {
+      onSend?.();
+      return this.#version === firstVersion ? null : latest();
+    };
+    const onResult = (result: Result, index: number): void => {
+      this.noted(result);
+      this.grants.noteIndex(index);
+    };
     try {
-      return await this.#store.execute(latest(), name, signal, { update, onResult: (result) => this.noted(result) });
+      return await this.#store.execute(latest(), name, signal, { order, update, onResult });
     } catch (error) {
       if (signal?.aborted && error === signal.reason) throw error;
       // Delayed requests may still bring the lease and its claims into a new namespace of that name, without the refused release.

@@ -181,10 +181,15 @@ export class Locks {
     return all;
   }
 
-  #claim({ claim, signal }: LockRequest): Promise<ClientClaim | null> {
-    if (signal === undefined) return acquire(this.#context, claim, this.#context.closing);
-    const waiting = linkSignals(signal, this.#context.closing);
-    return acquire(this.#context, claim, waiting.signal).finally(waiting.unlink);
+  /** Takes equally many microtasks with and without a signal, so that callbacks start in the order of their grants. */
+  async #claim({ claim, signal }: LockRequest): Promise<ClientClaim | null> {
+    const { closing } = this.#context;
+    const waiting = signal && linkSignals(signal, closing);
+    try {
+      return await acquire(this.#context, claim, waiting?.signal ?? closing);
+    } finally {
+      waiting?.unlink();
+    }
   }
 
   #run<T>(claim: ClientClaim, { names, mode, drainMs }: LockRequest, work: Callback<T>): Promise<T> {

@@ -66,19 +66,20 @@ export async function persist<T>(call: () => Promise<T>, clock: Clock, signal: A
 }
 
 /** The decoded form of `ProposalHooks`. */
-interface CommandHooks {
+interface CommandHooks extends Pick<ProposalHooks, "order"> {
   update(): ExtendedCommand | null;
-  onResult(result: Result): void;
+  onResult(result: Result, index: number): void;
 }
 
 const onBytes = (hooks: CommandHooks): ProposalHooks => ({
+  order: hooks.order,
   update() {
     const updated = hooks.update();
     return updated && encodeStoreCommand(updated);
   },
-  onResult(bytes) {
+  onResult(bytes, index) {
     const result = decodeStoreResult(bytes);
-    if (result !== null) hooks.onResult(result);
+    if (result !== null) hooks.onResult(result, index);
   },
 });
 

@@ -6,12 +6,21 @@ import { checkedCount } from "./counts.ts";
 /** Covers the tags, lengths and numbers around a command. */
 const HEAD_BYTES_MAX = 48;
 
+export type OrderKey = number | string;
+
+/** Marks the request or the release of a claim. A release may pass the unsent requests with which it shares no key. */
+export interface ClaimOrder {
+  readonly type: "request" | "release";
+  readonly keys: readonly OrderKey[];
+}
+
 /** Lets a command depend on the results of the client's earlier commands. */
 export interface ProposalHooks {
+  readonly order?: ClaimOrder | undefined;
   /** Is called before each attempt. Returns the bytes to send in place of the first ones, or null if those are still right. */
   update(): Uint8Array | null;
-  /** Receives the command's result before the session sends anything else. */
-  onResult(result: Uint8Array): void;
+  /** Receives the command's result and log index before the session sends anything else. */
+  onResult(result: Uint8Array, index: number): void;
 }
 
 export class ClientProposal {

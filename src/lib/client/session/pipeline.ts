@@ -1,6 +1,6 @@
 /**
  * Sends the commands of one session, many at a time, so that each is executed exactly once and in the order of the calls (thesis 6.3).
- * `driver/apply/session.ts` is the cluster's side.
+ * `driver/apply/session.ts` is the cluster's side. Only a release may pass other commands, as `command-queue.ts` describes.
  *
  * Commands are sent in rounds. A round sends the unsettled commands in order, and new ones as they come. After a failure it sends
  * nothing more. When all its attempts have ended, the next round begins again with the oldest unsettled command.
@@ -38,6 +38,7 @@ import {
   uncertain,
 } from "./attempts.ts";
 import { ClientWindow } from "./client-window.ts";
+import { CommandQueue, type Queued } from "./command-queue.ts";
 import { nextExpectedBytes, QueueBudget, REQUEST_OVERHEAD_BYTES } from "./send-limits.ts";
 
 /** On a line that takes longer than this, a second large command would keep a renewal waiting too long. */
@@ -53,8 +54,7 @@ export interface PipelineOptions {
   readonly timeoutMs: number;
 }
 
-interface Call extends Attempts {
-  readonly proposal: ClientProposal;
+interface Call extends Attempts, Queued<Call> {
   readonly target: Target;
   readonly signal: AbortSignal | undefined;
   stopListening: (() => void) | null;
@@ -72,8 +72,6 @@ interface Call extends Attempts {
   flight: Flight | null;
   isInFlight: boolean;
   isSettled: boolean;
-  previous: Call | null;
-  next: Call | null;
 }
 
 interface Session {
@@ -100,15 +98,13 @@ export class Pipeline {
   readonly #options: PipelineOptions;
   readonly #window: ClientWindow;
   readonly #budget: QueueBudget;
+  readonly #queue = new CommandQueue<Call>();
   #expectedResultBytes = 0;
   #calls = 0;
   /** When the code that is now making calls was first seen. Null once it has yielded. */
   #burstSinceMs: number | null = null;
   /** When the cluster last answered a command with a result, or a burst last kept it from doing so. */
   #answeredAtMs: number;
-  /** The unsettled calls form a list from the oldest to the newest. */
-  #oldest: Call | null = null;
-  #newest: Call | null = null;
   #session: Session | null = null;
   #round: Round | null = null;
   #isRunning = false;
@@ -144,16 +140,17 @@ export class Pipeline {
         flight: null,
         isInFlight: false,
         isSettled: false,
-        previous: this.#newest,
+        position: 0,
+        previous: null,
         next: null,
       };
       if (signal !== undefined) call.stopListening = onAbort(signal, () => this.#abort(call, signal));
-      if (this.#newest !== null) this.#newest.next = call;
-      this.#newest = call;
-      this.#oldest ??= call;
+      this.#queue.add(call);
+      // Calls time out from the front of the queue, so a release must not outlast those that it has passed.
+      if (call.next !== null) call.deadlineMs = call.next.deadlineMs;
       if (!this.#isRunning) return void this.#run();
       if (this.#round === null) return;
-      this.#round.unsent ??= call;
+      if (this.#round.unsent === call.next) this.#round.unsent = call;
       this.#sendMore(this.#round);
     });
   }
@@ -176,7 +173,7 @@ export class Pipeline {
 
   async #run(): Promise<void> {
     this.#isRunning = true;
-    for (let call = this.#oldest; call !== null; call = this.#oldest) {
+    for (let call = this.#queue.first; call !== null; call = this.#queue.first) {
       if (this.#isOverdue(call)) this.#fail(call, call.failure);
       else if (this.#session === null || this.#fallback.needsStoreCheck(call)) await this.#prepare(call);
       else await this.#sendRound(this.#session);
@@ -211,11 +208,11 @@ export class Pipeline {
 
   async #sendRound(session: Session): Promise<void> {
     await new Promise<void>((end) => {
-      this.#round = { session, end, unsent: this.#oldest, inFlight: 0, hasFailed: false };
+      this.#round = { session, end, unsent: this.#queue.first, inFlight: 0, hasFailed: false };
       this.#sendMore(this.#round);
     });
     if (session.expiry !== null) return this.#leaveSession(session.expiry);
-    const call = this.#oldest;
+    const call = this.#queue.first;
     if (call !== null && !call.failure.final && call.failure !== NOT_SENT && call.failure !== OUT_OF_ORDER)
       await backOff(this.#deps, call, call.announcements);
   }
@@ -223,7 +220,7 @@ export class Pipeline {
   #leaveSession(expiry: Failure): void {
     this.#session = null;
     const inDoubt: Call[] = [];
-    for (let call = this.#oldest; call !== null; call = call.next) {
+    for (let call = this.#queue.first; call !== null; call = call.next) {
       call.sequence = 0;
       if (call.inDoubt) inDoubt.push(call);
     }
@@ -243,10 +240,11 @@ export class Pipeline {
 
   #maySend(call: Call, { session, inFlight }: Round): boolean {
     if (this.#isOverdue(call) || this.#fallback.needsStoreCheck(call)) return false;
-    if (call === this.#oldest) return true;
+    const oldest = this.#queue.first;
+    if (call === oldest) return true;
     const sequence = call.sequence || session.lastSequence + 1;
     const commandsMax = this.#fallback.isActive ? 1 : this.#options.commandsMax;
-    return sequence - (this.#oldest?.sequence ?? 0) < commandsMax && (call.flight !== null || this.#hasRoom(inFlight));
+    return sequence - (oldest?.sequence ?? 0) < commandsMax && (call.flight !== null || this.#hasRoom(inFlight));
   }
 
   /** A large command fills the window alone. Without a second one on its way, the leader's line would idle between the two. */
@@ -265,8 +263,9 @@ export class Pipeline {
     const { transport, clock } = this.#deps;
     const { session } = round;
     call.sequence ||= ++session.lastSequence;
+    this.#queue.noteSent(call);
     const isOldForm = this.#fallback.usesOldForm(call); // Only the oldest call is sent in that form, because it is its own floor.
-    const pipelining = { floor: this.#oldest?.sequence ?? call.sequence, target: call.target };
+    const pipelining = { floor: this.#queue.first?.sequence ?? call.sequence, target: call.target };
     const bytes = call.proposal.inSession(session.clientId, call.sequence, isOldForm ? undefined : pipelining);
     if (call.announcements !== transport.leaderAnnouncements) this.#abandonFlight(call);
     call.announcements = transport.leaderAnnouncements;
@@ -289,7 +288,7 @@ export class Pipeline {
       call.flight = null;
       this.#window.acknowledge(flight, this.#answeredAtMs, sentBytes + answer.result.length);
       this.#expectedResultBytes = nextExpectedBytes(this.#expectedResultBytes, answer.result.length);
-      call.proposal.hooks?.onResult(answer.result);
+      call.proposal.hooks?.onResult(answer.result, answer.index);
       this.#settle(call).resolve(answer);
     } else {
       if (answer !== NO_ANSWER) this.#abandonFlight(call);
@@ -325,24 +324,14 @@ export class Pipeline {
     this.#settle(call).reject(call.inDoubt ? uncertain(reasonOf(error)) : error);
   }
 
-  /**
-   * A call that leaves the list is unlinked. Otherwise one dead call in V8's old generation would keep all later calls and their bytes
-   * alive until the next full garbage collection.
-   */
   #settle(call: Call): Call {
     if (call.isSettled) return call;
     call.isSettled = true;
     call.stopListening?.();
     this.#abandonFlight(call);
     this.#budget.release(call.proposal.command.length);
-    const { previous, next } = call;
-    if (previous === null) this.#oldest = next;
-    else previous.next = next;
-    if (next === null) this.#newest = previous;
-    else next.previous = previous;
-    if (this.#round?.unsent === call) this.#round.unsent = next;
-    call.previous = null;
-    call.next = null;
+    if (this.#round?.unsent === call) this.#round.unsent = call.next;
+    this.#queue.remove(call);
     return call;
   }
 }
