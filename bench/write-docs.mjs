@@ -5,9 +5,12 @@
  *   node bench/write-docs.mjs --measure RESULTS                  runs the benchmarks first; use an otherwise idle host
  *   node bench/write-docs.mjs --measure --only RUN,RUN RESULTS   runs only these benchmarks
  *
+ * With `--measure`, `--together` starts the runs at the same time, which suits those that mostly wait. `--released DIR` is passed on to `deployed`.
+ *
  * A table stands between `<!-- table NAME -->` and `<!-- end -->`. It is left unchanged unless RESULTS holds all its runs.
  */
-import { spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { copyFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -21,11 +24,11 @@ const { version } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"))
 const LANGUAGES = [
   {
     file: "reference/benchmarks.md",
-    conditions: (host, load) => ` (graft-ts ${version}, ${host.join(", ")}, load ${load})`,
+    host: ({ node, cpu }) => `The figures are for graft-ts ${version} on Node ${node.slice(1)} and ${cpu}.`,
   },
   {
     file: "zh/reference/benchmarks.md",
-    conditions: (host, load) => `（graft-ts ${version}，${host.join("，")}，负载 ${load}）`,
+    host: ({ node, cpu }) => `测量对象是 graft-ts ${version}，环境为 Node ${node.slice(1)} 和 ${cpu}。`,
   },
 ];
 
@@ -41,41 +44,50 @@ const resultPath = (folder, run, extension) => join(folder, run, `${RUNS[run].sp
 /** @type {(result: import("./result-file.ts").ResultFile, cell: import("./doc-tables.mjs").Cell) => string} */
 function figure({ bench, cases }, cell) {
   if (cell === null) return "–";
-  const [casePart, field, presence] = cell;
+  const [casePart, field] = cell;
   const found = cases.find(({ name }) => name.includes(casePart));
   const value = found?.[field];
-  if (value === undefined && presence === "optional") return "–";
   if (value === undefined) throw new Error(`The results of ${bench} have no ${field} for "${casePart}".`);
   return field === "p99" && found.n < P99_SAMPLES_MIN ? "–" : rounded(value);
 }
 
 /**
- * Returns a table followed by the command and conditions of each of its runs, or null if a result is missing.
- * @type {(folder: string, table: import("./doc-tables.mjs").Table, language: number) => string | null}
+ * Returns null unless the run is complete.
+ * @type {(folder: string, run: string) => import("./result-file.ts").ResultFile | null}
  */
-function render(folder, { head, rows, note }, language) {
-  const paths = new Map(rows.map(({ run }) => [run, resultPath(folder, run, "json")]));
-  if (![...paths.values()].every((path) => existsSync(path))) return null;
-  const results = new Map([...paths].map(([run, path]) => [run, JSON.parse(readFileSync(path, "utf8"))]));
+function resultOf(folder, run) {
+  const path = resultPath(folder, run, "json");
+  const result = existsSync(path) ? JSON.parse(readFileSync(path, "utf8")) : null;
+  return result?.interrupted ? null : result;
+}
+
+/**
+ * Returns a table followed by the commands of its runs, or null if a result is missing. `named` holds the runs that the page has named
+ * already. The first table also names the host.
+ * @type {(folder: string, table: import("./doc-tables.mjs").Table, language: number, named: Set<string>) => string | null}
+ */
+function render(folder, { head, rows, note }, language, named) {
+  const results = new Map([...new Set(rows.map(({ run }) => run))].map((run) => [run, resultOf(folder, run)]));
+  if ([...results.values()].includes(null)) return null;
   const lines = rows.map(({ label, run, cells }) => {
     const figures = cells.map((cell) => figure(results.get(run), cell));
     return `| ${label[language]} | ${figures.join(" | ")} |`;
   });
-  const sources = [...results].map(([run, { cpu, node, options, loadBefore, load }]) => {
-    const loads = `${loadBefore.toFixed(1)}→${load.toFixed(1)}`;
-    const command = RUNS[run].replace(/--runs \d+/, `--runs ${options.runs}`);
-    return `- \`${command}\`${LANGUAGES[language].conditions([`Node ${node.slice(1)}`, cpu], loads)}`;
-  });
+  const [first] = results.values();
+  const host = named.size === 0 ? [LANGUAGES[language].host(first)] : [];
+  const commands = [...results.keys()].filter((run) => !named.has(run)).map((run) => `\`${RUNS[run]}\``);
+  for (const run of results.keys()) named.add(run);
   const rule = `|${"---|".repeat(head[language].split(" | ").length)}`;
-  const notes = note === undefined ? [] : [...results.values()].flatMap((result) => [note(result, language), ""]);
-  return [`| ${head[language]} |`, rule, ...lines, "", ...notes, ...sources].join("\n");
+  const table = [`| ${head[language]} |`, rule, ...lines].join("\n");
+  return [table, ...commands, ...host, ...(note === undefined ? [] : [note(first, language)])].join("\n\n");
 }
 
 /** @type {(folder: string, file: string, language: number) => void} */
 function writePage(folder, file, language) {
   const path = join(ROOT, "docs", file);
+  const named = new Set();
   const text = readFileSync(path, "utf8").replace(/<!-- table (\S+) -->[\s\S]*?<!-- end -->/g, (old, name) => {
-    const table = render(folder, TABLES[name], language);
+    const table = render(folder, TABLES[name], language, named);
     if (table !== null) return `<!-- table ${name} -->\n${table}\n<!-- end -->`;
     process.stderr.write(`${file}: the table "${name}" is unchanged, because a result is missing.\n`);
     return old;
@@ -83,22 +95,39 @@ function writePage(folder, file, language) {
   writeFileSync(path, text);
 }
 
-/** @type {(folder: string, run: string) => void} */
-function measure(folder, run) {
+/**
+ * A run that fails does not stop the others.
+ * @type {(folder: string, run: string, released: string | undefined) => Promise<void>}
+ */
+async function measure(folder, run, released) {
   process.stderr.write(`${run}: npm run bench -- ${RUNS[run]}\n`);
-  const args = [join(ROOT, "dist/bench.js"), ...RUNS[run].split(" "), "--out", join(folder, run)];
-  const { status } = spawnSync(process.execPath, args, { stdio: "inherit" });
-  if (status !== 0) throw new Error(`The run ${run} exited with ${status}.`);
+  const args = [...RUNS[run].split(" "), "--out", join(folder, run)];
+  if (released !== undefined && args[0] === "deployed") args.push("--released", released);
+  const [status] = await once(
+    spawn(process.execPath, [join(ROOT, "dist/bench.js"), ...args], { stdio: "inherit" }),
+    "exit",
+  );
+  if (status === 0) return;
+  process.stderr.write(`The run ${run} exited with ${status}.\n`);
+  process.exitCode = 1;
 }
 
-const options = { measure: { type: "boolean" }, only: { type: "string" } };
+const options = {
+  measure: { type: "boolean" },
+  only: { type: "string" },
+  together: { type: "boolean" },
+  released: { type: "string" },
+};
 const { values, positionals } = parseArgs({ options, allowPositionals: true });
 const [folder] = positionals;
 const runs = values.only?.split(",") ?? Object.keys(RUNS);
 if (folder === undefined) throw new Error("Name the folder of the results.");
 if (!runs.every((run) => Object.hasOwn(RUNS, run))) throw new Error(`--only accepts ${Object.keys(RUNS).join(", ")}.`);
 
-if (values.measure) for (const run of runs) measure(folder, run);
+if (!values.measure && Object.keys(values).length > 0) throw new Error("The other options need --measure.");
+
+if (values.together) await Promise.all(runs.map((run) => measure(folder, run, values.released)));
+else if (values.measure) for (const run of runs) await measure(folder, run, values.released);
 for (const [language, { file }] of LANGUAGES.entries()) writePage(folder, file, language);
 for (const [name, run] of Object.entries(CHARTS)) {
   const chart = resultPath(folder, run, "svg");
