@@ -61,6 +61,15 @@ const selfContained = (code) =>
       (_, read, list) => `for (const item of ${read}([])) ${list}.push($toNumber(item));`,
     );
 
+/** A client gives plain objects to the encoders, and the decoders create empty messages, so no constructor needs to copy properties. */
+const withoutCopying = (code) => code.replace(/\(properties\) (\{[^}]*?)\n *if \(properties\)[^}]*;/g, "() $1");
+
+/** Only decoded messages use the default values of fields and the accessors of a `oneof`. */
+const withoutPrototypes = (code) =>
+  code
+    .replace(/^ *\w+\.prototype\.\w+ = .*;\n+/gm, "")
+    .replace(/^ *(let \$oneOfFields|\$Object\.defineProperty\(\w+\.prototype,[^}]*\}\));\n+/gm, "");
+
 export async function generateProto(folder) {
   const write = (name, text) => writeFileSync(join(folder, name), text);
   const [code, declarations] = await generate(loadSchema(), { dts: true });
@@ -71,7 +80,8 @@ export async function generateProto(folder) {
     ["client-decoders", ANSWERS, "encode"],
   ]) {
     const [part] = await generate(schemaOf(messages), { comments: false, [omitted]: false });
-    write(`${name}.js`, selfContained(part));
+    const trimmed = withoutCopying(omitted === "decode" ? withoutPrototypes(part) : part);
+    write(`${name}.js`, selfContained(trimmed));
     write(`${name}.d.ts`, 'export { graft } from "./messages.js";\n');
   }
 }

@@ -22,11 +22,7 @@ export const graft = $root.graft = (() => {
 
             v1.ClientResponse = (function() {
 
-                const ClientResponse = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const ClientResponse = function () {
                 };
 
                 ClientResponse.prototype.done = null;
@@ -110,12 +106,8 @@ export const graft = $root.graft = (() => {
 
             v1.Answers = (function() {
 
-                const Answers = function (properties) {
+                const Answers = function () {
                     this.answers = [];
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
                 };
 
                 Answers.prototype.answers = $util.emptyArray;
@@ -177,11 +169,7 @@ export const graft = $root.graft = (() => {
 
             v1.Answer = (function() {
 
-                const Answer = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const Answer = function () {
                 };
 
                 Answer.prototype.position = null;
@@ -260,11 +248,7 @@ export const graft = $root.graft = (() => {
 
             v1.Done = (function() {
 
-                const Done = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const Done = function () {
                 };
 
                 Done.prototype.index = 0;
@@ -337,11 +321,7 @@ export const graft = $root.graft = (() => {
 
             v1.Failure = (function() {
 
-                const Failure = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const Failure = function () {
                 };
 
                 Failure.prototype.code = 0;
@@ -494,11 +474,7 @@ export const graft = $root.graft = (() => {
 
             v1.StoreResult = (function() {
 
-                const StoreResult = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const StoreResult = function () {
                 };
 
                 StoreResult.prototype.refusal = null;
@@ -658,11 +634,7 @@ export const graft = $root.graft = (() => {
 
             v1.Refusal = (function() {
 
-                const Refusal = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const Refusal = function () {
                 };
 
                 Refusal.prototype.code = 0;
@@ -769,11 +741,7 @@ export const graft = $root.graft = (() => {
 
             v1.Entry = (function() {
 
-                const Entry = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const Entry = function () {
                 };
 
                 Entry.prototype.key = "";
@@ -866,12 +834,8 @@ export const graft = $root.graft = (() => {
 
             v1.KeyList = (function() {
 
-                const KeyList = function (properties) {
+                const KeyList = function () {
                     this.entries = [];
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
                 };
 
                 KeyList.prototype.entries = $util.emptyArray;
@@ -943,11 +907,7 @@ export const graft = $root.graft = (() => {
 
             v1.Counter = (function() {
 
-                const Counter = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const Counter = function () {
                 };
 
                 Counter.prototype.value = 0;
@@ -1020,11 +980,7 @@ export const graft = $root.graft = (() => {
 
             v1.Deletion = (function() {
 
-                const Deletion = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const Deletion = function () {
                 };
 
                 Deletion.prototype.count = 0;
@@ -1117,12 +1073,8 @@ export const graft = $root.graft = (() => {
 
             v1.TransactionResult = (function() {
 
-                const TransactionResult = function (properties) {
+                const TransactionResult = function () {
                     this.previous = [];
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
                 };
 
                 TransactionResult.prototype.done = false;
@@ -1210,11 +1162,7 @@ export const graft = $root.graft = (() => {
 
             v1.ClaimStatus = (function() {
 
-                const ClaimStatus = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const ClaimStatus = function () {
                 };
 
                 ClaimStatus.prototype.state = 0;
@@ -1297,11 +1245,7 @@ export const graft = $root.graft = (() => {
 
             v1.Claim = (function() {
 
-                const Claim = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const Claim = function () {
                 };
 
                 Claim.prototype.client = "";
@@ -1394,12 +1338,8 @@ export const graft = $root.graft = (() => {
 
             v1.LockList = (function() {
 
-                const LockList = function (properties) {
+                const LockList = function () {
                     this.locks = [];
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
                 };
 
                 LockList.prototype.locks = $util.emptyArray;
@@ -1481,13 +1421,9 @@ export const graft = $root.graft = (() => {
 
             v1.Lock = (function() {
 
-                const Lock = function (properties) {
+                const Lock = function () {
                     this.holders = [];
                     this.waiters = [];
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
                 };
 
                 Lock.prototype.name = "";
@@ -1598,11 +1534,7 @@ export const graft = $root.graft = (() => {
 
             v1.Cursor = (function() {
 
-                const Cursor = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const Cursor = function () {
                 };
 
                 Cursor.prototype.history = 0;
@@ -1685,13 +1617,9 @@ export const graft = $root.graft = (() => {
 
             v1.WatchResult = (function() {
 
-                const WatchResult = function (properties) {
+                const WatchResult = function () {
                     this.changes = [];
                     this.entries = [];
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
                 };
 
                 WatchResult.prototype.cursor = null;
@@ -1799,11 +1727,7 @@ export const graft = $root.graft = (() => {
 
             v1.Change = (function() {
 
-                const Change = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const Change = function () {
                 };
 
                 Change.prototype.kind = 0;
@@ -1915,12 +1839,8 @@ export const graft = $root.graft = (() => {
 
             v1.Limits = (function() {
 
-                const Limits = function (properties) {
+                const Limits = function () {
                     this.limits = [];
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
                 };
 
                 Limits.prototype.limits = $util.emptyArray;
@@ -1992,11 +1912,7 @@ export const graft = $root.graft = (() => {
 
             v1.Limit = (function() {
 
-                const Limit = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const Limit = function () {
                 };
 
                 Limit.prototype.name = "";

@@ -22,27 +22,8 @@ export const graft = $root.graft = (() => {
 
             v1.ClientRequest = (function() {
 
-                const ClientRequest = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const ClientRequest = function () {
                 };
-
-                ClientRequest.prototype.register = null;
-                ClientRequest.prototype.propose = null;
-                ClientRequest.prototype.read = null;
-                ClientRequest.prototype.batch = null;
-                ClientRequest.prototype.submit = null;
-                ClientRequest.prototype.storeRead = null;
-                ClientRequest.prototype.submitExtended = null;
-
-                let $oneOfFields;
-
-                $Object.defineProperty(ClientRequest.prototype, "body", {
-                    get: $util.oneOfGetter($oneOfFields = ["register", "propose", "read", "batch", "submit", "storeRead", "submitExtended"]),
-                    set: $util.oneOfSetter($oneOfFields)
-                });
 
                 ClientRequest.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -76,15 +57,9 @@ export const graft = $root.graft = (() => {
 
             v1.Batch = (function() {
 
-                const Batch = function (properties) {
+                const Batch = function () {
                     this.requests = [];
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
                 };
-
-                Batch.prototype.requests = $util.emptyArray;
 
                 Batch.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -107,11 +82,7 @@ export const graft = $root.graft = (() => {
 
             v1.Register = (function() {
 
-                const Register = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const Register = function () {
                 };
 
                 Register.encode = function (message, writer, _depth) {
@@ -132,16 +103,8 @@ export const graft = $root.graft = (() => {
 
             v1.Propose = (function() {
 
-                const Propose = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const Propose = function () {
                 };
-
-                Propose.prototype.clientId = 0;
-                Propose.prototype.sequence = 0;
-                Propose.prototype.command = $util.newBuffer([]);
 
                 Propose.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -167,18 +130,8 @@ export const graft = $root.graft = (() => {
 
             v1.Submit = (function() {
 
-                const Submit = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const Submit = function () {
                 };
-
-                Submit.prototype.clientId = 0;
-                Submit.prototype.sequence = 0;
-                Submit.prototype.floor = 0;
-                Submit.prototype.store = false;
-                Submit.prototype.command = $util.newBuffer([]);
 
                 Submit.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -208,17 +161,8 @@ export const graft = $root.graft = (() => {
 
             v1.SubmitExtended = (function() {
 
-                const SubmitExtended = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const SubmitExtended = function () {
                 };
-
-                SubmitExtended.prototype.clientId = 0;
-                SubmitExtended.prototype.sequence = 0;
-                SubmitExtended.prototype.floor = 0;
-                SubmitExtended.prototype.command = $util.newBuffer([]);
 
                 SubmitExtended.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -246,17 +190,8 @@ export const graft = $root.graft = (() => {
 
             v1.StoreRead = (function() {
 
-                const StoreRead = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const StoreRead = function () {
                 };
-
-                StoreRead.prototype.stale = false;
-                StoreRead.prototype.query = $util.newBuffer([]);
-                StoreRead.prototype.waitMs = 0;
-                StoreRead.prototype.resultBytesMax = 0;
 
                 StoreRead.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -284,16 +219,8 @@ export const graft = $root.graft = (() => {
 
             v1.Read = (function() {
 
-                const Read = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const Read = function () {
                 };
-
-                Read.prototype.stale = false;
-                Read.prototype.query = $util.newBuffer([]);
-                Read.prototype.resultBytesMax = 0;
 
                 Read.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -333,29 +260,8 @@ export const graft = $root.graft = (() => {
 
             v1.ExtendedCommand = (function() {
 
-                const ExtendedCommand = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const ExtendedCommand = function () {
                 };
-
-                ExtendedCommand.prototype.transaction = null;
-                ExtendedCommand.prototype.grantLease = null;
-                ExtendedCommand.prototype.revokeLease = null;
-                ExtendedCommand.prototype.acquire = null;
-                ExtendedCommand.prototype.release = null;
-                ExtendedCommand.prototype.setLimits = null;
-                ExtendedCommand.prototype.increment = null;
-                ExtendedCommand.prototype.deletePrefix = null;
-                ExtendedCommand.prototype.acquireLocks = null;
-
-                let $oneOfFields;
-
-                $Object.defineProperty(ExtendedCommand.prototype, "body", {
-                    get: $util.oneOfGetter($oneOfFields = ["transaction", "grantLease", "revokeLease", "acquire", "release", "setLimits", "increment", "deletePrefix", "acquireLocks"]),
-                    set: $util.oneOfSetter($oneOfFields)
-                });
 
                 ExtendedCommand.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -393,30 +299,8 @@ export const graft = $root.graft = (() => {
 
             v1.StoreQuery = (function() {
 
-                const StoreQuery = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const StoreQuery = function () {
                 };
-
-                StoreQuery.prototype.get = null;
-                StoreQuery.prototype.watch = null;
-                StoreQuery.prototype.renewLease = null;
-                StoreQuery.prototype.awaitClaim = null;
-                StoreQuery.prototype.observeElection = null;
-                StoreQuery.prototype.listLocks = null;
-                StoreQuery.prototype.getLimits = null;
-                StoreQuery.prototype.watchMany = null;
-                StoreQuery.prototype.listKeys = null;
-                StoreQuery.prototype.countKeys = null;
-
-                let $oneOfFields;
-
-                $Object.defineProperty(StoreQuery.prototype, "body", {
-                    get: $util.oneOfGetter($oneOfFields = ["get", "watch", "renewLease", "awaitClaim", "observeElection", "listLocks", "getLimits", "watchMany", "listKeys", "countKeys"]),
-                    set: $util.oneOfSetter($oneOfFields)
-                });
 
                 StoreQuery.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -456,14 +340,8 @@ export const graft = $root.graft = (() => {
 
             v1.Get = (function() {
 
-                const Get = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const Get = function () {
                 };
-
-                Get.prototype.key = "";
 
                 Get.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -485,17 +363,8 @@ export const graft = $root.graft = (() => {
 
             v1.ListKeys = (function() {
 
-                const ListKeys = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const ListKeys = function () {
                 };
-
-                ListKeys.prototype.prefix = "";
-                ListKeys.prototype.after = "";
-                ListKeys.prototype.limit = 0;
-                ListKeys.prototype.keysOnly = false;
 
                 ListKeys.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -523,14 +392,8 @@ export const graft = $root.graft = (() => {
 
             v1.CountKeys = (function() {
 
-                const CountKeys = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const CountKeys = function () {
                 };
-
-                CountKeys.prototype.prefix = "";
 
                 CountKeys.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -552,17 +415,8 @@ export const graft = $root.graft = (() => {
 
             v1.Increment = (function() {
 
-                const Increment = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const Increment = function () {
                 };
-
-                Increment.prototype.key = "";
-                Increment.prototype.by = 0;
-                Increment.prototype.ttlMs = 0;
-                Increment.prototype.fence = null;
 
                 Increment.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -590,17 +444,8 @@ export const graft = $root.graft = (() => {
 
             v1.DeletePrefix = (function() {
 
-                const DeletePrefix = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const DeletePrefix = function () {
                 };
-
-                DeletePrefix.prototype.prefix = "";
-                DeletePrefix.prototype.after = "";
-                DeletePrefix.prototype.beforeRevision = 0;
-                DeletePrefix.prototype.fence = null;
 
                 DeletePrefix.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -628,19 +473,10 @@ export const graft = $root.graft = (() => {
 
             v1.Transaction = (function() {
 
-                const Transaction = function (properties) {
+                const Transaction = function () {
                     this.conditions = [];
                     this.writes = [];
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
                 };
-
-                Transaction.prototype.conditions = $util.emptyArray;
-                Transaction.prototype.writes = $util.emptyArray;
-                Transaction.prototype.lease = null;
-                Transaction.prototype.fence = null;
 
                 Transaction.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -670,17 +506,8 @@ export const graft = $root.graft = (() => {
 
             v1.Condition = (function() {
 
-                const Condition = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const Condition = function () {
                 };
-
-                Condition.prototype.key = "";
-                Condition.prototype.kind = 0;
-                Condition.prototype.revision = 0;
-                Condition.prototype.value = $util.newBuffer([]);
 
                 Condition.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -717,18 +544,8 @@ export const graft = $root.graft = (() => {
 
             v1.Write = (function() {
 
-                const Write = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const Write = function () {
                 };
-
-                Write.prototype.key = "";
-                Write.prototype.remove = false;
-                Write.prototype.value = $util.newBuffer([]);
-                Write.prototype.ttlMs = 0;
-                Write.prototype.ephemeral = false;
 
                 Write.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -758,16 +575,8 @@ export const graft = $root.graft = (() => {
 
             v1.Fence = (function() {
 
-                const Fence = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const Fence = function () {
                 };
-
-                Fence.prototype.leaseId = "";
-                Fence.prototype.claim = 0;
-                Fence.prototype.token = 0;
 
                 Fence.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -793,17 +602,8 @@ export const graft = $root.graft = (() => {
 
             v1.GrantLease = (function() {
 
-                const GrantLease = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const GrantLease = function () {
                 };
-
-                GrantLease.prototype.id = "";
-                GrantLease.prototype.ttlMs = 0;
-                GrantLease.prototype.client = "";
-                GrantLease.prototype.presence = "";
 
                 GrantLease.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -831,14 +631,8 @@ export const graft = $root.graft = (() => {
 
             v1.RevokeLease = (function() {
 
-                const RevokeLease = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const RevokeLease = function () {
                 };
-
-                RevokeLease.prototype.id = "";
 
                 RevokeLease.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -860,15 +654,8 @@ export const graft = $root.graft = (() => {
 
             v1.LeaseRef = (function() {
 
-                const LeaseRef = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const LeaseRef = function () {
                 };
-
-                LeaseRef.prototype.id = "";
-                LeaseRef.prototype.version = 0;
 
                 LeaseRef.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -892,14 +679,8 @@ export const graft = $root.graft = (() => {
 
             v1.RenewLease = (function() {
 
-                const RenewLease = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const RenewLease = function () {
                 };
-
-                RenewLease.prototype.lease = null;
 
                 RenewLease.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -929,20 +710,8 @@ export const graft = $root.graft = (() => {
 
             v1.Acquire = (function() {
 
-                const Acquire = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const Acquire = function () {
                 };
-
-                Acquire.prototype.lease = null;
-                Acquire.prototype.claim = 0;
-                Acquire.prototype.kind = 0;
-                Acquire.prototype.name = "";
-                Acquire.prototype.limit = 0;
-                Acquire.prototype.ifAvailable = false;
-                Acquire.prototype.value = $util.newBuffer([]);
 
                 Acquire.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -976,19 +745,9 @@ export const graft = $root.graft = (() => {
 
             v1.AcquireLocks = (function() {
 
-                const AcquireLocks = function (properties) {
+                const AcquireLocks = function () {
                     this.names = [];
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
                 };
-
-                AcquireLocks.prototype.lease = null;
-                AcquireLocks.prototype.claim = 0;
-                AcquireLocks.prototype.names = $util.emptyArray;
-                AcquireLocks.prototype.limit = 0;
-                AcquireLocks.prototype.ifAvailable = false;
 
                 AcquireLocks.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -1019,16 +778,8 @@ export const graft = $root.graft = (() => {
 
             v1.Release = (function() {
 
-                const Release = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const Release = function () {
                 };
-
-                Release.prototype.lease = null;
-                Release.prototype.claim = 0;
-                Release.prototype.keepMs = 0;
 
                 Release.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -1054,15 +805,8 @@ export const graft = $root.graft = (() => {
 
             v1.AwaitClaim = (function() {
 
-                const AwaitClaim = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const AwaitClaim = function () {
                 };
-
-                AwaitClaim.prototype.leaseId = "";
-                AwaitClaim.prototype.claim = 0;
 
                 AwaitClaim.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -1086,15 +830,8 @@ export const graft = $root.graft = (() => {
 
             v1.ObserveElection = (function() {
 
-                const ObserveElection = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const ObserveElection = function () {
                 };
-
-                ObserveElection.prototype.name = "";
-                ObserveElection.prototype.knownToken = 0;
 
                 ObserveElection.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -1118,16 +855,8 @@ export const graft = $root.graft = (() => {
 
             v1.ListLocks = (function() {
 
-                const ListLocks = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const ListLocks = function () {
                 };
-
-                ListLocks.prototype.kind = 0;
-                ListLocks.prototype.prefix = "";
-                ListLocks.prototype.after = "";
 
                 ListLocks.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -1153,16 +882,8 @@ export const graft = $root.graft = (() => {
 
             v1.Cursor = (function() {
 
-                const Cursor = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const Cursor = function () {
                 };
-
-                Cursor.prototype.history = 0;
-                Cursor.prototype.position = 0;
-                Cursor.prototype.digest = 0;
 
                 Cursor.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -1188,18 +909,8 @@ export const graft = $root.graft = (() => {
 
             v1.Watch = (function() {
 
-                const Watch = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const Watch = function () {
                 };
-
-                Watch.prototype.prefix = "";
-                Watch.prototype.after = null;
-                Watch.prototype.listing = false;
-                Watch.prototype.listed = "";
-                Watch.prototype.exact = false;
 
                 Watch.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -1229,20 +940,11 @@ export const graft = $root.graft = (() => {
 
             v1.WatchMany = (function() {
 
-                const WatchMany = function (properties) {
+                const WatchMany = function () {
                     this.prefixes = [];
                     this.after = [];
                     this.keys = [];
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
                 };
-
-                WatchMany.prototype.prefixes = $util.emptyArray;
-                WatchMany.prototype.after = $util.emptyArray;
-                WatchMany.prototype.id = "";
-                WatchMany.prototype.keys = $util.emptyArray;
 
                 WatchMany.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -1273,11 +975,7 @@ export const graft = $root.graft = (() => {
 
             v1.GetLimits = (function() {
 
-                const GetLimits = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const GetLimits = function () {
                 };
 
                 GetLimits.encode = function (message, writer, _depth) {
@@ -1298,15 +996,9 @@ export const graft = $root.graft = (() => {
 
             v1.SetLimits = (function() {
 
-                const SetLimits = function (properties) {
+                const SetLimits = function () {
                     this.limits = [];
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
                 };
-
-                SetLimits.prototype.limits = $util.emptyArray;
 
                 SetLimits.encode = function (message, writer, _depth) {
                     if (!writer)
@@ -1329,15 +1021,8 @@ export const graft = $root.graft = (() => {
 
             v1.Limit = (function() {
 
-                const Limit = function (properties) {
-                    if (properties)
-                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
-                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
-                                this[keys[i]] = properties[keys[i]];
+                const Limit = function () {
                 };
-
-                Limit.prototype.name = "";
-                Limit.prototype.value = 0;
 
                 Limit.encode = function (message, writer, _depth) {
                     if (!writer)
