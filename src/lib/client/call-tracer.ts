@@ -4,6 +4,9 @@
  * Each public method of the client goes through `call` or `iterate` once, and uses no other public method.
  *
  * Invariant: a call starts synchronously, so the order of a client's writes does not depend on subscribers.
+ *
+ * A lock's callback runs in the context of its call, so a store that is bound to `start` makes spans nest. A watch is one call, from
+ * its first `next()` until it ends.
  */
 import { tracingChannel } from "node:diagnostics_channel";
 import type { ClientMonitor } from "./monitor.ts";

@@ -4,6 +4,8 @@
  * A descriptor keeps working after its file was deleted, moved or detached from the tree, so no write fails. The paths are therefore
  * compared with the device and inode numbers of what was opened: on a timer, and before each change of a name in the folder.
  * `fs.watch` would not do, because it reports neither an unmount nor a change of a symbolic link further up the path.
+ *
+ * A file that is overwritten in place and keeps its size is not noticed while the node runs.
  */
 import { basename } from "node:path";
 import type { GraftError } from "../errors.ts";

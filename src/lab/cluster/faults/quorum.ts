@@ -1,6 +1,8 @@
 /**
  * Decides whether a cluster still has a quorum. It does if some working node has links in both directions to enough
  * other working nodes to form a majority. A node works if it is running, not paused, connected and able to write.
+ *
+ * A fault is judged over its whole duration, and a node with a new disk counts as lost until it votes.
  */
 import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { Fault } from "../../scenario/language/syntax.ts";

@@ -6,6 +6,8 @@
  * first entry. Reports also list the differences that their sender has found, so every member can tell which one is odd.
  *
  * The alarm only reports. Stopping a member could cost the quorum, and the majority is not always right.
+ *
+ * Alarms are kept only in memory. A member cannot compare the results of entries that it received in a snapshot.
  */
 import { type Configuration, type Index, type Member, type NodeId, sameMember } from "../../../raft/core/types.ts";
 import type { ClientResponse } from "../../../raft/ports/client-listener.ts";

@@ -13,6 +13,9 @@
  *
  * A record is final once the old leader, its next instance or its supervisor has reported what happened. Until then a
  * later observation may refine the record.
+ *
+ * Clocks are never a cause: a drift of up to 1%, or a jump of the wall clock, can end a lease but not leadership. A leader that was
+ * cut off and is restarted before it reconnects loses its report, so that record never becomes final.
  */
 import type { Cause } from "../../../raft/core/effect.ts";
 import type { NodeId, Term } from "../../../raft/core/types.ts";

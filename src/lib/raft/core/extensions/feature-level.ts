@@ -9,6 +9,12 @@
  * started again after it has reported a higher level. Two more rules keep this. A leader marks its messages with the level
  * (`withFeatureLevel`), and an old node drops such messages. The storage marks a data folder in the same write that stores the
  * new level, and an old node refuses to open such a folder.
+ *
+ * Each level has its own versions of the formats:
+ * - Level 1 has frames 1, log segments 2, command envelopes 1 to 3, and snapshot files 2 with data of version 1.
+ * - Level 2 adds the leader's frames 2, a level record in the log, envelopes 4 to 6, and snapshot files 3. Snapshot data has version
+ *   2 from the first envelope 5 or 6 on.
+ * - Level 3 adds the leader's frames 3, envelope 7, snapshot files 4, and snapshot data of version 3 with sessions of a namespace.
  */
 import { configurationAt } from "../log.ts";
 import type { Body, Message } from "../message.ts";
