@@ -44,6 +44,7 @@ import { NodeCounters, type NodeReport } from "./report.ts";
 import { commitLatencyMs } from "./requests/commit-latency.ts";
 import { refused, STOPPED } from "./requests/pending-proposals.ts";
 import { SettingsLog } from "./settings-log.ts";
+import { SharedAppends } from "./shared-appends.ts";
 import { SleepWatch } from "./sleep-watch.ts";
 import { snapshotSupplier } from "./snapshots/snapshot-supplier.ts";
 
@@ -60,6 +61,7 @@ export class Driver {
   readonly #counters: NodeCounters;
   readonly #sleep: SleepWatch;
   readonly #settings: SettingsLog;
+  readonly #sharedAppends: SharedAppends;
   /** The role, term and leader that were last announced to the observer. They can lag behind the core's state. */
   #announced: RoleStatus;
   #isListening = false;
@@ -75,6 +77,7 @@ export class Driver {
     this.#counters = new NodeCounters(deps.clock.nowMs());
     this.#sleep = new SleepWatch(deps.clock);
     this.#settings = new SettingsLog(deps.state, deps.log);
+    this.#sharedAppends = new SharedAppends(deps.state);
     this.#announced = roleStatus(deps.state);
     this.#parts = createDriverParts(deps, {
       push: (event) => this.#inbox.push(event),
@@ -162,7 +165,7 @@ export class Driver {
     checkState(state);
     this.#deps.tracer?.stepped(event);
     this.#parts.leaderChanges?.afterStep(event, nowMs);
-    for (const effect of effects)
+    for (const effect of this.#sharedAppends.merge(effects, nowMs))
       if (effect.type === "announce") this.#announceWhenDurable(effect, event, nowMs);
       else this.#perform(effect);
   }
