@@ -1,4 +1,19 @@
-// Parses the command line of the mutant runner. docs/internals/verification.md describes the options.
+// Parses the command line of the mutant runner.
+//
+// - `WORDS`: Selects the mutants whose area, name or sentence contains all the words.
+// - `--only NAME,NAME`: Selects mutants by name.
+// - `--kind KIND,KIND`: Runs only these catchers: `unit`, `seeds`, `scenario`, `chaos`.
+// - `--seeds N`: Searches N seeds after the known one. With 0, only the known seed runs.
+// - `--seed S`, `--faults PROFILE`: Searches from seed S, or with one fault profile, and skips the known seed. Scenarios use S
+//   too.
+// - `--duration TIME`: Sets the length of a chaos run (15s).
+// - `--write-seeds`: Writes each catching seed into the catalogue.
+// - `--model --only NAME [--depth D]`: Searches with the model check and prints the shortest path to the bug.
+// - `--jobs N`: Runs N catchers at a time (one for each core). Chaos runs always run alone.
+// - `--check`: Only checks that the mutants fit the code.
+// - `--json`: Prints the results as one line of JSON.
+//
+// `npm run simulate -- --mutants` is the same runner with `--kind seeds`. With `--scenarios` added, the kind is `scenario`.
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 import { KINDS } from "./catalogue.mjs";

@@ -7,6 +7,14 @@
  * Input passes through socket -> parser -> client -> router -> the receivers' sockets within one turn of the event
  * loop. Each socket with output writes once at the end of the turn. There is no authentication, so any process that can
  * reach the loopback interface can connect.
+ *
+ * These differences from nats-server are intended:
+ * - A line that cannot be parsed gets an -ERR before the connection closes, and that error arrives even if the client is still
+ *   sending.
+ * - A 503 has no `Nats-Subject` header, and INFO is never sent a second time.
+ * - A pedantic client's invalid subject gets one error, wherever a packet ends.
+ * - A client that does not read is cut off by bytes alone, and never by time.
+ * - Disconnect events appear on `graft.disconnect` and `$SYS.ACCOUNT.$G.DISCONNECT` without any configuration.
  */
 import { createServer, type Server, type Socket } from "node:net";
 import { invalidOption } from "../../lib/errors.ts";

@@ -4,6 +4,14 @@
  *     graft-ts   {"key": "a", "value": "1", "ttlMs": 5000}, or with "valueBase64"     graft kv list --json
  *     etcd       {"key": "YQ==", "mod_revision": 2, "value": "MQ==", ...}             etcdctl get -w json
  *     Consul     {"key": "a", "flags": 0, "value": "MQ=="}                            consul kv export
+ *
+ * - Revisions, versions and Consul's flags, namespaces and partitions are not imported.
+ * - A file for Consul without `flags` looks like one of graft-ts, so its values are imported as text, with a warning if they look
+ *   like base64. `jq 'map(.flags //= 0)'` adds the field.
+ * - etcd does not export when a lease ends, so a key with a lease needs `ttlMs` or `--leased`. An export that etcd has cut at a
+ *   limit, or that has no values, needs `--partial`.
+ * - A file may be gzipped, and be in UTF-8 or UTF-16 with any line endings. It may also hold indented objects or an array, as
+ *   `jq` writes them.
  */
 import { isUtf8 } from "node:buffer";
 import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from "../../../lib/store/keys/format.ts";

@@ -1,4 +1,10 @@
-/** `graft schedule`: runs a program at each tick of a schedule, on one of all hosts, under the watchdog of `graft lock`. */
+/**
+ * `graft schedule`: runs a program at each tick of a schedule, on one of all hosts, under the watchdog of `graft lock`.
+ *
+ * `--json` prints `waiting`, then `started` and `exited` or `lost` for each run, and at last `interrupted` or `error`. A signal
+ * ends the command with 130. If the program cannot be started, the command leaves the tick to the other hosts, and exits with 126
+ * or 127.
+ */
 
 import { printable } from "../../../i18n/text-width.ts";
 import { logText } from "../../../lib/client/jobs/job.ts";

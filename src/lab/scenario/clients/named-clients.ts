@@ -1,4 +1,8 @@
-/** The named clients of one scenario: starts them, injects their faults, and evaluates conditions about them. */
+/**
+ * The named clients of one scenario: starts them, injects their faults, and evaluates conditions about them.
+ *
+ * A key that a named client writes is left out of the linearizability check, because a TTL or a lease may delete it.
+ */
 import type { LockState } from "../../../lib/client/locks.ts";
 import { abortablePause } from "../../../lib/client/signals.ts";
 import { type Backend, type Finding, type ScenarioAnswer, UnsupportedAction } from "../backend.ts";

@@ -1,6 +1,8 @@
 /**
  * Injects a scenario's faults into a live cluster. Faults are forced, because a scenario may break the quorum on
  * purpose. A fault that cannot be applied to real workers is refused with a reason.
+ *
+ * A `full` disk refuses entries at once, whereas the simulated one refuses only new files.
  */
 
 import { isGraftError } from "../../../lib/errors.ts";

@@ -1,4 +1,8 @@
-/** The progress checker: once an episode has settled, the calls of every client succeed after a bounded wait. */
+/**
+ * The progress checker: once an episode has settled, the calls of every client succeed after a bounded wait.
+ *
+ * Once the leader has been killed, only the waits are checked, because an election on slow disks can outlast calls and claims.
+ */
 
 export interface TimedCall {
   readonly client: string;

@@ -3,6 +3,10 @@
  *
  * The records lie in slabs, in any order. Their addresses are sorted by key, and divided into blocks: a B+ tree of two levels. A block is
  * split when it is full, and merged with a neighbour when both together fill half a block.
+ *
+ * There is no embedded database. `lmdb` and `classic-level` keep files of their own, beyond the simulated disk, and the current
+ * `better-sqlite3` needs Node 22. All three would add native code to a client's install. The log and the snapshot already make
+ * the state durable, so only an ordered map is needed. Their speed was not compared.
  */
 import type { ByteString } from "./bytes.ts";
 import type { KvItem } from "./format.ts";
