@@ -19,7 +19,7 @@ async function connected(onCall: OnCall): Promise<GrpcConnection> {
   const listening = createServer();
   server = listening;
   listening.on("stream", async (stream, headers) => {
-    stream.on("error", () => {}); // of a call that a test resets
+    stream.on("error", () => {}); // A call that a test resets emits an error.
     const chunks: Buffer[] = [];
     for await (const chunk of stream) chunks.push(chunk);
     onCall(stream, String(headers[":path"]), Buffer.concat(chunks));

@@ -100,7 +100,7 @@ export const reportOf = (id: string, changes: Partial<NodeReport> = {}): NodeRep
   ...changes,
 });
 
-/** Of chaos that found nothing. */
+/** The report of a chaos run that found nothing. */
 export const CHAOS_REPORT: ChaosReport = {
   verdict: "ok",
   violations: [],

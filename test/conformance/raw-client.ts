@@ -24,7 +24,7 @@ export class RawClient {
   info: Readonly<Record<string, unknown>> = {};
   closed = false;
   #changed: (() => void)[] = [];
-  /** Of a line that may be INFO, what has come so far. */
+  /** The received part of a line that may be INFO. */
   #held = "";
   /** As far as `news` has told. */
   #reported = 0;

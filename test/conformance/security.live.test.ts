@@ -162,7 +162,7 @@ for (const kind of REAL_SERVERS) {
         const [, major, minor] = /^(\d+)\.(\d+)/.exec(old.version) ?? [];
         if (Number(major) === 2 && Number(minor) < 11) return; // it does not know the setting
         const tls = { caFile: authority.cert };
-        // It greets only whoever has said nothing for longer than we wait.
+        // The server sends INFO only after a silence that is longer than the client's timeout.
         const server = await serve(tlsBlock(own, 'handshake_first: "3s"'));
         await admitted(server, { tls: { ...tls, handshakeFirst: true } });
         const silent = await refusal(server, { tls });

@@ -17,7 +17,7 @@ import type { RunningCluster } from "../../src/lab/console/running-cluster.ts";
 import { connectKv } from "../../src/lib/client/session/connect.ts";
 import { settledLeader } from "../support/live-cluster.ts";
 
-/** Of a put or get: shorter than a person waits. */
+/** The time limit of a put or a get. */
 const CALL_MS = 1_500;
 
 let cluster: Cluster;

@@ -51,7 +51,7 @@ export class MixedCluster {
     return mixed;
   }
 
-  /** Kills whoever leads, waits for another leader in a later term, and brings the killed one back on its disk. */
+  /** Kills the leader, waits for another leader in a later term, and brings the killed one back on its disk. */
   async killLeader(): Promise<void> {
     const leader = await this.#leader();
     const next = this.observer.nextLeader((term, id) => term > this.#term && this.#isAlive(id, leader));
@@ -89,7 +89,7 @@ export class MixedCluster {
     return this.#seats.some((seat) => seat !== except && seat.id === id && seat.process.alive);
   }
 
-  /** Of the newest term, since one that was deposed may not know it yet. */
+  /** Returns the leader of the newest term, because a deposed leader may still report that it leads. */
   async #leader(): Promise<Seat> {
     const id = await this.observer.nextLeader((term, leader) => {
       if (term < Math.max(...this.observer.terms.keys()) || !this.#isAlive(leader)) return false;

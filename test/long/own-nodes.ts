@@ -41,7 +41,7 @@ export class OwnNodes {
     for (const id of ids) this.start(id);
   }
 
-  /** Of the newest term. */
+  /** The leader of the newest term. */
   get leader(): string | null {
     return this.leads.reduce((a, b) => (b.term >= a.term ? b : a), { node: "", term: 0 }).node || null;
   }

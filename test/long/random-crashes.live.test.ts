@@ -52,7 +52,7 @@ async function restarted(cluster: Cluster, id: NodeId): Promise<void> {
   }
 }
 
-/** One crash each period, whoever it hits: also one that is only starting, and also where the rest is no majority. */
+/** Crashes a random node in each period, even if it is still starting or the others are no majority. */
 async function crashAtRandom(cluster: Cluster, countAcknowledged: () => number, chance: () => number): Promise<void> {
   const restarting = new Set<Promise<void>>();
   for (let crashes = 0; crashes < CRASHES; ) {

@@ -62,7 +62,7 @@ class RoutedServer {
     return connections.map(({ name = "" }) => name);
   }
 
-  /** Of servers, not of connections: newer ones pool several. */
+  /** Counts servers and not connections, because newer servers pool several connections. */
   async routes(): Promise<number> {
     const { routes = [] }: { routes?: { remote_id: string }[] } = await this.#query("routez");
     return new Set(routes.map(({ remote_id }) => remote_id)).size;
@@ -99,7 +99,7 @@ export class ServerCluster {
     return this.servers.map(({ url }) => url);
   }
 
-  /** Of all servers that are up, to all others. */
+  /** Returns true if every running server has a route to all the others. */
   async isJoined(): Promise<boolean> {
     const up = this.servers.filter((server) => server.isUp);
     const routes = await Promise.all(up.map((server) => server.routes()));

@@ -103,7 +103,7 @@ const LEVEL_SETTINGS: Readonly<Record<PlannedLevel, LevelSettings>> = {
   brutal: { every: [150, 1_200], kinds: [...ROUGH, "broker"], force: true, lasts: [0.3, 5], isOneAtATime: false },
 };
 
-/** The drift that leases tolerate. More drift can break their guarantee (docs/internals/architecture.md, Leases). */
+/** The drift that leases tolerate. More drift can break their guarantee (docs/internals/architecture.md, The leader's lease). */
 const DRIFT_MAX = 0.01;
 const JUMP_MS_MAX = 3_600_000;
 

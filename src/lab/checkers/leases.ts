@@ -1,5 +1,5 @@
 /**
- * Checks that leader leases never overlap in real time (docs/internals/architecture.md, Leases). Each interval of true
+ * Checks that leader leases never overlap in real time (docs/internals/architecture.md, The leader's lease). Each interval of true
  * time in which a server could have claimed the lease is passed to this checker when the interval ends.
  */
 import type { ReportViolation } from "./server-view.ts";

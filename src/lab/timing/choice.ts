@@ -29,7 +29,7 @@ export function heartbeatsToTry({ minMs }: DurationRange): number[] {
   return shortMs < SHORT_HEARTBEAT_MS_MIN ? [usualMs] : [usualMs, shortMs];
 }
 
-/** Of the stable settings with the shortest mean timeout, returns the one whose lease survives the longest delay. */
+/** Returns the stable setting with the shortest mean timeout. In a tie, the lease that survives the longest delay wins. */
 export function recommendTiming(results: readonly TimingResult[]): TimingResult | null {
   const timeoutMs = ({ setting }: TimingResult): number =>
     (setting.electionTimeoutMinMs + setting.electionTimeoutMaxMs) / 2;

@@ -25,8 +25,8 @@ export function faultsOfConditions(
   nodes: readonly NodeId[],
 ): Fault<NodeId>[] {
   const faults: Fault<NodeId>[] = [];
-  const onAllLinks = (weather: LinkCondition) =>
-    faults.push({ type: "link", links: [{ from: null, to: null }], weather });
+  const onAllLinks = (condition: LinkCondition) =>
+    faults.push({ type: "link", links: [{ from: null, to: null }], weather: condition });
   if (rttMs + jitterMs > 0) onAllLinks({ type: "delay", minMs: rttMs / 2, maxMs: rttMs / 2 + jitterMs });
   if (loss > 0) onAllLinks({ type: "drop", chance: loss });
   if (syncMs > 0) faults.push({ type: "disk", nodes, how: { type: "slow", ms: syncMs } });

@@ -220,7 +220,7 @@ export class Graft {
     return this.#runner.jobs;
   }
 
-  /** Works like `close`, but resolves only when the client is closed, whoever calls it. @internal */
+  /** Works like `close`, but resolves only when the client is closed, for every caller. @internal */
   async shutDown(options?: ClientCloseOptions): Promise<void> {
     // `close` is also used as a listener, which receives the name of a signal or an event.
     const given: ClientCloseOptions = isRecord(options) ? options : {};

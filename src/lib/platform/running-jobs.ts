@@ -1,7 +1,7 @@
 /**
  * The work that runs under the claims of a client or the lease of a node, and what `close` returns to such work.
  *
- * Invariant: nothing here ends a claim or a lease. A close waits for all work, whoever has called it. Only the promise that work itself
+ * Invariant: nothing here ends a claim or a lease. A close waits for all work, regardless of its caller. Only the promise that work itself
  * awaits resolves sooner, because that work would otherwise wait for itself.
  */
 import { reasonOf } from "../errors.ts";

@@ -47,7 +47,7 @@ class FakeEnvironment implements NodeCommandEnvironment {
   readonly args: readonly string[];
   settings: NodeCommandSettings | null = null;
   failure: Error | null = null;
-  /** Of a node that never gets into a cluster. */
+  /** The waits that a node reports if it never gets into a cluster. */
   waits: readonly FormationWait[] = [];
   interrupt: () => void = () => undefined;
   readonly timers = { after: () => () => undefined, every: () => () => undefined };

@@ -18,7 +18,7 @@ export function recordedParser(limits: ParserLimits = LIMITS): { readonly parser
   return { parser: new Parser(handlers, limits), record };
 }
 
-/** Each packet is overwritten once it was parsed: whoever kept a view of it is found out. */
+/** Each packet is overwritten after parsing, which exposes a parser that keeps a view of it. */
 export function parsed(packets: readonly Buffer[], limits: ParserLimits = LIMITS): string[] {
   const { parser, record } = recordedParser(limits);
   for (const packet of packets) {

@@ -174,7 +174,7 @@ function network() {
     onDelivery: () => undefined,
   });
   const connect = (name: string) => broker.connect(name, new Host({ loop, clockRate: 1, onTurn: () => undefined }));
-  return { loop, weather: conditions, broker, connect };
+  return { loop, conditions, broker, connect };
 }
 
 const bytes = (text: string): Uint8Array => Buffer.from(text);
@@ -220,7 +220,7 @@ describe("the simulated NATS", () => {
   });
 
   test("a cut link drops messages, and a lost connection notifies its client and returns with its subscriptions", async () => {
-    const { loop, connect, weather: conditions } = network();
+    const { loop, connect, conditions } = network();
     const [a, b] = [connect("a"), connect("b")];
     const seen: string[] = [];
     b.subscribe("s", ({ bytes: got }) => seen.push(Buffer.from(got).toString()), nothing);

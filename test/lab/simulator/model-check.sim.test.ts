@@ -100,7 +100,7 @@ function eventsOf({ nodes, messages }: ModelState): (readonly [number, ModelEven
   });
 }
 
-/** Of all namings of the servers the least, spelled out. */
+/** Returns the smallest text of a state among all renamings of the servers. */
 const leastName = ({ nodes, messages }: ModelState): string =>
   PERMUTATIONS.map((permutation) => {
     const named = MODEL_IDS.map((_, place) => {

@@ -67,10 +67,10 @@ interface Run {
   /** The state after each batch that was begun; the first is the empty one. */
   readonly states: State[];
   acknowledged: number;
-  /** Of the snapshots that were durable or begun. */
+  /** The positions of the snapshots that were durable or begun. */
   readonly snapshots: LogPosition[];
   durableSnapshot: number;
-  /** Of those, the ones that came from a leader. */
+  /** The positions of the snapshots that came from a leader. */
   readonly installed: LogPosition[];
 }
 

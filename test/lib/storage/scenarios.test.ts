@@ -221,7 +221,7 @@ describe("scenario 21: a segment's previous generation", () => {
     await appendUntilRoll(storage, "B");
     const abandoned = disk.contents(SEGMENT_1);
     disk.crash(loseAll);
-    // Of the first roll, the checkpoint landed and the header did not; of the second, only the header.
+    // The first roll stored its checkpoint but not its header. The second stored only its header.
     disk.corrupt(SEGMENT_1, 32, abandoned.subarray(32));
     term -= 1;
     const again = await open(disk);

@@ -12,7 +12,7 @@ import { checkFaultShape } from "./fault-shape.ts";
 import { isOfBroker, isOfNetwork, isRefused, nodesOf } from "./kinds-of-fault.ts";
 
 /**
- * The clock drift that leases tolerate (docs/internals/architecture.md, Leases). Within this limit, no fault may break
+ * The clock drift that leases tolerate (docs/internals/architecture.md, The leader's lease). Within this limit, no fault may break
  * a guarantee.
  */
 const DRIFT_MAX = 0.01;

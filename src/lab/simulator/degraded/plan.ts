@@ -16,7 +16,7 @@ export interface Episode {
 export interface DegradedPlan {
   readonly episodes: readonly Episode[];
   readonly writers: number;
-  /** Of all writers together. */
+  /** The rate of all writers together. */
   readonly putsPerSecond: number;
   readonly valueBytes: number;
 }

@@ -279,7 +279,7 @@ export class NodeHandle<Worker extends NodeWorker = NodeWorker> {
     await closedForCaller(this.shutDown(), this.jobs);
   }
 
-  /** Works like `close`, but resolves only when the node has stopped, whoever calls it. @internal */
+  /** Works like `close`, but resolves only when the node has stopped, for every caller. @internal */
   async shutDown(): Promise<void> {
     const worker = this.#dismiss();
     const drained = worker.guard.drain();
@@ -305,7 +305,7 @@ export class NodeHandle<Worker extends NodeWorker = NodeWorker> {
     return this.#worker.guard.jobs;
   }
 
-  /** Works like `stop`, but resolves only when the node has stopped, whoever calls it. @internal */
+  /** Works like `stop`, but resolves only when the node has stopped, for every caller. @internal */
   async drainAndStop(): Promise<void> {
     const worker = this.#dismiss();
     await worker.guard.drain();

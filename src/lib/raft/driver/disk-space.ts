@@ -1,5 +1,5 @@
 /**
- * Keeps a node running while its disk is full (docs/internals/architecture.md, Replication).
+ * Keeps a node running while its disk is full (docs/internals/architecture.md, Storage).
  *
  * Invariant: the node never acknowledges data that is not on disk. A leader refuses commands before they reach its log.
  * A follower drops AppendEntries messages that carry entries, as if the network had lost them, so the leader's send

@@ -9,7 +9,7 @@ import type { Frame } from "../../../../src/lib/raft/ports/codec.ts";
 
 export const memberOf = (id: NodeId) => ({ id, incarnation: `inc-${id}` });
 
-/** Of `id`, in its first run; `n1/2`: in its second. */
+/** Builds a frame from `speaker`. `n1` names that node's first run, and `n1/2` its second. */
 export function frame(speaker: string, term: Term, body: Body, to: NodeId | null = null): Frame {
   const [id = "", instance = "1"] = speaker.split("/");
   const from = memberOf(id);

@@ -89,7 +89,7 @@ test("a client accepts a comma-separated list of servers, as a node does", async
   await expect(asked).rejects.toMatchObject({ code: "NATS_UNREACHABLE", values: { servers: servers.join(", ") } });
 });
 
-/** A client over NATS in memory; whoever leads takes it in, and then says nothing. */
+/** A client over NATS in memory. The leader registers it, and then stops answering. */
 function silentCluster() {
   const clock = new VirtualClock();
   const nats = new MemoryNats(clock);

@@ -53,7 +53,7 @@ async function clientListener() {
   return { link, clientListener, requested };
 }
 
-/** Whoever leads, as seen on the wire: messages as they come, answered by the test. */
+/** Stands in for the leader on NATS. It collects the messages, and the test answers them. */
 async function leader() {
   const link = await linkTo();
   const messages: { bytes: Uint8Array; reply: string }[] = [];

@@ -35,7 +35,7 @@ export class ClusterInvariants {
     this.leaders.set(state.term, member);
   }
 
-  /** Of what is on disk: a vote that no crash can take back. */
+  /** Checks the vote on disk, which no crash can take back. */
   oneVotePerTerm({ id, member, disk }: Server): void {
     if (disk.votedFor === null) return;
     const key = `${id} ${member.incarnation} ${disk.term}`;

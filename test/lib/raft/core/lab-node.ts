@@ -45,7 +45,7 @@ export interface LabNode {
   entries: Entry[];
   /** The latest that is on disk. */
   snapshot: SnapshotMeta | null;
-  /** Of a leader's snapshot, what has come. A crash loses it. */
+  /** The received part of a leader's snapshot. A crash loses it. */
   arriving: Arriving | null;
   /** What it will be told after the step under way. */
   news: Event[];
@@ -56,7 +56,7 @@ export interface LabNode {
   writes: Write[];
   wakeAtMs: number;
   instances: number;
-  /** Of its clock, by true time. */
+  /** The rate of the node's clock, relative to true time. */
   readonly clockRate: number;
 }
 

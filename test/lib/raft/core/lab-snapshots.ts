@@ -32,7 +32,7 @@ export class LabSnapshots {
     this.#committed = committed;
   }
 
-  /** Of what `node` has applied; it is durable at once. @throws where nothing has been applied since the last one */
+  /** Takes a snapshot of `node`, which is durable at once. @throws if nothing has been applied since the last one */
   take(node: LabNode, state: ServerState): Event {
     const last = positionAt(state, state.appliedIndex);
     if (last === null || last.index <= (node.snapshot?.last.index ?? 0))

@@ -204,7 +204,7 @@ export class Lab {
     return this.#answers.get(requestId ?? 0);
   }
 
-  /** Of all that `id` has applied. Its log begins behind it when it starts the next time. */
+  /** Takes a snapshot of all that `id` has applied. At the next start, its log begins after the snapshot. */
   snapshot(id: NodeId): void {
     const node = this.node(id);
     this.#step(node, this.snapshots.take(node, this.state(id)));

@@ -51,7 +51,7 @@ export class FormationLab {
 
   /** What the members have committed since; null: nobody runs. */
   configuration: Configuration | null = null;
-  /** Of the entry that says so. */
+  /** The index of the entry that made the change. */
   changeIndex = 0;
 
   /** Who wanted to be a member, as each member heard it. */

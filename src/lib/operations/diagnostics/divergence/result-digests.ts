@@ -65,7 +65,7 @@ export function partsOf({ from, to, step }: Omit<RangeDigests, "digests">): Inde
   return parts;
 }
 
-/** Of an error, only the code counts, because its message may change between versions. */
+/** Only the code of an error counts, because its message may change between versions. */
 export function hashOfResponse(response: ClientResponse): number {
   if (response.type !== "ok") return crc32(response.code);
   const { result } = response;

@@ -1,6 +1,6 @@
 /**
  * Leader leases: leadership that is exclusive in real time, for applications that act on something outside the log.
- * Reads never depend on a lease (docs/internals/architecture.md, Leases).
+ * Reads never depend on a lease (docs/internals/architecture.md, The leader's lease).
  *
  * When a majority has acknowledged a heartbeat round, any new leader needs a vote from one member of that majority. The
  * lease therefore runs from the time at which the round was *sent*, and every server marks its vote as early if it

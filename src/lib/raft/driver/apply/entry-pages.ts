@@ -4,7 +4,7 @@
  *
  * The bytes are a plain Uint8Array and not a Buffer, because V8 runs the code that reads them faster when it sees only one type.
  *
- * Invariant: whoever keeps a part of an entry after the log has dropped it, or sends it to another thread, copies it first.
+ * Invariant: code that keeps a part of an entry after the log has dropped it, or sends it to another thread, copies it first.
  */
 const SMALL_PAGE_BYTES = 64 * 1024;
 const SMALL_ENTRY_BYTES_MAX = SMALL_PAGE_BYTES / 8;
