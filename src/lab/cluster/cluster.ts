@@ -237,7 +237,7 @@ export class Cluster {
   }
 
   /**
-   * Injects a fault that lasts for `forMs`, and resolves once the fault is in effect. `docs/testing.md` lists the
+   * Injects a fault that lasts for `forMs`, and resolves once the fault is in effect. `docs/reference/scenarios.md` lists the
    * faults, which are the same as in the simulator.
    * @throws GraftError INVALID_OPTION, UNKNOWN_NODE, NODE_RUNNING, CLUSTER_STOPPED; FAULT_BREAKS_QUORUM if no working
    * majority would remain and `force` is not set. Nothing was changed in these cases.
