@@ -23,7 +23,7 @@ export const RUNS = {
   election: "election --trials 15",
   heartbeat: "heartbeat --case idle --trials 30",
   figure16: "figure16 --case 150-150,150-155,150-200,12-24 --trials 20",
-  timing: "timing --rtt 80ms --sync 20ms --live-trials 0",
+  timing: "timing --rtt 80ms --sync 20ms --pause 700ms --live-trials 0",
 };
 
 /** Maps each chart in docs/images to the run that draws it. */
