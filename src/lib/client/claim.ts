@@ -15,6 +15,7 @@ import { explainTimeout } from "../platform/timeouts.ts";
 import { ClaimState, type Fence, LockKind } from "../wire/store-messages.ts";
 import type { ClientContext } from "./context.ts";
 import { Ticket } from "./grant-order.ts";
+import type { ClaimNews } from "./grant-stream.ts";
 import { LazyAbort } from "./lazy-abort.ts";
 import type { ClientLease } from "./lease.ts";
 import { type LossReason, lockLost } from "./lock-lost.ts";
@@ -115,9 +116,9 @@ export class ClientClaim {
     if (queued.claim?.state === ClaimState.WAITING) lease.grants.noteWaiting(this.#ticket);
     this.isQueued = queued.claim?.state === ClaimState.WAITING;
     // Wait for the claim's turn.
-    let latest = queued;
+    let latest: ClaimNews = queued;
     while (latest.claim?.state === ClaimState.WAITING && !lease.hasEnded)
-      latest = lease.noted(await this.#context.store.wait({ awaitClaim: { leaseId: lease.id, claim } }, signal));
+      latest = await this.#context.versions.claimWaits.next(lease, claim, latest, signal);
     const { claim: status } = latest;
     if (status?.state !== ClaimState.HELD) lease.grants.leave(this.#ticket);
     // A refusal takes this step too, so that its callback does not start before that of an earlier grant.
@@ -288,7 +289,7 @@ const isUncertain = (error: unknown): boolean => hasCode(error, "UNCERTAIN");
 
 // Only the completion of a `once` removes a waiter and raises its lease's version: an ended lease has version 0, and a rollback
 // lowers it. Asking again could run the work again, because `keepMs` may be over by now.
-const wasSentAway = (queued: Result, latest: Result): boolean =>
+const wasSentAway = (queued: ClaimNews, latest: ClaimNews): boolean =>
   latest.claim?.state === ClaimState.GONE && latest.leaseVersion > queued.leaseVersion;
 
 /** Returns the reason of `signal`. If that is a timeout, its message then says what the caller waited for. */

@@ -1,5 +1,5 @@
 /**
- * One held read for many watches of a client (`WatchMany` in proto/store.proto). The client receives a change once, however many of
+ * One stream for many watches of a client (`WatchMany` in proto/store.proto). The client receives a change once, however many of
  * its watches match it.
  *
  * Each watch keeps its own cursor. It subscribes when it has caught up, and is dropped when its consumer falls behind or when the
@@ -12,7 +12,7 @@ import { isGraftError } from "../errors.ts";
 import type { Clock } from "../raft/ports/clock.ts";
 import { WATCH_MANY_PREFIXES_MAX } from "../store/limits.ts";
 import type { Change, Decoded, WatchResult } from "../wire/store-messages.ts";
-import type { StoreAccess } from "./store-access.ts";
+import type { QueryResult, StoreAccess } from "./store-access.ts";
 import { type SubscriptionStart, WatchSubscription } from "./watch-subscription.ts";
 
 /** Every request repeats the prefixes, so more than this many characters of them get a further read. */
@@ -111,10 +111,13 @@ class SharedRead {
     const keys = subscriptions.flatMap(({ prefix, isExact }) => (isExact ? prefix : []));
     const after = [...new Set(subscriptions.map(({ cursor }) => cursor))];
     const query = { watchMany: { id: this.#id, prefixes, keys, after } };
+    const receive = ({ watch, sentAtMs }: QueryResult): void => {
+      if (watch?.reset) for (const subscription of subscriptions) subscription.end();
+      else if (watch !== null) distribute(watch, subscriptions, isHeld, sentAtMs);
+    };
     try {
-      const { watch, sentAtMs } = await (isHeld ? store.wait(query, signal) : store.read(query, signal));
-      if (watch === null || watch.reset) for (const subscription of subscriptions) subscription.end();
-      else distribute(watch, subscriptions, isHeld, sentAtMs);
+      if (isHeld) await store.stream(query, signal, receive);
+      else receive(await store.read(query, signal));
     } catch (error) {
       if (!signal.aborted) await this.#handleRefusal(error, subscriptions, signal);
     }

@@ -26,6 +26,7 @@ import {
 } from "../wire/store-messages.ts";
 import { lockLost } from "./lock-lost.ts";
 import type { ProposalClient, StoreQueryOptions } from "./session/session-client.ts";
+import type { OnPush } from "./session/stream.ts";
 import { abortable, abortablePause } from "./signals.ts";
 
 export type Result = Decoded<StoreResult>;
@@ -139,6 +140,28 @@ export class StoreAccess {
       }
       await this.pauseBeforeRetry(signal);
     }
+  }
+
+  /**
+   * Opens a stream, through any outage, and passes each of its results to `onResult`. Resolves when the stream has ended, which is after
+   * `HOLD_MS` at the latest. Rejects with the reason of `signal` when that aborts.
+   *
+   * A push proves nothing about the present, because its sender may have been deposed. So every result has the `sentAtMs` of the
+   * request, after which a quorum has confirmed the leader.
+   */
+  async stream(query: StoreQuery, signal: AbortSignal, onResult: (result: QueryResult) => void): Promise<void> {
+    const open = (): Promise<QueryResult> => {
+      const sentAtMs = this.#clock.nowMs();
+      const onPush: OnPush = ({ result: bytes, index: revision }) => {
+        const result = decodeStoreResult(bytes);
+        if (result === null) return false;
+        this.#outage = null;
+        if (!signal.aborted) onResult(Object.assign(result, { revision, sentAtMs }));
+        return true;
+      };
+      return this.query(query, { waitMs: HOLD_MS, signal, onPush });
+    };
+    onResult(await this.persist(open, signal));
   }
 
   persist<T>(call: () => Promise<T>, signal: AbortSignal): Promise<T> {

@@ -1,8 +1,8 @@
 /**
- * Watches keys by asking the leader for "the changes after this cursor", again and again. A lost message or a new leader therefore
- * costs only a repeated question, and a slow consumer holds nothing up.
+ * Watches keys by asking the leader for "the changes after this cursor". A lost message or a new leader therefore costs only a
+ * repeated question, and a slow consumer holds nothing up.
  *
- * A watch that has caught up shares one held read with the client's other watches (`shared-read.ts`). It reads by itself to get its
+ * A watch that has caught up shares one stream with the client's other watches (`shared-read.ts`). It reads by itself to get its
  * first state, and when it is behind.
  *
  * Invariants: changes arrive in order and once each, a transaction is never split, and there is no gap without a reset.

@@ -13,6 +13,8 @@ export const SEMAPHORE_LIMIT_MAX = 10_000;
 export const CLAIM_NAMES_MAX = 64;
 /** The watches that share one read. */
 export const WATCH_MANY_PREFIXES_MAX = 1024;
+/** The waiting claims that one query lists. */
+export const AWAITED_CLAIMS_MAX = 50_000;
 
 /** The limits that an operator can change. */
 export interface StoreLimits {

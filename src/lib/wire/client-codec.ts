@@ -57,11 +57,9 @@ function encodeRequest(request: ClientRequest, commandBytesMax: number, accepted
   const resultBytesMax = checkedCount(acceptedBytes ?? request.resultBytesMax ?? 0, "resultBytesMax");
   if (request.store === undefined)
     return requestEncoder.encode({ read: { stale, query, resultBytesMax } }).finish(true);
-  return requestEncoder
-    .encode({
-      storeRead: { stale, query, resultBytesMax, waitMs: checkedCount(request.store.waitMs, "waitMs") },
-    })
-    .finish(true);
+  const waitMs = checkedCount(request.store.waitMs, "waitMs");
+  const creditBytes = checkedCount(request.store.creditBytes ?? 0, "creditBytes");
+  return requestEncoder.encode({ storeRead: { stale, query, resultBytesMax, waitMs, creditBytes } }).finish(true);
 }
 
 /**
@@ -126,11 +124,17 @@ function parseResponse(bytes: Uint8Array): ClientResponse | DecodeProblem {
   return wire === null ? "malformed" : responseFrom(wire);
 }
 
+function doneFrom(done: WireResponse["done"]): ClientResponse | DecodeProblem {
+  const index = done?.index ?? 0;
+  const follows = done?.follows ?? 0;
+  if (!isCount(index) || !isCount(follows)) return "outOfRange";
+  const result = copyOf(bytesFrom(done?.result));
+  const more = done?.more === true;
+  return more || follows !== 0 ? { type: "ok", index, result, follows, more } : { type: "ok", index, result };
+}
+
 function responseFrom({ body, done, failure }: WireResponse): ClientResponse | DecodeProblem {
-  if (body === "done") {
-    const index = done?.index ?? 0;
-    return isCount(index) ? { type: "ok", index, result: copyOf(bytesFrom(done?.result)) } : "outOfRange";
-  }
+  if (body === "done") return doneFrom(done);
   if (body !== "failure") return "unknownBody";
   const mayHaveExecuted = failure?.notExecuted !== true;
   // For a code from a later version, only the flag matters: it says whether the request may have been executed.

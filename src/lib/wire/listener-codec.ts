@@ -7,6 +7,7 @@
 import {
   type ClientRequest,
   type ClientResponse,
+  CREDIT_BYTES_MAX,
   HOLD_MS_MAX,
   type Target,
   WINDOW_MAX,
@@ -106,13 +107,8 @@ function requestFrom(wire: WireRequest): ClientRequest | DecodeProblem {
       return submitFrom(submitExtended, "extended");
     case "read":
       return readFrom(read);
-    case "storeRead": {
-      const waitMs = storeRead?.waitMs ?? 0;
-      if (!isCount(waitMs) || waitMs > HOLD_MS_MAX) return "outOfRange";
-      const request = readFrom(storeRead);
-      request.store = { waitMs };
-      return request;
-    }
+    case "storeRead":
+      return storeReadFrom(storeRead);
     default:
       return "unknownBody";
   }
@@ -148,14 +144,28 @@ function readFrom(wire: WireRequest["read"]): ReadRequest {
   return request;
 }
 
+function storeReadFrom(wire: WireRequest["storeRead"]): ReadRequest | DecodeProblem {
+  const [waitMs, creditBytes] = [wire?.waitMs ?? 0, wire?.creditBytes ?? 0];
+  if (!isCount(waitMs) || waitMs > HOLD_MS_MAX) return "outOfRange";
+  if (!isCount(creditBytes) || creditBytes > CREDIT_BYTES_MAX) return "outOfRange";
+  const request = readFrom(wire);
+  request.store = creditBytes === 0 ? { waitMs } : { waitMs, creditBytes };
+  return request;
+}
+
 function encodeResponse(response: ClientResponse, responseBytesMax: number): Uint8Array {
   const bytes = ResponseSchema.encode(response.type === "ok" ? wireDone(response) : wireFailure(response)).finish(true);
   if (bytes.length > responseBytesMax) throw new RangeError(`${bytes.length} bytes: allowed are ${responseBytesMax}`);
   return bytes;
 }
 
-const wireDone = ({ index, result }: Extract<ClientResponse, { type: "ok" }>): WireResponse => ({
-  done: { index: checkedCount(index, "index"), result },
+const wireDone = ({
+  index,
+  result,
+  follows = 0,
+  more = false,
+}: Extract<ClientResponse, { type: "ok" }>): WireResponse => ({
+  done: { index: checkedCount(index, "index"), result, follows, more },
 });
 
 const wireFailure = (response: Extract<ClientResponse, { type: "error" }>): WireResponse => ({

@@ -12,7 +12,7 @@ function answerAsOldLeader() {
     options,
   ) {
     const known = given.watch ? { watch: { ...given.watch, exact: false } } : given;
-    const result = await query.call(this, given.watchMany ? {} : known, options);
+    const result = await query.call(this, given.watchMany ? {} : known, { ...options, onPush: undefined });
     if (result.watch !== null) Object.assign(result.watch, { moreChanges: false });
     for (const change of result.watch?.changes ?? []) Object.assign(change, { position: 0 });
     return result;

@@ -69,10 +69,13 @@ export class FaultySession implements ProposalClient {
 
   /** The pause may have begun while the query was under way, so only the answer is changed. */
   async queryStore(bytes: Uint8Array, options?: StoreQueryOptions): Promise<Outcome> {
-    const outcome = await this.#deps.inner.queryStore(bytes, options);
+    const query = storeQueries.decode(bytes);
+    const deliver = options?.onPush;
+    // A grant that is pushed during a pause counts as lost, so the client asks for it again.
+    const onPush = deliver && ((push: Outcome) => (this.#paused === null || !query?.awaitClaim) && deliver(push));
+    const outcome = await this.#deps.inner.queryStore(bytes, { ...options, onPush });
     const paused = this.#paused;
     if (paused === null) return outcome;
-    const query = storeQueries.decode(bytes);
     if (query?.renewLease?.lease?.id === paused.leaseId) return RENEWED;
     if (query?.awaitClaim)
       await abortable(new Promise<void>((resolve) => paused.waiting.push(resolve)), options?.signal);

@@ -12,7 +12,7 @@ import type { Clock } from "../../raft/ports/clock.ts";
 import type { CallerCodec } from "../../wire/client-codec.ts";
 import type { SessionActivity } from "./activity.ts";
 import type { SentAttempt } from "./reachability.ts";
-import type { ClientTransport, Reply } from "./transport.ts";
+import type { ClientTransport, Reply, RequestOptions } from "./transport.ts";
 
 export interface AttemptDeps {
   readonly transport: ClientTransport;
@@ -59,6 +59,9 @@ export interface RetryOptions {
   /** How long such requests have recently taken. */
   readonly delayMs?: number;
   readonly isUrgent?: boolean;
+  readonly takePush?: RequestOptions["takePush"];
+  /** No further attempt is made once this returns true. */
+  readonly isOutdated?: () => boolean;
   /** No further attempt is made once this has aborted. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -111,7 +114,7 @@ export async function repeat(
   deps: AttemptDeps,
   bytes: Uint8Array,
   attempts: Attempts,
-  { subject, holdMs = 0, delayMs, isUrgent = false, signal }: RetryOptions,
+  { subject, holdMs = 0, delayMs, isUrgent = false, takePush, isOutdated, signal }: RetryOptions,
 ): Promise<Outcome | Failure> {
   const { clock, transport } = deps;
   const { deadlineMs } = attempts;
@@ -120,12 +123,12 @@ export async function repeat(
     const { leaderAnnouncements } = transport;
     const timeoutMs = attemptTimeoutMs(attempts, nowMs, delayMs, holdMs);
     if (failure !== NOT_SENT) deps.activity?.countRetry(failure.code);
-    const reply = await transport[subject](bytes, timeoutMs, { deadlineMs, isUrgent });
+    const reply = await transport[subject](bytes, timeoutMs, { deadlineMs, isUrgent, takePush });
     const answer = classify(deps, reply, { sentAtMs: nowMs, holdMs, needsMajority: isUrgent || subject === "propose" });
     if ("result" in answer) return answer;
     failure = answer;
     attempts.count += 1;
-    if (failure.final) break;
+    if (failure.final || isOutdated?.()) break;
     await backOff(deps, attempts, leaderAnnouncements);
   }
   return failure;

@@ -75,6 +75,7 @@ interface QueuedRequest {
   /** When the request times out, however busy the line is. */
   finalDeadlineMs: number;
   readonly postponedToMs?: (() => number) | undefined;
+  readonly takePush?: RequestOptions["takePush"];
   /** How many more pings may put the timeout off. */
   pingsLeft: number;
   readonly settle: Settle;
@@ -229,8 +230,8 @@ class LinkRequester implements Requester {
     if (!this.#refusals.isEmpty) this.#checkRefusals(subject);
     if (bytes.length > this.#link.payloadBytesMax) throw tooLarge(bytes.length, this.#link.payloadBytesMax);
     const deadlineMs = this.#clock.nowMs() + timeoutMs;
-    const { deadlineMs: finalDeadlineMs = deadlineMs, postponedToMs } = options ?? {};
-    const request = { bytes, deadlineMs, finalDeadlineMs, postponedToMs, pingsLeft: 2, settle };
+    const { deadlineMs: finalDeadlineMs = deadlineMs, postponedToMs, takePush } = options ?? {};
+    const request = { bytes, deadlineMs, finalDeadlineMs, postponedToMs, takePush, pingsLeft: 2, settle };
     const isAlone = this.#waiting === 0;
     this.#waiting += 1;
     this.#wakeAt(request.deadlineMs);
@@ -361,6 +362,7 @@ class LinkRequester implements Requester {
   #settleOne(token: string, sent: SentMessage, position: number, outcome: RequestOutcome): void {
     const request = sent.all[position];
     if (request === null || request === undefined) return;
+    if (outcome.kind === "reply" && request.takePush?.(outcome.bytes)) return;
     sent.all[position] = null;
     sent.left -= 1;
     if (sent.left === 0) this.#sent.delete(token);

@@ -13,6 +13,7 @@ import { type AttemptDeps, type Outcome, retry } from "./attempts.ts";
 import { machineUnavailable } from "./namespace.ts";
 import { Pipeline } from "./pipeline.ts";
 import { ReadQueue, type ReadRequest } from "./read-queue.ts";
+import { CREDIT_BYTES, type OnPush, receiveStream } from "./stream.ts";
 
 export type { Outcome };
 
@@ -47,6 +48,8 @@ export interface StoreQueryOptions {
   readonly consistency?: Consistency;
   /** How long the leader may hold a query that waits for a change. The call's time limit is extended by this much. */
   readonly waitMs?: number;
+  /** Makes a held query a stream, and receives each of its results but the last. */
+  readonly onPush?: OnPush | undefined;
   /** Replaces the client's time limit. */
   readonly timeoutMs?: number;
   /** Ends the retries. A query that is neither held nor a renewal also rejects at once, with the reason. */
@@ -107,8 +110,9 @@ export class SessionClient implements ProposalClient {
   }
 
   async queryStore(query: Uint8Array, options: StoreQueryOptions = {}): Promise<Outcome> {
-    const { consistency = "linearizable", waitMs = 0, timeoutMs = this.#timeoutMs, signal } = options;
-    const request: ReadRequest = { type: "read", consistency, query, store: { waitMs } };
+    const { consistency = "linearizable", waitMs = 0, timeoutMs = this.#timeoutMs, signal, onPush } = options;
+    const store = onPush === undefined ? { waitMs } : { waitMs, creditBytes: CREDIT_BYTES };
+    const request: ReadRequest = { type: "read", consistency, query, store };
     const priority = priorityOf(query);
     const isUrgent = priority === "renewal";
     // In a namespace, a user who may only read must not be able to keep a lease alive.
@@ -116,7 +120,8 @@ export class SessionClient implements ProposalClient {
     if (isUrgent || waitMs > 0 || subject === "propose") {
       const deadlineMs = this.#deps.clock.nowMs() + waitMs + timeoutMs;
       const retries = { subject, deadlineMs, holdMs: waitMs, isUrgent, signal } as const;
-      return await retry(this.#deps, this.#deps.codec.encodeRequest(request), retries);
+      const bytes = this.#deps.codec.encodeRequest(request);
+      return await (onPush ? receiveStream(this.#deps, bytes, retries, onPush) : retry(this.#deps, bytes, retries));
     }
     try {
       return await this.#reads.read(request, timeoutMs, signal);

@@ -27,6 +27,8 @@ export interface RequestOptions {
   readonly postponedToMs?: () => number;
   /** The request does not wait for others to share its message. */
   readonly isUrgent?: boolean;
+  /** Sees each reply first. If it returns true, the request keeps waiting. The bytes are valid only during the call. */
+  readonly takePush?: ((bytes: Uint8Array) => boolean) | undefined;
 }
 
 export type Reply = RequestOutcome;

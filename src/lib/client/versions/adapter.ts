@@ -13,6 +13,7 @@ import type { ProposalClient, StoreQueryOptions } from "../session/session-clien
 import type { SharedReadDeps } from "../shared-read.ts";
 import { hasCode, type Result } from "../store-access.ts";
 import { type ClaimCommand, ClaimCommands, type ClaimRequest } from "./claim-commands.ts";
+import { ClaimWaits } from "./claim-waits.ts";
 import { extendedCall } from "./refusals.ts";
 import { WatchReads } from "./watch-reads.ts";
 
@@ -26,12 +27,14 @@ const PROBE = encodeQuery({ type: "get", key: checkedKey("-") });
 
 export class VersionAdapter {
   readonly watches: WatchReads;
+  readonly claimWaits: ClaimWaits;
   readonly extendedCall = extendedCall;
   readonly #deps: AdapterDeps;
   readonly #claims: ClaimCommands;
 
   constructor(deps: AdapterDeps) {
     this.watches = new WatchReads(deps);
+    this.claimWaits = new ClaimWaits(deps.store, deps.clock);
     this.#deps = deps;
     this.#claims = new ClaimCommands(deps.clock);
   }

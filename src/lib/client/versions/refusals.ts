@@ -1,7 +1,10 @@
 /** Recognises how an old cluster refuses what it does not know. */
 import { GraftError, isGraftError } from "../../errors.ts";
 import { EXTENDED_LEVEL } from "../../raft/ports/store.ts";
-import { hasCode } from "../store-access.ts";
+import { HOLD_MS, hasCode } from "../store-access.ts";
+
+/** After a leader has not understood a query for many watches or claims, each of them has its own held read for this long. */
+export const OLD_LEADER_MS = 10 * HOLD_MS;
 
 /**
  * Waits for a command or query of feature level 3. If the cluster refuses it for its level or its version, rejects with

@@ -4,11 +4,9 @@
  */
 import type { Decoded, Watch, WatchResult } from "../../wire/store-messages.ts";
 import { type SharedReadDeps, SharedReads } from "../shared-read.ts";
-import { HOLD_MS, type QueryResult } from "../store-access.ts";
+import type { QueryResult } from "../store-access.ts";
 import { type KeySelection, type SubscriptionStart, WatchSubscription } from "../watch-subscription.ts";
-
-/** After a leader has refused a shared read, each watch has its own held read for this long. */
-const REFUSED_MS = 10 * HOLD_MS;
+import { OLD_LEADER_MS } from "./refusals.ts";
 
 /** When a page was read. */
 export type PageTime = Pick<QueryResult, "revision" | "sentAtMs">;
@@ -27,7 +25,7 @@ export class WatchReads {
   constructor(deps: SharedReadDeps) {
     this.#deps = deps;
     this.#shared = new SharedReads(deps, () => {
-      this.#refusedUntilMs = deps.clock.nowMs() + REFUSED_MS;
+      this.#refusedUntilMs = deps.clock.nowMs() + OLD_LEADER_MS;
     });
   }
 

@@ -5,7 +5,7 @@
  * sent before it processed the unsubscribe still arrives. That request gets NOT_LEADER so that its client need not
  * wait, or is served if the listener has reopened.
  *
- * Invariant: each request is answered at most once. Invalid requests are answered here. While the link is down,
+ * Invariant: nothing follows the last response to a request. Invalid requests are answered here. While the link is down,
  * responses are dropped and counted, and the client times out. If an attempt arrives twice, only the first copy is
  * served (`seen-attempts.ts`).
  *
@@ -36,12 +36,13 @@ import {
   whoListens,
 } from "../../nats/subjects.ts";
 import { realClock } from "../../platform/real-clock.ts";
-import type {
-  ClientListener,
-  ClientRequest,
-  ClientResponse,
-  OnRequest,
-  Respond,
+import {
+  type ClientListener,
+  type ClientRequest,
+  type ClientResponse,
+  isLastResponse,
+  type OnRequest,
+  type Respond,
 } from "../../raft/ports/client-listener.ts";
 import type { ClientLoad, ClientUse } from "../../raft/ports/client-load.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
@@ -305,7 +306,7 @@ class LinkClientListener implements NatsClientListener {
     // This closure must not refer to the request, because there may be thousands of pending ones.
     const respond: Respond = (response) => {
       if (answered) return;
-      answered = true;
+      answered = isLastResponse(response);
       if (changes) this.#answerCommand(sender, position, response);
       else this.#answer(sender, position, response, false);
     };

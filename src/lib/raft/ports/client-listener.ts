@@ -2,8 +2,8 @@
  * The port through which client requests arrive, on `graft.<cluster>.propose` and `.read`, and on those of namespaces.
  *
  * The leader listens, and so does a candidate. Each subject has a queue group, so only one of an old and a new leader
- * gets a request. A request is size-checked and validated before use, and gets at most one response. A client that
- * times out must assume that its command may still commit.
+ * gets a request. A request is size-checked and validated before use, and gets at most one response, unless it is a
+ * stream. A client that times out must assume that its command may still commit.
  */
 
 /**
@@ -23,6 +23,9 @@ export const WINDOW_MAX = 1024;
 
 /** The longest time for which the leader holds a query. */
 export const HOLD_MS_MAX = 30_000;
+
+/** The most credit that a stream may have. */
+export const CREDIT_BYTES_MAX = 1024 * 1024;
 
 export interface Pipelining {
   /** The lowest sequence that the client still waits for. */
@@ -55,7 +58,8 @@ type RequestBody =
       readonly type: "read";
       readonly consistency: Consistency;
       readonly query: Uint8Array;
-      readonly store?: { readonly waitMs: number };
+      /** With `creditBytes`, the query is a stream, to which results of that total size may be pushed while it is held. */
+      readonly store?: { readonly waitMs: number; readonly creditBytes?: number };
       /** A larger result is refused with OVERLOADED and its `resultBytes`, because the client has no room for it now. */
       readonly resultBytesMax?: number;
     };
@@ -74,7 +78,15 @@ export type ClientErrorCode =
 
 export type ClientResponse =
   /** `index` is the executed entry, or the last applied entry that a read saw. For `register` it is the client's id. */
-  | { readonly type: "ok"; readonly index: number; readonly result: Uint8Array }
+  | {
+      readonly type: "ok";
+      readonly index: number;
+      readonly result: Uint8Array;
+      /** In a stream: the index of the previous response, or 0. */
+      readonly follows?: number;
+      /** In a stream: further responses will come. */
+      readonly more?: boolean;
+    }
   /** If `mayHaveExecuted` is false, the request was not executed and never will be. */
   | {
       readonly type: "error";
@@ -90,6 +102,8 @@ export type ClientResponse =
       /** For OVERLOADED: the size of a result that exceeded the read's `resultBytesMax`. */
       readonly resultBytes?: number;
     };
+
+export const isLastResponse = (response: ClientResponse): boolean => response.type === "error" || !response.more;
 
 export type Respond = (response: ClientResponse) => void;
 

@@ -77,6 +77,8 @@ export interface StoreReadOptions {
   /** The default is `DEFAULT_NAMESPACE`. */
   readonly namespace?: string;
   readonly waitMs: number;
+  /** The credit of a stream. */
+  readonly creditBytes?: number;
   readonly isLinearizable: boolean;
   /** A query that was held is answered through this. */
   readonly inTurn: InTurn;

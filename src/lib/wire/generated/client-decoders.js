@@ -253,6 +253,8 @@ export const graft = $root.graft = (() => {
 
                 Done.prototype.index = 0;
                 Done.prototype.result = $util.newBuffer([]);
+                Done.prototype.follows = 0;
+                Done.prototype.more = false;
 
                 Done.decode = function (reader, length, _end, _depth, _target) {
                     if (!(reader instanceof $Reader))
@@ -297,6 +299,24 @@ export const graft = $root.graft = (() => {
                                     message.result = value;
                                 else
                                     delete message.result;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
+                                    message.follows = value;
+                                else
+                                    delete message.follows;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.more = value;
+                                else
+                                    delete message.more;
                                 continue;
                             }
                         }
@@ -491,6 +511,7 @@ export const graft = $root.graft = (() => {
                 StoreResult.prototype.keys = null;
                 StoreResult.prototype.keyCount = 0;
                 StoreResult.prototype.claimCount = 0;
+                StoreResult.prototype.decisions = null;
 
                 StoreResult.decode = function (reader, length, _end, _depth, _target) {
                     if (!(reader instanceof $Reader))
@@ -610,6 +631,12 @@ export const graft = $root.graft = (() => {
                                     message.claimCount = value;
                                 else
                                     delete message.claimCount;
+                                continue;
+                            }
+                        case 16: {
+                                if (wireType !== 2)
+                                    break;
+                                message.decisions = $root.graft.store.v1.Decisions.decode(reader, reader.size(), $undefined, _depth + 1, message.decisions);
                                 continue;
                             }
                         }
@@ -1158,6 +1185,142 @@ export const graft = $root.graft = (() => {
                 };
 
                 return TransactionResult;
+            })();
+
+            v1.Decisions = (function() {
+
+                const Decisions = function () {
+                    this.claims = [];
+                };
+
+                Decisions.prototype.claims = $util.emptyArray;
+
+                Decisions.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.Decisions();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.claims && message.claims.length))
+                                    message.claims = [];
+                                message.claims.push($root.graft.store.v1.Decision.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return Decisions;
+            })();
+
+            v1.Decision = (function() {
+
+                const Decision = function () {
+                };
+
+                Decision.prototype.claim = 0;
+                Decision.prototype.token = 0;
+
+                Decision.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.Decision();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
+                                    message.claim = value;
+                                else
+                                    delete message.claim;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
+                                    message.token = value;
+                                else
+                                    delete message.token;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return Decision;
             })();
 
             v1.ClaimStatus = (function() {

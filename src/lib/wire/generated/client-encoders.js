@@ -208,6 +208,8 @@ export const graft = $root.graft = (() => {
                         writer.uint32(24).uint64(message.waitMs);
                     if (message.resultBytesMax != null && $Object.hasOwnProperty.call(message, "resultBytesMax") && (typeof message.resultBytesMax === "object" ? message.resultBytesMax.low || message.resultBytesMax.high : message.resultBytesMax !== 0))
                         writer.uint32(32).uint64(message.resultBytesMax);
+                    if (message.creditBytes != null && $Object.hasOwnProperty.call(message, "creditBytes") && (typeof message.creditBytes === "object" ? message.creditBytes.low || message.creditBytes.high : message.creditBytes !== 0))
+                        writer.uint32(40).uint64(message.creditBytes);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -806,6 +808,7 @@ export const graft = $root.graft = (() => {
             v1.AwaitClaim = (function() {
 
                 const AwaitClaim = function () {
+                    this.waiting = [];
                 };
 
                 AwaitClaim.encode = function (message, writer, _depth) {
@@ -819,6 +822,8 @@ export const graft = $root.graft = (() => {
                         writer.uint32(10).string(message.leaseId);
                     if (message.claim != null && $Object.hasOwnProperty.call(message, "claim") && (typeof message.claim === "object" ? message.claim.low || message.claim.high : message.claim !== 0))
                         writer.uint32(16).uint64(message.claim);
+                    if (message.waiting != null && message.waiting.length)
+                        writer.uint32(26).uint64s(message.waiting);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);

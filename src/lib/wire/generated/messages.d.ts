@@ -2798,6 +2798,9 @@ export namespace graft {
                 /** StoreRead resultBytesMax. */
                 resultBytesMax: number;
 
+                /** StoreRead creditBytes. */
+                creditBytes: number;
+
                 /**
                  * Encodes the specified StoreRead message. Does not implicitly {@link graft.raft.v1.StoreRead.verify|verify} messages.
                  * @param message StoreRead message or plain object to encode
@@ -2833,6 +2836,9 @@ export namespace graft {
 
                     /** StoreRead resultBytesMax */
                     resultBytesMax?: (number|null);
+
+                    /** StoreRead creditBytes */
+                    creditBytes?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -3138,6 +3144,12 @@ export namespace graft {
                 /** Done result. */
                 result: Uint8Array;
 
+                /** Done follows. */
+                follows: number;
+
+                /** Done more. */
+                more: boolean;
+
                 /**
                  * Encodes the specified Done message. Does not implicitly {@link graft.raft.v1.Done.verify|verify} messages.
                  * @param message Done message or plain object to encode
@@ -3167,6 +3179,12 @@ export namespace graft {
 
                     /** Done result */
                     result?: (Uint8Array|null);
+
+                    /** Done follows */
+                    follows?: (number|null);
+
+                    /** Done more */
+                    more?: (boolean|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -3733,6 +3751,9 @@ export namespace graft {
                 /** StoreResult claimCount. */
                 claimCount: number;
 
+                /** StoreResult decisions. */
+                decisions?: (graft.store.v1.Decisions.$Properties|null);
+
                 /**
                  * Encodes the specified StoreResult message. Does not implicitly {@link graft.store.v1.StoreResult.verify|verify} messages.
                  * @param message StoreResult message or plain object to encode
@@ -3798,6 +3819,9 @@ export namespace graft {
 
                     /** StoreResult claimCount */
                     claimCount?: (number|null);
+
+                    /** StoreResult decisions */
+                    decisions?: (graft.store.v1.Decisions.$Properties|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -5446,6 +5470,9 @@ export namespace graft {
                 /** AwaitClaim claim. */
                 claim: number;
 
+                /** AwaitClaim waiting. */
+                waiting: number[];
+
                 /**
                  * Encodes the specified AwaitClaim message. Does not implicitly {@link graft.store.v1.AwaitClaim.verify|verify} messages.
                  * @param message AwaitClaim message or plain object to encode
@@ -5476,12 +5503,135 @@ export namespace graft {
                     /** AwaitClaim claim */
                     claim?: (number|null);
 
+                    /** AwaitClaim waiting */
+                    waiting?: (number[]|null);
+
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
                 }
 
                 /** Shape of an AwaitClaim. */
                 type $Shape = graft.store.v1.AwaitClaim.$Properties;
+            }
+
+            /**
+             * Properties of a Decisions.
+             * @deprecated Use graft.store.v1.Decisions.$Properties instead.
+             */
+            interface IDecisions extends graft.store.v1.Decisions.$Properties {
+            }
+
+            /** Represents a Decisions. */
+            class Decisions {
+
+                /**
+                 * Constructs a new Decisions.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.Decisions.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Decisions claims. */
+                claims: graft.store.v1.Decision.$Properties[];
+
+                /**
+                 * Encodes the specified Decisions message. Does not implicitly {@link graft.store.v1.Decisions.verify|verify} messages.
+                 * @param message Decisions message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.Decisions.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a Decisions message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Decisions & graft.store.v1.Decisions.$Shape} Decisions
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.Decisions & graft.store.v1.Decisions.$Shape;
+            }
+
+            namespace Decisions {
+
+                /** Properties of a Decisions. */
+                interface $Properties {
+
+                    /** Decisions claims */
+                    claims?: (graft.store.v1.Decision.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a Decisions. */
+                type $Shape = graft.store.v1.Decisions.$Properties;
+            }
+
+            /**
+             * Properties of a Decision.
+             * @deprecated Use graft.store.v1.Decision.$Properties instead.
+             */
+            interface IDecision extends graft.store.v1.Decision.$Properties {
+            }
+
+            /** Represents a Decision. */
+            class Decision {
+
+                /**
+                 * Constructs a new Decision.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: graft.store.v1.Decision.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Decision claim. */
+                claim: number;
+
+                /** Decision token. */
+                token: number;
+
+                /**
+                 * Encodes the specified Decision message. Does not implicitly {@link graft.store.v1.Decision.verify|verify} messages.
+                 * @param message Decision message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: graft.store.v1.Decision.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a Decision message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Decision & graft.store.v1.Decision.$Shape} Decision
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): graft.store.v1.Decision & graft.store.v1.Decision.$Shape;
+            }
+
+            namespace Decision {
+
+                /** Properties of a Decision. */
+                interface $Properties {
+
+                    /** Decision claim */
+                    claim?: (number|null);
+
+                    /** Decision token */
+                    token?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a Decision. */
+                type $Shape = graft.store.v1.Decision.$Properties;
             }
 
             /**

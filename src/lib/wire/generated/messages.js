@@ -7048,6 +7048,7 @@ export const graft = $root.graft = (() => {
                  * @property {Uint8Array|null} [query] StoreRead query
                  * @property {number|null} [waitMs] StoreRead waitMs
                  * @property {number|null} [resultBytesMax] StoreRead resultBytesMax
+                 * @property {number|null} [creditBytes] StoreRead creditBytes
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -7112,6 +7113,14 @@ export const graft = $root.graft = (() => {
                 StoreRead.prototype.resultBytesMax = 0;
 
                 /**
+                 * StoreRead creditBytes.
+                 * @member {number} creditBytes
+                 * @memberof graft.raft.v1.StoreRead
+                 * @instance
+                 */
+                StoreRead.prototype.creditBytes = 0;
+
+                /**
                  * Encodes the specified StoreRead message. Does not implicitly {@link graft.raft.v1.StoreRead.verify|verify} messages.
                  * @function encode
                  * @memberof graft.raft.v1.StoreRead
@@ -7135,6 +7144,8 @@ export const graft = $root.graft = (() => {
                         writer.uint32(/* id 3, wireType 0 =*/24).uint64(message.waitMs);
                     if (message.resultBytesMax != null && $Object.hasOwnProperty.call(message, "resultBytesMax") && (typeof message.resultBytesMax === "object" ? message.resultBytesMax.low || message.resultBytesMax.high : message.resultBytesMax !== 0))
                         writer.uint32(/* id 4, wireType 0 =*/32).uint64(message.resultBytesMax);
+                    if (message.creditBytes != null && $Object.hasOwnProperty.call(message, "creditBytes") && (typeof message.creditBytes === "object" ? message.creditBytes.low || message.creditBytes.high : message.creditBytes !== 0))
+                        writer.uint32(/* id 5, wireType 0 =*/40).uint64(message.creditBytes);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -7213,6 +7224,15 @@ export const graft = $root.graft = (() => {
                                     message.resultBytesMax = value;
                                 else
                                     delete message.resultBytesMax;
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
+                                    message.creditBytes = value;
+                                else
+                                    delete message.creditBytes;
                                 continue;
                             }
                         }
@@ -7910,6 +7930,8 @@ export const graft = $root.graft = (() => {
                  * @typedef {Object} graft.raft.v1.Done.$Properties
                  * @property {number|null} [index] Done index
                  * @property {Uint8Array|null} [result] Done result
+                 * @property {number|null} [follows] Done follows
+                 * @property {boolean|null} [more] Done more
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -7958,6 +7980,22 @@ export const graft = $root.graft = (() => {
                 Done.prototype.result = $util.newBuffer([]);
 
                 /**
+                 * Done follows.
+                 * @member {number} follows
+                 * @memberof graft.raft.v1.Done
+                 * @instance
+                 */
+                Done.prototype.follows = 0;
+
+                /**
+                 * Done more.
+                 * @member {boolean} more
+                 * @memberof graft.raft.v1.Done
+                 * @instance
+                 */
+                Done.prototype.more = false;
+
+                /**
                  * Encodes the specified Done message. Does not implicitly {@link graft.raft.v1.Done.verify|verify} messages.
                  * @function encode
                  * @memberof graft.raft.v1.Done
@@ -7977,6 +8015,10 @@ export const graft = $root.graft = (() => {
                         writer.uint32(/* id 1, wireType 0 =*/8).uint64(message.index);
                     if (message.result != null && $Object.hasOwnProperty.call(message, "result") && message.result.length)
                         writer.uint32(/* id 2, wireType 2 =*/18).bytes(message.result);
+                    if (message.follows != null && $Object.hasOwnProperty.call(message, "follows") && (typeof message.follows === "object" ? message.follows.low || message.follows.high : message.follows !== 0))
+                        writer.uint32(/* id 3, wireType 0 =*/24).uint64(message.follows);
+                    if (message.more != null && $Object.hasOwnProperty.call(message, "more") && message.more !== false)
+                        writer.uint32(/* id 4, wireType 0 =*/32).bool(message.more);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -8037,6 +8079,24 @@ export const graft = $root.graft = (() => {
                                     message.result = value;
                                 else
                                     delete message.result;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
+                                    message.follows = value;
+                                else
+                                    delete message.follows;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.more = value;
+                                else
+                                    delete message.more;
                                 continue;
                             }
                         }
@@ -9270,6 +9330,7 @@ export const graft = $root.graft = (() => {
                  * @property {graft.store.v1.KeyList.$Properties|null} [keys] StoreResult keys
                  * @property {number|null} [keyCount] StoreResult keyCount
                  * @property {number|null} [claimCount] StoreResult claimCount
+                 * @property {graft.store.v1.Decisions.$Properties|null} [decisions] StoreResult decisions
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -9414,6 +9475,14 @@ export const graft = $root.graft = (() => {
                 StoreResult.prototype.claimCount = 0;
 
                 /**
+                 * StoreResult decisions.
+                 * @member {graft.store.v1.Decisions.$Properties|null|undefined} decisions
+                 * @memberof graft.store.v1.StoreResult
+                 * @instance
+                 */
+                StoreResult.prototype.decisions = null;
+
+                /**
                  * Encodes the specified StoreResult message. Does not implicitly {@link graft.store.v1.StoreResult.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.StoreResult
@@ -9457,6 +9526,8 @@ export const graft = $root.graft = (() => {
                         writer.uint32(/* id 14, wireType 0 =*/112).uint64(message.keyCount);
                     if (message.claimCount != null && $Object.hasOwnProperty.call(message, "claimCount") && (typeof message.claimCount === "object" ? message.claimCount.low || message.claimCount.high : message.claimCount !== 0))
                         writer.uint32(/* id 15, wireType 0 =*/120).uint64(message.claimCount);
+                    if (message.decisions != null && $Object.hasOwnProperty.call(message, "decisions"))
+                        $root.graft.store.v1.Decisions.encode(message.decisions, writer.uint32(/* id 16, wireType 2 =*/130).fork(), _depth + 1).ldelim();
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -9592,6 +9663,12 @@ export const graft = $root.graft = (() => {
                                     message.claimCount = value;
                                 else
                                     delete message.claimCount;
+                                continue;
+                            }
+                        case 16: {
+                                if (wireType !== 2)
+                                    break;
+                                message.decisions = $root.graft.store.v1.Decisions.decode(reader, reader.size(), $undefined, _depth + 1, message.decisions);
                                 continue;
                             }
                         }
@@ -13661,6 +13738,7 @@ export const graft = $root.graft = (() => {
                  * @typedef {Object} graft.store.v1.AwaitClaim.$Properties
                  * @property {string|null} [leaseId] AwaitClaim leaseId
                  * @property {number|null} [claim] AwaitClaim claim
+                 * @property {Array.<number>|null} [waiting] AwaitClaim waiting
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -13686,6 +13764,7 @@ export const graft = $root.graft = (() => {
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
                 const AwaitClaim = function (properties) {
+                    this.waiting = [];
                     if (properties)
                         for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
                             if (properties[keys[i]] != null && keys[i] !== "__proto__")
@@ -13709,6 +13788,14 @@ export const graft = $root.graft = (() => {
                 AwaitClaim.prototype.claim = 0;
 
                 /**
+                 * AwaitClaim waiting.
+                 * @member {Array.<number>} waiting
+                 * @memberof graft.store.v1.AwaitClaim
+                 * @instance
+                 */
+                AwaitClaim.prototype.waiting = $util.emptyArray;
+
+                /**
                  * Encodes the specified AwaitClaim message. Does not implicitly {@link graft.store.v1.AwaitClaim.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.AwaitClaim
@@ -13728,6 +13815,8 @@ export const graft = $root.graft = (() => {
                         writer.uint32(/* id 1, wireType 2 =*/10).string(message.leaseId);
                     if (message.claim != null && $Object.hasOwnProperty.call(message, "claim") && (typeof message.claim === "object" ? message.claim.low || message.claim.high : message.claim !== 0))
                         writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.claim);
+                    if (message.waiting != null && message.waiting.length)
+                        writer.uint32(/* id 3, wireType 2 =*/26).uint64s(message.waiting);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -13790,6 +13879,20 @@ export const graft = $root.graft = (() => {
                                     delete message.claim;
                                 continue;
                             }
+                        case 3: {
+                                if (wireType === 2) {
+                                    if (!(message.waiting && message.waiting.length))
+                                        message.waiting = [];
+                                    for (const item of reader.uint64s([])) message.waiting.push($toNumber(item));
+                                    continue;
+                                }
+                                if (wireType !== 0)
+                                    break;
+                                if (!(message.waiting && message.waiting.length))
+                                    message.waiting = [];
+                                message.waiting.push($toNumber(reader.uint64()));
+                                continue;
+                            }
                         }
                         reader.skipType(wireType, _depth, tag);
                         if (!reader.discardUnknown) {
@@ -13808,6 +13911,299 @@ export const graft = $root.graft = (() => {
                 };
 
                 return AwaitClaim;
+            })();
+
+            v1.Decisions = (function() {
+
+                /**
+                 * Properties of a Decisions.
+                 * @typedef {Object} graft.store.v1.Decisions.$Properties
+                 * @property {Array.<graft.store.v1.Decision.$Properties>|null} [claims] Decisions claims
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a Decisions.
+                 * @memberof graft.store.v1
+                 * @interface IDecisions
+                 * @augments graft.store.v1.Decisions.$Properties
+                 * @deprecated Use graft.store.v1.Decisions.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a Decisions.
+                 * @typedef {graft.store.v1.Decisions.$Properties} graft.store.v1.Decisions.$Shape
+                 */
+
+                /**
+                 * Constructs a new Decisions.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a Decisions.
+                 * @constructor
+                 * @param {graft.store.v1.Decisions.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const Decisions = function (properties) {
+                    this.claims = [];
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * Decisions claims.
+                 * @member {Array.<graft.store.v1.Decision.$Properties>} claims
+                 * @memberof graft.store.v1.Decisions
+                 * @instance
+                 */
+                Decisions.prototype.claims = $util.emptyArray;
+
+                /**
+                 * Encodes the specified Decisions message. Does not implicitly {@link graft.store.v1.Decisions.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.Decisions
+                 * @static
+                 * @param {graft.store.v1.Decisions.$Properties} message Decisions message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                Decisions.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.claims != null && message.claims.length)
+                        for (let i = 0; i < message.claims.length; ++i)
+                            $root.graft.store.v1.Decision.encode(message.claims[i], writer.uint32(/* id 1, wireType 2 =*/10).fork(), _depth + 1).ldelim();
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a Decisions message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.Decisions
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Decisions & graft.store.v1.Decisions.$Shape} Decisions
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                Decisions.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.Decisions();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.claims && message.claims.length))
+                                    message.claims = [];
+                                message.claims.push($root.graft.store.v1.Decision.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return Decisions;
+            })();
+
+            v1.Decision = (function() {
+
+                /**
+                 * Properties of a Decision.
+                 * @typedef {Object} graft.store.v1.Decision.$Properties
+                 * @property {number|null} [claim] Decision claim
+                 * @property {number|null} [token] Decision token
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+
+                /**
+                 * Properties of a Decision.
+                 * @memberof graft.store.v1
+                 * @interface IDecision
+                 * @augments graft.store.v1.Decision.$Properties
+                 * @deprecated Use graft.store.v1.Decision.$Properties instead.
+                 */
+
+                /**
+                 * Shape of a Decision.
+                 * @typedef {graft.store.v1.Decision.$Properties} graft.store.v1.Decision.$Shape
+                 */
+
+                /**
+                 * Constructs a new Decision.
+                 * @memberof graft.store.v1
+                 * @classdesc Represents a Decision.
+                 * @constructor
+                 * @param {graft.store.v1.Decision.$Properties=} [properties] Properties to set
+                 * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
+                 */
+                const Decision = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                /**
+                 * Decision claim.
+                 * @member {number} claim
+                 * @memberof graft.store.v1.Decision
+                 * @instance
+                 */
+                Decision.prototype.claim = 0;
+
+                /**
+                 * Decision token.
+                 * @member {number} token
+                 * @memberof graft.store.v1.Decision
+                 * @instance
+                 */
+                Decision.prototype.token = 0;
+
+                /**
+                 * Encodes the specified Decision message. Does not implicitly {@link graft.store.v1.Decision.verify|verify} messages.
+                 * @function encode
+                 * @memberof graft.store.v1.Decision
+                 * @static
+                 * @param {graft.store.v1.Decision.$Properties} message Decision message or plain object to encode
+                 * @param {$protobuf.Writer} [writer] Writer to encode to
+                 * @returns {$protobuf.Writer} Writer
+                 */
+                Decision.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.claim != null && $Object.hasOwnProperty.call(message, "claim") && (typeof message.claim === "object" ? message.claim.low || message.claim.high : message.claim !== 0))
+                        writer.uint32(/* id 1, wireType 0 =*/8).uint64(message.claim);
+                    if (message.token != null && $Object.hasOwnProperty.call(message, "token") && (typeof message.token === "object" ? message.token.low || message.token.high : message.token !== 0))
+                        writer.uint32(/* id 2, wireType 0 =*/16).uint64(message.token);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                /**
+                 * Decodes a Decision message from the specified reader or buffer.
+                 * @function decode
+                 * @memberof graft.store.v1.Decision
+                 * @static
+                 * @param {$protobuf.Reader|Uint8Array} reader Reader or buffer to decode from
+                 * @param {number} [length] Message length if known beforehand
+                 * @returns {graft.store.v1.Decision & graft.store.v1.Decision.$Shape} Decision
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                Decision.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.graft.store.v1.Decision();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
+                                    message.claim = value;
+                                else
+                                    delete message.claim;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
+                                    message.token = value;
+                                else
+                                    delete message.token;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return Decision;
             })();
 
             v1.ClaimStatus = (function() {

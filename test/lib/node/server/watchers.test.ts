@@ -8,13 +8,14 @@ import type { Cursor, Decoded, StoreResult } from "../../../../src/lib/wire/stor
 function rig() {
   const state = new StoreState();
   state.applyLeaderCommand({ elapsedMs: 0, expiredLeases: [], history: 7 }, 1);
-  const watchers = new Watchers(state, () => 1_000_000);
+  const watchers = new Watchers(state, { messageBytesMax: () => 1_000_000, placesTaken: () => 0, requestPoll: () => {} });
   const turns: (() => void)[] = [];
   const results: StoreResult[] = [];
   const reply = {
     untilMs: 3000,
     send: (result: StoreResult) => results.push(result),
-    sendInTurn: (result: () => StoreResult) => turns.push(() => results.push(result())),
+    push: (result: StoreResult) => void results.push(result),
+    inTurn: (serve: () => void) => turns.push(serve),
     retry: () => {},
   };
   const cursor = () => state.history?.cursorAt(state.history.position) as Decoded<Cursor>;
@@ -24,7 +25,7 @@ function rig() {
     return cursor();
   };
   const ask = (prefixes: string[], after: Decoded<Cursor>[], id = "") =>
-    watchers.serveMany({ prefixes, keys: [], after, id }, reply, 0, () => {});
+    watchers.serveMany({ prefixes, keys: [], after, id }, reply, 0);
   const changes = () => results.map(({ watch }) => watch?.changes?.map(({ key, position }) => `${position} ${key}`));
   /** Writes `key` many times in one turn. */
   const rewrite = (key: string, count: number) => {

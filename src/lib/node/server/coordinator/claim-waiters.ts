@@ -1,4 +1,4 @@
-/** Holds the queries of clients that wait for a claim or observe an election. A grant wakes only the clients that it concerns. */
+/** Holds the queries of clients that wait for a single claim or observe an election. A grant wakes only the clients that it concerns. */
 
 import { leadingClaim, statusOf } from "../../../store/claims.ts";
 import { textOf } from "../../../store/keys/bytes.ts";
@@ -75,6 +75,6 @@ export class ClaimWaiters {
   }
 
   #answer(waiters: readonly Waiter[]): void {
-    for (const { reply, result } of waiters) reply.sendInTurn(result);
+    for (const { reply, result } of waiters) reply.inTurn(() => reply.send(result()));
   }
 }

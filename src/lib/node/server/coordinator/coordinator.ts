@@ -21,11 +21,12 @@ import type { EntryAge } from "../../../store/listings.ts";
 import type { Namespace, Namespaces } from "../../../store/namespaces.ts";
 import { invalid, Refused } from "../../../store/refusal.ts";
 import type { Store } from "../../../store/store.ts";
-import { type Decoded, type StoreQuery, storeQueries, storeResults } from "../../../wire/store-codec.ts";
+import { type Decoded, type StoreQuery, storeQueries } from "../../../wire/store-codec.ts";
 import { failureResponse, NOT_LEADER } from "../flow/refusals.ts";
 import { EntryAges } from "./entry-ages.ts";
 import { NamespaceDuties } from "./namespace-duties.ts";
-import type { StoreReply } from "./reply.ts";
+import { StoreReply } from "./reply.ts";
+import { createResultEncoder } from "./result-encoder.ts";
 import { StoreLog } from "./store-log.ts";
 import type { TermDuties, TermDutiesDeps } from "./term-duties.ts";
 
@@ -42,6 +43,7 @@ export class StoreCoordinator implements Coordinator {
   readonly #log: StoreLog | null;
   readonly #ages: EntryAges;
   readonly #nowMs = (): number => this.#deps.clock.nowMs();
+  readonly #encode = createResultEncoder();
   /** As of the last poll. A snapshot replaces this object. */
   #namespaces: Namespaces;
   #current: { readonly term: number; readonly duties: NamespaceDuties } | null = null;
@@ -113,19 +115,22 @@ export class StoreCoordinator implements Coordinator {
     if (host.appliedIndex() > this.#ages.lastIndex) this.#ages.applied(host.appliedIndex(), this.#nowMs());
   }
 
-  #replyTo(namespace: Namespace, untilMs: number, { inTurn }: StoreReadOptions, respond: Respond): StoreReply {
+  #replyTo(namespace: Namespace, untilMs: number, options: StoreReadOptions, respond: Respond): StoreReply {
     const { host } = this.#deps;
-    const reply: StoreReply = {
+    const term = host.leadingTerm();
+    const reply: StoreReply = new StoreReply({
       untilMs,
-      send: (result) => respond({ type: "ok", index: host.appliedIndex(), result: storeResults.encode(result) }),
-      sendInTurn: (result, expectedBytes) => {
-        const term = this.#current?.term;
-        const send = (): void =>
-          host.leadingTerm() === term && !namespace.isDeleting ? reply.send(result()) : reply.retry();
-        inTurn(() => (namespace.state.isBusy ? respond(NAMESPACE_BUSY) : send()), respond, expectedBytes);
+      creditBytes: options.creditBytes ?? 0,
+      respond,
+      nowMs: this.#nowMs,
+      appliedIndex: () => host.appliedIndex(),
+      encode: this.#encode,
+      refusal: () => (namespace.isDeleting ? unknownNamespace(namespace.name) : NOT_LEADER),
+      inTurn: (serve, refuse, expectedBytes) => {
+        const send = (): void => (host.leadingTerm() === term && !namespace.isDeleting ? serve() : reply.retry());
+        options.inTurn(() => (namespace.state.isBusy ? refuse(NAMESPACE_BUSY) : send()), refuse, expectedBytes);
       },
-      retry: () => respond(namespace.isDeleting ? unknownNamespace(namespace.name) : NOT_LEADER),
-    };
+    });
     return reply;
   }
 
@@ -133,8 +138,8 @@ export class StoreCoordinator implements Coordinator {
    * The answer about a claim may always arrive late, so its client trusts a grant only while its lease is valid. A deposed leader can
    * therefore answer too, but only about a claim that it knows: it would report a newer claim as gone.
    */
-  #awaitsKnownClaim({ state }: Namespace, { awaitClaim, watch, watchMany }: Decoded<StoreQuery>): boolean {
-    if (awaitClaim === null || (watch ?? watchMany) !== null || this.#duties() === null) return false;
+  #awaitsKnownClaim({ state }: Namespace, { awaitClaim }: Decoded<StoreQuery>): boolean {
+    if (awaitClaim === null || awaitClaim.waiting.length > 0 || this.#duties() === null) return false;
     return state.queues.claim(awaitClaim.leaseId, awaitClaim.claim) !== null;
   }
 

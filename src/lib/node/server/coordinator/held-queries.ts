@@ -45,6 +45,11 @@ export class HeldQueries<Query extends HeldQuery> {
     this.#scanAtMs = Math.min(this.#scanAtMs, query.untilMs);
   }
 
+  /** Returns the oldest query that waits for `topic`. */
+  first(topic: string): Query | undefined {
+    return this.#byTopic.get(topic)?.values().next().value;
+  }
+
   /** Removes and returns the queries that wait for `topic`. */
   take(topic: string): readonly Query[] {
     const queries = this.#byTopic.get(topic);

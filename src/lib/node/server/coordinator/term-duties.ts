@@ -22,6 +22,7 @@ import {
   type StoreResult,
 } from "../../../wire/store-codec.ts";
 import { ClaimWaiters } from "./claim-waiters.ts";
+import { GrantStreams } from "./grant-streams.ts";
 import { LeaseDeadlines } from "./lease-deadlines.ts";
 import { PresenceProbes } from "./presence.ts";
 import type { StoreReply } from "./reply.ts";
@@ -53,6 +54,7 @@ export class TermDuties {
   readonly #probes: PresenceProbes;
   readonly #watchers: Watchers;
   readonly #waiters: ClaimWaiters;
+  readonly #grants: GrantStreams;
   /** No command is issued before this time. It is Infinity while one is in the log and has not been applied. */
   #pausedUntilMs = 0;
 
@@ -65,23 +67,31 @@ export class TermDuties {
     this.#deps = deps;
     this.#state = state;
     this.#storeClock = new StoreClock(state, clock.nowMs());
-    this.#watchers = new Watchers(
-      state,
-      () => Math.min(link.payloadBytesMax, RESPONSE_BYTES_MAX) - RESULT_OVERHEAD_BYTES,
-    );
+    const pollSoon = (): void => {
+      onWork();
+      requestPoll();
+    };
+    this.#watchers = new Watchers(state, {
+      messageBytesMax: () => Math.min(link.payloadBytesMax, RESPONSE_BYTES_MAX) - RESULT_OVERHEAD_BYTES,
+      placesTaken: () => this.watcherCount,
+      requestPoll: pollSoon,
+    });
+    this.#grants = new GrantStreams(state);
     this.#waiters = new ClaimWaiters(state);
     const mayProbe = (subject: string): boolean => mayReplyTo(clusterName, namespace.name, subject);
     this.#probes = new PresenceProbes(link, state, mayProbe, (id) => {
       const lease = state.leases.get(id);
       if (lease !== null) this.#deadlines.end(lease);
-      onWork();
-      requestPoll();
+      pollSoon();
     });
     for (const lease of state.leases.all()) this.#deadlines.renew(lease, clock.nowMs());
     state.observer = {
       leaseGranted: (lease) => this.#deadlines.renew(lease, clock.nowMs()),
       leaseEnded: (lease) => this.#deadlines.ended(lease),
-      claimChanged: (claim) => this.#waiters.changed(claim),
+      claimChanged: (claim) => {
+        this.#waiters.changed(claim);
+        this.#grants.changed(claim);
+      },
     };
   }
 
@@ -91,8 +101,8 @@ export class TermDuties {
   }
 
   get wakeAtMs(): number {
-    const waits = [this.#deadlines, this.#probes, this.#watchers, this.#waiters].map(({ wakeAtMs }) => wakeAtMs);
-    return Math.min(this.#commandAtMs, ...waits);
+    const waits = [this.#deadlines, this.#probes, this.#watchers, this.#waiters, this.#grants];
+    return waits.reduce((earliestMs, { wakeAtMs }) => Math.min(earliestMs, wakeAtMs), this.#commandAtMs);
   }
 
   /** Returns false if the lease has ended, if its end is decided, or if its client is evicted. */
@@ -112,9 +122,10 @@ export class TermDuties {
 
   /** Serves a query that a quorum has confirmed, or that needs no confirmation. */
   serve({ renewLease, watch, watchMany, awaitClaim, observeElection }: Decoded<StoreQuery>, reply: StoreReply): void {
-    const checkWatchers = (count = 1): void => checkLimit(this.#state.limits, "watchers", this.watcherCount + count);
-    if (watch) this.#watchers.serve(watch, reply, this.#deps.clock.nowMs(), checkWatchers);
-    else if (watchMany) this.#watchers.serveMany(watchMany, reply, this.#deps.clock.nowMs(), checkWatchers);
+    const checkWatchers = (): void => checkLimit(this.#state.limits, "watchers", this.watcherCount + 1);
+    if (watch) this.#watchers.serve(watch, reply, this.#deps.clock.nowMs());
+    else if (watchMany) this.#watchers.serveMany(watchMany, reply, this.#deps.clock.nowMs());
+    else if (awaitClaim?.waiting.length) this.#grants.serve(awaitClaim.leaseId, awaitClaim.waiting, reply);
     else if (awaitClaim) this.#waiters.awaitClaim(awaitClaim.leaseId, awaitClaim.claim, reply);
     else if (observeElection)
       this.#waiters.observe(observeElection.name, observeElection.knownToken, reply, checkWatchers);
@@ -137,6 +148,7 @@ export class TermDuties {
     }
     const nowMs = this.#deps.clock.nowMs();
     if (this.#namespace.isDeleting) this.#dismissQueries();
+    this.#grants.poll(nowMs);
     this.#waiters.poll(nowMs);
     this.#watchers.poll(nowMs);
     this.#probes.poll(nowMs);
@@ -153,6 +165,7 @@ export class TermDuties {
   #dismissQueries(): void {
     this.#watchers.close();
     this.#waiters.close();
+    this.#grants.close();
   }
 
   get #commandAtMs(): number {

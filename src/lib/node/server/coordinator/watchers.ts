@@ -1,5 +1,6 @@
 /**
- * Serves watches on the leader, and holds those that have no change yet.
+ * Serves watches on the leader, and holds those that have no change yet. A stream is held again after each push, and the leader keeps
+ * only its position, so a slow client costs no buffer.
  *
  * Invariant: no step up to `#scanned` has a change for a held watcher. So a watcher whose time is over gets a cursor at that
  * position, and a quiet prefix keeps up however much other keys change.
@@ -11,7 +12,7 @@ import type { History } from "../../../store/history.ts";
 import { WATCH_MANY_PREFIXES_MAX } from "../../../store/limits.ts";
 import { PrefixSet } from "../../../store/prefix-set.ts";
 import { PrefixTree } from "../../../store/prefix-tree.ts";
-import { checkedNameBytes, checkRange } from "../../../store/refusal.ts";
+import { checkedNameBytes, checkLimit, checkRange } from "../../../store/refusal.ts";
 import type { StoreState } from "../../../store/state.ts";
 import { changesAfter, firstPage, nextPage, onlyPage } from "../../../store/watches.ts";
 import type { Decoded, Watch, WatchMany, WatchResult } from "../../../wire/store-codec.ts";
@@ -29,8 +30,13 @@ interface Watcher extends HeldQuery {
   readonly reply: StoreReply;
 }
 
-/** Refuses a query by throwing, if `count` more watches may not wait. */
-type CheckRoom = (count: number) => void;
+export interface WatchersDeps {
+  /** Returns the size of the largest result that can be sent. */
+  readonly messageBytesMax: () => number;
+  /** Returns how much of the limit `watchers` is in use. */
+  readonly placesTaken: () => number;
+  readonly requestPoll: () => void;
+}
 
 /** The time that a query may wait for the history to begin, besides its own. */
 const HISTORY_WAIT_MS = 1000;
@@ -51,7 +57,7 @@ const topicsOf = ({ sorted, keys }: PrefixSet): string[] => [...sorted, ...Array
 
 export class Watchers {
   readonly #state: StoreState;
-  readonly #messageBytesMax: () => number;
+  readonly #deps: WatchersDeps;
   readonly #topics = new PrefixTree();
   /** By prefix or key. */
   readonly #held = new HeldQueries<Watcher>(this.#topics);
@@ -63,10 +69,9 @@ export class Watchers {
   #early: { readonly reset: (history: History) => WatchResult; readonly reply: StoreReply }[] = [];
   #scanned = 0;
 
-  /** `messageBytesMax` returns the size of the largest result that can be sent. */
-  constructor(state: StoreState, messageBytesMax: () => number) {
+  constructor(state: StoreState, deps: WatchersDeps) {
     this.#state = state;
-    this.#messageBytesMax = messageBytesMax;
+    this.#deps = deps;
   }
 
   get size(): number {
@@ -85,31 +90,31 @@ export class Watchers {
     return this.#held.size > 0 && this.#scanned < (this.#state.history?.position ?? 0);
   }
 
-  serve(query: Decoded<Watch>, reply: StoreReply, nowMs: number, checkRoom: CheckRoom): void {
+  serve(query: Decoded<Watch>, reply: StoreReply, nowMs: number): void {
     const { after, exact } = query;
     const { keys, history } = this.#state;
     const prefix = checkedNameBytes("prefix", query.prefix, exact ? 1 : 0);
     const listed = query.listing ? checkedNameBytes("listed", query.listed, 0) : null;
     const reset = (begun: History): WatchResult => (exact ? onlyPage : firstPage)(keys, begun, prefix);
     if (history === null) {
-      checkRoom(1);
+      this.#checkRoom(1);
       return void this.#early.push({ reset, reply });
     }
     if (after === null || !history.accepts(after) || (exact && listed !== null))
       return reply.send({ watch: reset(history) });
     const { position } = after;
     if (listed !== null) {
-      const listing = { prefix, position, listed, messageBytesMax: this.#messageBytesMax() };
+      const listing = { prefix, position, listed, messageBytesMax: this.#deps.messageBytesMax() };
       return reply.send({ watch: nextPage(keys, history, listing) });
     }
     const prefixes = exact ? new PrefixSet([], [prefix]) : new PrefixSet([prefix]);
     const resultFrom = (from: number): WatchResult =>
       history.covers(from) ? changesAfter(history, from, prefixes, false) : reset(history);
     const watcher = { topics: topicsOf(prefixes), count: 1, position, resultFrom, untilMs: reply.untilMs, reply };
-    this.#answerOrHold(history, watcher, nowMs, checkRoom);
+    this.#answerOrHold(history, watcher, nowMs);
   }
 
-  serveMany(query: Decoded<WatchMany>, reply: StoreReply, nowMs: number, checkRoom: CheckRoom): void {
+  serveMany(query: Decoded<WatchMany>, reply: StoreReply, nowMs: number): void {
     const { after, id } = query;
     const { history } = this.#state;
     const count = query.prefixes.length + query.keys.length;
@@ -128,7 +133,7 @@ export class Watchers {
     const position = Math.min(...after.map((cursor) => cursor.position));
     const topics = id === "" ? topicsOf(prefixes) : [...topicsOf(prefixes), idTopic(id)];
     const watcher = { topics, count, position, resultFrom, untilMs: reply.untilMs, reply };
-    this.#answerOrHold(history, watcher, nowMs, checkRoom);
+    this.#answerOrHold(history, watcher, nowMs);
   }
 
   /** Answers the watchers that have changes, and those whose time is over. */
@@ -139,12 +144,11 @@ export class Watchers {
         this.#early.shift()?.reply.retry();
       return;
     }
-    for (const { reset, reply } of this.#early.splice(0)) reply.sendInTurn(() => ({ watch: reset(history) }));
-    if (this.#hasUnscanned) this.#wakeAffected(history);
-    if (!this.#hasUnscanned) this.#wake(this.#held.takeOverdue(nowMs), 0);
+    for (const { reset, reply } of this.#early.splice(0)) reply.inTurn(() => reply.send({ watch: reset(history) }));
+    this.#wakeHeld(history, nowMs);
     for (const watcher of this.#released(this.#searching.splice(0, 1))) {
       const watch = watcher.resultFrom(watcher.position);
-      if (isAnswer(watch, watcher, nowMs)) answerInTurn(watcher, watcher.position, 0);
+      if (isAnswer(watch, watcher, nowMs)) this.#answerInTurn(history, watcher);
       else this.#hold(history, watcher, watch);
     }
   }
@@ -154,14 +158,14 @@ export class Watchers {
     for (const { reply } of [...this.#early.splice(0), ...watchers]) reply.retry();
   }
 
-  #answerOrHold(history: History, watcher: Watcher, nowMs: number, checkRoom: CheckRoom): void {
+  #answerOrHold(history: History, watcher: Watcher, nowMs: number): void {
     const watch = watcher.resultFrom(watcher.position);
-    if (isAnswer(watch, watcher, nowMs)) return watcher.reply.send({ watch });
-    checkRoom(watcher.count);
+    if (isAnswer(watch, watcher, nowMs)) return this.#answer(history, watcher, watch);
+    this.#checkRoom(watcher.count);
     this.#hold(history, watcher, watch);
   }
 
-  /** `searched` is the watcher's result so far, which has no changes. */
+  /** `searched` is the watcher's last result, which was sent if it has changes. */
   #hold(history: History, watcher: Watcher, searched: WatchResult): void {
     if (this.#held.size === 0) this.#scanned = history.position;
     watcher.position = positionOf(searched);
@@ -170,23 +174,61 @@ export class Watchers {
     else this.#held.hold(watcher);
   }
 
-  #wakeAffected(history: History): void {
-    if (!history.covers(this.#scanned)) return this.#wake(this.#held.takeAll(), 0);
+  #wakeHeld(history: History, nowMs: number): void {
+    if (this.#hasUnscanned)
+      for (const [watcher, bytes] of this.#takeAffected(history)) this.#answerInTurn(history, watcher, bytes);
+    if (this.#hasUnscanned) return;
+    for (const watcher of this.#caughtUp(this.#held.takeOverdue(nowMs))) this.#answerInTurn(history, watcher);
+  }
+
+  /** Takes the watchers that the next steps concern. Each comes with the size of the value that has woken it. */
+  #takeAffected(history: History): (readonly [Watcher, number])[] {
+    const woken: (readonly [Watcher, number])[] = [];
+    const wake = (watchers: readonly Watcher[], expectedBytes: number): void => {
+      for (const watcher of this.#caughtUp(watchers)) woken.push([watcher, expectedBytes]);
+    };
+    if (!history.covers(this.#scanned)) wake(this.#held.takeAll(), 0);
     let bytes = 0;
     for (const { changes } of history.after(this.#scanned)) {
       for (const { key, value } of changes) {
-        for (const prefix of this.#topics.prefixesOf(key)) this.#wake(this.#held.take(prefix), value.length);
-        this.#wake(this.#held.take(keyTopic(key)), value.length);
+        for (const prefix of this.#topics.prefixesOf(key)) wake(this.#held.take(prefix), value.length);
+        wake(this.#held.take(keyTopic(key)), value.length);
         bytes += key.length + KEY_OVERHEAD_BYTES;
       }
       this.#scanned += 1;
-      if (bytes >= POLL_KEY_BYTES_MAX) return;
+      if (bytes >= POLL_KEY_BYTES_MAX) break;
     }
+    return woken;
   }
 
-  #wake(watchers: readonly Watcher[], expectedBytes: number): void {
-    for (const watcher of this.#released(watchers))
-      answerInTurn(watcher, Math.max(watcher.position, this.#scanned), expectedBytes);
+  /** Moves watchers that were taken from `#held` past the steps that have no change for them, and frees their places. */
+  #caughtUp(watchers: readonly Watcher[]): readonly Watcher[] {
+    for (const watcher of watchers) watcher.position = Math.max(watcher.position, this.#scanned);
+    return this.#released(watchers);
+  }
+
+  #answerInTurn(history: History, watcher: Watcher, expectedBytes = 0): void {
+    watcher.reply.inTurn(() => {
+      const { wakeAtMs } = this;
+      let watch = watcher.resultFrom(watcher.position);
+      // Further searches cover only what has changed while the answer waited for its turn.
+      while (isUnfinished(watch)) watch = watcher.resultFrom(positionOf(watch));
+      this.#answer(history, watcher, watch);
+      // The turn may come between two polls.
+      if (this.wakeAtMs < wakeAtMs) this.#deps.requestPoll();
+    }, expectedBytes);
+  }
+
+  /** A stream that is up to date is held again. One that is behind ends, so its client sets the pace. */
+  #answer(history: History, watcher: Watcher, watch: WatchResult): void {
+    const hasRoom = this.#deps.placesTaken() + watcher.count <= this.#state.limits.watchers;
+    if (watch.reset || watch.moreChanges || !hasRoom) watcher.reply.send({ watch });
+    else if (watcher.reply.push({ watch })) this.#hold(history, watcher, watch);
+  }
+
+  /** Refuses a query by throwing, if `count` more watches may not wait. */
+  #checkRoom(count: number): void {
+    checkLimit(this.#state.limits, "watchers", this.#deps.placesTaken() + count);
   }
 
   /** Frees the places of watchers that were taken from `#held` or `#searching`, and returns the watchers. */
@@ -204,12 +246,3 @@ const isUnfinished = ({ changes, moreChanges }: WatchResult): boolean => changes
 
 const isAnswer = (watch: WatchResult, { untilMs }: Watcher, nowMs: number): boolean =>
   watch.changes?.length !== 0 || (untilMs <= nowMs && !isUnfinished(watch));
-
-function answerInTurn({ resultFrom, reply }: Watcher, from: number, expectedBytes: number): void {
-  reply.sendInTurn(() => {
-    let watch = resultFrom(from);
-    // Further searches cover only what has changed while the answer waited for its turn.
-    while (isUnfinished(watch)) watch = resultFrom(positionOf(watch));
-    return { watch };
-  }, expectedBytes);
-}

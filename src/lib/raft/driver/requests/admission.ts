@@ -10,7 +10,7 @@ import type { Event, Proposal } from "../../core/event.ts";
 import { enabledFeatureLevel, isFeatureLevelImminent } from "../../core/extensions/feature-level.ts";
 import { UNCOMMITTED_BYTES_MAX, UNCOMMITTED_ENTRIES_MAX } from "../../core/propose.ts";
 import type { ServerState } from "../../core/state.ts";
-import type { ClientRequest, InTurn, Respond } from "../../ports/client-listener.ts";
+import { type ClientRequest, type InTurn, isLastResponse, type Respond } from "../../ports/client-listener.ts";
 import type { Clock } from "../../ports/clock.ts";
 import {
   type Coordinator,
@@ -121,7 +121,7 @@ export class Admission {
     return new Set(this.#reads);
   }
 
-  /** Handles a client request. `respond` is called exactly once, possibly synchronously. */
+  /** Handles a client request. `respond` gets exactly one last response, possibly synchronously. */
   request(request: ClientRequest, respond: Respond, inTurn: InTurn): void {
     const { clientIds, state, clock } = this.#deps;
     const level = levelOf(request);
@@ -198,7 +198,7 @@ export class Admission {
     if (this.#queryBytes.isUsedUp(namespace)) return respond(refused("overloaded", leader()));
     this.#queryBytes.add(namespace, query.length);
     const answer: Respond = (response) => {
-      this.#queryBytes.add(namespace, -query.length);
+      if (isLastResponse(response)) this.#queryBytes.add(namespace, -query.length);
       respond(response);
     };
     const read = this.#openRead(request, answer, inTurn);
@@ -230,7 +230,8 @@ export class Admission {
     const { consistency, query, store, namespace = DEFAULT_NAMESPACE } = request;
     const { host, coordinator } = this.#deps;
     if (store === undefined) return { needsQuorum: true, serve: () => respond(host.query(query)) };
-    const options = { namespace, waitMs: store.waitMs, isLinearizable: consistency !== "stale", inTurn };
+    const { waitMs, creditBytes = 0 } = store;
+    const options = { namespace, waitMs, creditBytes, isLinearizable: consistency !== "stale", inTurn };
     return coordinator.open(query, options, respond);
   }
 

@@ -1,0 +1,42 @@
+/**
+ * Receives a stream: a held read to which the leader pushes results until its time or its credit is used up (`StoreRead.credit_bytes`
+ * in proto/raft.proto). The caller then asks again, from what it has received. A leader that knows no streams sends one result.
+ *
+ * Invariant: a result is delivered only if it follows the one that was delivered last. A gap ends the stream, and so does a failed
+ * attempt after the first result, because the request is out of date by then.
+ */
+import { type AttemptDeps, errorOf, type Outcome, type RetryOptions, repeat } from "./attempts.ts";
+
+/** This much may be on the line in front of the answer to a renewal. One result of a watch can be as large. */
+export const CREDIT_BYTES = 256 * 1024;
+
+/** Returns false if the result cannot be read. It then counts as lost. */
+export type OnPush = (outcome: Outcome) => boolean;
+
+const NO_NEWS: Outcome = { index: 0, result: new Uint8Array() };
+
+/** Calls `onPush` with each result but the last, and resolves with the last. That one is empty if the stream was interrupted. */
+export async function receiveStream(
+  deps: AttemptDeps,
+  request: Uint8Array,
+  options: RetryOptions & { readonly deadlineMs: number },
+  onPush: OnPush,
+): Promise<Outcome> {
+  let position = 0;
+  const takePush = (bytes: Uint8Array): boolean => {
+    const decoded = deps.codec.decodeResponse(bytes);
+    if (!decoded.ok || decoded.response.type !== "ok" || !decoded.response.more) return false;
+    const { response } = decoded;
+    // A repeated push is dropped. One after a gap settles the attempt instead, and fails the check below.
+    if (response.follows !== position) return response.index <= position;
+    deps.activity?.reachability.answered(false);
+    if (onPush(response)) position = response.index;
+    return true;
+  };
+  const isOutdated = (): boolean => position > 0;
+  const attempts = { deadlineMs: options.deadlineMs, count: 0 };
+  const last = await repeat(deps, request, attempts, { ...options, takePush, isOutdated });
+  if ("result" in last) return ("follows" in last ? last.follows : 0) === position ? last : NO_NEWS;
+  if (isOutdated() && !last.final) return NO_NEWS;
+  throw errorOf(deps, last, false);
+}
