@@ -23,6 +23,7 @@ import {
   GREEDY_PROFILE,
   JOBS_PROFILE,
   profileNamed,
+  STREAMS_PROFILE,
 } from "./faults/profiles.ts";
 import { Faults, type RecordedFault } from "./faults.ts";
 import { GreedyRun } from "./greedy-run.ts";
@@ -30,6 +31,7 @@ import { JobsRun } from "./jobs/run.ts";
 import { LATENCIES, LinkConditions } from "./link-conditions.ts";
 import { Phases } from "./phases.ts";
 import { LocalReader } from "./reader.ts";
+import { StreamsRun } from "./streams/run.ts";
 import { Trace } from "./trace.ts";
 import type { SimulationOptions, Verdict } from "./verdict.ts";
 import { SimulatedClient } from "./workload.ts";
@@ -108,7 +110,8 @@ export async function simulate(options: SimulationOptions): Promise<Verdict> {
   }
 }
 
-function runOf(options: SimulationOptions): GreedyRun | DegradedRun | JobsRun | SeedRun {
+function runOf(options: SimulationOptions): GreedyRun | DegradedRun | JobsRun | StreamsRun | SeedRun {
+  if (options.profile === STREAMS_PROFILE) return new StreamsRun(options);
   if (options.profile === JOBS_PROFILE) return new JobsRun(options);
   if (options.profile === GREEDY_PROFILE) return new GreedyRun(options);
   return options.profile === DEGRADED_PROFILE ? new DegradedRun(options) : new SeedRun(options);

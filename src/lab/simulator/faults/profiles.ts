@@ -74,12 +74,16 @@ export const DEGRADED_PROFILE = "degraded";
 /** Replicas run a schedule and shards under faults of their own (`jobs/run.ts`). No seed draws this profile. */
 export const JOBS_PROFILE = "jobs";
 
+/** Pushed changes and grants are lost, repeated and late (`streams/run.ts`). No seed draws this profile. */
+export const STREAMS_PROFILE = "streams";
+
 /** The profiles that can be requested. */
 export const PROFILE_NAMES: readonly string[] = [
   ...Object.keys(PROFILES),
   GREEDY_PROFILE,
   DEGRADED_PROFILE,
   JOBS_PROFILE,
+  STREAMS_PROFILE,
 ];
 
 export const profileNamed = (name: string): Profile => PROFILES[name] ?? about();

@@ -10,7 +10,7 @@ import { type ClientResponse, type InTurn, isLastResponse, type Respond } from "
 import type { StoreResult } from "../../../wire/store-codec.ts";
 
 /** What a message costs besides its result. This also limits the number of small messages on a client's line. */
-export const MESSAGE_COST_BYTES = 256;
+const MESSAGE_COST_BYTES = 256;
 
 /** The last message of a stream may be empty, which says only that the client must ask again. */
 const NO_NEWS = new Uint8Array();

@@ -1,0 +1,241 @@
+/** Pushed changes and grants: how many messages they take, and what happens when one is lost, repeated or late. */
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { cutLink, type LinkRule } from "../../../src/lab/simulator/link-conditions.ts";
+import { CREDIT_BYTES } from "../../../src/lib/client/session/stream.ts";
+import { HOLD_MS, StoreAccess } from "../../../src/lib/client/store-access.ts";
+import { type Client, deferred, follow, hold, type Simulation, simulated } from "./simulated.ts";
+
+/** Counts the messages that are published during `work`, by `client` or by anybody. */
+async function messagesDuring(sim: Simulation, work: () => Promise<unknown>, client?: Client) {
+  const spy = vi.spyOn(sim.environment.broker, "publish");
+  await work();
+  const count = spy.mock.calls.filter(([from]) => client === undefined || from === client.link).length;
+  spy.mockRestore();
+  return count;
+}
+
+/** Applies `rule` to what `client` receives during `work` and shortly after it. By default everything is lost. */
+async function disturbed(sim: Simulation, client: Client, work: () => unknown, rule: Partial<LinkRule> = {}) {
+  const active = { ...cutLink(null, client.name), ...rule };
+  sim.environment.conditions.begin(active);
+  await work();
+  await sim.sleep(50);
+  sim.environment.conditions.end(active);
+}
+
+const lateBy = (ms: number) => ({ loss: 0, reordering: 1, reorderMinMs: ms, reorderMs: ms });
+
+async function watching(sim: Simulation) {
+  const [{ kv }, watcher] = [sim.client(), sim.client()];
+  await kv.put("other", "");
+  const seen = follow(watcher, "a");
+  await sim.sleep(200);
+  return { kv, watcher, seen };
+}
+
+describe("changes", () => {
+  test(
+    "a change to 64 clients takes at most 80 messages, with the heartbeats and the confirmations",
+    simulated(async (sim) => {
+      const { kv } = sim.client();
+      const all = Array.from({ length: 64 }, () => follow(sim.client(), "a"));
+      await sim.sleep(500);
+      const changes = 130;
+      const messages = await messagesDuring(sim, async () => {
+        for (let value = 0; value < changes; value++) await Promise.all([kv.put("a", String(value)), sim.sleep(50)]);
+        await sim.until(() => all.every(({ lines }) => lines.length === changes + 1));
+      });
+      expect(messages / changes).toBeGreaterThan(60);
+      expect(messages / changes).toBeLessThanOrEqual(80);
+    }),
+  );
+
+  test(
+    "the push after a lost one shows the gap, and the watch resumes at once",
+    simulated(async (sim) => {
+      const { kv, watcher, seen } = await watching(sim);
+      await kv.put("a", "1");
+      await sim.until(() => seen.state.size === 1);
+      await disturbed(sim, watcher, () => kv.put("a", "2"));
+      await kv.put("a", "3");
+      await sim.sleep(200);
+      expect(seen.lines).toEqual(["reset", "a=1", "a=2", "a=3"]);
+    }),
+  );
+
+  test(
+    "the end of the stream shows that its last push was lost",
+    simulated(async (sim) => {
+      const { kv, watcher, seen } = await watching(sim);
+      await disturbed(sim, watcher, () => kv.put("a", "1"));
+      await sim.sleep(HOLD_MS);
+      expect(seen.lines).toEqual(["reset", "a=1"]);
+    }),
+  );
+
+  test(
+    "a repeated push is dropped, and costs no request",
+    simulated(async (sim) => {
+      const { kv, watcher, seen } = await watching(sim);
+      const write = async () => [await kv.put("a", "1"), await kv.put("a", "2")];
+      const repeated = () => disturbed(sim, watcher, write, { loss: 0, duplication: 1, reorderMs: 30 });
+      expect(await messagesDuring(sim, repeated, watcher)).toBe(0);
+      expect(seen.lines).toEqual(["reset", "a=1", "a=2"]);
+    }),
+  );
+
+  test(
+    "a late push does not make a mirror seem younger than a change that it lacks",
+    simulated(async (sim) => {
+      const [{ kv }, reader] = [sim.client(), sim.client()];
+      const mirror = await reader.kv.mirror();
+      await sim.sleep(100);
+      await disturbed(sim, reader, () => kv.put("a", "1"), lateBy(1000));
+      await disturbed(sim, reader, () => kv.put("b", "2"));
+      const writtenAtMs = sim.now;
+      await sim.until(() => mirror.has("a"));
+      expect(mirror.has("b")).toBe(false);
+      expect(mirror.ageMs).toBeGreaterThan(sim.now - writtenAtMs);
+    }),
+  );
+
+  test(
+    "a client that does not ask again receives no more than its credit, and later gets the rest",
+    simulated(async (sim) => {
+      const { kv, watcher, seen } = await watching(sim);
+      const heal = sim.cut(watcher.name, null);
+      const before = watcher.traffic.received;
+      for (const bytes of [50_000, 50_000, 200_000, 50_000, 50_000]) await kv.put("a", "x".repeat(bytes));
+      await sim.sleep(100);
+      expect(seen.revisions).toHaveLength(2);
+      expect(watcher.traffic.received - before).toBeLessThanOrEqual(CREDIT_BYTES);
+      heal();
+      await sim.until(() => seen.revisions.length === 5);
+    }),
+  );
+
+  test(
+    "a new leader does not send again what the old one has pushed",
+    simulated(async (sim) => {
+      const { kv, watcher, seen } = await watching(sim);
+      await kv.put("a", "x".repeat(50_000));
+      await sim.until(() => seen.state.size === 1);
+      await sim.replaceLeader();
+      await kv.put("a", "2");
+      await sim.until(() => seen.state.get("a") === "2", 500);
+      expect(watcher.traffic.received).toBeLessThan(60_000);
+    }),
+  );
+});
+
+describe("grants", () => {
+  /** One client holds the locks "a" and "b", and the other has a lease. */
+  async function contended(sim: Simulation) {
+    const [owner, waiter] = [sim.client({ ttlMs: 20_000 }), sim.client({ ttlMs: 20_000 })];
+    const [a, b] = [await owner.locks.acquire("a"), await owner.locks.acquire("b")];
+    await waiter.locks.acquire("own");
+    return { owner, waiter, a, b };
+  }
+
+  test(
+    "an idle client sends as many messages with 10,000 waiting claims as with one",
+    simulated(async (sim) => {
+      const owner = sim.client();
+      await owner.locks.acquire("a");
+      const idle = async (claims: number) => {
+        const client = sim.client({ ttlMs: 600_000 });
+        for (let count = 0; count < claims; count++) hold(client, "a");
+        await sim.sleep(20_000);
+        // The count begins just after a request, so both periods hold the same number of them.
+        const { sent } = client.traffic;
+        await sim.until(() => client.traffic.sent > sent);
+        await sim.sleep(100);
+        const messages = await messagesDuring(sim, () => sim.sleep(5.5 * HOLD_MS), client);
+        expect(client.traffic.sent - sent).toBeLessThan(500);
+        return messages;
+      };
+      expect([await idle(1), await idle(10_000)]).toEqual([5, 5]);
+      expect(await owner.locks.query()).toMatchObject([{ waiterCount: 10_001 }]);
+    }, "cluster of 1"),
+  );
+
+  test(
+    "a claim that is queued while the stream is open needs no request but its own",
+    simulated(async (sim) => {
+      const { waiter, b } = await contended(sim);
+      hold(waiter, "a");
+      await sim.sleep(200);
+      const waitForB = () => Promise.all([waiter.locks.acquire("b"), sim.sleep(100).then(() => b.release())]);
+      expect(await messagesDuring(sim, waitForB, waiter)).toBe(1);
+    }),
+  );
+
+  test(
+    "a grant whose push is lost arrives after the end of the stream",
+    simulated(async (sim) => {
+      const { waiter, a } = await contended(sim);
+      const waiting = hold(waiter, "a");
+      await sim.sleep(200);
+      await disturbed(sim, waiter, () => a.release());
+      expect(waiting.grant).toBeNull();
+      await sim.until(() => waiting.grant, HOLD_MS);
+    }),
+  );
+
+  test.each(["before", "after"])(
+    "a claim whose answer is late starts with that answer, if the stream was opened %s its grant",
+    (opened) =>
+      simulated(async (sim) => {
+        const { waiter, b } = await contended(sim);
+        if (opened === "before") hold(waiter, "a");
+        await sim.sleep(200);
+        let late: ReturnType<typeof hold> | undefined;
+        await disturbed(sim, waiter, () => (late = hold(waiter, "b")), lateBy(500));
+        await b.release();
+        if (opened === "after") hold(waiter, "a");
+        await sim.until(() => late?.grant, 700);
+      })(),
+  );
+
+  test(
+    "a client that misses the completion of a once learns of it from the next leader, and does not run the work",
+    simulated(async (sim) => {
+      const { owner, waiter } = await contended(sim);
+      const [finish, work] = [deferred(), vi.fn()];
+      const first = owner.once("job", () => finish.promise);
+      await sim.sleep(100);
+      const second = waiter.once("job", work);
+      await sim.sleep(200);
+      await disturbed(sim, waiter, () => Promise.all([finish.resolve(), first]));
+      await Promise.all([sim.replaceLeader(), second]);
+      expect(work).not.toHaveBeenCalled();
+    }),
+  );
+
+  test(
+    "a client pulls from a leader that has no streams, and uses a stream again after an upgrade",
+    simulated(async (sim) => {
+      const { query } = StoreAccess.prototype;
+      const spy = vi.spyOn(StoreAccess.prototype, "query").mockImplementation(function (
+        this: StoreAccess,
+        given,
+        options,
+      ) {
+        const known = given.awaitClaim ? { awaitClaim: { ...given.awaitClaim, waiting: [] } } : given;
+        return query.call(this, known, { ...options, onPush: undefined });
+      });
+      onTestFinished(() => spy.mockRestore());
+      const { waiter, a, b } = await contended(sim);
+      const [forA, forB] = [hold(waiter, "a"), hold(waiter, "b")];
+      await sim.sleep(1000);
+      await a.release();
+      await sim.until(() => forA.grant, 100);
+      expect(spy.mock.calls.filter(([{ awaitClaim }]) => awaitClaim)).toHaveLength(3);
+      spy.mockImplementation(query);
+      await sim.sleep(40_000);
+      await b.release();
+      await sim.until(() => forB.grant, 100);
+      expect(spy.mock.calls.findLast(([{ awaitClaim }]) => awaitClaim)?.[0].awaitClaim?.waiting).toEqual([2, 1]);
+    }, "cluster of 1"),
+  );
+});

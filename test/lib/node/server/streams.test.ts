@@ -1,0 +1,122 @@
+/** The leader's side of streams. */
+import { expect, test } from "vitest";
+import { DECISIONS_MAX } from "../../../../src/lib/node/server/coordinator/grant-streams.ts";
+import { atOnce, type InTurn, isLastResponse } from "../../../../src/lib/raft/ports/client-listener.ts";
+import { NAMESPACE_BUSY } from "../../../../src/lib/raft/ports/store.ts";
+import { claimsIn, countOfClaims, rangesOf } from "../../../../src/lib/wire/claim-ranges.ts";
+import { type StoreQuery, storeQueries, storeResults } from "../../../../src/lib/wire/store-codec.ts";
+import { leaseId, StoreLeader } from "./store-leader.ts";
+
+function open(leader: StoreLeader, query: StoreQuery, { creditBytes = 1_000_000, inTurn = atOnce } = {}) {
+  const stream = { bytes: [] as Uint8Array[], ends: 0, results: () => stream.bytes.map(storeResults.decode) };
+  const options = { waitMs: 500, isLinearizable: true, creditBytes, inTurn };
+  const read = leader.coordinator.open(storeQueries.encode(query), options, (response) => {
+    if (response.type === "ok") stream.bytes.push(response.result);
+    if (isLastResponse(response)) stream.ends += 1;
+  });
+  expect(read.needsQuorum).toBe(true);
+  read.serve();
+  return stream;
+}
+
+function watchOf(leader: StoreLeader, ...prefixes: string[]): StoreQuery {
+  return { watchMany: { prefixes, after: [leader.read("default", { watch: {} }).result?.watch?.cursor ?? {}] } };
+}
+
+const keysIn = (stream: ReturnType<typeof open>) =>
+  stream.results().map((result) => result?.watch?.changes.map(({ key }) => key));
+
+const awaiting = (waiting: number[]): StoreQuery => ({ awaitClaim: { leaseId: leaseId("waiter"), claim: 1, waiting } });
+
+/** The client "waiter" has `count` shared claims, which `release` grants. */
+function queued(count: number) {
+  const leader = new StoreLeader();
+  const lease = { id: leaseId("waiter") };
+  leader.claim("default", "owner");
+  leader.execute("default", { grantLease: { ...lease, ttlMs: 1000 } });
+  for (let claim = 1; claim <= count; claim++)
+    leader.execute("default", { acquireLocks: { lease, claim, names: ["job"], limit: 10_000 } });
+  return { leader, lease, release: () => leader.execute("default", { revokeLease: { id: leaseId("owner") } }) };
+}
+
+test("clients that get the same changes share their bytes, and a client with other changes does not", () => {
+  const leader = new StoreLeader();
+  const streams = [["a"], ["a", "c"], ["b"]].map((prefixes) => open(leader, watchOf(leader, ...prefixes)));
+  leader.execute("default", { transaction: { writes: [{ key: "a" }, { key: "b" }] } });
+  expect(streams.map(keysIn)).toEqual([[["a"]], [["a"]], [["b"]]]);
+  expect(streams[0].bytes[0]).toBe(streams[1].bytes[0]);
+});
+
+test("a push waits for its turn, and then holds all changes up to then", () => {
+  const leader = new StoreLeader();
+  const turns: (() => void)[] = [];
+  const stream = open(leader, watchOf(leader, ""), { inTurn: (serve) => turns.push(serve) });
+  for (const keys of ["ab", "c"]) {
+    for (const key of keys) leader.put("default", key);
+    expect(turns).toHaveLength(1);
+    turns.pop()?.();
+  }
+  expect([keysIn(stream), stream.ends]).toEqual([[["a", "b"], ["c"]], 0]);
+});
+
+test("a stream ends when its credit or its time is used up, and a read without credit after one result", () => {
+  const leader = new StoreLeader();
+  const streams = [0, 1000, 100_000].map((creditBytes) => open(leader, watchOf(leader, ""), { creditBytes }));
+  for (const key of "abcde") leader.put("default", key);
+  expect(streams.map(({ bytes, ends }) => `${bytes.length} ${ends}`)).toEqual(["1 1", "3 1", "5 0"]);
+  leader.pass(600);
+  expect([streams[2].ends, leader.coordinator.watcherCount]).toEqual([1, 0]);
+});
+
+test("a stream without a place under the limit of watchers gets the changes that exist, and ends", () => {
+  const leader = new StoreLeader();
+  leader.execute("default", { setLimits: { limits: [{ name: "watchers", value: 1 }] } });
+  const query = watchOf(leader, "");
+  leader.put("default", "a");
+  const streams = [open(leader, query), open(leader, query)];
+  expect(streams.map((stream) => `${keysIn(stream)} ${stream.ends}`)).toEqual(["a 0", "a 1"]);
+});
+
+test("a stream of grants ends if one result cannot hold all decisions, and the next request gets the rest", () => {
+  const { leader, release } = queued(DECISIONS_MAX + 2);
+  const first = open(leader, awaiting([0, DECISIONS_MAX + 2]));
+  release();
+  expect([first.results().map((result) => result?.decisions?.claims.length), first.ends]).toEqual([
+    [0, DECISIONS_MAX],
+    1,
+  ]);
+  const [rest] = open(leader, awaiting([DECISIONS_MAX, 2])).results();
+  expect(rest?.decisions?.claims.map(({ token }) => token)).toEqual([leader.index, leader.index]);
+});
+
+test("taking and releasing a free lock pushes nothing", () => {
+  const { leader, lease } = queued(1);
+  const stream = open(leader, awaiting([0, 1]));
+  leader.execute("default", { acquire: { lease, claim: 2, name: "free" } });
+  leader.execute("default", { release: { lease, claim: 2 } });
+  expect(stream.bytes).toHaveLength(1);
+});
+
+test("a stream of grants ends once, whether it is refused in its turn, is replaced, or loses its leader", () => {
+  const { leader, release } = queued(1);
+  const refuse: InTurn = (_, respond) => respond(NAMESPACE_BUSY);
+  const streams = [open(leader, awaiting([0, 1]), { inTurn: refuse })];
+  release();
+  streams.push(open(leader, awaiting([0, 1])), open(leader, awaiting([0, 1])));
+  expect(streams.map(({ ends }) => ends)).toEqual([1, 1, 0]);
+  leader.term = null;
+  leader.poll();
+  expect(streams.map(({ ends }) => ends)).toEqual([1, 1, 1]);
+});
+
+test.each([[[7]], [[0, 50_001]], [[0, 2 ** 60]]])("the list of waiting claims %j is refused", (waiting) => {
+  expect(open(queued(1).leader, awaiting(waiting)).results()).toMatchObject([
+    { refusal: { name: "the number of waiting claims", allowed: "1 to 50000" } },
+  ]);
+});
+
+test("consecutive claims are listed as one range", () => {
+  const ids = [1, 2, 3, 7, 9, 10];
+  const ranges = rangesOf(ids);
+  expect([ranges, countOfClaims(ranges), claimsIn(ranges)]).toEqual([[0, 3, 3, 1, 1, 2], 6, ids]);
+});
