@@ -77,7 +77,9 @@ export const thisProcess = {
 /** Returns a signal that the first stop request aborts. A second request exits the process immediately. */
 export function stopSignal(): AbortSignal {
   const controller = new AbortController();
-  const stops = new StopSignals(thisProcess, () => controller.abort());
+  // A signal may arrive during a simulation, which forbids the usual clock.
+  const nowMs = (): number => process.uptime() * 1000;
+  const stops = new StopSignals({ nowMs, onSignal: thisProcess.onSignal }, () => controller.abort());
   void stops.kill.then(() => process.exit(130));
   return controller.signal;
 }
