@@ -46,6 +46,8 @@ export class Writer {
         this.acknowledged += 1;
       } catch (error) {
         if (!isGraftError(error)) throw error;
+        // A test that fails closes its clients. They refuse at once, so this loop would block the thread forever.
+        if (error.code === "CLIENT_CLOSED") return;
         if (error.code !== "UNCERTAIN") continue;
         known.uncertain.push(value);
         this.uncertain += 1;

@@ -52,12 +52,21 @@ async function restarted(cluster: Cluster, id: NodeId): Promise<void> {
   }
 }
 
+/** Waits for new writes. If none come, the error shows what each node reports. */
+async function untilWritten(cluster: Cluster, countAcknowledged: () => number): Promise<void> {
+  try {
+    await expect.poll(countAcknowledged).toBeGreaterThan(countAcknowledged() + 2 * WRITERS);
+  } catch (cause) {
+    const reports = await Promise.all(cluster.nodeIds.map((id) => cluster.node(id).report().catch(String)));
+    throw new Error(`The writes have stopped: ${JSON.stringify(reports)}`, { cause });
+  }
+}
+
 /** Crashes a random node in each period, even if it is still starting or the others are no majority. */
 async function crashAtRandom(cluster: Cluster, countAcknowledged: () => number, chance: () => number): Promise<void> {
   const restarting = new Set<Promise<void>>();
   for (let crashes = 0; crashes < CRASHES; ) {
-    if (crashes % CRASHES_IN_A_ROW === 0)
-      await expect.poll(countAcknowledged).toBeGreaterThan(countAcknowledged() + 2 * WRITERS);
+    if (crashes % CRASHES_IN_A_ROW === 0) await untilWritten(cluster, countAcknowledged);
     await pause(CRASH_EVERY_MS);
     const up = cluster.nodeIds.filter((id) => cluster.node(id).running);
     const victim = up[Math.floor(chance() * up.length)];
