@@ -75,7 +75,12 @@ const messagesIn = (output: string): string[] =>
     ([, subject, sid, payload]) => `${sid} ${subject} ${payload}`,
   );
 
-async function converse(port: number, random: (bound: number) => number, steps: number): Promise<void> {
+async function converse(
+  port: number,
+  watcher: RawClient,
+  random: (bound: number) => number,
+  steps: number,
+): Promise<void> {
   const clients = await Promise.all([0, 1, 2].map(() => RawClient.connect(port)));
   for (const client of clients) await client.exchange(CONNECT);
   const account = new Account();
@@ -106,7 +111,9 @@ async function converse(port: number, random: (bound: number) => number, steps: 
       settle(account, due, `${subject} ${10 + (step % 90)}`, arrived, trace);
     }
   }
+  // A late disconnect event would reach the wildcards of the next conversation.
   await Promise.all(clients.map((client) => client.end()));
+  for (const client of clients) await watcher.untilDisconnectOf(client);
 }
 
 /** Takes from `arrived` what is due, once each; nothing may be missing or left over. */
@@ -139,7 +146,10 @@ for (const kind of SERVER_KINDS) {
 
     test("in random conversations each message reaches exactly its subscribers, once", async () => {
       const random = randomOf(SEED);
-      for (let conversation = 0; conversation < 20; conversation++) await converse(server.port, random, 80);
+      const watcher = await RawClient.connect(server.port);
+      await watcher.exchange(`${CONNECT}SUB graft.disconnect 1\r\n`);
+      for (let conversation = 0; conversation < 20; conversation++) await converse(server.port, watcher, random, 80);
+      await watcher.end();
     });
 
     test("the messages of one publisher arrive in order, on one subject and across several", async () => {
@@ -171,7 +181,7 @@ for (const kind of SERVER_KINDS) {
       await requester.exchange(`${CONNECT}SUB graft.disconnect 9\r\nSUB r 8\r\n`);
       for (const member of members) await member.exchange(`${CONNECT}SUB work crew 1\r\n`);
       await first.end();
-      await requester.until((output) => output.includes("client_disconnect"));
+      await requester.untilDisconnectOf(first);
       await requester.exchange("PUB work r 1\r\nx\r\n".repeat(50));
       expect(messagesIn((await second.news()).replaceAll(" r 1\r\n", " 1\r\n"))).toHaveLength(50);
       expect(requester.output).not.toContain("NATS/1.0 503");

@@ -72,7 +72,7 @@ for (const kind of SERVER_KINDS) {
     });
 
     test("a silent client is pinged, and disconnected as stale if it does not answer", async () => {
-      const server = await start({ pingIntervalMs: 100, pingsOutMax: 2 });
+      const server = await start({ pingIntervalMs: 500, pingsOutMax: 2 });
       const [silent, polite] = [await RawClient.connect(server.port), await RawClient.connect(server.port)];
       const answer = () => polite.send("PONG\r\n");
       polite.socket.on("data", answer);
@@ -108,8 +108,9 @@ for (const kind of SERVER_KINDS) {
       expect(received).toHaveLength(CONNECTIONS);
       await Promise.all(clients.map((client, i) => client.exchange(`PUB to.${(i + 1) % CONNECTIONS} 1\r\nx\r\n`)));
       await Promise.all(clients.map((client) => client.until((text) => text.includes("MSG to."))));
+      // nats-server sends its first PING two seconds after CONNECT.
       const wrong = clients.filter(
-        ({ output }, i) => output.replaceAll("PONG\r\n", "") !== `MSG all 1 2\r\nhi\r\nMSG to.${i} 2 1\r\nx\r\n`,
+        ({ output }, i) => output.replaceAll(/P[IO]NG\r\n/g, "") !== `MSG all 1 2\r\nhi\r\nMSG to.${i} 2 1\r\nx\r\n`,
       );
       expect(wrong.map(({ output }) => output)).toEqual([]);
       await Promise.all(clients.map((client) => client.end()));

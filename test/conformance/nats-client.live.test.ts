@@ -118,11 +118,14 @@ for (const kind of SERVER_KINDS) {
 
     test("closing a connection emits a disconnect event with its name and ids", async () => {
       const [watching, ending] = [await client("watching"), await client("n7")];
-      const events = watching.subscribe("graft.disconnect", { max: 1 });
+      const events = watching.subscribe("graft.disconnect");
       await watching.flush();
       const info = ending.info;
       await ending.close();
       for await (const message of events) {
+        // The events of the previous test may arrive this late.
+        if (message.json<{ client: { id: number } }>().client.id !== info?.client_id) continue;
+        events.unsubscribe();
         expect(message.json()).toMatchObject({
           server: { id: info?.server_id },
           client: { id: info?.client_id, name: "n7", lang: "nats.js" },

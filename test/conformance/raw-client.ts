@@ -91,6 +91,11 @@ export class RawClient {
     while (!this.closed) await this.#change();
   }
 
+  /** Waits for the disconnect event of `other`. This client must have subscribed to such events. */
+  async untilDisconnectOf(other: RawClient): Promise<void> {
+    await this.until((output) => new RegExp(`"id":${other.info.client_id}[,}]`).test(output));
+  }
+
   /** FIN. */
   async end(): Promise<void> {
     if (this.closed) return;

@@ -102,7 +102,7 @@ for (const kind of SERVER_KINDS) {
       await requester.exchange(`${CONNECT}SUB graft.disconnect 1\r\nSUB r 2\r\n`);
       await gone.exchange(`${CONNECT}SUB x 1\r\n`);
       await gone.end();
-      await requester.until((output) => output.includes("client_disconnect"));
+      await requester.untilDisconnectOf(gone);
       expect(withoutSubjectOf503(await requester.exchange("PUB x r 1\r\nx\r\n"))).toBe(
         "HMSG r 2 16 16\r\nNATS/1.0 503\r\n\r\n\r\n",
       );

@@ -1,23 +1,18 @@
 import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { startCluster } from "../../src/lab/cluster/cluster.ts";
-import { Running, runCluster } from "./run-cluster.ts";
+import { isPortFree } from "../support/free-port.ts";
+import { Running, runCluster, runUntilLeader } from "./run-cluster.ts";
 
 const leads = (line: { type: string }): boolean => line.type === "leaderChange";
 
 function residentMiB(pid: number): number {
   const status = readFileSync(`/proc/${pid}/status`, "utf8");
-  return Number(/VmRSS:\s+(\d+) kB/.exec(status)?.[1]) / 1024;
+  // A process that has just exited has no such line.
+  return Number(/VmRSS:\s+(\d+) kB/.exec(status)?.[1] ?? 0) / 1024;
 }
-
-const reachable = (port: number): Promise<boolean> =>
-  new Promise((resolve) => {
-    const probe = createServer().once("error", () => resolve(true));
-    probe.listen(port, "127.0.0.1", () => probe.close(() => resolve(false)));
-  });
 
 describe("node dist/cluster.js", () => {
   test("runs for a while, with exactly one leader a term, and leaves nothing behind", async () => {
@@ -39,7 +34,7 @@ describe("node dist/cluster.js", () => {
     const ats = lines.map(({ at }) => at);
     expect(ats).toEqual([...ats].sort((a, b) => a - b));
     const url = new URL(String(lines[0]?.nats));
-    expect(await reachable(Number(url.port))).toBe(false);
+    expect(await isPortFree(Number(url.port))).toBe(true);
     expect(running.leftBehind()).toEqual([]);
   });
 
@@ -68,8 +63,8 @@ describe("node dist/cluster.js", () => {
 
   test("restarts from its data folder in a later term", async () => {
     const data = mkdtempSync(join(tmpdir(), "graft-data-"));
-    const first = await runCluster("--data", data, "--duration", "1s", "--json");
-    const second = await runCluster("--data", data, "--duration", "1s", "--json");
+    const first = await runUntilLeader("--data", data);
+    const second = await runUntilLeader("--data", data);
     expect([first.code, second.code]).toEqual([0, 0]);
     const terms = [first, second].map(({ lines }) => Number(lines.find(leads)?.term));
     expect(terms[1]).toBeGreaterThan(terms[0] ?? Number.NaN);
@@ -139,7 +134,7 @@ describe("a cluster that cannot start prints one line and exits with 1", () => {
     await cluster.close();
     const { code, stderr } = await runCluster("--data", data, "--size", "3");
     expect([code, stderr]).toEqual([1, expect.stringMatching(/--size 2/)]);
-    const back = await runCluster("--data", data, "--duration", "1s", "--json");
+    const back = await runUntilLeader("--data", data);
     expect(back.code).toBe(0);
     expect(back.lines[0]).toMatchObject({ type: "clusterStarted", size: 2 });
     expect(back.lines).toContainEqual(expect.objectContaining({ type: "nodeRemoved", node: "n2" }));

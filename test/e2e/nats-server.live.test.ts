@@ -1,13 +1,13 @@
 import { spawnSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
 import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
-import { runCluster } from "./run-cluster.ts";
+import { runUntilLeader } from "./run-cluster.ts";
 
 const missing = spawnSync("nats-server", ["--version"]).error !== undefined;
 
 describe.skipIf(missing)("with a real nats-server (skipped where none is on PATH)", () => {
   test("--broker nats-server starts a server on which the cluster elects a leader", async () => {
-    const { code, lines, stderr } = await runCluster("--broker", "nats-server", "--duration", "2s", "--json");
+    const { code, lines, stderr } = await runUntilLeader("--broker", "nats-server");
     expect(stderr).toBe("");
     expect(code).toBe(0);
     expect(lines.map(({ type }) => type)).toContain("leaderChange");
@@ -15,7 +15,7 @@ describe.skipIf(missing)("with a real nats-server (skipped where none is on PATH
 
   test("--nats uses a running server", async () => {
     const server = await startNatsServer();
-    const { code, lines, stderr } = await runCluster("--nats", server.url, "--duration", "2s", "--json");
+    const { code, lines, stderr } = await runUntilLeader("--nats", server.url);
     expect(stderr).toBe("");
     expect(code).toBe(0);
     expect(lines[0]?.nats).toBe(server.url);

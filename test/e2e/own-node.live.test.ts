@@ -17,6 +17,7 @@ import type { FormationWait } from "../../src/lib/raft/ports/formation.ts";
 import { UNFINISHED_SNAPSHOT_NAME } from "../../src/lib/storage/snapshots.ts";
 import { decodeResult, encodeCommand, encodeQuery } from "../../src/lib/store/keys/format.ts";
 import { QUICK, STEADY, testFolder } from "../support/live-cluster.ts";
+import { leaseHolder } from "./own-cluster.ts";
 
 const COUNTER = new URL("../../examples/counter-machine.js", import.meta.url);
 
@@ -69,7 +70,8 @@ describe.each(["same", "worker"] as const)("three nodes, thread: %s", (thread) =
   test("form a cluster by themselves, elect a leader, and serve commands and reads through any of them", async () => {
     const { start } = await bench();
     const nodes = await Promise.all(["n1", "n2", "n3"].map((id) => start(id, { thread, timing: STEADY })));
-    const [leader] = await Promise.all(nodes.map(leaderOf));
+    const { id: leader } = await leaseHolder(nodes);
+    await Promise.all(nodes.map(leaderOf));
     const reports = await Promise.all(nodes.map((node) => node.report()));
     expect(new Set(reports.map(({ clusterId }) => clusterId)).size).toBe(1);
     expect(reports.map(({ voters }) => voters.map(({ id }) => id))).toEqual(Array(3).fill(["n1", "n2", "n3"]));
@@ -90,14 +92,13 @@ describe.each(["same", "worker"] as const)("three nodes, thread: %s", (thread) =
   test("a closed leader stops serving, and restarts from its folder without a size and with its data", async () => {
     const { start } = await bench();
     const nodes = await Promise.all(["n1", "n2", "n3"].map((id) => start(id, { thread, timing: STEADY })));
-    const leader = await leaderOf(nodes[0] as RaftNode);
-    const leading = nodes.find(({ id }) => id === leader) as RaftNode;
+    const leading = await leaseHolder(nodes);
     await kvOf(leading).put("key", bytes("value"));
     const { incarnation } = await leading.report();
     await leading.close();
     expect(leading.isLeader()).toBe(false);
     await expect(leading.propose(bytes(""))).rejects.toMatchObject({ code: "NODE_STOPPED" });
-    const back = await start(leader, { thread, cluster: { name: "zy" } });
+    const back = await start(leading.id, { thread, cluster: { name: "zy" } });
     expect(await back.report()).toMatchObject({ incarnation });
     expect((await kvOf(back).get("key"))?.value).toEqual(bytes("value"));
   });
@@ -105,8 +106,7 @@ describe.each(["same", "worker"] as const)("three nodes, thread: %s", (thread) =
   test("a closing leader executes the writes of its own lead() work until it has handed over", async () => {
     const { start } = await bench();
     const nodes = await Promise.all(["n1", "n2", "n3"].map((id) => start(id, { thread, timing: STEADY })));
-    const leader = await leaderOf(nodes[0] as RaftNode);
-    const leading = nodes.find(({ id }) => id === leader) as RaftNode;
+    const leading = await leaseHolder(nodes);
     const kv = kvOf(leading);
     await kv.put("key", bytes("0"));
     let closing: Promise<void> | null = null;
@@ -369,7 +369,7 @@ describe("an unsupervised node", () => {
       const { start } = await bench();
       const options = { thread, timing: STEADY };
       const nodes = await Promise.all(["n1", "n2", "n3"].map((id) => start(id, options)));
-      const leader = await leaderOf(nodes[0] as RaftNode);
+      const { id: leader } = await leaseHolder(nodes);
       const [leading, down] = [nodes.find(({ id }) => id === leader), nodes.find(({ id }) => id !== leader)];
       if (leading === undefined || down === undefined) throw new Error("three were started");
       await down.close();
@@ -446,7 +446,7 @@ describe("an unsupervised node", () => {
     const { start } = await bench();
     const options = { thread: "same", timing: STEADY } as const;
     const nodes = await Promise.all(["n1", "n2", "n3"].map((id) => start(id, options)));
-    const leader = await leaderOf(nodes[0] as RaftNode);
+    const { id: leader } = await leaseHolder(nodes);
     const [leading, removed] = [nodes.find(({ id }) => id === leader), nodes.find(({ id }) => id !== leader)];
     if (leading === undefined || removed === undefined) throw new Error("three were started");
     const { id } = removed;
@@ -544,7 +544,8 @@ describe("beside a supervised cluster", () => {
 test("unsupervised nodes agree on the cause of a leader change", async () => {
   const { start } = await bench();
   const nodes = await Promise.all(["n1", "n2", "n3"].map((id) => start(id, { timing: STEADY })));
-  const [first] = await Promise.all(nodes.map(leaderOf));
+  const { id: first } = await leaseHolder(nodes);
+  await Promise.all(nodes.map(leaderOf));
   const others = nodes.filter(({ id }) => id !== first);
   // What one of them saw besides may reach the other after it has made its record: then both say the same of it.
   const agreed = new Promise<void>((resolve) => {

@@ -118,10 +118,8 @@ const follower = (leader: string): string => cluster.nodeIds.find((id) => id !==
 
 describe("faults", () => {
   test("a partitioned leader is replaced, and `why` names the partition as the cause", async () => {
-    const leader = await cluster.waitForLeader();
     // A node that starts after the leader's last contact with a majority looks like one that crashed and came back.
-    for (const id of cluster.nodeIds)
-      await expect.poll(async () => (await cluster.node(id).report()).leader).toBe(leader);
+    const leader = await settledLeader(cluster);
     await did("put settled yes");
     const blamed = event((one): one is Why => one.type === "why" && one.why.previous === leader && one.why.final);
     expect(await did("partition leader | followers 30s")).toMatch(

@@ -76,3 +76,11 @@ export class Running {
 }
 
 export const runCluster = (...args: string[]): Promise<Finished> => new Running(args).finished();
+
+/** Runs a cluster until it has a leader, however long that takes, and then stops it as Ctrl-C does. */
+export async function runUntilLeader(...args: string[]): Promise<Finished> {
+  const running = new Running([...args, "--json"]);
+  await running.line(({ type }) => type === "leaderChange");
+  running.child.kill("SIGINT");
+  return running.finished();
+}

@@ -12,7 +12,7 @@ import { connectKv, connectMembers } from "../../src/lib/client/session/connect.
 import { newNkeyUser, Operator } from "../conformance/accounts.ts";
 import { Authority, opensslMissing } from "../conformance/certificates.ts";
 import { SAMPLED_SERVERS } from "../conformance/servers.ts";
-import { STEADY } from "../support/live-cluster.ts";
+import { STEADY, settledLeader } from "../support/live-cluster.ts";
 import { EXAMPLE, withNewKeys } from "../support/nats-keys.ts";
 import { Running } from "./run-cluster.ts";
 
@@ -185,7 +185,7 @@ for (const kind of SAMPLED_SERVERS) {
         for (const value of ["1", "2", "3"]) {
           await client.put("k", Buffer.from(value));
           expect(Buffer.from((await client.get("k", "linearizable"))?.value ?? []).toString()).toBe(value);
-          await cluster.node(await cluster.waitForLeader()).transferLeadership();
+          await cluster.node(await settledLeader(cluster)).transferLeadership();
         }
         expect(complaints.length).toBeGreaterThan(0);
         for (const line of complaints)
@@ -201,7 +201,7 @@ for (const kind of SAMPLED_SERVERS) {
           onLog: (line) => complaints.push(line),
         });
         onTestFinished(() => cluster.close());
-        const leader = await cluster.waitForLeader();
+        const leader = await settledLeader(cluster);
         const nkeyFile = join(folder, "client.nk");
         const { client, close } = await connectKv({ servers: [url], name: "test", cluster: "graft", nkeyFile });
         onTestFinished(close);

@@ -5,9 +5,8 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
 import { connectKv } from "../../src/lib/client/session/connect.ts";
 import { SERVER_KINDS } from "../conformance/servers.ts";
-import { settledLeader } from "../support/live-cluster.ts";
-
-const TIMING = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 300, heartbeatMs: 30 };
+import { STEADY, settledLeader } from "../support/live-cluster.ts";
+import { POLL } from "../support/poll.ts";
 
 async function gathered<T>(answers: Promise<AsyncIterable<T>>): Promise<T[]> {
   const all: T[] = [];
@@ -23,7 +22,7 @@ for (const kind of SERVER_KINDS) {
     async function setup(): Promise<{ cluster: Cluster; url: string; connection: NatsConnection }> {
       const server = await kind.start();
       onTestFinished(() => server.close());
-      const cluster = await startCluster({ name: "zy", nats: [server.url], timing: TIMING });
+      const cluster = await startCluster({ name: "zy", nats: [server.url], timing: STEADY });
       onTestFinished(() => cluster.close());
       await settledLeader(cluster);
       const connection = await connect({ servers: server.url });
@@ -33,7 +32,11 @@ for (const kind of SERVER_KINDS) {
 
     test("every node answers PING, INFO and STATS, to all and by name and id", async () => {
       const { cluster, url, connection } = await setup();
-      const tools = connection.services.client({ strategy: RequestStrategy.Count, maxWait: 2000, maxMessages: 3 });
+      const tools = connection.services.client({
+        strategy: RequestStrategy.Count,
+        maxWait: POLL.timeout,
+        maxMessages: 3,
+      });
       const identity = (id: string) => ({ name: "graft-zy", id, metadata: { cluster: "zy", node: id } });
       const pings = byId(await gathered(tools.ping()));
       expect(pings).toMatchObject(["n1", "n2", "n3"].map(identity));
@@ -54,7 +57,11 @@ for (const kind of SERVER_KINDS) {
       for (let i = 0; i < 5; i++) await client.put("k", Buffer.from(String(i)));
       await client.get("k", "linearizable");
       await connection.request("graft.zy.read", Uint8Array.of(255));
-      const one = connection.services.client({ strategy: RequestStrategy.Count, maxWait: 2000, maxMessages: 1 });
+      const one = connection.services.client({
+        strategy: RequestStrategy.Count,
+        maxWait: POLL.timeout,
+        maxMessages: 1,
+      });
       for (const id of cluster.nodeIds) {
         const leads = id === cluster.leader;
         const [stats] = await gathered(one.stats("graft-zy", id));

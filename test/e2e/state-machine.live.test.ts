@@ -34,7 +34,7 @@ describe("a custom state machine", () => {
     for (let number = 1; number <= 150; number++) await first.client.execute(bytes(String(number)));
     expect(textOf(await first.client.execute(bytes("-25")))).toBe("11300");
     const leader = await settledLeader(first.cluster);
-    expect((await first.cluster.node(leader).report()).snapshotIndex).toBeGreaterThan(0);
+    await expect.poll(async () => (await first.cluster.node(leader).report()).snapshotIndex).toBeGreaterThan(0);
     await first.cluster.close();
     // The key-value store would take it for its own.
     const without = startCluster({ dataDir, timing: QUICK, logLevel: "silent" });

@@ -1,22 +1,6 @@
 /** Three nats-servers joined by routes, each of which can be killed and started again where it was; and who is connected to which. */
-import { createServer } from "node:net";
 import { type NatsServer, openAccounts, startNatsServer } from "../../src/lab/broker/nats-server.ts";
-
-async function freePorts(count: number): Promise<number[]> {
-  const held = await Promise.all(
-    Array.from({ length: count }, async () => {
-      const server = createServer();
-      await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
-      return server;
-    }),
-  );
-  const ports = held.map((server) => {
-    const address = server.address();
-    return typeof address === "object" && address !== null ? address.port : 0;
-  });
-  await Promise.all(held.map((server) => new Promise((resolve) => server.close(resolve))));
-  return ports;
-}
+import { freePort } from "../support/free-port.ts";
 
 class RoutedServer {
   readonly url: string;
@@ -83,7 +67,7 @@ export class ServerCluster {
   }
 
   static async start(executable: string, size: number, accounts = openAccounts()): Promise<ServerCluster> {
-    const ports = await freePorts(3 * size);
+    const ports = await Promise.all(Array.from({ length: 3 * size }, freePort));
     const at = (i: number): number => ports[i] ?? 0;
     const routes = Array.from({ length: size }, (_, i) => `"nats://127.0.0.1:${at(i)}"`).join(", ");
     const servers = Array.from({ length: size }, (_, i) => {

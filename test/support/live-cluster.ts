@@ -12,6 +12,7 @@ import { onTestFinished } from "vitest";
 import type { Cluster } from "../../src/lab/cluster/cluster.ts";
 import type { NodeWorkerOptions } from "../../src/lib/node/worker/node-worker.ts";
 import type { Timing } from "../../src/lib/raft/core/types.ts";
+import { freePort } from "./free-port.ts";
 
 export const QUICK: Timing = {
   electionTimeoutMinMs: 150,
@@ -74,14 +75,8 @@ export async function silentServer(): Promise<string> {
   return `nats://127.0.0.1:${port}`;
 }
 
-/** Returns a loopback address without a listener. The port was free a moment ago. */
-export async function nobodysAddress(): Promise<string> {
-  const server = createServer();
-  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
-  const { port } = server.address() as AddressInfo;
-  await new Promise((resolve) => server.close(resolve));
-  return `nats://127.0.0.1:${port}`;
-}
+/** Returns a loopback address without a listener. */
+export const nobodysAddress = async (): Promise<string> => `nats://127.0.0.1:${await freePort()}`;
 
 /** Returns default options for a node worker. */
 export const workerOptions = (folder: string, given: Partial<NodeWorkerOptions> = {}): NodeWorkerOptions => ({

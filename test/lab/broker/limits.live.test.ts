@@ -112,7 +112,7 @@ describe("a silent client", () => {
   });
 
   test("stays connected if it answers the pings", async () => {
-    const broker = await start({ pingIntervalMs: 20, pingsOutMax: 1 });
+    const broker = await start({ pingIntervalMs: 500, pingsOutMax: 1 });
     const client = await RawClient.connect(broker.port);
     client.send(CONNECT);
     for (let answered = 0; answered < 5; answered++) {

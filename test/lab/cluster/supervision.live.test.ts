@@ -132,11 +132,11 @@ test("when a hung worker is crashed, nodeStopped is emitted before its pending c
 });
 
 test("a hung worker is reported, and reported again when it answers", async () => {
-  const sabotage = new Sabotage({ hungAfterMs: 400 });
+  const sabotage = new Sabotage({ hungAfterMs: 1_500 });
   const cluster = await sabotage.cluster;
-  const { leader } = await sabotage.harmLeader("pause 1500");
+  const { leader } = await sabotage.harmLeader("pause 4500");
   const { silentMs } = await sabotage.event(of("nodeHung", leader));
-  expect(silentMs).toBeGreaterThanOrEqual(400);
+  expect(silentMs).toBeGreaterThanOrEqual(1_500);
   expect(cluster.hungNodes).toEqual([leader]);
   const { hungMs } = await sabotage.event(of("nodeAnswers", leader));
   expect(hungMs).toBeGreaterThan(silentMs);

@@ -90,7 +90,9 @@ test("a fault lasts as long as requested, 60 s by default, and emits events when
   await cluster.link("n1", "n2").drop(0.1);
   await cluster.inject({ type: "jump", node: "n1", ms: 5 }, { forMs: null });
   await cluster.node("n2").slow({ busyMs: 1, everyMs: 50 }, { forMs: 100 });
-  const [usual, endless, short] = cluster.faults;
+  const [usual, endless] = cluster.faults;
+  // The short fault may have ended already.
+  const short = events.findLast((one) => one.type === "faultBegan")?.active;
   expect(usual).toMatchObject({ id: 1, endsAtMs: (usual?.beganAtMs ?? 0) + 60_000 });
   expect(endless).toMatchObject({ id: 2, endsAtMs: null });
   expect(await event(ended("slowLoop"))).toEqual({

@@ -70,7 +70,7 @@ const codeOf = (promise: Promise<unknown>): Promise<unknown> =>
 
 test("requests are answered while the client listener is open, and fail with NO_LEADER after it closes", async () => {
   const { clientListener, clients, link, asked } = await node("n1");
-  const admin = await client(300);
+  const admin = await client();
   expect(await admin.list()).toEqual(REPORT);
   await admin.remove("n3");
   await admin.lead("n2");
@@ -79,8 +79,9 @@ test("requests are answered while the client listener is open, and fail with NO_
   clientListener.close();
   await link.flush();
   expect(clients.journal).toEqual(["open", "shut"]);
-  expect(await codeOf(admin.list())).toBe("NO_LEADER");
-  expect(await codeOf(admin.remove("n3"))).toBe("NO_LEADER");
+  const impatient = await client(300);
+  expect(await codeOf(impatient.list())).toBe("NO_LEADER");
+  expect(await codeOf(impatient.remove("n3"))).toBe("NO_LEADER");
 });
 
 test("the current leader answers even if a hung leader and a former leader also listen", async () => {

@@ -1,7 +1,7 @@
 /** Harm is done to the leader of a real cluster; the record names it, from measurements alone. */
 import { expect, test } from "vitest";
 import type { ClusterEvent } from "../../../../../src/lab/cluster/events.ts";
-import { STEADY } from "../../../../support/live-cluster.ts";
+import { STEADY, settledLeader } from "../../../../support/live-cluster.ts";
 import { leaderOf, Sabotage } from "./saboteur.ts";
 
 test("the first election has the cause firstElection, and blames no node", async () => {
@@ -29,6 +29,7 @@ test.each([
 test("a crash, a hand-over, a removal and a stop are told apart", async () => {
   const sabotage = new Sabotage({ size: 5, timing: STEADY });
   const cluster = await sabotage.cluster;
+  await settledLeader(cluster);
   const first = await leaderOf(cluster);
   await cluster.node(first.leader).crash();
   expect(await sabotage.why(first.term)).toMatchObject({ cause: "crash", blamed: [first.leader] });
@@ -51,6 +52,7 @@ test("a crash, a hand-over, a removal and a stop are told apart", async () => {
 test("a healthy leader is not blamed when the majority crashes", async () => {
   const sabotage = new Sabotage({ timing: STEADY });
   const cluster = await sabotage.cluster;
+  await settledLeader(cluster);
   const { leader, term } = await leaderOf(cluster);
   const others = cluster.nodeIds.filter((id) => id !== leader).sort();
   await Promise.all(others.map((id) => cluster.node(id).crash()));
@@ -73,6 +75,7 @@ test("a node of higher priority is handed leadership, and the record says so", a
 
 test("a leader that spends its election timeout on a client's read is called overloaded", async () => {
   const sabotage = new Sabotage({ timing: STEADY });
+  await settledLeader(await sabotage.cluster);
   const { leader, term } = await leaderOf(await sabotage.cluster);
   await sabotage.read(`${leader} overload 4500`);
   const why = await sabotage.why(term);

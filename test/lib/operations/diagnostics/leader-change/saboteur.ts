@@ -6,10 +6,9 @@ import type { ClusterEvent } from "../../../../../src/lab/cluster/events.ts";
 import { connectClient } from "../../../../../src/lib/client/session/connect.ts";
 import type { CommandClient } from "../../../../../src/lib/client/session/session-client.ts";
 import type { Why } from "../../../../../src/lib/operations/diagnostics/leader-change/explain.ts";
+import { POLL } from "../../../../support/poll.ts";
 
 export const TIMING = { electionTimeoutMinMs: 300, electionTimeoutMaxMs: 600, heartbeatMs: 60 };
-
-const WAIT_MS = 15_000;
 
 type Is<E extends ClusterEvent> = (event: ClusterEvent) => event is E;
 
@@ -120,7 +119,7 @@ export class Sabotage {
       const timer = setTimeout(() => {
         this.#checks.delete(check);
         reject(new Error(`not seen: ${JSON.stringify(this.events, null, 1)}`));
-      }, WAIT_MS);
+      }, POLL.timeout);
       this.#checks.add(check);
       check();
     });
