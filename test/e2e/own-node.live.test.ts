@@ -70,7 +70,6 @@ describe.each(["same", "worker"] as const)("three nodes, thread: %s", (thread) =
   test("form a cluster by themselves, elect a leader, and serve commands and reads through any of them", async () => {
     const { start } = await bench();
     const nodes = await Promise.all(["n1", "n2", "n3"].map((id) => start(id, { thread, timing: STEADY })));
-    const { id: leader } = await leaseHolder(nodes);
     await Promise.all(nodes.map(leaderOf));
     const reports = await Promise.all(nodes.map((node) => node.report()));
     expect(new Set(reports.map(({ clusterId }) => clusterId)).size).toBe(1);
@@ -79,14 +78,14 @@ describe.each(["same", "worker"] as const)("three nodes, thread: %s", (thread) =
     if (first === undefined || second === undefined) throw new Error("three were started");
     await kvOf(first).put("key", bytes("value"));
     expect((await kvOf(second).get("key"))?.value).toEqual(bytes("value"));
-    const leading = nodes.find(({ id }) => id === leader);
-    const token = await leading?.lead(({ fencingToken, signal }) => {
+    const leading = await leaseHolder(nodes);
+    const token = await leading.lead(({ fencingToken, signal }) => {
       expect(signal.aborted).toBe(false);
       expect(leading.isLeader()).toBe(true);
       return fencingToken;
     });
-    expect(token).toBe(leading?.term);
-    expect(nodes.filter((node) => node.isLeader()).map(({ id }) => id)).toEqual([leader]);
+    expect(token).toBe(leading.term);
+    expect(nodes.filter((node) => node.isLeader()).map(({ id }) => id)).toEqual([leading.id]);
   });
 
   test("a closed leader stops serving, and restarts from its folder without a size and with its data", async () => {
