@@ -12,7 +12,7 @@ const CALM_MS_MAX = 60_000;
 /** How often dead processes are replaced, and the recovery is checked. */
 export const TEND_MS = 250;
 
-export type Problem = readonly [checker: string, what: string];
+export type RecoveryProblem = readonly [checker: string, what: string];
 
 export abstract class ClientRun {
   readonly checkers: Checkers;
@@ -66,7 +66,7 @@ export abstract class ClientRun {
   }
 
   /** Lets time pass until `problemNow` returns null. Returns the problem that has not gone away in time. */
-  protected async recover(problemNow: () => Problem | null): Promise<Problem | null> {
+  protected async recover(problemNow: () => RecoveryProblem | null): Promise<RecoveryProblem | null> {
     for (; ; this.#recoveryMs += TEND_MS) {
       const problem = problemNow();
       if (problem === null || this.#recoveryMs >= CALM_MS_MAX) return problem;

@@ -5,7 +5,7 @@
 import { graftOver } from "../../../lib/client/graft.ts";
 import { SCHEDULES_PREFIX, scheduleStateOf } from "../../../lib/client/jobs/schedule-state.ts";
 import { checkNoTickMissing, checkTicksRunOnce, JobOwners, type TickCompletion } from "../../checkers/jobs.ts";
-import { ClientRun, type Problem, TEND_MS } from "../client-run.ts";
+import { ClientRun, type RecoveryProblem, TEND_MS } from "../client-run.ts";
 import { JOBS_PROFILE } from "../faults/profiles.ts";
 import type { Faults } from "../faults.ts";
 import { Host } from "../host.ts";
@@ -70,7 +70,7 @@ export class JobsRun extends ClientRun {
   }
 
   /** Ends the deployment, and returns what has not recovered in time. */
-  #recover(): Promise<Problem | null> {
+  #recover(): Promise<RecoveryProblem | null> {
     const { shards, owners, ttlMs } = this.#workload;
     const calmWallMs = this.#observer.clock.wallMs();
     this.#workload.isCalm = true;

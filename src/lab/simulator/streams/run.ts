@@ -2,7 +2,7 @@
  * Simulates clients that receive changes and grants while pushes are lost, repeated and late, and while leaders change. After the faults
  * the writes stop, and every client must get the last change and all that it waits for.
  */
-import { ClientRun, type Problem, TEND_MS } from "../client-run.ts";
+import { ClientRun, type RecoveryProblem, TEND_MS } from "../client-run.ts";
 import { STREAMS_PROFILE } from "../faults/profiles.ts";
 import type { Faults } from "../faults.ts";
 import type { SimulationOptions } from "../verdict.ts";
@@ -40,7 +40,7 @@ export class StreamsRun extends ClientRun {
     await this.passFaults();
     environment.conditions.end(badLine);
     this.#workload.isCalm = true;
-    const problem = await this.recover((): Problem | null => {
+    const problem = await this.recover((): RecoveryProblem | null => {
       const [unfinished] = [writer, ...receivers].flatMap((client) => client.unfinished);
       return unfinished === undefined ? null : ["liveness", unfinished];
     });
