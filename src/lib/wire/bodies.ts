@@ -132,7 +132,7 @@ const voteResponse = (wire: Wire<"voteResponse">): VoteResponse => ({
 });
 
 /** An empty string stands for an absent field. */
-function heartbeatOf(round: number, commitIndex: Index, successor: NodeId, connection: string): Heartbeat {
+export function heartbeatOf(round: number, commitIndex: Index, successor: NodeId, connection: string): Heartbeat {
   return {
     type: "heartbeat",
     round,

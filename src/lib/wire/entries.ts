@@ -5,44 +5,77 @@
  * The entries of one message have consecutive indexes, and their terms never decrease. Encoding throws otherwise.
  * Decoding also rejects an entry whose term is above the leader's.
  *
- * The entries are written straight into their frame, because protobufjs would move each command once more for every
- * message around it.
+ * The bytes of `AppendEntries.entries` (raft.proto) are written here without protobufjs, which avoids an object for
+ * each entry. The same run of entries goes to every follower, so it is encoded once and cached.
  */
 import type { Entry } from "../raft/core/entry.ts";
-import type { AppendEntries } from "../raft/core/message.ts";
 import type { LogPosition, Term } from "../raft/core/types.ts";
-import { copyCommands } from "../raft/driver/apply/entry-pages.ts";
 import type { DecodeProblem } from "../raft/ports/codec.ts";
 import { configurationFrom, wireConfiguration } from "./configurations.ts";
 import { checkedCount, isCount } from "./counts.ts";
 import { bytesFrom } from "./protobuf.ts";
-import { AppendEntries as AppendEntriesSchema, Configuration, type WireEntry } from "./schema.ts";
+import { Configuration, type WireEntry } from "./schema.ts";
 import { ENTRIES_MAX } from "./shapes.ts";
 
 /** A tag is the field number * 8 + the wire type. */
-const APPEND_ENTRIES_TAG = 0x102;
 const ENTRIES_TAG = 0x22;
 const TERM_TAG = 0x08;
 const NO_OP_TAG = 0x12;
 const COMMAND_TAG = 0x1a;
 const CONFIGURATION_TAG = 0x22;
 
-/** Returns a frame of `start`, which holds an envelope without a body, and the field `Envelope.appendEntries`. */
-export function withAppendEntries(start: Uint8Array, { prev, entries, commitIndex }: AppendEntries): Uint8Array {
-  checkOrder(prev, entries);
-  const counts = AppendEntriesSchema.encode({
-    prevIndex: checkedCount(prev.index, "prev.index"),
-    prevTerm: checkedCount(prev.term, "prev.term"),
-    commitIndex: checkedCount(commitIndex, "commitIndex"),
-  }).finish(true);
-  const length = entries.reduce((sum, entry) => sum + fieldBytes(ENTRIES_TAG, lengthOf(entry)), counts.length);
-  const frame = Buffer.allocUnsafe(start.length + fieldBytes(APPEND_ENTRIES_TAG, length));
-  frame.set(start);
-  let at = writeTagged(frame, start.length, APPEND_ENTRIES_TAG, length);
-  frame.set(counts, at);
-  at += counts.length;
-  for (const entry of entries) at = writeEntry(frame, at, entry);
-  return frame;
+/** The tag and length of the entry, the tag and value of its term, and the tag and length of its content. */
+const OVERHEAD_BYTES_MAX = 6 + 9 + 6;
+
+/** How many runs are cached for the other followers. A run is one batch, and takes a few hundred KiB at most. */
+const RUNS = 8;
+
+interface Run {
+  readonly entries: readonly Entry[];
+  readonly bytes: Uint8Array;
+}
+
+/** Caches the most recently encoded runs of entries. Entries are immutable, so the cache compares them by identity. */
+export class EntryRuns {
+  readonly #runs: (Run | undefined)[] = new Array<Run | undefined>(RUNS).fill(undefined);
+  #next = 0;
+
+  /** Returns the encoded entries. The caller must not modify the result, which is valid until the next call. */
+  bytesOf(entries: readonly Entry[]): Uint8Array {
+    for (const run of this.#runs) if (run !== undefined && sameEntries(run.entries, entries)) return run.bytes;
+    // The buffer of the oldest run is reused, because large allocations set off full garbage collections.
+    const spare = this.#runs[this.#next]?.bytes.buffer;
+    this.#runs[this.#next] = undefined;
+    const bytes = encodeEntries(entries, spare);
+    this.#runs[this.#next] = { entries, bytes };
+    this.#next = (this.#next + 1) % RUNS;
+    return bytes;
+  }
+}
+
+function sameEntries(a: readonly Entry[], b: readonly Entry[]): boolean {
+  if (a.length !== b.length) return false;
+  for (let place = 0; place < a.length; place += 1) if (a[place] !== b[place]) return false;
+  return true;
+}
+
+/** Writes into `spare` if that is large enough. */
+export function encodeEntries(entries: readonly Entry[], spare?: ArrayBufferLike): Uint8Array {
+  if (entries.length > ENTRIES_MAX) throw new RangeError(`${entries.length} entries: at most ${ENTRIES_MAX}`);
+  const contents = entries.map(contentOf);
+  let capacity = 0;
+  for (const content of contents) capacity += OVERHEAD_BYTES_MAX + content.length;
+  const bytes = spare !== undefined && spare.byteLength >= capacity ? new Uint8Array(spare) : new Uint8Array(capacity);
+  let at = 0;
+  let previous: Entry | null = null;
+  let place = 0;
+  for (const entry of entries) {
+    checkOrder(previous, entry);
+    at = writeEntry(bytes, at, entry, contents[place] ?? NOTHING);
+    previous = entry;
+    place += 1;
+  }
+  return bytes.subarray(0, at);
 }
 
 const NOTHING = new Uint8Array();
@@ -53,16 +86,12 @@ function contentOf(entry: Entry): Uint8Array {
   return Configuration.encode(wireConfiguration(entry.configuration)).finish();
 }
 
-function checkOrder(prev: LogPosition, entries: readonly Entry[]): void {
-  if (entries.length > ENTRIES_MAX) throw new RangeError(`${entries.length} entries: at most ${ENTRIES_MAX}`);
-  let previous = { index: prev.index, term: 0 };
-  for (const entry of entries) {
-    checkedCount(entry.index, "entry.index");
-    checkedCount(entry.term, "entry.term");
-    if (entry.index !== previous.index + 1) throw new TypeError(`entry ${entry.index} follows entry ${previous.index}`);
-    if (entry.term < previous.term) throw new TypeError(`the term falls from ${previous.term} to ${entry.term}`);
-    previous = entry;
-  }
+function checkOrder(previous: Entry | null, entry: Entry): void {
+  checkedCount(entry.index, "entry.index");
+  checkedCount(entry.term, "entry.term");
+  if (previous === null) return;
+  if (entry.index !== previous.index + 1) throw new TypeError(`entry ${entry.index} follows entry ${previous.index}`);
+  if (entry.term < previous.term) throw new TypeError(`the term falls from ${previous.term} to ${entry.term}`);
 }
 
 function tagOf({ type }: Entry): number {
@@ -70,23 +99,17 @@ function tagOf({ type }: Entry): number {
   return type === "noOp" ? NO_OP_TAG : CONFIGURATION_TAG;
 }
 
-const lengthOf = (entry: Entry): number =>
-  varintBytes(TERM_TAG) + varintBytes(entry.term) + fieldBytes(tagOf(entry), contentOf(entry).length);
-
-const fieldBytes = (tag: number, length: number): number => varintBytes(tag) + varintBytes(length) + length;
-
-function writeEntry(bytes: Uint8Array, start: number, entry: Entry): number {
-  const content = contentOf(entry);
-  let at = writeTagged(bytes, start, ENTRIES_TAG, lengthOf(entry));
-  at = writeTagged(bytes, at, TERM_TAG, entry.term);
-  at = writeTagged(bytes, at, tagOf(entry), content.length);
-  bytes.set(content, at);
-  return at + content.length;
+function writeEntry(bytes: Uint8Array, start: number, entry: Entry, content: Uint8Array): number {
+  const length = 1 + varintBytes(entry.term) + 1 + varintBytes(content.length) + content.length;
+  bytes[start] = ENTRIES_TAG;
+  let position = writeVarint(bytes, start + 1, length);
+  bytes[position] = TERM_TAG;
+  position = writeVarint(bytes, position + 1, entry.term);
+  bytes[position] = tagOf(entry);
+  position = writeVarint(bytes, position + 1, content.length);
+  bytes.set(content, position);
+  return position + content.length;
 }
-
-/** Writes a tag and a number or a length, and returns the offset after them. */
-const writeTagged = (bytes: Uint8Array, at: number, tag: number, value: number): number =>
-  writeVarint(bytes, writeVarint(bytes, at, tag), value);
 
 function varintBytes(value: number): number {
   let bytes = 1;
@@ -95,7 +118,7 @@ function varintBytes(value: number): number {
 }
 
 /** Writes a count as a varint, and returns the offset after it. */
-function writeVarint(bytes: Uint8Array, start: number, value: number): number {
+export function writeVarint(bytes: Uint8Array, start: number, value: number): number {
   let position = start;
   let rest = value;
   for (; rest >= 0x80; rest = Math.floor(rest / 0x80)) {
@@ -106,31 +129,43 @@ function writeVarint(bytes: Uint8Array, start: number, value: number): number {
   return position + 1;
 }
 
-/** Returns the entries that follow `prev`, with copies of their commands. `leaderTerm` is the term of the envelope. */
+/** Returns the encoded size of a varint field with its tag. The size is 0 for the value 0, which proto3 omits. */
+export const countBytes = (value: number): number => (value === 0 ? 0 : 1 + varintBytes(value));
+
+/** Writes a varint field unless its value is 0, and returns the offset after it. */
+export function writeCount(bytes: Uint8Array, at: number, tag: number, value: number): number {
+  if (value === 0) return at;
+  bytes[at] = tag;
+  return writeVarint(bytes, at + 1, value);
+}
+
+/**
+ * Returns the entries that follow `prev`. `leaderTerm` is the term of the envelope. Commands are views of the decoded
+ * bytes.
+ */
 export function entriesFrom(
   wire: readonly WireEntry[],
   prev: LogPosition,
   leaderTerm: Term,
 ): readonly Entry[] | DecodeProblem {
   if (wire.length > ENTRIES_MAX || !isCount(prev.index + wire.length) || prev.term > leaderTerm) return "outOfRange";
-  const commands = copyCommands(wire.map(({ command }) => bytesFrom(command)));
   const entries: Entry[] = [];
   let term = Math.max(prev.term, 1);
   for (const one of wire) {
     const own = one.term ?? 0;
     if (!isCount(own) || own < term || own > leaderTerm) return "outOfRange";
     term = own;
-    const entry = entryFrom(one, prev.index + entries.length + 1, term, commands[entries.length] ?? NOTHING);
+    const entry = entryFrom(one, prev.index + entries.length + 1, term);
     if (typeof entry === "string") return entry;
     entries.push(entry);
   }
   return entries;
 }
 
-function entryFrom(wire: WireEntry, index: number, term: Term, command: Uint8Array): Entry | DecodeProblem {
+function entryFrom(wire: WireEntry, index: number, term: Term): Entry | DecodeProblem {
   switch (wire.kind) {
     case "command":
-      return { type: "command", index, term, command };
+      return { type: "command", index, term, command: bytesFrom(wire.command) };
     case "noOp":
       return { type: "noOp", index, term };
     case "configuration": {

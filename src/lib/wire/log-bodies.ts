@@ -136,7 +136,7 @@ function installSnapshot(wire: Wire<"installSnapshot">, term: Term): InstallSnap
   if (data.length === 0 && totalBytes > 0) return "outOfRange";
   const configuration = configurationFrom(wire?.configuration);
   if (typeof configuration === "string") return configuration;
-  return { type: "installSnapshot", last, configuration, totalBytes, offset, data: new Uint8Array(data) };
+  return { type: "installSnapshot", last, configuration, totalBytes, offset, data };
 }
 
 function snapshotAck(wire: Wire<"snapshotAck">): SnapshotAck | null {

@@ -84,7 +84,7 @@ describe("encode", () => {
     );
   });
 
-  test("encodes different entries at the same indexes, one after another", () => {
+  test("does not reuse cached bytes for different entries at the same indexes", () => {
     const before = [command(6, 3, [1]), command(7, 3, [2])];
     const after = [command(6, 3, [1]), command(7, 3, [9])];
     const prev = { index: 5, term: 2 };

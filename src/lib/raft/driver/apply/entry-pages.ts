@@ -36,16 +36,12 @@ export function allocateEntry(bytes: number): Uint8Array {
   return new Uint8Array(smallPage, smallPageUsed - bytes, bytes);
 }
 
-/** Copies the commands of a frame. A frame of small ones is a page by itself, because the log may not take them. */
-export function copyCommands(commands: readonly Uint8Array[]): Uint8Array[] {
-  const bytes = commands.reduce((sum, { length }) => sum + length, 0);
-  const page = bytes > commands.length * SMALL_ENTRY_BYTES_MAX ? allocateLarge(bytes) : new Uint8Array(bytes);
-  let end = 0;
-  return commands.map((command) => {
-    page.set(command, end);
-    end += command.length;
-    return page.subarray(end - command.length, end);
-  });
+/** Copies the entries of a frame, of which the first has `firstBytes`. A frame of small entries is a page by itself. */
+export function copyEntries(entries: Uint8Array, firstBytes: number): Uint8Array {
+  if (firstBytes <= SMALL_ENTRY_BYTES_MAX) return new Uint8Array(entries);
+  const copy = allocateLarge(entries.length);
+  copy.set(entries);
+  return copy;
 }
 
 function allocateLarge(bytes: number): Uint8Array {
