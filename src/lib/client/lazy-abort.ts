@@ -47,30 +47,3 @@ export class LazyAbort {
     };
   }
 }
-
-const SIGNAL_OF = Symbol("signalOf");
-
-/**
- * Returns a function that adds the signals of `names` to an object, each to be created when it is first read. They can be spread and
- * assigned like plain properties. All objects share the accessors, because V8 keeps an object that has accessors of its own until the
- * next full garbage collection.
- */
-export function lazySignals<Name extends string>(
-  names: readonly Name[],
-): <T extends object>(object: T, sources: Record<Name, LazyAbort>) => T & Record<Name, AbortSignal> {
-  const accessorOf = (name: Name): PropertyDescriptor => ({
-    enumerable: true,
-    configurable: true,
-    get(this: { [SIGNAL_OF](name: Name): AbortSignal }): AbortSignal {
-      return this[SIGNAL_OF](name);
-    },
-    set(value: unknown): void {
-      Object.defineProperty(this, name, { value, enumerable: true, configurable: true, writable: true });
-    },
-  });
-  const accessors = Object.fromEntries(names.map((name) => [name, accessorOf(name)]));
-  return <T extends object>(object: T, sources: Record<Name, LazyAbort>) => {
-    Object.defineProperty(object, SIGNAL_OF, { value: (name: Name): AbortSignal => sources[name].signal });
-    return Object.defineProperties(object, accessors) as T & Record<Name, AbortSignal>;
-  };
-}

@@ -11,7 +11,8 @@ import { checkedWhole } from "./arguments.ts";
 import type { ClientClaim } from "./claim.ts";
 import type { ClientContext } from "./context.ts";
 import type { Kv } from "./kv.ts";
-import { LazyAbort, lazySignals } from "./lazy-abort.ts";
+import { LazyAbort } from "./lazy-abort.ts";
+import { lazyProperties } from "./lazy-properties.ts";
 import { onAbort } from "./signals.ts";
 
 /**
@@ -71,7 +72,7 @@ const claims = new WeakMap<Grant, ClientClaim>();
 /** Returns for how long the claim of a grant surely holds, even if this process stops now. */
 export const remainingMsOf = (grant: Grant): number => claims.get(grant)?.remainingMs ?? 0;
 
-const withGrantSignals = lazySignals(["signal", "lost"]);
+const withLazyParts = lazyProperties<Pick<Grant, "kv" | "signal" | "lost">>(["kv", "signal", "lost"]);
 
 /** Work that is not drained yet. */
 interface Job extends RunningJob {
@@ -101,7 +102,11 @@ export class WorkRunner {
       unlinkLost();
       unlinkStop();
     };
-    const grant: Grant = withGrantSignals({ name, fencingToken, kv: this.#fencedKv(claim) }, { signal, lost });
+    let kv: Kv | undefined;
+    const grant: Grant = withLazyParts(
+      { name, fencingToken },
+      { kv: () => (kv ??= this.#fencedKv(claim)), signal: () => signal.signal, lost: () => lost.signal },
+    );
     claims.set(grant, claim);
     const { frame, drained, giveUp } = this.#register(options);
     const run = async (): Promise<T> => {
@@ -142,7 +147,8 @@ export class WorkRunner {
       timer?.cancel();
       timer = clock.at(clock.nowMs() + ms, giveUp);
     };
-    const job = { ...newRunningJob(), drained, limitDrain, giveUp };
+    const { frame, yielded, onYield } = newRunningJob();
+    const job = { frame, yielded, onYield, drained, limitDrain, giveUp };
     this.#jobs.add(job);
     const cancel = onAbort(stop, () => limitDrain(drainMs));
     void drained.then(() => {

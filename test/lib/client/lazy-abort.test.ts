@@ -1,5 +1,6 @@
 import { expect, test, vi } from "vitest";
-import { LazyAbort, lazySignals } from "../../../src/lib/client/lazy-abort.ts";
+import { LazyAbort } from "../../../src/lib/client/lazy-abort.ts";
+import { lazyProperties } from "../../../src/lib/client/lazy-properties.ts";
 
 test("a signal that is first asked for after the abort has the first reason, which is created only then and only once", () => {
   const lazy = new LazyAbort();
@@ -36,7 +37,7 @@ test("an abort is forwarded although nobody has asked for a signal, also if it c
 
 test("a lazy signal of an object can be spread, read through a proxy or a prototype, and assigned", () => {
   const lost = new LazyAbort();
-  const grant = lazySignals(["lost"])({ name: "job" }, { lost });
+  const grant = lazyProperties(["lost"])({ name: "job" }, { lost: () => lost.signal });
   expect(Reflect.ownKeys({ ...grant })).toEqual(["name", "lost"]);
   for (const view of [{ ...grant }, new Proxy(grant, {}), Object.create(grant)]) expect(view.lost).toBe(lost.signal);
   const other = AbortSignal.abort();
