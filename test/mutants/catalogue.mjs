@@ -15,7 +15,10 @@ const readText = (path) => readFileSync(path, "utf8").replaceAll("\r\n", "\n");
 /** A catcher says what must catch a mutant. `target` is its text in the catalogue, and `file` is the file that it needs. */
 function parseCatcher(kind, target) {
   if (kind === "scenario") return { kind, target, file: `test/scenarios/${target}` };
-  if (kind !== "unit") return /^\d+$/.test(target) ? { kind, target, seed: Number(target) } : null;
+  if (kind !== "unit") {
+    const [, seed, profile] = (kind === "seeds" ? /^(\d+)(?: ([a-z]+))?$/ : /^(\d+)$/).exec(target) ?? [];
+    return seed === undefined ? null : { kind, target, seed: Number(seed), profile };
+  }
   const [, file, title] = /^(\S+) > (.+)$/.exec(target) ?? [];
   return file === undefined ? null : { kind, target, file, titles: [title] };
 }
@@ -96,7 +99,7 @@ export const misfits = (mutants) =>
 /** Replaces the known seed of a mutant's `seeds` or `chaos` line in its catalogue file. */
 export function writeSeed({ name, area }, kind, seed) {
   const path = join(FOLDER, `${area}.txt`);
-  const line = new RegExp(`^(\\[${name}\\] .*\\n(?:.+\\n)*?${kind}: )\\d+$`, "m");
+  const line = new RegExp(`^(\\[${name}\\] .*\\n(?:.+\\n)*?${kind}: )\\d+`, "m");
   writeFileSync(
     path,
     readText(path).replace(line, (_, start) => `${start}${seed}`),

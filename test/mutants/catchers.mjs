@@ -49,7 +49,9 @@ export class Catchers {
       if (catcher.kind === "unit") return await this.#runUnitTest(mutant, catcher);
       if (catcher.kind === "scenario") return await this.#runScenario(mutant, catcher);
       const ranges = this.#seedRanges(catcher, search);
-      return await (catcher.kind === "seeds" ? this.#runSeeds(mutant, ranges) : this.#runChaos(mutant, ranges));
+      return await (catcher.kind === "seeds"
+        ? this.#runSeeds(mutant, ranges, catcher.profile)
+        : this.#runChaos(mutant, ranges));
     } catch (error) {
       return { outcome: "invalid", detail: error.message };
     }
@@ -104,8 +106,8 @@ export class Catchers {
     return problem === null ? { outcome: "passed", detail: "" } : failure(problem);
   }
 
-  async #runSeeds(mutant, ranges) {
-    const args = [await this.simulator(mutant), "seeds", JSON.stringify(ranges), this.#options.faults ?? ""];
+  async #runSeeds(mutant, ranges, profile = "") {
+    const args = [await this.simulator(mutant), "seeds", JSON.stringify(ranges), this.#options.faults ?? profile];
     const { problem, ...fields } = lastJsonLine(await runNode(args, { timeoutMs: null }));
     return problem === null
       ? { outcome: "passed", detail: `${fields.seeds} seeds`, ...fields }

@@ -66,7 +66,7 @@ export function parseOptions(args) {
   const writeSeeds = values["write-seeds"] || values["write-docs"];
   if (writeSeeds && values.faults !== undefined)
     throw new UsageError(
-      "--write-seeds cannot be combined with --faults, because the known seeds run without a profile.",
+      "--write-seeds cannot be combined with --faults, because the known seeds run under the profiles of the catalogue.",
     );
   return {
     ...values,

@@ -47,7 +47,7 @@ function baselineRunner(catchers, mutants) {
   const results = new Map();
   const all = mutants.flatMap((mutant) => mutant.catchers);
   return (catcher) => {
-    const key = `${catcher.kind} ${catcher.file ?? catcher.seed}`;
+    const key = `${catcher.kind} ${catcher.file ?? catcher.seed} ${catcher.profile}`;
     const titles = all.filter(({ file }) => file === catcher.file).flatMap((other) => other.titles ?? []);
     if (!results.has(key)) results.set(key, catchers.run(UNCHANGED, { ...catcher, titles }, { search: false }));
     return results.get(key);
@@ -102,11 +102,14 @@ async function runInFolder(folder, mutants, options) {
   });
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => process.exit(130));
   const catchers = new Catchers(folder, options);
-  if (options.faults !== undefined) {
+  const named = [options.faults, ...mutants.flatMap((mutant) => mutant.catchers.map(({ profile }) => profile))].filter(
+    Boolean,
+  );
+  if (named.length > 0) {
     const { profiles } = lastJsonLine(
       await runNode([await catchers.simulator(UNCHANGED), "profiles"], { timeoutMs: null }),
     );
-    requireOneOf("faults", options.faults, profiles);
+    for (const profile of named) requireOneOf("faults", profile, profiles);
   }
   return options.model ? searchModel(mutants, catchers, options) : runCatchers(mutants, catchers, options);
 }
