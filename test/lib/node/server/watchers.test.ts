@@ -8,7 +8,11 @@ import type { Cursor, Decoded, StoreResult } from "../../../../src/lib/wire/stor
 function rig() {
   const state = new StoreState();
   state.applyLeaderCommand({ elapsedMs: 0, expiredLeases: [], history: 7 }, 1);
-  const watchers = new Watchers(state, { messageBytesMax: () => 1_000_000, placesTaken: () => 0, requestPoll: () => {} });
+  const watchers = new Watchers(state, {
+    messageBytesMax: () => 1_000_000,
+    placesTaken: () => 0,
+    requestPoll: () => {},
+  });
   const turns: (() => void)[] = [];
   const results: StoreResult[] = [];
   const reply = {

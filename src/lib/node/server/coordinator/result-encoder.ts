@@ -22,4 +22,8 @@ const isSameResult = (a: WatchResult, b: WatchResult): boolean =>
 
 /** Values are the history's own arrays, so their bytes need no comparison. */
 const isSameChange = (a: Change, b: Change | undefined): boolean =>
-  a.revision === b?.revision && a.key === b?.key && a.position === b?.position && a.kind === b?.kind && a.value === b?.value;
+  a.revision === b?.revision &&
+  a.key === b?.key &&
+  a.position === b?.position &&
+  a.kind === b?.kind &&
+  a.value === b?.value;
