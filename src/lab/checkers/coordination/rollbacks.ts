@@ -7,10 +7,11 @@
  *
  * The outcome of an increment or a deletion that overlaps the lost time may be lost with it.
  *
- * A batch that a watcher asked for before the restore may hold lost changes. It is dropped if a reset follows. If
- * changes follow instead, the cluster has accepted the batch's cursor, so the batch is checked like any other.
+ * A batch that a watcher asked for before the restore may hold lost changes, and so may the pushes behind it. They are
+ * dropped if a reset follows. If a change of the surviving history follows instead, the cluster has accepted their cursor,
+ * so they are checked like any other batch.
  */
-import { type CoordinationEvent, groupedBy, type RolledBack, type SeenBatch } from "./events.ts";
+import { type CoordinationEvent, groupedBy, type RolledBack, type SeenBatch, type SeenChange } from "./events.ts";
 import { isWatchBatch } from "./watches.ts";
 
 type Overlaps = (fromMs: number, untilMs: number) => boolean;
@@ -22,7 +23,8 @@ export function withoutLostEvents(events: readonly CoordinationEvent[]): readonl
   const overlaps: Overlaps = (fromMs, untilMs) => rollbacks.some((one) => fromMs <= one.atMs && untilMs >= one.fromMs);
   const claims = lostClaims(events, overlaps);
   const watches = groupedBy(events.filter(isWatchBatch), ({ watcher }) => watcher);
-  const batches = new Set([...watches.values()].flatMap((own) => lostBatches(own, overlaps)));
+  const holdsSurvivor = survivorCheck(events);
+  const batches = new Set([...watches.values()].flatMap((own) => lostBatches(own, overlaps, holdsSurvivor)));
   return events.filter((event) => {
     if (isWatchBatch(event)) return !batches.has(event);
     if (event.type === "granted" || event.type === "fenced-write" || event.type === "once")
@@ -43,14 +45,28 @@ function lostClaims(events: readonly CoordinationEvent[], overlaps: Overlaps): S
   return new Set(requests.filter(({ claim, atMs }) => overlaps(atMs, untilMs(claim))).map(({ claim }) => claim));
 }
 
-/** `batches` belong to one watcher, which asks for each of them after it has received the one before. */
-function lostBatches(batches: readonly SeenBatch[], overlaps: Overlaps): SeenBatch[] {
+/** Returns a function that says whether a batch holds a change that the surviving history had by then. */
+function survivorCheck(events: readonly CoordinationEvent[]): (batch: SeenBatch) => boolean {
+  const nameOf = ({ key, revision, value }: SeenChange): string => JSON.stringify([key, revision, value]);
+  const writtenAtMs = new Map<string, number>();
+  for (const event of events)
+    if (event.type === "written") for (const change of event.changes) writtenAtMs.set(nameOf(change), event.atMs);
+  return ({ changes, atMs }) => changes.some((change) => (writtenAtMs.get(nameOf(change)) ?? Infinity) <= atMs);
+}
+
+/** `batches` belong to one watcher. */
+function lostBatches(
+  batches: readonly SeenBatch[],
+  overlaps: Overlaps,
+  holdsSurvivor: (batch: SeenBatch) => boolean,
+): SeenBatch[] {
   const lost: SeenBatch[] = [];
   let inDoubt: SeenBatch[] = [];
   let askedMs = Number.NEGATIVE_INFINITY;
   for (const batch of batches) {
     if (batch.type === "reset") lost.push(...inDoubt.splice(0));
-    inDoubt = overlaps(askedMs, batch.atMs) ? [...inDoubt, batch] : [];
+    const mayBeLatePush = inDoubt.length > 0 && !holdsSurvivor(batch);
+    inDoubt = mayBeLatePush || overlaps(askedMs, batch.atMs) ? [...inDoubt, batch] : [];
     askedMs = batch.atMs;
   }
   return [...lost, ...inDoubt];

@@ -274,6 +274,9 @@ describe("a rollback from 10 to 20 ms", () => {
     const options = { areAllWritesReported: true };
     expect(broken([start, at(22, reset(3, kept))], options)).toEqual([]);
     expect(broken([start, at(22, batch(kept))], options)).toEqual(["watch"]);
+    const latePush = at(22, batch(put("ab", 4)));
+    expect(broken([start, latePush, at(23, reset(3, kept))], options)).toEqual([]);
+    expect(broken([start, latePush, at(23, batch(kept)), at(24, reset(3, kept))], options)).toEqual(["watch"]);
   });
 });
 
