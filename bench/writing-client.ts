@@ -4,7 +4,7 @@
  */
 
 import { setTimeout as pause } from "node:timers/promises";
-import type { KvClient } from "../src/lib/client/kv-client.ts";
+import type { KvClient } from "../src/lib/client/kv/kv-client.ts";
 import { connectKv } from "../src/lib/client/session/connect.ts";
 import { isGraftError } from "../src/lib/errors.ts";
 import { CLUSTER } from "./program.ts";

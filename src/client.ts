@@ -3,10 +3,12 @@
  * `graft-ts` exports these names too.
  */
 
-export type { TracedCall } from "./lib/client/call-tracer.ts";
+export type { Election, ElectionLeader, ElectionOptions } from "./lib/client/claims/election.ts";
+export type { LockMode, LockOptions } from "./lib/client/claims/lock-arguments.ts";
+export type { HeldLock, LockGrant, LockState, Locks } from "./lib/client/claims/locks.ts";
+export type { OnceOptions } from "./lib/client/claims/once.ts";
+export type { Grant } from "./lib/client/claims/work.ts";
 export { type ConnectOptions, connect } from "./lib/client/connect.ts";
-export type { DeletePrefixOptions } from "./lib/client/delete-prefix.ts";
-export type { Election, ElectionLeader, ElectionOptions } from "./lib/client/election.ts";
 export type { ClientCloseOptions, Graft } from "./lib/client/graft.ts";
 export type { JobOptions } from "./lib/client/jobs/job.ts";
 export type { Schedule, ScheduleOptions } from "./lib/client/jobs/schedule.ts";
@@ -14,9 +16,10 @@ export type { ScheduleRun, ScheduleStatus } from "./lib/client/jobs/schedule-sta
 export type { CatchUp, TickGrant } from "./lib/client/jobs/schedule-turn.ts";
 export type { ShardGrant, ShardOwner, Shards } from "./lib/client/jobs/shards.ts";
 export type { ScheduleTimes } from "./lib/client/jobs/timetable.ts";
-export type { JsonBatch, JsonChange, JsonKv } from "./lib/client/json-kv.ts";
-export type { InvalidEntry, JsonEntry } from "./lib/client/json-value.ts";
-export type { CountOptions, IncrementOptions, Kv } from "./lib/client/kv.ts";
+export type { DeletePrefixOptions } from "./lib/client/kv/delete-prefix.ts";
+export type { JsonBatch, JsonChange, JsonKv } from "./lib/client/kv/json-kv.ts";
+export type { InvalidEntry, JsonEntry } from "./lib/client/kv/json-value.ts";
+export type { CountOptions, IncrementOptions, Kv } from "./lib/client/kv/kv.ts";
 export {
   type CasOutcome,
   type DeleteOptions,
@@ -25,15 +28,19 @@ export {
   type ListOptions,
   type ListPage,
   type Page,
-} from "./lib/client/kv-client.ts";
-export type { KvEntry, StoredEntry } from "./lib/client/kv-entry.ts";
+} from "./lib/client/kv/kv-client.ts";
+export type { KvEntry, StoredEntry } from "./lib/client/kv/kv-entry.ts";
+export type {
+  KvCondition,
+  KvTransaction,
+  KvWrite,
+  PutOptions,
+  TransactOutcome,
+} from "./lib/client/kv/transactions.ts";
 export type { Limits } from "./lib/client/limits.ts";
-export type { LockMode, LockOptions } from "./lib/client/lock-arguments.ts";
-export type { HeldLock, LockGrant, LockState, Locks } from "./lib/client/locks.ts";
 export type { MachineClient } from "./lib/client/machine.ts";
-export type { Mirror, MirrorChange, MirrorEvents, MirrorOptions } from "./lib/client/mirror.ts";
-export type { ClientState, ClientStats, GraftEvents } from "./lib/client/monitor.ts";
-export type { OnceOptions } from "./lib/client/once.ts";
+export type { TracedCall } from "./lib/client/monitor/call-tracer.ts";
+export type { ClientState, ClientStats, GraftEvents } from "./lib/client/monitor/monitor.ts";
 export type { PingOptions } from "./lib/client/ping.ts";
 export type { CallOptions, QueryOptions } from "./lib/client/session/arguments.ts";
 export {
@@ -45,15 +52,8 @@ export {
 } from "./lib/client/session/connect.ts";
 export type { MembersClient } from "./lib/client/session/members-client.ts";
 export type { CommandClient, Outcome } from "./lib/client/session/session-client.ts";
-export type {
-  KvCondition,
-  KvTransaction,
-  KvWrite,
-  PutOptions,
-  TransactOutcome,
-} from "./lib/client/transactions.ts";
-export type { KvChange, WatchBatch, WatchOptions } from "./lib/client/watch.ts";
-export type { Grant } from "./lib/client/work.ts";
+export type { Mirror, MirrorChange, MirrorEvents, MirrorOptions } from "./lib/client/watch/mirror.ts";
+export type { KvChange, WatchBatch, WatchOptions } from "./lib/client/watch/watch.ts";
 export { type ErrorCode, type ErrorValues, GraftError, isGraftError } from "./lib/errors.ts";
 export type { Consistency } from "./lib/raft/ports/client-listener.ts";
 export type { Logger } from "./lib/raft/ports/log.ts";

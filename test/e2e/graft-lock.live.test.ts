@@ -2,9 +2,9 @@
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, type TestContext, test } from "vitest";
 import { signalGroup } from "../../src/cli/commands/lock/watchdog.ts";
+import type { Grant } from "../../src/lib/client/claims/work.ts";
 import { connect } from "../../src/lib/client/connect.ts";
 import type { Graft } from "../../src/lib/client/graft.ts";
-import type { Grant } from "../../src/lib/client/work.ts";
 import { GRAFT, GraftCluster } from "../support/graft-cluster.ts";
 import { isRunning } from "../support/is-running.ts";
 

@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
 import { type Cluster, type ClusterOptions, startCluster } from "../../src/lab/cluster/cluster.ts";
-import type { KvClient } from "../../src/lib/client/kv-client.ts";
+import type { KvClient } from "../../src/lib/client/kv/kv-client.ts";
 import { connectKv } from "../../src/lib/client/session/connect.ts";
 import { isGraftError } from "../../src/lib/errors.ts";
 import { STEADY, settledLeader } from "../support/live-cluster.ts";

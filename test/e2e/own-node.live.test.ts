@@ -6,7 +6,7 @@ import { connect } from "nats";
 import { describe, expect, expectTypeOf, onTestFinished, test } from "vitest";
 import { startBroker } from "../../src/lab/broker/server.ts";
 import { startCluster } from "../../src/lab/cluster/cluster.ts";
-import { KvClient } from "../../src/lib/client/kv-client.ts";
+import { KvClient } from "../../src/lib/client/kv/kv-client.ts";
 import { GraftError } from "../../src/lib/errors.ts";
 import type { GraftNode } from "../../src/lib/node/compat/graft-node.ts";
 import { NodeClient } from "../../src/lib/node/node-client.ts";

@@ -6,7 +6,7 @@
  * their order. A key belongs to one writer.
  */
 
-import type { KvClient } from "../../src/lib/client/kv-client.ts";
+import type { KvClient } from "../../src/lib/client/kv/kv-client.ts";
 import { isGraftError } from "../../src/lib/errors.ts";
 
 interface Known {

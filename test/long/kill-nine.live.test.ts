@@ -9,7 +9,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
-import type { KvClient } from "../../src/lib/client/kv-client.ts";
+import type { KvClient } from "../../src/lib/client/kv/kv-client.ts";
 import { type ClientConnection, connectKv } from "../../src/lib/client/session/connect.ts";
 import { Running } from "../e2e/run-cluster.ts";
 import { random, Writer } from "../e2e/workload.ts";

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { setTimeout as passed } from "node:timers/promises";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { newFormation } from "../../src/lab/cluster/formation.ts";
-import type { KvClient } from "../../src/lib/client/kv-client.ts";
+import type { KvClient } from "../../src/lib/client/kv/kv-client.ts";
 import { connectKv } from "../../src/lib/client/session/connect.ts";
 import { type OpenNode, openNode } from "../../src/lib/node/open-node.ts";
 import { DEFAULT_TIMING } from "../../src/lib/raft/core/types.ts";

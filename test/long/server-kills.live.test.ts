@@ -12,7 +12,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { type Call, KvHistory, type KvOperation, operationText } from "../../src/lab/checkers/history.ts";
 import { linearizabilityViolation } from "../../src/lab/checkers/linearizability.ts";
 import { callKv } from "../../src/lab/scenario/client-call.ts";
-import type { KvClient } from "../../src/lib/client/kv-client.ts";
+import type { KvClient } from "../../src/lib/client/kv/kv-client.ts";
 import { connectKv } from "../../src/lib/client/session/connect.ts";
 import { isGraftError } from "../../src/lib/errors.ts";
 import { REAL_SERVERS } from "../conformance/servers.ts";

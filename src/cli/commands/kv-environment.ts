@@ -1,5 +1,5 @@
 /** What `graft-kv` needs of its process and of the cluster. Tests substitute a fake store. */
-import type { WatchBatch, WatchOptions } from "../../lib/client/watch.ts";
+import type { WatchBatch, WatchOptions } from "../../lib/client/watch/watch.ts";
 import type { NatsSecurity } from "../../lib/node/options.ts";
 import type { InputSource } from "../../lib/platform/input.ts";
 import type { KvConsistency } from "../args/kv-arguments.ts";

@@ -4,7 +4,7 @@
  * The writes are not one transaction. If the cluster fails or the user stops the command, the command says how many
  * keys were written, and running it again completes the import.
  */
-import { hasCode } from "../../lib/client/store-access.ts";
+import { hasCode } from "../../lib/client/calls/store-access.ts";
 import { limitExceeded } from "../../lib/errors.ts";
 import type { Input } from "../../lib/platform/input.ts";
 import { byteStringOf } from "../../lib/store/keys/bytes.ts";

@@ -5,7 +5,7 @@
  */
 import { isUtf8 } from "node:buffer";
 import { printable } from "../../i18n/text-width.ts";
-import type { WatchBatch } from "../../lib/client/watch.ts";
+import type { WatchBatch } from "../../lib/client/watch/watch.ts";
 import type { WatchRequest } from "../args/kv-arguments.ts";
 import type { ExitCode } from "../command.ts";
 import type { CommandRun } from "../define-command.ts";

@@ -1,5 +1,5 @@
 /** Runs the activities of the coordination workload on one live client. Now and then a fault hits the client as a holder. */
-import { abortablePause, onAbort, sharedController } from "../../lib/client/signals.ts";
+import { abortablePause, onAbort, sharedController } from "../../lib/client/calls/signals.ts";
 import type { RecordedClient } from "../scenario/clients/recorded-client.ts";
 import type { Recorder } from "../scenario/clients/recorder.ts";
 import type { Rng } from "../scenario/rng.ts";

@@ -8,7 +8,7 @@
  * These operations are counted under `coordination` in the summary, and are not part of `operations` or of the history file. The
  * faults that hit a holder do not count in `faults`.
  */
-import { abortablePause, linkSignals, onAbort, sharedController } from "../../lib/client/signals.ts";
+import { abortablePause, linkSignals, onAbort, sharedController } from "../../lib/client/calls/signals.ts";
 import { within } from "../../lib/platform/deadline.ts";
 import { realClock } from "../../lib/platform/real-clock.ts";
 import type { NatsAccess } from "../../lib/raft/ports/nats.ts";

@@ -2,8 +2,9 @@
  * The level `greedy` of a chaos run: greedy clients take turns beside a bystander, and there is no other fault. The leader must keep its
  * term, the bystander must come to no harm, and a greedy client may be refused only at a stated limit.
  */
+
+import { abortable, abortablePause, linkSignals } from "../../lib/client/calls/signals.ts";
 import { connect } from "../../lib/client/connect.ts";
-import { abortable, abortablePause, linkSignals } from "../../lib/client/signals.ts";
 import { reasonOf } from "../../lib/errors.ts";
 import { realClock } from "../../lib/platform/real-clock.ts";
 import type { NatsAccess } from "../../lib/raft/ports/nats.ts";

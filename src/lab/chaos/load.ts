@@ -3,7 +3,7 @@
  * is read back to check that acknowledged writes survived.
  */
 import { setTimeout as pause } from "node:timers/promises";
-import type { KvClient } from "../../lib/client/kv-client.ts";
+import type { KvClient } from "../../lib/client/kv/kv-client.ts";
 import { type ClientConnection, connectKv } from "../../lib/client/session/connect.ts";
 import type { KvOperation, KvOutcome } from "../checkers/history.ts";
 import { callKv, outcomeOfError } from "../scenario/client-call.ts";

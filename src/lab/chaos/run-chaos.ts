@@ -8,7 +8,7 @@
  */
 import { randomBytes, randomInt } from "node:crypto";
 import { setTimeout as pause } from "node:timers/promises";
-import { linkSignals, abortablePause as pauseOn } from "../../lib/client/signals.ts";
+import { linkSignals, abortablePause as pauseOn } from "../../lib/client/calls/signals.ts";
 import { GraftError, invalidOption, isGraftError } from "../../lib/errors.ts";
 import { callIsolated } from "../../lib/platform/isolated-callback.ts";
 import { realClock } from "../../lib/platform/real-clock.ts";

@@ -6,10 +6,10 @@
  */
 
 import { join } from "node:path";
-import { checkFunction } from "../../lib/client/arguments.ts";
+import { checkFunction } from "../../lib/client/calls/arguments.ts";
+import { checkAbortSignals } from "../../lib/client/calls/signals.ts";
 import { type ConnectOptions, connect } from "../../lib/client/connect.ts";
 import type { Graft } from "../../lib/client/graft.ts";
-import { checkAbortSignals } from "../../lib/client/signals.ts";
 import { GraftError, invalidOption, isRecord, optionalOptions } from "../../lib/errors.ts";
 import { toStderr } from "../../lib/node/json-log.ts";
 import { preferencesOf } from "../../lib/node/options.ts";

@@ -1,6 +1,6 @@
 /** The options of `startCluster` and their checks. The options that a single node has too are checked by the library. */
 
-import { checkFunction } from "../../lib/client/arguments.ts";
+import { checkFunction } from "../../lib/client/calls/arguments.ts";
 import { isRecord } from "../../lib/errors.ts";
 import { warnOfUnknownNats } from "../../lib/nats/option-checks.ts";
 import type { NodeSizes } from "../../lib/node/environment.ts";

@@ -3,9 +3,9 @@
  * directly. The client of `connect` would notice that its lease has run out, and would not even send the late write.
  */
 import { randomUUID } from "node:crypto";
+import { StoreAccess } from "../../lib/client/calls/store-access.ts";
 import { secureRandom } from "../../lib/client/connect.ts";
 import { commandsOver } from "../../lib/client/session/connect.ts";
-import { StoreAccess } from "../../lib/client/store-access.ts";
 import { connectNats } from "../../lib/nats/connection.ts";
 import { realClock } from "../../lib/platform/real-clock.ts";
 import { ClaimState } from "../../lib/wire/store-codec.ts";

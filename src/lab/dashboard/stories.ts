@@ -2,7 +2,7 @@
  * The five guided stories. Each acts on the real cluster and yields one scene for each sentence in the page's catalog.
  * The reader's next click resumes the story, and ending it early runs its `finally` block.
  */
-import { hasCode } from "../../lib/client/store-access.ts";
+import { hasCode } from "../../lib/client/calls/store-access.ts";
 import { TRAILING_ENTRIES } from "../../lib/raft/core/state.ts";
 import type { TraceRecord } from "../../lib/raft/ports/trace.ts";
 import { storeCommands } from "../../lib/wire/store-codec.ts";

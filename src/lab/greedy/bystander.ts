@@ -2,7 +2,7 @@
  * A modest client beside a greedy one. It holds a lock, makes small puts and gets, and watches its own puts. Its calls start at a fixed
  * rate and do not wait for each other, so a stall of the cluster shows in every call that falls into it.
  */
-import { abortablePause, onAbort } from "../../lib/client/signals.ts";
+import { abortablePause, onAbort } from "../../lib/client/calls/signals.ts";
 import { reasonOf } from "../../lib/errors.ts";
 import { within } from "../../lib/platform/deadline.ts";
 import type { Clock } from "../../lib/raft/ports/clock.ts";

@@ -3,7 +3,7 @@
  * bandwidth. No fault is injected, so the leader must keep its term and its lease, the bystander must come to no harm, and the greedy
  * client must finish. Computing takes no virtual time, so the run shows how bytes are shared, but not CPU time.
  */
-import { abortablePause, sharedController } from "../../lib/client/signals.ts";
+import { abortablePause, sharedController } from "../../lib/client/calls/signals.ts";
 import { reasonOf } from "../../lib/errors.ts";
 import { Bystander } from "../greedy/bystander.ts";
 import { isStatedLimit, prepareGreedy } from "../greedy/greedy-client.ts";

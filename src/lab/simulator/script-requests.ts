@@ -3,7 +3,7 @@
  * them in the history for the checkers. A request to a node that dies meanwhile is never answered.
  */
 
-import type { KvClient } from "../../lib/client/kv-client.ts";
+import type { KvClient } from "../../lib/client/kv/kv-client.ts";
 import { type ClientConnection, kvOver } from "../../lib/client/session/connect.ts";
 import { isGraftError } from "../../lib/errors.ts";
 import type { MemberChange } from "../../lib/raft/core/event.ts";

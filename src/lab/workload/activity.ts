@@ -2,8 +2,9 @@
  * What the activities of the coordination workload share. An activity is one thing that a client does again and again. The
  * simulator and chaos runs use the same activities.
  */
+
+import { hasCode, isTemporary } from "../../lib/client/calls/store-access.ts";
 import type { Graft } from "../../lib/client/graft.ts";
-import { hasCode, isTemporary } from "../../lib/client/store-access.ts";
 import type { ErrorCode } from "../../lib/errors.ts";
 import type { CoordinationEvent, PutCalled, SeenChange } from "../checkers/coordination/events.ts";
 import type { KvOutcome } from "../checkers/history.ts";

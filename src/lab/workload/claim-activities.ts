@@ -3,11 +3,11 @@
  * time, and never nests them. The work writes through its fenced `kv`, and sometimes goes on although its signal has aborted.
  */
 
-import type { LockOptions } from "../../lib/client/lock-arguments.ts";
-import { onAbort } from "../../lib/client/signals.ts";
-import { hasCode } from "../../lib/client/store-access.ts";
+import { onAbort } from "../../lib/client/calls/signals.ts";
+import { hasCode } from "../../lib/client/calls/store-access.ts";
+import type { LockOptions } from "../../lib/client/claims/lock-arguments.ts";
+import type { Grant } from "../../lib/client/claims/work.ts";
 import { isLevelRefusal } from "../../lib/client/versions/refusals.ts";
-import type { Grant } from "../../lib/client/work.ts";
 import { SEMAPHORE_LIMIT_MAX } from "../../lib/store/limits.ts";
 import type { Rng } from "../scenario/rng.ts";
 import { type ActivityDeps, acrossDeletions, type CreateActivity, failed, GIVEN_UP, recordedPut } from "./activity.ts";

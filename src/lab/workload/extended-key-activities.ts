@@ -1,5 +1,5 @@
 /** The activities on keys that need feature level 3: increments and deletions of a prefix. */
-import { hasCode } from "../../lib/client/store-access.ts";
+import { hasCode } from "../../lib/client/calls/store-access.ts";
 import type { PrefixDeleted } from "../checkers/coordination/events.ts";
 import { type ActivityDeps, type CreateActivity, failed, GIVEN_UP } from "./activity.ts";
 

@@ -9,14 +9,14 @@ import { explainTimeout } from "../platform/timeouts.ts";
 import type { Logger } from "../raft/ports/log.ts";
 import type { NatsClientConnection } from "../raft/ports/nats-connection.ts";
 import { CLIENT_NAME_BYTES_MAX, LEASE_TTL_MS_MAX, LEASE_TTL_MS_MIN } from "../store/limits.ts";
-import { checkedFlag, checkedSignal, checkedWhole } from "./arguments.ts";
-import { checkedLogger } from "./client-log.ts";
+import { checkedFlag, checkedSignal, checkedWhole } from "./calls/arguments.ts";
+import { checkAbortSignals } from "./calls/signals.ts";
+import { persist } from "./calls/store-access.ts";
 import { type Graft, graftOver, LEASE_TTL_MS } from "./graft.ts";
-import { checkedText } from "./kv-arguments.ts";
+import { checkedText } from "./kv/kv-arguments.ts";
+import { checkedLogger } from "./monitor/client-log.ts";
 import { checkClientOptions, OPTIONS } from "./session/connect.ts";
 import { checkedNamespace, checkInboxOwner } from "./session/namespace.ts";
-import { checkAbortSignals } from "./signals.ts";
-import { persist } from "./store-access.ts";
 
 /** The options of `connect`. */
 export interface ConnectOptions extends Omit<NatsOptions, "servers" | "name"> {

@@ -2,15 +2,15 @@
 
 import { GraftError } from "../errors.ts";
 import type { Clock } from "../raft/ports/clock.ts";
-import { CallTracer } from "./call-tracer.ts";
-import { KvClient } from "./kv-client.ts";
-import { ClientLease } from "./lease.ts";
-import type { ClientMonitor } from "./monitor.ts";
-import { PendingClaims } from "./pending-claims.ts";
-import { ReleaseRetries } from "./release-retries.ts";
+import { onAbort, sharedController } from "./calls/signals.ts";
+import { StoreAccess } from "./calls/store-access.ts";
+import { ClientLease } from "./claims/lease.ts";
+import { PendingClaims } from "./claims/pending-claims.ts";
+import { ReleaseRetries } from "./claims/release-retries.ts";
+import { KvClient } from "./kv/kv-client.ts";
+import { CallTracer } from "./monitor/call-tracer.ts";
+import type { ClientMonitor } from "./monitor/monitor.ts";
 import { type ProposalClient, storeClientOf } from "./session/session-client.ts";
-import { onAbort, sharedController } from "./signals.ts";
-import { StoreAccess } from "./store-access.ts";
 import { VersionAdapter } from "./versions/adapter.ts";
 
 export interface LeaseSettings {

@@ -7,26 +7,32 @@ import { checkOptionNames } from "../platform/unknown-options.ts";
 import type { LinkWatcher } from "../raft/ports/nats-link.ts";
 import { DEFAULT_NAMESPACE } from "../raft/ports/store.ts";
 import type { MachineDefinition } from "../store/machine/definition.ts";
-import { ClosableClient } from "./closable-client.ts";
+import { ClosableClient } from "./calls/closable-client.ts";
+import { Election } from "./claims/election.ts";
+import type { LeaseClock } from "./claims/lease.ts";
+import { Locks } from "./claims/locks.ts";
+import { type OnceOptions, once } from "./claims/once.ts";
+import { checkedDrainMs, type GrantedWork, WorkRunner } from "./claims/work.ts";
 import { ClientContext, type LeaseSettings } from "./context.ts";
-import { Election } from "./election.ts";
-import { EphemeralKeys } from "./ephemeral-keys.ts";
 import type { JobDeps } from "./jobs/job.ts";
 import { Schedule, type ScheduleOptions } from "./jobs/schedule.ts";
 import { checkedShards, Shards } from "./jobs/shards.ts";
-import { Kv } from "./kv.ts";
-import type { LeaseClock } from "./lease.ts";
+import { EphemeralKeys } from "./kv/ephemeral-keys.ts";
+import { Kv } from "./kv/kv.ts";
 import { Limits } from "./limits.ts";
-import { Locks } from "./locks.ts";
 import { type MachineClient, machineClient } from "./machine.ts";
-import { ClientMonitor, type ClientState, type ClientStats, type GraftEvents, type MonitorDeps } from "./monitor.ts";
-import { type OnceOptions, once } from "./once.ts";
+import {
+  ClientMonitor,
+  type ClientState,
+  type ClientStats,
+  type GraftEvents,
+  type MonitorDeps,
+} from "./monitor/monitor.ts";
 import { type PingOptions, ping, untilReachable } from "./ping.ts";
 import { SessionActivity } from "./session/activity.ts";
 import { type ClientDeps, commandsOver } from "./session/connect.ts";
 import { newInboxIn } from "./session/namespace.ts";
 import type { ProposalClient } from "./session/session-client.ts";
-import { checkedDrainMs, type GrantedWork, WorkRunner } from "./work.ts";
 
 export const LEASE_TTL_MS = 5000;
 

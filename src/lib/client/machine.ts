@@ -12,7 +12,7 @@ import {
 } from "../store/machine/definition.ts";
 import { type CallKind, encodeCall, valueIn } from "../store/machine/format.ts";
 import { JSON_ALLOWED, NotJson } from "../store/machine/json.ts";
-import type { CallTracer } from "./call-tracer.ts";
+import type { CallTracer } from "./monitor/call-tracer.ts";
 import { type CallOptions, checkedQueryOptions, onlySignalIn, type QueryOptions } from "./session/arguments.ts";
 import type { CommandClient } from "./session/session-client.ts";
 

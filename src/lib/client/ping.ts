@@ -1,9 +1,9 @@
 /** Asks whether a majority of the cluster answers, with a linearizable read. */
 import { explainTimeout } from "../platform/timeouts.ts";
-import { checkedOptions, checkedSignal } from "./arguments.ts";
+import { checkedOptions, checkedSignal } from "./calls/arguments.ts";
+import { abortable, linkSignals } from "./calls/signals.ts";
 import type { ClientContext } from "./context.ts";
 import { CALL_TIMEOUT_MS } from "./session/session-client.ts";
-import { abortable, linkSignals } from "./signals.ts";
 
 /** The options of `Graft.ping`. */
 export interface PingOptions {

@@ -6,7 +6,7 @@
  * carry the fencing token. Each call yields to the event loop once; otherwise short work in a loop would starve this thread.
  */
 
-import { checkFunction } from "../client/arguments.ts";
+import { checkFunction } from "../client/calls/arguments.ts";
 import { GraftError } from "../errors.ts";
 import { awaitersAmong, callInFrame } from "../platform/call-chain.ts";
 import { within } from "../platform/deadline.ts";

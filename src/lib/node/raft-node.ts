@@ -7,7 +7,7 @@
  */
 
 import { resolve } from "node:path";
-import { checkFunction } from "../client/arguments.ts";
+import { checkFunction } from "../client/calls/arguments.ts";
 import type { Graft } from "../client/graft.ts";
 import type { Outcome } from "../client/session/session-client.ts";
 import { GraftError, invalidOption } from "../errors.ts";

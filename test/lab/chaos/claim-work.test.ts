@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { Rng } from "../../../src/lab/scenario/rng.ts";
 import type { ActivityDeps } from "../../../src/lab/workload/activity.ts";
 import { work } from "../../../src/lab/workload/claim-activities.ts";
-import type { Grant } from "../../../src/lib/client/work.ts";
+import type { Grant } from "../../../src/lib/client/claims/work.ts";
 
 test("a claim that is lost before its work starts is recorded as ended, although the work goes on", () => {
   const events: string[] = [];

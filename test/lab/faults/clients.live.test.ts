@@ -5,9 +5,9 @@ import { promisify } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
 import { findNatsServer } from "../../../src/lab/broker/nats-server.ts";
 import { type ClusterOptions, startCluster } from "../../../src/lab/cluster/cluster.ts";
+import type { Grant } from "../../../src/lib/client/claims/work.ts";
 import { connect } from "../../../src/lib/client/connect.ts";
 import type { Graft } from "../../../src/lib/client/graft.ts";
-import type { Grant } from "../../../src/lib/client/work.ts";
 
 /** Longer than a test may take, so a test cannot pass by waiting for it. */
 const LONG_TTL_MS = 600_000;

@@ -2,7 +2,7 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { tracingChannel } from "node:diagnostics_channel";
 import { expect, onTestFinished, test, vi } from "vitest";
-import type { TracedCall } from "../../../src/lib/client/call-tracer.ts";
+import type { TracedCall } from "../../../src/lib/client/monitor/call-tracer.ts";
 import { follow, hold, simulated } from "./simulated.ts";
 
 const channel = tracingChannel<TracedCall, TracedCall>("graft-ts:call");

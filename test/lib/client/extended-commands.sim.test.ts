@@ -2,8 +2,8 @@
 import { deepStrictEqual } from "node:assert";
 import { expect, test } from "vitest";
 import { CLUSTER_NAME } from "../../../src/lab/simulator/script-environment.ts";
+import { StoreAccess } from "../../../src/lib/client/calls/store-access.ts";
 import { commandsOver } from "../../../src/lib/client/session/connect.ts";
-import { StoreAccess } from "../../../src/lib/client/store-access.ts";
 import { extendedCall } from "../../../src/lib/client/versions/refusals.ts";
 import { decodeEnvelope, encodeEnvelope } from "../../../src/lib/raft/driver/apply/envelope.ts";
 import { ownProposalOf } from "../../../src/lib/wire/client-codec.ts";

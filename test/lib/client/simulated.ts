@@ -6,8 +6,8 @@ import { Host } from "../../../src/lab/simulator/host.ts";
 import type { Line } from "../../../src/lab/simulator/line.ts";
 import { cutLink } from "../../../src/lab/simulator/link-conditions.ts";
 import { CLUSTER_NAME, ScriptEnvironment } from "../../../src/lab/simulator/script-environment.ts";
+import type { LockOptions } from "../../../src/lib/client/claims/lock-arguments.ts";
 import { type GraftOverDeps, graftOver } from "../../../src/lib/client/graft.ts";
-import type { LockOptions } from "../../../src/lib/client/lock-arguments.ts";
 import { DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
 import type { NatsLink } from "../../../src/lib/raft/ports/nats-link.ts";
 

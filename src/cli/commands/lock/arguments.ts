@@ -1,5 +1,5 @@
 /** The flags of `graft lock` and `graft elect`, and the settings that they are parsed to. */
-import type { LockOptions } from "../../../lib/client/lock-arguments.ts";
+import type { LockOptions } from "../../../lib/client/claims/lock-arguments.ts";
 import { CLAIM_VALUE_BYTES_MAX, LEASE_TTL_MS_MAX, SEMAPHORE_LIMIT_MAX } from "../../../lib/store/limits.ts";
 import { optionalFlag, required, wholeNumber } from "../../args/arguments.ts";
 import { clientFlags, NAMESPACE_FLAG, type StoreTarget, storeTargetOf } from "../../args/client-flags.ts";

@@ -7,12 +7,12 @@
 
 import { constants } from "node:os";
 import { printable } from "../../../i18n/text-width.ts";
+import { abortable, linkSignals } from "../../../lib/client/calls/signals.ts";
+import { hasCode } from "../../../lib/client/calls/store-access.ts";
+import { lockLost } from "../../../lib/client/claims/lock-lost.ts";
+import type { Grant } from "../../../lib/client/claims/work.ts";
 import { connect } from "../../../lib/client/connect.ts";
 import type { Graft } from "../../../lib/client/graft.ts";
-import { lockLost } from "../../../lib/client/lock-lost.ts";
-import { abortable, linkSignals } from "../../../lib/client/signals.ts";
-import { hasCode } from "../../../lib/client/store-access.ts";
-import type { Grant } from "../../../lib/client/work.ts";
 import type { Logger } from "../../../lib/raft/ports/log.ts";
 import { storeOptions } from "../../args/client-flags.ts";
 import type { ExitCode } from "../../command.ts";

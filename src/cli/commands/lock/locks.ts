@@ -1,8 +1,8 @@
 /** `graft locks`: shows who holds and who waits for each lock, election and `once` that is in use. */
 import { formatSpan } from "../../../i18n/format.ts";
 import { columns, printable } from "../../../i18n/text-width.ts";
+import type { LockState } from "../../../lib/client/claims/locks.ts";
 import type { Graft } from "../../../lib/client/graft.ts";
-import type { LockState } from "../../../lib/client/locks.ts";
 import { CLAIM_KINDS } from "../../../lib/operations/manage/messages.ts";
 import type { Operator } from "../../../lib/operations/manage/operator.ts";
 import { SEMAPHORE_LIMIT_MAX } from "../../../lib/store/limits.ts";

@@ -8,7 +8,7 @@ import {
   scheduleStateOf,
   scheduleStatusOf,
 } from "../../../lib/client/jobs/schedule-state.ts";
-import type { StoredEntry } from "../../../lib/client/kv-entry.ts";
+import type { StoredEntry } from "../../../lib/client/kv/kv-entry.ts";
 import { clientFlags, NAMESPACE_FLAG, storeOptions, storeTargetOf } from "../../args/client-flags.ts";
 import { reportFailure } from "../../command.ts";
 import { type CommandRun, defineCommand } from "../../define-command.ts";

@@ -3,10 +3,11 @@
  *
  * The embedded broker slows a line itself, so that it works for any process. With another server, the line is part of the client's link.
  */
+
+import { hasCode, StoreAccess } from "../../../lib/client/calls/store-access.ts";
 import { type ConnectOptions, connectWith } from "../../../lib/client/connect.ts";
 import { Graft, type GraftOverDeps, graftDepsOver } from "../../../lib/client/graft.ts";
 import { commandsOver } from "../../../lib/client/session/connect.ts";
-import { hasCode, StoreAccess } from "../../../lib/client/store-access.ts";
 import { invalidOption } from "../../../lib/errors.ts";
 import { connectNats } from "../../../lib/nats/connection.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";

@@ -1,7 +1,8 @@
 /** Stands between a production client and its session, to take its lease away or to lose the outcome of a write. */
+
+import { abortable } from "../../../lib/client/calls/signals.ts";
 import { type Outcome, uncertain } from "../../../lib/client/session/attempts.ts";
 import type { ProposalClient, StoreQueryOptions } from "../../../lib/client/session/session-client.ts";
-import { abortable } from "../../../lib/client/signals.ts";
 import { GraftError } from "../../../lib/errors.ts";
 import type { Target } from "../../../lib/raft/ports/client-listener.ts";
 import type { LinkWatcher } from "../../../lib/raft/ports/nats-link.ts";

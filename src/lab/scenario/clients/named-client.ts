@@ -1,6 +1,6 @@
 /** One named client of a scenario. It performs the calls of its lines, and remembers what it has been told. */
-import { onAbort } from "../../../lib/client/signals.ts";
-import type { WatchBatch } from "../../../lib/client/watch.ts";
+import { onAbort } from "../../../lib/client/calls/signals.ts";
+import type { WatchBatch } from "../../../lib/client/watch/watch.ts";
 import { isGraftError } from "../../../lib/errors.ts";
 import { type ScenarioAnswer, UnsupportedAction } from "../backend.ts";
 import { outcomeOfError } from "../client-call.ts";

@@ -3,8 +3,9 @@
  *
  * A key that a named client writes is left out of the linearizability check, because a TTL or a lease may delete it.
  */
-import type { LockState } from "../../../lib/client/locks.ts";
-import { abortablePause } from "../../../lib/client/signals.ts";
+
+import { abortablePause } from "../../../lib/client/calls/signals.ts";
+import type { LockState } from "../../../lib/client/claims/locks.ts";
 import { type Backend, type Finding, type ScenarioAnswer, UnsupportedAction } from "../backend.ts";
 import { outcomeOfError } from "../client-call.ts";
 import type { ClientCondition, ClientFaultStep, ClientOperation, ClientStart } from "../language/client-syntax.ts";

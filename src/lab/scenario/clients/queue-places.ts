@@ -5,9 +5,10 @@
  * grant. To notice that, the client holds one more lock, of its own, on the same lease. As long as it has not lost that
  * lock, it has lost no place.
  */
+
+import { onAbort } from "../../../lib/client/calls/signals.ts";
+import { hasCode, isTemporary } from "../../../lib/client/calls/store-access.ts";
 import type { Graft } from "../../../lib/client/graft.ts";
-import { onAbort } from "../../../lib/client/signals.ts";
-import { hasCode, isTemporary } from "../../../lib/client/store-access.ts";
 
 export class QueuePlaces {
   readonly #graft: Graft;

@@ -2,14 +2,15 @@
  * A coordination client in a process that can be paused and killed. It reports everything that it asks and is told to
  * the checkers. Scenarios on both backends use it, and chaos runs use its process and its view of queues.
  */
+
+import { onAbort } from "../../../lib/client/calls/signals.ts";
+import { hasCode } from "../../../lib/client/calls/store-access.ts";
+import type { LockOptions } from "../../../lib/client/claims/lock-arguments.ts";
+import type { LockState } from "../../../lib/client/claims/locks.ts";
+import type { Grant } from "../../../lib/client/claims/work.ts";
 import { type Graft, graftOver } from "../../../lib/client/graft.ts";
-import type { LockOptions } from "../../../lib/client/lock-arguments.ts";
-import type { LockState } from "../../../lib/client/locks.ts";
-import { onAbort } from "../../../lib/client/signals.ts";
-import { hasCode } from "../../../lib/client/store-access.ts";
-import type { KvCondition, KvWrite, PutOptions } from "../../../lib/client/transactions.ts";
-import type { WatchBatch } from "../../../lib/client/watch.ts";
-import type { Grant } from "../../../lib/client/work.ts";
+import type { KvCondition, KvWrite, PutOptions } from "../../../lib/client/kv/transactions.ts";
+import type { WatchBatch } from "../../../lib/client/watch/watch.ts";
 import type { Timer } from "../../../lib/raft/ports/clock.ts";
 import type { KeyValue } from "../language/client-syntax.ts";
 import type { ScenarioProcess } from "./process.ts";

@@ -6,7 +6,7 @@
  * after all timers that were due when the news arrived.
  */
 
-import type { WatchBatch } from "../../../lib/client/watch.ts";
+import type { WatchBatch } from "../../../lib/client/watch/watch.ts";
 import type { Clock } from "../../../lib/raft/ports/clock.ts";
 import { CoordinationCheckers, type CoordinationViolation } from "../../checkers/coordination/coordination-checkers.ts";
 import type { CoordinationEvent, SeenChange } from "../../checkers/coordination/events.ts";

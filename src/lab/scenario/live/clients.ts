@@ -4,7 +4,7 @@
  * saw.
  */
 
-import type { KvClient } from "../../../lib/client/kv-client.ts";
+import type { KvClient } from "../../../lib/client/kv/kv-client.ts";
 import { type ClientConnection, connectKv } from "../../../lib/client/session/connect.ts";
 import { isGraftError } from "../../../lib/errors.ts";
 import { realClock } from "../../../lib/platform/real-clock.ts";

@@ -2,7 +2,7 @@
  * The activity that calls `once`. It also checks two promises for which the events of clients are not enough: a waiter that keeps its
  * lease does not repeat the work that it waited for, and `close` does not cut the work off before `drainMs`.
  */
-import type { Grant } from "../../../lib/client/work.ts";
+import type { Grant } from "../../../lib/client/claims/work.ts";
 import { type CreateActivity, GIVEN_UP } from "../../workload/activity.ts";
 import { patience, requested, work } from "../../workload/claim-activities.ts";
 import type { SimulatedActivityDeps } from "./process.ts";

@@ -2,8 +2,9 @@
  * Simulates a steady load, far below the capacity of any line, while disks, links and CPUs change their speed. Writers put at a fixed
  * rate without waiting for answers. Another client holds a lock and reads.
  */
+
+import { onAbort } from "../../../lib/client/calls/signals.ts";
 import { CALL_TIMEOUT_MS } from "../../../lib/client/session/session-client.ts";
-import { onAbort } from "../../../lib/client/signals.ts";
 import { reasonOf } from "../../../lib/errors.ts";
 import { type LoadClient, times } from "../../greedy/load-client.ts";
 import { Rng } from "../../scenario/rng.ts";

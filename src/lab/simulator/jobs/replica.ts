@@ -1,9 +1,10 @@
 /** One process that runs a schedule and a group of shards. Its work is sometimes slow, and sometimes throws. */
+
+import { abortablePause } from "../../../lib/client/calls/signals.ts";
+import { type Grant, remainingMsOf } from "../../../lib/client/claims/work.ts";
 import { type Graft, graftOver } from "../../../lib/client/graft.ts";
 import type { CatchUp, TickGrant } from "../../../lib/client/jobs/schedule-turn.ts";
 import type { ShardGrant } from "../../../lib/client/jobs/shards.ts";
-import { abortablePause } from "../../../lib/client/signals.ts";
-import { type Grant, remainingMsOf } from "../../../lib/client/work.ts";
 import { DRIFT_MAX } from "../../../lib/raft/core/types.ts";
 import type { JobOwners, TickAttempt } from "../../checkers/jobs.ts";
 import type { Rng } from "../../scenario/rng.ts";

@@ -2,10 +2,11 @@
  * A client of a run with streams, with the checks of what it receives. One client increments a counter, so each change shows whether
  * another is missing. The others watch and mirror the counter, and compete for a lock and for a series of `once` names.
  */
+
+import { hasCode, isTemporary } from "../../../lib/client/calls/store-access.ts";
 import { type Graft, graftOver } from "../../../lib/client/graft.ts";
-import type { StoredEntry } from "../../../lib/client/kv-entry.ts";
-import type { Mirror } from "../../../lib/client/mirror.ts";
-import { hasCode, isTemporary } from "../../../lib/client/store-access.ts";
+import type { StoredEntry } from "../../../lib/client/kv/kv-entry.ts";
+import type { Mirror } from "../../../lib/client/watch/mirror.ts";
 import type { Rng } from "../../scenario/rng.ts";
 import { Host } from "../host.ts";
 import { CLUSTER_NAME, type ScriptEnvironment } from "../script-environment.ts";

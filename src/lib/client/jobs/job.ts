@@ -2,16 +2,16 @@
 import { reasonOf } from "../../errors.ts";
 import type { Logger } from "../../raft/ports/log.ts";
 import { LockKind } from "../../wire/store-messages.ts";
-import { checkedOptions, checkedSignal, checkFunction } from "../arguments.ts";
-import { acquire, type ClientClaim } from "../claim.ts";
-import { ClientLog } from "../client-log.ts";
+import { checkedOptions, checkedSignal, checkFunction } from "../calls/arguments.ts";
+import { abortablePause, linkSignals } from "../calls/signals.ts";
+import { hasCode, isTemporary } from "../calls/store-access.ts";
+import { acquire, type ClientClaim } from "../claims/claim.ts";
+import type { Locks } from "../claims/locks.ts";
+import { checkedDrainMs, type WorkRunner } from "../claims/work.ts";
 import type { ClientContext } from "../context.ts";
-import type { Kv } from "../kv.ts";
-import { checkedText } from "../kv-arguments.ts";
-import type { Locks } from "../locks.ts";
-import { abortablePause, linkSignals } from "../signals.ts";
-import { hasCode, isTemporary } from "../store-access.ts";
-import { checkedDrainMs, type WorkRunner } from "../work.ts";
+import type { Kv } from "../kv/kv.ts";
+import { checkedText } from "../kv/kv-arguments.ts";
+import { ClientLog } from "../monitor/client-log.ts";
 
 /** All keys and claims of schedules and shards begin with this. */
 export const JOBS_PREFIX = "_graft/";

@@ -1,6 +1,6 @@
 /** The one key in which a schedule keeps its state as JSON, and the status that users see of it. */
 import { invalidValue } from "../../errors.ts";
-import type { StoredEntry } from "../kv-entry.ts";
+import type { StoredEntry } from "../kv/kv-entry.ts";
 import { JOBS_PREFIX, jsonOrNull } from "./job.ts";
 import type { ScheduleTimes } from "./timetable.ts";
 

@@ -7,10 +7,10 @@
  *   never both succeed.
  */
 import { reasonOf } from "../../errors.ts";
-import type { ClientClaim } from "../claim.ts";
-import type { Kv } from "../kv.ts";
-import { abortablePause } from "../signals.ts";
-import type { Grant } from "../work.ts";
+import { abortablePause } from "../calls/signals.ts";
+import type { ClientClaim } from "../claims/claim.ts";
+import type { Grant } from "../claims/work.ts";
+import type { Kv } from "../kv/kv.ts";
 import { type JobDeps, type JobRun, pauseMsAfter } from "./job.ts";
 import { type ScheduleState, type StoredRun, scheduleStateOf } from "./schedule-state.ts";
 import type { Timetable } from "./timetable.ts";

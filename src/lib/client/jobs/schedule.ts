@@ -1,7 +1,7 @@
 /** Schedules: the replicas take turns at one claim, and its holder runs the next tick. */
 import { invalidOption } from "../../errors.ts";
-import { checkedOptions, checkedWhole } from "../arguments.ts";
-import { bindMethods } from "../bind-methods.ts";
+import { checkedOptions, checkedWhole } from "../calls/arguments.ts";
+import { bindMethods } from "../calls/bind-methods.ts";
 import type { CallOptions } from "../session/arguments.ts";
 import { checkedJobName, type JobDeps, type JobOptions, JobRun } from "./job.ts";
 import { SCHEDULES_PREFIX, type ScheduleStatus, scheduleStateOf, scheduleStatusOf } from "./schedule-state.ts";

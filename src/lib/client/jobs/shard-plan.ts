@@ -4,9 +4,10 @@
  *
  * The plan only says which claims a replica asks for. Exclusion rests on those claims, so an outdated plan does no harm.
  */
-import type { Kv } from "../kv.ts";
-import type { StoredEntry } from "../kv-entry.ts";
-import { abortable } from "../signals.ts";
+
+import { abortable } from "../calls/signals.ts";
+import type { Kv } from "../kv/kv.ts";
+import type { StoredEntry } from "../kv/kv-entry.ts";
 import { balance } from "./balance.ts";
 import { type JobDeps, type JobRun, jsonOrNull } from "./job.ts";
 

@@ -1,12 +1,12 @@
 /** Shards: a replica asks for the claim of each shard that the plan gives it, and runs the work of each apart from all others. */
 import { invalidOption } from "../../errors.ts";
 import { VALUE_BYTES_MAX } from "../../store/keys/format.ts";
-import { checkedOptions, checkedWhole } from "../arguments.ts";
-import { bindMethods } from "../bind-methods.ts";
-import type { ClientClaim } from "../claim.ts";
+import { checkedOptions, checkedWhole } from "../calls/arguments.ts";
+import { bindMethods } from "../calls/bind-methods.ts";
+import { abortablePause, linkSignals } from "../calls/signals.ts";
+import type { ClientClaim } from "../claims/claim.ts";
+import type { Grant } from "../claims/work.ts";
 import { type CallOptions, signalIn } from "../session/arguments.ts";
-import { abortablePause, linkSignals } from "../signals.ts";
-import type { Grant } from "../work.ts";
 import {
   checkedJobName,
   JOBS_PREFIX,

@@ -3,8 +3,8 @@ import { Cron } from "croner";
 import { invalidOption, reasonOf } from "../../errors.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import { KEY_TTL_MS_MAX } from "../../store/limits.ts";
-import { checkedWhole } from "../arguments.ts";
-import { checkedText } from "../kv-arguments.ts";
+import { checkedWhole } from "../calls/arguments.ts";
+import { checkedText } from "../kv/kv-arguments.ts";
 
 /** When a schedule is due: either `cron` or `everyMs`. */
 export interface ScheduleTimes {

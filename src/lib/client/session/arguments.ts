@@ -5,7 +5,7 @@
 import { invalidOption, isRecord } from "../../errors.ts";
 import { checkOptionNames } from "../../platform/unknown-options.ts";
 import type { Consistency } from "../../raft/ports/client-listener.ts";
-import { checkedSignal } from "../arguments.ts";
+import { checkedSignal } from "../calls/arguments.ts";
 
 /** The option that every call has. */
 export interface CallOptions {

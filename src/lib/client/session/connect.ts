@@ -15,7 +15,7 @@ import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { isClientResponse } from "../../wire/client-batches.ts";
 import { createCallerCodec } from "../../wire/client-codec.ts";
 import { isName } from "../../wire/names.ts";
-import { KvClient } from "../kv-client.ts";
+import { KvClient } from "../kv/kv-client.ts";
 import type { SessionActivity } from "./activity.ts";
 import { MembersClient } from "./members-client.ts";
 import { createRequester } from "./requester.ts";

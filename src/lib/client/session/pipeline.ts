@@ -19,7 +19,7 @@ import { reasonOf } from "../../errors.ts";
 import type { Flight } from "../../platform/flow-window.ts";
 import type { Target } from "../../raft/ports/client-listener.ts";
 import type { ClientProposal } from "../../wire/proposal.ts";
-import { onAbort } from "../signals.ts";
+import { onAbort } from "../calls/signals.ts";
 import type { Fallback } from "../versions/session-fallback.ts";
 import {
   type AttemptDeps,

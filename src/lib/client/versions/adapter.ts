@@ -6,12 +6,12 @@
  */
 import type { Consistency } from "../../raft/ports/client-listener.ts";
 import { encodeQuery } from "../../store/keys/format.ts";
-import { checkedKey } from "../kv-arguments.ts";
-import type { KvClient } from "../kv-client.ts";
-import { entryOf, type StoredEntry } from "../kv-entry.ts";
+import { hasCode, type Result } from "../calls/store-access.ts";
+import { checkedKey } from "../kv/kv-arguments.ts";
+import type { KvClient } from "../kv/kv-client.ts";
+import { entryOf, type StoredEntry } from "../kv/kv-entry.ts";
 import type { ProposalClient, StoreQueryOptions } from "../session/session-client.ts";
-import type { SharedReadDeps } from "../shared-read.ts";
-import { hasCode, type Result } from "../store-access.ts";
+import type { SharedReadDeps } from "../watch/shared-read.ts";
 import { type ClaimCommand, ClaimCommands, type ClaimRequest } from "./claim-commands.ts";
 import { ClaimWaits } from "./claim-waits.ts";
 import { extendedCall } from "./refusals.ts";

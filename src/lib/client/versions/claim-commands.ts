@@ -8,7 +8,7 @@ import { GraftError, isGraftError } from "../../errors.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import { EXTENDED_LEVEL } from "../../raft/ports/store.ts";
 import type { Acquire, ExtendedCommand, LeaseRef, LockKind } from "../../wire/store-messages.ts";
-import type { Result } from "../store-access.ts";
+import type { Result } from "../calls/store-access.ts";
 import { extendedCall, isLevelRefusal } from "./refusals.ts";
 
 export interface ClaimRequest extends Pick<Acquire, "ifAvailable" | "value"> {

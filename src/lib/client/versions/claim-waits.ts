@@ -1,8 +1,8 @@
 /** Waits for queued claims. A leader of version 0.3 or older pushes no grants, so each claim then has a held read of its own. */
 import type { Clock } from "../../raft/ports/clock.ts";
-import { type ClaimNews, GrantStream } from "../grant-stream.ts";
-import type { ClientLease } from "../lease.ts";
-import type { StoreAccess } from "../store-access.ts";
+import type { StoreAccess } from "../calls/store-access.ts";
+import { type ClaimNews, GrantStream } from "../claims/grant-stream.ts";
+import type { ClientLease } from "../claims/lease.ts";
 import { OLD_LEADER_MS } from "./refusals.ts";
 
 export class ClaimWaits {

@@ -8,9 +8,9 @@ import type { Target } from "../../raft/ports/client-listener.ts";
 import { isKvFormat } from "../../raft/ports/store.ts";
 import { decodeResult, encodeQuery } from "../../store/keys/format.ts";
 import type { ClientProposal } from "../../wire/proposal.ts";
+import { abortable } from "../calls/signals.ts";
 import { type AttemptDeps, type Failure, retry } from "../session/attempts.ts";
 import type { ReadRequest } from "../session/read-queue.ts";
-import { abortable } from "../signals.ts";
 
 const RETRY_MS = 1000;
 

@@ -3,9 +3,9 @@
  * key for a prefix, gives a change no position, and does not say whether further changes follow.
  */
 import type { Decoded, Watch, WatchResult } from "../../wire/store-messages.ts";
-import { type SharedReadDeps, SharedReads } from "../shared-read.ts";
-import type { QueryResult } from "../store-access.ts";
-import { type KeySelection, type SubscriptionStart, WatchSubscription } from "../watch-subscription.ts";
+import type { QueryResult } from "../calls/store-access.ts";
+import { type SharedReadDeps, SharedReads } from "../watch/shared-read.ts";
+import { type KeySelection, type SubscriptionStart, WatchSubscription } from "../watch/watch-subscription.ts";
 import { OLD_LEADER_MS } from "./refusals.ts";
 
 /** When a page was read. */

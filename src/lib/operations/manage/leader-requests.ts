@@ -5,7 +5,7 @@
  * no harm.
  */
 
-import { abortablePause } from "../../client/signals.ts";
+import { abortablePause } from "../../client/calls/signals.ts";
 import { GraftError, isGraftError } from "../../errors.ts";
 import { within } from "../../platform/deadline.ts";
 import { realClock } from "../../platform/real-clock.ts";

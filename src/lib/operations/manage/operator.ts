@@ -1,10 +1,16 @@
 /** The operator's client, which lists and changes namespaces, limits and clients. Each change may be sent twice without harm. */
-import { checkedFlag, checkedOptions, checkedSignal, checkedWhole, checkFunction } from "../../client/arguments.ts";
-import { type LockMode, modeOfLimit } from "../../client/lock-arguments.ts";
-import type { LockState } from "../../client/locks.ts";
+import {
+  checkedFlag,
+  checkedOptions,
+  checkedSignal,
+  checkedWhole,
+  checkFunction,
+} from "../../client/calls/arguments.ts";
+import { abortable } from "../../client/calls/signals.ts";
+import { hasCode } from "../../client/calls/store-access.ts";
+import { type LockMode, modeOfLimit } from "../../client/claims/lock-arguments.ts";
+import type { LockState } from "../../client/claims/locks.ts";
 import { checkedNamespace } from "../../client/session/namespace.ts";
-import { abortable } from "../../client/signals.ts";
-import { hasCode } from "../../client/store-access.ts";
 import { GraftError, invalidOption, isRecord, reasonOf } from "../../errors.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import {

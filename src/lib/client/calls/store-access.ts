@@ -1,0 +1,202 @@
+/** Sends protobuf commands and queries to the built-in store, and turns its refusals into errors. */
+
+import {
+  type ErrorCode,
+  GraftError,
+  invalidOption,
+  invalidValue,
+  isGraftError,
+  limitExceeded,
+  numberIfNumeric,
+} from "../../errors.ts";
+import type { Clock } from "../../raft/ports/clock.ts";
+import { hasExtendedBody } from "../../raft/ports/store.ts";
+import { ownProposalOf } from "../../wire/client-codec.ts";
+import type { ProposalHooks } from "../../wire/proposal.ts";
+import {
+  type Decoded,
+  decodeStoreResult,
+  type ExtendedCommand,
+  encodeStoreCommand,
+  encodeStoreQuery,
+  RefusalCode,
+  type StoreQuery,
+  type StoreRefusal,
+  type StoreResult,
+} from "../../wire/store-messages.ts";
+import { lockLost } from "../claims/lock-lost.ts";
+import type { ProposalClient, StoreQueryOptions } from "../session/session-client.ts";
+import type { OnPush } from "../session/stream.ts";
+import { abortable, abortablePause } from "./signals.ts";
+
+export type Result = Decoded<StoreResult>;
+
+/** The result of a query. It shows the store as it was at `revision`, and at some time after `sentAtMs`. */
+export type QueryResult = Result & { readonly revision: number; readonly sentAtMs: number };
+
+/** How long the leader holds a query that waits. If the leader's link is dead, the client notices a second after this. */
+export const HOLD_MS = 3000;
+/** The pause between two calls that failed, each after retries of its own. */
+const RETRY_MS = 100;
+
+const TEMPORARY: readonly ErrorCode[] = [
+  "NO_LEADER",
+  "TIMED_OUT",
+  "OVERLOADED",
+  "UNCERTAIN",
+  "SESSION_EXPIRED",
+  "NATS_UNREACHABLE",
+];
+
+/** Whether the error says that the cluster cannot be reached now. */
+export const isTemporary = (error: unknown): boolean => isGraftError(error) && TEMPORARY.includes(error.code);
+
+export const hasCode = (error: unknown, code: ErrorCode): boolean => isGraftError(error) && error.code === code;
+
+/** Repeats `call` for as long as the cluster cannot be reached. Rejects with the reason of `signal` when that aborts. */
+export async function persist<T>(call: () => Promise<T>, clock: Clock, signal: AbortSignal): Promise<T> {
+  for (;;) {
+    signal.throwIfAborted();
+    try {
+      return await abortable(call(), signal);
+    } catch (error) {
+      if (!isTemporary(error)) throw error;
+    }
+    await abortablePause(clock, RETRY_MS, signal);
+  }
+}
+
+/** The decoded form of `ProposalHooks`. */
+interface CommandHooks extends Pick<ProposalHooks, "order"> {
+  update(): ExtendedCommand | null;
+  onResult(result: Result, index: number): void;
+}
+
+const onBytes = (hooks: CommandHooks): ProposalHooks => ({
+  order: hooks.order,
+  update() {
+    const updated = hooks.update();
+    return updated && encodeStoreCommand(updated);
+  },
+  onResult(bytes, index) {
+    const result = decodeStoreResult(bytes);
+    if (result !== null) hooks.onResult(result, index);
+  },
+});
+
+export class StoreAccess {
+  readonly #client: ProposalClient;
+  readonly #clock: Clock;
+  #outage: unknown = null;
+
+  constructor(client: ProposalClient, clock: Clock) {
+    this.#client = client;
+    this.#clock = clock;
+  }
+
+  /** The error with which the last query failed to reach the cluster, or null if it was answered. */
+  get outage(): unknown {
+    return this.#outage;
+  }
+
+  /**
+   * The command takes its place in the order of the client's commands before this returns. `name` is the lock that it concerns.
+   * A body of StoreCommand is sent as one, so that it also reaches a cluster at feature level 2.
+   */
+  async execute(command: ExtendedCommand, name = "", signal?: AbortSignal, hooks?: CommandHooks): Promise<Result> {
+    const bytes = encodeStoreCommand(command);
+    const target = hasExtendedBody(bytes) ? "extended" : "store";
+    const { result } = await this.#client.submit(ownProposalOf(bytes, hooks && onBytes(hooks)), target, signal);
+    return checkedResult(result, "UNCERTAIN", name);
+  }
+
+  async query(query: StoreQuery, options?: StoreQueryOptions): Promise<QueryResult> {
+    const sentAtMs = this.#clock.nowMs();
+    try {
+      const { result, index: revision } = await this.#client.queryStore(encodeStoreQuery(query), options);
+      this.#outage = null;
+      return Object.assign(checkedResult(result, "INVALID_REQUEST", ""), { revision, sentAtMs });
+    } catch (error) {
+      if (isTemporary(error) && options?.signal?.aborted !== true) this.#outage = error;
+      throw error;
+    }
+  }
+
+  /** Sends a query that is answered at once, and repeats it through any outage. Rejects with the reason of `signal` when that aborts. */
+  read(query: StoreQuery, signal: AbortSignal): Promise<QueryResult> {
+    return this.persist(() => this.query(query, { signal }), signal);
+  }
+
+  /**
+   * Sends a query that the leader may hold, and repeats it through any outage. Rejects with the reason of `signal` when that aborts.
+   * A watcher gives up its place at each answer, so one that `hadPlace` waits for a free place instead of failing.
+   */
+  async wait(query: StoreQuery, signal: AbortSignal, hadPlace = false): Promise<QueryResult> {
+    for (;;) {
+      try {
+        return await this.persist(() => this.query(query, { waitMs: HOLD_MS, signal }), signal);
+      } catch (error) {
+        if (!hadPlace || !hasCode(error, "LIMIT_EXCEEDED")) throw error;
+      }
+      await this.pauseBeforeRetry(signal);
+    }
+  }
+
+  /**
+   * Opens a stream, through any outage, and passes each of its results to `onResult`. Resolves when the stream has ended, which is after
+   * `HOLD_MS` at the latest. Rejects with the reason of `signal` when that aborts.
+   *
+   * A push proves nothing about the present, because its sender may have been deposed. So every result has the `sentAtMs` of the
+   * request, after which a quorum has confirmed the leader.
+   */
+  async stream(query: StoreQuery, signal: AbortSignal, onResult: (result: QueryResult) => void): Promise<void> {
+    const open = (): Promise<QueryResult> => {
+      const sentAtMs = this.#clock.nowMs();
+      const onPush: OnPush = ({ result: bytes, index: revision }) => {
+        const result = decodeStoreResult(bytes);
+        if (result === null) return false;
+        this.#outage = null;
+        if (!signal.aborted) onResult(Object.assign(result, { revision, sentAtMs }));
+        return true;
+      };
+      return this.query(query, { waitMs: HOLD_MS, signal, onPush });
+    };
+    onResult(await this.persist(open, signal));
+  }
+
+  persist<T>(call: () => Promise<T>, signal: AbortSignal): Promise<T> {
+    return persist(call, this.#clock, signal);
+  }
+
+  pauseBeforeRetry(signal: AbortSignal): Promise<void> {
+    return abortablePause(this.#clock, RETRY_MS, signal);
+  }
+}
+
+function checkedResult(bytes: Uint8Array, ifGarbled: ErrorCode, name: string): Result {
+  const result = decodeStoreResult(bytes);
+  const reason = "the answer is not a result of the built-in store";
+  if (result === null) throw new GraftError(ifGarbled, reason, { reason });
+  if (result.refusal !== null) throw errorOf(result.refusal, name);
+  return result;
+}
+
+function errorOf({ code, name, value, allowed }: Decoded<StoreRefusal>, lock: string): GraftError {
+  switch (code) {
+    case RefusalCode.LEASE_EXPIRED:
+      return new GraftError("LEASE_EXPIRED", "the client's lease has ended", name === "" ? {} : { reason: name });
+    case RefusalCode.LOCK_LOST:
+      return lockLost(lock, "ended");
+    case RefusalCode.LIMIT_EXCEEDED:
+      return limitExceeded(name, Number(value), Number(allowed));
+    case RefusalCode.NOT_A_COUNTER:
+      return invalidValue(name, `${JSON.stringify(value)} is not a whole number from -(2^53 - 1) to 2^53 - 1`, {
+        counter: value,
+      });
+    default: {
+      // The store reports numbers as text too, and they must not be shown as strings.
+      const given = numberIfNumeric(value);
+      return invalidOption(name, given, allowed, given === value ? {} : { value });
+    }
+  }
+}

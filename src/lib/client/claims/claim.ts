@@ -1,0 +1,307 @@
+/**
+ * Acquires and releases a claim on a lock, an election or a `once`.
+ *
+ * Invariants:
+ * - A claim is handed to the caller only while the client's lease is valid, and `lost` aborts when the lease stops being valid.
+ * - A claim counts as lost unless it is proven to have held until its release: by the clock, or by the cluster's answer to the release.
+ * - Every claim that may exist in the cluster is released, whatever became of the request for it. The client chooses the claim's
+ *   number, so it can release a claim of which it never heard. The release cannot overtake the request, because it passes only
+ *   requests for other claims, and an abandoned command is never executed after a later one.
+ */
+
+import { GraftError, reasonOf } from "../../errors.ts";
+import { withoutStack } from "../../platform/call-chain.ts";
+import { explainTimeout } from "../../platform/timeouts.ts";
+import { ClaimState, type Fence, LockKind } from "../../wire/store-messages.ts";
+import { abortable, onAbort } from "../calls/signals.ts";
+import { hasCode, isTemporary, type Result } from "../calls/store-access.ts";
+import type { ClientContext } from "../context.ts";
+import type { ClaimCommand, ClaimRequest } from "../versions/claim-commands.ts";
+import { Ticket } from "./grant-order.ts";
+import type { ClaimNews } from "./grant-stream.ts";
+import { LazyAbort } from "./lazy-abort.ts";
+import type { ClientLease } from "./lease.ts";
+import { type LossReason, lockLost } from "./lock-lost.ts";
+
+/** "refused": the lock is busy and `ifAvailable` is set, or the `once` is complete. "gone": the lease ended, so ask again. */
+type Outcome = "held" | "refused" | "gone";
+
+/**
+ * Waits for a claim, through any outage once it is queued. Returns null if it is refused.
+ * @throws GraftError NO_LEADER or TIMED_OUT if the claim could not be queued; the reason of `signal`
+ */
+export async function acquire(
+  context: ClientContext,
+  request: ClaimRequest,
+  signal: AbortSignal,
+): Promise<ClientClaim | null> {
+  signal.throwIfAborted();
+  const answered = context.pendingClaims.begin();
+  try {
+    return await requestUntilDecided(context, request, signal, answered);
+  } finally {
+    answered();
+  }
+}
+
+async function requestUntilDecided(
+  context: ClientContext,
+  request: ClaimRequest,
+  signal: AbortSignal,
+  onQueued: () => void,
+): Promise<ClientClaim | null> {
+  for (let wasQueued = false; !signal.aborted; ) {
+    const claim = new ClientClaim(context, request);
+    const giveUp = (): void => void claim.release();
+    // The release leaves in the turn of the abort, so that it precedes the caller's next request.
+    const cancel = onAbort(signal, giveUp);
+    try {
+      const outcome = await claim.request(request, signal, onQueued);
+      signal.throwIfAborted();
+      if (outcome === "held") return claim;
+      if (outcome === "refused") return null;
+      wasQueued = true;
+    } catch (error) {
+      giveUp();
+      if (signal.aborted) throw abortReason(context, claim.name, claim.isQueued, signal);
+      if (wasQueued && isTemporary(error)) await context.store.pauseBeforeRetry(signal);
+      else if (isUncertain(error)) throw notAcquired(context.cluster, error);
+      else if (!hasCode(error, "LEASE_EXPIRED")) throw error;
+    } finally {
+      cancel();
+    }
+  }
+  throw abortReason(context, request.name, false, signal);
+}
+
+export class ClientClaim {
+  readonly name: string;
+  /** 0 until the claim is granted. */
+  token = 0;
+  /** True once the cluster has said that the claim must wait. */
+  isQueued = false;
+  /** Aborts, with LOCK_LOST, before the claim can pass to another client. */
+  readonly lost = new LazyAbort();
+  /** Set if the claim did not hold until its release. It is final when `release` has resolved. */
+  loss: GraftError | null = null;
+  readonly #context: ClientContext;
+  readonly #lease: ClientLease;
+  readonly #id: number;
+  /** Stands for the latest request in the order of grants. */
+  #ticket: Ticket;
+  /** How many requests for the claim were executed or may still be. */
+  #requests = 0;
+  /** True once the cluster surely has no such claim, although the lease had not ended. */
+  #isGone = false;
+  #released: Promise<void> | null = null;
+  #stopWatchingLease: () => void = () => {};
+  /** Null unless the claim is held. */
+  #heldAs: LockKind | null = null;
+
+  constructor(context: ClientContext, { kind, name, otherNames = [] }: ClaimRequest) {
+    this.name = name;
+    this.#ticket = new Ticket([name, ...otherNames].map((each) => `${kind}${each}`));
+    this.#context = context;
+    this.#lease = context.lease();
+    this.#id = context.nextClaimId();
+    this.#lease.claims.begun += 1;
+  }
+
+  async request(request: ClaimRequest, signal: AbortSignal, onQueued: () => void): Promise<Outcome> {
+    const [lease, claim] = [this.#lease, this.#id];
+    // Join the queue.
+    const requested = this.#context.versions.requestClaim(request, (command) => this.#sendRequest(command, request));
+    const queued = await abortable(requested, signal);
+    onQueued();
+    if (queued.claim?.state === ClaimState.WAITING) lease.grants.noteWaiting(this.#ticket);
+    this.isQueued = queued.claim?.state === ClaimState.WAITING;
+    // Wait for the claim's turn.
+    let latest: ClaimNews = queued;
+    while (latest.claim?.state === ClaimState.WAITING && !lease.hasEnded)
+      latest = await this.#context.versions.claimWaits.next(lease, claim, latest, signal);
+    const { claim: status } = latest;
+    if (status?.state !== ClaimState.HELD) lease.grants.leave(this.#ticket);
+    // A refusal takes this step too, so that its callback does not start before that of an earlier grant.
+    await lease.grants.turn(this.#ticket, status?.token ?? 0);
+    if (status?.state === ClaimState.BUSY || status?.state === ClaimState.COMPLETE) return this.#refused();
+    if (request.kind === LockKind.ONCE && wasSentAway(queued, latest) && !lease.hasEnded) return this.#refused();
+    if (status?.state !== ClaimState.HELD) return "gone";
+    // The grant may be old news, for example after a pause of this process. Only a valid lease proves that it still stands.
+    while (!lease.isValid && !lease.hasEnded) await lease.nextRenewal(signal);
+    if (lease.hasEnded) return "gone";
+    signal.throwIfAborted();
+    this.token = status.token;
+    this.#stopWatchingLease = lease.onChange(() => this.lose(lease.lossReason));
+    this.#heldAs = request.kind;
+    this.#context.monitor.counts.claims += 1;
+    return "held";
+  }
+
+  /** For how long the claim surely holds if no further renewal of its lease is acknowledged. */
+  get remainingMs(): number {
+    return this.lost.aborted ? 0 : this.#lease.remainingMs;
+  }
+
+  /**
+   * Returns what the store needs to check that the claim still holds.
+   * @throws GraftError LOCK_LOST
+   */
+  fence(): Fence {
+    this.#lease.checkValidity(); // A lapse makes this claim lost.
+    this.lost.throwIfAborted();
+    return { leaseId: this.#lease.id, claim: this.#id, token: this.token };
+  }
+
+  /**
+   * Gives the claim up, and never rejects. If the first try fails, the release is repeated in the background for as long as the lease
+   * lasts. The caller waits for the first try, unless the claim was lost, which may mean that the cluster cannot be reached.
+   */
+  release(): Promise<void> {
+    this.#released ??= this.#release();
+    return this.#released;
+  }
+
+  /**
+   * Releases the claim of work that has ended well.
+   * @throws GraftError LOCK_LOST unless the claim is proven to have held until now
+   */
+  async releaseProven(): Promise<void> {
+    await this.release();
+    if (this.loss !== null) throw this.loss;
+  }
+
+  async #release(): Promise<void> {
+    const { releases, pendingClaims } = this.#context;
+    const lease = this.#lease;
+    if (this.#heldAs !== null) lease.checkValidity();
+    const wasLost = this.lost.aborted;
+    const unprovenAs = lease.isCertain ? null : this.#heldAs;
+    const answered = pendingClaims.begin();
+    this.#endAsReleased();
+    const firstTry = releases.run(async () => {
+      if (this.#requests === 0) this.#noteGone();
+      else if (!lease.hasEnded) await this.#sendRelease();
+    });
+    void firstTry.then(answered);
+    if (wasLost) return;
+    await firstTry;
+    // A held claim ends only with its lease, so an accepted release or a later renewal proves that it has held.
+    if (unprovenAs !== null && !this.#isGone && !lease.isCertain)
+      this.#noteLoss(unprovenAs, lockLost(this.name, lease.lossReason));
+  }
+
+  /**
+   * Releases the claim of a `once`, and records that its work is complete. It keeps trying through an outage, because otherwise the
+   * work would run again.
+   * @throws GraftError LOCK_LOST if the claim was over; UNCERTAIN if the completion may or may not have been recorded
+   */
+  async complete(keepMs: number): Promise<void> {
+    this.fence();
+    this.#endAsReleased();
+    let doubt: unknown = null;
+    const attempt = (): Promise<unknown> =>
+      this.#sendRelease({ keepMs }).catch((error: unknown) => {
+        if (isUncertain(error)) doubt = error;
+        throw error;
+      });
+    try {
+      // No signal ends this. A closing client waits for the answer, and a closed one fails the next attempt.
+      await this.#context.store.persist(attempt, new AbortController().signal);
+    } catch (error) {
+      // While the lease lasts, only an earlier attempt can have removed the claim.
+      if (doubt !== null && hasCode(error, "LOCK_LOST")) return this.#noteGone();
+      if (doubt !== null || !hasCode(error, "LEASE_EXPIRED")) throw doubt ?? error;
+      this.#noteLoss(LockKind.ONCE, lockLost(this.name, this.#lease.lossReason));
+      throw this.loss;
+    }
+  }
+
+  async #sendRequest(command: ClaimCommand, { ifAvailable }: ClaimRequest): Promise<Result> {
+    // A request that followed the release would leave a claim behind.
+    this.lost.throwIfAborted();
+    this.#requests += 1;
+    const [{ grants }, ticket] = [this.#lease, this.#ticket];
+    // A later release of the same lock would change the answer to `ifAvailable`, so it must not pass.
+    const keys = ifAvailable ? [this.#id, ...ticket.locks] : [this.#id];
+    const hooks = { order: { type: "request", keys }, onSend: () => grants.noteSent(ticket) } as const;
+    try {
+      return await this.#lease.execute((lease) => command(lease, this.#id), "", undefined, hooks);
+    } catch (error) {
+      grants.leave(ticket);
+      this.#ticket = new Ticket(ticket.locks);
+      if (!isUncertain(error)) this.#requests -= 1;
+      throw error;
+    }
+  }
+
+  async #sendRelease(completion?: { readonly keepMs: number }): Promise<void> {
+    const order = { type: "release", keys: [this.#id, ...this.#ticket.locks] } as const;
+    // A completion passes nothing. Its record could expire before an earlier request arrives, which would run the work again.
+    const hooks = completion === undefined ? { order } : {};
+    await this.#lease.execute(
+      (lease) => ({ release: { lease, claim: this.#id, ...completion } }),
+      this.name,
+      undefined,
+      hooks,
+    );
+    this.#noteGone();
+  }
+
+  #refused(): Outcome {
+    this.#noteGone();
+    return "refused";
+  }
+
+  #noteGone(): void {
+    if (!this.#isGone) this.#lease.claims.gone += 1;
+    this.#isGone = true;
+  }
+
+  /** Ends a claim that its holder has not given up. */
+  lose(reason: LossReason): void {
+    const error = lockLost(this.name, reason);
+    if (this.#heldAs !== null) this.#noteLoss(this.#heldAs, error);
+    this.#end(() => error);
+  }
+
+  /** A closed client has given up all its claims, so it reports no loss. */
+  #noteLoss(kind: LockKind, error: GraftError): void {
+    const { monitor, closed } = this.#context;
+    this.loss = error;
+    if (!closed.aborted) monitor.claimLost(kind, this.name, error);
+  }
+
+  #endAsReleased(): void {
+    // Nothing has gone wrong, and a stack trace would be the most expensive part of a release.
+    this.#end(() => withoutStack(() => lockLost(this.name, "released")));
+  }
+
+  #end(createReason: () => GraftError): void {
+    if (this.#heldAs !== null) this.#context.monitor.counts.claims -= 1;
+    this.#heldAs = null;
+    this.#stopWatchingLease();
+    this.#lease.grants.leave(this.#ticket);
+    this.lost.abort(createReason);
+  }
+}
+
+const isUncertain = (error: unknown): boolean => hasCode(error, "UNCERTAIN");
+
+// Only the completion of a `once` removes a waiter and raises its lease's version: an ended lease has version 0, and a rollback
+// lowers it. Asking again could run the work again, because `keepMs` may be over by now.
+const wasSentAway = (queued: ClaimNews, latest: ClaimNews): boolean =>
+  latest.claim?.state === ClaimState.GONE && latest.leaseVersion > queued.leaseVersion;
+
+/** Returns the reason of `signal`. If that is a timeout, its message then says what the caller waited for. */
+function abortReason({ cluster, store }: ClientContext, name: string, isQueued: boolean, signal: AbortSignal): unknown {
+  const state = isQueued ? "it is queued behind another claim" : "the cluster has not answered the request";
+  explainTimeout(signal.reason, signal, `a claim on ${name} in the cluster ${cluster}`, store.outage ?? state);
+  return signal.reason;
+}
+
+/** The claim is released in any case, so its outcome is not uncertain to the caller. */
+function notAcquired(cluster: string, cause: unknown): GraftError {
+  const reason = reasonOf(cause);
+  const message = `the cluster did not answer the request for a claim: ${reason}`;
+  return new GraftError("TIMED_OUT", message, { reason, cluster }, { cause });
+}

@@ -1,0 +1,149 @@
+/** Elections among clients. An election is a lock that its candidates request again and again, and that others can observe. */
+
+import { CLAIM_VALUE_BYTES_MAX } from "../../store/limits.ts";
+import { LockKind } from "../../wire/store-messages.ts";
+import { checkedClaimName, checkedOptions, checkedSignal, checkFunction } from "../calls/arguments.ts";
+import { bindMethods } from "../calls/bind-methods.ts";
+import { abortablePause, linkSignals } from "../calls/signals.ts";
+import { isTemporary } from "../calls/store-access.ts";
+import type { ClientContext } from "../context.ts";
+import { checkedValue } from "../kv/kv-arguments.ts";
+import { acquire, type ClientClaim } from "./claim.ts";
+import { checkedDrainMs, type GrantedWork, type WorkOptions, type WorkRunner } from "./work.ts";
+
+/** The options of `Election.run`. */
+export interface ElectionOptions {
+  /** Ends the campaign. The work is aborted, and keeps its claim until it returns or `drainMs` is over. */
+  readonly signal?: AbortSignal | undefined;
+  /** What observers see while this client leads, such as its address. At most 1024 bytes. */
+  readonly value?: string;
+  /** How long a shutdown waits for the work to return, in ms from 0 to 3,600,000. The default is 10,000. */
+  readonly drainMs?: number;
+}
+
+/** The client that leads an election. */
+export interface ElectionLeader {
+  /** The option `value` of the leader's `run`. */
+  readonly value: string;
+  /** The option `name` of the leader's client. */
+  readonly client: string;
+  readonly fencingToken: number;
+}
+
+/** A client is elected at most this often, so that work which returns at once does not flood the log. */
+const TERM_MS_MIN = 100;
+
+/**
+ * An election with a name. `graft.election(name)` returns it.
+ * @example
+ * await graft.election("mailer").run(async ({ signal }) => {
+ *   while (!signal.aborted) await sendNextMail();
+ * });
+ */
+export class Election {
+  readonly name: string;
+  readonly #context: ClientContext;
+  readonly #runner: WorkRunner;
+
+  /** Use `graft.election`. @internal */
+  constructor(name: string, context: ClientContext, runner: WorkRunner) {
+    this.name = checkedClaimName(name);
+    this.#context = context;
+    this.#runner = runner;
+    bindMethods<Election>(this, ["run", "observe"]);
+  }
+
+  /**
+   * Campaigns, and calls `work` each time this client is elected. When the work returns or the claim is lost, the client goes to the
+   * end of the queue. It keeps campaigning through any outage, and resolves when `options.signal` has aborted or the client is closed.
+   * @throws what `work` throws while its signal is not aborted; GraftError INVALID_OPTION, LIMIT_EXCEEDED, FEATURE_NOT_ENABLED
+   * @example
+   * await graft.election("mailer").run(({ signal }) => serve(signal), { signal: shutdown, value: "10.0.0.7:8080" });
+   */
+  run(work: GrantedWork<unknown>, options?: ElectionOptions): Promise<void> {
+    return this.#context.tracer.call("election.run", this.name, () => this.#campaign(work, options));
+  }
+
+  async #campaign(work: GrantedWork<unknown>, options?: ElectionOptions): Promise<void> {
+    checkFunction("work", work);
+    const given = checkedOptions("options", options, ["signal", "value", "drainMs"]);
+    const value = new Uint8Array(checkedValue(given.value ?? "", CLAIM_VALUE_BYTES_MAX));
+    const drainMs = checkedDrainMs(given.drainMs);
+    const request = { kind: LockKind.ELECTION, name: this.name, value };
+    const { store, clock, closing } = this.#context;
+    closing.throwIfAborted();
+    this.#context.monitor.hasEndlessCall = true;
+    const { signal: stop, unlink } = linkSignals(checkedSignal(given.signal), closing);
+    try {
+      while (!stop.aborted) {
+        const claim = await acquire(this.#context, request, stop).catch(async (error: unknown) => {
+          if (!stop.aborted && !isTemporary(error)) throw error;
+          await store.pauseBeforeRetry(stop);
+          return null;
+        });
+        if (claim === null) continue;
+        const nextMs = clock.nowMs() + TERM_MS_MIN;
+        await this.#lead(claim, work, { stop, drainMs });
+        if (clock.nowMs() < nextMs) await abortablePause(clock, nextMs - clock.nowMs(), stop);
+      }
+    } finally {
+      unlink();
+    }
+  }
+
+  /**
+   * Yields the current leader, or null if there is none, and then each new one. A leader that came and went between two answers of the
+   * cluster is left out. The iteration ends when `signal` aborts or the client is closed.
+   * @example
+   * for await (const leader of graft.election("mailer").observe({ signal })) route(leader?.value);
+   */
+  observe(options?: { readonly signal?: AbortSignal | undefined }): AsyncGenerator<ElectionLeader | null, void> {
+    return this.#context.tracer.iterate("election.observe", this.name, (left) => this.#observe(options, left));
+  }
+
+  async *#observe(
+    options: { readonly signal?: AbortSignal | undefined } | undefined,
+    left: AbortSignal,
+  ): AsyncGenerator<ElectionLeader | null, void> {
+    const given = checkedOptions("options", options, ["signal"]);
+    const { signal, unlink } = linkSignals(checkedSignal(given.signal), this.#context.closing, left);
+    this.#context.monitor.hasEndlessCall = true;
+    try {
+      // No leader has this token, so the first answer comes at once.
+      for (let knownToken = Number.MAX_SAFE_INTEGER, answers = 0; ; ) {
+        const { leader } = await this.#context.store.wait(
+          { observeElection: { name: this.name, knownToken } },
+          signal,
+          answers++ > 1,
+        );
+        if ((leader?.token ?? 0) === knownToken) continue;
+        knownToken = leader?.token ?? 0;
+        yield leader && {
+          value: Buffer.from(leader.value).toString(),
+          client: leader.client,
+          fencingToken: leader.token,
+        };
+      }
+    } catch (error) {
+      if (!signal.aborted) throw error;
+    } finally {
+      unlink();
+    }
+  }
+
+  /** After a loss the client does not campaign before the work has returned, so it never runs the work twice at once. */
+  async #lead(claim: ClientClaim, work: GrantedWork<unknown>, options: WorkOptions): Promise<void> {
+    const { signal, result, drained } = this.#runner.start(claim, work, options);
+    // Work that passes its signal on ends with an error when that aborts, which is no failure.
+    const failure = result.catch((error: unknown) => (signal.aborted ? undefined : Promise.reject(error)));
+    try {
+      await Promise.race([failure, drained.then(() => (signal.aborted ? undefined : failure))]);
+    } catch (error) {
+      // The work may have run into the loss of its claim before the client has noticed it.
+      await claim.release();
+      if (claim.loss === null) throw error;
+    } finally {
+      await claim.release();
+    }
+  }
+}

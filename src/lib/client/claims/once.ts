@@ -1,0 +1,45 @@
+/** Lets one of all replicas run the work for a name. It is a lock whose holder records that the work is complete. */
+import { KEY_TTL_MS_MAX } from "../../store/limits.ts";
+import { LockKind } from "../../wire/store-messages.ts";
+import { checkedClaimName, checkedOptions, checkedSignal, checkedWhole, checkFunction } from "../calls/arguments.ts";
+import { linkSignals } from "../calls/signals.ts";
+import type { ClientContext } from "../context.ts";
+import { acquire } from "./claim.ts";
+import { checkedDrainMs, type GrantedWork, type WorkRunner } from "./work.ts";
+
+/** The options of `Graft.once`. */
+export interface OnceOptions {
+  /** For how long after the work's completion the name is remembered. The default is one day. */
+  readonly keepMs?: number;
+  /** Ends the waiting. It has no effect once the work runs. */
+  readonly signal?: AbortSignal | undefined;
+  /** How long a shutdown waits for the work to return, in ms from 0 to 3,600,000. The default is 10,000. */
+  readonly drainMs?: number;
+}
+
+const KEEP_MS = 86_400_000;
+
+export async function once(
+  { context, runner }: { readonly context: ClientContext; readonly runner: WorkRunner },
+  name: string,
+  work: GrantedWork<unknown>,
+  options?: OnceOptions,
+): Promise<{ readonly ran: boolean }> {
+  const request = { kind: LockKind.ONCE, name: checkedClaimName(name) };
+  checkFunction("work", work);
+  const given = checkedOptions("options", options, ["keepMs", "signal", "drainMs"]);
+  const drainMs = checkedDrainMs(given.drainMs);
+  const keepMs = checkedWhole("keepMs", given.keepMs ?? KEEP_MS, 1, KEY_TTL_MS_MAX);
+  const waiting = linkSignals(checkedSignal(given.signal), context.closing);
+  const claim = await acquire(context, request, waiting.signal).finally(waiting.unlink);
+  if (claim === null) return { ran: false };
+  try {
+    const complete = (): Promise<void> => claim.complete(keepMs);
+    // Work that returned early because of a drain would be taken for complete.
+    await runner.start(claim, work, { stop: context.closing, drainMs, letFinish: true, complete }).result;
+    return { ran: true };
+  } catch (error) {
+    await claim.release();
+    throw error;
+  }
+}

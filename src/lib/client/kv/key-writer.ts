@@ -1,0 +1,216 @@
+/** Checks and sends the writes of `Kv` and `JsonKv`, which document them. Under a claim, every write carries the claim's fence. */
+
+import { checkedStoreOptions } from "../../platform/unknown-options.ts";
+import { textOf } from "../../store/keys/bytes.ts";
+import type { Expectation, KvCommand, KvResult } from "../../store/keys/format.ts";
+import { encodeCommand } from "../../store/keys/format.ts";
+import { ownProposalOf } from "../../wire/client-codec.ts";
+import type { DeletePrefix } from "../../wire/store-messages.ts";
+import { checkedFlag, checkedOptions, checkedWhole, checkFunction } from "../calls/arguments.ts";
+import { hasCode, type Result } from "../calls/store-access.ts";
+import type { ClientClaim } from "../claims/claim.ts";
+import type { ClientContext } from "../context.ts";
+import { type CallOptions, signalIn } from "../session/arguments.ts";
+import type { ProposalClient } from "../session/session-client.ts";
+import { type DeletePrefixOptions, deleteInSteps } from "./delete-prefix.ts";
+import type { EphemeralKeys } from "./ephemeral-keys.ts";
+import { checkedExpectation, checkedKey, type Value } from "./kv-arguments.ts";
+import {
+  type CasOutcome,
+  casOutcomeOf,
+  checkedResult,
+  compareAndDeleteCommand,
+  compareAndSetCommand,
+  type DeleteOptions,
+  deleteCommand,
+  deletedRevision,
+  putCommand,
+  writtenRevision,
+} from "./kv-commands.ts";
+import type { StoredEntry } from "./kv-entry.ts";
+import {
+  type CheckedTransaction,
+  checkedTransaction,
+  checkedTtlMs,
+  type KvCondition,
+  type KvTransaction,
+  type KvWrite,
+  type PutOptions,
+  type TransactOutcome,
+} from "./transactions.ts";
+import { update } from "./update.ts";
+
+/** The options of `Kv.increment`. */
+export interface IncrementOptions extends CallOptions {
+  /** The TTL of the key, if this call creates it. A key that exists keeps its own TTL, or none. */
+  readonly ttlMs?: number;
+}
+
+export interface KvDeps {
+  readonly context: ClientContext;
+  readonly random: () => number;
+  readonly client: ProposalClient;
+  readonly ephemeralKeys: EphemeralKeys;
+}
+
+export class KeyWriter {
+  readonly #deps: KvDeps;
+  readonly #claim: ClientClaim | null;
+
+  constructor(deps: KvDeps, claim: ClientClaim | null) {
+    this.#deps = deps;
+    this.#claim = claim;
+  }
+
+  async put(key: string, value: Value, options?: PutOptions & CallOptions): Promise<number> {
+    const { ttlMs, ephemeral = false } = checkedOptions("options", options, PUT_OPTIONS);
+    const signal = signalIn(options);
+    if (ttlMs === undefined && ephemeral === false)
+      return writtenRevision(await this.#write(putCommand(key, value), signal));
+    const transaction = checkedTransaction({ write: [putOf(key, value, ttlMs, ephemeral)] });
+    const [write] = transaction.writes;
+    const isKept = write?.ephemeral === true && ttlMs === undefined && this.#claim === null;
+    return outcomeOf(await (isKept ? this.#deps.ephemeralKeys.put(write, signal) : this.#execute(transaction, signal)))
+      .revision;
+  }
+
+  async compareAndSet(
+    key: string,
+    expectation: Expectation<Value>,
+    value: Value,
+    options?: PutOptions & CallOptions,
+  ): Promise<CasOutcome> {
+    const { ttlMs, ephemeral = false } = checkedStoreOptions("compareAndSet", options, PUT_OPTIONS);
+    const signal = signalIn(options);
+    if (ttlMs === undefined && ephemeral === false)
+      return casOutcomeOf(await this.#write(compareAndSetCommand(key, expectation, value), signal));
+    const expect = [conditionOf(key, checkedExpectation(expectation))];
+    const write = [putOf(key, value, ttlMs, ephemeral)];
+    const result = await this.#execute(checkedTransaction({ expect, write }), signal);
+    const { done, revision } = outcomeOf(result);
+    return done ? { done, revision } : { done, revision: previousOf(result) };
+  }
+
+  async delete(key: string, options?: DeleteOptions): Promise<number | null> {
+    return deletedRevision(await this.#write(deleteCommand(key, options), signalIn(options)));
+  }
+
+  async compareAndDelete(key: string, expectation: Expectation<Value>, options?: CallOptions): Promise<CasOutcome> {
+    const signal = signalIn(checkedStoreOptions("compareAndDelete", options, ["signal"]));
+    return casOutcomeOf(await this.#write(compareAndDeleteCommand(key, expectation), signal));
+  }
+
+  async transact(transaction: KvTransaction, options?: CallOptions): Promise<TransactOutcome> {
+    const signal = signalIn(checkedStoreOptions("transact", options, ["signal"]));
+    return outcomeOf(await this.#execute(checkedTransaction(transaction), signal));
+  }
+
+  async increment(key: string, by: number, options?: IncrementOptions): Promise<number> {
+    const { ttlMs } = checkedOptions("options", options, ["ttlMs", "signal"]);
+    const signal = signalIn(options);
+    checkedKey(key);
+    checkedWhole("by", by, Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER);
+    const increment = { key, by, ttlMs: checkedTtlMs(ttlMs), fence: this.#claim?.fence() ?? null };
+    const sent = this.#deps.context.store.execute({ increment }, this.#claim?.name, signal);
+    this.#deps.ephemeralKeys.noteWrite([key], sent, () => true);
+    const { counter } = await this.#deps.context.versions.extendedCall(
+      "kv.increment",
+      this.#noticingLoss(sent, signal),
+    );
+    return counter?.value ?? 0;
+  }
+
+  async update(
+    key: string,
+    compute: (entry: StoredEntry | null) => Value | Promise<Value>,
+    options?: PutOptions & CallOptions,
+  ): Promise<StoredEntry> {
+    const given = checkedOptions("options", options, PUT_OPTIONS);
+    const signal = signalIn(given);
+    checkFunction("compute", compute);
+    checkedTtlMs(given.ttlMs);
+    checkedFlag("ephemeral", given.ephemeral);
+    const read = (): Promise<StoredEntry | null> => this.#deps.context.reader.get(key, { signal });
+    const write = (expectation: Expectation, value: Value): Promise<CasOutcome> =>
+      this.compareAndSet(key, expectation, value, given);
+    return await update(this.#deps, key, { read, compute, write }, signal);
+  }
+
+  async deletePrefix(prefix: string, options?: DeletePrefixOptions): Promise<number> {
+    const { onProgress } = checkedOptions("options", options, ["signal", "onProgress"]);
+    const signal = signalIn(options);
+    checkedKey(prefix, "prefix");
+    if (onProgress !== undefined) checkFunction("onProgress", onProgress);
+    const { context, ephemeralKeys } = this.#deps;
+    const send = (step: DeletePrefix): Promise<Result> => {
+      const deletePrefix = { ...step, fence: this.#claim?.fence() ?? null };
+      return this.#noticingLoss(context.store.execute({ deletePrefix }, this.#claim?.name, signal), signal);
+    };
+    const deleted = deleteInSteps(prefix, send, onProgress);
+    ephemeralKeys.noteDeletion(prefix, deleted);
+    return await context.versions.extendedCall("kv.deletePrefix", deleted);
+  }
+
+  /** Without a claim, a plain write is sent in the compact key-value format, which has no fence. */
+  #write(command: KvCommand, signal?: AbortSignal): Promise<KvResult> {
+    const key = textOf(command.key);
+    if (this.#claim !== null) return this.#sendAsTransaction(key, command, signal);
+    const sent = this.#deps.client.submit(ownProposalOf(encodeCommand(command)), "store", signal).then(checkedResult);
+    this.#deps.ephemeralKeys.noteWrite([key], sent, ({ type }) => type === "written");
+    return sent;
+  }
+
+  async #sendAsTransaction(key: string, command: KvCommand, signal?: AbortSignal): Promise<KvResult> {
+    const expect = "expectation" in command ? [conditionOf(key, command.expectation)] : [];
+    const write = ["value" in command ? { put: key, value: command.value } : { delete: key }];
+    const result = await this.#execute(checkedTransaction({ expect, write }), signal);
+    const { done, revision } = outcomeOf(result);
+    if (done && "value" in command) return { type: "written", revision };
+    return { type: done ? "written" : "conflict", revision: previousOf(result) ?? 0 };
+  }
+
+  async #execute({ conditions, writes }: CheckedTransaction, signal?: AbortSignal): Promise<Result> {
+    const { context, ephemeralKeys } = this.#deps;
+    const claim = this.#claim;
+    const transaction = { conditions, writes, fence: claim?.fence() ?? null };
+    const sent = writes.some(({ ephemeral }) => ephemeral)
+      ? ephemeralKeys.transact(transaction, claim?.name, signal)
+      : context.store.execute({ transaction }, claim?.name, signal);
+    const keys = writes.map(({ key }) => key);
+    ephemeralKeys.noteWrite(keys, sent, (result) => outcomeOf(result).done);
+    return await this.#noticingLoss(sent, signal);
+  }
+
+  /** Ends the claim if the store has refused its fence. */
+  async #noticingLoss(sent: Promise<Result>, signal: AbortSignal | undefined): Promise<Result> {
+    try {
+      return await sent;
+    } catch (error) {
+      // The signal may be that of another claim, whose loss is its reason.
+      if (hasCode(error, "LOCK_LOST") && error !== signal?.reason) this.#claim?.lose("ended");
+      throw error;
+    }
+  }
+}
+
+const PUT_OPTIONS = ["ttlMs", "ephemeral", "signal"] as const;
+
+const putOf = (key: string, value: Value, ttlMs: number | undefined, ephemeral: boolean): KvWrite => ({
+  put: key,
+  value,
+  ephemeral,
+  ...(ttlMs === undefined ? {} : { ttlMs }),
+});
+
+function conditionOf(key: string, expectation: Expectation): KvCondition {
+  if (expectation.type === "absent") return { key, absent: true };
+  return expectation.type === "value" ? { key, value: expectation.value } : { key, revision: expectation.revision };
+}
+
+const outcomeOf = ({ transaction }: Result): TransactOutcome => ({
+  done: transaction?.done === true,
+  revision: transaction?.revision ?? 0,
+});
+
+/** The revision that the key of a transaction's only write had before. */
+const previousOf = ({ transaction }: Result): number | null => transaction?.previous[0] || null;

@@ -1,0 +1,77 @@
+/** Builds the commands of the key-value format from a caller's arguments, and reads their results. */
+import { GraftError, invalidOption, limitExceeded } from "../../errors.ts";
+import { checkedStoreOptions } from "../../platform/unknown-options.ts";
+import { decodeResult, type Expectation, type KvCommand, type KvResult } from "../../store/keys/format.ts";
+import type { CallOptions } from "../session/arguments.ts";
+import { checkedExpectation, checkedKey, checkedValue, type Value } from "./kv-arguments.ts";
+
+/** The result of a conditional write. */
+export type CasOutcome =
+  | { readonly done: true; readonly revision: number }
+  /** Nothing was changed. `revision` is the current revision of the key, or null if the key is absent. */
+  | { readonly done: false; readonly revision: number | null };
+
+/** The options of `delete`. */
+export interface DeleteOptions extends CallOptions {
+  /** Deletes the key only if it has this revision. `compareAndDelete` also reports the current revision. */
+  readonly revision?: number;
+}
+
+export const putCommand = (key: string, value: Value): KvCommand => ({
+  type: "put",
+  key: checkedKey(key),
+  value: checkedValue(value),
+});
+
+export function deleteCommand(key: string, options: DeleteOptions | undefined): KvCommand {
+  const { revision } = checkedStoreOptions("delete", options, ["revision", "signal"]);
+  if (revision === undefined) return { type: "delete", key: checkedKey(key) };
+  return compareAndDeleteCommand(key, { type: "revision", revision });
+}
+
+export function compareAndSetCommand(key: string, given: Expectation<Value>, value: Value): KvCommand {
+  const expectation = checkedExpectation(given);
+  return { type: "cas", key: checkedKey(key), expectation, value: checkedValue(value) };
+}
+
+export function compareAndDeleteCommand(key: string, given: Expectation<Value>): KvCommand {
+  const expectation = checkedExpectation(given);
+  if (expectation.type === "absent") throw invalidOption("expectation.type", expectation.type, "revision, value");
+  return { type: "cad", key: checkedKey(key), expectation };
+}
+
+export const writtenRevision = (result: KvResult): number =>
+  result.type === "written" ? result.revision : unexpected(result);
+
+export const deletedRevision = (result: KvResult): number | null =>
+  result.type === "conflict" ? null : writtenRevision(result) || null;
+
+export const casOutcomeOf = (result: KvResult): CasOutcome =>
+  result.type === "conflict"
+    ? { done: false, revision: result.revision || null }
+    : { done: true, revision: writtenRevision(result) };
+
+/**
+ * Builds the error for a result in another format, which means that the cluster runs another state machine. A command
+ * then fails with UNCERTAIN, and a read never does.
+ */
+type ErrorFactory = (reason: string) => GraftError;
+
+export function checkedResult(
+  { result }: { readonly result: Uint8Array },
+  toError: ErrorFactory = uncertain,
+): KvResult {
+  const decoded = decodeResult(result);
+  if (decoded === null) throw toError("the answer is not of the key-value format");
+  if (decoded.type === "invalid") throw invalidRequest("the state machine does not know this command");
+  if (decoded.type === "full")
+    throw limitExceeded(decoded.allowed === 0 ? "memory" : "storeBytes", decoded.bytes, decoded.allowed);
+  return decoded;
+}
+
+export function unexpected(result: KvResult, toError: ErrorFactory = uncertain): never {
+  throw toError(`the answer "${result.type}" does not fit the request`);
+}
+
+const uncertain: ErrorFactory = (reason) => new GraftError("UNCERTAIN", reason, { reason });
+export const invalidRequest: ErrorFactory = (reason) => new GraftError("INVALID_REQUEST", reason, { reason });

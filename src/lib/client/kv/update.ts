@@ -1,0 +1,46 @@
+/** Changes a key by reading it, computing the next value, and writing that if the key is unchanged. A conflict repeats all three. */
+import { GraftError } from "../../errors.ts";
+import type { Expectation } from "../../store/keys/format.ts";
+import { abortable, abortablePause, linkSignals } from "../calls/signals.ts";
+import type { ClientContext } from "../context.ts";
+import { checkedValue, type Value } from "./kv-arguments.ts";
+import type { CasOutcome } from "./kv-client.ts";
+import { entryOf, type StoredEntry } from "./kv-entry.ts";
+
+export const UPDATE_ATTEMPTS_MAX = 100;
+const PAUSE_MS_MIN = 5;
+const PAUSE_MS_MAX = 1000;
+
+export interface UpdateSteps {
+  readonly read: () => Promise<StoredEntry | null>;
+  readonly compute: (entry: StoredEntry | null) => Value | Promise<Value>;
+  readonly write: (expectation: Expectation, value: Uint8Array) => Promise<CasOutcome>;
+}
+
+/** Returns the entry that was written. An error is never followed by another attempt, because an uncertain write may have counted. */
+export async function update(
+  { context, random }: { readonly context: ClientContext; readonly random: () => number },
+  key: string,
+  { read, compute, write }: UpdateSteps,
+  signal: AbortSignal | undefined,
+): Promise<StoredEntry> {
+  for (let attempts = 1; ; attempts += 1) {
+    const entry = await read();
+    const expectation: Expectation =
+      entry === null ? { type: "absent" } : { type: "revision", revision: entry.revision };
+    const value = new Uint8Array(checkedValue(await abortable(Promise.resolve(compute(entry)), signal)));
+    const { done, revision } = await write(expectation, value);
+    if (done) return entryOf(key, revision, value);
+    if (attempts === UPDATE_ATTEMPTS_MAX) throw tooManyConflicts(key);
+    // The pause is drawn from its whole range, so that callers who have collided do not collide again.
+    const pauseMs = random() * Math.min(PAUSE_MS_MAX, PAUSE_MS_MIN * 2 ** attempts);
+    const waiting = linkSignals(signal, context.closed);
+    await abortablePause(context.clock, pauseMs, waiting.signal);
+    waiting.unlink();
+  }
+}
+
+function tooManyConflicts(key: string): GraftError {
+  const reason = `the key ${key} was changed during each of ${UPDATE_ATTEMPTS_MAX} attempts to update it`;
+  return new GraftError("OVERLOADED", reason, { key, reason });
+}

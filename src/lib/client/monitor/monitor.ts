@@ -1,0 +1,151 @@
+/** What an application can see of its client: the state, the events, the log and the counters. */
+import { type ErrorCode, type GraftError, isGraftError, reasonOf } from "../../errors.ts";
+import { Listeners, type ListenersOf } from "../../platform/listeners.ts";
+import type { Clock } from "../../raft/ports/clock.ts";
+import type { Logger } from "../../raft/ports/log.ts";
+import { LockKind } from "../../wire/store-messages.ts";
+import type { SessionActivity } from "../session/activity.ts";
+import type { Reachability } from "../session/reachability.ts";
+import { ClientLog } from "./client-log.ts";
+
+/** Whether a client can reach its cluster, as far as it knows. */
+export type ClientState = "ready" | "noLeader" | "disconnected" | "closed";
+
+/** The events of a `Graft`. */
+export interface GraftEvents {
+  /** The state has changed. `cause` is null for "ready". Otherwise its code is NO_LEADER, CLIENT_CLOSED or one of NATS_*. */
+  readonly state: { readonly state: ClientState; readonly cause: GraftError | null };
+  /** A claim that the client held is lost. A claim that is released, or that ends with `close`, causes no event. */
+  readonly claimLost: {
+    readonly kind: "lock" | "election" | "once";
+    readonly name: string;
+    readonly cause: GraftError;
+  };
+}
+
+/** The counters of a client since its creation, and what it holds now. */
+export interface ClientStats {
+  /** The calls that the application has made. */
+  readonly calls: number;
+  /** The requests that were sent again, renewals and the reads of watches included, by the code of the attempt that had failed. */
+  readonly retries: Readonly<Partial<Record<ErrorCode, number>>>;
+  /** The calls that failed with a GraftError, by its code. */
+  readonly failures: Readonly<Partial<Record<ErrorCode, number>>>;
+  /** The claims that are held now. */
+  readonly claims: number;
+  /** The number of `claimLost` events. */
+  readonly claimsLost: number;
+  /** The watches and mirrors that are open now. */
+  readonly watches: number;
+  /** The memory of the commands and reads that wait for an answer. */
+  readonly queuedBytes: number;
+}
+
+export interface MonitorDeps {
+  readonly cluster: string;
+  readonly clock: Clock;
+  readonly activity: SessionActivity;
+  readonly logger?: Logger | undefined;
+  /** Receives the first sign of a wrong cluster name, if no call, listener or logger would show it. */
+  readonly onUnnoticed?: ((cause: GraftError) => void) | undefined;
+}
+
+const STATE_LINES: Readonly<Record<ClientState, readonly [keyof Logger, string]>> = {
+  ready: ["info", "the client reaches the cluster again"],
+  noLeader: ["warn", "the client reaches no leader"],
+  disconnected: ["warn", "the client has no connection to NATS"],
+  closed: ["debug", "the client is closed"],
+};
+
+/** The codes of a call whose time ran out. Such an error names the cluster. */
+const TIMEOUTS: readonly ErrorCode[] = ["NO_LEADER", "TIMED_OUT", "UNCERTAIN"];
+
+export class ClientMonitor {
+  readonly reachability: Reachability;
+  readonly counts = { calls: 0, claims: 0, claimsLost: 0, watches: 0 };
+  /** The application has made a call that waits through any outage. */
+  hasEndlessCall = false;
+  readonly listeners: ListenersOf<GraftEvents>;
+  readonly #activity: SessionActivity;
+  readonly #log: ClientLog | null;
+  readonly #failures: Partial<Record<ErrorCode, number>> = {};
+  #onUnnoticed: MonitorDeps["onUnnoticed"];
+  #current: GraftEvents["state"];
+  #hasWarnedOfListener = false;
+  #hasWarnedOfFields = false;
+
+  constructor({ cluster, clock, activity, logger, onUnnoticed }: MonitorDeps) {
+    this.#activity = activity;
+    this.#log = logger === undefined ? null : new ClientLog(logger, cluster, clock);
+    this.#onUnnoticed = logger === undefined ? onUnnoticed : undefined;
+    this.listeners = { state: new Listeners(this.onListenerError), claimLost: new Listeners(this.onListenerError) };
+    this.reachability = activity.reachability;
+    this.#current = stateFor(this.reachability.problem);
+    this.reachability.onChange = () => this.#followReachability();
+  }
+
+  get state(): ClientState {
+    return this.#current.state;
+  }
+
+  stats(): ClientStats {
+    const { retries, queuedBytes } = this.#activity;
+    return { ...this.counts, retries: { ...retries }, failures: { ...this.#failures }, queuedBytes };
+  }
+
+  /** Reports what a listener of the application has thrown. Without a logger, the first such error becomes a process warning. */
+  readonly onListenerError = (error: unknown): void => {
+    const message = "a listener of the client has thrown";
+    if (this.#log !== null) return this.#log.write("error", { err: error }, message);
+    if (!this.#hasWarnedOfListener) process.emitWarning(`${message}: ${reasonOf(error)}`, "GraftWarning");
+    this.#hasWarnedOfListener = true;
+  };
+
+  /** Without a logger, the first such update causes a process warning. */
+  fieldsDropped(key: string): void {
+    const message =
+      "an update may drop stored fields that its schema does not know; use a schema that keeps unknown fields";
+    if (this.#log !== null) return this.#log.write("warn", { key }, message);
+    if (!this.#hasWarnedOfFields) process.emitWarning(`${JSON.stringify(key)}: ${message}`, "GraftWarning");
+    this.#hasWarnedOfFields = true;
+  }
+
+  callFailed(error: unknown): void {
+    if (!isGraftError(error)) return;
+    this.#failures[error.code] = (this.#failures[error.code] ?? 0) + 1;
+    if (TIMEOUTS.includes(error.code) && error.values.cluster !== undefined) this.reachability.timedOut();
+  }
+
+  claimLost(lockKind: LockKind, name: string, cause: GraftError): void {
+    const kind = lockKind === LockKind.ELECTION ? "election" : lockKind === LockKind.ONCE ? "once" : "lock";
+    this.counts.claimsLost += 1;
+    this.#log?.write("warn", { kind, claim: name, reason: cause.values.reason }, "the client has lost a claim");
+    this.listeners.claimLost.emit({ kind, name, cause });
+  }
+
+  closed(cause: GraftError): void {
+    this.#enter({ state: "closed", cause });
+  }
+
+  #followReachability(): void {
+    const { problem, hasEverAnswered } = this.reachability;
+    if (this.state === "closed") return;
+    if (problem?.code !== this.#current.cause?.code) this.#enter(stateFor(problem));
+    if (problem?.code !== "NO_LEADER" || hasEverAnswered || !this.hasEndlessCall) return;
+    if (this.listeners.state.count === 0) this.#onUnnoticed?.(problem);
+    this.#onUnnoticed = undefined;
+  }
+
+  #enter(next: GraftEvents["state"]): void {
+    const { state, cause } = next;
+    const [level, message] = STATE_LINES[state];
+    this.#current = next;
+    this.#log?.write(level, cause === null ? { state } : { state, code: cause.code, reason: cause.message }, message);
+    this.listeners.state.emit(next);
+  }
+}
+
+function stateFor(cause: GraftError | null): GraftEvents["state"] {
+  if (cause === null) return { state: "ready", cause };
+  return { state: cause.code === "NO_LEADER" ? "noLeader" : "disconnected", cause };
+}

@@ -1,0 +1,59 @@
+/** When a granted claim may start, for each order in which answers and grants can arrive. */
+import { expect, test } from "vitest";
+import { GrantOrder, Ticket } from "../../../../src/lib/client/claims/grant-order.ts";
+
+function rig() {
+  const order = new GrantOrder();
+  const started: number[] = [];
+  const send = (...locks: string[]) => {
+    const ticket = new Ticket(locks);
+    order.noteSent(ticket);
+    return ticket;
+  };
+  const queue = (...locks: string[]) => {
+    const ticket = send(...locks);
+    order.noteWaiting(ticket);
+    return ticket;
+  };
+  /** Resolves with the numbers of all requests that have started. */
+  const grant = async (ticket: Ticket, token: number) => {
+    void order.turn(ticket, token).then(() => started.push(ticket.number));
+    await new Promise(setImmediate);
+    return started;
+  };
+  return { order, send, queue, grant };
+}
+
+test("claims that are granted one lock together start in the order of their requests", async () => {
+  const { queue, grant } = rig();
+  const [first, second] = [queue("a"), queue("b", "a")];
+  expect(await grant(second, 9)).toEqual([]);
+  expect(await grant(first, 9)).toEqual([1, 2]);
+});
+
+test("a grant waits neither for a waiter on another lock nor for a request that was sent after the grant", async () => {
+  const { order, send, queue, grant } = rig();
+  const [, waiter] = [queue("a"), queue("b")];
+  order.noteIndex(9);
+  const [free] = [send("c"), send("d")];
+  expect(await grant(waiter, 9)).toEqual([2]);
+  expect(await grant(free, 10)).toEqual([2, 3]);
+});
+
+test.each(["leave", "noteWaiting"] as const)("a grant waits for an earlier request until %s", async (step) => {
+  const { order, send, grant } = rig();
+  const [first, second] = [send("a"), send("b")];
+  const started = await grant(second, 9);
+  expect(started).toEqual([]);
+  order[step](first);
+  await null;
+  expect(started).toEqual([2]);
+});
+
+test("a request that was given up before it was sent delays no grant", async () => {
+  const { order, send, grant } = rig();
+  const aborted = new Ticket(["a"]);
+  order.leave(aborted);
+  order.noteSent(aborted);
+  expect(await grant(send("a"), 9)).toEqual([1]);
+});

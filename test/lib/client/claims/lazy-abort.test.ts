@@ -1,0 +1,46 @@
+import { expect, test, vi } from "vitest";
+import { LazyAbort } from "../../../../src/lib/client/claims/lazy-abort.ts";
+import { lazyProperties } from "../../../../src/lib/client/claims/lazy-properties.ts";
+
+test("a signal that is first asked for after the abort has the first reason, which is created only then and only once", () => {
+  const lazy = new LazyAbort();
+  const createReason = vi.fn(() => new Error("first"));
+  lazy.abort(createReason);
+  lazy.abort(() => new Error("second"));
+  expect([lazy.aborted, createReason.mock.calls.length]).toEqual([true, 0]);
+  expect(() => lazy.throwIfAborted()).toThrow("first");
+  expect([lazy.signal.aborted, createReason.mock.calls.length]).toEqual([true, 1]);
+});
+
+test("when an abort is forwarded, the listeners of either signal find both aborted with one reason", () => {
+  const [source, follower] = [new LazyAbort(), new LazyAbort()];
+  source.forwardTo(follower);
+  const seen: boolean[] = [];
+  for (const { signal } of [source, follower])
+    signal.addEventListener("abort", () => seen.push(source.signal.aborted && follower.signal.aborted));
+  source.abort(() => new Error("lost"));
+  expect(seen).toEqual([true, true]);
+  expect(follower.signal.reason).toBe(source.signal.reason);
+});
+
+test("an abort is forwarded although nobody has asked for a signal, also if it came first, but not after a cancellation", () => {
+  const [source, before, after] = [new LazyAbort(), new LazyAbort(), new LazyAbort()];
+  source.forwardTo(before);
+  source.abort(() => "lost");
+  source.forwardTo(after);
+  expect([before.signal.reason, after.signal.reason]).toEqual(["lost", "lost"]);
+  const [cancelled, spared] = [new LazyAbort(), new LazyAbort()];
+  cancelled.forwardTo(spared)();
+  cancelled.abort(() => "lost");
+  expect(spared.aborted).toBe(false);
+});
+
+test("a lazy signal of an object can be spread, read through a proxy or a prototype, and assigned", () => {
+  const lost = new LazyAbort();
+  const grant = lazyProperties(["lost"])({ name: "job" }, { lost: () => lost.signal });
+  expect(Reflect.ownKeys({ ...grant })).toEqual(["name", "lost"]);
+  for (const view of [{ ...grant }, new Proxy(grant, {}), Object.create(grant)]) expect(view.lost).toBe(lost.signal);
+  const other = AbortSignal.abort();
+  grant.lost = other;
+  expect(grant.lost).toBe(other);
+});

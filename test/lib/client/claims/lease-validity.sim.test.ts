@@ -1,0 +1,78 @@
+/** The client's view of its lease when its event loop is blocked, so that timers and answers are handled late. */
+import { expect, test } from "vitest";
+import type { StoreAccess } from "../../../../src/lib/client/calls/store-access.ts";
+import { ClientLease } from "../../../../src/lib/client/claims/lease.ts";
+import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
+import { deferred } from "../simulated.ts";
+
+const microtasks = () => new Promise(setImmediate);
+
+/** Returns a lease of 1000 ms whose first renewal was sent at 250 ms and is unanswered. */
+async function renewing() {
+  const clock = new VirtualClock();
+  const renewals: (() => void)[] = [];
+  const query = () => {
+    const { promise, resolve } = deferred();
+    renewals.push(resolve);
+    return promise.then(() => ({ claimCount: 0 }));
+  };
+  const store = { execute: async () => ({}), query } as unknown as StoreAccess;
+  const lease = new ClientLease({ id: "a", ttlMs: 1000 }, store, clock);
+  const seen: boolean[] = [];
+  lease.onChange(() => seen.push(lease.isValid));
+  await microtasks();
+  clock.pass(250);
+  const answer = (at: number) => {
+    renewals[at]?.();
+    return microtasks();
+  };
+  return { lease, clock, seen, answer };
+}
+
+test("an answer that arrived while the event loop was blocked is read before the lease is given up", async () => {
+  const { clock, seen, answer } = await renewing();
+  clock.freeze(750);
+  clock.fireDue();
+  await answer(0);
+  clock.settle();
+  expect(seen).toEqual([true]);
+});
+
+test("the lease is given up in the same turn if no answer has arrived", async () => {
+  const { clock, seen } = await renewing();
+  clock.freeze(750);
+  clock.fireDue();
+  clock.settle();
+  expect(seen).toEqual([true, false]);
+});
+
+test("after a pause that no answer can cover, the lease is given up before any input is read", async () => {
+  const { clock, seen } = await renewing();
+  clock.freeze(1000);
+  clock.fireDue();
+  expect(seen).toEqual([true, false]);
+});
+
+test("listeners learn of a lapse even if an old renewal is acknowledged before the timer fires", async () => {
+  const { clock, seen, answer } = await renewing();
+  clock.freeze(1000);
+  await answer(0);
+  expect(seen).toEqual([true, false]);
+});
+
+test("a claim that waits for a valid lease is woken by a renewal that undoes a lapse before listeners learn of it", async () => {
+  const { lease, clock, seen, answer } = await renewing();
+  clock.freeze(750);
+  expect(lease.isValid).toBe(false);
+  let isWoken = false;
+  void lease.nextRenewal(new AbortController().signal).then(() => (isWoken = true));
+  await answer(0);
+  expect({ isWoken, isValid: lease.isValid, seen }).toEqual({ isWoken: true, isValid: true, seen: [true] });
+});
+
+test("a claim that waits for a valid lease is woken when the lease ends", async () => {
+  const { lease } = await renewing();
+  const woken = lease.nextRenewal(new AbortController().signal);
+  lease.end();
+  await expect(woken).resolves.toBeUndefined();
+});

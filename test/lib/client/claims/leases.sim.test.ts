@@ -1,0 +1,422 @@
+/** Leases, TTLs and ephemeral keys. The numbered tests are faults that other systems have shipped. */
+import { expect, test } from "vitest";
+import { CLUSTER_NAME } from "../../../../src/lab/simulator/script-environment.ts";
+import { commandsOver } from "../../../../src/lib/client/session/connect.ts";
+import { storeClientOf } from "../../../../src/lib/client/session/session-client.ts";
+import { storeCommands } from "../../../../src/lib/wire/store-codec.ts";
+import { repeats } from "../../../support/repeats.ts";
+import { aborted, deferred, follow, hold, present, simulated, TTL_MS } from "../simulated.ts";
+
+test.each([0.99, 1.01])(
+  "a holder that is cut off, with a clock at rate %d, is aborted before the next is granted",
+  (clockRate) =>
+    simulated(async (sim) => {
+      (await sim.leader()).setClockRate(2 - clockRate);
+      const ttlMs = 20_000;
+      const holder = sim.client({ clockRate, ttlMs });
+      const first = hold(holder, "job");
+      await sim.until(() => first.grant);
+      const second = hold(sim.client(), "job");
+      await sim.sleep(ttlMs / 4 + 100);
+      sim.isolate(holder.name);
+      const cutMs = sim.now;
+      await aborted(present(first.grant).signal);
+      expect(second.grant).toBeNull();
+      expect(present(first.grant).lost.reason).toMatchObject({ code: "LOCK_LOST", values: { name: "job" } });
+      await sim.until(() => second.grant);
+      expect(sim.now - cutMs).toBeLessThan(ttlMs * 1.1);
+      first.release();
+      expect(await first.outcome).toBe("LOCK_LOST");
+    })(),
+);
+
+test(
+  "renewals need no log entry",
+  simulated(async (sim) => {
+    const holder = hold(sim.client(), "job");
+    await sim.until(() => holder.grant);
+    const before = sim.committed;
+    await sim.sleep(5 * TTL_MS);
+    expect([sim.committed, holder.grant?.signal.aborted]).toEqual([before, false]);
+  }),
+);
+
+test(
+  "a holder counts from the sending of a renewal, however late the answer comes",
+  simulated(async (sim) => {
+    const holder = sim.client();
+    const first = hold(holder, "job");
+    await sim.until(() => first.grant);
+    const second = hold(sim.client(), "job");
+    const { deliver } = holder.link;
+    holder.link.deliver = (_, receive) => deliver.call(holder.link, 700, receive);
+    await sim.sleep(TTL_MS);
+    expect(first.grant?.lost.aborted).toBe(false);
+    sim.cut(holder.name, null);
+    await aborted(present(first.grant).lost);
+    expect(second.grant).toBeNull();
+  }),
+);
+
+test(
+  "8. the leader's disk stalls beyond the TTL: no live lease is revoked",
+  simulated(async (sim) => {
+    const client = sim.client({ ttlMs: 4000 });
+    const holder = hold(client, "job");
+    await client.kv.put("alive", "x", { ephemeral: true });
+    const old = await sim.leader();
+    old.disk.stuck = [];
+    await client.kv.put("stalls", "x");
+    await sim.sleep(12_000);
+    expect(await sim.leader()).not.toBe(old);
+    const stuck = old.disk.stuck;
+    delete old.disk.stuck;
+    for (const resume of stuck) resume();
+    await sim.sleep(5000);
+    expect(holder.grant?.lost.aborted).toBe(false);
+    expect(await client.kv.get("alive")).not.toBeNull();
+  }),
+);
+
+test(
+  "8. a leader that has lost its majority acknowledges no renewal, even before it steps down",
+  simulated(async (sim) => {
+    const client = sim.client({ ttlMs: 300 });
+    const holder = hold(client, "job");
+    await sim.until(() => holder.grant);
+    const old = await sim.leader();
+    for (const { name } of sim.nodes.filter((node) => node !== old)) sim.isolate(name);
+    await sim.until(() => holder.grant?.lost.aborted, 310);
+    expect(old.isLeader).toBe(true);
+  }),
+);
+
+test(
+  "a new leader gives every lease a full TTL",
+  simulated(async (sim) => {
+    const client = sim.client();
+    await client.kv.put("alive", "x", { ephemeral: true });
+    const seen = follow(sim.client(), "alive");
+    await sim.sleep(100);
+    client.kill();
+    await sim.sleep(TTL_MS / 2);
+    const replacedMs = sim.now;
+    await sim.replaceLeader();
+    await sim.until(() => seen.lines.includes("alive expired"));
+    expect(sim.now - replacedMs).toBeGreaterThan(TTL_MS);
+  }),
+);
+
+test(
+  "9. a key expires although the leader changes every half TTL, and not early",
+  simulated(async (sim) => {
+    const { kv } = sim.client();
+    const putMs = sim.now;
+    await kv.put("otp", "x", { ttlMs: 3000 });
+    while ((await kv.get("otp")) !== null && sim.now - putMs < 30_000) {
+      await sim.sleep(1400);
+      await sim.replaceLeader();
+    }
+    expect(sim.now - putMs).toBeGreaterThan(3000);
+    expect(sim.now - putMs).toBeLessThan(7000);
+  }),
+);
+
+test(
+  "a key never expires before its TTL, even when the leader's clock is fast and the cluster was idle",
+  simulated(async (sim) => {
+    (await sim.leader()).setClockRate(1.01);
+    const { kv } = sim.client();
+    const seen = follow(sim.client(), "otp");
+    await kv.put("long", "x", { ttlMs: 1_000_000 });
+    await sim.sleep(20_000);
+    const putMs = sim.now;
+    await kv.put("otp", "x", { ttlMs: 10_000 });
+    await sim.until(() => seen.lines.includes("otp expired"));
+    expect(sim.now - putMs).toBeGreaterThanOrEqual(10_000);
+    expect(sim.now - putMs).toBeLessThan(10_200);
+  }, "cluster of 1"),
+);
+
+test(
+  "10. the majority is lost for three TTLs: afterwards live clients carry on by themselves",
+  simulated(async (sim) => {
+    const client = sim.client();
+    const terms: boolean[] = [];
+    await client.kv.put("workers/a", "x", { ephemeral: true });
+    void client.election("job").run(async ({ signal }) => {
+      terms.push(true);
+      await aborted(signal);
+      terms.push(false);
+    });
+    await sim.until(() => terms.length === 1);
+    const leader = await sim.leader();
+    const heals = sim.nodes.filter((node) => node !== leader).map(({ name }) => sim.isolate(name));
+    await sim.sleep(3 * TTL_MS);
+    expect(terms).toEqual([true, false]);
+    for (const heal of heals) heal();
+    await sim.until(() => terms.length === 3);
+    await sim.sleep(3 * TTL_MS);
+    expect(terms).toEqual([true, false, true]);
+    expect(await client.kv.get("workers/a")).not.toBeNull();
+  }),
+);
+
+test(
+  "a client that outlives its lease takes a new one, and writes its ephemeral keys again unless they were replaced",
+  simulated(async (sim) => {
+    const [client, other] = [sim.client(), sim.client()];
+    await Promise.all(["back", "taken", "deleted"].map((key) => client.kv.put(key, "mine", { ephemeral: true })));
+    await client.kv.delete("deleted");
+    await client.kv.transact({
+      expect: [{ key: "mutex", absent: true }],
+      write: [{ put: "mutex", value: "x", ephemeral: true }],
+    });
+    client.host.pause();
+    await sim.sleep(2 * TTL_MS);
+    expect((await other.kv.list()).items).toEqual([]);
+    await other.kv.put("taken", "theirs");
+    client.host.resume();
+    await sim.sleep(TTL_MS);
+    const values = async () => (await other.kv.list()).items.map((entry) => `${entry.key}=${entry.string()}`);
+    expect(await values()).toEqual(["back=mine", "taken=theirs"]);
+    await client.close();
+    expect(await values()).toEqual(["taken=theirs"]);
+  }),
+);
+
+test(
+  "12. a key with a TTL or a lease that is overwritten is not deleted by its old timer",
+  simulated(async (sim) => {
+    const [client, other] = [sim.client(), sim.client()];
+    await client.kv.put("ttl", "old", { ttlMs: 500 });
+    await client.kv.put("longer", "old", { ttlMs: 500 });
+    await client.kv.put("leased", "old", { ephemeral: true });
+    await sim.sleep(200);
+    await other.kv.put("ttl", "new");
+    await other.kv.put("longer", "new", { ttlMs: 60_000 });
+    await other.kv.transact({ write: [{ put: "leased", value: "new" }] });
+    client.kill();
+    await sim.sleep(2 * TTL_MS);
+    expect((await other.kv.list()).items.map((entry) => entry.string())).toEqual(["new", "new", "new"]);
+  }),
+);
+
+test(
+  "13. renewal and expiry race: an acknowledged renewal is never overruled",
+  simulated(async (sim) => {
+    // A slow disk keeps each expiry in the log, and not applied, for a while.
+    for (const node of sim.nodes) node.disk.slowMs = 40;
+    const outcomes = new Set<boolean>();
+    for (let lateMs = -24; lateMs <= 60; lateMs += repeats(6, 1)) {
+      const client = sim.client({ ttlMs: 1000 });
+      await client.kv.put(`k${lateMs}`, "x", { ephemeral: true });
+      await sim.sleep(300);
+      // Renewals are replaced by one that arrives near the deadline.
+      const { publish } = client.link;
+      const renewals: Parameters<typeof publish>[] = [];
+      client.link.publish = (...message) => renewals.push(message) > 0;
+      await sim.until(() => renewals.length === 1);
+      client.host.pause();
+      await sim.sleep(750 + lateMs);
+      let answer = "";
+      const inbox = client.link.newInbox();
+      const listener = sim.client().link;
+      listener.subscribe(
+        inbox,
+        ({ bytes }) => {
+          answer = Buffer.from(bytes).toString("hex");
+        },
+        () => {},
+      );
+      listener.publish(present(renewals[0])[0], present(renewals[0])[1], inbox);
+      await sim.sleep(700);
+      const isRefused = answer.endsWith("12020802");
+      outcomes.add(isRefused);
+      expect([lateMs, (await sim.client().kv.get(`k${lateMs}`)) === null]).toEqual([lateMs, isRefused]);
+    }
+    expect(outcomes.size).toBe(2);
+  }),
+);
+
+test(
+  "13. snapshot, restart and replay give the same leases, queues and TTLs on all nodes",
+  simulated(async (sim) => {
+    const clients = [sim.client(), sim.client(), sim.client()];
+    const seen = follow(sim.client(), "");
+    const holders = clients.flatMap((client) => [hold(client, "one"), hold(client, "two", { limit: 2 })]);
+    for (const [at, { kv, name }] of clients.entries())
+      for (const key of "zam") await kv.put(`${name}/${key}`, "x", { ephemeral: true, ttlMs: 100_000 + at });
+    await clients[0]?.once("done", () => {});
+    await clients[0]?.limits.set({ leases: 77 });
+    const leader = await sim.leader();
+    const restarted = present(sim.nodes.find((node) => node !== leader));
+    restarted.driver?.takeSnapshot();
+    await sim.until(() => restarted.state?.snapshot);
+    restarted.die("kill");
+    sim.environment.cluster.start(restarted);
+    await sim.expectEqualStates();
+    const first = holders.findIndex(({ grant }) => grant?.name === "one");
+    clients[first / 2]?.kill();
+    await sim.until(() => seen.lines.filter((line) => line.endsWith("expired")).length === 3);
+    await sim.expectEqualStates();
+    await leader.driver?.transferLeadership(restarted.id);
+    const survivor = present(clients[(first / 2 + 1) % 3]);
+    expect(await survivor.locks.query()).toMatchObject([
+      { holderCount: 1, waiterCount: 1 },
+      { holderCount: 2, waiterCount: 0 },
+    ]);
+    expect(await survivor.once("done", () => {})).toEqual({ ran: false });
+    expect(await survivor.limits.get()).toMatchObject({ leases: 77 });
+  }),
+);
+
+test(
+  "a holder learns that a restore has taken its claim away, and a claim that a restore brings back is freed",
+  simulated(async (sim) => {
+    const [early, late] = [sim.client({ ttlMs: 8000 }), sim.client({ ttlMs: 8000 })];
+    const released = hold(early, "a");
+    await late.kv.put("has a lease", "x", { ephemeral: true });
+    await sim.until(() => released.grant);
+    const restore = sim.backUp();
+    released.release();
+    await released.outcome;
+    const lost = hold(late, "b");
+    await sim.until(() => lost.grant);
+    restore();
+    await sim.until(() => lost.grant?.lost.aborted, 4000);
+    const next = hold(sim.client(), "a");
+    await sim.until(() => next.grant);
+    expect(await late.kv.get("has a lease")).not.toBeNull();
+  }),
+);
+
+test(
+  "an ephemeral key survives a restore that brings back a lease from before the client's last one",
+  simulated(async (sim) => {
+    const client = sim.client();
+    await client.kv.put("workers/a", "x", { ephemeral: true });
+    const restore = sim.backUp();
+    const seen = follow(sim.client(), "workers/");
+    await sim.until(() => seen.state.size === 1);
+    client.host.pause();
+    await sim.until(() => seen.state.size === 0);
+    client.host.resume();
+    await sim.until(() => seen.state.size === 1);
+    restore();
+    await sim.sleep(3 * TTL_MS);
+    expect(await client.kv.get("workers/a")).not.toBeNull();
+  }),
+);
+
+test(
+  "releaseOnDisconnect passes a lock on as soon as its holder's connection is gone, and only then",
+  simulated(async (sim) => {
+    const client = sim.client({ releaseOnDisconnect: true, ttlMs: 60_000 });
+    const first = hold(client, "job");
+    await sim.until(() => first.grant);
+    const successor = sim.client({ releaseOnDisconnect: true, ttlMs: 60_000 });
+    const second = hold(successor, "job");
+    await sim.sleep(3000);
+    expect(second.grant).toBeNull();
+    client.kill();
+    await sim.until(() => second.grant, 150);
+    successor.link.lose(1, 1000);
+    await sim.until(() => second.grant?.signal.aborted, 10);
+  }),
+);
+
+test(
+  "11. 10,000 leases end at once: heartbeats and writes go on",
+  simulated(async (sim) => {
+    const client = sim.client();
+    const { client: raw } = commandsOver({
+      cluster: CLUSTER_NAME,
+      link: sim.client().link,
+      clock: client.host.clock,
+      random: () => 0.5,
+    });
+    const count = 10_000;
+    const grant = (at: number) =>
+      storeCommands.encode({ grantLease: { id: String(at).padStart(16, "0"), ttlMs: 5000 } });
+    await Promise.all(Array.from({ length: count }, (_, at) => storeClientOf(raw).execute(grant(at))));
+    // The next leader gives all leases the same deadline.
+    await sim.replaceLeader();
+    const { state } = await sim.leader();
+    const [term, before, beganMs] = [state?.term, sim.committed, sim.now];
+    let [writes, slowestMs] = [0, 0];
+    while (sim.now - beganMs < 5500) {
+      const sentMs = sim.now;
+      await client.kv.put("a", "x");
+      slowestMs = Math.max(slowestMs, sim.now - sentMs);
+      writes += 1;
+      await sim.sleep(sim.now - beganMs < 4800 ? 300 : 1);
+    }
+    expect([state?.term, slowestMs < 100]).toEqual([term, true]);
+    // The leases end in batches, each small enough to be applied between two heartbeats.
+    expect(sim.committed - before - writes - 1).toBe(count / 500);
+    await client.limits.set({ leases: 1 });
+    await client.kv.put("only lease", "x", { ephemeral: true });
+  }),
+);
+
+test(
+  "a host that slept beyond its TTL starts no work on a grant that was waiting for it",
+  simulated(async (sim) => {
+    const first = hold(sim.client(), "job");
+    await sim.until(() => first.grant);
+    const sleeper = sim.client();
+    const second = hold(sleeper, "job");
+    await sim.sleep(100);
+    const third = hold(sim.client(), "job");
+    sleeper.host.suspend();
+    first.release();
+    await sim.until(() => third.grant);
+    sleeper.host.resume();
+    await sim.sleep(TTL_MS);
+    expect(second.grant).toBeNull();
+  }),
+);
+
+test(
+  "an ephemeral key is kept alive after an update that changed nothing, and a refused lease does not flood the log",
+  simulated(async (sim) => {
+    const [client, other] = [sim.client(), sim.client({ ttlMs: 500 })];
+    await Promise.all([..."abc"].map((key) => client.kv.put(key, "first", { ephemeral: true })));
+    await client.kv.compareAndSet("a", { type: "absent" }, "x");
+    const start = sim.stopAll();
+    await expect(client.kv.put("b", "second", { ephemeral: true })).rejects.toMatchObject({ code: "NO_LEADER" });
+    client.host.pause();
+    start();
+    await other.limits.set({ leaseTtlMs: 1000 });
+    await sim.sleep(2 * TTL_MS);
+    const before = sim.committed;
+    client.host.resume();
+    await sim.sleep(10_000);
+    expect(sim.committed - before).toBeLessThan(50);
+    await other.limits.set({ leaseTtlMs: TTL_MS });
+    await sim.sleep(6000);
+    expect((await other.kv.list()).items.map((entry) => entry.string())).toEqual(["first", "first", "first"]);
+  }),
+);
+
+test(
+  "when a restore brings back a waiter of a completed once, another client can still run that once",
+  simulated(async (sim) => {
+    const [worker, waiter] = [sim.client({ ttlMs: 8000 }), sim.client({ ttlMs: 8000 })];
+    const work = deferred();
+    void worker.once("report", () => work.promise);
+    await sim.sleep(100);
+    const waited = waiter.once("report", () => {});
+    await sim.sleep(100);
+    const restore = sim.backUp();
+    work.resolve();
+    expect(await waited).toEqual({ ran: false });
+    restore();
+    let hasRun = false;
+    void sim.client().once("report", () => {
+      hasRun = true;
+    });
+    await sim.until(() => hasRun, 20_000);
+  }),
+);

@@ -1,0 +1,231 @@
+/** `locks.acquire`, locks on several names and semaphores with different limits, and all of these below feature level 3. */
+import { describe, expect, test } from "vitest";
+import type { LockOptions } from "../../../../src/index.ts";
+import { aborted, hold, present, simulated, TTL_MS } from "../simulated.ts";
+
+const onOneNode = (body: Parameters<typeof simulated>[0]) => simulated(body, "cluster of 1");
+
+describe("acquire", () => {
+  test(
+    "holds the lock until the end of an await using block, and gives null with ifAvailable meanwhile",
+    onOneNode(async (sim) => {
+      const [client, other] = [sim.client(), sim.client()];
+      {
+        await using lock = await client.locks.acquire("a");
+        await lock.kv.put("state", "paid");
+        expect(await other.locks.acquire("a", { ifAvailable: true })).toBeNull();
+      }
+      expect(await other.locks.acquire("a", { ifAvailable: true })).toMatchObject({ name: "a", mode: "exclusive" });
+    }),
+  );
+
+  test(
+    "a released lock aborts its signals and refuses writes, and a second release leaves the next holder alone",
+    onOneNode(async (sim) => {
+      const { locks } = sim.client();
+      const first = await locks.acquire("a");
+      await first.release();
+      const second = await locks.acquire("a");
+      await first.release();
+      expect([first.signal.aborted, first.lost.aborted, second.signal.aborted]).toEqual([true, true, false]);
+      await expect(first.kv.put("state", "late")).rejects.toMatchObject({ code: "LOCK_LOST" });
+      expect(await locks.query()).toMatchObject([{ holders: [{ fencingToken: second.fencingToken }] }]);
+    }),
+  );
+
+  test(
+    "a lost lock aborts its signal with LOCK_LOST, and its release resolves without the cluster",
+    onOneNode(async (sim) => {
+      const lock = await sim.client().locks.acquire("a");
+      sim.stopAll();
+      await aborted(lock.signal);
+      const lostMs = sim.now;
+      await lock.release();
+      expect([lock.signal.reason.code, sim.now]).toEqual(["LOCK_LOST", lostMs]);
+    }),
+  );
+
+  test.each([
+    ["is released after 300 ms", 300],
+    ["is never released", 1000],
+  ])("close aborts the signal of a lock that %s, and keeps the lock for %i ms of its drainMs of 1000", (_, heldMs) =>
+    onOneNode(async (sim) => {
+      const client = sim.client();
+      const lock = await client.locks.acquire("a", { drainMs: 1000 });
+      const next = sim.client().locks.acquire("a");
+      const closedMs = sim.now;
+      void client.close();
+      expect([lock.signal.reason.code, lock.lost.aborted]).toEqual(["CLIENT_CLOSED", false]);
+      if (heldMs < 1000) void sim.sleep(heldMs).then(lock.release);
+      await next;
+      expect([Math.floor((sim.now - closedMs) / 100) * 100, lock.lost.aborted]).toEqual([heldMs, true]);
+      await lock.release();
+    })(),
+  );
+});
+
+describe("a lock on several names", () => {
+  test(
+    "callers that name the same locks in opposite orders all finish, one at a time, through a leader change",
+    simulated(async (sim) => {
+      const counter = sim.client().kv;
+      const transfer = async (names: string[]) => {
+        const { locks } = sim.client();
+        for (let round = 0; round < 5; round++)
+          await locks.request(names, async ({ kv }) =>
+            kv.put("n", `${Number((await kv.get("n"))?.string() ?? 0) + 1}`),
+          );
+      };
+      const all = Promise.all(["ab", "ba", "bc", "cb"].map((names) => transfer([...names])));
+      await sim.sleep(40);
+      await sim.replaceLeader();
+      await all;
+      expect((await counter.get("n"))?.string()).toBe("20");
+      await sim.expectEqualStates();
+    }),
+  );
+
+  test(
+    "has one token for all its names, and a lost holder can neither write nor keep any of them",
+    onOneNode(async (sim) => {
+      const [client, other] = [sim.client({ callTimeoutMs: 60_000 }), sim.client()];
+      const { name, names, fencingToken, kv } = await client.locks.acquire(["b", "a"]);
+      expect([name, names]).toEqual(["b", ["b", "a"]]);
+      expect(await other.locks.query()).toMatchObject(Array(2).fill({ holders: [{ fencingToken }] }));
+      const heal = sim.isolate(client.name);
+      const late = kv.put("state", "late").catch(({ code }) => code);
+      await Promise.all(names.map((each) => other.locks.acquire(each)));
+      heal();
+      expect(await late).toBe("LOCK_LOST");
+    }),
+  );
+
+  test(
+    "with releaseOnDisconnect, a dead waiter stops blocking a free name long before its TTL is over",
+    onOneNode(async (sim) => {
+      const dying = sim.client({ ttlMs: 30 * TTL_MS, releaseOnDisconnect: true });
+      await sim.client().locks.acquire("a");
+      hold(dying, ["a", "b"]);
+      await dying.locks.query();
+      const next = hold(sim.client(), "b");
+      await sim.sleep(500);
+      expect(next.grant).toBeNull();
+      dying.kill();
+      await sim.until(() => next.grant, 500);
+    }),
+  );
+});
+
+test(
+  "a semaphore whose limit is raised from 2 to 3 admits a third holder once the last holder with limit 2 has left",
+  onOneNode(async (sim) => {
+    const client = sim.client();
+    const holders = [2, 3, 3, 3, 3].map((limit) => hold(client, "api", { limit }));
+    expect(await client.locks.query()).toMatchObject([{ limit: 2, holderCount: 2, waiterCount: 3 }]);
+    present(holders[0]).release();
+    await holders[0]?.outcome;
+    expect(await client.locks.query()).toMatchObject([{ limit: 3, holderCount: 3, waiterCount: 1 }]);
+  }),
+);
+
+test.each([
+  ["an empty list", [], {}, "names"],
+  ["65 names", Array.from({ length: 65 }, (_, at) => `n${at}`), {}, "names"],
+  ["a name twice", ["a", "b", "a"], {}, "name"],
+  ["a list with a number", ["a", 1], {}, "name"],
+  ["an unknown mode", "a", { mode: "read" }, "mode"],
+  ["the mode null", "a", { mode: null }, "mode"],
+  ["mode with limit", "a", { mode: "exclusive", limit: 2 }, "mode"],
+  ["steal", "a", { steal: true }, "options"],
+])("a request with %s is refused by name, and sends nothing", (_, names, options, option) =>
+  onOneNode(async (sim) => {
+    const { locks, traffic } = sim.client();
+    const args = [names as string[], options as LockOptions] as const;
+    for (const call of [locks.acquire(...args), locks.request(...args, () => {})])
+      await expect(call).rejects.toMatchObject({ code: "INVALID_OPTION", values: { option } });
+    expect(traffic.sent).toBe(0);
+  })(),
+);
+
+test(
+  "a query behind an unanswered request ends with its signal, and fails within one time limit of an outage",
+  onOneNode(async (sim) => {
+    const client = sim.client({ callTimeoutMs: 1000 });
+    sim.stopAll();
+    hold(client, "a");
+    const controller = new AbortController();
+    const calls = [client.locks.query({ signal: controller.signal }), client.locks.query()];
+    const startMs = sim.now;
+    controller.abort("why");
+    await expect(calls[0]).rejects.toBe("why");
+    expect(sim.now).toBe(startMs);
+    await expect(calls[1]).rejects.toMatchObject({ name: "GraftError" });
+    expect(sim.now - startMs).toBeLessThan(1100);
+  }),
+);
+
+describe("at feature level 2", () => {
+  const atLevel2 = (body: Parameters<typeof simulated>[0]) => simulated(body, "cluster of 3", 1, 2);
+
+  test(
+    "shared locks and locks on several names are refused by name, and leave no claim",
+    atLevel2(async (sim) => {
+      const { locks } = sim.client();
+      const refusal = (call: string) => ({ code: "FEATURE_NOT_ENABLED", values: { call } });
+      await expect(locks.acquire("a", { mode: "shared" })).rejects.toMatchObject(
+        refusal('locks.acquire with mode "shared"'),
+      );
+      await expect(locks.request(["a", "b"], () => {})).rejects.toMatchObject(
+        refusal("locks.request with several names"),
+      );
+      await locks.acquire(["a"], { mode: "exclusive" });
+      expect(await locks.query()).toMatchObject([{ name: "a", holders: [{ mode: "exclusive" }], waiterCount: 0 }]);
+    }),
+  );
+
+  test(
+    "a semaphore is granted in the order of the calls, and a different limit is refused as before",
+    atLevel2(async (sim) => {
+      const client = sim.client();
+      await client.locks.request("warm", () => {});
+      const order: number[] = [];
+      const calls = [];
+      // The calls go on while the first ones are refused for their level.
+      for (let at = 0; at < 40; at++) {
+        calls.push(client.locks.request("api", { limit: 1 }, () => order.push(at)));
+        await sim.sleep(0.1);
+      }
+      await Promise.all(calls);
+      expect(order).toEqual([...calls.keys()]);
+      await client.locks.acquire("api", { limit: 2 });
+      for (const caller of [client, sim.client()])
+        await expect(caller.locks.acquire("api", { limit: 3 })).rejects.toMatchObject({
+          code: "INVALID_OPTION",
+          message: expect.stringContaining("feature level 3"),
+          values: { option: "limit", value: "3" },
+        });
+    }),
+  );
+
+  test(
+    "a semaphore is granted although the first refusal of its level was lost",
+    atLevel2(async (sim) => {
+      const client = sim.client({ ttlMs: 60_000 });
+      await client.locks.request("warm", () => {});
+      void sim.sleep(100).then(sim.cut(null, client.name));
+      expect(await client.locks.request("api", { limit: 2 }, ({ name }) => name)).toBe("api");
+    }),
+  );
+
+  test(
+    "a semaphore request that is aborted before its level is refused leaves no claim",
+    atLevel2(async (sim) => {
+      const client = sim.client();
+      const controller = new AbortController();
+      const request = hold(client, "api", { limit: 2, signal: controller.signal });
+      controller.abort();
+      await sim.sleep(500);
+      expect([await request.outcome, await client.locks.query()]).toEqual(["AbortError", []]);
+    }),
+  );
+});

@@ -1,0 +1,77 @@
+/** The options of conditional writes. Each is honoured, or the call is refused and changes nothing. */
+import { describe, expect, test } from "vitest";
+import type { Kv } from "../../../../src/lib/client/kv/kv.ts";
+import { type Client, simulated } from "../simulated.ts";
+
+const ABSENT = { type: "absent" } as const;
+
+describe.each<[string, (client: Client, use: (kv: Kv) => Promise<void>) => Promise<void>]>([
+  ["the client's kv", (client, use) => use(client.kv)],
+  ["the kv of a lock", (client, use) => client.locks.request("job", ({ kv }) => use(kv))],
+])("through %s", (_, withKv) => {
+  test(
+    "compareAndSet writes a key that ends with its ttlMs or with its client",
+    simulated(async (sim) => {
+      const [client, other] = [sim.client(), sim.client()];
+      const keys = async () => (await other.kv.listKeys()).items.map(({ key }) => key);
+      await withKv(client, async (kv) => {
+        const { revision } = await kv.compareAndSet("ttl", ABSENT, "first", { ttlMs: 1000 });
+        expect(await kv.compareAndSet("ttl", ABSENT, "second", { ttlMs: 60_000 })).toEqual({ done: false, revision });
+        await kv.compareAndSet("ephemeral", ABSENT, "x", { ephemeral: true });
+        await kv.compareAndSet("permanent", ABSENT, "x", {});
+      });
+      expect(await keys()).toEqual(["ephemeral", "permanent", "ttl"]);
+      await sim.sleep(2000);
+      expect(await keys()).toEqual(["ephemeral", "permanent"]);
+      await client.close();
+      expect(await keys()).toEqual(["permanent"]);
+    }, "cluster of 1"),
+  );
+
+  test(
+    "delete with a revision deletes only that revision",
+    simulated(async (sim) => {
+      await withKv(sim.client(), async (kv) => {
+        const [old, current] = [await kv.put("key", "1"), await kv.put("key", "2")];
+        expect(await kv.delete("key", { revision: old })).toBeNull();
+        expect(await kv.delete("key", { revision: current })).toBe(current);
+        expect([await kv.get("key"), await kv.delete("key", { revision: current })]).toEqual([null, null]);
+      });
+    }, "cluster of 1"),
+  );
+
+  test(
+    "a read or a write with an unknown option is refused, and changes nothing",
+    simulated(async (sim) => {
+      await withKv(sim.client(), async (kv) => {
+        const revision = await kv.put("key", "1");
+        const expectation = { type: "revision", revision };
+        const calls: [keyof Kv, unknown[], string][] = [
+          ["compareAndSet", ["key", expectation, "2", { ttl: 5 }], "ttl"],
+          ["compareAndSet", ["key", { ...expectation, ttlMs: 5 }, "2"], "ttlMs"],
+          ["delete", ["key", { version: 1 }], "version"],
+          ["compareAndDelete", ["key", expectation, { prefix: true }], "prefix"],
+          ["transact", [{ write: [{ put: "key", value: "2" }] }, { ttlMs: 5 }], "ttlMs"],
+          ["list", [{ prefx: "mine/" }], "prefx"],
+          ["listKeys", ["k", { reverse: true }], "reverse"],
+        ];
+        for (const [method, args, value] of calls)
+          await expect(Reflect.apply(kv[method], kv, args)).rejects.toMatchObject({
+            code: "INVALID_OPTION",
+            values: { value },
+          });
+        expect((await kv.get("key"))?.revision).toBe(revision);
+      });
+    }, "cluster of 1"),
+  );
+});
+
+test(
+  "list applies the options in its second argument when the first is not a prefix string",
+  simulated(async (sim) => {
+    const { kv } = sim.client();
+    for (const key of ["a", "b1", "b2"]) await kv.put(key, "x");
+    expect((await kv.list(undefined, { limit: 1 })).next).toBe("a");
+    expect((await kv.list({ prefix: "b" }, { limit: 1 })).next).toBe("b1");
+  }, "cluster of 1"),
+);

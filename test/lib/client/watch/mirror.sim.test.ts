@@ -1,0 +1,269 @@
+/** Watches of one key, mirrors, and typed JSON keys, on a simulated cluster. */
+import { describe, expect, expectTypeOf, onTestFinished, test, vi } from "vitest";
+import { newLine } from "../../../../src/lab/simulator/line.ts";
+import { HOLD_MS } from "../../../../src/lib/client/calls/store-access.ts";
+import type { JsonBatch } from "../../../../src/lib/client/kv/json-kv.ts";
+import type { InputSchema } from "../../../../src/lib/store/machine/definition.ts";
+import { deferred, type Simulation, simulated } from "../simulated.ts";
+
+const textsOf = (map: ReadonlyMap<string, { string(): string }>) =>
+  [...map].map(([key, entry]) => `${key}=${entry.string()}`).sort();
+
+async function greatestAgeMs(sim: Simulation, mirror: { ageMs: number }, forMs: number): Promise<number> {
+  let greatestMs = 0;
+  for (const endMs = sim.now + forMs; sim.now < endMs; await sim.sleep(50))
+    greatestMs = Math.max(greatestMs, mirror.ageMs);
+  return greatestMs;
+}
+
+describe("a watch of one key", () => {
+  test(
+    "yields only that key, and does not receive the values of longer keys, also when it catches up from a cursor",
+    simulated(async (sim) => {
+      const [writer, reader] = [sim.client(), sim.client()];
+      const writeOthers = () => writer.kv.put("mode2", new Uint8Array(100_000));
+      await Promise.all([writer.kv.put("mode", "a"), writeOthers()]);
+      const watch = reader.kv.watch({ key: "mode" });
+      const { value: reset } = await watch.next();
+      expect(reset).toMatchObject({ type: "reset", entries: [{ key: "mode" }] });
+      const next = watch.next();
+      await writeOthers();
+      await sim.sleep(100);
+      const [writtenAtMs, revision] = [sim.now, await writer.kv.put("mode", "b")];
+      expect((await next).value).toMatchObject({ changes: [{ key: "mode", revision }] });
+      expect(sim.now - writtenAtMs).toBeLessThan(HOLD_MS / 2);
+      await Promise.all(Array.from({ length: 1100 }, (_, at) => writer.kv.put(`mode/${at}`, "")));
+      const { value: resumed } = await reader.kv.watch({ key: "mode", after: reset?.cursor }).next();
+      expect(resumed).toMatchObject({ changes: [{ key: "mode", revision }] });
+      expect(reader.traffic.received).toBeLessThan(5000);
+    }),
+  );
+
+  test(
+    "gets no other key from a read that it shares with a watch of the prefix, and does not resume from that watch's cursor",
+    simulated(async (sim) => {
+      const { kv } = sim.client();
+      const [one, all] = await Promise.all([kv.mirror({ key: "mode" }), kv.mirror({ prefix: "mode" })]);
+      await kv.transact({ write: ["mode", "mode2"].map((put) => ({ put, value: "1" })) });
+      await sim.until(() => all.size === 2 && one.size > 0);
+      expect(textsOf(one)).toEqual(["mode=1"]);
+      const { value: batch } = await kv.watch({ prefix: "mode" }).next();
+      expect((await kv.watch({ key: "mode", after: batch?.cursor }).next()).value?.type).toBe("reset");
+      for (const options of [{ key: "" }, { key: "a", prefix: "a" }])
+        await expect(kv.watch(options).next()).rejects.toMatchObject({ values: { option: "key" } });
+    }),
+  );
+});
+
+describe("a mirror", () => {
+  test(
+    "begins with the prefix's state, applies a transaction in one event, refuses writes, and stops when it is closed",
+    simulated(async (sim) => {
+      const client = sim.client();
+      const { kv } = client;
+      await Promise.all([kv.put("c/a", "1"), kv.put("other", "1")]);
+      const mirror = await kv.mirror({ prefix: "c/" });
+      expect(textsOf(mirror)).toEqual(["c/a=1"]);
+      expect(mirror.ageMs).toBeLessThan(1000);
+      const events: string[][] = [];
+      mirror.on("change", (changes) =>
+        events.push(changes.map(({ key, previous, entry }) => `${key} ${previous?.string()} ${entry?.string()}`)),
+      );
+      await kv.transact({ write: [{ delete: "c/a" }, { put: "c/b", value: "2" }] });
+      await sim.until(() => events.length > 0);
+      expect(events).toEqual([["c/a 1 undefined", "c/b undefined 2"]]);
+      for (const method of ["set", "delete", "clear"])
+        expect(() => Reflect.get(mirror, method).call(mirror, "c/b")).toThrow("read-only");
+      await mirror[Symbol.asyncDispose]();
+      await kv.put("c/c", "3");
+      await sim.sleep(1000);
+      expect([textsOf(mirror), client.stats().watches]).toEqual([["c/b=2"], 0]);
+    }),
+  );
+
+  test(
+    "is at most twice the hold time old in a healthy cluster, ages without a majority, and recovers by itself",
+    simulated(async (sim) => {
+      const { kv } = sim.client();
+      const mirror = await kv.mirror();
+      const healthyMs = await greatestAgeMs(sim, mirror, 20_000);
+      expect(healthyMs).toBeGreaterThan(HOLD_MS);
+      expect(healthyMs).toBeLessThan(2 * HOLD_MS + 300);
+      const start = sim.stopAll();
+      await sim.sleep(15_000);
+      expect(mirror.ageMs).toBeGreaterThanOrEqual(15_000);
+      start();
+      await sim.until(() => mirror.ageMs < 2 * HOLD_MS, 15_000);
+    }),
+  );
+
+  test(
+    "never claims an age at which it lacks a change, while it catches up over a slow line",
+    simulated(async (sim) => {
+      const { kv } = sim.client();
+      const mirror = await sim.client({ line: newLine(500_000) }).kv.mirror();
+      await Promise.all(Array.from({ length: 20 }, (_, at) => kv.put(`k${at}`, new Uint8Array(200_000))));
+      const writtenAtMs = sim.now;
+      await sim.until(() => mirror.ageMs < sim.now - writtenAtMs);
+      expect(mirror.size).toBe(20);
+    }),
+  );
+
+  test(
+    "drops the keys that a rollback has undone, and reports only what differs",
+    simulated(async (sim) => {
+      const { kv } = sim.client();
+      await kv.put("kept", "1");
+      const mirror = await kv.mirror();
+      const restore = sim.backUp();
+      await sim.leader();
+      await kv.put("undone", "1");
+      await sim.until(() => mirror.size === 2);
+      const changed: string[] = [];
+      mirror.on("change", (changes) => changed.push(...changes.map(({ key }) => key)));
+      restore();
+      await sim.until(() => changed.length > 0);
+      expect([changed, textsOf(mirror)]).toEqual([["undone"], ["kept=1"]]);
+    }),
+  );
+
+  test(
+    "stops waiting for its first state when its signal aborts or the client closes, and ignores the signal afterwards",
+    simulated(async (sim) => {
+      const [client, cutOff] = [sim.client(), sim.client()];
+      const stop = new AbortController();
+      const mirror = await client.kv.mirror({ signal: stop.signal });
+      sim.isolate(cutOff.name);
+      const [aborted, closed] = [cutOff.kv.mirror({ signal: stop.signal }), cutOff.kv.mirror()];
+      stop.abort("stop");
+      await expect(aborted).rejects.toBe("stop");
+      await Promise.all([expect(closed).rejects.toMatchObject({ code: "CLIENT_CLOSED" }), cutOff.close()]);
+      await client.kv.put("a", "1");
+      await sim.until(() => mirror.has("a"));
+    }),
+  );
+
+  test(
+    "that the limit of watchers ends reports the error",
+    simulated(async (sim) => {
+      const client = sim.client();
+      await client.limits.set({ watchers: 1 });
+      await client.kv.mirror();
+      await sim.sleep(100);
+      const codes: string[] = [];
+      (await sim.client().kv.mirror()).on("error", ({ code }) => codes.push(code));
+      await sim.until(() => codes.length > 0);
+      expect(codes).toEqual(["LIMIT_EXCEEDED"]);
+    }),
+  );
+});
+
+/** Takes `{ n: "7" }`, and gives the number 7. It throws on null. */
+const sync: InputSchema<{ n: string }, number> = {
+  "~standard": {
+    validate(value) {
+      const { n } = value as { n: unknown };
+      return typeof n === "string" ? { value: Number(n) } : { issues: [{ message: "expected text", path: ["n"] }] };
+    },
+  },
+};
+const async: typeof sync = { "~standard": { validate: async (value) => sync["~standard"].validate(value) } };
+
+describe.each(Object.entries({ sync, async }))("JSON keys with a schema that is %s", (_, schema) => {
+  test(
+    "store the input under the prefix, and return the output under keys without it",
+    simulated(async (sim) => {
+      const { kv } = sim.client();
+      const typed = kv.json("配置/", schema);
+      const revision = await typed.put("a", { n: "7" });
+      expect((await kv.get("配置/a"))?.string()).toBe('{"n":"7"}');
+      expect([await typed.get("a"), await typed.get("b")]).toEqual([{ key: "a", revision, value: 7 }, null]);
+      expectTypeOf((await typed.get("a"))?.value).toEqualTypeOf<number | undefined>();
+      for (const key of ["a", "b"]) await typed.update(key, (entry) => ({ n: String((entry?.value ?? 0) + 1) }));
+      expect(await typed.list({ limit: 1 })).toMatchObject({ items: [{ key: "a", value: 8 }], next: "a" });
+      expect(await typed.list({ after: "a" })).toMatchObject({ items: [{ key: "b", value: 1 }], next: null });
+      await typed.delete("a");
+      expect(await kv.count()).toBe(1);
+    }),
+  );
+
+  test(
+    "refuse to write or return a bad value, with an error that names the key and the reason",
+    simulated(async (sim) => {
+      const { kv } = sim.client();
+      const typed = kv.json("p/", schema);
+      const invalid = (reason: string) => ({
+        code: "INVALID_VALUE",
+        values: { key: "p/a", reason: expect.stringContaining(reason) },
+      });
+      for (const [value, reason] of [
+        [{ n: 7 }, "value.n: expected text"],
+        [{ n: "7", at: new Date() }, "value.at is a Date"],
+        [undefined, "value is undefined"],
+        [null, "null"],
+      ] as [never, string][]) {
+        await expect(typed.put("a", value)).rejects.toMatchObject(invalid(reason));
+        await expect(typed.update("a", () => value)).rejects.toMatchObject(invalid(reason));
+      }
+      expect(await kv.count()).toBe(0);
+      await kv.put("p/a", "{");
+      for (const call of [() => typed.get("a"), () => typed.list(), () => typed.update("a", () => ({ n: "1" }))])
+        await expect(call()).rejects.toMatchObject(invalid("JSON"));
+    }),
+  );
+
+  test(
+    "are watched and mirrored past a bad value, which is reported",
+    simulated(async (sim) => {
+      const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
+      onTestFinished(() => warn.mockRestore());
+      const { kv } = sim.client();
+      const typed = kv.json("p/", schema);
+      await Promise.all([kv.put("p/bad", Uint8Array.of(34, 255, 34)), typed.put("a", { n: "1" })]);
+      const [watch, mirror] = [typed.watch(), await typed.mirror()];
+      const next = async () => (await watch.next()).value as JsonBatch<number>;
+      expect(await next()).toMatchObject({ entries: [{ key: "a", value: 1 }], invalid: [{ key: "bad" }] });
+      expect([[...mirror.keys()], [...mirror.invalid.keys()]]).toEqual([["a"], ["bad"]]);
+      expect(warn.mock.calls).toEqual([[expect.stringContaining("p/bad"), expect.anything()]]);
+      const errors: unknown[] = [];
+      mirror.on("error", ({ values }) => errors.push(values.key));
+      await kv.transact({
+        write: [{ put: "p/a", value: "null" }, { put: "p/b", value: '{"n":"2"}' }, { delete: "p/bad" }],
+      });
+      expect(await next()).toMatchObject({
+        changes: [
+          { type: "invalid", key: "a", error: { code: "INVALID_VALUE" } },
+          { type: "put", key: "b", value: 2 },
+          { type: "delete", key: "bad" },
+        ],
+      });
+      await sim.until(() => errors.length > 0);
+      expect([[...mirror.keys()], [...mirror.invalid.keys()], errors]).toEqual([["b"], ["a"], ["p/a"]]);
+      expect(mirror.get("b")).toEqual(await typed.get("b"));
+    }),
+  );
+});
+
+test(
+  "a typed put with a synchronous schema keeps its place among the client's writes",
+  simulated(async (sim) => {
+    const { kv } = sim.client();
+    await Promise.all([kv.json("", sync).put("a", { n: "1" }), kv.delete("a")]);
+    expect(await kv.get("a")).toBeNull();
+  }),
+);
+
+test(
+  "a typed mirror ages while its schema is still checking a change",
+  simulated(async (sim) => {
+    const { kv } = sim.client();
+    const checked = deferred();
+    const slow = { "~standard": { validate: (value: unknown) => checked.promise.then(() => ({ value })) } };
+    const mirror = await kv.json("", slow).mirror();
+    await kv.put("a", "1");
+    await sim.sleep(20_000);
+    expect([mirror.size, mirror.ageMs >= 20_000]).toEqual([0, true]);
+    checked.resolve();
+    await sim.until(() => mirror.size === 1 && mirror.ageMs < 2 * HOLD_MS);
+  }),
+);
