@@ -26,6 +26,11 @@ const RELEASES = {
     script: "scripts/build.mjs",
     bundledWith: ["esbuild", "@jridgewell/sourcemap-codec", "string-width", "uplot"],
   },
+  "0.4.0": {
+    commit: "ad1ceb3b19379c9fcaace776ab13f39242db17d2",
+    script: "scripts/build.mjs",
+    bundledWith: ["esbuild", "@jridgewell/sourcemap-codec", "string-width", "uplot"],
+  },
 } as const;
 
 export type Release = keyof typeof RELEASES;
