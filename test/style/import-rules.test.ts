@@ -36,7 +36,7 @@ const PACKAGES: Record<string, string[]> = {
   nats: lib("nats/"),
   protobufjs: lib("wire/"),
   long: lib("wire/generated/"),
-  croner: lib("client/jobs/timetable.ts"),
+  croner: lib("client/jobs/cron/ticks.ts"),
   immer: lib("store/machine/calls.ts"),
   "prom-client": lib("operations/probes/prometheus.ts"),
   piscina: ["src/lab/simulator/"],

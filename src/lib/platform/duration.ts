@@ -1,5 +1,5 @@
 /**
- * The one syntax for durations, shared by flags, the prompt, scenarios and the fault API: `50ms`, `1.5s`, `1m30s`, and ranges such
+ * The one syntax for durations, shared by flags, the prompt, scenarios and the fault API: `50ms`, `1.5s`, `1m30s`, `5min`, `1d`, and ranges such
  * as `150ms-300ms`. Each caller sets its own limits, and decides whether a number without a unit has a meaning.
  */
 import { toHalfWidth } from "./full-width.ts";
@@ -7,18 +7,22 @@ import { toHalfWidth } from "./full-width.ts";
 const NUMBER = String.raw`\d+(?:\.\d+)?`;
 const RANGE_SEPARATOR = String.raw`\s*(?:-|~|\.\.)\s*`;
 
-/** Regular expression sources for a tokenizer. They find where a duration or a range ends; the parsers below validate it. */
-export const DURATION_PATTERN = `(?:${NUMBER}(?:ms|s|m|h))+`;
-export const DURATION_RANGE_PATTERN = `(?:${DURATION_PATTERN}|${NUMBER})${RANGE_SEPARATOR}${DURATION_PATTERN}`;
-
+/** The spellings of Go, Prometheus and systemd. Months and years have no fixed length, and `M` means either a month or a minute. */
 const UNITS = [
-  ["h", 3_600_000],
-  ["m", 60_000],
-  ["s", 1000],
-  ["ms", 1],
+  ["weeks?|w", 604_800_000],
+  ["days?|d", 86_400_000],
+  ["hours?|hrs?|h", 3_600_000],
+  ["minutes?|mins?|m(?!s)", 60_000],
+  ["seconds?|secs?|s", 1000],
+  ["msecs?|ms", 1],
+  ["usecs?|[uµμ]s", 0.001],
 ] as const;
 
-const DURATION = new RegExp(`^${UNITS.map(([unit]) => `(?:(${NUMBER})${unit})?`).join("")}$`);
+/** Regular expression sources for a tokenizer. They find where a duration or a range ends; the parsers below validate it. */
+export const DURATION_PATTERN = `(?:${NUMBER}(?:${UNITS.map(([names]) => names).join("|")}))+`;
+export const DURATION_RANGE_PATTERN = `(?:${DURATION_PATTERN}|${NUMBER})${RANGE_SEPARATOR}${DURATION_PATTERN}`;
+
+const DURATION = new RegExp(`^${UNITS.map(([names]) => `(?:(${NUMBER}) ?(?:${names}) ?)?`).join("")}$`);
 const BARE_NUMBER = /^\d+$/;
 
 /**

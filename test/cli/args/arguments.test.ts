@@ -126,7 +126,7 @@ const badValues: [string, string[]][] = [
   ["data", ["a\0b"]],
   ["election-timeout", ["500", "500-", "-1000", "a-b", "1-2-3", "1-2s", "500 1000", "0-5", "2-9", "500-3600001"]],
   ["heartbeat", ["0", "x", "-5", "1.5", "100us", "3600001"]],
-  ["duration", ["10", "s", "0s", "-1s", "10 s", "1d", "1e3s", "501h", "0.2ms", "30m1h", "toString"]],
+  ["duration", ["10", "s", "0s", "-1s", "1M", "1y", "1e3s", "501h", "0.2ms", "30m1h", "toString"]],
   ["log-level", ["loud", "loud"]],
   ["lang", ["fr", "fr_FR", "english"]],
 ];

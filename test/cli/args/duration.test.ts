@@ -16,6 +16,19 @@ test("a whole number with a unit parses to that duration, up to the limit", () =
   );
 });
 
+test.each([
+  ["1d", "24h"],
+  ["1w2d", "216h"],
+  ["5min", "5m"],
+  ["1h 30min", "90m"],
+  ["2 hours", "2h"],
+  ["1min5sec20msec", "65020ms"],
+  ["2000us", "2ms"],
+  ["2000µs", "2ms"],
+])("%s means %s", (typed, plain) => {
+  expect(parseDuration(typed)).toBe(parseDuration(plain) ?? Number.NaN);
+});
+
 test("fractions are rounded to whole milliseconds", () => {
   expect(parseDuration("1.5s")).toBe(1500);
   expect(parseDuration("0.25m")).toBe(15_000);
@@ -36,7 +49,7 @@ test("every accepted duration fits a timer", () => {
 test("text that is no duration is refused", () => {
   fc.assert(
     fc.property(fc.string(), (text) => {
-      fc.pre(!/^(\d+(\.\d+)?(ms|s|m|h))+$/.test(text));
+      fc.pre(!/^(\d+(\.\d+)? ?[wdhmsu][a-z]* ?)+$/.test(text));
       expect(parseDuration(text)).toBeNull();
     }),
   );

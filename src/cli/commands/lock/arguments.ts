@@ -1,5 +1,6 @@
 /** The flags of `graft lock` and `graft elect`, and the settings that they are parsed to. */
 import type { LockOptions } from "../../../lib/client/claims/lock-arguments.ts";
+import { parseDurationMs } from "../../../lib/platform/duration.ts";
 import { CLAIM_VALUE_BYTES_MAX, LEASE_TTL_MS_MAX, SEMAPHORE_LIMIT_MAX } from "../../../lib/store/limits.ts";
 import { optionalFlag, required, wholeNumber } from "../../args/arguments.ts";
 import { clientFlags, NAMESPACE_FLAG, type StoreTarget, storeTargetOf } from "../../args/client-flags.ts";
@@ -36,7 +37,7 @@ export const LOCK_FLAGS = clientFlags(
 );
 export const ELECT_FLAGS = clientFlags("5s", ...HOLD_FLAGS, flag("value", "TEXT"));
 
-const orZero = (value: string): number | null => (/^0(ms|s)?$/.test(value) ? 0 : parseDuration(value));
+const orZero = (value: string): number | null => (parseDurationMs(value, 1) === 0 ? 0 : parseDuration(value));
 
 export function holdSettingsOf(typed: TypedCommand): HoldSettings {
   const { operands, afterDashes: argv, given } = typed;

@@ -1,10 +1,13 @@
 /** Computes the ticks of a schedule, as times on the wall clock. It reads no clock itself. */
-import { Cron } from "croner";
+
 import { invalidOption, reasonOf } from "../../errors.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import { KEY_TTL_MS_MAX } from "../../store/limits.ts";
 import { checkedWhole } from "../calls/arguments.ts";
 import { checkedText } from "../kv/kv-arguments.ts";
+import { intervalMsOf, readCron, splitZone } from "./cron/dialects.ts";
+import { type CronRule, countTicks, tickAfter, tickBefore } from "./cron/ticks.ts";
+import { zoneWarnings } from "./cron/time-zone.ts";
 
 /** When a schedule is due: either `cron` or `everyMs`. */
 export interface ScheduleTimes {
@@ -18,6 +21,8 @@ export interface ScheduleTimes {
 
 export interface Timetable {
   readonly times: ScheduleTimes;
+  /** What the author of the times may have meant in another way, in English. */
+  readonly warnings: readonly string[];
   /** Returns the first tick after `ms`. */
   after(ms: number): number;
   /** Counts the ticks after `fromMs` up to and including `untilMs`, and returns the last `keep` of them in order. */
@@ -26,8 +31,6 @@ export interface Timetable {
 
 export const EVERY_MS_MIN = 10;
 const CRON_BYTES_MAX = 512;
-/** The ticks of an expression are found one by one. A longer gap is not counted to its end. */
-const COUNTED_TICKS_MAX = 10_000;
 /** The search lets the event loop run after this many ticks, so that the lease is renewed. */
 const TICKS_PER_TURN = 50;
 
@@ -35,7 +38,7 @@ const TICKS_PER_TURN = 50;
 export function timetableOf({ cron, timeZone, everyMs }: ScheduleTimes): Timetable {
   if (cron !== undefined && everyMs !== undefined)
     throw invalidOption("everyMs", everyMs, "either cron or everyMs, not both");
-  if (cron !== undefined) return cronTimetable(cron, timeZone === undefined ? "UTC" : checkedZone(timeZone));
+  if (cron !== undefined) return cronTimetable(cron, timeZone);
   if (everyMs === undefined) throw invalidOption("cron", cron, "either cron or everyMs");
   if (timeZone !== undefined) throw invalidOption("timeZone", timeZone, "a time zone only together with cron");
   return intervalTimetable(checkedWhole("everyMs", everyMs, EVERY_MS_MIN, KEY_TTL_MS_MAX));
@@ -45,6 +48,7 @@ function intervalTimetable(everyMs: number): Timetable {
   const numberAt = (ms: number): number => Math.floor(ms / everyMs);
   return {
     times: { everyMs },
+    warnings: [],
     after: (ms) => (numberAt(ms) + 1) * everyMs,
     async between(fromMs, untilMs, keep) {
       const count = numberAt(untilMs) - numberAt(fromMs);
@@ -54,45 +58,42 @@ function intervalTimetable(everyMs: number): Timetable {
   };
 }
 
-function cronTimetable(cron: string, timeZone: string): Timetable {
-  const parsed = parsedCron(cron, timeZone);
-  // An expression has no year, so one that is ever due is due again.
-  const after = (ms: number): number => Number(parsed.nextRun(new Date(ms)));
-  const before = (ms: number): number => Number(parsed.previousRuns(1, new Date(ms))[0]);
+function cronTimetable(cron: string, givenZone: string | undefined): Timetable {
+  checkedText("cron", cron, 1, CRON_BYTES_MAX);
+  const { zone = givenZone, expression } = splitZone(cron);
+  if (givenZone !== undefined && zone !== givenZone)
+    throw invalidOption("timeZone", givenZone, `${zone}, which the expression names`);
+  const everyMs = intervalMsOf(expression);
+  if (everyMs !== null) {
+    if (zone !== undefined)
+      throw invalidOption("timeZone", zone, "no time zone, because the expression is an interval");
+    return intervalTimetable(checkedWhole("cron", Math.round(everyMs), EVERY_MS_MIN, KEY_TTL_MS_MAX));
+  }
+  const timeZone = zone === undefined ? "UTC" : zone;
+  const ofZone = zoneWarnings(timeZone);
+  const { warnings, ...rule } = checkedRule(expression, timeZone);
   return {
-    times: { cron, timeZone },
-    after,
+    times: { cron: expression, timeZone },
+    warnings: [...warnings, ...ofZone],
+    after: (ms) => tickAfter(rule, ms),
     async between(fromMs, untilMs, keep, clock) {
-      const ticks: number[] = [];
-      for (let ms = before(after(untilMs)); ms > fromMs && ticks.length < COUNTED_TICKS_MAX; ms = before(ms))
-        if (ticks.push(ms) % TICKS_PER_TURN === 0) await new Promise<void>((resolve) => clock.afterInput(resolve));
-      return { count: ticks.length, last: ticks.slice(0, keep).reverse() };
+      const last: number[] = [];
+      let ms = tickBefore(rule, tickAfter(rule, untilMs));
+      for (; ms > fromMs && last.length < keep; ms = tickBefore(rule, ms))
+        if (last.unshift(ms) % TICKS_PER_TURN === 0) await new Promise<void>((resolve) => clock.afterInput(resolve));
+      // A damaged record may name a time long before 1970.
+      return { count: last.length + (ms > fromMs ? countTicks(rule, Math.max(fromMs, 0), ms) : 0), last };
     },
   };
 }
 
-function parsedCron(cron: string, timezone: string): Cron {
-  checkedText("cron", cron, 1, CRON_BYTES_MAX);
-  const allowed = 'a cron expression such as "0 3 * * *"';
-  // A fixed offset is much faster than a zone.
-  const zone = timezone === "UTC" ? { utcOffset: 0 } : { timezone };
-  let parsed: Cron;
+function checkedRule(expression: string, timeZone: string): CronRule & Pick<Timetable, "warnings"> {
   try {
-    parsed = new Cron(cron, { ...zone, mode: "5-or-6-parts", fixedTimeRule: "no-wildcard" });
+    const rule = { ...readCron(expression), timeZone };
+    if (tickAfter(rule, 1) === 0) throw new Error("its day does not exist");
+    return rule;
   } catch (error) {
-    throw invalidOption("cron", cron, `${allowed} (${reasonOf(error).replace(/^\w+: |\.$/g, "")})`);
-  }
-  if (parsed.getOnce() !== null) throw invalidOption("cron", cron, `${allowed}, not a date`);
-  if (parsed.nextRun(new Date(1)) === null) throw invalidOption("cron", cron, `${allowed}, whose day exists`);
-  return parsed;
-}
-
-function checkedZone(timeZone: string): string {
-  try {
-    checkedText("timeZone", timeZone, 1);
-    new Intl.DateTimeFormat("en", { timeZone });
-    return timeZone;
-  } catch {
-    throw invalidOption("timeZone", timeZone, 'an IANA time zone such as "Asia/Shanghai"');
+    const reason = reasonOf(error).replace(/^\w+: |\.$/g, "");
+    throw invalidOption("cron", expression, `a cron expression such as "0 3 * * *" (${reason})`);
   }
 }

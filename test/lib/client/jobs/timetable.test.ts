@@ -1,6 +1,6 @@
 /** The ticks of cron expressions and intervals. */
 import { expect, test } from "vitest";
-import { timetableOf } from "../../../../src/lib/client/jobs/timetable.ts";
+import { type ScheduleTimes, timetableOf } from "../../../../src/lib/client/jobs/timetable.ts";
 import { realClock } from "../../../../src/lib/platform/real-clock.ts";
 
 test.each([
@@ -46,7 +46,70 @@ test.each([{ everyMs: 2000 }, { cron: "*/2 * * * * *" }])(
   },
 );
 
-test("a gap of years gives the latest tick, and is counted up to 10,000", async () => {
+test("a gap of years gives the latest tick, and is counted without visiting its ticks", async () => {
   const found = await timetableOf({ cron: "* * * * * *" }).between(1000, 1e12, 1, realClock);
-  expect(found).toEqual({ count: 10_000, last: [1e12] });
+  expect(found).toEqual({ count: 1e9 - 1, last: [1e12] });
+});
+
+test.each(["*/30 * * * *", "30 2 * * *", "30 1 * * *", "10,40 5 */6 * * SAT,SUN", "0 9 L * *"])(
+  "the count of %s equals the ticks found one by one, across changes of daylight saving time",
+  async (cron) => {
+    for (const timeZone of ["UTC", "America/New_York", "Europe/Berlin"])
+      for (const day of ["03-12", "03-27", "10-29", "11-05"]) {
+        const { after, between } = timetableOf({ cron, timeZone });
+        const fromMs = Date.parse(`2027-${day}T12:05:20.5Z`);
+        const untilMs = fromMs + 3 * 86_400_000;
+        let count = 0;
+        for (let ms = after(fromMs); ms <= untilMs; ms = after(ms)) count += 1;
+        expect(await between(fromMs, untilMs, 0, realClock), `${timeZone} ${day}`).toEqual({ count, last: [] });
+      }
+  },
+);
+
+function firstTicks(times: ScheduleTimes): number[] {
+  const { after } = timetableOf(times);
+  let ms = Date.parse("2027-01-01T00:00Z");
+  return Array.from({ length: 8 }, () => (ms = after(ms)));
+}
+
+test.each([
+  ["0/5 * * * *", "*/5 * * * *"],
+  ["0 5/20 * * * ?", "5,25,45 * * * *"],
+  ["CRON_TZ=Asia/Shanghai 0 3 * * *", "0 19 * * *"],
+  ["TZ=Asia/Shanghai @daily", "0 16 * * *"],
+  ["@every 15m", "*/15 * * * *"],
+  ["rate(2 hours)", "0 */2 * * *"],
+  ["cron(0 3 * * ? *)", "0 3 * * *"],
+  ["cron(0 9 ? * 2-6 *)", "0 9 * * MON-FRI"],
+  ["0 9 ? * MON-FRI *", "0 9 * * MON-FRI"],
+  ["0/10 * * * ? *", "*/10 * * * *"],
+  ["0 0 9 ? * 6#3 *", "0 9 * * FRI#3"],
+  ["0 0 9 ? * MON#2", "0 9 * * 1#2"],
+  ["0 0 9 * * 2", "0 9 * * TUE"],
+  ["0 9 1-7 * +MON", "0 9 * * MON#1"],
+])("%s means %s without a warning, and so do its stored times", (cron, plain) => {
+  const { times, warnings } = timetableOf({ cron });
+  expect(warnings).toEqual([]);
+  for (const each of [{ cron }, times]) expect(firstTicks(each)).toEqual(firstTicks({ cron: plain }));
+});
+
+test.each([
+  [{ cron: "0 3 * * ? *" }, "3 * * * *", 'write "cron(0 3 * * ? *)"'],
+  [{ cron: "0 0 9 ? * 2" }, "0 9 * * TUE", "Quartz counts Sunday as 1"],
+  [{ cron: "0 9 1-31 * MON" }, "0 9 * * *", '"+MON"'],
+  [{ cron: "0 3 * * *", timeZone: "CST" }, "0 9 * * *", "America/Chicago"],
+  [{ cron: "0 3 * * *", timeZone: "Etc/GMT+8" }, "0 11 * * *", "UTC-8"],
+])("the ambiguous %o keeps the meaning %s, with a warning", (times, plain, warning) => {
+  expect(firstTicks(times)).toEqual(firstTicks({ cron: plain }));
+  expect(timetableOf(times).warnings).toEqual([expect.stringContaining(warning)]);
+});
+
+test.each([
+  [{ cron: "0 3 * * ? 2030" }, "the year"],
+  [{ cron: "0 0 9 * * 2 *" }, "Sunday is 0"],
+  [{ cron: "cron(0 3 * * *)" }, "six fields"],
+  [{ cron: "CRON_TZ=Asia/Tokyo @daily", timeZone: "UTC" }, "Asia/Tokyo"],
+  [{ cron: "@every 1d", timeZone: "Asia/Tokyo" }, "an interval"],
+])("%o is refused with its cause", (times, cause) => {
+  expect(() => timetableOf(times)).toThrow(cause);
 });

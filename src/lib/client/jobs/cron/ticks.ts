@@ -1,0 +1,111 @@
+/**
+ * Finds and counts the ticks of a cron pattern. A parsed pattern takes 80 KB, so only the most recent ones are kept, and all schedules
+ * share them.
+ */
+import { Cron, CronDate, CronPattern } from "croner";
+
+export interface CronRule {
+  /** Five fields, six with the seconds first, or a name such as "@daily". */
+  readonly pattern: string;
+  readonly timeZone: string;
+  /** Quartz and AWS number the weekdays from 1, and crontab from 0. */
+  readonly isSundayOne: boolean;
+}
+
+interface Parsed {
+  readonly cron: Cron;
+  /** The result of the last search. Schedules of one pattern ask for the same tick. */
+  fromMs: number;
+  nextMs: number;
+}
+
+const PARSED_MAX = 16;
+const DAY_MS = 86_400_000;
+/** No zone changes its offset and changes it back within this time. */
+const STEADY_OFFSET_MS = 20 * DAY_MS;
+
+const recent = new Map<string, Parsed>();
+
+const syntaxOf = ({ isSundayOne: alternativeWeekdays }: CronRule) =>
+  ({ mode: "5-or-6-parts", fixedTimeRule: "no-wildcard", sloppyRanges: true, alternativeWeekdays }) as const;
+
+function parsed(rule: CronRule): Parsed {
+  const key = `${rule.timeZone} ${rule.isSundayOne} ${rule.pattern}`;
+  const known = recent.get(key);
+  if (known !== undefined) return known;
+  // A fixed offset is much faster than a zone.
+  const zone = rule.timeZone === "UTC" ? { utcOffset: 0 } : { timezone: rule.timeZone };
+  const added = { cron: new Cron(rule.pattern, { ...zone, ...syntaxOf(rule) }), fromMs: 0, nextMs: 0 };
+  if (added.cron.getOnce() !== null) throw new Error("this is a date");
+  if (recent.size === PARSED_MAX) recent.clear();
+  recent.set(key, added);
+  return added;
+}
+
+/** Whether the pattern is valid with the seconds first, and without steps such as `0/5`. */
+export function isStrictPattern(pattern: string): boolean {
+  try {
+    new CronPattern(pattern);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * Returns 0 if the pattern's day does not exist. A pattern has no year, so one that is ever due is due again.
+ * @throws Error if the pattern is malformed
+ */
+export function tickAfter(rule: CronRule, ms: number): number {
+  const found = parsed(rule);
+  if (ms >= found.fromMs && ms < found.nextMs) return found.nextMs;
+  found.nextMs = Number(found.cron.nextRun(new Date(ms)));
+  found.fromMs = ms;
+  return found.nextMs;
+}
+
+export const tickBefore = (rule: CronRule, ms: number): number =>
+  Number(parsed(rule).cron.previousRuns(1, new Date(ms))[0]);
+
+/** Counts the ticks after `fromMs` up to and including `untilMs`. It takes one step for each day, however many ticks that has. */
+export function countTicks(rule: CronRule, fromMs: number, untilMs: number): number {
+  const pattern = new CronPattern(rule.pattern, undefined, syntaxOf(rule));
+  const count = (from: number, until: number): number => {
+    const [first, last] = [offsetAt(rule, from), offsetAt(rule, until)];
+    // A fixed time of day is due once, also on a day whose clocks skip or repeat it.
+    if (pattern.isFixedTime || (first === last && until - from <= STEADY_OFFSET_MS))
+      return countLocalTicks(pattern, from + first, until + last);
+    if (until - from <= 1) return countLocalTicks(pattern, from + last, until + last);
+    const middle = Math.floor((from + until) / 2);
+    return count(from, middle) + count(middle, until);
+  };
+  return count(fromMs, untilMs);
+}
+
+function offsetAt({ timeZone }: CronRule, ms: number): number {
+  if (timeZone === "UTC") return 0;
+  const { year, month, day, hour, minute, second } = new CronDate(new Date(ms), timeZone);
+  return Date.UTC(year, month, day, hour, minute, second) - Math.floor(ms / 1000) * 1000;
+}
+
+/** The times are readings of the local clock, written as if they were in UTC. */
+function countLocalTicks(pattern: CronPattern, fromMs: number, untilMs: number): number {
+  const { hour, minute, second } = pattern;
+  const firstOfDayMs = Date.UTC(1970, 0, 1, hour.indexOf(1), minute.indexOf(1), second.indexOf(1));
+  let count = 0;
+  for (let dayMs = Math.floor(fromMs / DAY_MS) * DAY_MS; dayMs <= untilMs; dayMs += DAY_MS)
+    if (new CronDate(new Date(dayMs + firstOfDayMs), 0).match(pattern, {}))
+      count += ticksOfDayUntil(pattern, untilMs - dayMs) - ticksOfDayUntil(pattern, fromMs - dayMs);
+  return count;
+}
+
+function ticksOfDayUntil({ hour, minute, second }: CronPattern, sinceMidnightMs: number): number {
+  if (sinceMidnightMs < 0) return 0;
+  const time = new Date(Math.min(sinceMidnightMs, DAY_MS - 1));
+  const [hours, minutes] = [time.getUTCHours(), time.getUTCMinutes()];
+  const below = (field: readonly number[], end: number): number => field.slice(0, end).filter(Boolean).length;
+  const perMinute = below(second, 60);
+  const inLastMinute = minute[minutes] ? below(second, time.getUTCSeconds() + 1) : 0;
+  const inLastHour = hour[hours] ? below(minute, minutes) * perMinute + inLastMinute : 0;
+  return below(hour, hours) * below(minute, 60) * perMinute + inLastHour;
+}

@@ -1,0 +1,34 @@
+/** Checks the name of a time zone, and warns of names that the runtime accepts but people misread. */
+import { invalidOption } from "../../../errors.ts";
+import { checkedText } from "../../kv/kv-arguments.ts";
+
+/** The names of three letters that have only one meaning. */
+const CLEAR_NAMES = /^(?:UTC|UCT|GMT|PRC|ROC|ROK|CET|EET|MET|WET)$/i;
+
+/** Resolving a name is slow. Only valid names are kept, so their number is bounded. */
+const resolvedNames = new Map<string, string>([["UTC", "UTC"]]);
+
+function resolved(timeZone: string): string {
+  try {
+    checkedText("timeZone", timeZone, 1);
+    const key = timeZone.toUpperCase();
+    const name = resolvedNames.get(key) ?? new Intl.DateTimeFormat("en", { timeZone }).resolvedOptions().timeZone;
+    resolvedNames.set(key, name);
+    return name;
+  } catch {
+    throw invalidOption("timeZone", timeZone, 'an IANA time zone such as "Asia/Shanghai"');
+  }
+}
+
+/** @throws GraftError INVALID_OPTION if there is no such zone */
+export function zoneWarnings(timeZone: string): string[] {
+  const name = resolved(timeZone);
+  const advice = 'Give an IANA name such as "Asia/Shanghai"';
+  if (/^[A-Z]{3}$/i.test(timeZone) && !CLEAR_NAMES.test(timeZone))
+    return [`the time zone "${timeZone}" is an ambiguous abbreviation, and is read as ${name}. ${advice}`];
+  const [, sign, hours] = /^Etc\/GMT([+-])([1-9]\d?)$/i.exec(timeZone) ?? [];
+  if (sign === undefined) return [];
+  return [
+    `the time zone "${timeZone}" means UTC${sign === "+" ? "-" : "+"}${hours}, with the opposite sign. ${advice}`,
+  ];
+}
