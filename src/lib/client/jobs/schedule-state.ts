@@ -1,12 +1,22 @@
-/** The one key in which a schedule keeps its state as JSON, and the status that users see of it. */
+/**
+ * The JSON records of a schedule, and what users see of them. Nothing here reads a clock or the store.
+ *
+ * Replicas of 0.4.0 share the state. They keep fields that they do not know, but reject an unknown `outcome`, and they repeat a tick if
+ * the state changes while it runs. An operator's requests therefore have a key of their own.
+ */
 import { invalidValue } from "../../errors.ts";
 import type { StoredEntry } from "../kv/kv-entry.ts";
-import { JOBS_PREFIX, jsonOrNull } from "./job.ts";
+import { escapedName, isTime, JOBS_PREFIX, jsonOrNull } from "./records.ts";
 import type { ScheduleTimes } from "./timetable.ts";
 
 export const SCHEDULES_PREFIX = `${JOBS_PREFIX}schedules/`;
+export const CONTROLS_PREFIX = `${JOBS_PREFIX}schedules-control/`;
 
-/** The latest attempt at a tick of a schedule. Its times come from the clock of its runner. */
+/** The ended runs form a ring of this many keys, so that a run writes only one. */
+export const RUNS_KEPT = 20;
+export const runsPrefixOf = (name: string): string => `${JOBS_PREFIX}runs/${escapedName(name)}/`;
+
+/** One attempt at a tick of a schedule. Its times come from the clock of its runner. */
 export interface ScheduleRun {
   readonly dueAt: Date;
   readonly startedAt: Date;
@@ -16,8 +26,12 @@ export interface ScheduleRun {
   /** A run whose runner has died stays "running" until another replica takes it over. */
   readonly outcome: "running" | "succeeded" | "failed";
   readonly attempt: number;
-  /** The first 500 characters of the message of a failure. */
+  /** The first 500 characters of the message of a failure and of its causes. */
   readonly error: string | null;
+  /** True if `trigger` asked for the run. */
+  readonly triggered: boolean;
+  /** True if the run failed because its runner died, shut down or lost its claim. */
+  readonly interrupted: boolean;
   /** True if `dueAt` is more than a second ahead of this client's clock. No tick up to `dueAt` will run. */
   readonly isInFuture: boolean;
 }
@@ -28,14 +42,32 @@ export interface ScheduleStatus extends ScheduleTimes {
   readonly lastRun: ScheduleRun | null;
   /** The first tick that is neither complete nor skipped. It lies in the past while it runs, or while no replica is there. */
   readonly nextAt: Date;
-  /** The number of ticks that `catchUp` has left out since the schedule was created. */
+  /** The number of ticks that `catchUp` or a pause has left out since the schedule was created. */
   readonly skipped: number;
+  readonly paused: boolean;
+  /** When the latest successful run ended. */
+  readonly lastSuccessAt: Date | null;
+  /** The number of triggered runs that wait or are running. */
+  readonly pendingTriggers: number;
 }
 
+/** A run by a replica of 0.4.0 has none of the optional fields. */
 export interface StoredRun extends Pick<ScheduleRun, "runner" | "outcome" | "attempt" | "error"> {
   readonly dueMs: number;
   readonly startedMs: number;
   readonly endedMs: number | null;
+  /** The fencing token, which identifies the run. */
+  readonly token?: number;
+  /** The id of the trigger that asked for the run. */
+  readonly trigger?: string | undefined;
+  /** How many starts of this tick have counted towards `maxStarts`. */
+  readonly interruptions?: number | undefined;
+  /** Unless such a run is final, its outcome stays "running", so that it uses up no retry. */
+  readonly isInterrupted?: boolean;
+  /** No further attempt follows. */
+  readonly isFinal?: boolean;
+  /** The position of an ended run in the history, from 1. */
+  readonly number?: number;
 }
 
 export interface ScheduleState {
@@ -46,38 +78,151 @@ export interface ScheduleState {
   readonly decidedMs: number;
   readonly skipped: number;
   readonly lastRun: StoredRun | null;
+  /** The number of runs that have entered the history. */
+  readonly runs?: number;
+  readonly jitterMs?: number | undefined;
+  /** These two describe the runs before `lastRun`. */
+  readonly lastSuccessMs?: number | null;
+  readonly lastOutcome?: ScheduleHealth["lastOutcome"];
 }
+
+export interface Trigger {
+  readonly id: string;
+  readonly dueMs: number;
+  readonly askedMs: number;
+}
+
+/** What operators have asked for. */
+export interface ScheduleControl {
+  readonly paused: boolean;
+  /** The end of a pause whose ticks no replica has skipped yet. */
+  readonly resumedMs: number | null;
+  /** A trigger stays until the transaction that records its final run. */
+  readonly triggers: readonly Trigger[];
+  /** The token of the run that was cancelled last. */
+  readonly cancel: number | null;
+}
+
+export interface ScheduleHealth {
+  readonly paused: boolean;
+  readonly lastSuccessMs: number | null;
+  /** The outcome of the latest run that has one. */
+  readonly lastOutcome: "succeeded" | "failed" | null;
+  /** For how long a tick or a trigger has been due without being complete. This includes the time for which it has run. */
+  readonly overdueMs: number;
+}
+
+export const NO_CONTROL: ScheduleControl = { paused: false, resumedMs: null, triggers: [], cancel: null };
 
 /** Clocks that differ by less are not worth a warning. */
-const SKEW_MS_MAX = 1000;
+export const SKEW_MS_MAX = 1000;
 
-const isTime = (ms: unknown): boolean => typeof ms === "number" && !Number.isNaN(new Date(ms).getTime());
+const isStoredRun = (run: StoredRun): boolean =>
+  [run.dueMs, run.startedMs, run.endedMs ?? 0].every(isTime) &&
+  [run.runner, run.error ?? "", run.trigger ?? ""].every((text) => typeof text === "string") &&
+  ["running", "succeeded", "failed"].includes(run.outcome) &&
+  [run.attempt, run.token ?? 0, run.interruptions ?? 0, run.number ?? 0].every(Number.isSafeInteger);
 
-const isStoredRun = ({ dueMs, startedMs, endedMs, runner, outcome, attempt, error }: StoredRun): boolean =>
-  [dueMs, startedMs, endedMs ?? 0].every(isTime) &&
-  [runner, error ?? ""].every((text) => typeof text === "string") &&
-  ["running", "succeeded", "failed"].includes(outcome) &&
-  Number.isSafeInteger(attempt);
+const isTrigger = (trigger: Trigger | null): boolean =>
+  typeof trigger?.id === "string" && isTime(trigger.dueMs) && isTime(trigger.askedMs);
+
+/** Returns null for a damaged record. */
+function parseRun(text: string): StoredRun | null {
+  const run: StoredRun = Object(jsonOrNull(text));
+  return isStoredRun(run) ? run : null;
+}
+
+/** Returns null for a damaged record. */
+export function parseScheduleState(text: string): ScheduleState | null {
+  const state: ScheduleState = Object(jsonOrNull(text));
+  const { times, lastRun } = state;
+  const isValid =
+    (typeof times?.cron === "string" || typeof times?.everyMs === "number") &&
+    [times.cron ?? "", times.timeZone ?? ""].every((part) => typeof part === "string") &&
+    [state.nextMs, state.decidedMs, state.lastSuccessMs ?? 0].every(isTime) &&
+    [state.skipped, state.runs ?? 0, state.jitterMs ?? 0, times.everyMs ?? 0].every(Number.isSafeInteger) &&
+    ["succeeded", "failed", null].includes(state.lastOutcome ?? null) &&
+    (lastRun === null || isStoredRun(Object(lastRun)));
+  return isValid ? state : null;
+}
+
+/** Returns null for a damaged record. `text` is undefined if the key is absent. */
+export function parseScheduleControl(text: string | undefined): ScheduleControl | null {
+  if (text === undefined) return NO_CONTROL;
+  const control: ScheduleControl = Object(jsonOrNull(text));
+  const { paused, resumedMs, triggers, cancel } = control;
+  const hasNumbers = (resumedMs === null || isTime(resumedMs)) && (cancel === null || Number.isSafeInteger(cancel));
+  return typeof paused === "boolean" && hasNumbers && Array.isArray(triggers) && triggers.every(isTrigger)
+    ? control
+    : null;
+}
+
+/** @throws GraftError INVALID_VALUE if `parsed` is null */
+export function undamaged<Parsed>(key: string, parsed: Parsed | null): Parsed {
+  if (parsed !== null) return parsed;
+  throw invalidValue(key, "it is not the state of a schedule; delete the key to reset the schedule");
+}
 
 /** @throws GraftError INVALID_VALUE */
-export function scheduleStateOf(entry: StoredEntry): ScheduleState {
-  const state: ScheduleState = Object(jsonOrNull(entry.string()));
-  const { times, nextMs, decidedMs, skipped, lastRun } = state;
-  const hasTimes = typeof times?.cron === "string" || typeof times?.everyMs === "number";
-  const hasNumbers = isTime(nextMs) && isTime(decidedMs) && Number.isSafeInteger(skipped);
-  if (hasTimes && hasNumbers && (lastRun === null || isStoredRun(Object(lastRun)))) return state;
-  throw invalidValue(entry.key, "it is not the state of a schedule; delete the key to reset the schedule");
+export const scheduleStateOf = (entry: StoredEntry): ScheduleState =>
+  undamaged(entry.key, parseScheduleState(entry.string()));
+
+export function outcomesOf(state: ScheduleState): Pick<ScheduleHealth, "lastSuccessMs" | "lastOutcome"> {
+  const { lastRun, lastSuccessMs = null, lastOutcome = null } = state;
+  if (lastRun === null || lastRun.outcome === "running") return { lastSuccessMs, lastOutcome };
+  return {
+    lastSuccessMs: lastRun.outcome === "succeeded" ? (lastRun.endedMs ?? null) : lastSuccessMs,
+    lastOutcome: lastRun.outcome,
+  };
 }
 
-export function scheduleStatusOf(name: string, state: ScheduleState, nowMs: number): ScheduleStatus {
+export function scheduleHealthOf(state: ScheduleState, control: ScheduleControl, nowMs: number): ScheduleHealth {
+  const { paused, resumedMs, triggers } = control;
+  const tickMs = paused ? nowMs : Math.max(state.nextMs + (state.jitterMs ?? 0), resumedMs ?? 0);
+  return { paused, ...outcomesOf(state), overdueMs: nowMs - Math.min(nowMs, tickMs, triggers[0]?.askedMs ?? nowMs) };
+}
+
+export function scheduleStatusOf(
+  name: string,
+  state: ScheduleState,
+  nowMs: number,
+  control: ScheduleControl = NO_CONTROL,
+): ScheduleStatus {
   const { times, nextMs, skipped, lastRun } = state;
-  return { name, ...times, lastRun: lastRun && runOf(lastRun, nowMs), nextAt: new Date(nextMs), skipped };
+  const { lastSuccessMs } = outcomesOf(state);
+  return {
+    name,
+    ...(typeof times.cron === "string" ? { cron: times.cron, timeZone: times.timeZone } : { everyMs: times.everyMs }),
+    lastRun: lastRun && runOf(lastRun, nowMs),
+    nextAt: new Date(nextMs),
+    skipped,
+    paused: control.paused,
+    lastSuccessAt: lastSuccessMs === null ? null : new Date(lastSuccessMs),
+    pendingTriggers: control.triggers.length,
+  };
 }
 
-const runOf = ({ dueMs, startedMs, endedMs, ...rest }: StoredRun, nowMs: number): ScheduleRun => ({
-  dueAt: new Date(dueMs),
-  startedAt: new Date(startedMs),
-  endedAt: endedMs === null ? null : new Date(endedMs),
-  ...rest,
-  isInFuture: dueMs > nowMs + SKEW_MS_MAX,
+/** Returns the latest runs, newest first. Slots that are damaged, or that are left from before a reset, do not count. */
+export function storedRunsOf({ lastRun, runs = 0 }: ScheduleState, slots: readonly string[]): StoredRun[] {
+  const earlier = slots
+    .flatMap((text) => parseRun(text) ?? [])
+    .filter(({ number = 0 }) => number <= runs && number !== lastRun?.number)
+    .sort((a, b) => (b.number ?? 0) - (a.number ?? 0));
+  return lastRun === null ? [] : [lastRun, ...earlier].slice(0, RUNS_KEPT);
+}
+
+export const historyOf = (state: ScheduleState, slots: readonly string[], nowMs: number): ScheduleRun[] =>
+  storedRunsOf(state, slots).map((run) => runOf(run, nowMs));
+
+export const runOf = (run: StoredRun, nowMs: number): ScheduleRun => ({
+  dueAt: new Date(run.dueMs),
+  startedAt: new Date(run.startedMs),
+  endedAt: typeof run.endedMs === "number" ? new Date(run.endedMs) : null,
+  runner: run.runner,
+  outcome: run.isInterrupted ? "failed" : run.outcome,
+  attempt: run.attempt,
+  error: run.error ?? null,
+  triggered: run.trigger !== undefined,
+  interrupted: run.isInterrupted === true,
+  isInFuture: run.trigger === undefined && run.dueMs > nowMs + SKEW_MS_MAX,
 });

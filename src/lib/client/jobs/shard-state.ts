@@ -1,0 +1,97 @@
+/**
+ * The JSON records of a group of shards, and what users see of them. Nothing here reads a clock or the store.
+ *
+ *   replicas/ID      ephemeral: the shards that a replica offers to take
+ *   plan             for each replica, the positions in its offer that it should own
+ *   list             the group's shards, which are thus known when every replica is gone
+ *   failures/SHARD   ephemeral: why the shard's work fails at its owner
+ */
+import { arrayOrEmpty, escapedName, isTime, JOBS_PREFIX, jsonOrNull } from "./records.ts";
+
+export const SHARDS_PREFIX = `${JOBS_PREFIX}shards/`;
+
+/** The group's keys and claims begin with this. */
+export const groupPrefixOf = (name: string): string => `${SHARDS_PREFIX}${escapedName(name)}/`;
+
+/** The replica that holds the claim of a shard. */
+export interface ShardOwner {
+  /** The option `name` of the owner's client. */
+  readonly client: string;
+  readonly fencingToken: number;
+}
+
+/** The latest failure of a shard's work. It is shown until the work has run for 10 s, has returned, or has moved. */
+export interface ShardFailure {
+  /** The option `name` of the owner's client. */
+  readonly client: string;
+  /** The number of failures in a row. */
+  readonly failures: number;
+  /** The first 500 characters of the message of a failure and of its causes. */
+  readonly error: string;
+  readonly at: Date;
+}
+
+/** The state of one shard. */
+export interface ShardStatus<Shard = string> {
+  readonly shard: Shard;
+  readonly owner: ShardOwner | null;
+  readonly failure: ShardFailure | null;
+}
+
+/** The state of a group of shards. */
+export interface ShardsStatus<Shard = string> {
+  readonly name: string;
+  readonly shards: readonly ShardStatus<Shard>[];
+  /** The shards that have no owner. */
+  readonly unserved: readonly Shard[];
+  /** The shards whose work fails. */
+  readonly failing: readonly Shard[];
+}
+
+type OwnerOf = (claim: string) => ShardOwner | null;
+
+export const parseShardList = (text: string): string[] =>
+  arrayOrEmpty(jsonOrNull(text)).flatMap((shard) => (typeof shard === "object" ? [] : String(shard)));
+
+function parseFailure(text: string | undefined): ShardFailure | null {
+  if (text === undefined) return null;
+  const { client, failures, error, atMs } = Object(jsonOrNull(text));
+  const isValid =
+    typeof client === "string" && typeof error === "string" && Number.isSafeInteger(failures) && isTime(atMs);
+  return isValid ? { client, failures, error, at: new Date(atMs) } : null;
+}
+
+export function shardsStatusOf<Shard>(
+  name: string,
+  list: readonly Shard[],
+  texts: ReadonlyMap<string, string>,
+  ownerOf: OwnerOf,
+): ShardsStatus<Shard> {
+  const prefix = groupPrefixOf(name);
+  const shards = list.map((shard) => ({
+    shard,
+    owner: ownerOf(prefix + shard),
+    failure: parseFailure(texts.get(`${prefix}failures/${shard}`)),
+  }));
+  const unserved = shards.filter(({ owner }) => owner === null).map(({ shard }) => shard);
+  const failing = shards.filter(({ failure }) => failure !== null).map(({ shard }) => shard);
+  return { name, shards, unserved, failing };
+}
+
+/** Returns the status of every group that has a list or a replica among `entries`. */
+export function shardGroupsOf(
+  entries: Iterable<readonly [key: string, text: string]>,
+  ownerOf: OwnerOf,
+): ShardsStatus[] {
+  const texts = new Map(entries);
+  const groups = new Map<string, Set<string>>();
+  for (const [key, text] of texts) {
+    const [escaped = "", kind] = key.slice(SHARDS_PREFIX.length).split("/");
+    if (!key.startsWith(SHARDS_PREFIX) || (kind !== "list" && kind !== "replicas")) continue;
+    const name = escaped.replace(/%25|%2F/g, decodeURIComponent);
+    const shards = groups.get(name) ?? new Set();
+    for (const shard of parseShardList(text)) shards.add(shard);
+    groups.set(name, shards);
+  }
+  return [...groups].map(([name, shards]) => shardsStatusOf(name, [...shards], texts, ownerOf));
+}
