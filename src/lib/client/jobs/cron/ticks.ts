@@ -14,12 +14,12 @@ export interface CronRule {
 
 interface Parsed {
   readonly cron: Cron;
-  /** The result of the last search. Schedules of one pattern ask for the same tick. */
-  fromMs: number;
-  nextMs: number;
+  /** The results of the last searches. Schedules of one pattern ask for the same ticks. */
+  searches: readonly { readonly fromMs: number; readonly nextMs: number }[];
 }
 
 const PARSED_MAX = 16;
+const SEARCHES_MAX = 4;
 const DAY_MS = 86_400_000;
 /** No zone changes its offset and changes it back within this time. */
 const STEADY_OFFSET_MS = 20 * DAY_MS;
@@ -35,7 +35,7 @@ function parsed(rule: CronRule): Parsed {
   if (known !== undefined) return known;
   // A fixed offset is much faster than a zone.
   const zone = rule.timeZone === "UTC" ? { utcOffset: 0 } : { timezone: rule.timeZone };
-  const added = { cron: new Cron(rule.pattern, { ...zone, ...syntaxOf(rule) }), fromMs: 0, nextMs: 0 };
+  const added = { cron: new Cron(rule.pattern, { ...zone, ...syntaxOf(rule) }), searches: [] };
   if (added.cron.getOnce() !== null) throw new Error("this is a date");
   if (recent.size === PARSED_MAX) recent.clear();
   recent.set(key, added);
@@ -58,10 +58,11 @@ export function isStrictPattern(pattern: string): boolean {
  */
 export function tickAfter(rule: CronRule, ms: number): number {
   const found = parsed(rule);
-  if (ms >= found.fromMs && ms < found.nextMs) return found.nextMs;
-  found.nextMs = Number(found.cron.nextRun(new Date(ms)));
-  found.fromMs = ms;
-  return found.nextMs;
+  const known = found.searches.find(({ fromMs, nextMs }) => fromMs <= ms && ms < nextMs);
+  if (known !== undefined) return known.nextMs;
+  const nextMs = Number(found.cron.nextRun(new Date(ms)));
+  found.searches = [{ fromMs: ms, nextMs }, ...found.searches].slice(0, SEARCHES_MAX);
+  return nextMs;
 }
 
 export const tickBefore = (rule: CronRule, ms: number): number =>
