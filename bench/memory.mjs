@@ -5,11 +5,10 @@
 import { spawn } from "node:child_process";
 import { randomInt } from "node:crypto";
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { connect } from "../dist/index.js";
+import { cpuMsOf, mibOf, scratch, startNatsServer } from "./processes.mjs";
 
 const MIB = 2 ** 20;
 const KEY_BYTES = 32;
@@ -39,21 +38,7 @@ if (!(limitMib >= 256 && valueBytes >= 1 && valueBytes <= 204_800 && keysMax >= 
   refuseArguments();
 const value = Buffer.alloc(valueBytes, 1);
 
-const folder = mkdtempSync(join(tmpdir(), "graft-memory-"));
-const children = [];
-process.on("exit", () => {
-  for (const child of children) child.kill("SIGKILL");
-  rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
-});
-for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(130));
-
-async function startServer() {
-  const server = spawn("nats-server", ["-a", "127.0.0.1", "-p", "-1"], { stdio: ["ignore", "ignore", "pipe"] });
-  children.push(server);
-  let log = "";
-  while (!log.includes("Server is ready")) log += await once(server.stderr, "data");
-  return `nats://${/client connections on (\S+)/.exec(log)[1]}`;
-}
+const { folder, children } = scratch("graft-memory-");
 
 function startNode(servers) {
   const args = [join(import.meta.dirname, "../dist/node.js"), "--data", folder, "--size", "1", "--nats", servers];
@@ -67,17 +52,6 @@ function startNode(servers) {
 }
 
 const keyOf = (number) => String(number).padStart(KEY_BYTES, "0");
-
-function mibOf({ pid }, field) {
-  const status = readFileSync(`/proc/${pid}/status`, "utf8");
-  return Math.round(new RegExp(`${field}:\\s+(\\d+)`).exec(status)[1] / 1024);
-}
-
-/** The CPU time that a process has used. Linux counts it in hundredths of a second. */
-function cpuMsOf({ pid }) {
-  const [user, system] = readFileSync(`/proc/${pid}/stat`, "utf8").split(") ")[1].split(" ").slice(11);
-  return 10 * (Number(user) + Number(system));
-}
 
 /** Writes new keys until the store refuses. Returns the name of the limit, and a count below which all keys exist. */
 async function fill(graft) {
@@ -115,7 +89,7 @@ async function serving(servers) {
   return { node, graft };
 }
 
-const servers = await startServer();
+const servers = await startNatsServer(children);
 const { node, graft } = await serving(servers);
 const idleMib = mibOf(node, "VmRSS");
 const { refusedBy, keys } = await fill(graft);
