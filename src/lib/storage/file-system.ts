@@ -139,8 +139,8 @@ export class DiskFileSystem implements FileSystem {
     const watch = await this.#refuseIfLost(resolve(path));
     const descriptor = await this.#io("open", path, OPEN_FLAGS[mode], PRIVATE_FILE);
     try {
-      const { dev, ino, size } = await this.#io("fstat", descriptor);
-      const expected = { dev, ino, sizeMin: Number(size) };
+      const { ino, size } = await this.#io("fstat", descriptor);
+      const expected = { ino, sizeMin: Number(size) };
       watch?.expect(resolve(path), expected);
       return new DiskFile(this.#io, descriptor, expected, watch);
     } catch (error) {

@@ -7,7 +7,7 @@
  *
  * The socket is named after the folder's device and inode, so all paths to a folder share one lock. Linux uses an
  * abstract socket, which has no file, and Windows uses a named pipe. Other platforms use a socket file in the temporary
- * folder. A socket file without a listener belongs to a dead holder and is taken over.
+ * folder, or in /tmp if that path is too long. A socket file without a listener belongs to a dead holder and is taken over.
  *
  * An abstract socket is visible only in its own network namespace, so it does not exclude containers that share a
  * volume. On Linux the holder therefore also listens on a socket file with a unique name inside the folder, and then
@@ -24,6 +24,8 @@ import type { FileLock } from "../raft/ports/file-system.ts";
 import { io } from "./io.ts";
 
 const TAKEOVERS_MAX = 3;
+/** macOS and the BSDs have 104 bytes for the path and its closing zero. */
+const SOCKET_PATH_BYTES_MAX = 103;
 const NAME_IN_FOLDER = /^in-use-[0-9a-f]+\.sock$/;
 
 /** Resolves to null if the lock is already held. Rejects if the folder cannot be examined. */
@@ -51,7 +53,13 @@ async function addressOf(folder: string): Promise<string> {
   const { dev, ino } = await io("stat", folder);
   const name = `graft-${createHash("sha256").update(`${dev}:${ino}`).digest("hex").slice(0, 32)}`;
   if (process.platform === "linux") return `\0${name}`;
-  return process.platform === "win32" ? `\\\\.\\pipe\\${name}` : join(tmpdir(), `${name}.sock`);
+  return process.platform === "win32" ? `\\\\.\\pipe\\${name}` : socketFileOf(name);
+}
+
+/** Node.js cuts a path that is too long, and the file could then not be found and removed. Exported for its test. */
+export function socketFileOf(name: string, temporaryFolder: string = tmpdir()): string {
+  const path = join(temporaryFolder, `${name}.sock`);
+  return Buffer.byteLength(path) <= SOCKET_PATH_BYTES_MAX ? path : `/tmp/${name}.sock`;
 }
 
 async function lockOnLinux(folder: string, name: string): Promise<FileLock | null> {

@@ -21,7 +21,8 @@ const GONE = new Set(["ENOENT", "ENOTDIR", "ELOOP", "ESTALE", "ENOTCONN", "ENODE
 
 /** What a path is expected to lead to. The storage never shortens a file, so a smaller size means that another program did. */
 export interface ExpectedFile {
-  readonly dev: bigint;
+  /** Only the folder has it. A file is examined through its descriptor, and on Windows `fstat` and `stat` may differ in this number. */
+  readonly dev?: bigint;
   readonly ino: bigint;
   sizeMin: number;
 }
@@ -111,5 +112,5 @@ export class FolderWatch {
 
 function differs(found: FileStatus | string | undefined, { dev, ino, sizeMin }: ExpectedFile): boolean {
   if (typeof found !== "object") return GONE.has(found ?? "");
-  return found.dev !== dev || found.ino !== ino || found.size < sizeMin;
+  return (dev !== undefined && found.dev !== dev) || found.ino !== ino || found.size < sizeMin;
 }

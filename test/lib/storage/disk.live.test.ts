@@ -10,7 +10,7 @@ import { Worker } from "node:worker_threads";
 import { build } from "esbuild";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { realFileSystem } from "../../../src/lib/storage/file-system.ts";
-import { lockBySocketFile, lockFromWithin } from "../../../src/lib/storage/folder-lock.ts";
+import { lockBySocketFile, lockFromWithin, socketFileOf } from "../../../src/lib/storage/folder-lock.ts";
 import { append, formation, NOTHING, open, refusal, reopen, vote } from "./support.ts";
 
 let scratch: string;
@@ -303,6 +303,12 @@ describe("a lock that is a socket file", () => {
     const next = await lockBySocketFile(path);
     expect(next).not.toBeNull();
     await next?.release();
+  });
+
+  test("lies in the temporary folder only if its path has at most 103 bytes", () => {
+    const longest = "/".padEnd(103 - "/lock.sock".length, "t");
+    expect(socketFileOf("lock", longest)).toBe(`${longest}/lock.sock`);
+    expect(socketFileOf("lock", longest.replace("t", "é"))).toBe("/tmp/lock.sock");
   });
 
   test("is taken over when a dead holder left it behind", async () => {

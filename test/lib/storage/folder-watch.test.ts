@@ -2,8 +2,10 @@
 import * as fs from "node:fs";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { realFileSystem } from "../../../src/lib/storage/file-system.ts";
+import { DiskFileSystem, realFileSystem } from "../../../src/lib/storage/file-system.ts";
 import { FORMATION_FILE, openFormationFile } from "../../../src/lib/storage/formation-file.ts";
+import { io } from "../../../src/lib/storage/io.ts";
+import type { FileStatus, Io } from "../../../src/lib/storage/io-calls.ts";
 import { scratchFolder } from "./scratch.ts";
 import { append, commands, formation, INCARNATION, NOTHING, open, takeSnapshot, write } from "./support.ts";
 
@@ -114,4 +116,17 @@ test("nothing is created, renamed or removed in a folder that has replaced the l
   await expect(realFileSystem.makeFolder(join(folder, "recordings"))).rejects.toMatchObject(lost);
   await storage.close();
   expect(fs.readdirSync(target)).toEqual(["snapshot.dat.new"]);
+});
+
+test("a folder is not lost where fstat gives another device number than stat", async () => {
+  const otherDevice: Io = async (name, ...args) => {
+    const result = await io(name, ...args);
+    return name === "fstat" ? ({ ...(result as FileStatus), dev: -1n } as typeof result) : result;
+  };
+  const [fileSystem, folder] = [new DiskFileSystem(otherDevice), scratchFolder()];
+  const storage = await open(fileSystem, { folder });
+  onTestFinished(() => storage.close());
+  storage.onLost(() => undefined);
+  await append(storage, { ...NOTHING, formation });
+  expect(await fileSystem.list(folder)).toContain("segment-0.log");
 });
