@@ -1,7 +1,7 @@
 /**
  * Tracks the intervals of true time in which `isLeader()` could have returned true on a node. It models the lease cell
  * that a node's threads share: a lease holds from when it is written, between its deadlines on the host's monotonic
- * clock, and only until the wall clock has outrun that clock by more than the margin. A suspended host runs no code, so
+ * clock, less what the wall clock has gained on that clock since. A suspended host runs no code, so
  * suspensions do not count.
  */
 import type { Lease } from "../../lib/raft/core/effect.ts";
@@ -32,9 +32,7 @@ export class LeaseHold {
   get isHeld(): boolean {
     const nowMs = this.#nowMs();
     const lease = this.#lease;
-    return (
-      lease !== null && this.#host.trueTimeMs(lease.fromMs) <= nowMs && nowMs < this.#host.trueTimeMs(lease.untilMs)
-    );
+    return lease !== null && this.#host.trueTimeMs(lease.fromMs) <= nowMs && nowMs < this.#endOf(lease);
   }
 
   set(lease: Lease | null): void {
@@ -49,7 +47,7 @@ export class LeaseHold {
     this.#wallAheadMs = this.#aheadMs();
     if (this.#lease === null) return;
     const fromMs = Math.max(this.#openedMs, this.#host.trueTimeMs(this.#lease.fromMs));
-    const untilMs = Math.min(this.#nowMs(), this.#host.trueTimeMs(this.#lease.untilMs));
+    const untilMs = Math.min(this.#nowMs(), this.#endOf(this.#lease));
     this.#held(fromMs, untilMs);
     this.#openedMs = this.#nowMs();
   }
@@ -58,7 +56,11 @@ export class LeaseHold {
   resume(): void {
     this.#openedMs = this.#nowMs();
     this.#jumpedMs += this.#aheadMs() - this.#wallAheadMs;
-    if (this.#lease !== null && this.#jumpedMs > this.#lease.marginMs + WALL_STEP_MS) this.#lease = null;
+  }
+
+  /** Returns the end of `lease` in true time. */
+  #endOf({ untilMs }: Lease): number {
+    return this.#host.trueTimeMs(untilMs - (this.#jumpedMs > WALL_STEP_MS ? this.#jumpedMs : 0));
   }
 
   #aheadMs(): number {

@@ -2,8 +2,8 @@
  * Holds a node's lease in shared memory. The Raft thread writes the cell, and other threads read it synchronously.
  *
  * Invariant: the cell fails closed. A deadline that is not renewed expires even if the writer hangs or has died. A cell
- * that is being written, or whose write never finished, holds no lease. A reader also finds no lease if the wall clock
- * has outrun the monotonic clock since the write, because the host was then suspended for an unknown time.
+ * that is being written, or whose write never finished, holds no lease. Whatever the wall clock has gained on the
+ * monotonic clock since the write is taken out of the lease, because the host may have been suspended for that long.
  *
  * Deadlines use `hrtime`, because the threads of a process share that clock but not the origin of `performance.now`.
  * Any delay during the conversion only shortens the lease.
@@ -16,12 +16,11 @@ const FROM_NS = 1;
 const UNTIL_NS = 2;
 const TERM = 3;
 const WALL_AHEAD_US = 4;
-const SUSPEND_THRESHOLD_US = 5;
-const DRAINING = 6;
-const JOBS_RUNNING = 7;
-const JOBS_AWAITED = 8;
-const REVOCATIONS = 9;
-const SLOT_COUNT = 10;
+const DRAINING = 5;
+const JOBS_RUNNING = 6;
+const JOBS_AWAITED = 7;
+const REVOCATIONS = 8;
+const SLOT_COUNT = 9;
 
 type Values = readonly (readonly [slot: number, value: bigint])[];
 const NO_LEASE: Values = [[UNTIL_NS, 0n]];
@@ -36,7 +35,7 @@ const CLOCK_SKEW_MS = 5;
 const UNDISTURBED_NS = 1_000_000n;
 const CLOCK_ATTEMPTS_MAX = 10;
 /** The wall clock is read twice, each time in whole milliseconds. */
-const WALL_STEP_MS = 2;
+const WALL_ROUNDING_US = 2_000n;
 
 export interface SharedClocks {
   /** Returns a time that is comparable between all threads of the process. */
@@ -130,12 +129,12 @@ export class LeaseCell {
 
   /**
    * Stores `lease`, whose times refer to the clock `nowMs`. Returns true if readers must be notified, because the lease
-   * has begun or ended, or will begin sooner. A late renewal also returns true: a reader that saw the lease expire has
+   * has begun or ended, or will do so sooner. A late renewal also returns true: a reader that saw the lease expire has
    * stopped polling.
    */
   write(lease: Lease | null, nowMs: () => number): boolean {
     const before = this.#written;
-    const wasHeld = this.read() !== null;
+    const leftMs = this.read()?.endsInMs ?? 0;
     this.#written = lease;
     // The values are computed first, because readers find no lease while the cell is being written.
     const values = lease === null ? NO_LEASE : this.#valuesOf(lease, nowMs);
@@ -144,7 +143,8 @@ export class LeaseCell {
     if (lease === null) Atomics.add(this.#slots, REVOCATIONS, 1n);
     Atomics.add(this.#slots, VERSION, 1n);
     if (before === null || lease === null) return before !== lease;
-    return !wasHeld || lease.fromMs < before.fromMs || before.untilMs - CLOCK_SKEW_MS <= nowMs();
+    const isSooner = lease.fromMs < before.fromMs || lease.untilMs < before.untilMs;
+    return isSooner || leftMs <= CLOCK_SKEW_MS || before.untilMs - CLOCK_SKEW_MS <= nowMs();
   }
 
   /** Counts how often the writer has given up its lease. It may gain another in the same term before a reader looks. */
@@ -175,14 +175,15 @@ export class LeaseCell {
 
   #leaseNow(): LeaseReading | null {
     const load = (slot: number): bigint => Atomics.load(this.#slots, slot);
-    const [fromNs, untilNs, term] = [load(FROM_NS), load(UNTIL_NS), Number(load(TERM))];
-    if (wallAheadUs(this.#clocks) - load(WALL_AHEAD_US) > load(SUSPEND_THRESHOLD_US)) return null;
+    const gainedUs = wallAheadUs(this.#clocks) - load(WALL_AHEAD_US);
+    const sleptNs = gainedUs > WALL_ROUNDING_US ? gainedUs * 1000n : 0n;
+    const [fromNs, untilNs, term] = [load(FROM_NS), load(UNTIL_NS) - sleptNs, Number(load(TERM))];
     const nowNs = this.#clocks.monotonicNs();
     if (untilNs <= nowNs) return null;
     return { term, beginsInMs: Math.max(0, msOf(fromNs - nowNs)), endsInMs: msOf(untilNs - nowNs) };
   }
 
-  #valuesOf({ fromMs, untilMs, term, marginMs }: Lease, nowMs: () => number): Values {
+  #valuesOf({ fromMs, untilMs, term }: Lease, nowMs: () => number): Values {
     const beforeNs = this.#clocks.monotonicNs();
     const atMs = nowMs();
     const afterNs = this.#clocks.monotonicNs();
@@ -191,7 +192,6 @@ export class LeaseCell {
       [UNTIL_NS, beforeNs + nsOf(untilMs - atMs)],
       [TERM, BigInt(term)],
       [WALL_AHEAD_US, wallAheadUs(this.#clocks)],
-      [SUSPEND_THRESHOLD_US, nsOf(marginMs + WALL_STEP_MS) / 1000n],
     ];
   }
 }

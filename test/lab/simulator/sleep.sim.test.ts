@@ -93,7 +93,7 @@ describe("a lease counts as held", () => {
     expect(held).toEqual([[0, 200]]);
   });
 
-  test("until the host is suspended, and not after a suspend that the wall clock reveals", async () => {
+  test("before and after a suspend, which does not postpone its end", async () => {
     const { loop, host, held, hold, lease } = holding();
     loop.at(0, () => hold.set(lease(0, 100)));
     loop.at(20, () => {
@@ -104,12 +104,15 @@ describe("a lease counts as held", () => {
       host.resume();
       hold.resume();
     });
-    loop.at(60, () => hold.set(null));
-    await loop.run(100);
-    expect(held).toEqual([[0, 20]]);
+    loop.at(150, () => hold.set(null));
+    await loop.run(200);
+    expect(held).toEqual([
+      [0, 20],
+      [40, 100],
+    ]);
   });
 
-  test("until the wall clock is set forward by more than the margin", async () => {
+  test("until the wall clock is set forward beyond its end", async () => {
     const { loop, host, held, hold, lease } = holding();
     const setWall = (aheadMs: number) => () => {
       hold.pause();

@@ -73,13 +73,19 @@ describe("the shared lease cell", () => {
     expect(reader.read()).toBeNull();
   });
 
-  test("holds no lease once the wall clock has jumped ahead by more than the margin, as after a suspension", () => {
+  test("counts a step of the wall clock as time that has passed, as in a suspension", () => {
     const { clocks, reader, lease, write } = fresh();
-    write(lease(0, 300));
-    clocks.wallAheadMs += 6;
-    expect(reader.read()).not.toBeNull();
-    clocks.wallAheadMs += 3;
+    write(lease(50, 300));
+    clocks.wallAheadMs += 15;
+    expect(reader.read()).toMatchObject({ beginsInMs: 50, endsInMs: 285 });
+    clocks.wallAheadMs += 285;
     expect(reader.read()).toBeNull();
+  });
+
+  test("asks to notify readers when the lease ends sooner, because their timers are then late", () => {
+    const { lease, write } = fresh();
+    write(lease(0, 300));
+    expect(write(lease(0, 285))).toBe(true);
   });
 
   test("holds the lease even if its writer was briefly preempted at any point", () => {

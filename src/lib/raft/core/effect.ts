@@ -46,7 +46,7 @@ export interface Lease {
   readonly fromMs: number;
   readonly untilMs: number;
   readonly term: Term;
-  /** If the wall clock gains more than this on the monotonic clock, the host was suspended and the lease is void. */
+  /** How much was taken off `untilMs` for clocks that drift. */
   readonly marginMs: number;
 }
 

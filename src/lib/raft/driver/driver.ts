@@ -26,7 +26,7 @@ import type { Message } from "../core/message.ts";
 import { configurationIn, roleStatus } from "../core/state.ts";
 import { step } from "../core/step.ts";
 import { hasSentTimeoutNow } from "../core/transfer.ts";
-import { type Configuration, heldLeaseMs, type Index, leaseMarginMs, type Member, type NodeId } from "../core/types.ts";
+import { awaitedLeaseMs, type Configuration, type Index, type Member, type NodeId } from "../core/types.ts";
 import { atOnce, type ClientRequest, type InTurn, type Respond } from "../ports/client-listener.ts";
 import type { DepartureHost } from "../ports/departure-host.ts";
 import type { TransferBy } from "../ports/leader-change.ts";
@@ -136,8 +136,7 @@ export class Driver {
     this.#runGuarded(() => {
       leaderChanges?.beat(nowMs);
       host.beginTurn();
-      const marginMs = leaseMarginMs(heldLeaseMs(configurationIn(state)));
-      if (this.#sleep.hasSlept(nowMs, marginMs)) this.#step({ type: "suspended" }, nowMs);
+      this.#checkWallClock(nowMs);
       for (const event of events) this.#step(event, nowMs);
       for (const event of admission.take(nowMs)) this.#step(event, nowMs);
       if (firedAtMs !== null && isWakeDue(state, firedAtMs, nowMs)) this.#step({ type: "wake" }, nowMs);
@@ -154,6 +153,13 @@ export class Driver {
       diskSpace.watch();
       this.#deps.afterDrain?.(nowMs, diskSpace.full);
     });
+  }
+
+  #checkWallClock(nowMs: number): void {
+    const { state, observer } = this.#deps;
+    const found = this.#sleep.check(nowMs, awaitedLeaseMs(configurationIn(state)));
+    if (found === "suspended") this.#step({ type: "suspended" }, nowMs);
+    if (found === "stepped" && state.lease !== null) observer.onLease(this.#sleep.shorten(state.lease));
   }
 
   #step(event: Event, nowMs: number): void {
@@ -203,7 +209,7 @@ export class Driver {
       case "compactLog":
         return diskSpace.forget(effect.base);
       case "setLease":
-        return this.#deps.observer.onLease(effect.lease);
+        return this.#deps.observer.onLease(this.#sleep.shorten(effect.lease));
       case "probePeer":
         return this.#deps.transport.probe(effect.to);
       case "reportLoss":

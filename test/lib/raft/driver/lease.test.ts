@@ -49,6 +49,31 @@ describe("the lease", () => {
     expect(rig.role).toBe("leader");
   });
 
+  test("is shortened at once by each small step of the wall clock, and ends when the steps add up", async () => {
+    const rig = await leaseholder();
+    const untilMs = rig.leases[0]?.untilMs ?? 0;
+    for (const stepMs of [15, 60, 15]) {
+      rig.clock.sleep(stepMs);
+      rig.receive("n3", 1, heartbeatAck(1));
+    }
+    expect(rig.leases.map((lease) => lease && Math.round(untilMs - lease.untilMs))).toEqual([0, 15, 75, null]);
+  });
+
+  test("is shorter if a round from before a step renews it, and has its full length one lease later", async () => {
+    const rig = await leaseholder();
+    const renewedForMs = (round: number, stepMs: number): number => {
+      rig.clock.pass(TIMING.heartbeatMs);
+      rig.clock.sleep(stepMs);
+      rig.receive("n3", 1, heartbeatAck(round));
+      return Math.round((rig.leases.at(-1)?.untilMs ?? 0) - rig.clock.now);
+    };
+    const fullMs = renewedForMs(2, 0);
+    expect(renewedForMs(3, 40)).toBe(fullMs - 40);
+    const later = Array.from({ length: LEASE_MS / TIMING.heartbeatMs + 1 }, (_, index) => renewedForMs(4 + index, 0));
+    expect(later.at(-1)).toBe(fullMs);
+    expect(rig.leases).not.toContain(null);
+  });
+
   test("survives a short stall of the thread at any point of a drain", async () => {
     const rig = await leaseholder();
     for (let place = 0; place < 8; place += 1) {
@@ -62,11 +87,11 @@ describe("the lease", () => {
     expect(rig.leases).not.toContain(null);
   });
 
-  test("survives a wall clock that jumps back, or forward by less than the margin", async () => {
+  test("survives a wall clock that jumps back, or forward by a rounding error", async () => {
     const rig = await leaseholder();
     rig.clock.sleep(-3_600_000);
     rig.receive("n3", 1, heartbeatAck(1));
-    rig.clock.sleep(5);
+    rig.clock.sleep(2);
     rig.receive("n3", 1, heartbeatAck(1));
     expect(rig.leases).toHaveLength(1);
   });
