@@ -11,6 +11,8 @@
  *   an empty path tells them apart. So a probe (BBR's ProbeRTT) lets the path drain, and then sends one message alone. Only a window
  *   that holds its sender back probes.
  *
+ * Invariant: a probe ends when its message is acknowledged, whatever its size and whatever else is sent.
+ *
  * The window decides only when something is sent, so a wrong estimate costs only time.
  */
 
@@ -24,7 +26,7 @@ export interface FlowWindowOptions {
   readonly bytesMax: number;
   /**
    * A larger message may spend most of its delay on a line, which the gain must not multiply. Such a message raises the base delay
-   * only as far as `latencyMs`, the owner's estimate for an empty message. Without that, the owner must probe with a small message.
+   * only as far as `latencyMs`, the owner's estimate for an empty message. Without an estimate, only a probe trusts its delay.
    */
   readonly smallBytesMax: number;
   readonly latencyMs?: () => number;
@@ -227,8 +229,7 @@ export class FlowWindow {
     const probe = this.#probe;
     if (probe !== null && flight.number > probe.afterFlight) probe.shortestMs = Math.min(probe.shortestMs, tookMs);
     this.#baseMs = Math.min(this.#baseMs ?? tookMs, JITTER_FACTOR * tookMs);
-    const isLone = probe === null && flight === this.#lone;
-    const measuredMs = isLone || flight === probe?.flight ? this.#baseFrom(bytes, probe?.shortestMs ?? tookMs) : null;
+    const measuredMs = this.#baseShownBy(flight, bytes, tookMs);
     this.#shortestMs = measuredMs === null ? Math.min(this.#shortestMs, tookMs) : tookMs;
     if (measuredMs !== null) return this.#endProbe(measuredMs, nowMs);
     const knownMs = tookMs > SLOW_PATH_MS ? Math.min(tookMs, this.#options.latencyMs?.() ?? 0) : 0;
@@ -240,6 +241,13 @@ export class FlowWindow {
         flight: null,
         shortestMs: Infinity,
       };
+  }
+
+  /** Returns null unless the flight has had the path to itself. */
+  #baseShownBy(flight: Flight, bytes: number, tookMs: number): number | null {
+    const probe = this.#probe;
+    if (probe === null) return flight === this.#lone ? this.#baseFrom(bytes, tookMs) : null;
+    return flight === probe.flight ? (this.#baseFrom(bytes, probe.shortestMs) ?? probe.shortestMs) : null;
   }
 
   #isProbeDue(nowMs: number, isLate: boolean): boolean {

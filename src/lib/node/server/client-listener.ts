@@ -90,6 +90,8 @@ export interface NatsClientListener extends ClientListener {
   readonly counters: Readonly<ClientListenerCounters>;
   /** How long the oldest command in the queue has waited, or 0 if there is none. */
   readonly commandWaitMs: number;
+  /** The same for reads. */
+  readonly readWaitMs: number;
   load(): ClientLoad;
   /** Returns the recent use of the client that renews this lease, or null if that is not known. */
   useOfLease(namespace: string, leaseId: string): ClientUse | null;
@@ -205,6 +207,10 @@ class LinkClientListener implements NatsClientListener {
     return this.#commands.waitMs;
   }
 
+  get readWaitMs(): number {
+    return this.#reads.waitMs;
+  }
+
   load(): ClientLoad {
     const refusal = this.#namespaceRefusal;
     return {
@@ -273,13 +279,8 @@ class LinkClientListener implements NatsClientListener {
   }
 
   #answersTo(reply: string, isBatch: boolean): Sender["answers"] {
-    const send: SendAnswers = (message, responseBytes) => {
-      this.#publish(reply, message);
-      this.#uplink.published(responseBytes);
-    };
-    return isBatch
-      ? new ResponseBatch(this.#bytesMax, send)
-      : { add: (_, response) => send(response, response.length) };
+    const send: SendAnswers = (message) => this.#publish(reply, message);
+    return isBatch ? new ResponseBatch(this.#bytesMax, send) : { add: (_, response) => send(response) };
   }
 
   #handleRequest(
@@ -332,7 +333,6 @@ class LinkClientListener implements NatsClientListener {
     if (!this.#link.isUp) return this.#dropped();
     const bytes = this.#encoded(response, changes);
     client.bytes += bytes.length;
-    this.#uplink.built(bytes.length);
     answers.add(position, bytes);
   }
 

@@ -8,8 +8,7 @@ import { ANSWER_OVERHEAD_BYTES, encodeAnswers } from "../../wire/listener-codec.
 /** A message holds at most this much, or one larger response. Nothing can overtake a message, so several small ones are better. */
 const MESSAGE_BYTES_MAX = 64 * 1024;
 
-/** `responseBytes` is the size of the responses in `message`. */
-export type SendAnswers = (message: Uint8Array, responseBytes: number) => void;
+export type SendAnswers = (message: Uint8Array) => void;
 
 export class ResponseBatch {
   readonly #bytesMax: number;
@@ -32,7 +31,7 @@ export class ResponseBatch {
   }
 
   #flush(): void {
-    if (this.#pending.length > 0) this.#send(encodeAnswers(this.#pending), this.#responseBytes);
+    if (this.#pending.length > 0) this.#send(encodeAnswers(this.#pending));
     this.#pending = [];
     this.#responseBytes = 0;
   }

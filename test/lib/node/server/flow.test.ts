@@ -175,7 +175,7 @@ describe("reads", () => {
 
   function rig({ eachMs = 0, resultBytes = 0 } = {}) {
     const clock = new VirtualClock();
-    const uplink = { hasRoom: true };
+    const uplink = { hasRoom: true, sent() {} };
     const counts = { built: 0 };
     const answers: string[] = [];
     const serveInTurn = (respond: Respond, inTurn: InTurn) =>

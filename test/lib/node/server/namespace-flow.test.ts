@@ -83,7 +83,7 @@ test("each large command of a namespace waits for few commands of a namespace th
 });
 
 function readRig(admit: OnRequest) {
-  const [clock, uplink] = [new VirtualClock(), { hasRoom: false }];
+  const [clock, uplink] = [new VirtualClock(), { hasRoom: false, sent() {} }];
   const scheduler = new ReadScheduler({ clock, admit, uplink });
   scheduler.open();
   const answers: string[] = [];

@@ -8,6 +8,7 @@
  * Invariants:
  * - The commands of one client are admitted in the order of their arrival.
  * - A copy of a command that is refused here was never admitted.
+ * - The allowances of modest clients may fill the window, but one command from the queue can always be in the log beside them.
  */
 import { BATCHED_PATH, type Flight, FlowWindow } from "../../../platform/flow-window.ts";
 import { freeIfLarge } from "../../../platform/large-buffers.ts";
@@ -76,6 +77,8 @@ export class CommandScheduler {
   readonly #allowances = new FairBudget(ALLOWANCES_COST_MAX);
   /** A command that is larger than the window. The next one may follow it, so that the line is busy while the disks sync. */
   #oversized: Flight | null = null;
+  /** The commands in the log that were not admitted on an allowance. */
+  #admittedInTurn = 0;
   #isTurnRequested = false;
   #expiryTimer: Timer | null = null;
   /** The total of commands that were refused because too many were waiting, or because they had waited too long. */
@@ -106,7 +109,7 @@ export class CommandScheduler {
     const isModest = client.queuedCommandCost === 0 && client.admittedCommandCost + cost <= ALLOWANCE_COST;
     if (isFree) return this.#run({ client, command, respond, expectedCost: cost });
     if (isModest && !this.#allowances.isUsedUp(client.namespace))
-      return this.#runOnAllowance({ client, command, respond, expectedCost: cost });
+      return this.#run({ client, command, respond, expectedCost: cost }, true);
     if (client.queuedCommandCost >= QUEUED_COST_MAX.client || this.#queuedCost.isUsedUp(client.namespace)) {
       this.refused += 1;
       return respond(TOO_MANY);
@@ -129,7 +132,7 @@ export class CommandScheduler {
 
   get #hasRoom(): boolean {
     const excusedBytes = this.#window.delayMs < SECOND_COMMAND_DELAY_MS_MAX ? (this.#oversized?.bytes ?? 0) : 0;
-    return this.#window.admits(-excusedBytes);
+    return this.#window.admits(-excusedBytes) || this.#admittedInTurn === 0;
   }
 
   #takeNext(handle: (waiting: Waiting) => void): boolean {
@@ -164,16 +167,9 @@ export class CommandScheduler {
     }
   }
 
-  #runOnAllowance({ client, command, respond, expectedCost }: Submitted): void {
-    this.#allowances.add(client.namespace, expectedCost);
-    const answer: Respond = (response) => {
-      this.#allowances.add(client.namespace, -expectedCost);
-      respond(response);
-    };
-    this.#run({ client, command, respond: answer, expectedCost });
-  }
-
-  #run({ client, command, respond, expectedCost: cost }: Submitted): void {
+  #run({ client, command, respond, expectedCost: cost }: Submitted, isOnAllowance = false): void {
+    if (isOnAllowance) this.#allowances.add(client.namespace, cost);
+    else this.#admittedInTurn += 1;
     const flight = this.#window.send(cost, this.#clock.nowMs());
     if (cost >= this.#window.limitBytes) this.#oversized ??= flight;
     client.admittedCommandCost += cost;
@@ -182,6 +178,8 @@ export class CommandScheduler {
     if (!isRetry) client.admittedSequences.set(clientId, sequence);
     let isInLog = false;
     const answer: Respond = (response) => {
+      if (isOnAllowance) this.#allowances.add(client.namespace, -cost);
+      else this.#admittedInTurn -= 1;
       client.admittedCommandCost -= cost;
       if (client.admittedSequences.get(clientId) === sequence) client.admittedSequences.delete(clientId);
       this.#finish(flight, isInLog && !isRetry && response.type === "ok");

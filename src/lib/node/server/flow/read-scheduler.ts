@@ -7,8 +7,8 @@
  * that clients still wait for.
  *
  * Invariants:
- * - Renewals never wait. Answers about claims go before all other reads of their namespace, and take turns with those of other
- *   namespaces. A few of them do not wait for the uplink either.
+ * - Renewals never wait. Answers about claims go before the other reads of their namespace, up to `CLAIMS_IN_A_ROW_MAX` at a time,
+ *   and take turns with those of other namespaces. A few of them do not wait for the uplink either.
  * - Otherwise reads are served only while the uplink has room, so a heartbeat waits behind few answers.
  * - After `TURN_MS` of serving, the event loop gets a turn.
  */
@@ -29,6 +29,7 @@ import { type ClientAccount, COST_PER_MS, REQUEST_COST } from "./client-accounts
 import type { Job } from "./fair-queue.ts";
 import { NamespaceQueue } from "./namespace-queue.ts";
 import { failureResponse, NOT_LEADER } from "./refusals.ts";
+import type { Uplink } from "./uplink.ts";
 
 export const TURN_MS = 2;
 
@@ -48,6 +49,9 @@ const MODEST_FACTOR = 1.25;
 /** This many answers about claims may pass a full uplink. Thousands of them are bulk traffic too, and would delay heartbeats. */
 export const CLAIMS_WITHOUT_ROOM_MAX = 16;
 
+/** After this many answers about claims, one other read is served. */
+export const CLAIMS_IN_A_ROW_MAX = 32;
+
 const TOO_MANY = failureResponse("OVERLOADED", "too many reads are waiting: try again later");
 const TOO_LATE = failureResponse("OVERLOADED", "the leader cannot keep up with the reads: try again later");
 
@@ -57,13 +61,14 @@ interface Waiting extends Job {
   readonly client: ClientAccount;
   readonly serve: () => void;
   readonly respond: Respond;
+  readonly queuedAtMs: number;
   readonly deadlineMs: number;
 }
 
 export interface ReadSchedulerDeps {
   readonly clock: Clock;
   readonly admit: OnRequest;
-  readonly uplink: { readonly hasRoom: boolean };
+  readonly uplink: Pick<Uplink, "hasRoom" | "sent">;
 }
 
 /** A valid renewal is shorter, so the id in a longer one is not worth keeping. */
@@ -80,6 +85,7 @@ export class ReadScheduler {
   readonly #renewals = new FairBudget(WAITING_READS_MAX.renewals);
   /** The namespace of the read that was served last, if that read was about a claim. */
   #lastClaimant: string | null = null;
+  #claimsInARow = 0;
   /** The time spent on serving since this scheduler last gave the event loop a turn. */
   #spentMs = 0;
   /** The reads that were served since the uplink last had room. */
@@ -95,6 +101,13 @@ export class ReadScheduler {
 
   get queued(): { readonly reads: number; readonly claims: number } {
     return { reads: this.#bulk.size, claims: this.#claims.size };
+  }
+
+  /** How long the oldest read in the queues has waited, or 0. */
+  get waitMs(): number {
+    const nowMs = this.#deps.clock.nowMs();
+    const oldest = [...this.#claims.firstJobs, ...this.#bulk.firstJobs];
+    return oldest.reduce((longestMs, { queuedAtMs }) => Math.max(longestMs, nowMs - queuedAtMs), 0);
   }
 
   open(): void {
@@ -115,14 +128,26 @@ export class ReadScheduler {
     // A client's other reads cannot take all the places of its queries about claims.
     if (this.#isFull(client, priority === "claim" ? 2 : 1)) return this.#refuseAsFull(respond);
     const queue = priority === "claim" ? this.#claims : this.#bulk;
-    const deadlineMs = clock.nowMs() + (read.store?.waitMs ?? 0) + SERVED_WITHIN_MS;
+    let hadTurn = false;
+    const heldUntilMs = clock.nowMs() + (read.store?.waitMs ?? 0);
     const stopCounting = this.#count(client);
     const inTurn: InTurn = (serve, refusal, expectedBytes = 0) => {
       const run = (): void => {
+        hadTurn = true;
         stopCounting();
         serve();
       };
-      this.#schedule(queue, { client, serve: run, respond: refusal, deadlineMs, expectedCost: expectedBytes });
+      const queuedAtMs = clock.nowMs();
+      // A read that needs another turn has waited for the store, and not for this queue.
+      const deadlineMs = (hadTurn ? Math.max(heldUntilMs, queuedAtMs) : heldUntilMs) + SERVED_WITHIN_MS;
+      this.#schedule(queue, {
+        client,
+        serve: run,
+        respond: refusal,
+        queuedAtMs,
+        deadlineMs,
+        expectedCost: expectedBytes,
+      });
     };
     const answer: Respond = (response) => {
       stopCounting();
@@ -133,8 +158,9 @@ export class ReadScheduler {
 
   /** Sends the large result of a command in turn with the answers to reads. `respond` may get a refusal instead. */
   sendInTurn(client: ClientAccount, send: () => void, respond: Respond, expectedCost: number): void {
-    const deadlineMs = this.#deps.clock.nowMs() + RESULT_SENT_WITHIN_MS;
-    this.#schedule(this.#bulk, { client, serve: send, respond, deadlineMs, expectedCost });
+    const queuedAtMs = this.#deps.clock.nowMs();
+    const deadlineMs = queuedAtMs + RESULT_SENT_WITHIN_MS;
+    this.#schedule(this.#bulk, { client, serve: send, respond, queuedAtMs, deadlineMs, expectedCost });
   }
 
   /** Serves waiting reads in the next turn of the event loop, if any can be served. */
@@ -146,6 +172,7 @@ export class ReadScheduler {
       for (let queue = this.#nextQueue; queue !== null && this.#spentMs < TURN_MS; queue = this.#nextQueue)
         queue.runNext((waiting) => {
           this.#lastClaimant = queue === this.#claims ? waiting.client.namespace : null;
+          this.#claimsInARow = queue === this.#claims ? this.#claimsInARow + 1 : 0;
           return this.#runUnlessLate(waiting);
         });
       this.#isTurnRequested = false;
@@ -187,7 +214,10 @@ export class ReadScheduler {
   }
 
   get #nextQueue(): NamespaceQueue<Waiting> | null {
-    const isTurnOfOthers = this.#lastClaimant !== null && this.#bulk.hasJobsOutside(this.#lastClaimant);
+    const isTurnOfOthers =
+      this.#claimsInARow >= CLAIMS_IN_A_ROW_MAX
+        ? this.#bulk.size > 0
+        : this.#lastClaimant !== null && this.#bulk.hasJobsOutside(this.#lastClaimant);
     const queue = this.#claims.size === 0 || (isTurnOfOthers && this.#deps.uplink.hasRoom) ? this.#bulk : this.#claims;
     return queue.size > 0 && this.#hasRoomFor(queue) ? queue : null;
   }
@@ -217,6 +247,7 @@ export class ReadScheduler {
     const [startMs, bytesBefore] = [clock.nowMs(), client.bytes];
     serve();
     const tookMs = clock.nowMs() - startMs;
+    uplink.sent(client.bytes - bytesBefore);
     this.#spentMs += tookMs;
     client.cpuMs += tookMs;
     // A garbage collection or a descheduled thread must not cost the client that happened to be served its next turns.

@@ -3,6 +3,9 @@
  * all of it, so further answers are built only while there is room.
  *
  * The server answers a ping when it has read everything before the ping. A ping after some answers therefore acknowledges them.
+ *
+ * Invariant: only the answers that wait for room are counted. Other traffic, such as the replies to writes, can make the window
+ * smaller, but can neither fill it nor prolong a probe.
  */
 import { FlowWindow } from "../../../platform/flow-window.ts";
 import type { Clock } from "../../../raft/ports/clock.ts";
@@ -26,9 +29,7 @@ export class Uplink {
   readonly #clock: Pick<Clock, "nowMs">;
   readonly #onRoom: () => void;
   #window = new FlowWindow(WINDOW);
-  /** The bytes that were built and are not published yet. */
-  #builtBytes = 0;
-  /** The bytes that were published after the last ping. */
+  /** The bytes that were sent after the last ping. */
   #unpingedBytes = 0;
 
   constructor(link: NatsLink, clock: Pick<Clock, "nowMs">, onRoom: () => void) {
@@ -38,7 +39,7 @@ export class Uplink {
   }
 
   get hasRoom(): boolean {
-    return !this.#window.isProbing && this.#window.admits(this.#builtBytes + this.#unpingedBytes);
+    return !this.#window.isProbing && this.#window.admits(this.#unpingedBytes);
   }
 
   /** Starts measuring afresh. The pings of a connection that was lost may never be answered. */
@@ -48,19 +49,15 @@ export class Uplink {
     this.#ping(); // Measures the empty line.
   }
 
-  /** Counts an answer from the moment at which it exists. `published` must follow. */
-  built(bytes: number): void {
-    this.#builtBytes += bytes;
+  /** Counts an answer that has been published, or that a microtask will publish which is queued already. */
+  sent(bytes: number): void {
+    this.#unpingedBytes += bytes;
+    this.#pingIfDue();
   }
 
-  /** Answers of `builtBytes` in all were published, or dropped. */
-  published(builtBytes: number): void {
-    this.#builtBytes -= builtBytes;
-    this.#unpingedBytes += builtBytes;
-    if (this.#window.isProbing) {
-      if (this.#window.admits()) this.#ping();
-    } else if (this.#unpingedBytes >= this.#window.limitBytes / PINGS_PER_WINDOW) this.#ping();
-    if (this.hasRoom) this.#onRoom();
+  #pingIfDue(): void {
+    const window = this.#window;
+    if (window.isProbing ? window.admits() : this.#unpingedBytes >= window.limitBytes / PINGS_PER_WINDOW) this.#ping();
   }
 
   #ping(): void {
@@ -68,12 +65,15 @@ export class Uplink {
     this.#unpingedBytes = 0;
     if (!this.#link.isUp) return;
     const flight = window.send(bytes, this.#clock.nowMs());
-    void this.#link
-      .flush()
+    void Promise.resolve()
+      .then(() => this.#link.flush())
       .then(
         () => window.acknowledge(flight, this.#clock.nowMs()),
         () => window.abandon(flight),
       )
-      .then(() => this.published(0)); // The window may have shrunk, so that another ping is due.
+      .then(() => {
+        this.#pingIfDue(); // The window may have shrunk, or begun a probe.
+        if (this.hasRoom) this.#onRoom();
+      });
   }
 }
