@@ -62,7 +62,8 @@ export class Store implements ReplicatedStore, GuardedStore {
       const result = this.#settled().keys.apply(command, index);
       return isFullResult(result) ? encodeResult({ type: "invalid" }) : result;
     },
-    query: (query) => this.#settled().keys.query(query),
+    // Bytes in another format are refused without a look at the keys.
+    query: (query) => (isKvFormat(query) ? this.#settled() : this.state).keys.query(query),
     snapshot: () => this.#settled().keys.snapshot(),
     restore: async (chunks) => {
       const namespaces = new Namespaces(this.backlog);

@@ -18,7 +18,7 @@ import { Persister } from "./persist.ts";
 import { Admission } from "./requests/admission.ts";
 import { ClientIds } from "./requests/client-ids.ts";
 import { CommandGate } from "./requests/command-gate.ts";
-import { CommandTrials } from "./requests/command-trials.ts";
+import { InputChecks } from "./requests/input-checks.ts";
 import { PendingProposals } from "./requests/pending-proposals.ts";
 import { SlowVotes } from "./slow-votes.ts";
 import { SnapshotManager } from "./snapshots/snapshot-manager.ts";
@@ -90,7 +90,7 @@ export function createDriverParts(deps: DriverDeps, hooks: DriverHooks): DriverP
     state,
     clock,
     gate: deps.commandNames === undefined ? null : new CommandGate(state, deps.commandNames),
-    trials: deps.commandNames === undefined ? null : new CommandTrials(deps.commandNames, requests, clock),
+    inputChecks: deps.commandNames === undefined ? null : new InputChecks(deps.commandNames, requests, clock),
     clientIds: new ClientIds(deps.identity.clusterId, deps.randomHex),
     leader: hooks.announcedLeader,
     onWaiting: hooks.requestDrain,

@@ -11,8 +11,8 @@ export interface CommandNames {
   readonly unused: readonly string[];
   /** Returns the name of a client's command, or the reason why the bytes are not a command. */
   nameOf(command: Uint8Array): { readonly name: string } | { readonly problem: string };
-  /** Runs a command without changing the state. Returns the reason why applying it would stop a node, or null. */
-  tryOut(command: Uint8Array): string | null;
+  /** Runs the validator of a command, but not its handler. Returns the reason why the input would stop a node, or null. */
+  checkInput(command: Uint8Array): string | null;
   /** Returns a function that reports whether an announcement contains `name`. */
   matcher(name: string): (announcement: string) => boolean;
   /** Whether the replicated state records that all members once knew `name`. */

@@ -44,14 +44,6 @@ export interface StoreBacklog {
   runSlice(): void;
 }
 
-export const NAMESPACE_BUSY: ClientResponse = {
-  type: "error",
-  code: "OVERLOADED",
-  message: "the namespace is in the middle of a large change: try again",
-  mayHaveExecuted: false,
-  leader: null,
-};
-
 /** As a `StateMachine`, the store executes commands and queries in `default`. Its snapshot holds all namespaces. */
 export interface ReplicatedStore extends StateMachine {
   /**

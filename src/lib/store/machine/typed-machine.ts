@@ -7,13 +7,13 @@
 import { invalidOption, reasonOf } from "../../errors.ts";
 import type { CommandNames, NamedStateMachine } from "../../raft/ports/command-names.ts";
 import { announcementOf, hashOfName } from "./announcement.ts";
-import { type Handler, runMachineCommand, runQuery } from "./calls.ts";
+import { type Handler, runMachineCommand, runQuery, runValidator } from "./calls.ts";
 import type { InputSchema, MachineDefinition } from "./definition.ts";
 import { decodeCall, decodeInUse, encodeInUse, encodeMachineResult } from "./format.ts";
 import { canonicalJson, type Json } from "./json.ts";
 import { readSnapshot, writeSnapshot } from "./snapshot.ts";
 
-/** Unused arguments that take 128 KiB of the stack during a trial, so that a command which passes has room to spare when it is applied. */
+/** Unused arguments that take 128 KiB of the stack during a check, so that an input which passes has room to spare when it is applied. */
 const STACK_RESERVE: readonly number[] = Array.from({ length: 16 * 1024 }, () => 0);
 
 const WAY_BACK =
@@ -77,14 +77,14 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
     }
   }
 
-  tryOut(command: Uint8Array): string | null {
+  checkInput(command: Uint8Array): string | null {
     const call = decodeCall("command", command);
     if ("problem" in call) return null;
     const { name, input } = call;
-    const handler = this.#commands.get(name);
-    if (handler === undefined) return `the state machine has no command ${JSON.stringify(name)}`;
+    const schema = this.#schemas.get(name);
+    if (schema === undefined) return null;
     try {
-      Reflect.apply(() => runMachineCommand(handler, this.#schemas.get(name), this.#state, input), null, STACK_RESERVE);
+      Reflect.apply(() => runValidator(schema, input), null, STACK_RESERVE);
       return null;
     } catch (cause) {
       return hostFailure(name, cause);

@@ -57,17 +57,12 @@ test("a rescue keeps an acknowledged command that needs the stack of a worker", 
 test.each([
   ["same", FITS_A_WORKER],
   ["worker", FITS_NO_THREAD],
-] as const)(
-  'a node with thread: "%s" refuses an input that overflows its stack, and stops at a state that does',
-  async (thread, count) => {
-    const { commands, failed } = await (await cluster()).start(thread);
-    await expect(commands.spread(count)).rejects.toMatchObject({ ...OVERFLOW, code: "INVALID_REQUEST" });
-    await commands.spread(1);
-    // Both are tried before either is applied.
-    void Promise.allSettled([commands.pad(count), commands.spread(1)]);
-    expect(await failed).toMatchObject(OVERFLOW);
-  },
-);
+] as const)('a node with thread: "%s" stops at a handler that overflows its stack', async (thread, count) => {
+  const { commands, failed } = await (await cluster()).start(thread);
+  await commands.spread(1);
+  void Promise.allSettled([commands.pad(count), commands.spread(1)]);
+  expect(await failed).toMatchObject(OVERFLOW);
+});
 
 test("a node that has stopped at a command names it, and starts with all its data once the handler is corrected", async () => {
   const { start } = await cluster();

@@ -1,12 +1,12 @@
 /** An entry that removes many keys or claims takes several turns, and nobody sees the state in between. */
 import { expect, test } from "vitest";
+import { DEFERRED_READS_MAX, READS_FIRST_MS } from "../../../../src/lib/node/server/coordinator/deferred-reads.ts";
 import { POLL_PROBES_MAX } from "../../../../src/lib/node/server/coordinator/presence.ts";
 import { encodeEnvelope } from "../../../../src/lib/raft/driver/apply/envelope.ts";
 import { Sessions } from "../../../../src/lib/raft/driver/apply/sessions.ts";
 import { StateMachineHost } from "../../../../src/lib/raft/driver/apply/state-machine-host.ts";
 import { PendingProposals } from "../../../../src/lib/raft/driver/requests/pending-proposals.ts";
 import { atOnce, type ClientResponse } from "../../../../src/lib/raft/ports/client-listener.ts";
-import { NAMESPACE_BUSY } from "../../../../src/lib/raft/ports/store.ts";
 import { SLICE_STEPS } from "../../../../src/lib/store/backlog.ts";
 import type { Store } from "../../../../src/lib/store/store.ts";
 import {
@@ -107,14 +107,59 @@ test("during a backlog, renewals and other namespaces are served, and no read se
     if (answer?.type !== "ok") return answer;
     return storeResults.decode(answer.result)?.refusal ? "refused" : "served";
   };
-  expect([read("shop", { countKeys: {} }), read("shop", { watch: {} })]).toEqual([NAMESPACE_BUSY, NAMESPACE_BUSY]);
+  const deferred = [open(leader, { listKeys: {} }), open(leader, { watch: {} })];
   expect([OWNER, OTHER].map((lease) => read("shop", { renewLease: { lease } }))).toEqual(["refused", "served"]);
   expect(read("default", { countKeys: {} })).toBe("served");
   leader.poll();
-  expect(held.response).toBeNull();
+  expect([held.response, ...deferred]).toEqual([null, [], []]);
   store.backlog.finish();
   leader.poll();
   expect(held.result?.claim?.token).toBe(9000);
+  expect(deferred).toMatchObject([[{ type: "ok" }], [{ type: "ok" }]]);
+  expect(storeResults.decode(deferred[1][0].result).watch.entries).toEqual([]);
+});
+
+function open(leader, query, inTurn = atOnce) {
+  const answers = [];
+  const options = { namespace: "shop", waitMs: 0, isLinearizable: true, inTurn };
+  leader.coordinator.open(storeQueries.encode(query), options, (answer) => answers.push(answer)).serve();
+  return answers;
+}
+
+function busy() {
+  const { leader, store } = crowded();
+  store.deferLongWork();
+  revoke(store);
+  return leader;
+}
+
+test("deferred reads are limited, report their wait, and are refused when leadership ends", () => {
+  const leader = busy();
+  const reads = Array.from({ length: DEFERRED_READS_MAX + 1 }, () => open(leader, { countKeys: {} }));
+  expect(reads.flat()).toMatchObject([{ code: "OVERLOADED" }]);
+  leader.nowMs += 700;
+  expect(leader.coordinator.readWaitMs).toBe(700);
+  leader.term = null;
+  leader.poll();
+  expect([reads[0], leader.coordinator.readWaitMs]).toMatchObject([[{ code: "NOT_LEADER" }], 0]);
+});
+
+test("the leader's next command waits for a deferred read's turn, but not for long", () => {
+  const leader = busy();
+  const turns = [];
+  const answers = open(leader, { countKeys: {} }, (serve) => turns.push(serve));
+  leader.nowMs += 2000;
+  leader.store.backlog.finish();
+  expect([leader.poll(), turns.length]).toEqual([0, 1]);
+  leader.nowMs += READS_FIRST_MS;
+  expect(leader.poll()).toBe(1);
+  // That command has left another backlog.
+  turns.shift()();
+  expect(answers).toEqual([]);
+  leader.store.backlog.finish();
+  leader.poll();
+  turns.shift()();
+  expect(answers).toMatchObject([{ type: "ok" }]);
 });
 
 test("a command of another namespace passes the backlog, and one of the same namespace waits for it", () => {
@@ -144,6 +189,8 @@ test("a command of another namespace passes the backlog, and one of the same nam
   const put = { transaction: { writes: [{ key: keyOf(9) }] } };
   host.apply([entry(1, "shop", { revokeLease: OWNER }), entry(2, "default", put), entry(3, "shop", put)]);
   expect([host.appliedIndex, nowMs, state.isBusy]).toEqual([2, 5, true]);
+  for (; host.hasBacklog; host.apply([])) host.beginTurn();
+  expect(host.appliedIndex, "reads come before the next entry").toBe(2);
   for (; host.isBehind; host.apply([])) host.beginTurn();
   expect([host.appliedIndex, state.keys.size]).toEqual([3, 1]);
 });

@@ -1,8 +1,8 @@
 /** The leader's side of streams. */
 import { expect, test } from "vitest";
 import { DECISIONS_MAX } from "../../../../src/lib/node/server/coordinator/grant-streams.ts";
+import { NOT_LEADER } from "../../../../src/lib/node/server/flow/refusals.ts";
 import { atOnce, type InTurn, isLastResponse } from "../../../../src/lib/raft/ports/client-listener.ts";
-import { NAMESPACE_BUSY } from "../../../../src/lib/raft/ports/store.ts";
 import { claimsIn, countOfClaims, rangesOf } from "../../../../src/lib/wire/claim-ranges.ts";
 import { type StoreQuery, storeQueries, storeResults } from "../../../../src/lib/wire/store-codec.ts";
 import { leaseId, StoreLeader } from "./store-leader.ts";
@@ -99,7 +99,7 @@ test("taking and releasing a free lock pushes nothing", () => {
 
 test("a stream of grants ends once, whether it is refused in its turn, is replaced, or loses its leader", () => {
   const { leader, release } = queued(1);
-  const refuse: InTurn = (_, respond) => respond(NAMESPACE_BUSY);
+  const refuse: InTurn = (_, respond) => respond(NOT_LEADER);
   const streams = [open(leader, awaiting([0, 1]), { inTurn: refuse })];
   release();
   streams.push(open(leader, awaiting([0, 1])), open(leader, awaiting([0, 1])));

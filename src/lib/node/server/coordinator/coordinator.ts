@@ -11,7 +11,6 @@ import {
   DEFAULT_NAMESPACE,
   isKvFormat,
   type LeaderCommand,
-  NAMESPACE_BUSY,
   type StoreRead,
   type StoreReadOptions,
   unknownNamespace,
@@ -23,6 +22,7 @@ import { invalid, Refused } from "../../../store/refusal.ts";
 import type { Store } from "../../../store/store.ts";
 import { type Decoded, type StoreQuery, storeQueries } from "../../../wire/store-codec.ts";
 import { failureResponse, NOT_LEADER } from "../flow/refusals.ts";
+import { DeferredReads } from "./deferred-reads.ts";
 import { EntryAges } from "./entry-ages.ts";
 import { NamespaceDuties } from "./namespace-duties.ts";
 import { StoreReply } from "./reply.ts";
@@ -30,7 +30,7 @@ import { createResultEncoder } from "./result-encoder.ts";
 import { StoreLog } from "./store-log.ts";
 import type { TermDuties, TermDutiesDeps } from "./term-duties.ts";
 
-export interface CoordinatorDeps extends Omit<TermDutiesDeps, "requestPoll"> {
+export interface CoordinatorDeps extends Omit<TermDutiesDeps, "requestPoll" | "deferredReads"> {
   readonly host: CoordinatorHost;
   readonly store: Store;
   readonly log?: Logger;
@@ -44,6 +44,7 @@ export class StoreCoordinator implements Coordinator {
   readonly #ages: EntryAges;
   readonly #nowMs = (): number => this.#deps.clock.nowMs();
   readonly #encode = createResultEncoder();
+  readonly #deferredReads = new DeferredReads(this.#nowMs);
   /** As of the last poll. A snapshot replaces this object. */
   #namespaces: Namespaces;
   #current: { readonly term: number; readonly duties: NamespaceDuties } | null = null;
@@ -60,6 +61,11 @@ export class StoreCoordinator implements Coordinator {
   /** The watches and election observers that wait for a change, in all namespaces. */
   get watcherCount(): number {
     return this.#current?.duties.watcherCount ?? 0;
+  }
+
+  /** How long reads have been waiting for a backlog, or 0. */
+  get readWaitMs(): number {
+    return this.#deferredReads.waitMs;
   }
 
   get wakeAtMs(): number {
@@ -84,27 +90,47 @@ export class StoreCoordinator implements Coordinator {
     const { namespace: name = DEFAULT_NAMESPACE } = options;
     const query = isKvFormat(bytes) ? null : storeQueries.decode(bytes);
     if (!(query?.renewLease ?? query?.watch ?? query?.watchMany ?? query?.awaitClaim ?? query?.observeElection))
-      return { needsQuorum: true, serve: () => respond(this.#answer(bytes, name)) };
+      return {
+        needsQuorum: true,
+        serve: () => this.#afterBacklog(options, respond, () => respond(this.#answer(bytes, name))),
+      };
     const untilMs = this.#nowMs() + options.waitMs;
     const { renewLease } = query;
     const namespace = this.#reachable(name);
     // The deadline moves now, so that the lease does not end while a quorum confirms the leader.
     if (renewLease && namespace) this.#duties()?.use(namespace, (duties) => duties.renew(renewLease.lease));
+    const serve = (): void => {
+      const served = this.#reachable(name);
+      if (served === null) return respond(unknownNamespace(name));
+      this.#serve(served, query, options.isLinearizable, this.#replyTo(served, untilMs, options, respond));
+    };
     return {
       mayBeHeld: renewLease === null,
       needsQuorum: namespace === null || !this.#awaitsKnownClaim(namespace, query),
-      serve: () => {
-        const served = this.#reachable(name);
-        if (served === null) return respond(unknownNamespace(name));
-        if (served.state.isBusy && renewLease === null) return respond(NAMESPACE_BUSY);
-        this.#serve(served, query, options.isLinearizable, this.#replyTo(served, untilMs, options, respond));
-      },
+      serve: renewLease === null ? () => this.#afterBacklog(options, respond, serve) : serve,
     };
+  }
+
+  #afterBacklog(
+    { namespace: name = DEFAULT_NAMESPACE, inTurn }: StoreReadOptions,
+    refuse: Respond,
+    answer: () => void,
+  ): void {
+    const namespace = this.#reachable(name);
+    if (namespace === null || !namespace.state.isBusy) return answer();
+    const serve = (): void => {
+      if (namespace.isDeleting) refuse(unknownNamespace(name));
+      else answer();
+      // The query may be held now, or may have been the last one that kept a command of the leader waiting.
+      this.#deps.host.requestPoll();
+    };
+    this.#deferredReads.serveOrDefer(namespace, { serve, refuse, inTurn });
   }
 
   poll(): readonly LeaderCommand[] {
     this.#noteProgress();
     this.#log?.poll(this.#deps.store.state.pausedMs, this.#nowMs);
+    this.#deferredReads.poll(this.#deps.host.leadingTerm() !== null);
     return this.#duties()?.poll() ?? [];
   }
 
@@ -128,7 +154,8 @@ export class StoreCoordinator implements Coordinator {
       refusal: () => (namespace.isDeleting ? unknownNamespace(namespace.name) : NOT_LEADER),
       inTurn: (serve, refuse, expectedBytes) => {
         const send = (): void => (host.leadingTerm() === term && !namespace.isDeleting ? serve() : reply.retry());
-        options.inTurn(() => (namespace.state.isBusy ? refuse(NAMESPACE_BUSY) : send()), refuse, expectedBytes);
+        const read = { serve: send, refuse, inTurn: options.inTurn, expectedBytes };
+        options.inTurn(() => this.#deferredReads.serveOrDefer(namespace, read), refuse, expectedBytes);
       },
     });
     return reply;
@@ -147,7 +174,6 @@ export class StoreCoordinator implements Coordinator {
     const { host, store } = this.#deps;
     const namespace = this.#reachable(name);
     if (namespace === null) return unknownNamespace(name);
-    if (namespace.state.isBusy) return NAMESPACE_BUSY;
     const unloggedMs = this.#begunDuties(namespace)?.unloggedMs ?? 0;
     try {
       return { type: "ok", index: host.appliedIndex(), result: store.query(query, name, unloggedMs) };
@@ -181,7 +207,7 @@ export class StoreCoordinator implements Coordinator {
     const term = host.leadingTerm();
     if (term === (this.#current?.term ?? null)) return this.#current?.duties ?? null;
     this.#current?.duties.close();
-    const deps = { ...this.#deps, requestPoll: () => host.requestPoll() };
+    const deps = { ...this.#deps, deferredReads: this.#deferredReads, requestPoll: () => host.requestPoll() };
     this.#current = term === null ? null : { term, duties: new NamespaceDuties(store.namespaces, deps) };
     return this.#current?.duties ?? null;
   }

@@ -22,6 +22,7 @@ import {
   type StoreResult,
 } from "../../../wire/store-codec.ts";
 import { ClaimWaiters } from "./claim-waiters.ts";
+import type { DeferredReads } from "./deferred-reads.ts";
 import { GrantStreams } from "./grant-streams.ts";
 import { LeaseDeadlines } from "./lease-deadlines.ts";
 import { PresenceProbes } from "./presence.ts";
@@ -36,6 +37,7 @@ export interface TermDutiesDeps {
   /** Returns 16 random bytes in hex. */
   readonly randomHex: () => string;
   readonly requestPoll: () => void;
+  readonly deferredReads: DeferredReads;
 }
 
 /** The pause after a command was refused, for example during a leadership transfer. */
@@ -170,7 +172,8 @@ export class TermDuties {
 
   get #commandAtMs(): number {
     const isUrgent = this.#deadlines.hasEnding || this.#watchers.needsHistory || this.#namespace.isDrained;
-    return Math.max(this.#pausedUntilMs, isUrgent ? 0 : this.#storeClock.dueAtMs);
+    const readsFirstUntilMs = this.#deps.deferredReads.readsFirstUntilMs(this.#namespace);
+    return Math.max(this.#pausedUntilMs, readsFirstUntilMs, isUrgent ? 0 : this.#storeClock.dueAtMs);
   }
 
   #command(nowMs: number): LeaderCommand {

@@ -9,7 +9,8 @@
  * turn. A leader that blocked for much longer would lose leadership, and so would each of its successors.
  *
  * An entry for the store may leave a backlog, which gets BACKLOG_MS of each turn. Meanwhile the commands of other namespaces are
- * applied, up to the first entry that may depend on the backlog.
+ * applied, up to the first entry that may depend on the backlog. The turn that finishes a backlog applies nothing more, so the reads
+ * that have waited for it are served before the next entry leaves another.
  */
 
 import { GraftError, isGraftError, reasonOf } from "../../../errors.ts";
@@ -18,7 +19,7 @@ import type { Index } from "../../core/types.ts";
 import type { ClientResponse } from "../../ports/client-listener.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { ApplyObserver } from "../../ports/divergence.ts";
-import { DEFAULT_NAMESPACE, NAMESPACE_BUSY, type StoreBacklog } from "../../ports/store.ts";
+import { DEFAULT_NAMESPACE, type StoreBacklog } from "../../ports/store.ts";
 import { failure, type PendingProposals, type WriteRequest } from "../requests/pending-proposals.ts";
 import type { Applied } from "../snapshots/snapshot-pace.ts";
 import type { AppliedBlocks } from "./applied-blocks.ts";
@@ -124,8 +125,12 @@ export class StateMachineHost {
     return this.#stateMachine.hasNamespace(name);
   }
 
+  /** While this is true, `query` would finish the backlog in one turn. */
+  get isQueryBehindBacklog(): boolean {
+    return !this.#stateMachine.hasOwnMachine && this.#backlog?.has(DEFAULT_NAMESPACE) === true;
+  }
+
   query(query: Uint8Array): ClientResponse {
-    if (!this.#stateMachine.hasOwnMachine && this.#backlog?.has(DEFAULT_NAMESPACE)) return NAMESPACE_BUSY;
     try {
       return { type: "ok", index: this.#appliedIndex, result: this.#stateMachine.query(query) };
     } catch (error) {
@@ -157,7 +162,12 @@ export class StateMachineHost {
 
   #applyUntil(endsMs: number): void {
     let done = 0;
+    const hadBacklog = this.hasBacklog;
     this.#runBacklog();
+    if (hadBacklog && !this.hasBacklog) {
+      this.#turnEndsMs = Number.NEGATIVE_INFINITY;
+      return;
+    }
     for (const entry of this.#waiting) {
       if (this.hasBacklog && !this.#mayPassBacklog(entry)) break;
       this.#passed = this.hasBacklog ? this.#passed + 1 : 0;

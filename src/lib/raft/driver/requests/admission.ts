@@ -30,8 +30,8 @@ import type { MemoryGuard } from "../memory/memory-guard.ts";
 import type { SnapshotManager } from "../snapshots/snapshot-manager.ts";
 import { type ClientIds, RANDOM_IDS_LEVEL } from "./client-ids.ts";
 import type { CommandGate } from "./command-gate.ts";
-import type { CommandTrials } from "./command-trials.ts";
 import { FairBudget } from "./fair-budget.ts";
+import type { InputChecks } from "./input-checks.ts";
 import { levelRefusal, levelUnsettled } from "./level-refusal.ts";
 import { failure, type PendingProposals, refused, type WriteRequest } from "./pending-proposals.ts";
 
@@ -88,7 +88,7 @@ export interface AdmissionDeps {
   readonly clientIds: ClientIds;
   /** These two are null unless the user's state machine is a typed one. */
   readonly gate: CommandGate | null;
-  readonly trials: CommandTrials | null;
+  readonly inputChecks: InputChecks | null;
   readonly host: StateMachineHost;
   readonly coordinator: Coordinator;
   readonly diskSpace: DiskSpace;
@@ -229,10 +229,15 @@ export class Admission {
   #openRead(request: ReadRequest, respond: Respond, inTurn: InTurn): StoreRead {
     const { consistency, query, store, namespace = DEFAULT_NAMESPACE } = request;
     const { host, coordinator } = this.#deps;
-    if (store === undefined) return { needsQuorum: true, serve: () => respond(host.query(query)) };
-    const { waitMs, creditBytes = 0 } = store;
+    const { waitMs = 0, creditBytes = 0 } = store ?? {};
     const options = { namespace, waitMs, creditBytes, isLinearizable: consistency !== "stale", inTurn };
-    return coordinator.open(query, options, respond);
+    if (store !== undefined) return coordinator.open(query, options, respond);
+    // The coordinator answers the queries of version 0.1 too, and lets them wait for a backlog.
+    const serve = (): void =>
+      host.isQueryBehindBacklog && isKvFormat(query)
+        ? coordinator.open(query, options, respond).serve()
+        : respond(host.query(query));
+    return { needsQuorum: true, serve };
   }
 
   /** Call this once the applied state is recent enough for the read. */
@@ -281,11 +286,11 @@ export class Admission {
     return events;
   }
 
-  /** Only a leader tries commands, because the core of any other node refuses them. */
+  /** Only a leader checks inputs, because the core of any other node refuses them. */
   #takeProposals(): Proposal[] {
-    const { trials, state, onWaiting } = this.#deps;
-    if (trials === null || state.role.name !== "leader") return this.#proposals.splice(0);
-    const passed = trials.take(this.#proposals);
+    const { inputChecks, state, onWaiting } = this.#deps;
+    if (inputChecks === null || state.role.name !== "leader") return this.#proposals.splice(0);
+    const passed = inputChecks.take(this.#proposals);
     if (this.#proposals.length > 0) onWaiting();
     return passed;
   }

@@ -1,4 +1,4 @@
-/** The leader tries a typed command before it logs it. */
+/** The leader checks the input of a typed command before it logs it. */
 import { expect, test } from "vitest";
 import { defineMachine } from "../../../../../src/lib/store/machine/definition.ts";
 import { encodeCall } from "../../../../../src/lib/store/machine/format.ts";
@@ -10,15 +10,21 @@ const spread = (count: number): Uint8Array => encodeCall("command", "spread", co
 
 async function leaderWith({ commandMs = 0 } = {}) {
   const runs: number[] = [];
+  const handled: number[][] = [];
+  const validate = (count) => {
+    runs.push(count);
+    rig.clock.freeze(commandMs);
+    Math.max(...Array(count).fill(0));
+    return { value: count };
+  };
   const typedMachine = new TypedMachine(
     defineMachine({
       initial: () => ({ counts: [] as number[] }),
+      schemas: { spread: { "~standard": { version: 1, vendor: "test", validate } } },
       commands: {
         spread(state, count: number): void {
-          runs.push(count);
-          rig.clock.freeze(commandMs);
           state.counts.push(count);
-          Math.max(...Array(count).fill(0));
+          handled.push([...state.counts]);
         },
       },
     }),
@@ -31,10 +37,18 @@ async function leaderWith({ commandMs = 0 } = {}) {
     while (rig.storage.sync());
   };
   settle();
-  return { rig, typedMachine, runs, call, settle };
+  return { rig, typedMachine, runs, handled, call, settle };
 }
 
-test("a command that overflows the stack is refused by name, and its neighbours are applied once", async () => {
+test("a handler runs once, on the state that the commands before it have left", async () => {
+  const { handled, call, settle } = await leaderWith();
+  call(1);
+  call(2);
+  settle();
+  expect(handled).toEqual([[1], [1, 2]]);
+});
+
+test("an input that overflows the stack in its validator is refused by name, and its neighbours are applied once", async () => {
   const { rig, typedMachine, call, settle } = await leaderWith();
   const answers = [call(1), call(TOO_MANY), call(2)];
   settle();
@@ -47,19 +61,19 @@ test("a command that overflows the stack is refused by name, and its neighbours 
   expect([rig.stopped, typedMachine.state]).toEqual([[], { counts: [1, 2] }]);
 });
 
-test("a trial has less stack than applying has", async () => {
+test("a check has less stack than applying has", async () => {
   const { typedMachine } = await leaderWith();
   let [passes, fails] = [0, TOO_MANY];
   while (fails - passes > 1000) {
     const count = (passes + fails) >>> 1;
-    if (typedMachine.tryOut(spread(count)) === null) passes = count;
+    if (typedMachine.checkInput(spread(count)) === null) passes = count;
     else fails = count;
   }
   typedMachine.apply(spread(fails + 10_000));
   expect(typedMachine.state).toEqual({ counts: [fails + 10_000] });
 });
 
-test("the retry of a refused command is refused without another trial", async () => {
+test("the retry of a refused command is refused without another check", async () => {
   const { rig, runs, call, settle } = await leaderWith();
   const { answers } = rig.request({ type: "register" });
   settle();
@@ -71,7 +85,7 @@ test("the retry of a refused command is refused without another trial", async ()
   expect(runs).toHaveLength(1);
 });
 
-test("slow trials are spread over turns, and the commands keep their order", async () => {
+test("slow checks are spread over turns, and the commands keep their order", async () => {
   const { rig, typedMachine, runs, call, settle } = await leaderWith({ commandMs: 6 });
   const counts = [1, 2, 3, 4, 5];
   for (const count of counts) call(count);
@@ -83,7 +97,7 @@ test("slow trials are spread over turns, and the commands keep their order", asy
   expect([inFirstTurn, typedMachine.state]).toEqual([2, { counts }]);
 });
 
-test("a command that expires while it waits for its trial is never run", async () => {
+test("a command that expires while it waits for its check is never run", async () => {
   const { runs, call, settle } = await leaderWith({ commandMs: 11_000 });
   const [, , late] = [call(1), call(2), call(3)];
   settle();

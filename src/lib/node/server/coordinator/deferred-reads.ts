@@ -1,0 +1,87 @@
+/**
+ * Holds the reads whose turn has come while their namespace has a backlog (`store/backlog.ts`). When the backlog is done, they ask
+ * for another turn in the order in which they came.
+ *
+ * A mass expiry is a series of entries that each leave a backlog. The leader logs the next one only when these reads have had their
+ * turn, or after `READS_FIRST_MS`, so neither keeps the other waiting.
+ */
+import { FairBudget } from "../../../raft/driver/requests/fair-budget.ts";
+import type { InTurn, Respond } from "../../../raft/ports/client-listener.ts";
+import type { Namespace } from "../../../store/namespaces.ts";
+import { failureResponse, NOT_LEADER } from "../flow/refusals.ts";
+
+/** The namespaces share this limit. */
+export const DEFERRED_READS_MAX = 32_768;
+
+export const READS_FIRST_MS = 100;
+
+const TOO_MANY = failureResponse("OVERLOADED", "too many reads wait for a large change to end: try again later");
+
+export interface DeferrableRead {
+  readonly serve: () => void;
+  readonly refuse: Respond;
+  readonly inTurn: InTurn;
+  readonly expectedBytes?: number | undefined;
+}
+
+interface Deferred {
+  readonly read: DeferrableRead;
+  readonly sinceMs: number;
+}
+
+export class DeferredReads {
+  readonly #nowMs: () => number;
+  readonly #deferred = new Map<Namespace, Deferred[]>();
+  readonly #budget = new FairBudget(DEFERRED_READS_MAX);
+  /** The reads that were resumed last, and still wait for their turn. */
+  readonly #resumed = new WeakMap<Namespace, { count: number; readonly untilMs: number }>();
+
+  constructor(nowMs: () => number) {
+    this.#nowMs = nowMs;
+  }
+
+  /** How long the first read of any namespace has been deferred, or 0. */
+  get waitMs(): number {
+    const nowMs = this.#nowMs();
+    return Math.max(0, ...Array.from(this.#deferred.values(), ([first]) => nowMs - (first?.sinceMs ?? nowMs)));
+  }
+
+  /** Call this in the read's turn. */
+  serveOrDefer(namespace: Namespace, read: DeferrableRead, sinceMs?: number): void {
+    if (!namespace.state.isBusy) return read.serve();
+    if (this.#budget.isUsedUp(namespace.name)) return read.refuse(TOO_MANY);
+    this.#budget.add(namespace.name, 1);
+    const reads = this.#deferred.get(namespace) ?? [];
+    reads.push({ read, sinceMs: sinceMs ?? this.#nowMs() });
+    this.#deferred.set(namespace, reads);
+  }
+
+  /** Returns the time before which the leader should log no command of its own for the namespace. */
+  readsFirstUntilMs(namespace: Namespace): number {
+    const resumed = this.#resumed.get(namespace);
+    return resumed !== undefined && resumed.count > 0 ? resumed.untilMs : 0;
+  }
+
+  /** A node that does not lead refuses the reads, because it may stop or load a snapshot before the backlog is done. */
+  poll(isLeading: boolean): void {
+    for (const [namespace, reads] of this.#deferred) {
+      if (isLeading && namespace.state.isBusy) continue;
+      this.#deferred.delete(namespace);
+      this.#budget.add(namespace.name, -reads.length);
+      if (isLeading) this.#resume(namespace, reads);
+      else for (const { read } of reads) read.refuse(NOT_LEADER);
+    }
+  }
+
+  #resume(namespace: Namespace, reads: readonly Deferred[]): void {
+    const resumed = { count: reads.length, untilMs: this.#nowMs() + READS_FIRST_MS };
+    this.#resumed.set(namespace, resumed);
+    for (const { read, sinceMs } of reads) {
+      const serve = (): void => {
+        resumed.count -= 1;
+        this.serveOrDefer(namespace, read, sinceMs);
+      };
+      read.inTurn(serve, read.refuse, read.expectedBytes);
+    }
+  }
+}
