@@ -2,7 +2,7 @@
  * Measures how soon the successor of a replica starts its work, with the client's default options. Each node and each replica is a
  * process.
  */
-import { LEASE_TTL_MS } from "../src/lib/client/graft.ts";
+import { LEASE_TTL_MS } from "../src/lib/client/claims/lease-ttl.ts";
 import { sizeOf } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
 import { Replica } from "./coordination-replica.ts";

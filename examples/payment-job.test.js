@@ -28,7 +28,7 @@ async function pay(graft, invoice, approve = async () => {}) {
 }
 
 const cluster = await startCluster({ size: 3, logLevel: "error" });
-const worker = await cluster.connect({ name: "worker", ttlMs: 1000 });
+const worker = await cluster.connect({ name: "worker", ttlMs: 2000 });
 const successor = await cluster.connect({ name: "successor" });
 afterEach(() => cluster.heal());
 after(() => cluster.close());

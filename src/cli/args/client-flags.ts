@@ -48,13 +48,19 @@ export const NAMESPACE_FLAG: Flag = valueFlag("namespace", "NAME", DEFAULT_NAMES
 
 export interface StoreTarget extends ClusterTarget {
   readonly namespace: string;
+  /** Nobody has chosen `timeoutMs`, so the client's default applies, which follows the cluster's timeouts. */
+  readonly hasDefaultTimeout?: boolean;
 }
 
 /** Parses the values of `clientFlags` and `NAMESPACE_FLAG`. */
 export const storeTargetOf = (typed: Parameters<typeof targetOf>[0]): StoreTarget => ({
   ...targetOf(typed),
   namespace: required(typed.given, "namespace", parseName),
+  hasDefaultTimeout: !typed.given.has("timeout"),
 });
 
 /** Returns the options for `connect`. */
-export const storeOptions = (target: StoreTarget) => ({ ...connectionOptions(target), namespace: target.namespace });
+export function storeOptions(target: StoreTarget) {
+  const { callTimeoutMs, ...options } = connectionOptions(target);
+  return { ...options, namespace: target.namespace, ...(target.hasDefaultTimeout ? {} : { callTimeoutMs }) };
+}

@@ -57,7 +57,7 @@ export interface KvTarget extends NatsSecurity {
   readonly cluster: string;
   readonly namespace: string;
   /** The timeout of each call. */
-  readonly callTimeoutMs: number;
+  readonly callTimeoutMs?: number;
 }
 
 export interface KvCommandEnvironment extends StoppableEnvironment {

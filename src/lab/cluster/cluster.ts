@@ -327,7 +327,7 @@ export class Cluster {
 
   /**
    * Connects a coordination client to this cluster. The client is closed with the cluster, unless it has been closed before.
-   * @example const graft = await cluster.connect({ ttlMs: 1000 });
+   * @example const graft = await cluster.connect({ ttlMs: 2000 });
    */
   async connect(options?: Omit<ConnectOptions, "cluster" | "servers" | "connection">): Promise<Graft> {
     const given = optionalOptions("options", options, "the options of connect");

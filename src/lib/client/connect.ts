@@ -12,7 +12,7 @@ import { CLIENT_NAME_BYTES_MAX, LEASE_TTL_MS_MAX, LEASE_TTL_MS_MIN } from "../st
 import { checkedFlag, checkedSignal, checkedWhole } from "./calls/arguments.ts";
 import { checkAbortSignals } from "./calls/signals.ts";
 import { persist } from "./calls/store-access.ts";
-import { type Graft, graftOver, LEASE_TTL_MS } from "./graft.ts";
+import { type Graft, graftOver } from "./graft.ts";
 import { checkedText } from "./kv/kv-arguments.ts";
 import { checkedLogger } from "./monitor/client-log.ts";
 import { checkClientOptions, OPTIONS } from "./session/connect.ts";
@@ -33,14 +33,20 @@ export interface ConnectOptions extends Omit<NatsOptions, "servers" | "name"> {
   readonly connection?: NatsClientConnection;
   /** The name under which NATS and other clients see this client. The default is the host's name and the process id. */
   readonly name?: string;
-  /** For how long the client's claims and ephemeral keys outlive its process. From 200 ms; the default is 5000. */
+  /**
+   * For how long the client's claims and ephemeral keys outlive its process. From 200 ms;
+   * the default is 5000, or five times the cluster's longest election timeout if that is more.
+   */
   readonly ttlMs?: number;
   /**
    * Ends the client's claims as soon as its connection is gone, if somebody waits for them. A client that is merely cut off may learn of
    * that late, so use this only for work that is fenced. The default is false.
    */
   readonly releaseOnDisconnect?: boolean;
-  /** The time limit of each call. The default is 5000. A command that exceeds it may fail with UNCERTAIN. */
+  /**
+   * The time limit of each call. The default is 5000, or five times the cluster's longest election timeout if that is more.
+   * A command that exceeds it may fail with UNCERTAIN.
+   */
   readonly callTimeoutMs?: number;
   /** Receives a line in English for each change of `state` and each lost claim, and never a value. By default nothing is logged. */
   readonly logger?: Logger | undefined;
@@ -64,6 +70,9 @@ const RANDOM_RANGE = 2 ** 47;
 /** Returns an unpredictable number in [0, 1). */
 export const secureRandom = (): number => randomInt(RANDOM_RANGE) / RANDOM_RANGE;
 
+export const warnOfShortTtl = (message: string): void =>
+  process.emitWarning(message, { type: "GraftWarning", code: "GRAFT_SHORT_TTL" });
+
 /**
  * Connects to a cluster, for its key-value store, locks and elections. Without `signal`, NATS must be up, but the cluster need not be.
  * @throws GraftError INVALID_OPTION, NATS_REFUSED; NATS_UNREACHABLE, or with `signal` the reason of that signal
@@ -80,17 +89,8 @@ export function connect(options: ConnectOptions): Promise<Graft> {
 export async function connectWith(options: ConnectOptions, assemble: typeof graftOver): Promise<Graft> {
   checkAbortSignals();
   checkClientOptions(options, KNOWN);
-  const {
-    cluster,
-    namespace,
-    connection,
-    ttlMs = LEASE_TTL_MS,
-    releaseOnDisconnect,
-    callTimeoutMs,
-    logger,
-    signal,
-    ...nats
-  } = options;
+  const { cluster, namespace, connection, ttlMs, releaseOnDisconnect, callTimeoutMs, logger, signal, ...nats } =
+    options;
   const { name = `${hostname()}:${process.pid}` } = nats;
   checkedText("name", name, 0, CLIENT_NAME_BYTES_MAX);
   checkedSignal(signal);
@@ -100,9 +100,10 @@ export async function connectWith(options: ConnectOptions, assemble: typeof graf
     cluster,
     namespace: checkedNamespace(namespace),
     name,
-    ttlMs: checkedWhole("ttlMs", ttlMs, LEASE_TTL_MS_MIN, LEASE_TTL_MS_MAX),
+    ttlMs: ttlMs === undefined ? undefined : checkedWhole("ttlMs", ttlMs, LEASE_TTL_MS_MIN, LEASE_TTL_MS_MAX),
     releaseOnDisconnect: checkedFlag("releaseOnDisconnect", releaseOnDisconnect),
     logger: checkedLogger(logger),
+    onShortTtl: warnOfShortTtl,
     onUnnoticed: ({ message, code }: GraftError) => process.emitWarning(message, { type: "GraftWarning", code }),
     ...(callTimeoutMs === undefined ? {} : { callTimeoutMs }),
   };

@@ -5,6 +5,8 @@ import type { Clock } from "../raft/ports/clock.ts";
 import { onAbort, sharedController } from "./calls/signals.ts";
 import { StoreAccess } from "./calls/store-access.ts";
 import { ClientLease } from "./claims/lease.ts";
+import { LeaseTtl, type TtlSettings } from "./claims/lease-ttl.ts";
+import type { LossReason } from "./claims/lock-lost.ts";
 import { PendingClaims } from "./claims/pending-claims.ts";
 import { ReleaseRetries } from "./claims/release-retries.ts";
 import { KvClient } from "./kv/kv-client.ts";
@@ -13,8 +15,7 @@ import type { ClientMonitor } from "./monitor/monitor.ts";
 import { type ProposalClient, storeClientOf } from "./session/session-client.ts";
 import { VersionAdapter } from "./versions/adapter.ts";
 
-export interface LeaseSettings {
-  readonly ttlMs: number;
+export interface LeaseSettings extends TtlSettings {
   /** The name under which others see the client. */
   readonly name: string;
   /** The subject on which the leader probes the client, or "" if its lease ends only by its TTL. */
@@ -35,6 +36,7 @@ export class ClientContext {
   readonly pendingClaims = new PendingClaims();
   readonly releases: ReleaseRetries;
   readonly #settings: LeaseSettings;
+  readonly #ttl: LeaseTtl;
   readonly #random: () => number;
   readonly #closing = sharedController();
   readonly #closed = sharedController();
@@ -58,6 +60,7 @@ export class ClientContext {
     this.versions = new VersionAdapter({ client, reader: this.reader, store, clock, randomId: () => this.randomId() });
     this.#random = random;
     this.#settings = settings;
+    this.#ttl = new LeaseTtl(settings, this.monitor.timing, (values) => this.monitor.ttlTooShort(values));
     // This keeps the one listener that all callbacks share, which each lock would otherwise add and remove twice.
     onAbort(this.closing, () => {});
   }
@@ -75,9 +78,10 @@ export class ClientContext {
   /** Returns the client's lease, and requests one if it has none. */
   lease(): ClientLease {
     this.closed.throwIfAborted();
+    if (this.#lease?.shouldBeReplaced) void this.#revoke("ended");
     if (this.#lease === null || this.#lease.hasEnded) {
-      const { ttlMs, name: client, presence } = this.#settings;
-      const lease = new ClientLease({ id: this.randomId(), ttlMs, client, presence }, this.store, this.clock);
+      const { name: client, presence } = this.#settings;
+      const lease = new ClientLease({ id: this.randomId(), client, presence }, this.#ttl, this.store, this.clock);
       lease.onChange(() => {
         if (lease.lacksAnswer) this.monitor.reachability.leaseLapsed();
       });
@@ -104,11 +108,15 @@ export class ClientContext {
   }
 
   /** Gives up all claims and ephemeral keys at once. If that fails, they end with the lease's TTL. */
-  async revokeLease(): Promise<void> {
+  revokeLease(): Promise<void> {
     this.#closed.abort(this.closing.reason);
+    return this.#revoke("closed");
+  }
+
+  async #revoke(reason: LossReason): Promise<void> {
     const lease = this.#lease;
     if (lease === null || lease.hasEnded) return;
-    lease.end("closed");
+    lease.end(reason);
     await this.store.execute({ revokeLease: { id: lease.id } }).catch(() => undefined);
   }
 

@@ -10,6 +10,7 @@ import type { MachineDefinition } from "../store/machine/definition.ts";
 import { ClosableClient } from "./calls/closable-client.ts";
 import { Election } from "./claims/election.ts";
 import type { LeaseClock } from "./claims/lease.ts";
+import type { TtlSettings } from "./claims/lease-ttl.ts";
 import { Locks } from "./claims/locks.ts";
 import { type OnceOptions, once } from "./claims/once.ts";
 import { checkedDrainMs, type GrantedWork, WorkRunner } from "./claims/work.ts";
@@ -33,8 +34,6 @@ import { SessionActivity } from "./session/activity.ts";
 import { type ClientDeps, commandsOver } from "./session/connect.ts";
 import { newInboxIn } from "./session/namespace.ts";
 import type { ProposalClient } from "./session/session-client.ts";
-
-export const LEASE_TTL_MS = 5000;
 
 export interface GraftDeps extends LeaseSettings, MonitorDeps {
   readonly client: ProposalClient;
@@ -73,7 +72,7 @@ export class Graft {
   constructor(deps: GraftDeps) {
     const { clock, random } = deps;
     this.#deps = deps;
-    const client = new ClosableClient(deps.client, clock);
+    const client = new ClosableClient(deps.client, clock, deps.activity.timing);
     const context = new ClientContext(client, clock, random, { ...deps, monitor: new ClientMonitor(deps) });
     const kvDeps = { context, random, client, ephemeralKeys: new EphemeralKeys(context) };
     this.#client = client;
@@ -269,8 +268,8 @@ export class Graft {
 
 export interface GraftOverDeps
   extends Omit<ClientDeps, "concurrency" | "activity">,
-    Pick<MonitorDeps, "logger" | "onUnnoticed"> {
-  readonly ttlMs?: number;
+    Pick<MonitorDeps, "logger" | "onUnnoticed" | "onShortTtl">,
+    TtlSettings {
   readonly name?: string;
   readonly releaseOnDisconnect?: boolean;
 }
@@ -280,11 +279,11 @@ export const graftOver = (deps: GraftOverDeps): Graft => new Graft(graftDepsOver
 
 /** Creates the session of a client on an existing link. */
 export function graftDepsOver(deps: GraftOverDeps): GraftDeps {
-  const { cluster, link, clock, ttlMs = LEASE_TTL_MS, name = "", releaseOnDisconnect = false } = deps;
+  const { cluster, link, clock, name = "", releaseOnDisconnect = false } = deps;
   const activity = new SessionActivity(cluster, clock);
   const { client, close: closeConnection } = commandsOver({ ...deps, activity });
   const watchConnection = (watcher: LinkWatcher): void => link.watch(watcher);
-  const common = { ...deps, client, activity, ttlMs, name, watchConnection, closeConnection };
+  const common = { ...deps, client, activity, name, watchConnection, closeConnection };
   if (!releaseOnDisconnect) return { ...common, presence: "" };
   // The subscription is all that the leader's probes look for.
   const presence = newInboxIn(link, cluster, deps.namespace ?? DEFAULT_NAMESPACE);

@@ -206,7 +206,8 @@ function openService(node: NodeParts): ClientListener {
   const { clusterName, nodeId } = node.options;
   const { clock, serviceVersion: version } = node.environment;
   const log = warningsOf(node.options);
-  const listener = createNatsClientListener({ link: node.link, clusterName, nodeId, log, clock });
+  const { electionTimeoutMaxMs } = node.options.timing;
+  const listener = createNatsClientListener({ link: node.link, clusterName, nodeId, electionTimeoutMaxMs, log, clock });
   node.inspector.listener = listener;
   if (version === undefined) return listener;
   const metered = new MeteredListener(listener, clock, node.inspector.metrics);

@@ -2,8 +2,8 @@
  * The client side of a `RaftNode`. Its commands and reads go to the leader over NATS in a session of their own, like those of any
  * other client. The first call opens the connection.
  */
-import { secureRandom } from "../client/connect.ts";
-import { Graft, LEASE_TTL_MS } from "../client/graft.ts";
+import { secureRandom, warnOfShortTtl } from "../client/connect.ts";
+import { Graft } from "../client/graft.ts";
 import { SessionActivity } from "../client/session/activity.ts";
 import { type ClientConnection, commandsOver } from "../client/session/connect.ts";
 import type { Outcome, ProposalClient } from "../client/session/session-client.ts";
@@ -28,6 +28,8 @@ export interface NodeClientDeps {
   readonly id: NodeId;
   readonly clusterName: string;
   readonly nats: RaftNats;
+  /** The node's own timeout stands for the cluster's until a leader has answered. */
+  readonly electionTimeoutMaxMs?: number | undefined;
   /** Receives the log lines of `graft`. */
   readonly logger?: Logger;
 }
@@ -42,6 +44,7 @@ export class NodeClient {
   constructor(deps: NodeClientDeps) {
     this.#deps = deps;
     this.#activity = new SessionActivity(deps.clusterName, realClock);
+    this.#activity.timing.note(deps.electionTimeoutMaxMs);
   }
 
   /** The coordination client, which shares the connection and the session of `propose`. */
@@ -91,7 +94,7 @@ export class NodeClient {
     return new Graft({
       cluster,
       name,
-      ttlMs: LEASE_TTL_MS,
+      onShortTtl: warnOfShortTtl,
       presence: "",
       client,
       activity: this.#activity,

@@ -63,7 +63,8 @@ export async function startRaftNode(options: RaftNodeOptions, caller: CallerSett
   const { id, security, nats: servers } = request.checked;
   const nats = "connection" in options.nats ? options.nats : { ...security, servers };
   const clusterName = options.cluster.name;
-  const client = caller.createClient?.({ id, clusterName, nats, logger: logOf(request) }) ?? null;
+  const electionTimeoutMaxMs = options.timing?.electionTimeoutMaxMs;
+  const client = caller.createClient?.({ id, clusterName, nats, electionTimeoutMaxMs, logger: logOf(request) }) ?? null;
   const node = new RaftNode({ id, clusterName, engine, client });
   if (request.checked.probes !== null) request.checked.probes.node = node.probed;
   const giveUp = (): void => void engine.stop();

@@ -19,7 +19,7 @@ import type { WireResponse } from "./schema.ts";
 import { CLIENT_RESPONSE } from "./shapes.ts";
 
 export type DecodedResponse =
-  | { readonly ok: true; readonly response: ClientResponse }
+  | { readonly ok: true; readonly response: ClientResponse; readonly electionTimeoutMaxMs?: number }
   | { readonly ok: false; readonly problem: DecodeProblem };
 
 export interface CallerCodec {
@@ -113,15 +113,13 @@ export const CLIENT_ERROR_CODES: readonly ClientErrorCode[] = [
 
 function decodeResponse(bytes: Uint8Array, responseBytesMax: number): DecodedResponse {
   if (bytes.length > responseBytesMax) return refused("tooLarge");
-  const response = parseResponse(bytes);
-  return typeof response === "string" ? refused(response) : { ok: true, response };
-}
-
-function parseResponse(bytes: Uint8Array): ClientResponse | DecodeProblem {
   const problem = boundsProblem(bytes, CLIENT_RESPONSE);
-  if (problem !== null) return problem;
+  if (problem !== null) return refused(problem);
   const wire = tryDecode(responseDecoder, bytes);
-  return wire === null ? "malformed" : responseFrom(wire);
+  const response = wire === null ? "malformed" : responseFrom(wire);
+  if (typeof response === "string") return refused(response);
+  const electionTimeoutMaxMs = wire?.done?.electionTimeoutMaxMs;
+  return electionTimeoutMaxMs ? { ok: true, response, electionTimeoutMaxMs } : { ok: true, response };
 }
 
 function doneFrom(done: WireResponse["done"]): ClientResponse | DecodeProblem {

@@ -40,6 +40,8 @@ export interface ClientCodecOptions {
    * server.
    */
   readonly responseBytesMax?: number;
+  /** Is stated in each successful response. */
+  readonly electionTimeoutMaxMs?: number | undefined;
 }
 
 export type DecodedRequest =
@@ -64,10 +66,12 @@ export const ANSWER_OVERHEAD_BYTES = 16;
 export function createClientCodec(options: ClientCodecOptions = {}): ClientCodec {
   const commandBytesMax = options.commandBytesMax ?? COMMAND_BYTES_MAX;
   const responseBytesMax = options.responseBytesMax ?? RESPONSE_BYTES_MAX;
+  const timeoutMs = Math.ceil(options.electionTimeoutMaxMs ?? 0);
   return {
     ...createCallerCodec(commandBytesMax, responseBytesMax),
     decodeRequest: (bytes) => decodeRequest(bytes, commandBytesMax),
-    encodeResponse: (response) => encodeResponse(response, responseBytesMax),
+    encodeResponse: (response) =>
+      encodeResponse(response.type === "ok" ? wireDone(response, timeoutMs) : wireFailure(response), responseBytesMax),
   };
 }
 
@@ -153,19 +157,17 @@ function storeReadFrom(wire: WireRequest["storeRead"]): ReadRequest | DecodeProb
   return request;
 }
 
-function encodeResponse(response: ClientResponse, responseBytesMax: number): Uint8Array {
-  const bytes = ResponseSchema.encode(response.type === "ok" ? wireDone(response) : wireFailure(response)).finish(true);
+function encodeResponse(response: WireResponse, responseBytesMax: number): Uint8Array {
+  const bytes = ResponseSchema.encode(response).finish(true);
   if (bytes.length > responseBytesMax) throw new RangeError(`${bytes.length} bytes: allowed are ${responseBytesMax}`);
   return bytes;
 }
 
-const wireDone = ({
-  index,
-  result,
-  follows = 0,
-  more = false,
-}: Extract<ClientResponse, { type: "ok" }>): WireResponse => ({
-  done: { index: checkedCount(index, "index"), result, follows, more },
+const wireDone = (
+  { index, result, follows = 0, more = false }: Extract<ClientResponse, { type: "ok" }>,
+  electionTimeoutMaxMs: number,
+): WireResponse => ({
+  done: { index: checkedCount(index, "index"), result, follows, more, electionTimeoutMaxMs },
 });
 
 const wireFailure = (response: Extract<ClientResponse, { type: "error" }>): WireResponse => ({

@@ -11,13 +11,18 @@ const BYTES_MAX = 1024;
 /** The reply to a request that is not empty, such as this one, also estimates the time for a commit. */
 export const LEADER_PING = new TextEncoder().encode("ping");
 
-export const encodeListensEvent = (node: string, commitMs?: number): Uint8Array =>
-  new TextEncoder().encode(JSON.stringify({ type: "listens", node, commitMs }));
+interface ListenerTimes {
+  readonly commitMs?: number | undefined;
+  readonly electionTimeoutMaxMs?: number | undefined;
+}
 
-/** Returns the estimate in a reply, or 0 if it has none. */
-export function commitMsIn(bytes: Uint8Array): number {
-  const { commitMs } = objectIn(bytes, BYTES_MAX) ?? {};
-  return typeof commitMs === "number" && commitMs > 0 ? commitMs : 0;
+export const encodeListensEvent = (node: string, times?: ListenerTimes): Uint8Array =>
+  new TextEncoder().encode(JSON.stringify({ type: "listens", node, ...times }));
+
+/** Returns 0 if the event lacks the field. */
+export function numberIn(bytes: Uint8Array, field: keyof ListenerTimes): number {
+  const ms = objectIn(bytes, BYTES_MAX)?.[field];
+  return typeof ms === "number" && ms > 0 ? ms : 0;
 }
 
 /** Returns the id of the listening node, or null if `bytes` are not such an event. */

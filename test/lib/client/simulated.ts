@@ -14,7 +14,7 @@ import type { NatsLink } from "../../../src/lib/raft/ports/nats-link.ts";
 export const TTL_MS = 2000;
 
 interface ClientOptions extends Partial<Pick<GraftOverDeps, "cluster" | "namespace" | "logger" | "onUnnoticed">> {
-  ttlMs?: number;
+  ttlMs?: number | undefined;
   callTimeoutMs?: number;
   releaseOnDisconnect?: boolean;
   clockRate?: number;

@@ -14,12 +14,15 @@ import { text } from "./text.ts";
 export interface HoldSettings extends StoreTarget, GuardSettings {
   /** The name of the lock or the election. */
   readonly claim: string;
+  /** Nobody has chosen `ttlMs`, so the lease grows with the cluster's timeouts. The margins of the watchdog do not. */
+  readonly hasDefaultTtl: boolean;
   /** Null waits without a limit. */
   readonly waitMs: number | null;
 }
 
 /** A shorter TTL leaves too little time for starting the watchdog and for the margins. */
 const TTL_MS_MIN = 1000;
+export const HOLD_TTL_MS = 10_000;
 
 const flag = (
   name: "ttl" | "grace" | "wait" | "limit" | "value",
@@ -27,7 +30,7 @@ const flag = (
   byDefault: string | null = null,
 ): Flag => valueFlag(name, value, byDefault, { help: text(`help.${name}`), allowed: text(`allowed.${name}`) });
 
-export const HOLD_FLAGS = [NAMESPACE_FLAG, flag("ttl", "TIME", "10s"), flag("grace", "TIME")];
+export const HOLD_FLAGS = [NAMESPACE_FLAG, flag("ttl", "TIME", `${HOLD_TTL_MS / 1000}s`), flag("grace", "TIME")];
 export const LOCK_FLAGS = clientFlags(
   "5s",
   ...HOLD_FLAGS,
@@ -51,7 +54,15 @@ export function holdSettingsOf(typed: TypedCommand): HoldSettings {
     return graceMs !== null && graceMs <= ttlMs / 2 ? graceMs : null;
   };
   const graceMs = optionalFlag(given, "grace", parseGrace) ?? ttlMs / 4;
-  return { ...storeTargetOf(typed), claim, argv, ttlMs, graceMs, waitMs: optionalFlag(given, "wait", orZero) };
+  return {
+    ...storeTargetOf(typed),
+    claim,
+    argv,
+    ttlMs,
+    hasDefaultTtl: !given.has("ttl"),
+    graceMs,
+    waitMs: optionalFlag(given, "wait", orZero),
+  };
 }
 
 export function lockSettingsOf(typed: TypedCommand): HoldSettings & Pick<LockOptions, "mode" | "limit"> {

@@ -11,15 +11,22 @@ import { abortable, linkSignals } from "../../../lib/client/calls/signals.ts";
 import { hasCode } from "../../../lib/client/calls/store-access.ts";
 import { lockLost } from "../../../lib/client/claims/lock-lost.ts";
 import type { Grant } from "../../../lib/client/claims/work.ts";
-import { connect } from "../../../lib/client/connect.ts";
-import type { Graft } from "../../../lib/client/graft.ts";
+import { connectWith } from "../../../lib/client/connect.ts";
+import { type Graft, graftOver } from "../../../lib/client/graft.ts";
 import type { Logger } from "../../../lib/raft/ports/log.ts";
 import { storeOptions } from "../../args/client-flags.ts";
 import type { ExitCode } from "../../command.ts";
 import { type CommandRun, defineCommand } from "../../define-command.ts";
 import { garbledVariables } from "../../inherited/encoding.ts";
 import { onSignal, passOnInterrupt, thisProcess } from "../../this-process.ts";
-import { ELECT_FLAGS, electSettingsOf, type HoldSettings, LOCK_FLAGS, lockSettingsOf } from "./arguments.ts";
+import {
+  ELECT_FLAGS,
+  electSettingsOf,
+  HOLD_TTL_MS,
+  type HoldSettings,
+  LOCK_FLAGS,
+  lockSettingsOf,
+} from "./arguments.ts";
 import { type ProgramOutcome, runGuarded, WatchdogDied } from "./guarded-program.ts";
 import { lockTranslator, text } from "./text.ts";
 
@@ -103,7 +110,8 @@ export function connectForProgram(run: CommandRun, settings: HoldSettings, logge
   passOnInterrupt();
   // This signal is meant for the program, for example to reopen its logs. A standby has none yet, and must keep waiting.
   onSignal("SIGUSR2", () => undefined);
-  return connect({ ...storeOptions(settings), ttlMs: settings.ttlMs, ...(logger && { logger }) });
+  const ttl = { baseTtlMs: HOLD_TTL_MS, ttlMs: settings.hasDefaultTtl ? undefined : settings.ttlMs };
+  return connectWith({ ...storeOptions(settings), logger }, (deps) => graftOver({ ...deps, ...ttl }));
 }
 
 async function holdAndRun(run: CommandRun, settings: HoldSettings, hold: Hold): Promise<ExitCode> {

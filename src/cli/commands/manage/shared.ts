@@ -40,7 +40,7 @@ export function asOperatorOrClient<T>(
   return asOperator(target, (operator) =>
     use(operator).catch(async (first: unknown) => {
       if (!isChannelUnusable(first)) throw first;
-      const graft = await connect(storeOptions(target));
+      const graft = await connect({ ...storeOptions(target), callTimeoutMs: target.timeoutMs });
       try {
         return await asClient(graft);
       } catch (error) {

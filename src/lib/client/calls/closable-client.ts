@@ -1,10 +1,12 @@
 /** Passes a client's requests on until it is closed, and then waits for the commands that are still under way. */
+
 import { within } from "../../platform/deadline.ts";
 import type { Consistency, Target } from "../../raft/ports/client-listener.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import { proposalOf } from "../../wire/client-codec.ts";
 import type { ClientProposal } from "../../wire/proposal.ts";
 import type { CallOptions } from "../session/arguments.ts";
+import type { ClusterTiming } from "../session/cluster-timing.ts";
 import {
   CALL_TIMEOUT_MS,
   type Outcome,
@@ -15,6 +17,7 @@ import {
 export class ClosableClient implements ProposalClient {
   readonly #client: ProposalClient;
   readonly #clock: Clock;
+  readonly #timing: ClusterTiming;
   #unsettledCommands = 0;
   /** Called when no command is left unsettled. */
   #onSettled = (): void => {};
@@ -22,9 +25,10 @@ export class ClosableClient implements ProposalClient {
   #answers = 0;
   #closedBy: Error | null = null;
 
-  constructor(client: ProposalClient, clock: Clock) {
+  constructor(client: ProposalClient, clock: Clock, timing: ClusterTiming) {
     this.#client = client;
     this.#clock = clock;
+    this.#timing = timing;
   }
 
   async execute(command: Uint8Array, options?: CallOptions): Promise<Outcome> {
@@ -59,7 +63,7 @@ export class ClosableClient implements ProposalClient {
     });
     for (let answers = -1; answers < this.#answers; ) {
       answers = this.#answers;
-      if ((await within(settled, CALL_TIMEOUT_MS, this.#clock)) !== "late") break;
+      if ((await within(settled, this.#timing.scaled(CALL_TIMEOUT_MS), this.#clock)) !== "late") break;
     }
   }
 

@@ -19,6 +19,7 @@ import type { ExtendedCommand, GrantLease, LeaseRef } from "../../wire/store-mes
 import { abortable } from "../calls/signals.ts";
 import { hasCode, isTemporary, type Result, type StoreAccess } from "../calls/store-access.ts";
 import { GrantOrder } from "./grant-order.ts";
+import type { LeaseTtl } from "./lease-ttl.ts";
 import type { LossReason } from "./lock-lost.ts";
 
 const RENEWALS_PER_TTL = 4;
@@ -26,7 +27,7 @@ const RENEWALS_PER_TTL = 4;
 /** Besides the drift of clocks, the margin allows for a timer that fires late. */
 const TIMER_MARGIN_MS = 25;
 
-export type LeaseRequest = GrantLease & { readonly id: string; readonly ttlMs: number };
+export type LeaseRequest = Omit<GrantLease, "ttlMs"> & { readonly id: string };
 
 /** The wall clock reveals a suspension of the host, during which the monotonic clock stands still. */
 export type LeaseClock = Clock & Partial<WallClock>;
@@ -50,7 +51,7 @@ export class ClientLease {
   /** How many claims the client has begun under this lease, and how many of them the cluster has surely removed or refused. */
   readonly claims = { begun: 0, gone: 0 };
   readonly grants = new GrantOrder();
-  readonly #ttlMs: number;
+  readonly #ttl: LeaseTtl;
   readonly #hasPresence: boolean;
   readonly #store: StoreAccess;
   readonly #clock: LeaseClock;
@@ -59,6 +60,8 @@ export class ClientLease {
   readonly #renewalListeners = new Set<() => void>();
   /** Settles when the cluster has answered the request for the lease. */
   readonly #granted: Promise<void>;
+  #ttlMs: number;
+  #mayHaveKeys = false;
   #version = 0;
   /** When the last acknowledged renewal was sent. */
   #renewed = NEVER;
@@ -74,17 +77,25 @@ export class ClientLease {
   #validityTimer: Timer | null = null;
 
   /** Requests the lease. Commands that name it may follow at once, because a client's commands are executed in order. */
-  constructor(request: LeaseRequest, store: StoreAccess, clock: LeaseClock) {
+  constructor(request: LeaseRequest, ttl: LeaseTtl, store: StoreAccess, clock: LeaseClock) {
     this.id = request.id;
-    this.#ttlMs = request.ttlMs;
+    this.#ttl = ttl;
+    this.#ttlMs = ttl.ms;
     this.#hasPresence = Boolean(request.presence);
     this.#store = store;
     this.#clock = clock;
     const sent = this.#now();
-    this.#granted = store.execute({ grantLease: request }).then(() => {
-      this.#acknowledged(sent);
-      this.#renewAt(sent.nowMs + this.#ttlMs / RENEWALS_PER_TTL);
-    });
+    this.#granted = this.#request(request).then(
+      () => {
+        this.#acknowledged(sent);
+        this.#renewAt(sent.nowMs + this.#ttlMs / RENEWALS_PER_TTL);
+      },
+      (error: unknown) => {
+        if (!ttl.yieldsTo(error)) throw error;
+        // The commands that have followed fail with LEASE_EXPIRED, so their callers ask for the next lease.
+        this.end();
+      },
+    );
     this.#granted.catch((error: unknown) => {
       // Otherwise a claim that followed the request could keep others waiting for a whole TTL.
       if (hasCode(error, "UNCERTAIN")) store.execute({ revokeLease: { id: this.id } }).catch(() => undefined);
@@ -108,6 +119,11 @@ export class ClientLease {
 
   get hasEnded(): boolean {
     return this.#endedBy !== null;
+  }
+
+  /** True if the cluster's timeouts now call for another TTL, and nothing depends on this lease. */
+  get shouldBeReplaced(): boolean {
+    return this.#ttlMs !== this.#ttl.ms && this.claims.begun === this.claims.gone && !this.#mayHaveKeys;
   }
 
   /** Whether the clock alone proves that the lease has lasted until now. */
@@ -148,6 +164,7 @@ export class ClientLease {
     signal?: AbortSignal,
     { order, onSend }: ClaimHooks = {},
   ): Promise<Result> {
+    this.#mayHaveKeys ||= order === undefined;
     const firstVersion = this.#version;
     const latest = (): ExtendedCommand => command({ id: this.id, version: this.#version });
     const update = (): ExtendedCommand | null => {
@@ -197,6 +214,21 @@ export class ClientLease {
     for (const listener of this.#renewalListeners) listener();
   }
 
+  /**
+   * The TTL is chosen when the request is first sent, because the session's registration has brought the cluster's timeouts by then.
+   * It must not change after that, because any copy of the request may be the one that is executed.
+   */
+  #request(request: LeaseRequest): Promise<Result> {
+    let wasSent = false;
+    const command = (): ExtendedCommand => ({ grantLease: { ...request, ttlMs: this.#ttlMs } });
+    const update = (): ExtendedCommand => {
+      if (!wasSent) this.#ttlMs = this.#ttl.ms;
+      wasSent = true;
+      return command();
+    };
+    return this.#store.execute(command(), "", undefined, { update, onResult: () => {} });
+  }
+
   /** A renewal does not wait for the previous one, so that one lost message does not cost the lease. */
   #renewAt(atMs: number): void {
     if (this.hasEnded) return;
@@ -226,6 +258,7 @@ export class ClientLease {
     this.checkValidity();
     if (this.hasEnded || sent.nowMs <= this.#renewed.nowMs || sent.nowMs < this.#disconnectedMs) return;
     this.#renewed = sent;
+    if (!this.shouldBeReplaced) this.#ttl.check(this.#ttlMs);
     this.#validityTimer?.cancel();
     this.#validityTimer = this.#clock.at(sent.nowMs + this.#validMs + 1, () => this.checkValidity());
     this.checkValidity();

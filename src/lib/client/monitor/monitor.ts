@@ -1,10 +1,13 @@
 /** What an application can see of its client: the state, the events, the log and the counters. */
+
 import { type ErrorCode, type GraftError, isGraftError, reasonOf } from "../../errors.ts";
 import { Listeners, type ListenersOf } from "../../platform/listeners.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { Logger } from "../../raft/ports/log.ts";
 import { LockKind } from "../../wire/store-messages.ts";
+import type { ShortTtl } from "../claims/lease-ttl.ts";
 import type { SessionActivity } from "../session/activity.ts";
+import type { ClusterTiming } from "../session/cluster-timing.ts";
 import type { Reachability } from "../session/reachability.ts";
 import { ClientLog } from "./client-log.ts";
 
@@ -46,6 +49,8 @@ export interface MonitorDeps {
   readonly clock: Clock;
   readonly activity: SessionActivity;
   readonly logger?: Logger | undefined;
+  /** Receives the warning of a TTL that is too short, if there is no logger. */
+  readonly onShortTtl?: ((message: string) => void) | undefined;
   /** Receives the first sign of a wrong cluster name, if no call, listener or logger would show it. */
   readonly onUnnoticed?: ((cause: GraftError) => void) | undefined;
 }
@@ -62,6 +67,7 @@ const TIMEOUTS: readonly ErrorCode[] = ["NO_LEADER", "TIMED_OUT", "UNCERTAIN"];
 
 export class ClientMonitor {
   readonly reachability: Reachability;
+  readonly timing: ClusterTiming;
   readonly counts = { calls: 0, claims: 0, claimsLost: 0, watches: 0 };
   /** The application has made a call that waits through any outage. */
   hasEndlessCall = false;
@@ -69,13 +75,16 @@ export class ClientMonitor {
   readonly #activity: SessionActivity;
   readonly #log: ClientLog | null;
   readonly #failures: Partial<Record<ErrorCode, number>> = {};
+  readonly #onShortTtl: MonitorDeps["onShortTtl"];
   #onUnnoticed: MonitorDeps["onUnnoticed"];
   #current: GraftEvents["state"];
   #hasWarnedOfListener = false;
   #hasWarnedOfFields = false;
 
-  constructor({ cluster, clock, activity, logger, onUnnoticed }: MonitorDeps) {
+  constructor({ cluster, clock, activity, logger, onUnnoticed, onShortTtl }: MonitorDeps) {
     this.#activity = activity;
+    this.timing = activity.timing;
+    this.#onShortTtl = onShortTtl;
     this.#log = logger === undefined ? null : new ClientLog(logger, cluster, clock);
     this.#onUnnoticed = logger === undefined ? onUnnoticed : undefined;
     this.listeners = { state: new Listeners(this.onListenerError), claimLost: new Listeners(this.onListenerError) };
@@ -108,6 +117,15 @@ export class ClientMonitor {
     if (this.#log !== null) return this.#log.write("warn", { key }, message);
     if (!this.#hasWarnedOfFields) process.emitWarning(`${JSON.stringify(key)}: ${message}`, "GraftWarning");
     this.#hasWarnedOfFields = true;
+  }
+
+  ttlTooShort(values: ShortTtl): void {
+    const message = "the client's TTL is too short to keep its claims through a failover";
+    if (this.#log !== null) return this.#log.write("warn", values, message);
+    const { ttlMs, electionTimeoutMaxMs, advisedTtlMs } = values;
+    this.#onShortTtl?.(
+      `${message}: it is ${ttlMs} ms, and the cluster's election timeout is up to ${electionTimeoutMaxMs} ms. A new client that sets no TTL asks for ${advisedTtlMs} ms.`,
+    );
   }
 
   callFailed(error: unknown): void {

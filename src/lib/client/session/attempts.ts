@@ -5,12 +5,14 @@
  * have been executed or may still be. After one attempt with an unknown outcome, the call can fail only with UNCERTAIN,
  * whatever later attempts are refused for.
  */
+
 import { type ErrorCode, GraftError, reasonOf } from "../../errors.ts";
 import { explainTimeout } from "../../platform/timeouts.ts";
 import type { ClientResponse } from "../../raft/ports/client-listener.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { CallerCodec } from "../../wire/client-codec.ts";
 import type { SessionActivity } from "./activity.ts";
+import type { ClusterTiming } from "./cluster-timing.ts";
 import type { SentAttempt } from "./reachability.ts";
 import type { ClientTransport, Reply, RequestOptions } from "./transport.ts";
 
@@ -21,6 +23,7 @@ export interface AttemptDeps {
   /** Returns a number in [0, 1). It spreads the retries of many clients over time. */
   readonly random: () => number;
   readonly activity?: SessionActivity | undefined;
+  readonly timing?: ClusterTiming;
 }
 
 /** The result of a command or query. */
@@ -87,10 +90,11 @@ export function classify(deps: AttemptDeps, reply: Reply, attempt: SentAttempt):
   return answer;
 }
 
-function answerIn({ codec, transport }: AttemptDeps, reply: Reply): Outcome | Failure {
+function answerIn({ codec, transport, timing }: AttemptDeps, reply: Reply): Outcome | Failure {
   if (reply.kind !== "reply") return unanswered(reply, transport.namespace);
   const decoded = codec.decodeResponse(reply.bytes);
   if (!decoded.ok) return GARBLED;
+  timing?.note(decoded.electionTimeoutMaxMs);
   const { response } = decoded;
   if (response.type === "ok") return response;
   const isUnknown =

@@ -17,6 +17,7 @@ import { createCallerCodec } from "../../wire/client-codec.ts";
 import { isName } from "../../wire/names.ts";
 import { KvClient } from "../kv/kv-client.ts";
 import type { SessionActivity } from "./activity.ts";
+import { ClusterTiming } from "./cluster-timing.ts";
 import { MembersClient } from "./members-client.ts";
 import { createRequester } from "./requester.ts";
 import {
@@ -35,8 +36,8 @@ export interface ClientConnectionOptions extends NatsOptions {
   /** The name of the cluster. */
   readonly cluster: string;
   /**
-   * The time limit of each call. A command that exceeds the limit may fail with UNCERTAIN. The default is 5000. With
-   * Infinity, a request is retried until it is answered.
+   * The time limit of each call. A command that exceeds the limit may fail with UNCERTAIN. The default is 5000,
+   * or five times the cluster's longest election timeout if that is more. With Infinity, a request is retried until it is answered.
    */
   readonly callTimeoutMs?: number;
   /**
@@ -178,7 +179,15 @@ function clientOver<Client>(
   make: (commands: ProposalClient) => Client,
 ): ClientConnection<Client> {
   const subjects = { propose: proposals(cluster, namespace), read: reads(cluster, namespace) };
-  const requester = createRequester({ link, clusterName: cluster, namespace, clock, isAnswer: isClientResponse });
+  const timing = activity?.timing ?? new ClusterTiming();
+  const requester = createRequester({
+    link,
+    clusterName: cluster,
+    namespace,
+    clock,
+    timing,
+    isAnswer: isClientResponse,
+  });
   activity?.reachability.follow(link);
   const deps: SessionClientDeps = {
     transport: {
@@ -199,6 +208,7 @@ function clientOver<Client>(
     clock,
     random,
     activity,
+    timing,
     ...(callTimeoutMs === undefined ? {} : { timeoutMs: callTimeoutMs }),
   };
   const client = make(

@@ -51,7 +51,7 @@ const BURST_CHECK_CALLS = 1024;
 export interface PipelineOptions {
   /** The most commands in flight. */
   readonly commandsMax: number;
-  readonly timeoutMs: number;
+  readonly timeoutMs: () => number;
 }
 
 interface Call extends Attempts, Queued<Call> {
@@ -131,7 +131,7 @@ export class Pipeline {
         stopListening: null,
         resolve,
         reject,
-        deadlineMs: this.#deps.clock.nowMs() + this.#options.timeoutMs,
+        deadlineMs: this.#deps.clock.nowMs() + this.#options.timeoutMs(),
         count: 0,
         sequence: 0,
         inDoubt: false,
@@ -183,7 +183,7 @@ export class Pipeline {
 
   /** Brings the call's deadline up to date. Deadlines never decrease from one call to the next. */
   #isOverdue(call: Call): boolean {
-    call.deadlineMs = Math.max(call.deadlineMs, this.#answeredAtMs + this.#options.timeoutMs);
+    call.deadlineMs = Math.max(call.deadlineMs, this.#answeredAtMs + this.#options.timeoutMs());
     return this.#deps.clock.nowMs() >= call.deadlineMs;
   }
 

@@ -17,6 +17,7 @@
  * subscription and one timer, and the requests of one event-loop turn share a message. If nothing is in flight, a
  * request is sent at once, and so is an urgent one.
  */
+
 import type { GraftError } from "../../errors.ts";
 import { tooLarge } from "../../errors.ts";
 import { natsRefused, refusedInNamespace } from "../../nats/errors.ts";
@@ -26,8 +27,9 @@ import type { Clock, Timer } from "../../raft/ports/clock.ts";
 import type { LinkFrame, LinkSubscription, NatsLink } from "../../raft/ports/nats-link.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { answersFrom, encodeBatch } from "../../wire/client-batches.ts";
-import { commitMsIn, LEADER_PING, listenerIn } from "../../wire/listener-events.ts";
+import { LEADER_PING, listenerIn, numberIn } from "../../wire/listener-events.ts";
 import { copyOf } from "../../wire/protobuf.ts";
+import type { ClusterTiming } from "./cluster-timing.ts";
 import { newInboxIn } from "./namespace.ts";
 import { PermissionRefusals } from "./permission-refusals.ts";
 import { RequestBatch } from "./request-batch.ts";
@@ -116,6 +118,8 @@ export interface RequesterOptions {
   readonly namespace?: string;
   /** The default is the real clock. */
   readonly clock?: Clock;
+  /** Receives the timeout that a listener announces. */
+  readonly timing?: ClusterTiming;
   /** Other replies are ignored, and the request keeps waiting for its answer. By default any reply is the answer. */
   readonly isAnswer?: (bytes: Uint8Array) => boolean;
 }
@@ -129,6 +133,7 @@ class LinkRequester implements Requester {
   readonly #discoverySubject: string;
   readonly #clock: Clock;
   readonly #isAnswer: (bytes: Uint8Array) => boolean;
+  readonly #timing: ClusterTiming | undefined;
   readonly #inbox: string;
   #answers: LinkSubscription;
   readonly #events: LinkSubscription;
@@ -161,6 +166,7 @@ class LinkRequester implements Requester {
     namespace = DEFAULT_NAMESPACE,
     clock = realClock,
     isAnswer = () => true,
+    timing,
   }: RequesterOptions) {
     this.#link = link;
     this.#namespace = namespace;
@@ -168,6 +174,7 @@ class LinkRequester implements Requester {
     this.#discoverySubject = whoListens(clusterName, namespace);
     this.#clock = clock;
     this.#isAnswer = isAnswer;
+    this.#timing = timing;
     this.#refusals = new PermissionRefusals(clock);
     this.#inbox = `${newInboxIn(link, clusterName, namespace)}.`;
     this.#answers = this.#listen();
@@ -249,7 +256,7 @@ class LinkRequester implements Requester {
     return new Promise((resolve) => {
       if (this.#isClosed || !this.#link.isUp || !this.#mayRequestDirectly) return resolve(null);
       this.#askWhoListens(LEADER_PING, LEADER_PING_TIMEOUT_MS, (outcome) =>
-        resolve(outcome.kind === "reply" ? commitMsIn(outcome.bytes) : null),
+        resolve(outcome.kind === "reply" ? numberIn(outcome.bytes, "commitMs") : null),
       );
     });
   }
@@ -294,7 +301,7 @@ class LinkRequester implements Requester {
     if (this.#held !== null || this.#isClosed || !this.#link.isUp || !this.#mayRequestDirectly) return;
     this.#held = [];
     this.#askWhoListens(NOTHING, DISCOVERY_TIMEOUT_MS, (outcome) =>
-      this.#onListener(outcome.kind === "reply" ? listenerIn(outcome.bytes) : null),
+      this.#onListener(outcome.kind === "reply" ? this.#readAnnouncement(outcome.bytes) : null),
     );
   }
 
@@ -388,11 +395,18 @@ class LinkRequester implements Requester {
    * be answered.
    */
   #onEvent({ subject, bytes }: LinkFrame): void {
-    if (listenerIn(bytes) === null) return;
+    if (this.#readAnnouncement(bytes) === null) return;
     this.#leaderAnnouncements += 1;
     if (this.#mayRequestDirectly) this.#listener = eventSender(subject);
     for (const [token, sent] of [...this.#sent]) this.#settleMessage(token, sent, { kind: "leaderChanged" });
     this.#notifyLeaderWaiters();
+  }
+
+  /** Returns the node that listens, or null if `bytes` are another event. */
+  #readAnnouncement(bytes: Uint8Array): string | null {
+    const node = listenerIn(bytes);
+    if (node !== null) this.#timing?.note(numberIn(bytes, "electionTimeoutMaxMs"));
+    return node;
   }
 
   #notifyLeaderWaiters(): void {

@@ -18,7 +18,7 @@ import { CREDIT_BYTES, type OnPush, receiveStream } from "./stream.ts";
 export type { Outcome };
 
 export interface SessionClientDeps extends AttemptDeps {
-  /** The time limit of each call. Waiting behind the client's own calls does not count while those are answered. The default is 5000. */
+  /** The time limit of each call. Waiting behind the client's own calls does not count while those are answered. */
   readonly timeoutMs?: number;
   /** The most commands in flight. The default is 1024. */
   readonly window?: number;
@@ -70,24 +70,27 @@ export const storeClientOf = (client: ProposalClient): CommandClient => ({
   query: (query, consistency, options) => client.queryStore(query, { consistency, signal: options?.signal }),
 });
 
+/** The default time limit on a cluster with the default timeouts. */
 export const CALL_TIMEOUT_MS = 5_000;
 
 export class SessionClient implements ProposalClient {
   readonly #deps: SessionClientDeps;
-  readonly #timeoutMs: number;
   readonly #fallback: Fallback;
   readonly #pipeline: Pipeline;
   readonly #reads: ReadQueue;
 
   constructor(deps: SessionClientDeps) {
     this.#deps = deps;
-    this.#timeoutMs = deps.timeoutMs ?? CALL_TIMEOUT_MS;
     this.#fallback = new Fallback(deps);
     this.#pipeline = new Pipeline(deps, this.#fallback, {
       commandsMax: deps.window ?? WINDOW_MAX,
-      timeoutMs: this.#timeoutMs,
+      timeoutMs: () => this.#timeoutMs,
     });
     this.#reads = new ReadQueue(deps);
+  }
+
+  get #timeoutMs(): number {
+    return this.#deps.timeoutMs ?? this.#deps.timing?.scaled(CALL_TIMEOUT_MS) ?? CALL_TIMEOUT_MS;
   }
 
   async execute(command: Uint8Array, options?: CallOptions): Promise<Outcome> {

@@ -51,7 +51,7 @@ import type { LinkFrame, LinkSubscription, NatsLink } from "../../raft/ports/nat
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { canonicalRequest } from "../../wire/canonical-request.ts";
 import { COMMAND_BYTES_MAX, RESPONSE_BYTES_MAX } from "../../wire/client-codec.ts";
-import { batchFrom, createClientCodec, type DecodedRequest } from "../../wire/listener-codec.ts";
+import { batchFrom, type ClientCodec, createClientCodec, type DecodedRequest } from "../../wire/listener-codec.ts";
 import { encodeListensEvent } from "../../wire/listener-events.ts";
 import { type ClientAccount, ClientAccounts } from "./flow/client-accounts.ts";
 import { CommandScheduler } from "./flow/command-scheduler.ts";
@@ -67,6 +67,8 @@ export interface NatsClientListenerOptions {
   readonly link: NatsLink;
   readonly clusterName: string;
   readonly nodeId: string;
+  /** Clients derive their default TTL and time limit from it. */
+  readonly electionTimeoutMaxMs?: number;
   /** By default nothing is logged. */
   readonly log?: TransportLog;
   /** The default is the real clock. */
@@ -125,7 +127,8 @@ class LinkClientListener implements NatsClientListener {
   readonly #link: NatsLink;
   readonly #clusterName: string;
   readonly #nodeId: string;
-  readonly #codec = createClientCodec();
+  readonly #electionTimeoutMaxMs: number | undefined;
+  readonly #codec: ClientCodec;
   readonly #seen = new SeenAttempts();
   readonly #logOnce: OnceLog;
   readonly #group: QueueGroup;
@@ -146,10 +149,19 @@ class LinkClientListener implements NatsClientListener {
     droppedDisconnected: 0,
   };
 
-  constructor({ link, clusterName, nodeId, log = noLog, clock = realClock }: NatsClientListenerOptions) {
+  constructor({
+    link,
+    clusterName,
+    nodeId,
+    electionTimeoutMaxMs,
+    log = noLog,
+    clock = realClock,
+  }: NatsClientListenerOptions) {
     this.#link = link;
     this.#clusterName = clusterName;
     this.#nodeId = nodeId;
+    this.#electionTimeoutMaxMs = electionTimeoutMaxMs;
+    this.#codec = createClientCodec({ electionTimeoutMaxMs });
     this.#logOnce = onceLog(log);
     this.#clock = clock;
     this.#accounts = new ClientAccounts(clock.nowMs());
@@ -187,7 +199,7 @@ class LinkClientListener implements NatsClientListener {
       this.#subscribe(reads(this.#clusterName, namespace), "read");
       this.#whoListens.push(this.#answerWhoListens(whoListens(this.#clusterName, namespace)));
     }
-    this.#link.publish(events(this.#clusterName, this.#nodeId), encodeListensEvent(this.#nodeId));
+    this.#link.publish(events(this.#clusterName, this.#nodeId), this.#announcement());
     this.#uplink.restart();
   }
 
@@ -239,6 +251,10 @@ class LinkClientListener implements NatsClientListener {
     );
   }
 
+  #announcement(commitMs?: number): Uint8Array {
+    return encodeListensEvent(this.#nodeId, { commitMs, electionTimeoutMaxMs: this.#electionTimeoutMaxMs });
+  }
+
   #answerWhoListens(subject: string): LinkSubscription {
     return this.#link.subscribe(
       subject,
@@ -246,7 +262,7 @@ class LinkClientListener implements NatsClientListener {
         if (this.#onRequest !== null && isAnswerable(this.#clusterName, frame))
           this.#link.publish(
             frame.reply,
-            encodeListensEvent(this.#nodeId, frame.bytes.length > 0 ? this.#commitLatencyMs?.() : undefined),
+            this.#announcement(frame.bytes.length > 0 ? this.#commitLatencyMs?.() : undefined),
           );
       },
       (reason) => this.#logRefusal("NATS does not let this node subscribe to the discovery subject", subject, reason),

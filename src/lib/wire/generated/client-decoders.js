@@ -255,6 +255,7 @@ export const graft = $root.graft = (() => {
                 Done.prototype.result = $util.newBuffer([]);
                 Done.prototype.follows = 0;
                 Done.prototype.more = false;
+                Done.prototype.electionTimeoutMaxMs = 0;
 
                 Done.decode = function (reader, length, _end, _depth, _target) {
                     if (!(reader instanceof $Reader))
@@ -317,6 +318,15 @@ export const graft = $root.graft = (() => {
                                     message.more = value;
                                 else
                                     delete message.more;
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.uint32())
+                                    message.electionTimeoutMaxMs = value;
+                                else
+                                    delete message.electionTimeoutMaxMs;
                                 continue;
                             }
                         }

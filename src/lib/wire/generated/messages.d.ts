@@ -3150,6 +3150,9 @@ export namespace graft {
                 /** Done more. */
                 more: boolean;
 
+                /** Done electionTimeoutMaxMs. */
+                electionTimeoutMaxMs: number;
+
                 /**
                  * Encodes the specified Done message. Does not implicitly {@link graft.raft.v1.Done.verify|verify} messages.
                  * @param message Done message or plain object to encode
@@ -3185,6 +3188,9 @@ export namespace graft {
 
                     /** Done more */
                     more?: (boolean|null);
+
+                    /** Done electionTimeoutMaxMs */
+                    electionTimeoutMaxMs?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

@@ -7932,6 +7932,7 @@ export const graft = $root.graft = (() => {
                  * @property {Uint8Array|null} [result] Done result
                  * @property {number|null} [follows] Done follows
                  * @property {boolean|null} [more] Done more
+                 * @property {number|null} [electionTimeoutMaxMs] Done electionTimeoutMaxMs
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -7996,6 +7997,14 @@ export const graft = $root.graft = (() => {
                 Done.prototype.more = false;
 
                 /**
+                 * Done electionTimeoutMaxMs.
+                 * @member {number} electionTimeoutMaxMs
+                 * @memberof graft.raft.v1.Done
+                 * @instance
+                 */
+                Done.prototype.electionTimeoutMaxMs = 0;
+
+                /**
                  * Encodes the specified Done message. Does not implicitly {@link graft.raft.v1.Done.verify|verify} messages.
                  * @function encode
                  * @memberof graft.raft.v1.Done
@@ -8019,6 +8028,8 @@ export const graft = $root.graft = (() => {
                         writer.uint32(/* id 3, wireType 0 =*/24).uint64(message.follows);
                     if (message.more != null && $Object.hasOwnProperty.call(message, "more") && message.more !== false)
                         writer.uint32(/* id 4, wireType 0 =*/32).bool(message.more);
+                    if (message.electionTimeoutMaxMs != null && $Object.hasOwnProperty.call(message, "electionTimeoutMaxMs") && message.electionTimeoutMaxMs !== 0)
+                        writer.uint32(/* id 5, wireType 0 =*/40).uint32(message.electionTimeoutMaxMs);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -8097,6 +8108,15 @@ export const graft = $root.graft = (() => {
                                     message.more = value;
                                 else
                                     delete message.more;
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.uint32())
+                                    message.electionTimeoutMaxMs = value;
+                                else
+                                    delete message.electionTimeoutMaxMs;
                                 continue;
                             }
                         }

@@ -1,7 +1,10 @@
 /** The client's view of its lease when its event loop is blocked, so that timers and answers are handled late. */
+
 import { expect, test } from "vitest";
 import type { StoreAccess } from "../../../../src/lib/client/calls/store-access.ts";
 import { ClientLease } from "../../../../src/lib/client/claims/lease.ts";
+import { LeaseTtl } from "../../../../src/lib/client/claims/lease-ttl.ts";
+import { ClusterTiming } from "../../../../src/lib/client/session/cluster-timing.ts";
 import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
 import { deferred } from "../simulated.ts";
 
@@ -17,7 +20,12 @@ async function renewing() {
     return promise.then(() => ({ claimCount: 0 }));
   };
   const store = { execute: async () => ({}), query } as unknown as StoreAccess;
-  const lease = new ClientLease({ id: "a", ttlMs: 1000 }, store, clock);
+  const lease = new ClientLease(
+    { id: "a" },
+    new LeaseTtl({ ttlMs: 1000 }, new ClusterTiming(), () => {}),
+    store,
+    clock,
+  );
   const seen: boolean[] = [];
   lease.onChange(() => seen.push(lease.isValid));
   await microtasks();

@@ -231,7 +231,7 @@ test(
       );
       listener.publish(present(renewals[0])[0], present(renewals[0])[1], inbox);
       await sim.sleep(700);
-      const isRefused = answer.endsWith("12020802");
+      const isRefused = answer.includes("12020802");
       outcomes.add(isRefused);
       expect([lateMs, (await sim.client().kv.get(`k${lateMs}`)) === null]).toEqual([lateMs, isRefused]);
     }

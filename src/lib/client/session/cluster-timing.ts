@@ -1,0 +1,27 @@
+/**
+ * What a client knows of its cluster's election timeouts. A failover takes longer with longer timeouts, so the client's default time
+ * limits grow in proportion. The leader states its timeout in announcements and answers, so knowing it costs no request.
+ */
+import { DEFAULT_TIMING, WAIT_MS_MAX } from "../../raft/core/types.ts";
+
+/** Returns what a time that outlasts a failover with the default timeouts must become with others. It never shrinks. */
+export const scaledToTimeout = (ms: number, electionTimeoutMaxMs: number): number =>
+  Math.max(ms, Math.ceil((ms * electionTimeoutMaxMs) / DEFAULT_TIMING.electionTimeoutMaxMs));
+
+export class ClusterTiming {
+  #electionTimeoutMaxMs = 0;
+
+  /** 0 until a leader has stated it. Nodes of version 0.4 or older never do. */
+  get electionTimeoutMaxMs(): number {
+    return this.#electionTimeoutMaxMs;
+  }
+
+  /** Ignores a value that no node can have. */
+  note(ms: number | undefined): void {
+    if (ms !== undefined && ms > 0 && ms <= WAIT_MS_MAX) this.#electionTimeoutMaxMs = ms;
+  }
+
+  scaled(ms: number): number {
+    return scaledToTimeout(ms, this.#electionTimeoutMaxMs);
+  }
+}

@@ -1,0 +1,115 @@
+import { expect, test, vi } from "vitest";
+import type { StoreAccess } from "../../../../src/lib/client/calls/store-access.ts";
+import { ClientLease } from "../../../../src/lib/client/claims/lease.ts";
+import { LeaseTtl } from "../../../../src/lib/client/claims/lease-ttl.ts";
+import { remainingMsOf } from "../../../../src/lib/client/claims/work.ts";
+import { ClusterTiming } from "../../../../src/lib/client/session/cluster-timing.ts";
+import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
+import { type Client, present, type Simulation, simulated } from "../simulated.ts";
+
+const SLOW = "cluster of 3, election timeout 6s..8s";
+const DEFAULTS = { ttlMs: undefined };
+
+const ttlSecondsOf = (client: Client) =>
+  client.locks.request("probe", (grant) => Math.ceil(remainingMsOf(grant) / 1000));
+
+const spyingLogger = () => ({ debug: vi.fn(), info: vi.fn(), warn: vi.fn(), error: vi.fn() });
+
+test.for([
+  ["150ms..300ms, heartbeat 30ms, lease 90ms", 5],
+  ["500ms..1s", 5],
+  ["2s..4s", 20],
+] as const)("with the election timeout %s, the first lease of a default client lasts %i s", ([timeout, seconds]) =>
+  simulated(async (simulation) => {
+    expect(await ttlSecondsOf(simulation.client(DEFAULTS))).toBe(seconds);
+  }, `cluster of 3, election timeout ${timeout}`)(),
+);
+
+test(
+  "default claims and calls outlast a failover of more than 5 s, and given limits stay as they are",
+  simulated(async (simulation) => {
+    const [holder, idle] = [simulation.client(DEFAULTS), simulation.client(DEFAULTS)];
+    const strict = simulation.client({ ttlMs: 5000, callTimeoutMs: 5000 });
+    const claims = [await holder.locks.acquire("a"), await strict.locks.acquire("b")];
+    (await simulation.leader()).host?.pause();
+    const calls = await Promise.allSettled([holder.kv.put("k", "v"), idle.kv.get("k"), strict.kv.get("k")]);
+    expect(calls.map(({ status }) => status)).toEqual(["fulfilled", "fulfilled", "rejected"]);
+    expect(claims.map(({ lost }) => lost.aborted)).toEqual([false, true]);
+  }, SLOW),
+);
+
+test(
+  "a client that has missed the announcement learns the timeout from the answer to its registration",
+  simulated(async (simulation) => {
+    const heal = simulation.isolate("c1");
+    const client = simulation.client(DEFAULTS);
+    await simulation.sleep(1000);
+    heal();
+    expect(await ttlSecondsOf(client)).toBe(40);
+  }, SLOW),
+);
+
+test.for([
+  [5000, [{ ttlMs: 5000, advisedTtlMs: 40_000, electionTimeoutMaxMs: 8000 }]],
+  [16_000, []],
+  [undefined, []],
+] as const)("a TTL of %s ms gets one warning if it is below two election timeouts", ([ttlMs, warnings]) =>
+  simulated(async (simulation) => {
+    const logger = spyingLogger();
+    await simulation.client({ ttlMs, logger }).locks.acquire("a");
+    await simulation.sleep(30_000);
+    expect(logger.warn.mock.calls.map(([values]) => values)).toMatchObject(warnings);
+  }, SLOW)(),
+);
+
+test(
+  "the default TTL grows only as far as the limit leaseTtlMs allows",
+  simulated(async (simulation) => {
+    await simulation.client().limits.set({ leaseTtlMs: 10_000 });
+    expect(await ttlSecondsOf(simulation.client(DEFAULTS))).toBe(10);
+    const writer = simulation.client(DEFAULTS);
+    await writer.kv.put("k", "v", { ephemeral: true });
+    expect(await ttlSecondsOf(writer)).toBe(10);
+  }, SLOW),
+);
+
+async function restartWithLongerTimeouts(simulation: Simulation) {
+  // All nodes are started with this one object.
+  Object.assign(present((await simulation.leader()).state).timing, { electionTimeoutMaxMs: 3000 });
+  simulation.stopAll()();
+  await simulation.leader();
+  await simulation.sleep(3000);
+}
+
+test(
+  "after the timeouts were raised, an unused lease is replaced, and one with a claim or a key stays and gets a warning",
+  simulated(async (simulation) => {
+    const logger = spyingLogger();
+    const connect = () => simulation.client({ ...DEFAULTS, logger });
+    const [idle, holder, writer] = [connect(), connect(), connect()];
+    await ttlSecondsOf(idle);
+    const { lost } = await holder.locks.acquire("a");
+    await writer.kv.put("k", "v", { ephemeral: true });
+    await restartWithLongerTimeouts(simulation);
+    expect(await ttlSecondsOf(idle)).toBe(15);
+    for (const client of [holder, writer]) expect(await ttlSecondsOf(client)).toBeLessThanOrEqual(5);
+    expect(lost.aborted).toBe(false);
+    expect(logger.warn.mock.calls.filter(([values]) => "ttlMs" in values)).toHaveLength(2);
+  }),
+);
+
+test("a lease counts on the TTL of its first request, although the timeout has grown before the second", async () => {
+  const timing = new ClusterTiming();
+  const requested: unknown[] = [];
+  const execute = async (...[, , , hooks]: Parameters<StoreAccess["execute"]>) => {
+    for (const timeoutMs of [2000, 4000]) {
+      timing.note(timeoutMs);
+      requested.push(hooks?.update()?.grantLease?.ttlMs);
+    }
+  };
+  const store = { execute } as unknown as StoreAccess;
+  const lease = new ClientLease({ id: "a" }, new LeaseTtl({}, timing, () => {}), store, new VirtualClock());
+  await lease.nextRenewal(new AbortController().signal);
+  expect(requested).toEqual([10_000, 10_000]);
+  expect(lease.remainingMs).toBeLessThan(10_000);
+});
