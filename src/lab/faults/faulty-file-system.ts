@@ -66,8 +66,10 @@ export class FaultyFileSystem implements FileSystem {
     // `blockBytes` is left out, because the faults go by the length of a batch, which padding would hide.
     return {
       read: (buffer, position) => file.read(buffer, position),
-      write: (bytes, position) =>
-        this.#bad === null && !this.#tears ? file.write(bytes, position) : this.#write(file, openFile, bytes, position),
+      write: (bytes, position, willSync) =>
+        this.#bad === null && !this.#tears
+          ? file.write(bytes, position, willSync)
+          : this.#write(file, openFile, bytes, position),
       sync: () => (this.#bad === null ? file.sync() : this.#sync(() => file.sync())),
       size: () => file.size(),
       close: () => {

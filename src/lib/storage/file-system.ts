@@ -4,34 +4,23 @@
  * Invariant: an error of the kernel is passed on as it is, and nothing here retries. A platform that cannot sync a folder at all is
  * not an error; a sync that failed is.
  *
- * A write goes to the page cache from the calling thread, which takes less time than copying it for an I/O thread. A large one is
- * spread over several turns of the event loop. A sync waits for the disk, and always runs on an I/O thread.
+ * Even a write to the page cache can wait for the disk, when the kernel throttles it. So writes run on other threads too, and an
+ * append to the log takes its sync along, which saves a second exchange with that thread.
  *
  * A locked folder is watched (see `folder-watch.ts`). Once it is lost, nothing is created, renamed or removed under its path, which
  * may by then lead to a bare mount point or to another copy of the data.
  */
-import { writeSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { setImmediate as nextTurn } from "node:timers/promises";
 import { codeOf } from "../errors.ts";
 import { PRIVATE_FILE, PRIVATE_FOLDER } from "../platform/permissions.ts";
 import type { File, FileLock, FileSystem, OpenMode } from "../raft/ports/file-system.ts";
 import { lockFolder } from "./folder-lock.ts";
 import { type ExpectedFile, FolderWatch } from "./folder-watch.ts";
 import { io } from "./io.ts";
-import type { Io } from "./io-calls.ts";
-
-/** A write of this size reaches the page cache in about 50 us. A larger one could delay a heartbeat. */
-const WRITTEN_AT_ONCE_BYTES_MAX = 256 * 1024;
+import { COPIED_BYTES_MAX, type Io, type Written } from "./io-calls.ts";
 
 /** The block size of common file systems. */
 const BLOCK_BYTES = 4096;
-
-/** Bytes are copied on their way from an I/O thread. This limits the time and the memory that one copy takes. */
-const COPIED_BYTES_MAX = 1024 * 1024;
-
-/** Awaited before a write, so that the connection's microtask first flushes the messages published in this turn. */
-const SETTLED = Promise.resolve();
 
 /** These codes mean that the platform cannot sync folders at all, not that a sync failed. Windows returns EPERM. */
 const CANNOT_SYNC_FOLDERS = new Set(["EISDIR", "EPERM", "EINVAL", "ENOTSUP", "EOPNOTSUPP"]);
@@ -44,6 +33,10 @@ class DiskFile implements File {
   readonly #expected: ExpectedFile;
   readonly #watch: FolderWatch | undefined;
   #descriptor: number | null;
+  /** The latest write call. The descriptor is not closed under it, because its number could pass to another file. */
+  #writing: Promise<Written> | null = null;
+  /** The outcome of a sync that came with a write, until `sync` reports it. */
+  #synced: Written["synced"] = false;
 
   constructor(io: Io, descriptor: number, expected: ExpectedFile, watch: FolderWatch | undefined) {
     this.#io = io;
@@ -63,15 +56,16 @@ class DiskFile implements File {
     return count;
   }
 
-  async write(bytes: Uint8Array, position: number): Promise<void> {
-    await SETTLED;
+  async write(bytes: Uint8Array, position: number, willSync = false): Promise<void> {
     let written = 0;
     while (written < bytes.length) {
-      if (written > 0) await nextTurn();
       // A part that is not the last one ends with a block.
-      const length = Math.min(bytes.length - written, WRITTEN_AT_ONCE_BYTES_MAX - ((position + written) % BLOCK_BYTES));
-      const count = writeSync(this.#open(), bytes, written, length, position + written);
+      const end = Math.min(bytes.length, written + COPIED_BYTES_MAX - ((position + written) % BLOCK_BYTES));
+      const part = bytes.subarray(written, end);
+      this.#writing = this.#io("write", this.#open(), part, position + written, willSync && end === bytes.length);
+      const { count, synced } = await this.#writing;
       if (count === 0) throw new Error("the file system wrote nothing and gave no reason");
+      this.#synced = synced;
       written += count;
     }
     if (written > 0) this.#expected.sizeMin = Math.max(this.#expected.sizeMin, position + written);
@@ -79,7 +73,10 @@ class DiskFile implements File {
   }
 
   async sync(): Promise<void> {
-    await this.#io("fdatasync", this.#open());
+    const synced = this.#synced;
+    this.#synced = false;
+    if (synced === false) await this.#io("fdatasync", this.#open());
+    else if (synced !== true) throw synced;
   }
 
   async size(): Promise<number> {
@@ -89,6 +86,7 @@ class DiskFile implements File {
   async close(): Promise<void> {
     const descriptor = this.#open();
     this.#descriptor = null;
+    await Promise.allSettled([this.#writing]);
     await this.#io("close", descriptor);
   }
 

@@ -13,12 +13,23 @@ export interface FileStatus {
   readonly isFolder: boolean;
 }
 
+/** Bytes are copied on their way to and from an I/O thread. This limits the time and the memory that one copy takes. */
+export const COPIED_BYTES_MAX = 1024 * 1024;
+
+export interface Written {
+  readonly count: number;
+  /** Whether the file was synced after the write, or the error of that sync. */
+  readonly synced: boolean | Error;
+}
+
 /** Each call is the function of `node:fs` with that name, unless its comment says otherwise. */
 export interface IoCalls {
   open(path: string, flags: string, mode?: number): number;
   close(descriptor: number): void;
   /** Fills the start of `buffer`, and returns the number of bytes. */
   read(descriptor: number, buffer: Uint8Array, position: number): number;
+  /** Writes at most `COPIED_BYTES_MAX`. With `maySync`, a complete write may be followed by `fdatasync`. */
+  write(descriptor: number, bytes: Uint8Array, position: number, maySync: boolean): Written;
   fdatasync(descriptor: number): void;
   fsync(descriptor: number): void;
   fstat(descriptor: number): FileStatus;
@@ -40,20 +51,52 @@ export type Io = <Name extends keyof IoCalls>(
 
 /**
  * An I/O thread sends "ready" once, and then one reply for each `[name, ...args]` that it receives; null stands for a call without a
- * result. A bare descriptor asks for `fdatasync`: every write of the log needs one, and a number is cheaper to send than an array.
- * A read is sent with the length of its buffer, and the reply holds the bytes.
+ * result. A read is sent with the length of its buffer, and the reply holds the bytes.
+ *
+ * The bytes of a write are in the thread's shared buffer. Its reply is null if all was done, which is the cheapest message. A thread
+ * that is given a path writes through a descriptor of its own, and answers "unreachable" if the path does not open the same file.
  */
 export type IoReply = "ready" | null | { readonly value: unknown } | { readonly error: { readonly message: string } };
 
+export type WriteReply = undefined | "unreachable" | { readonly count: number; readonly syncError?: object };
+
 export const IO_PROGRAM = `
 const fs = require("node:fs");
-const { parentPort } = require("node:worker_threads");
+const { parentPort, workerData: shared } = require("node:worker_threads");
 
 const status = (stat) => (target) => {
   const found = stat(target, { bigint: true });
   return { dev: found.dev, ino: found.ino, size: found.size, isFolder: found.isDirectory() };
 };
+const plain = (error) => ({ ...error, message: error.message });
+
+function reopen(descriptor, path) {
+  let own = null;
+  try {
+    own = fs.openSync(path, "r+");
+    const [found, wanted] = [calls.fstat(own), calls.fstat(descriptor)];
+    if (found.dev === wanted.dev && found.ino === wanted.ino) return own;
+  } catch {}
+  if (own !== null) fs.closeSync(own);
+  return null;
+}
+
 const calls = {
+  write(descriptor, length, position, maySync, path) {
+    const own = path === null ? descriptor : reopen(descriptor, path);
+    if (own === null) return "unreachable";
+    try {
+      const count = fs.writeSync(own, shared, 0, length, position);
+      if (count < length) return { count };
+    } finally {
+      if (path !== null) fs.closeSync(own);
+    }
+    try {
+      if (maySync) fs.fdatasyncSync(descriptor);
+    } catch (error) {
+      return { count: length, syncError: plain(error) };
+    }
+  },
   read(descriptor, length, position) {
     const bytes = new Uint8Array(length);
     return bytes.subarray(0, fs.readSync(descriptor, bytes, 0, length, position));
@@ -71,13 +114,12 @@ const calls = {
     }),
 };
 
-parentPort.on("message", (message) => {
-  const [name, ...args] = typeof message === "number" ? ["fdatasync", message] : message;
+parentPort.on("message", ([name, ...args]) => {
   try {
     const value = (calls[name] ?? fs[name + "Sync"])(...args);
     parentPort.postMessage(value === undefined ? null : { value }, name === "read" ? [value.buffer] : undefined);
   } catch (error) {
-    parentPort.postMessage({ error: { ...error, message: error.message } });
+    parentPort.postMessage({ error: plain(error) });
   }
 });
 parentPort.postMessage("ready");

@@ -26,6 +26,14 @@ const calls: AsyncIoCalls = {
   open: promisify(fs.open),
   close: promisify(fs.close),
   read: async (descriptor, buffer, position) => (await read(descriptor, buffer, 0, buffer.length, position)).bytesRead,
+  write: (descriptor, bytes, position, maySync) =>
+    new Promise((resolve, reject) => {
+      fs.write(descriptor, bytes, 0, bytes.length, position, (error, count) => {
+        if (error !== null) reject(error);
+        else if (!maySync || count < bytes.length) resolve({ count, synced: false });
+        else fs.fdatasync(descriptor, (syncError) => resolve({ count, synced: syncError ?? true }));
+      });
+    }),
   fdatasync: promisify(fs.fdatasync),
   fsync: promisify(fs.fsync),
   fstat: async (descriptor) => statusOf(await fstat(descriptor, BIGINT)),

@@ -9,11 +9,11 @@
  *
  * Invariant: the first thread opens, reads and closes every descriptor. When the node's worker is terminated, Node.js stops
  * these threads in no fixed order and closes what the first one has open. Another thread could then still use a descriptor whose
- * number has been reused, which is harmless only for a sync.
+ * number has been reused, which is harmless only for a sync. So for a write, another thread opens the file again by its path.
  */
 import { Worker } from "node:worker_threads";
 import { freeIfLarge } from "../platform/large-buffers.ts";
-import { IO_PROGRAM, type Io, type IoCalls, type IoReply } from "./io-calls.ts";
+import { COPIED_BYTES_MAX, IO_PROGRAM, type Io, type IoCalls, type IoReply, type WriteReply } from "./io-calls.ts";
 
 /** The log, a spare segment, a snapshot and the check of the folder can each have one call in progress. */
 const THREADS_MAX = 4;
@@ -27,19 +27,23 @@ const FIRST_THREAD_ONLY: ReadonlySet<keyof IoCalls> = new Set(["open", "close", 
 interface Call {
   readonly name: keyof IoCalls;
   readonly args: readonly unknown[];
+  readonly needsFirstThread: boolean;
   resolve(value: unknown): void;
   reject(error: unknown): void;
 }
 
 interface Thread {
   readonly worker: Worker;
+  /** Holds the bytes of a write. */
+  readonly shared: Uint8Array;
   state: "starting" | "idle" | Call;
 }
 
 export class IoThreads {
   #threads: Thread[] = [];
   #queue: Call[] = [];
-  #openFiles = 0;
+  /** The path of each open descriptor. */
+  readonly #paths = new Map<unknown, unknown>();
   #growTimer: NodeJS.Timeout | undefined;
   #stopTimer: NodeJS.Timeout | undefined;
   /** Set when the first thread died with files open. Their descriptors are invalid, so no further call is made. */
@@ -50,10 +54,25 @@ export class IoThreads {
     new Promise((resolve, reject) => {
       if (this.#failure !== null) throw this.#failure;
       if (this.#threads.length === 0) this.#startThread();
-      const call: Call = { name, args, resolve, reject };
-      this.#queue.push(name === "read" ? readByCopy(call) : call);
+      const call: Call = { name, args, needsFirstThread: FIRST_THREAD_ONLY.has(name), resolve, reject };
+      this.#queue.push(name === "read" ? readByCopy(call) : name === "write" ? this.#writeCall(call) : call);
       this.#dispatch();
     });
+
+  #writeCall(call: Call): Call {
+    const [, bytes, , maySync] = call.args as Parameters<IoCalls["write"]>;
+    const resolve = (reply: WriteReply): void => {
+      if (reply === undefined) call.resolve({ count: bytes.length, synced: maySync });
+      else if (this.#failure !== null) call.reject(this.#failure);
+      else if (reply === "unreachable") this.#queue.push({ ...call, resolve, needsFirstThread: true });
+      else
+        call.resolve({
+          count: reply.count,
+          synced: reply.syncError === undefined ? false : errorFrom(reply.syncError),
+        });
+    };
+    return { ...call, resolve };
+  }
 
   #dispatch(): void {
     this.#queue = this.#queue.filter((call) => !this.#send(call));
@@ -64,15 +83,32 @@ export class IoThreads {
     }
   }
 
-  /** Returns false if no suitable thread is free. The first thread is the last choice, since some calls can use no other. */
+  /** Returns false if no suitable thread is free. */
   #send(call: Call): boolean {
-    const thread = canRunAnywhere(call) ? this.#threads.findLast(({ state }) => state === "idle") : this.#threads[0];
+    const thread = this.#threadFor(call);
     if (thread?.state !== "idle") return false;
     thread.state = call;
     thread.worker.ref();
-    if (call.name === "fdatasync") thread.worker.postMessage(call.args[0]);
-    else thread.worker.postMessage([call.name, ...call.args]);
+    thread.worker.postMessage([call.name, ...(call.name === "write" ? this.#writeArgs(call, thread) : call.args)]);
     return true;
+  }
+
+  /** A write is cheapest on the first thread. Other calls leave that thread free if they can. */
+  #threadFor({ name, needsFirstThread }: Call): Thread | undefined {
+    if (needsFirstThread) return this.#threads[0];
+    return name === "write" ? this.#threads.find(isIdle) : this.#threads.findLast(isIdle);
+  }
+
+  #writeArgs(call: Call, thread: Thread): unknown[] {
+    const [descriptor, bytes, position, maySync] = call.args as Parameters<IoCalls["write"]>;
+    thread.shared.set(bytes);
+    return [
+      descriptor,
+      bytes.length,
+      position,
+      maySync,
+      thread === this.#threads[0] ? null : this.#paths.get(descriptor),
+    ];
   }
 
   #growLater(): void {
@@ -90,7 +126,12 @@ export class IoThreads {
   #startThread(): void {
     // With no arguments and no environment, the thread does not load what the application preloads.
     const options = { eval: true, name: "graft-io", execArgv: [], env: {}, stdout: true, stderr: true };
-    const thread: Thread = { worker: new Worker(IO_PROGRAM, options), state: "starting" };
+    const shared = new Uint8Array(new SharedArrayBuffer(COPIED_BYTES_MAX));
+    const thread: Thread = {
+      worker: new Worker(IO_PROGRAM, { ...options, workerData: shared }),
+      shared,
+      state: "starting",
+    };
     thread.worker.on("message", (reply: IoReply) => this.#onReply(thread, reply));
     thread.worker.on("error", (error) => this.#onError(thread, error));
     this.#threads.push(thread);
@@ -102,14 +143,19 @@ export class IoThreads {
     thread.worker.unref();
     if (typeof call === "object" && reply !== "ready") {
       const failed = reply !== null && "error" in reply;
-      if (call.name === "open" && !failed) this.#openFiles += 1;
+      if (call.name === "open" && !failed) this.#paths.set(reply?.value, call.args[0]);
+      if (call.name === "rename" && !failed) this.#renamed(call.args);
       // The descriptor is released even if `close` reports an error.
-      if (call.name === "close") this.#openFiles -= 1;
-      if (failed) call.reject(Object.assign(new Error(), reply.error));
+      if (call.name === "close") this.#paths.delete(call.args[0]);
+      if (failed) call.reject(errorFrom(reply.error));
       else call.resolve(reply?.value);
     }
     this.#dispatch();
-    if (this.#openFiles === 0) this.#stopLater();
+    if (this.#paths.size === 0) this.#stopLater();
+  }
+
+  #renamed([from, to]: readonly unknown[]): void {
+    for (const [descriptor, path] of this.#paths) if (path === from) this.#paths.set(descriptor, to);
   }
 
   /** A thread could not start (the process may have no descriptors left), or ran out of memory. */
@@ -119,7 +165,7 @@ export class IoThreads {
       this.#threads = this.#threads.filter((other) => other !== thread);
       return;
     }
-    if (this.#openFiles > 0) this.#failure = error;
+    if (this.#paths.size > 0) this.#failure = error;
     for (const call of this.#queue.splice(0)) call.reject(error);
     this.#threads.shift();
     this.#dispatch();
@@ -128,13 +174,15 @@ export class IoThreads {
   #stopLater(): void {
     clearTimeout(this.#stopTimer);
     this.#stopTimer = setTimeout(() => {
-      if (this.#openFiles > 0 || this.#threads.some(({ state }) => state !== "idle")) return;
+      if (this.#paths.size > 0 || this.#threads.some(({ state }) => state !== "idle")) return;
       for (const { worker } of this.#threads.splice(0)) void worker.terminate();
     }, LINGER_MS).unref();
   }
 }
 
-const canRunAnywhere = ({ name }: Call): boolean => !FIRST_THREAD_ONLY.has(name);
+const canRunAnywhere = ({ needsFirstThread }: Call): boolean => !needsFirstThread;
+const isIdle = ({ state }: Thread): boolean => state === "idle";
+const errorFrom = (fields: object): Error => Object.assign(new Error(), fields);
 
 /** Another thread cannot fill the caller's buffer, so it reads into one of its own. */
 function readByCopy(call: Call): Call {

@@ -34,8 +34,8 @@ class ReopeningFile implements File {
     return this.#use((file) => file.read(buffer, position));
   }
 
-  write(bytes: Uint8Array, position: number): Promise<void> {
-    return this.#use((file) => file.write(bytes, position));
+  write(bytes: Uint8Array, position: number, willSync?: boolean): Promise<void> {
+    return this.#use((file) => file.write(bytes, position, willSync));
   }
 
   sync(): Promise<void> {

@@ -46,7 +46,8 @@ const TRAILER_BYTES = 22;
 /** The size of the trailer from the crc on. */
 const SEAL_BYTES = 10;
 const READ_BYTES = 1024 * 1024;
-const SLICE_BYTES_MAX = 256 * 1024;
+/** Chunks are gathered into writes of this size, because each write waits for another thread. */
+const WRITE_BYTES = 1024 * 1024;
 /** The file is synced after this many bytes. */
 const UNSYNCED_BYTES_MAX = 4 * 1024 * 1024;
 
@@ -184,8 +185,8 @@ class Sink implements SnapshotSink {
   readonly #last: LogPosition;
   readonly #configuration: Configuration;
   readonly #end: SinkEnd;
-  /** All slices are copied here. A new buffer for each would leave tens of megabytes to the garbage collector. */
-  #copy = new Uint8Array();
+  /** The bytes before `offset` that are not written yet. One buffer serves all writes. */
+  readonly #gathered = new ByteWriter();
   #crc = 0;
   #unsyncedBytes = 0;
   /** The latest operation on the file. */
@@ -210,19 +211,23 @@ class Sink implements SnapshotSink {
    */
   async #write(chunk: Uint8Array): Promise<void> {
     for (let at = 0; at < chunk.length; ) {
-      const length = Math.min(chunk.length - at, SLICE_BYTES_MAX, UNSYNCED_BYTES_MAX - this.#unsyncedBytes);
-      if (this.#copy.length < length) this.#copy = new Uint8Array(length);
-      const slice = this.#copy.subarray(0, length);
-      slice.set(chunk.subarray(at, at + length));
-      await needingSpace(this.#file.write(slice, this.offset));
+      const slice = chunk.subarray(at, at + WRITE_BYTES - this.#gathered.length);
+      this.#gathered.raw(slice);
       this.#crc = crc32(slice, this.#crc);
       this.offset += slice.length;
-      this.#unsyncedBytes += slice.length;
       at += slice.length;
-      if (this.#unsyncedBytes < UNSYNCED_BYTES_MAX) continue;
-      await this.#file.sync();
-      this.#unsyncedBytes = 0;
+      if (this.#gathered.length === WRITE_BYTES) await this.#flush();
     }
+  }
+
+  async #flush(): Promise<void> {
+    const bytes = this.#gathered.bytes();
+    await needingSpace(this.#file.write(bytes, this.offset - bytes.length));
+    this.#gathered.reset(Number.POSITIVE_INFINITY);
+    this.#unsyncedBytes += bytes.length;
+    if (this.#unsyncedBytes < UNSYNCED_BYTES_MAX) return;
+    await this.#file.sync();
+    this.#unsyncedBytes = 0;
   }
 
   commit(): Promise<SnapshotMeta> {
@@ -231,6 +236,7 @@ class Sink implements SnapshotSink {
 
   async #commit(): Promise<SnapshotMeta> {
     const meta = { last: this.#last, configuration: this.#configuration, bytes: this.offset };
+    await this.#flush();
     const end = encodeEnd(meta, this.#crc);
     await needingSpace(this.#file.write(end, this.offset));
     await this.#file.sync();

@@ -269,10 +269,11 @@ export class Wal implements Storage {
 
   /**
    * A write refused for lack of space is not a disk failure, because recovery ignores the bytes after the last batch.
+   * The caller must sync the file next.
    */
   async #put(file: LogSegment["file"], bytes: Buffer, position: number): Promise<void> {
     try {
-      await needingSpace(file.write(bytes, position));
+      await needingSpace(file.write(bytes, position, true));
     } catch (error) {
       if (isGraftError(error)) this.#spares.ranOut();
       throw error;

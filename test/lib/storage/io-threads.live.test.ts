@@ -1,12 +1,13 @@
 /** The threads that make the storage's file system calls. */
 import { once } from "node:events";
-import { mkdirSync, readdirSync, readlinkSync, realpathSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, readlinkSync, realpathSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { Worker } from "node:worker_threads";
 import { build } from "esbuild";
 import { expect, test } from "vitest";
 import { DiskFileSystem } from "../../../src/lib/storage/file-system.ts";
+import { poolIo } from "../../../src/lib/storage/io-pool.ts";
 import { IoThreads } from "../../../src/lib/storage/io-threads.ts";
 import { blockOnFifo, hasFifos } from "./fifo.ts";
 import { scratchFolder } from "./scratch.ts";
@@ -18,6 +19,35 @@ test.runIf(hasFifos)("a call that hangs blocks neither the caller nor the sync o
   await call("fdatasync", descriptor);
   await release();
   await call("close", descriptor);
+});
+
+test.runIf(hasFifos)(
+  "a write passes a call that hangs, and never reaches another file that has taken its path",
+  async () => {
+    const { call } = new IoThreads();
+    const folder = scratchFolder();
+    const [first, second, third] = ["first", "second", "third"].map((name) => join(folder, name));
+    const descriptor = await call("open", first, "wx+");
+    await call("rename", first, second);
+    const release = blockOnFifo(async (path) => call("close", await call("open", path, "r")));
+    expect(await call("write", descriptor, Buffer.from("a"), 0, true)).toEqual({ count: 1, synced: true });
+    renameSync(second, third);
+    writeFileSync(second, "other");
+    await Promise.all([call("write", descriptor, Buffer.from("b"), 1, false), release()]);
+    await call("close", descriptor);
+    expect([second, third].map((path) => readFileSync(path, "utf8"))).toEqual(["other", "ab"]);
+  },
+);
+
+// Linux accepts writes to /dev/null, and refuses to sync it.
+test.runIf(process.platform === "linux").each([
+  ["an I/O thread", new IoThreads().call],
+  ["the thread pool", poolIo],
+])("a sync that fails along with its write on %s is reported by sync", async (_, io) => {
+  const file = await new DiskFileSystem(io).open("/dev/null", "existing");
+  await file.write(Buffer.from("a"), 0, true);
+  await expect(file.sync()).rejects.toMatchObject({ code: "EINVAL" });
+  await file.close();
 });
 
 test("an error keeps its code and its message", async () => {

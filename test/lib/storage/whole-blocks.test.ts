@@ -1,35 +1,29 @@
 /** The kernel reads a block from the disk before it overwrites a part of it, and the thread that writes waits for that. */
-import fs from "node:fs";
-import { syncBuiltinESMExports } from "node:module";
-import { expect, onTestFinished, test, vi } from "vitest";
-import { realFileSystem } from "../../../src/lib/storage/file-system.ts";
+import { expect, test, vi } from "vitest";
+import { DiskFileSystem, realFileSystem } from "../../../src/lib/storage/file-system.ts";
+import { io } from "../../../src/lib/storage/io.ts";
 import { scratchFolder } from "./scratch.ts";
 import { append, commands, formation, NOTHING, open, write } from "./support.ts";
 
-function spyOnWrites() {
-  const spy = vi.spyOn(fs, "writeSync");
-  syncBuiltinESMExports();
-  onTestFinished(() => {
-    spy.mockRestore();
-    syncBuiltinESMExports();
-  });
-  return spy.mock;
-}
-
 test("every write of an append ends with a block, also for a large batch or a new segment, and the log opens again", async () => {
-  const options = { folder: scratchFolder(), segmentBytes: 1 << 20, segmentBytesMax: 1 << 20 };
-  const storage = await open(realFileSystem, options);
-  const writes = spyOnWrites();
-  const entries = [40, 5000, 600_000, 600_000, 40].flatMap((bytes, at) => commands(1, at + 1, at + 1, bytes));
+  const options = { folder: scratchFolder(), segmentBytes: 2 << 20, segmentBytesMax: 2 << 20 };
+  const spy = vi.fn(io);
+  const storage = await open(new DiskFileSystem(spy), options);
+  spy.mockClear();
+  const entries = [40, 5000, 600_000, 600_000, 1_500_000, 40].flatMap((bytes, at) =>
+    commands(1, at + 1, at + 1, bytes),
+  );
   await append(storage, { ...NOTHING, formation });
   for (const entry of entries) await append(storage, write(entry));
   await storage.close();
 
-  const ends = writes.calls.map(([, , , length, position]) => position + length);
+  const ends = spy.mock.calls.flatMap(([name, , bytes, position]) => (name === "write" ? position + bytes.length : []));
   expect(ends.length).toBeGreaterThan(10);
   expect(ends.filter((end) => end % 4096 !== 0)).toEqual([]);
   const again = await open(realFileSystem, options);
   await again.close();
   expect(again.recovered.tornBytes).toBe(0);
-  expect(again.recovered.entries.map(({ command }) => command.length)).toEqual([40, 5000, 600_000, 600_000, 40]);
+  expect(again.recovered.entries.map(({ command }) => command.length)).toEqual([
+    40, 5000, 600_000, 600_000, 1_500_000, 40,
+  ]);
 });

@@ -9,8 +9,11 @@ export interface File {
   readonly blockBytes?: number;
   /** Returns the number of bytes read, which is less than the buffer's length only at the end of the file. */
   read(buffer: Uint8Array, position: number): Promise<number>;
-  /** Writes all of `bytes` or rejects. */
-  write(bytes: Uint8Array, position: number): Promise<void>;
+  /**
+   * Writes all of `bytes` or rejects. With `willSync` the caller promises to call `sync` next, so the file may sync along with the
+   * write. Only `sync` reports the outcome of that.
+   */
+  write(bytes: Uint8Array, position: number, willSync?: boolean): Promise<void>;
   /** Like fdatasync: makes the data durable, and the file's length if it changed. */
   sync(): Promise<void>;
   size(): Promise<number>;

@@ -1,6 +1,6 @@
 /**
- * Yields to the event loop at regular intervals while a stream of chunks is read. A write that the page cache accepts
- * does not wait, so a large snapshot could otherwise occupy a single turn of the event loop for longer than an election
+ * Yields to the event loop at regular intervals while a stream of chunks is read. Most chunks are only gathered or
+ * hashed, so a large snapshot could otherwise occupy a single turn of the event loop for longer than an election
  * timeout.
  */
 import type { Clock } from "../../ports/clock.ts";
