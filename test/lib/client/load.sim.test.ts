@@ -163,3 +163,22 @@ test(
     expect(seen.state.size).toBe(8);
   }, "cluster of 1"),
 );
+
+test(
+  "a quiet watch gets its turn beside busy watches of the same client that have fallen far behind",
+  simulated(async (sim) => {
+    const [writer, client] = [sim.client(), sim.client({ line: newLine(1_000_000) })];
+    const [first, second, quiet] = ["busy/0", "busy/1", "quiet/"].map((prefix) => follow(client, prefix));
+    await sim.sleep(1000);
+    const startMs = sim.now;
+    await Promise.all(times(200, (at) => writer.kv.put(`busy/${at < 100 ? 0 : 1}`, new Uint8Array(50_000))));
+    for (const key of ["quiet/a", "quiet/b"]) {
+      await writer.kv.put(key, "x");
+      await sim.until(() => quiet.state.has(key), 2000);
+    }
+    expect(second.revisions.length).toBeLessThan(50);
+    await sim.until(() => second.revisions.length === 100);
+    expect([first, second, quiet].map(({ lines }) => lines.length)).toEqual([101, 101, 3]);
+    expect(sim.now - startMs).toBeLessThan(14_000);
+  }, "cluster of 1"),
+);

@@ -14,6 +14,7 @@ import { WATCH_MANY_PREFIXES_MAX } from "../../store/limits.ts";
 import type { Change, Decoded, WatchResult } from "../../wire/store-messages.ts";
 import type { QueryResult, StoreAccess } from "../calls/store-access.ts";
 import { type SubscriptionStart, WatchSubscription } from "./watch-subscription.ts";
+import { WatchTurns } from "./watch-turns.ts";
 
 /** Every request repeats the prefixes, so more than this many characters of them get a further read. */
 const PREFIXES_LENGTH_MAX = 32 * 1024;
@@ -53,6 +54,7 @@ class SharedRead {
   readonly #id: string;
   /** The oldest first. */
   readonly #subscriptions = new Set<WatchSubscription>();
+  readonly #turns = new WatchTurns<WatchSubscription>();
   #prefixesLength = 0;
   /** The request that is under way. */
   #request: { readonly stop: AbortController; readonly isHeld: boolean } | null = null;
@@ -95,8 +97,10 @@ class SharedRead {
       if (mayGrow) await new Promise<void>((resolve) => this.#deps.clock.afterInput(resolve));
       for (const subscription of this.#subscriptions) if (subscription.isBehind) subscription.end();
       const stop = new AbortController();
+      const inTurn = this.#turns.next(this.#subscriptions);
+      isHeld &&= inTurn === null;
       this.#request = { stop, isHeld };
-      await this.#read([...this.#subscriptions], isHeld, stop.signal);
+      await this.#read(inTurn ?? [...this.#subscriptions], isHeld, stop.signal);
       this.#request = null;
       mayGrow = stop.signal.aborted;
       isHeld = !stop.signal.aborted;
@@ -106,14 +110,17 @@ class SharedRead {
 
   async #read(subscriptions: readonly WatchSubscription[], isHeld: boolean, signal: AbortSignal): Promise<void> {
     if (subscriptions.length === 0) return;
-    const { store } = this.#deps;
+    const { store, clock } = this.#deps;
     const prefixes = subscriptions.flatMap(({ prefix, isExact }) => (isExact ? [] : prefix));
     const keys = subscriptions.flatMap(({ prefix, isExact }) => (isExact ? prefix : []));
     const after = [...new Set(subscriptions.map(({ cursor }) => cursor))];
     const query = { watchMany: { id: this.#id, prefixes, keys, after } };
     const receive = ({ watch, sentAtMs }: QueryResult): void => {
       if (watch?.reset) for (const subscription of subscriptions) subscription.end();
-      else if (watch !== null) distribute(watch, subscriptions, isHeld, sentAtMs);
+      else if (watch !== null) {
+        const bytes = distribute(watch, subscriptions, isHeld, sentAtMs);
+        this.#turns.received(subscriptions, watch.moreChanges ? bytes : null, clock.nowMs());
+      }
     };
     try {
       if (isHeld) await store.stream(query, signal, receive);
@@ -141,18 +148,19 @@ class SharedRead {
   }
 }
 
+/** Returns how much of the result was for each subscription. */
 function distribute(
   { changes, cursor, moreChanges }: Decoded<WatchResult>,
   all: readonly WatchSubscription[],
   wasHeld: boolean,
   sentAtMs: number,
-): void {
-  if (cursor === null) return;
+): number[] {
+  if (cursor === null) return [];
   const byPrefix = changesByPrefix(changes, all);
-  for (const subscription of all) {
+  return all.map((subscription) => {
     subscription.hadPlace ||= wasHeld;
-    subscription.advance(byPrefix.get(subscription.prefix) ?? [], cursor, moreChanges ? null : sentAtMs);
-  }
+    return subscription.advance(byPrefix.get(subscription.prefix) ?? [], cursor, moreChanges ? null : sentAtMs);
+  });
 }
 
 function changesByPrefix(changes: readonly Decoded<Change>[], subscriptions: readonly WatchSubscription[]) {

@@ -91,21 +91,25 @@ export class WatchSubscription {
 
   /**
    * Takes the changes of the prefix up to `cursor`. They may begin before this watch's cursor, if another watch is further behind.
-   * `sentAtMs` is when their read was sent, or null if more changes follow.
+   * `sentAtMs` is when their read was sent, or null if more changes follow. Returns the size of the changes of this watch's keys.
    */
-  advance(changes: readonly Decoded<Change>[], cursor: Decoded<Cursor>, sentAtMs: number | null): void {
-    if (this.#ended !== null) return;
+  advance(changes: readonly Decoded<Change>[], cursor: Decoded<Cursor>, sentAtMs: number | null): number {
+    if (this.#ended !== null) return 0;
+    let totalBytes = 0;
     for (const change of changes) {
-      if (change.position <= this.cursor.position) continue;
       if (this.isExact && change.key !== this.prefix) continue;
+      const bytes = change.key.length + change.value.length + CHANGE_OVERHEAD_BYTES;
+      totalBytes += bytes;
+      if (change.position <= this.cursor.position) continue;
       this.#buffered.push(withOwnValue(change));
-      this.#bufferedBytes += change.key.length + change.value.length + CHANGE_OVERHEAD_BYTES;
+      this.#bufferedBytes += bytes;
     }
     if (cursor.position >= this.cursor.position) this.cursor = cursor;
     this.#currentAtMs = sentAtMs ?? this.#currentAtMs;
     if (this.#buffered.length === 0 && this.#wake !== null) this.#onCurrent?.(this.#currentAtMs);
     const isStale = this.cursor.position > this.#takenPosition && this.#clock.nowMs() - this.#sinceMs >= QUIET_MS;
     if (this.#buffered.length > 0 || isStale) this.#wake?.();
+    return totalBytes;
   }
 
   /** Leaves the shared read. The consumer still gets the buffered changes, and then `error` if there is one. */

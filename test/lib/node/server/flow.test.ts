@@ -8,6 +8,7 @@ import {
 } from "../../../../src/lib/node/server/flow/command-scheduler.ts";
 import { FairQueue } from "../../../../src/lib/node/server/flow/fair-queue.ts";
 import {
+  CLAIMS_IN_A_ROW_MAX,
   CLAIMS_WITHOUT_ROOM_MAX,
   ReadScheduler,
   SERVED_WITHIN_MS,
@@ -85,6 +86,16 @@ describe("commands", () => {
     submit(b, 2, 100_000);
     submit(b, 3, 100);
     expect(executeAll()).toEqual([0, 1, 2, 3]);
+  });
+
+  test("a large command is admitted although the allowances of modest clients keep the window full", () => {
+    const { clock, log, submit, a } = rig();
+    for (let at = 0; at < 80; at++) submit(new ClientAccount(`modest ${at}`), 1, 1000);
+    submit(a, 2, 100_000);
+    clock.freeze(100);
+    for (const { respond } of log.slice(0, 10)) respond(ok());
+    clock.settle();
+    expect(log.at(-1)?.name).toBe(2);
   });
 
   test("two clients with large commands take turns", () => {
@@ -229,6 +240,17 @@ describe("reads", () => {
     expect(answers).toHaveLength(CLAIMS_WITHOUT_ROOM_MAX);
     makeRoom();
     expect(answers).toHaveLength(100);
+  });
+
+  test("a read gets its turn in a flood of answers about claims, and its wait is reported", () => {
+    const { clock, scheduler, uplink, answers, read, makeRoom, a, b } = rig();
+    uplink.hasRoom = false;
+    for (let at = 0; at < 1000; at++) read(a, "claim");
+    read(b);
+    clock.pass(300);
+    expect(scheduler.waitMs).toBe(300);
+    makeRoom();
+    expect([answers.indexOf("b get ok"), scheduler.waitMs]).toEqual([CLAIMS_WITHOUT_ROOM_MAX + CLAIMS_IN_A_ROW_MAX, 0]);
   });
 
   test("the read of another client passes the reads that one client has waiting", () => {
