@@ -63,12 +63,15 @@ test(
     const { kv } = sim.client({ line: newLine(100_000), callTimeoutMs: 2000 });
     await kv.put("large", new Uint8Array(10_000));
     const calls = times(400, (at) => (at % 2 === 0 ? kv.get("large") : kv.put("k", new Uint8Array(10_000))));
-    const settled = Promise.allSettled(calls);
+    let answeredMs = 0;
+    const settled = Promise.allSettled(calls.map((call) => call.then(() => (answeredMs = sim.now))));
     await sim.sleep(3000);
     sim.stopAll();
     const stoppedMs = sim.now;
     const errors = (await settled).flatMap((one) => (one.status === "rejected" ? [one.reason] : []));
-    expect(sim.now - stoppedMs).toBeLessThan(2500);
+    // The answers that were on the line still arrive. A window holds at most 700 ms of them.
+    expect(answeredMs - stoppedMs).toBeLessThan(700);
+    expect(sim.now - answeredMs).toBeLessThan(2010);
     expect(errors.length).toBeGreaterThan(300);
     expect(errors.length).toBeLessThan(360);
     expect(new Set(errors.map(({ values }) => values.cluster))).toEqual(new Set([CLUSTER_NAME]));
