@@ -52,7 +52,7 @@ export class ClientContext {
     this.cluster = settings.cluster;
     this.monitor = settings.monitor;
     this.tracer = new CallTracer(settings.cluster, settings.monitor);
-    const store = new StoreAccess(client, clock);
+    const store = new StoreAccess(client, clock, () => this.monitor.receivesPushes);
     this.store = store;
     this.reader = new KvClient(storeClientOf(client));
     this.clock = clock;

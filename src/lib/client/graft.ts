@@ -267,7 +267,7 @@ export class Graft {
 }
 
 export interface GraftOverDeps
-  extends Omit<ClientDeps, "concurrency" | "activity">,
+  extends Omit<ClientDeps, "concurrency" | "activity" | "inbox">,
     Pick<MonitorDeps, "logger" | "onUnnoticed" | "onShortTtl">,
     TtlSettings {
   readonly name?: string;
@@ -281,16 +281,10 @@ export const graftOver = (deps: GraftOverDeps): Graft => new Graft(graftDepsOver
 export function graftDepsOver(deps: GraftOverDeps): GraftDeps {
   const { cluster, link, clock, name = "", releaseOnDisconnect = false } = deps;
   const activity = new SessionActivity(cluster, clock);
-  const { client, close: closeConnection } = commandsOver({ ...deps, activity });
+  const inbox = newInboxIn(link, cluster, deps.namespace ?? DEFAULT_NAMESPACE);
+  // The leader's probes look only for a subscription. That for the replies is known to work, whereas NATS could refuse another.
+  const presence = releaseOnDisconnect ? `${inbox}._` : "";
+  const { client, close: closeConnection } = commandsOver({ ...deps, inbox, activity });
   const watchConnection = (watcher: LinkWatcher): void => link.watch(watcher);
-  const common = { ...deps, client, activity, name, watchConnection, closeConnection };
-  if (!releaseOnDisconnect) return { ...common, presence: "" };
-  // The subscription is all that the leader's probes look for.
-  const presence = newInboxIn(link, cluster, deps.namespace ?? DEFAULT_NAMESPACE);
-  link.subscribe(
-    presence,
-    () => {},
-    () => {},
-  );
-  return { ...common, presence };
+  return { ...deps, presence, client, activity, name, watchConnection, closeConnection };
 }

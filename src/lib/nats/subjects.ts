@@ -143,6 +143,9 @@ export function isAnswerable(cluster: string, { subject, reply }: { subject: str
   return isName(token) && reply.startsWith(namespaceInboxes(cluster, token)) && isPublishable(reply);
 }
 
+/** NATS gives a request from another account a reply subject of its own, with a prefix that no client may use. */
+export const isImported = (reply: string): boolean => reply.startsWith("_R_.") && isPublishable(reply);
+
 /** The subject for requests to list and change the members. */
 export const members = (cluster: string): string => `graft.${checkedName(cluster)}.members`;
 

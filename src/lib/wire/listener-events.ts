@@ -30,3 +30,15 @@ export function listenerIn(bytes: Uint8Array): string | null {
   const { type, node } = objectIn(bytes, BYTES_MAX) ?? {};
   return type === "listens" && isName(node) ? node : null;
 }
+
+/** An empty request from another account gets two numbered replies, which show its sender how many the service export carries. */
+export const encodeImportedReplies = (event: Uint8Array): Uint8Array[] =>
+  [1, 2].map((imported) => new TextEncoder().encode(JSON.stringify({ ...objectIn(event), imported })));
+
+/** Returns the number of such a reply, or 0 for anything else. */
+export function importedReplyIn(bytes: Uint8Array): number {
+  // Most late replies are protobuf, and a failed parse is slow.
+  if (bytes[0] !== "{".charCodeAt(0)) return 0;
+  const { imported } = objectIn(bytes, BYTES_MAX) ?? {};
+  return typeof imported === "number" ? imported : 0;
+}

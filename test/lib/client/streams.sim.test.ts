@@ -3,7 +3,7 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { cutLink, type LinkRule } from "../../../src/lab/simulator/link-conditions.ts";
 import { HOLD_MS, StoreAccess } from "../../../src/lib/client/calls/store-access.ts";
 import { CREDIT_BYTES } from "../../../src/lib/client/session/stream.ts";
-import { type Client, deferred, follow, hold, type Simulation, simulated } from "./simulated.ts";
+import { aborted, type Client, deferred, follow, hold, type Simulation, simulated } from "./simulated.ts";
 
 /** Counts the messages that are published during `work`, by `client` or by anybody. */
 async function messagesDuring(sim: Simulation, work: () => Promise<unknown>, client?: Client) {
@@ -237,5 +237,68 @@ describe("grants", () => {
       await sim.until(() => forB.grant, 100);
       expect(spy.mock.calls.findLast(([{ awaitClaim }]) => awaitClaim)?.[0].awaitClaim?.waiting).toEqual([2, 1]);
     }, "cluster of 1"),
+  );
+});
+
+describe("election observers", () => {
+  async function observing(sim: Simulation) {
+    const [candidate, observer] = [sim.client(), sim.client()];
+    const leaders = observer.election("chair").observe();
+    const next = async () => (await leaders.next()).value?.value ?? null;
+    expect(await next()).toBeNull();
+    /** Returns the function that resigns. */
+    const campaign = (value: string) => {
+      const stop = new AbortController();
+      void candidate.election("chair").run(({ signal }) => aborted(signal), { value, signal: stop.signal });
+      return () => stop.abort();
+    };
+    return { observer, next, campaign };
+  }
+
+  test(
+    "one request brings ten changes of the leader",
+    simulated(async (sim) => {
+      const { observer, next, campaign } = await observing(sim);
+      const terms = async () => {
+        for (const value of "abcde") {
+          const elected = next();
+          await sim.sleep(50);
+          const resign = campaign(value);
+          expect(await elected).toBe(value);
+          resign();
+          expect(await next()).toBeNull();
+        }
+      };
+      expect(await messagesDuring(sim, terms, observer)).toBe(1);
+    }),
+  );
+
+  test(
+    "a lost push is made up for, and the broken stream is not taken for a vacancy",
+    simulated(async (sim) => {
+      const { observer, next, campaign } = await observing(sim);
+      const resign = campaign("a");
+      expect(await next()).toBe("a");
+      campaign("b");
+      const second = next();
+      await sim.sleep(100);
+      await disturbed(sim, observer, resign);
+      expect(await second).toBe("b");
+    }),
+  );
+
+  test(
+    "a consumer that was busy beyond the end of its stream gets the current leader",
+    simulated(async (sim) => {
+      const { next, campaign } = await observing(sim);
+      const resigns = [campaign("a"), campaign("b")];
+      campaign("c");
+      expect(await next()).toBe("a");
+      for (const resign of resigns) {
+        resign();
+        await sim.sleep(2 * HOLD_MS);
+      }
+      expect(await next()).toBe("c");
+    }),
   );
 });

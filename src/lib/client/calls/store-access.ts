@@ -26,7 +26,7 @@ import {
 } from "../../wire/store-messages.ts";
 import { lockLost } from "../claims/lock-lost.ts";
 import type { ProposalClient, StoreQueryOptions } from "../session/session-client.ts";
-import type { OnPush } from "../session/stream.ts";
+import { NO_NEWS, type OnPush } from "../session/stream.ts";
 import { abortable, abortablePause } from "./signals.ts";
 
 export type Result = Decoded<StoreResult>;
@@ -85,11 +85,14 @@ const onBytes = (hooks: CommandHooks): ProposalHooks => ({
 });
 
 export class StoreAccess {
+  /** While this is false, a stream has a single result. */
+  readonly receivesPushes: () => boolean;
   readonly #client: ProposalClient;
   readonly #clock: Clock;
   #outage: unknown = null;
 
-  constructor(client: ProposalClient, clock: Clock) {
+  constructor(client: ProposalClient, clock: Clock, receivesPushes = (): boolean => true) {
+    this.receivesPushes = receivesPushes;
     this.#client = client;
     this.#clock = clock;
   }
@@ -159,9 +162,10 @@ export class StoreAccess {
         if (!signal.aborted) onResult(Object.assign(result, { revision, sentAtMs }));
         return true;
       };
-      return this.query(query, { waitMs: HOLD_MS, signal, onPush });
+      return this.query(query, { waitMs: HOLD_MS, signal, onPush: this.receivesPushes() ? onPush : undefined });
     };
-    onResult(await this.persist(open, signal));
+    const last = await this.persist(open, signal);
+    if (last.revision !== NO_NEWS.index) onResult(last);
   }
 
   persist<T>(call: () => Promise<T>, signal: AbortSignal): Promise<T> {

@@ -8,6 +8,7 @@ import { abortablePause, linkSignals } from "../calls/signals.ts";
 import { isTemporary } from "../calls/store-access.ts";
 import type { ClientContext } from "../context.ts";
 import { checkedValue } from "../kv/kv-arguments.ts";
+import { leadersOf } from "../watch/leaders.ts";
 import { acquire, type ClientClaim } from "./claim.ts";
 import { checkedDrainMs, type GrantedWork, type WorkOptions, type WorkRunner } from "./work.ts";
 
@@ -109,21 +110,12 @@ export class Election {
     const { signal, unlink } = linkSignals(checkedSignal(given.signal), this.#context.closing, left);
     this.#context.monitor.hasEndlessCall = true;
     try {
-      // No leader has this token, so the first answer comes at once.
-      for (let knownToken = Number.MAX_SAFE_INTEGER, answers = 0; ; ) {
-        const { leader } = await this.#context.store.wait(
-          { observeElection: { name: this.name, knownToken } },
-          signal,
-          answers++ > 1,
-        );
-        if ((leader?.token ?? 0) === knownToken) continue;
-        knownToken = leader?.token ?? 0;
+      for await (const leader of leadersOf(this.name, this.#context.store, signal))
         yield leader && {
           value: Buffer.from(leader.value).toString(),
           client: leader.client,
           fencingToken: leader.token,
         };
-      }
     } catch (error) {
       if (!signal.aborted) throw error;
     } finally {

@@ -60,7 +60,7 @@ export class GrantStream {
 
   /**
    * Waits through any outage until a claim is granted or gone. `queuedVersion` is the version of the lease in the answer that queued
-   * it. Resolves with null if the leader has no such streams, and rejects with the reason of `signal`.
+   * it. Resolves with null if no pushes will come, and rejects with the reason of `signal`.
    */
   wait(claim: number, queuedVersion: number, signal: AbortSignal): Promise<ClaimNews | null> {
     let stopListening = (): void => {};
@@ -116,13 +116,14 @@ export class GrantStream {
 
   #receive(request: Request, result: Result): void {
     const { decisions, leaseVersion } = this.#lease.noted(result);
-    // A leader without these streams answers about the claim 0.
-    if (result.claim !== null) for (const { resolve } of this.#takeAll()) resolve(null);
     for (const { claim, token } of decisions?.claims ?? []) {
       const news = newsOf(token, leaseVersion);
       this.#waiters.get(claim)?.resolve(news);
       if (!this.#waiters.delete(claim)) request.early.set(claim, news);
     }
+    // A leader without these streams answers about the claim 0.
+    if (result.claim !== null || !this.#store.receivesPushes())
+      for (const { resolve } of this.#takeAll()) resolve(null);
     request.firstVersion ||= leaseVersion;
     stopUnlessCovering(request);
   }

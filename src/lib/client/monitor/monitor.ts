@@ -65,6 +65,9 @@ const STATE_LINES: Readonly<Record<ClientState, readonly [keyof Logger, string]>
 /** The codes of a call whose time ran out. Such an error names the cluster. */
 const TIMEOUTS: readonly ErrorCode[] = ["NO_LEADER", "TIMED_OUT", "UNCERTAIN"];
 
+const SINGLE_REPLIES =
+  "NATS carries only one reply to this account, so the client asks for each grant and change; for pushes and batches, set response_type: Stream on all service exports of the cluster";
+
 export class ClientMonitor {
   readonly reachability: Reachability;
   readonly timing: ClusterTiming;
@@ -91,6 +94,15 @@ export class ClientMonitor {
     this.reachability = activity.reachability;
     this.#current = stateFor(this.reachability.problem);
     this.reachability.onChange = () => this.#followReachability();
+    activity.route.onSingleReplies = () =>
+      this.#log === null
+        ? process.emitWarning(SINGLE_REPLIES, "GraftWarning")
+        : this.#log.write("warn", {}, SINGLE_REPLIES);
+  }
+
+  /** False while only the first reply to a request reaches the client. */
+  get receivesPushes(): boolean {
+    return this.#activity.route.carriesMany;
   }
 
   get state(): ClientState {

@@ -4,10 +4,12 @@ import type { ErrorCode } from "../../errors.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import { ClusterTiming } from "./cluster-timing.ts";
 import { Reachability } from "./reachability.ts";
+import { ReplyRoute } from "./reply-route.ts";
 
 export class SessionActivity {
   readonly reachability: Reachability;
   readonly timing = new ClusterTiming();
+  readonly route = new ReplyRoute();
   /** The attempts that repeated a request, by the code with which the previous attempt had failed. */
   readonly retries: Partial<Record<ErrorCode, number>> = {};
   /** The memory of the calls that have not settled, as `QueueBudget` counts it. */

@@ -68,6 +68,8 @@ export interface ClientConnection<Client> {
 export interface ClientDeps extends Pick<ClientConnectionOptions, "cluster" | "callTimeoutMs" | "concurrency"> {
   /** The default is `default`. */
   readonly namespace?: string;
+  /** Replies arrive one token below this subject. The default is a new inbox. */
+  readonly inbox?: string;
   /** The link is closed together with the client. */
   readonly link: NatsLink;
   readonly clock: Clock;
@@ -175,7 +177,17 @@ export const commandsOver = (deps: ClientDeps): ClientConnection<ProposalClient>
   clientOver(deps, (commands) => commands);
 
 function clientOver<Client>(
-  { cluster, namespace = DEFAULT_NAMESPACE, link, clock, random, callTimeoutMs, concurrency, activity }: ClientDeps,
+  {
+    cluster,
+    namespace = DEFAULT_NAMESPACE,
+    inbox,
+    link,
+    clock,
+    random,
+    callTimeoutMs,
+    concurrency,
+    activity,
+  }: ClientDeps,
   make: (commands: ProposalClient) => Client,
 ): ClientConnection<Client> {
   const subjects = { propose: proposals(cluster, namespace), read: reads(cluster, namespace) };
@@ -184,6 +196,8 @@ function clientOver<Client>(
     link,
     clusterName: cluster,
     namespace,
+    inbox,
+    route: activity?.route,
     clock,
     timing,
     isAnswer: isClientResponse,

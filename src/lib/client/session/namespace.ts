@@ -30,3 +30,11 @@ export function newInboxIn(link: NatsLink, cluster: string, namespace: string): 
 
 export const machineUnavailable = (namespace: string): GraftError =>
   invalidOption("namespace", namespace, "default, because only that namespace reaches the state machine");
+
+/** A node answers a namespace only on its own inboxes, and NATS hides the inbox of a request from another account. */
+export const namespaceImported = (namespace: string): GraftError =>
+  invalidOption(
+    "namespace",
+    namespace,
+    "default, because no other namespace is served through an import from another NATS account",
+  );

@@ -30,8 +30,9 @@ import { answersFrom, encodeBatch } from "../../wire/client-batches.ts";
 import { LEADER_PING, listenerIn, numberIn } from "../../wire/listener-events.ts";
 import { copyOf } from "../../wire/protobuf.ts";
 import type { ClusterTiming } from "./cluster-timing.ts";
-import { newInboxIn } from "./namespace.ts";
+import { namespaceImported, newInboxIn } from "./namespace.ts";
 import { PermissionRefusals } from "./permission-refusals.ts";
+import { ReplyRoute } from "./reply-route.ts";
 import { RequestBatch } from "./request-batch.ts";
 import type { RequestOptions, RequestOutcome } from "./transport.ts";
 
@@ -116,6 +117,9 @@ export interface RequesterOptions {
   readonly clusterName: string;
   /** The default is `default`. The subjects of all requests must be those of this namespace. */
   readonly namespace?: string;
+  /** Replies arrive one token below this subject. The default is a new inbox. */
+  readonly inbox?: string | undefined;
+  readonly route?: ReplyRoute | undefined;
   /** The default is the real clock. */
   readonly clock?: Clock;
   /** Receives the timeout that a listener announces. */
@@ -135,6 +139,7 @@ class LinkRequester implements Requester {
   readonly #isAnswer: (bytes: Uint8Array) => boolean;
   readonly #timing: ClusterTiming | undefined;
   readonly #inbox: string;
+  readonly #route: ReplyRoute;
   #answers: LinkSubscription;
   readonly #events: LinkSubscription;
   readonly #leaderWaiters = new Set<() => void>();
@@ -156,7 +161,7 @@ class LinkRequester implements Requester {
   #timerAtMs = Number.POSITIVE_INFINITY;
   /** Keyed by subject, which may be the inbox pattern. */
   readonly #refusals: PermissionRefusals;
-  /** Set when the connection is closed for good. */
+  /** Set when the connection is closed for good, or can never be served. */
   #endedBy: GraftError | null = null;
   #isClosed = false;
 
@@ -164,6 +169,8 @@ class LinkRequester implements Requester {
     link,
     clusterName,
     namespace = DEFAULT_NAMESPACE,
+    inbox = newInboxIn(link, clusterName, namespace),
+    route = new ReplyRoute(),
     clock = realClock,
     isAnswer = () => true,
     timing,
@@ -176,7 +183,8 @@ class LinkRequester implements Requester {
     this.#isAnswer = isAnswer;
     this.#timing = timing;
     this.#refusals = new PermissionRefusals(clock);
-    this.#inbox = `${newInboxIn(link, clusterName, namespace)}.`;
+    this.#inbox = `${inbox}.`;
+    this.#route = route;
     this.#answers = this.#listen();
     // If the server forbids this subscription, requests rely on their timeouts to notice a new leader.
     this.#events = link.subscribe(
@@ -293,16 +301,23 @@ class LinkRequester implements Requester {
   }
 
   #send(subject: string, all: readonly QueuedRequest[]): void {
-    if (this.#held === null) this.#sendTo(this.#listener, subject, all);
-    else this.#held.push({ subject, all: [...all] });
+    if (this.#held !== null) this.#held.push({ subject, all: [...all] });
+    else if (this.#route.carriesMany) this.#sendTo(this.#listener, subject, all);
+    else for (const request of all) this.#sendTo(this.#listener, subject, [request]);
   }
 
   #discoverListener(): void {
     if (this.#held !== null || this.#isClosed || !this.#link.isUp || !this.#mayRequestDirectly) return;
     this.#held = [];
-    this.#askWhoListens(NOTHING, DISCOVERY_TIMEOUT_MS, (outcome) =>
-      this.#onListener(outcome.kind === "reply" ? this.#readAnnouncement(outcome.bytes) : null),
-    );
+    this.#askWhoListens(NOTHING, DISCOVERY_TIMEOUT_MS, (outcome) => {
+      if (outcome.kind !== "reply") return this.#onListener(null);
+      const isImported = this.#route.discovered(outcome.bytes);
+      if (isImported && this.#namespace !== DEFAULT_NAMESPACE) {
+        this.#endedBy = namespaceImported(this.#namespace);
+        this.#settleAll({ kind: "timedOut" });
+      }
+      this.#onListener(this.#readAnnouncement(outcome.bytes));
+    });
   }
 
   #askWhoListens(bytes: Uint8Array, timeoutMs: number, settle: Settle): void {
@@ -346,11 +361,12 @@ class LinkRequester implements Requester {
   #receive({ subject, bytes, isNoResponders }: LinkFrame): void {
     const token = subject.slice(this.#inbox.length);
     const sent = this.#sent.get(token);
-    if (sent === undefined) return;
+    if (sent === undefined) return this.#route.receivedLate(bytes);
     if (isNoResponders && sent.to !== null) return this.#resend(token, sent);
     if (isNoResponders) return this.#settleMessage(token, sent, { kind: "noResponders" });
     const answers = sent.all.length === 1 ? null : answersFrom(bytes);
     if (answers === null && !this.#isAnswerTo(sent, bytes)) return;
+    if (sent.subject !== this.#discoverySubject) this.#route.answered();
     // Any other answer applies to the whole batch. A node that does not support batches answers this way.
     if (answers === null) return this.#settleMessage(token, sent, { kind: "reply", bytes });
     for (const { position, response } of answers)
@@ -369,7 +385,7 @@ class LinkRequester implements Requester {
   #settleOne(token: string, sent: SentMessage, position: number, outcome: RequestOutcome): void {
     const request = sent.all[position];
     if (request === null || request === undefined) return;
-    if (outcome.kind === "reply" && request.takePush?.(outcome.bytes)) return;
+    if (outcome.kind === "reply" && this.#route.carriesMany && request.takePush?.(outcome.bytes)) return;
     sent.all[position] = null;
     sent.left -= 1;
     if (sent.left === 0) this.#sent.delete(token);

@@ -13,9 +13,9 @@ export const CREDIT_BYTES = 256 * 1024;
 /** Returns false if the result cannot be read. It then counts as lost. */
 export type OnPush = (outcome: Outcome) => boolean;
 
-const NO_NEWS: Outcome = { index: 0, result: new Uint8Array() };
+export const NO_NEWS: Outcome = { index: 0, result: new Uint8Array() };
 
-/** Calls `onPush` with each result but the last, and resolves with the last. That one is empty if the stream was interrupted. */
+/** Calls `onPush` with each result but the last, and resolves with the last. That one is `NO_NEWS` if the stream has merely ended. */
 export async function receiveStream(
   deps: AttemptDeps,
   request: Uint8Array,
@@ -36,6 +36,7 @@ export async function receiveStream(
   const isOutdated = (): boolean => position > 0;
   const attempts = { deadlineMs: options.deadlineMs, count: 0 };
   const last = await repeat(deps, request, attempts, { ...options, takePush, isOutdated });
+  if ("result" in last && isOutdated() && last.result.length === 0) return NO_NEWS;
   if ("result" in last) return ("follows" in last ? last.follows : 0) === position ? last : NO_NEWS;
   if (isOutdated() && !last.final) return NO_NEWS;
   throw errorOf(deps, last, false);

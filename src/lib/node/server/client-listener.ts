@@ -29,6 +29,7 @@ import {
   directSubject,
   events,
   isAnswerable,
+  isImported,
   isInbox,
   namespaceTokenOf,
   proposals,
@@ -52,7 +53,7 @@ import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { canonicalRequest } from "../../wire/canonical-request.ts";
 import { COMMAND_BYTES_MAX, RESPONSE_BYTES_MAX } from "../../wire/client-codec.ts";
 import { batchFrom, type ClientCodec, createClientCodec, type DecodedRequest } from "../../wire/listener-codec.ts";
-import { encodeListensEvent } from "../../wire/listener-events.ts";
+import { encodeImportedReplies, encodeListensEvent } from "../../wire/listener-events.ts";
 import { type ClientAccount, ClientAccounts } from "./flow/client-accounts.ts";
 import { CommandScheduler } from "./flow/command-scheduler.ts";
 import { ReadScheduler } from "./flow/read-scheduler.ts";
@@ -61,7 +62,7 @@ import { Uplink } from "./flow/uplink.ts";
 import { QueueGroup } from "./queue-group.ts";
 import { ResponseBatch, type SendAnswers } from "./response-batch.ts";
 import { SeenAttempts } from "./seen-attempts.ts";
-import { type SubjectKind, subjectProblem } from "./subject-rules.ts";
+import { importProblem, type SubjectKind, subjectProblem } from "./subject-rules.ts";
 
 export interface NatsClientListenerOptions {
   readonly link: NatsLink;
@@ -105,6 +106,8 @@ export const createNatsClientListener = (options: NatsClientListenerOptions): Na
 /** The way back to the sender of one message. */
 interface Sender {
   readonly client: ClientAccount;
+  /** The sender is in another NATS account. */
+  readonly isImported: boolean;
   readonly answers: { add(position: number, response: Uint8Array): void };
 }
 
@@ -259,7 +262,11 @@ class LinkClientListener implements NatsClientListener {
     return this.#link.subscribe(
       subject,
       (frame) => {
-        if (this.#onRequest !== null && isAnswerable(this.#clusterName, frame))
+        if (this.#onRequest === null) return;
+        // A namespace gets these replies too. They answer no other request, and tell its client why it will not be served.
+        if (frame.bytes.length === 0 && isImported(frame.reply))
+          for (const bytes of encodeImportedReplies(this.#announcement())) this.#link.publish(frame.reply, bytes);
+        else if (isAnswerable(this.#clusterName, frame))
           this.#link.publish(
             frame.reply,
             this.#announcement(frame.bytes.length > 0 ? this.#commitLatencyMs?.() : undefined),
@@ -289,7 +296,7 @@ class LinkClientListener implements NatsClientListener {
     const client = this.#accounts.of(reply, this.#clock.nowMs(), token ?? DEFAULT_NAMESPACE);
     client.requests += requests.length;
     client.bytes += bytes.length;
-    const sender = { client, answers: this.#answersTo(reply, batch !== null) };
+    const sender = { client, isImported: isImported(reply), answers: this.#answersTo(reply, batch !== null) };
     let position = 0;
     for (const each of requests) this.#handleRequest(each, kind, token, sender, position++);
   }
@@ -308,7 +315,7 @@ class LinkClientListener implements NatsClientListener {
   ): void {
     if (!decoded.ok) return this.#refuse(sender, position, decodeFailure(decoded.problem));
     const request = canonicalRequest(decoded.request);
-    const problem = subjectProblem(request, kind, namespace);
+    const problem = subjectProblem(request, kind, namespace) ?? (sender.isImported ? importProblem(request) : null);
     if (problem !== null) return this.#refuse(sender, position, invalid(problem));
     this.#serve(namespace === null ? request : { ...request, namespace }, sender, position);
   }

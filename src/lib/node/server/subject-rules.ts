@@ -7,8 +7,9 @@
  *   in for it in a cluster without one.
  */
 import type { ClientRequest } from "../../raft/ports/client-listener.ts";
-import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
+import { DEFAULT_NAMESPACE, isKvFormat } from "../../raft/ports/store.ts";
 import { priorityOf } from "../../wire/priority.ts";
+import { extendedCommands, storeCommands } from "../../wire/store-codec.ts";
 
 export type SubjectKind = "propose" | "read";
 
@@ -20,6 +21,19 @@ export function subjectProblem(request: ClientRequest, kind: SubjectKind, token:
   const changes = request.type !== "read" || (token !== null && concernsLease(request.query));
   const proper: SubjectKind = changes ? "propose" : "read";
   return kind === proper ? null : `this request to ${request.type} does not belong on .${kind}, but on .${proper}`;
+}
+
+/**
+ * Returns why a canonical `request` from another NATS account is refused, or null. No probe of a lease's `presence` reaches that account,
+ * so the leader would take the live client for dead.
+ */
+export function importProblem(request: ClientRequest): string | null {
+  if (request.type !== "propose" || isKvFormat(request.command)) return null;
+  const target = request.pipelining?.target ?? "machine";
+  if (target === "machine") return null;
+  return (target === "store" ? storeCommands : extendedCommands).decode(request.command)?.grantLease?.presence
+    ? "releaseOnDisconnect works only in the NATS account of the nodes, because their probes do not pass a service import"
+    : null;
 }
 
 function isForNamespaces(request: ClientRequest): boolean {

@@ -3,26 +3,32 @@
 import { leadingClaim, statusOf } from "../../../store/claims.ts";
 import { textOf } from "../../../store/keys/bytes.ts";
 import type { Claim } from "../../../store/lock.ts";
+import { checkLimit } from "../../../store/refusal.ts";
 import type { StoreState } from "../../../store/state.ts";
 import { LockKind, type StoreResult } from "../../../wire/store-codec.ts";
 import { HeldQueries, type HeldQuery } from "./held-queries.ts";
 import type { StoreReply } from "./reply.ts";
+import type { WatchersDeps } from "./watchers.ts";
 
 interface Waiter extends HeldQuery {
   readonly reply: StoreReply;
-  readonly result: () => StoreResult;
+  readonly answer: () => void;
 }
+
+type ObserverDeps = Pick<WatchersDeps, "placesTaken" | "requestPoll">;
 
 const claimTopic = (leaseId: string, claim: number): string => `${claim} ${leaseId}`;
 
 export class ClaimWaiters {
   readonly #state: StoreState;
+  readonly #deps: ObserverDeps;
   readonly #claims = new HeldQueries<Waiter>();
   /** By the election's name. */
   readonly #observers = new HeldQueries<Waiter>();
   #woken: (readonly Waiter[])[] = [];
 
-  constructor(state: StoreState) {
+  constructor(state: StoreState, deps: ObserverDeps) {
+    this.#deps = deps;
     this.#state = state;
   }
 
@@ -43,18 +49,33 @@ export class ClaimWaiters {
     if (queues.claim(leaseId, id)?.token !== 0) return reply.send(result());
     // A claim has one client. An earlier query is one that the client has given up, so it takes no place here.
     this.#answer(this.#claims.take(claimTopic(leaseId, id)));
-    this.#claims.hold({ topics: [claimTopic(leaseId, id)], untilMs: reply.untilMs, reply, result });
+    this.#claims.hold({
+      topics: [claimTopic(leaseId, id)],
+      untilMs: reply.untilMs,
+      reply,
+      answer: () => reply.send(result()),
+    });
   }
 
-  /** `beforeHold` may refuse the query by throwing. */
-  observe(name: string, knownToken: number, reply: StoreReply, beforeHold: () => void): void {
+  /** An observer with credit is held again after each push, unless its place was taken while it waited for its turn. */
+  observe(name: string, knownToken: number, reply: StoreReply): void {
+    const { placesTaken, requestPoll } = this.#deps;
     const result = (): StoreResult => {
       const claim = leadingClaim(this.#state, name);
       return { leader: claim && { client: claim.lease.client, token: claim.token, value: claim.value } };
     };
     if ((leadingClaim(this.#state, name)?.token ?? 0) !== knownToken) return reply.send(result());
-    beforeHold();
-    this.#observers.hold({ topics: [name], untilMs: reply.untilMs, reply, result });
+    checkLimit(this.#state.limits, "watchers", placesTaken() + 1);
+    const answer = (): void => {
+      if (placesTaken() >= this.#state.limits.watchers) return reply.send(result());
+      if (!reply.push(result())) return;
+      const { wakeAtMs } = this;
+      this.#observers.hold(observer);
+      // The turn may come between two polls.
+      if (this.wakeAtMs < wakeAtMs) requestPoll();
+    };
+    const observer = { topics: [name], untilMs: reply.untilMs, reply, answer };
+    this.#observers.hold(observer);
   }
 
   changed({ lease, id, locks: [lock], token }: Claim): void {
@@ -75,6 +96,6 @@ export class ClaimWaiters {
   }
 
   #answer(waiters: readonly Waiter[]): void {
-    for (const { reply, result } of waiters) reply.inTurn(() => reply.send(result()));
+    for (const { reply, answer } of waiters) reply.inTurn(answer);
   }
 }

@@ -10,7 +10,7 @@ import type { NatsLink } from "../../../raft/ports/nats-link.ts";
 import { DEFAULT_NAMESPACE, type LeaderCommand } from "../../../raft/ports/store.ts";
 import type { StoredLease } from "../../../store/leases.ts";
 import type { Namespace } from "../../../store/namespaces.ts";
-import { checkLimit, leaseExpired } from "../../../store/refusal.ts";
+import { leaseExpired } from "../../../store/refusal.ts";
 import type { StoreState } from "../../../store/state.ts";
 import { RESPONSE_BYTES_MAX } from "../../../wire/client-codec.ts";
 import {
@@ -79,7 +79,7 @@ export class TermDuties {
       requestPoll: pollSoon,
     });
     this.#grants = new GrantStreams(state);
-    this.#waiters = new ClaimWaiters(state);
+    this.#waiters = new ClaimWaiters(state, { placesTaken: () => this.watcherCount, requestPoll: pollSoon });
     const mayProbe = (subject: string): boolean => mayReplyTo(clusterName, namespace.name, subject);
     this.#probes = new PresenceProbes(link, state, mayProbe, (id) => {
       const lease = state.leases.get(id);
@@ -124,13 +124,11 @@ export class TermDuties {
 
   /** Serves a query that a quorum has confirmed, or that needs no confirmation. */
   serve({ renewLease, watch, watchMany, awaitClaim, observeElection }: Decoded<StoreQuery>, reply: StoreReply): void {
-    const checkWatchers = (): void => checkLimit(this.#state.limits, "watchers", this.watcherCount + 1);
     if (watch) this.#watchers.serve(watch, reply, this.#deps.clock.nowMs());
     else if (watchMany) this.#watchers.serveMany(watchMany, reply, this.#deps.clock.nowMs());
     else if (awaitClaim?.waiting.length) this.#grants.serve(awaitClaim.leaseId, awaitClaim.waiting, reply);
     else if (awaitClaim) this.#waiters.awaitClaim(awaitClaim.leaseId, awaitClaim.claim, reply);
-    else if (observeElection)
-      this.#waiters.observe(observeElection.name, observeElection.knownToken, reply, checkWatchers);
+    else if (observeElection) this.#waiters.observe(observeElection.name, observeElection.knownToken, reply);
     else reply.send(this.#answerRenewal(renewLease?.lease ?? null));
   }
 
