@@ -182,3 +182,4 @@ export async function rescue(dataDir: string, options?: RescueOptions): Promise<
   const { runRescue } = await import("./lib/node/restore/rescue-thread.ts");
   return runRescue(dataDir, options);
 }
+export type { JobTotals } from "./lib/operations/jobs/report.ts";

@@ -120,3 +120,40 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The Raft thread of {{ $labels.instance }} is often more than 100 ms late."
+
+      # A node that is not ready may have old records. The second line of each rule covers the jobs that have no series of their own.
+      - alert: GraftScheduleFailed
+        expr: >-
+          max by (job, ns, schedule) (graft_schedule_failed == 1 and on (job, instance) graft_ready == 1)
+          or max by (job) (graft_schedules_failed > on (job, instance) sum by (job, instance) (graft_schedule_failed) and on (job, instance) graft_ready == 1)
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ if $labels.ns }}The schedule {{ $labels.schedule }} in {{ $labels.ns }} has failed{{ else }}Further schedules have failed{{ end }}. graft schedules shows more."
+
+      - alert: GraftScheduleOverdue
+        expr: >-
+          max by (job, ns, schedule) (graft_schedule_overdue_seconds > 60 and on (job, instance) graft_ready == 1)
+          or max by (job) (graft_schedules_overdue > on (job, instance) sum by (job, instance) (graft_schedule_overdue_seconds > bool 60) and on (job, instance) graft_ready == 1)
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ if $labels.ns }}The schedule {{ $labels.schedule }} in {{ $labels.ns }} is overdue{{ else }}Further schedules are overdue{{ end }}. graft schedules shows more."
+
+      - alert: GraftShardsUnserved
+        expr: >-
+          max by (job, ns, group) (graft_shard_group_unserved > 0 and on (job, instance) graft_ready == 1)
+          or max by (job) (graft_shards_unserved > on (job, instance) sum by (job, instance) (graft_shard_group_unserved) and on (job, instance) graft_ready == 1)
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ if $labels.ns }}Shards of {{ $labels.group }} in {{ $labels.ns }} have no owner{{ else }}Further shards have no owner{{ end }}. graft shards shows more."
+
+      - alert: GraftShardsFailing
+        expr: >-
+          max by (job, ns, group) (graft_shard_group_failing > 0 and on (job, instance) graft_ready == 1)
+          or max by (job) (graft_shards_failing > on (job, instance) sum by (job, instance) (graft_shard_group_failing) and on (job, instance) graft_ready == 1)
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ if $labels.ns }}Shards of {{ $labels.group }} in {{ $labels.ns }} keep failing{{ else }}Further shards keep failing{{ end }}. graft shards shows more."

@@ -178,3 +178,65 @@ tests:
       - { series: 'graft_leader_changes_seen_total{job="graft",instance="a"}', values: 90x10 stale 0 1x20 }
     promql_expr_test:
       - { expr: "count_over_time(ALERTS[15m])", eval_time: 15m, exp_samples: [] }
+
+  - name: the alerts of jobs name them, and end although a node that is cut off keeps its old records
+    interval: 30s
+    input_series:
+      - { series: 'graft_ready{job="graft",instance="a"}', values: 1x20 }
+      - { series: 'graft_ready{job="graft",instance="b"}', values: 0x20 }
+      - { series: 'graft_schedules_failed{job="graft",instance="a"}', values: 1x10 0x10 }
+      - { series: 'graft_schedules_overdue{job="graft",instance="a"}', values: 1x10 0x10 }
+      - { series: 'graft_shards_unserved{job="graft",instance="a"}', values: 1x10 0x10 }
+      - { series: 'graft_shards_failing{job="graft",instance="a"}', values: 1x10 0x10 }
+      - { series: 'graft_schedule_failed{job="graft",instance="a",ns="shop",schedule="report"}', values: 1x10 0x10 }
+      - { series: 'graft_schedule_failed{job="graft",instance="b",ns="shop",schedule="report"}', values: 1x20 }
+      - { series: 'graft_schedule_overdue_seconds{job="graft",instance="a",ns="shop",schedule="report"}', values: 90x10 0x10 }
+      - { series: 'graft_schedule_overdue_seconds{job="graft",instance="b",ns="shop",schedule="report"}', values: 90x20 }
+      - { series: 'graft_shard_group_unserved{job="graft",instance="a",ns="shop",group="mail"}', values: 1x10 0x10 }
+      - { series: 'graft_shard_group_unserved{job="graft",instance="b",ns="shop",group="mail"}', values: 1x20 }
+      - { series: 'graft_shard_group_failing{job="graft",instance="a",ns="shop",group="mail"}', values: 1x10 0x10 }
+      - { series: 'graft_shard_group_failing{job="graft",instance="b",ns="shop",group="mail"}', values: 1x20 }
+    alert_rule_test:
+      - alertname: GraftScheduleFailed
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: { job: graft, ns: shop, schedule: report, severity: warning }
+            exp_annotations: { summary: The schedule report in shop has failed. graft schedules shows more. }
+      - alertname: GraftScheduleOverdue
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: { job: graft, ns: shop, schedule: report, severity: warning }
+            exp_annotations: { summary: The schedule report in shop is overdue. graft schedules shows more. }
+      - alertname: GraftShardsUnserved
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: { job: graft, ns: shop, group: mail, severity: warning }
+            exp_annotations: { summary: Shards of mail in shop have no owner. graft shards shows more. }
+      - alertname: GraftShardsFailing
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: { job: graft, ns: shop, group: mail, severity: warning }
+            exp_annotations: { summary: Shards of mail in shop keep failing. graft shards shows more. }
+    promql_expr_test:
+      - { expr: 'ALERTS{alertname=~"GraftS.*"}', eval_time: 7m, exp_samples: [] }
+
+  - name: jobs without a series of their own raise their alerts through the totals
+    interval: 30s
+    input_series:
+      - { series: 'graft_ready{job="graft",instance="a"}', values: 1x20 }
+      - { series: 'graft_schedules_failed{job="graft",instance="a"}', values: 1x20 }
+      - { series: 'graft_schedules_overdue{job="graft",instance="a"}', values: 1x20 }
+      - { series: 'graft_shards_unserved{job="graft",instance="a"}', values: 1x20 }
+      - { series: 'graft_shards_failing{job="graft",instance="a"}', values: 1x20 }
+      - { series: 'graft_schedule_failed{job="graft",instance="a",ns="shop",schedule="report"}', values: 0x20 }
+      - { series: 'graft_schedule_overdue_seconds{job="graft",instance="a",ns="shop",schedule="report"}', values: 0x20 }
+      - { series: 'graft_shard_group_unserved{job="graft",instance="a",ns="shop",group="mail"}', values: 0x20 }
+      - { series: 'graft_shard_group_failing{job="graft",instance="a",ns="shop",group="mail"}', values: 0x20 }
+    alert_rule_test:
+      - alertname: GraftScheduleOverdue
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: { job: graft, severity: warning }
+            exp_annotations: { summary: Further schedules are overdue. graft schedules shows more. }
+    promql_expr_test:
+      - { expr: 'count(ALERTS{alertstate="firing"})', eval_time: 4m, exp_samples: [{ value: 4, labels: "{}" }] }

@@ -41,6 +41,9 @@ beforeAll(async () => {
   firstIndex = (await count("20:00")).index;
   await count("20:00");
   await close();
+  // The rules name series that exist only for a job. These names need escaping.
+  await cluster.run("kv", "put", '_graft/schedules/"a\\\n} 1', "damaged");
+  await cluster.run("kv", "put", '_graft/shards/"邮件"/list', "[0]");
 }, TIMEOUT.timeout);
 afterAll(() => cluster.close());
 

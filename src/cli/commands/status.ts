@@ -2,11 +2,12 @@
 import { failureMessage } from "../../i18n/error-message.ts";
 import { formatTime } from "../../i18n/format.ts";
 import { textsOf } from "../../i18n/messages.ts";
+import { statusTranslator } from "../../i18n/status-messages.ts";
 import { clipSpans, span } from "../../lab/console/span.ts";
 import { isGraftError } from "../../lib/errors.ts";
 import { openOperatorChannel } from "../../lib/operations/operator/channel.ts";
 import type { ClusterStatus } from "../../lib/operations/operator/cluster-status.ts";
-import { requestStatus } from "../../lib/operations/operator/status.ts";
+import { requestStatusWithJobs } from "../../lib/operations/operator/status.ts";
 import { type ClusterTarget, clientFlags, targetOf } from "../args/client-flags.ts";
 import { switchFlag } from "../args/flags.ts";
 import { type ExitCode, reportFailure } from "../command.ts";
@@ -14,7 +15,7 @@ import { type CommandRun, defineCommand } from "../define-command.ts";
 import type { StoppableEnvironment, WallClockSource } from "../environment.ts";
 import { failureFields } from "../terminal/json-lines.ts";
 import { Screen, terminalSize } from "../terminal/screen.ts";
-import { isShortOfMemory, statusLines, statusTranslator } from "../terminal/status-lines.ts";
+import { isShortOfMemory, statusLines } from "../terminal/status-lines.ts";
 import { StopSignals } from "../terminal/stop-signals.ts";
 import { thisProcess } from "../this-process.ts";
 
@@ -61,7 +62,7 @@ export const STATUS_COMMAND = defineCommand<StatusSettings, StatusEnvironment>({
     ...thisProcess,
     async connect({ nats: servers, security, name: cluster, timeoutMs }) {
       const channel = await openOperatorChannel({ ...security, servers, cluster, name: "graft-status" });
-      return { status: () => requestStatus(channel, timeoutMs), close: () => channel.close() };
+      return { status: () => requestStatusWithJobs(channel, timeoutMs), close: () => channel.close() };
     },
   }),
 });
@@ -130,6 +131,7 @@ async function nextRound({ language }: CommandRun, source: StatusSource): Promis
       nodes.map(({ detail }) => detail?.namespaces?.refusedSubject),
       alarms.map(({ type, node, values }) => [type, node, values.namespace]),
       lastLeaderChange?.cause,
+      status.jobs,
     ]);
     return { exitCode: exitCodeOf(status), json: ["status", status], lines: statusLines(status, language), essence };
   } catch (error) {

@@ -1,17 +1,14 @@
 /** Describes the status of a cluster for people: the verdict, a table of the nodes, the store, the last leader change and the alarms. */
-import { STATUS_EN } from "../../i18n/en/status.ts";
-import { formatBytes, formatSpan, formatTime } from "../../i18n/format.ts";
+import { formatBytes, formatTime } from "../../i18n/format.ts";
 import type { Language } from "../../i18n/language.ts";
-import { createTranslator, translatorFor } from "../../i18n/messages.ts";
+import { translatorFor } from "../../i18n/messages.ts";
+import { alarmText, statusTranslator } from "../../i18n/status-messages.ts";
 import { printable, tableLines } from "../../i18n/text-width.ts";
 import { whySentence } from "../../i18n/why-sentence.ts";
-import { STATUS_ZH } from "../../i18n/zh/status.ts";
-import type { ClusterStatus, MemberStatus } from "../../lib/operations/operator/cluster-status.ts";
-import type { Alarm, NodeStatus, StoreUsage } from "../../lib/operations/operator/node-status.ts";
+import { type ClusterStatus, latestAnswer, type MemberStatus } from "../../lib/operations/operator/cluster-status.ts";
+import type { NodeStatus, StoreUsage } from "../../lib/operations/operator/node-status.ts";
 import { MEMORY_ALARM_LEVEL, MEMORY_WARNING_PERCENT } from "../../lib/raft/ports/memory.ts";
 import { formatSize } from "../args/limit-values.ts";
-
-export const statusTranslator = createTranslator({ en: STATUS_EN, zh: STATUS_ZH });
 
 const COLUMNS = ["node", "role", "term", "applied", "lag", "version", "disk", "state"] as const;
 /** `graft namespaces` shows the rest. */
@@ -38,12 +35,12 @@ function cellsOf(
   return [id, roleName, term, appliedIndex, lag, version, disk, state].map((cell) => printable(String(cell ?? "-")));
 }
 
-function notesOf({ nodes, alarms, lastLeaderChange: why }: ClusterStatus, language: Language): string[] {
+function notesOf(status: ClusterStatus, language: Language): string[] {
+  const { nodes, alarms, lastLeaderChange: why } = status;
   const translate = statusTranslator(language);
   const notes: string[] = [];
-  const members = nodes.filter(({ detail, lag }) => detail !== null && lag !== null);
-  const latest = members.sort((a, b) => (a.lag ?? 0) - (b.lag ?? 0))[0]?.detail;
-  if (latest) notes.push(...storeNotes(latest, language));
+  const latest = latestAnswer(status);
+  if (latest) notes.push(...storeNotes(latest, language), ...jobNotes(status, language));
   for (const { id, detail } of nodes) {
     const subject = detail?.namespaces?.refusedSubject;
     if (subject) notes.push(translate("namespacesRefused", { node: id, subject }));
@@ -73,6 +70,12 @@ function storeNotes({ store, namespaces }: NodeStatus, language: Language): stri
   ];
 }
 
+function jobNotes({ jobs }: ClusterStatus, language: Language): string[] {
+  const translate = statusTranslator(language);
+  if (jobs === null) return [translate("jobsUnknown")];
+  return jobs === undefined || jobs.schedules + jobs.shards === 0 ? [] : [translate("jobs", jobs)];
+}
+
 /** Whether the node is near the memory alarm, or beyond it. */
 export const isShortOfMemory = ({ detail }: MemberStatus): boolean =>
   (detail?.memory?.budgetPercent ?? 0) >= MEMORY_WARNING_PERCENT;
@@ -91,29 +94,4 @@ function memoryWarning(member: MemberStatus, language: Language): string | null 
     residentLimit: formatSize(memory.residentLimitBytes),
     outlook: isGuarded ? translate("memory.guarded") : translate("memory.unguarded", { level: MEMORY_ALARM_LEVEL }),
   });
-}
-
-function alarmText({ type, node, values, message }: Alarm, language: Language): string {
-  const translate = statusTranslator(language);
-  if (type === "diskFull") return translate("alarm.diskFull", { node: node ?? "" });
-  if (type === "quota") return translate("alarm.quota", { namespace: values.namespace ?? "default" });
-  if (type === "permissions") return translate("alarm.permissions");
-  if (type === "memory") return translate("alarm.memory", { node: node ?? "" });
-  if (type === "diverged")
-    return translate("alarm.diverged", {
-      node: node ?? "",
-      others: values.differsFrom ?? "",
-      index: values.index ?? "",
-    });
-  if (type === "diskSlow" || type === "diskHung" || type === "commandsQueued")
-    return translate(`alarm.${type}`, { node: node ?? "", time: formatSpan(Number(values.syncMs ?? values.waitMs)) });
-  if (type === "leaseTooShort")
-    return translate("alarm.leaseTooShort", {
-      node: node ?? "",
-      lease: formatSpan(Number(values.leaseMs)),
-      time: formatSpan(Number(values.roundTripMs)),
-      flags: `--lease ${values.advisedLeaseMs} --election-timeout ${values.advisedTimeoutMinMs}-${values.advisedTimeoutMaxMs}`,
-    });
-  // A node of a later version may raise other alarms.
-  return message;
 }

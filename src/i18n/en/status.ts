@@ -52,6 +52,8 @@ export const STATUS_EN = {
     "Namespaces do not work: NATS does not let {node} subscribe to {subject}. graft nats-config prints the permissions that they need.",
   usage: "size {size} of {quota}, keys {keys}, leases {leases}, locks held {holders}",
   usageWithoutQuota: "size {size}, keys {keys}, leases {leases}, locks held {holders}",
+  jobs: "Jobs: schedules {schedules} ({failed} failed, {overdue} overdue, {paused} paused), shards {shards} ({unserved} unserved, {failing} failing)",
+  jobsUnknown: "Jobs: unknown. The node that was asked is older than version 0.5, or did not answer in time.",
   lastChange: "Last leader change: {time}, {why}",
   "memory.warning":
     "WARNING: {node} uses {percent}% of its memory budget (heap {heap} of {heapLimit}, resident {resident} of {residentLimit}). {outlook}",

@@ -47,6 +47,8 @@ export const STATUS_ZH = {
   namespacesRefused: "命名空间不可用：NATS 不允许 {node} 订阅 {subject}。所需权限可用 graft nats-config 生成。",
   usage: "大小 {size}，配额 {quota}，键 {keys} 个，租约 {leases} 个，已持有的锁 {holders} 个",
   usageWithoutQuota: "大小 {size}，键 {keys} 个，租约 {leases} 个，已持有的锁 {holders} 个",
+  jobs: "任务：定时任务 {schedules} 个（失败 {failed}，逾期 {overdue}，暂停 {paused}），分片 {shards} 个（无人处理 {unserved}，出错 {failing}）",
+  jobsUnknown: "任务：未知。被询问的节点早于 0.5 版，或未能及时应答。",
   lastChange: "最近一次领导者变更：{time}，{why}",
   "memory.warning":
     "注意：{node} 已用掉内存预算的 {percent}%（堆 {heap}，上限 {heapLimit}；常驻内存 {resident}，上限 {residentLimit}）。{outlook}",

@@ -6,6 +6,7 @@
 import type { Why } from "../operations/diagnostics/leader-change/explain.ts";
 import type { WhyUpdate } from "../operations/diagnostics/leader-change/history.ts";
 import { NodeMetrics } from "../operations/diagnostics/metrics/node-metrics.ts";
+import { JobMonitor } from "../operations/jobs/monitor.ts";
 import type {
   Alarm,
   NamespacesStatus,
@@ -19,7 +20,7 @@ import { allMembers, isVoter } from "../raft/core/quorum.ts";
 import { configurationIn, type ServerState } from "../raft/core/state.ts";
 import { type NodeId, sameMember } from "../raft/core/types.ts";
 import type { NodeReport } from "../raft/driver/report.ts";
-import type { Clock } from "../raft/ports/clock.ts";
+import type { Clock, WallClock } from "../raft/ports/clock.ts";
 import type { FormationWait } from "../raft/ports/formation.ts";
 import type { MemoryUsage } from "../raft/ports/memory.ts";
 import type { NatsLink } from "../raft/ports/nats-link.ts";
@@ -33,7 +34,7 @@ export interface InspectorDeps {
   readonly version: string;
   readonly link: Pick<NatsLink, "isUp">;
   readonly store: Store;
-  readonly clock: Pick<Clock, "nowMs">;
+  readonly clock: Clock & WallClock;
 }
 
 /** The parts of a node that exist once it belongs to a cluster. */
@@ -50,6 +51,7 @@ const REPORTED_NAMESPACES_MAX = 50;
 
 export class NodeInspector {
   readonly metrics: NodeMetrics;
+  readonly jobs: JobMonitor;
   running: RunningParts | null = null;
   coordinator: StoreCoordinator | null = null;
   listener: Pick<NatsClientListener, "load" | "commandWaitMs" | "useOfLease"> | null = null;
@@ -61,6 +63,7 @@ export class NodeInspector {
   constructor(deps: InspectorDeps) {
     this.#deps = deps;
     this.metrics = new NodeMetrics(deps.clock);
+    this.jobs = new JobMonitor(deps.store, deps.clock);
   }
 
   /** Adds a source of alarms, which is called for each status and returns the alarms that are raised at that moment. */
@@ -77,7 +80,7 @@ export class NodeInspector {
   sample(): NodeSample {
     const applyLag = this.running === null ? 0 : applyLagOf(this.running.state);
     const [watchers, clientLoad] = [this.coordinator?.watcherCount ?? 0, this.listener?.load() ?? null];
-    return { ...this.metrics.read(), status: this.status(), applyLag, watchers, clientLoad };
+    return { ...this.metrics.read(), status: this.status(), applyLag, watchers, clientLoad, jobs: this.jobs.latest() };
   }
 
   status(): NodeStatus {

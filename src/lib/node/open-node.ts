@@ -10,6 +10,7 @@ import { BackupSource } from "../operations/backup/backup-source.ts";
 import type { Tracing } from "../operations/diagnostics/trace/tracing.ts";
 import { type ManagedNode, manageHandler } from "../operations/manage/handler.ts";
 import { MANAGE_VERB } from "../operations/manage/messages.ts";
+import { jobsHandler } from "../operations/operator/jobs.ts";
 import { listenToOperator } from "../operations/operator/listener.ts";
 import { encodeStatus } from "../operations/operator/node-status.ts";
 import { traceHandler } from "../operations/operator/trace.ts";
@@ -119,6 +120,7 @@ export class OpenNode {
       { link: this.#link, clusterName, nodeId, log: this.#warn },
       {
         backup: backups.handle,
+        jobs: jobsHandler((filter) => this.inspector.jobs.view(filter)),
         [MANAGE_VERB]: manageHandler(() => this.#managedNode()),
         status: (_, reply) => reply(encodeStatus(this.inspector.status())),
         trace: traceHandler(() => this.#tracing, this.#environment.clock),

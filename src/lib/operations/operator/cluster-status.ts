@@ -6,6 +6,7 @@ import type { Member, NodeId, Term } from "../../raft/core/types.ts";
 import type { NodeReport } from "../../raft/driver/report.ts";
 import type { MemberReport, MembersReport } from "../../raft/ports/members.ts";
 import type { Why } from "../diagnostics/leader-change/explain.ts";
+import type { JobTotals } from "../jobs/report.ts";
 import { type Alarm, distinctAlarms, type NodeStatus, type NotReadyReason } from "./node-status.ts";
 
 /**
@@ -44,6 +45,8 @@ export interface ClusterStatus {
   readonly nodes: readonly MemberStatus[];
   readonly alarms: readonly Alarm[];
   readonly lastLeaderChange: Why | null;
+  /** Null if no node has reported them. They have no part in `state`. */
+  readonly jobs?: JobTotals | null;
 }
 
 export interface Answers {
@@ -94,6 +97,12 @@ export function judgeCluster(cluster: string, answers: Answers): ClusterStatus {
     alarms,
     lastLeaderChange,
   };
+}
+
+/** Returns the answer of the member that has applied the most entries. */
+export function latestAnswer({ nodes }: ClusterStatus): NodeStatus | null {
+  const members = nodes.filter(({ detail, lag }) => detail !== null && lag !== null);
+  return members.sort((a, b) => (a.lag ?? 0) - (b.lag ?? 0))[0]?.detail ?? null;
 }
 
 /** Returns true if the members are known and all of them have answered. */

@@ -17,6 +17,7 @@ import { answerFrom } from "../../wire/members-messages.ts";
 import { isName } from "../../wire/names.ts";
 import { type OperatorChannel, type OperatorOptions, openOperatorChannel } from "./channel.ts";
 import { type Answers, type ClusterStatus, isComplete, judgeCluster } from "./cluster-status.ts";
+import { requestJobs } from "./jobs.ts";
 import { type NodeStatus, statusFrom } from "./node-status.ts";
 
 export const STATUS_TIMEOUT_MS = 2000;
@@ -40,13 +41,28 @@ const EMPTY = new Uint8Array();
 export async function clusterStatus(options: OperatorOptions): Promise<ClusterStatus> {
   const channel = await openOperatorChannel(options);
   try {
-    return await requestStatus(channel, options.callTimeoutMs);
+    return await requestStatusWithJobs(channel, options.callTimeoutMs);
   } finally {
     await channel.close();
   }
 }
 
 /** Works like `clusterStatus`, on a channel that stays open. */
+export async function requestStatusWithJobs(
+  channel: OperatorChannel,
+  timeoutMs = STATUS_TIMEOUT_MS,
+): Promise<ClusterStatus> {
+  const status = await requestStatus(channel, timeoutMs);
+  const view = await requestJobs(
+    channel,
+    status,
+    { filter: "", totalsOnly: true },
+    Math.min(timeoutMs, TIMEOUT_MS_MAX),
+  );
+  return { ...status, jobs: view?.totals ?? null };
+}
+
+/** Leaves out the jobs, which take a second request. */
 export async function requestStatus(channel: OperatorChannel, timeoutMs = STATUS_TIMEOUT_MS): Promise<ClusterStatus> {
   const halfMs = Math.min(timeoutMs, TIMEOUT_MS_MAX) / 2;
   const round = new StatusRound(channel);

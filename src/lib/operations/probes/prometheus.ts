@@ -9,6 +9,7 @@ import type { NodeReport } from "../../raft/driver/report.ts";
 import type { ClientLoad, ClientUse } from "../../raft/ports/client-load.ts";
 import type { MemoryUsage } from "../../raft/ports/memory.ts";
 import { BUCKET_BOUNDS_MS, type HistogramCounts } from "../diagnostics/metrics/histogram.ts";
+import type { JobsReport, ScheduleReport } from "../jobs/report.ts";
 import {
   ALARM_TYPES,
   type Alarm,
@@ -40,6 +41,7 @@ export function formatMetrics(health: Health, sample: NodeSample | null): Promis
       ? []
       : [...raftMetrics(report, sample), ...storeMetrics(sample.status.store, sample)]),
     ...(report !== null && sample?.status.namespaces ? namespaceMetrics(sample.status.namespaces) : []),
+    ...(report !== null && sample?.jobs ? jobMetrics(sample.jobs) : []),
     ...(sample?.clientLoad ? clientMetrics(sample.clientLoad) : []),
     ...(sample?.status.memory === undefined ? [] : memoryMetrics(sample.status.memory)),
   ];
@@ -133,6 +135,30 @@ function namespaceMetrics({ count, fullest }: NamespacesStatus): Metric[] {
     gauge("namespace_leases", "Clients of the namespace that have a lease.", ofFullest("leases")),
     gauge("namespace_locks_held", "Claims of the namespace that hold.", ofFullest("holders")),
     gauge("namespace_lock_waiters", "Claims of the namespace that wait.", ofFullest("waiters")),
+  ];
+}
+
+function jobMetrics({ totals, schedules, groups }: JobsReport): Metric[] {
+  const ofSchedules = (read: (schedule: ScheduleReport) => number | boolean): Series[] =>
+    schedules.map((one) => ({ labels: { ns: one.namespace, schedule: one.name }, value: Number(read(one)) }));
+  const ofGroups = (field: "unserved" | "failing"): Series[] =>
+    groups.map((one) => ({ labels: { ns: one.namespace, group: one.name }, value: one[field] }));
+  const failed = ofSchedules(({ hasFailed }) => hasFailed);
+  const overdue = ofSchedules(({ overdueMs }) => overdueMs / 1000);
+  const succeeded = ofSchedules(({ lastSuccessMs }) => (lastSuccessMs ?? 0) / 1000);
+  return [
+    gauge("schedules", "Schedules in all namespaces.", totals.schedules),
+    gauge("schedules_failed", "Schedules whose latest ended run has failed, or that are damaged.", totals.failed),
+    gauge("schedules_overdue", "Schedules that are overdue by more than a minute.", totals.overdue),
+    gauge("schedules_paused", "Schedules that are paused.", totals.paused),
+    gauge("schedule_failed", "Whether the latest ended run has failed, or the record is damaged.", failed),
+    gauge("schedule_overdue_seconds", "For how long a tick or a trigger has waited.", overdue),
+    gauge("schedule_last_success_timestamp_seconds", "When the latest successful run ended, or 0.", succeeded),
+    gauge("shards", "Shards in all namespaces.", totals.shards),
+    gauge("shards_unserved", "Shards that have no owner.", totals.unserved),
+    gauge("shards_failing", "Shards whose work fails.", totals.failing),
+    gauge("shard_group_unserved", "Shards of the group that have no owner.", ofGroups("unserved")),
+    gauge("shard_group_failing", "Shards of the group whose work fails.", ofGroups("failing")),
   ];
 }
 

@@ -3,6 +3,7 @@
 import type { ErrorCode } from "../../errors.ts";
 import type { ClientLoad } from "../../raft/ports/client-load.ts";
 import type { MetricValues } from "../diagnostics/metrics/node-metrics.ts";
+import type { JobsReport } from "../jobs/report.ts";
 import type { NodeStatus, NotReadyReason } from "../operator/node-status.ts";
 
 export interface NodeSample extends MetricValues {
@@ -13,6 +14,8 @@ export interface NodeSample extends MetricValues {
   readonly watchers: number;
   /** Null until the node belongs to a cluster. */
   readonly clientLoad: ClientLoad | null;
+  /** Null until the first survey has ended. */
+  readonly jobs: JobsReport | null;
 }
 
 export interface Health {

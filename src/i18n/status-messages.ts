@@ -1,0 +1,34 @@
+/** The messages of `graft status`. The dashboard describes alarms with the same sentences. */
+import type { Alarm } from "../lib/operations/operator/node-status.ts";
+import { STATUS_EN } from "./en/status.ts";
+import { formatSpan } from "./format.ts";
+import type { Language } from "./language.ts";
+import { createTranslator } from "./translator.ts";
+import { STATUS_ZH } from "./zh/status.ts";
+
+export const statusTranslator = createTranslator({ en: STATUS_EN, zh: STATUS_ZH });
+
+export function alarmText({ type, node, values, message }: Alarm, language: Language): string {
+  const translate = statusTranslator(language);
+  if (type === "diskFull") return translate("alarm.diskFull", { node: node ?? "" });
+  if (type === "quota") return translate("alarm.quota", { namespace: values.namespace ?? "default" });
+  if (type === "permissions") return translate("alarm.permissions");
+  if (type === "memory") return translate("alarm.memory", { node: node ?? "" });
+  if (type === "diverged")
+    return translate("alarm.diverged", {
+      node: node ?? "",
+      others: values.differsFrom ?? "",
+      index: values.index ?? "",
+    });
+  if (type === "diskSlow" || type === "diskHung" || type === "commandsQueued")
+    return translate(`alarm.${type}`, { node: node ?? "", time: formatSpan(Number(values.syncMs ?? values.waitMs)) });
+  if (type === "leaseTooShort")
+    return translate("alarm.leaseTooShort", {
+      node: node ?? "",
+      lease: formatSpan(Number(values.leaseMs)),
+      time: formatSpan(Number(values.roundTripMs)),
+      flags: `--lease ${values.advisedLeaseMs} --election-timeout ${values.advisedTimeoutMinMs}-${values.advisedTimeoutMaxMs}`,
+    });
+  // A node of a later version may raise other alarms.
+  return message;
+}

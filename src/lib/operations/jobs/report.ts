@@ -1,0 +1,76 @@
+/** What a node reports about the schedules and shards in its store. The dashboard's page imports these types too. */
+
+/** The schedules and shards of all namespaces. */
+export interface JobTotals {
+  readonly schedules: number;
+  /** The schedules whose latest ended run has failed, or whose record is damaged. */
+  readonly failed: number;
+  /** The schedules with a tick that has waited for more than a minute. */
+  readonly overdue: number;
+  readonly paused: number;
+  readonly shards: number;
+  readonly unserved: number;
+  readonly failing: number;
+}
+
+/** A tick may wait this long, as in a deployment, before its schedule counts as overdue. */
+export const OVERDUE_MS = 60_000;
+
+export interface JobName {
+  readonly namespace: string;
+  readonly name: string;
+}
+
+export interface ScheduleReport extends JobName {
+  readonly hasFailed: boolean;
+  readonly isPaused: boolean;
+  readonly overdueMs: number;
+  readonly lastSuccessMs: number | null;
+}
+
+export interface RunReport {
+  readonly startedMs: number;
+  readonly endedMs: number | null;
+  readonly outcome: "running" | "succeeded" | "failed";
+  readonly runner: string;
+  readonly error: string | null;
+}
+
+export interface ScheduleDetail {
+  /** An expression with its zone, or an interval in ms. */
+  readonly times: string | number;
+  readonly nextMs: number;
+  /** Newest first. */
+  readonly runs: readonly RunReport[];
+  /** The error of the latest failed run, which `runs` has only in short. */
+  readonly error: string | null;
+}
+
+export interface OwnedShards {
+  /** Null for the shards that have no owner. */
+  readonly client: string | null;
+  readonly count: number;
+  /** The first names, as one text. */
+  readonly shards: string;
+}
+
+export interface GroupReport extends JobName, Pick<JobTotals, "shards" | "unserved" | "failing"> {
+  readonly shares: readonly OwnedShards[];
+  readonly failures: readonly { readonly shard: string; readonly error: string }[];
+}
+
+/** The totals count every job. The lists are limited, and begin with the jobs that need attention. */
+export interface JobsReport<Schedule = ScheduleReport> {
+  /** The node's wall clock. */
+  readonly atMs: number;
+  readonly totals: JobTotals;
+  readonly schedules: readonly Schedule[];
+  readonly groups: readonly GroupReport[];
+}
+
+export interface DetailedSchedule extends ScheduleReport {
+  /** Null if the record is damaged. */
+  readonly detail: ScheduleDetail | null;
+}
+
+export type JobsView = JobsReport<DetailedSchedule>;

@@ -1,0 +1,66 @@
+/** Reads one schedule from a node's own store. */
+import { isTime } from "../../client/jobs/records.ts";
+import {
+  CONTROLS_PREFIX,
+  historyOf,
+  parseScheduleControl,
+  parseScheduleState,
+  RUNS_KEPT,
+  runsPrefixOf,
+  SCHEDULES_PREFIX,
+  scheduleHealthOf,
+} from "../../client/jobs/schedule-state.ts";
+import type { Namespace } from "../../store/namespaces.ts";
+import type { StoreState } from "../../store/state.ts";
+import { holderOf, type Reading, readText, shortText } from "./reading.ts";
+import type { ScheduleDetail, ScheduleReport } from "./report.ts";
+
+/** The slots of a history are parsed in one step. No replica writes a longer one. */
+const RUN_LENGTH_MAX = 8192;
+
+/** Returns null if the schedule has been removed meanwhile. */
+export function* readSchedule(
+  { name: namespace, state: store }: Namespace,
+  name: string,
+  nowMs: number,
+): Reading<ScheduleReport | null> {
+  const isHeld = holderOf(store, SCHEDULES_PREFIX + name) !== null;
+  const text = yield* readText(store, SCHEDULES_PREFIX + name);
+  if (text === undefined) return null;
+  const state = parseScheduleState(text);
+  const control = parseScheduleControl(yield* readText(store, CONTROLS_PREFIX + name));
+  if (state === null || control === null)
+    return { namespace, name, hasFailed: true, isPaused: false, overdueMs: 0, lastSuccessMs: null };
+  const { paused: isPaused, lastOutcome, lastSuccessMs, overdueMs: dueForMs } = scheduleHealthOf(state, control, nowMs);
+  // A long run of a live replica is in order until it holds up the following tick.
+  const { outcome, followingMs } = Object(state.lastRun);
+  const excusedUntilMs = isHeld && outcome === "running" && isTime(followingMs) ? followingMs : 0;
+  const overdueMs = Math.max(0, Math.min(dueForMs, nowMs - excusedUntilMs));
+  return { namespace, name, hasFailed: lastOutcome === "failed", isPaused, overdueMs, lastSuccessMs };
+}
+
+/** Returns null if a record is damaged. */
+export function* readScheduleDetail(store: StoreState, name: string, nowMs: number): Reading<ScheduleDetail | null> {
+  const state = parseScheduleState((yield* readText(store, SCHEDULES_PREFIX + name)) ?? "");
+  if (state === null || parseScheduleControl(yield* readText(store, CONTROLS_PREFIX + name)) === null) return null;
+  const slots: string[] = [];
+  for (let slot = 0; slot < RUNS_KEPT; slot += 1) {
+    const text = yield* readText(store, runsPrefixOf(name) + slot);
+    if (text !== undefined && text.length <= RUN_LENGTH_MAX) slots.push(text);
+  }
+  const history = historyOf(state, slots, nowMs);
+  const { cron, timeZone = "", everyMs } = state.times;
+  const error = history.find(({ outcome }) => outcome === "failed")?.error ?? null;
+  return {
+    times: everyMs ?? shortText(`${cron} ${timeZone}`, 100),
+    nextMs: state.nextMs,
+    error: error && shortText(error, 500),
+    runs: history.map(({ startedAt, endedAt, outcome, runner, error }) => ({
+      startedMs: startedAt.getTime(),
+      endedMs: endedAt?.getTime() ?? null,
+      outcome,
+      runner: shortText(runner, 40),
+      error: error && shortText(error, 80),
+    })),
+  };
+}

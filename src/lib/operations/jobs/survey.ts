@@ -1,0 +1,102 @@
+/** Counts the jobs of all namespaces, and keeps those that most need attention. Its memory does not grow with the number of jobs. */
+import { SCHEDULES_PREFIX } from "../../client/jobs/schedule-state.ts";
+import { groupPrefixOf, SHARDS_PREFIX } from "../../client/jobs/shard-state.ts";
+import type { Namespace, Namespaces } from "../../store/namespaces.ts";
+import { readGroup } from "./groups.ts";
+import { keysUnder, LOOKUP_COST, type Reading, shortText } from "./reading.ts";
+import {
+  type DetailedSchedule,
+  type GroupReport,
+  type JobsReport,
+  type JobsView,
+  OVERDUE_MS,
+  type ScheduleReport,
+} from "./report.ts";
+import { readSchedule, readScheduleDetail } from "./schedules.ts";
+
+/** Bounds the number of series in the metrics, for schedules and for groups. */
+const REPORTED_MAX = 100;
+/** These keep a view within one NATS message. */
+const VIEWED_SCHEDULES_MAX = 40;
+const VIEWED_GROUPS_MAX = 12;
+
+/** Keeps the first items of each rank, so that the choice stays the same while the ranks do. */
+class Ranking<Item> {
+  readonly #byRank: Item[][] = [];
+
+  add(item: Item, rank: number): void {
+    this.#byRank[rank] ??= [];
+    if (this.#byRank[rank].length < REPORTED_MAX) this.#byRank[rank].push(item);
+  }
+
+  first(): Item[] {
+    return this.#byRank.flat().slice(0, REPORTED_MAX);
+  }
+}
+
+class Survey {
+  readonly totals = { schedules: 0, failed: 0, overdue: 0, paused: 0, shards: 0, unserved: 0, failing: 0 };
+  readonly schedules = new Ranking<ScheduleReport>();
+  readonly groups = new Ranking<GroupReport>();
+
+  *addSchedules(namespace: Namespace, filter: string, atMs: number): Reading<void> {
+    for (const key of keysUnder(namespace.state, SCHEDULES_PREFIX)) {
+      yield LOOKUP_COST;
+      const name = key.slice(SCHEDULES_PREFIX.length);
+      const schedule = name.includes(filter) ? yield* readSchedule(namespace, name, atMs) : null;
+      if (schedule === null) continue;
+      const isOverdue = schedule.overdueMs > OVERDUE_MS;
+      this.totals.schedules += 1;
+      this.totals.failed += Number(schedule.hasFailed);
+      this.totals.overdue += Number(isOverdue);
+      this.totals.paused += Number(schedule.isPaused);
+      this.schedules.add(schedule, [schedule.hasFailed, isOverdue, schedule.isPaused, true].indexOf(true));
+    }
+  }
+
+  *addGroups(namespace: Namespace, filter: string): Reading<void> {
+    let previous: string | null = null;
+    for (const key of keysUnder(namespace.state, SHARDS_PREFIX)) {
+      yield LOOKUP_COST;
+      const name = key
+        .slice(SHARDS_PREFIX.length)
+        .replace(/\/.*/s, "")
+        .replace(/%25|%2F/g, decodeURIComponent);
+      if (name === previous || !name.includes(filter) || !key.startsWith(groupPrefixOf(name))) continue;
+      previous = name;
+      const group = yield* readGroup(namespace, name);
+      if (group === null) continue;
+      for (const field of ["shards", "unserved", "failing"] as const) this.totals[field] += group[field];
+      this.groups.add(group, group.unserved + group.failing > 0 ? 0 : 1);
+    }
+  }
+}
+
+/** `filter` is a part of a job's name, or the whole name of a namespace. */
+export function* surveyJobs(namespaces: Namespaces, atMs: number, filter = ""): Reading<JobsReport> {
+  const survey = new Survey();
+  for (const namespace of namespaces.all()) {
+    if (namespace.isDeleting) continue;
+    const part = namespace.name === filter ? "" : filter;
+    yield LOOKUP_COST;
+    yield* survey.addSchedules(namespace, part, atMs);
+    yield* survey.addGroups(namespace, part);
+  }
+  return { atMs, totals: survey.totals, schedules: survey.schedules.first(), groups: survey.groups.first() };
+}
+
+/** Works like `surveyJobs`, for fewer jobs with their runs. */
+export function* viewJobs(namespaces: Namespaces, atMs: number, filter: string): Reading<JobsView> {
+  const report = yield* surveyJobs(namespaces, atMs, filter);
+  const schedules: DetailedSchedule[] = [];
+  for (const schedule of report.schedules.slice(0, VIEWED_SCHEDULES_MAX)) {
+    const store = namespaces.get(schedule.namespace)?.state;
+    if (store === undefined) continue;
+    const detail = yield* readScheduleDetail(store, schedule.name, atMs);
+    schedules.push({ ...schedule, name: shortText(schedule.name, 200), detail });
+  }
+  const groups = report.groups
+    .slice(0, VIEWED_GROUPS_MAX)
+    .map((group) => ({ ...group, name: shortText(group.name, 200) }));
+  return { ...report, schedules, groups };
+}

@@ -1,0 +1,109 @@
+/** A node's survey of the jobs in its store. */
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { NO_CONTROL } from "../../../../src/lib/client/jobs/schedule-state.ts";
+import { JobMonitor } from "../../../../src/lib/operations/jobs/monitor.ts";
+import { byteStringOf } from "../../../../src/lib/store/keys/bytes.ts";
+import { Store } from "../../../../src/lib/store/store.ts";
+import { LockKind, storeCommands } from "../../../../src/lib/wire/store-codec.ts";
+import { storedRun, storedState } from "./records.ts";
+
+const NOW_MS = 1e12;
+const HOUR_MS = 3_600_000;
+const FAILED = storedState(NOW_MS + HOUR_MS, { lastRun: storedRun(1, { outcome: "failed", error: "no disk" }) });
+
+function rig() {
+  const store = new Store();
+  const time = { nowMs: 0, pauses: 0 };
+  const monitor = new JobMonitor(store, {
+    nowMs: () => time.nowMs,
+    wallMs: () => NOW_MS,
+    afterInput(callback) {
+      time.pauses += 1;
+      queueMicrotask(callback);
+    },
+  });
+  const put = (key: string, value: unknown, state = store.state): void =>
+    state.keys.set(byteStringOf(`_graft/${key}`), Buffer.from(JSON.stringify(value)), 1);
+  let index = 1;
+  const hold = (name: string, client: string): void => {
+    const id = `lease-${index}`.padEnd(22, "x");
+    store.apply(storeCommands.encode({ grantLease: { id, client, ttlMs: 5000 } }), ++index);
+    const acquire = { lease: { id, version: 0 }, claim: 1, kind: LockKind.ELECTION, name: `_graft/${name}`, limit: 1 };
+    store.apply(storeCommands.encode({ acquire }), ++index);
+  };
+  return { store, time, monitor, put, hold };
+}
+
+test("a schedule is overdue without a replica, but not while it is paused or a live run holds up no tick", () => {
+  const { monitor, put, hold } = rig();
+  const dueMs = NOW_MS - HOUR_MS;
+  const running = (followingMs: number) =>
+    storedState(dueMs, { lastRun: storedRun(dueMs, { outcome: "running", endedMs: null, followingMs }) });
+  for (const name of ["gone", "paused"]) put(`schedules/${name}`, storedState(dueMs));
+  put("schedules-control/paused", { ...NO_CONTROL, paused: true });
+  for (const name of ["long", "died"]) put(`schedules/${name}`, running(NOW_MS + HOUR_MS));
+  put("schedules/hung", running(NOW_MS - 90_000));
+  for (const name of ["long", "hung"]) hold(`schedules/${name}`, "web-1");
+  const { schedules, totals } = monitor.latest() ?? expect.unreachable();
+  const overdue = Object.fromEntries(schedules.map(({ name, overdueMs }) => [name, overdueMs]));
+  expect(overdue).toEqual({ gone: HOUR_MS, died: HOUR_MS, hung: 90_000, long: 0, paused: 0 });
+  expect(totals).toMatchObject({ schedules: 5, overdue: 3, paused: 1, failed: 0 });
+});
+
+test("a group has its shards by owner, and counts once beside a key whose name is escaped wrongly", () => {
+  const { monitor, put, hold } = rig();
+  put("shards/a%25/list", ["eu", "us"]);
+  put("shards/a%/list", ["other"]);
+  put("shards/a%25/replicas/x", ["eu", "asia"]);
+  put("shards/a%25/failures/eu", { client: "web-1", failures: 2, error: "refused", atMs: 1 });
+  hold("shards/a%25/eu", "web-1");
+  const shares = [
+    { client: null, shards: "us, asia" },
+    { client: "web-1", shards: "eu" },
+  ];
+  expect(monitor.latest()?.groups).toMatchObject([
+    { name: "a%", shards: 3, unserved: 2, failing: 1, shares, failures: [{ shard: "eu", error: "refused" }] },
+  ]);
+});
+
+test("3,000 schedules are read in slices and not again at once, and every failure counts although 100 are listed", async () => {
+  const { store, time, monitor, put } = rig();
+  const shop = store.namespaces.add("shop", 1).state;
+  for (let at = 0; at < 2850; at += 1) put(`schedules/${at}`, storedState(NOW_MS));
+  for (let at = 0; at < 150; at += 1) put(`schedules/${at}`, FAILED, shop);
+  expect(monitor.latest()).toBeNull();
+  await expect.poll(() => monitor.latest()?.totals).toMatchObject({ schedules: 3000, failed: 150 });
+  const { pauses } = time;
+  expect(pauses).toBeGreaterThan(10);
+  expect(monitor.latest()?.schedules.map(({ hasFailed }) => hasFailed)).toEqual(Array(100).fill(true));
+  expect(time.pauses).toBe(pauses);
+  put("schedules/0", FAILED);
+  time.nowMs += 5000;
+  await expect.poll(() => monitor.latest()?.totals.failed).toBe(151);
+  expect((await monitor.view("shop")).totals.schedules).toBe(150);
+  expect((await monitor.view("2849")).schedules).toMatchObject([{ name: "2849" }]);
+});
+
+test("a damaged field in any record hides no other job", async () => {
+  const fields = [
+    ...Object.keys({ ...FAILED, ...FAILED.lastRun, ...NO_CONTROL }),
+    "followingMs",
+    "lastSuccessMs",
+    "lastError",
+  ];
+  await fc.assert(
+    fc.asyncProperty(fc.constantFrom(...fields), fc.jsonValue(), async (field, value) => {
+      const { monitor, put } = rig();
+      const lastRun = { ...FAILED.lastRun, [field]: value };
+      put("schedules/bad", { ...FAILED, lastRun, [field]: value });
+      put("schedules-control/bad", { ...NO_CONTROL, [field]: value });
+      for (const key of ["schedules/worse", "runs/good/0", "shards/bad/list", "shards/bad/failures/0"]) put(key, value);
+      put("schedules/good", FAILED);
+      expect((await monitor.view("")).schedules.filter(({ name }) => name !== "bad")).toMatchObject([
+        { name: "good", detail: { error: "no disk" } },
+        { name: "worse", hasFailed: true, detail: null },
+      ]);
+    }),
+  );
+});

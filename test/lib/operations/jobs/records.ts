@@ -1,0 +1,13 @@
+/** Records of schedules as replicas store them. */
+import type { ScheduleState, StoredRun } from "../../../../src/lib/client/jobs/schedule-state.ts";
+
+export const storedRun = (dueMs: number, fields: Partial<StoredRun & { followingMs: number }> = {}): StoredRun => ({
+  ...{ dueMs, startedMs: dueMs, endedMs: dueMs + 1000, runner: "web-1" },
+  ...{ outcome: "succeeded", attempt: 1, error: null },
+  ...fields,
+});
+
+export const storedState = (nextMs: number, fields: Partial<ScheduleState> = {}): ScheduleState => ({
+  ...{ times: { cron: "0 * * * *", timeZone: "UTC" }, nextMs, decidedMs: 0, skipped: 0, lastRun: null },
+  ...fields,
+});
