@@ -17,11 +17,12 @@ function parsed(body: string): unknown {
 export function parseAction(body: string): PageAction | null {
   const action = parsed(body);
   if (!isRecord(action)) return null;
-  const { type, name, isOn, prefix } = action as Readonly<Record<string, unknown>>;
+  const { type, name, isOn, prefix, filter } = action as Readonly<Record<string, unknown>>;
   if (type === "next" || type === "endStory") return { type };
   if (type === "story" && isStoryName(name)) return { type, name };
   if (type === "writes" && typeof isOn === "boolean") return { type, isOn };
   if (type === "namespace" && isName(name)) return { type, name };
+  if (type === "jobs" && typeof filter === "string" && filter.length <= PREFIX_LENGTH_MAX) return { type, filter };
   if (type === "prefix" && typeof prefix === "string" && prefix.length <= PREFIX_LENGTH_MAX) return { type, prefix };
   return null;
 }

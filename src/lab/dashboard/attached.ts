@@ -24,6 +24,7 @@ import type { ObserverEnvironment } from "./lab-observer.ts";
 import type { BlindSpot, EventLine } from "./protocol.ts";
 import { RemoteNodes } from "./remote-nodes.ts";
 import { type Dashboard, openDashboard } from "./server.ts";
+import { REFUSED_MS, StatusPoller } from "./status-poller.ts";
 
 export interface AttachOptions {
   readonly port: number;
@@ -35,8 +36,6 @@ const STORE_PERIODS = 3;
 const MEMBERS_PERIODS = 10;
 /** A reply is accepted for this long. A node that has been paused for longer has stopped tracing anyway. */
 const REPLY_MS = 2000;
-/** A request that NATS has refused is repeated after this time, because the permissions may have been reloaded. */
-const REFUSED_MS = 30_000;
 const EMPTY = new Uint8Array();
 
 /**
@@ -55,6 +54,7 @@ export async function attachDashboard(
     onAction(action) {
       if (action.type === "namespace") observer.namespace = action.name;
       if (action.type === "prefix") observer.prefix = action.prefix;
+      if (action.type === "jobs") observer.poller.filter = action.filter;
     },
   });
   const observer = new RemoteObserver(channel, environment, server, language);
@@ -71,6 +71,7 @@ type Request = "trace" | "status" | "members";
 
 class RemoteObserver {
   readonly feed: Feed;
+  readonly poller: StatusPoller;
   prefix = "";
   namespace = "default";
   readonly #channel: OperatorChannel;
@@ -97,6 +98,7 @@ class RemoteObserver {
     this.#server = server;
     this.#language = language;
     this.feed = new Feed((message) => server.trace(message));
+    this.poller = new StatusPoller(this.feed, environment, async () => channel);
     this.#nodes = new RemoteNodes(this.feed);
     const whys = new WhyHistory((update) => this.#explained(update));
     const onEvent = ({ subject, bytes }: LinkFrame): void => {
@@ -109,6 +111,7 @@ class RemoteObserver {
   }
 
   setWatched(isWatched: boolean): void {
+    this.poller.setWatched(isWatched);
     this.#stopTicking?.();
     this.#stopTicking = isWatched ? this.#environment.timers.every(FEED_PERIOD_MS, () => this.#tick()) : null;
     this.#askingSinceMs = this.#environment.nowMs();

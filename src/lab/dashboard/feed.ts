@@ -16,8 +16,10 @@ import type { EntryView, TraceRecord } from "../../lib/raft/ports/trace.ts";
 import { DashboardHistory, electionIntervals } from "./history.ts";
 import {
   type About,
+  type AlarmsMessage,
   type FaultMark,
   type InBothLanguages,
+  type JobsMessage,
   KEPT,
   type Leadership,
   type MeanAndMax,
@@ -82,7 +84,7 @@ export class Feed {
   }
 
   /** Sends a message that replaces the previous one of its type, unless the two are equal. */
-  set(message: About | StoreMessage | StoryMessage): void {
+  set(message: About | AlarmsMessage | JobsMessage | StoreMessage | StoryMessage): void {
     if (JSON.stringify(message) === JSON.stringify(this.#latest.get(message.type))) return;
     this.#latest.set(message.type, message);
     this.#send(message);

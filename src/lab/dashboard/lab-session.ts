@@ -3,11 +3,13 @@
  * it ends when the last page disconnects.
  */
 import type { Graft } from "../../lib/client/graft.ts";
+import { type OperatorChannel, openOperatorChannel } from "../../lib/operations/operator/channel.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { ClusterEvent } from "../cluster/events.ts";
 import { Feed } from "./feed.ts";
 import { LabObserver, type ObserverEnvironment } from "./lab-observer.ts";
 import type { About, PageAction, PageMessage } from "./protocol.ts";
+import { StatusPoller } from "./status-poller.ts";
 import { StoryRunner } from "./story-runner.ts";
 
 const WRITE_PERIOD_MS = 250;
@@ -18,8 +20,10 @@ export class LabSession {
   readonly #takesCommands: boolean;
   readonly #feed: Feed;
   readonly #observer: LabObserver;
+  readonly #poller: StatusPoller;
   #running: { readonly cluster: Cluster; readonly about: About; readonly stories: StoryRunner } | null = null;
   #client: Promise<Graft> | null = null;
+  #channel: Promise<OperatorChannel> | null = null;
   #stopWriting: (() => void) | null = null;
   #isClosed = false;
 
@@ -28,6 +32,7 @@ export class LabSession {
     this.#takesCommands = takesCommands;
     this.#feed = new Feed(send);
     this.#observer = new LabObserver(this.#feed, environment);
+    this.#poller = new StatusPoller(this.#feed, environment, () => this.#operatorChannel());
   }
 
   async start(cluster: Cluster): Promise<void> {
@@ -61,7 +66,10 @@ export class LabSession {
   setWatched(isWatched: boolean): void {
     if (this.#isClosed) return;
     this.#observer.setWatched(isWatched);
+    this.#poller.setWatched(isWatched);
     if (isWatched) return;
+    void this.#channel?.then((channel) => channel.close()).catch(() => undefined);
+    this.#channel = null;
     this.#setWriting(false);
     this.#running?.stories.end();
   }
@@ -69,6 +77,7 @@ export class LabSession {
   perform(action: PageAction): void {
     if (action.type === "namespace") this.#observer.namespace = action.name;
     if (action.type === "prefix") this.#observer.prefix = action.prefix;
+    if (action.type === "jobs") this.#poller.filter = action.filter;
     if (this.#running === null || !this.#takesCommands) return;
     const { stories } = this.#running;
     if (action.type === "writes") this.#setWriting(action.isOn);
@@ -87,6 +96,20 @@ export class LabSession {
     this.#isClosed = true;
     this.#observer.close();
     this.#running = null;
+  }
+
+  /** Opens the channel on first use. After a failure, the next call tries again. */
+  async #operatorChannel(): Promise<OperatorChannel> {
+    if (this.#running === null) throw new Error("the cluster has not started");
+    const { cluster } = this.#running;
+    this.#channel ??= cluster
+      .access()
+      .then(({ nats }) => openOperatorChannel({ ...nats, cluster: cluster.name, name: "graft-dashboard" }));
+    const opening = this.#channel;
+    return await opening.catch((error: unknown) => {
+      if (this.#channel === opening) this.#channel = null;
+      throw error;
+    });
   }
 
   /** Opens the client on first use. The cluster closes it. After a failure, the next call tries again. */

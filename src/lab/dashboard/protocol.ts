@@ -5,6 +5,7 @@
  */
 import type { Language } from "../../i18n/language.ts";
 import type { Why } from "../../lib/operations/diagnostics/leader-change/explain.ts";
+import type { JobsView } from "../../lib/operations/jobs/report.ts";
 import type { EntryView, StoreView, TraceRecord } from "../../lib/raft/ports/trace.ts";
 
 /** Something that the connection to a running cluster does not let the page see. */
@@ -82,10 +83,23 @@ export interface StoreMessage {
   readonly store: StoreView;
 }
 
+/** The alarms of `graft status`, as its sentences. */
+export interface AlarmsMessage {
+  readonly type: "alarms";
+  readonly alarms: readonly InBothLanguages[];
+}
+
+export interface JobsMessage {
+  readonly type: "jobs";
+  readonly filter: string;
+  /** Null if no node has reported its jobs. */
+  readonly view: JobsView | null;
+}
+
 export const STORY_STEPS = { election: 5, crash: 5, partition: 5, snapshot: 4, fencing: 5 } as const;
 export type StoryName = keyof typeof STORY_STEPS;
 
-export type PanelName = "logs" | "store" | "charts" | "events";
+export type PanelName = "logs" | "store" | "charts" | "events" | "jobs";
 
 /** What the page shows for one step of a story. The sentence has the key `story.<name>.<step>`. */
 export interface Scene {
@@ -130,6 +144,8 @@ export type PageMessage =
   | FaultMark
   | Sample
   | StoreMessage
+  | AlarmsMessage
+  | JobsMessage
   | StoryMessage
   | EventLine
   | CommandAnswer;
@@ -142,6 +158,7 @@ export type PageAction =
   | { readonly type: "next" | "endStory" }
   | { readonly type: "writes"; readonly isOn: boolean }
   | { readonly type: "namespace"; readonly name: string }
+  | { readonly type: "jobs"; readonly filter: string }
   | { readonly type: "prefix"; readonly prefix: string };
 
 /** How many leaderships, faults, samples and entries the server and the page each keep. */

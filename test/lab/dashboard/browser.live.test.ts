@@ -2,6 +2,7 @@
  * Drives every control and story of the page in Chromium, and compares what the page shows with the cluster's API.
  * Each test has its own cluster and its own page.
  */
+import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import type { Browser, Page } from "playwright-core";
@@ -15,6 +16,7 @@ import { connectOperator } from "../../../src/lib/operations/manage/operator.ts"
 import { type OperatorChannel, openOperatorChannel } from "../../../src/lib/operations/operator/channel.ts";
 import { requestStatus } from "../../../src/lib/operations/operator/status.ts";
 import { Running } from "../../e2e/run-cluster.ts";
+import { storedRun, storedState } from "../../lib/operations/jobs/records.ts";
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 const MARKUP = '<img src=x onerror="document.title=1">';
@@ -355,6 +357,60 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await click("Heal all");
     });
 
+    /** Stores 3,000 schedules, of which one has failed, one is overdue and one is damaged, and a group without replicas. */
+    async function storeJobs(): Promise<void> {
+      const hourMs = (ago: number): number => (Math.floor(Date.now() / 3_600_000) - ago) * 3_600_000;
+      const runs = Array.from({ length: 20 }, (_, at) =>
+        storedRun(hourMs(19 - at), { number: at + 1, ...(at % 8 === 3 && { outcome: "failed", error: MARKUP }) }),
+      );
+      const records: [string, unknown][] = [
+        ["schedules/<b>report", storedState(hourMs(-1), { runs: 20, lastRun: runs.at(-1) ?? null })],
+        ["schedules/broken", "?"],
+        ["schedules/unattended", storedState(hourMs(2), { lastRun: storedRun(hourMs(3)) })],
+        ["shards/orphans/list", ["eu", MARKUP]],
+      ];
+      for (const [at, run] of runs.entries()) records.push([`runs/<b>report/${at}`, run]);
+      for (let at = 0; at < 2997; at += 1) records.push([`schedules/tenant-${at}`, storedState(hourMs(-2))]);
+      const writes = records.map(([key, record]) => ({ put: `_graft/${key}`, value: JSON.stringify(record) }));
+      while (writes.length > 0) await graft.kv.transact({ write: writes.splice(0, 100) });
+    }
+
+    test("both dashboards show alarms, and the jobs that need attention among 3,000, as text in both languages", async () => {
+      await storeJobs();
+      void graft.shards("mail", 3).run(({ signal }) => once(signal, "abort"));
+      const attached = new Running(["dashboard", "--nats", cluster.nats, "--json"], {}, "graft");
+      onTestFinished(() => void attached.child.kill("SIGKILL"));
+      const other = await open(String((await attached.line(({ type }) => type === "dashboard")).url));
+      for (const on of [page, other]) {
+        await tab("Jobs", on);
+        await shows(".share > *", on).toBe(`no owner|2|eu, ${MARKUP}|tester|3|0, 1, 2`);
+        await shows("#jobs h3", on).toContain("3000 in all, 2 failed, 1 overdue");
+        await shows("#schedules code", on).toMatch(/^<b>report\|broken\|unattended\|tenant-0\|/);
+        await shows("#schedules .job-error.red", on).toContain(`web-1 · ${MARKUP}`);
+      }
+      await count("#schedules .job:first-child rect.succeeded").toBe(17);
+      await count("#schedules rect.failed").toBe(3);
+      await count("#schedules .job").toBe(40);
+      await count("main img").toBe(0);
+      await shows("#notices").toBe("");
+
+      await graft.limits.set({ storeBytes: 1000 });
+      await click("中文", other);
+      await shows("#notices .alarm").toContain("the namespace default has nearly reached its quota");
+      await shows("#notices .alarm", other).toMatch(/^告警：命名空间 default/);
+      await count("#summary.unhealthy").toBe(1);
+      await shows("#schedules .bad", other).toMatch(/^失败\|记录已损坏\|已逾期 [23] h/);
+      await expectAccessible();
+      await other.setViewportSize({ width: 360, height: 740 });
+      await expect.poll(() => other.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
+      await other.getByLabel("按名称或命名空间筛选").fill("-2996");
+      await shows("#schedules code", other).toBe("tenant-2996");
+      await page.getByLabel("Filter by name").fill("nothing");
+      await shows("#jobs > .note").toContain("No schedules or shards");
+      await graft.limits.set({ storeBytes: 0 });
+      await shows("#notices").toBe("");
+    });
+
     test("the page fits a phone in Chinese and dark, remembers both, and stands still for reduced motion", async () => {
       await click("Switch between light and dark");
       await click("中文");
@@ -363,7 +419,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await page.reload();
       await shows("#summary").toContain("3 个节点中 3 个在运行");
       expect(await page.locator("html").getAttribute("data-theme")).toBe("dark");
-      for (const name of ["存储", "图表", "事件", "日志"]) {
+      for (const name of ["存储", "图表", "事件", "任务", "日志"]) {
         await tab(name);
         await count(`[aria-selected=true]:text("${name}")`).toBe(1);
         expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);

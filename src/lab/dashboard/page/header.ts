@@ -61,7 +61,7 @@ export function headerView({ model }: Context, stories: Element): View {
       const { id, view } = shownLeaderOf(nodes) ?? {};
       setText(name, about.name);
       if (document.title !== `${about.name} · graft-ts`) document.title = `${about.name} · graft-ts`;
-      set(summary, { class: id === undefined ? "leaderless" : null });
+      set(summary, { class: id === undefined || model.alarms.length > 0 ? "unhealthy" : null });
       setText(leader, id && view ? t("header.leads", { leader: id, term: view.term }) : t("header.noLeader"));
       setText(
         running,

@@ -71,8 +71,9 @@ function update(): void {
   story.show(momentShown());
   const moment = momentShown();
   const blindSpots = model.about?.blindSpots ?? [];
-  rebuild(notices, [connection, blindSpots], () => [
+  rebuild(notices, [connection, blindSpots, model.alarms], () => [
     connection !== "open" && html("p", { class: connection }, t(`notice.${connection}`)),
+    ...model.alarms.map((alarm) => html("p", { class: "alarm" }, t("notice.alarm", { text: alarm[language] }))),
     ...blindSpots.map((spot) => html("p", {}, t(`blind.${spot}`))),
   ]);
   set(main, { hidden: model.about === null });

@@ -3,8 +3,10 @@ import type { EntryView } from "../../../lib/raft/ports/trace.ts";
 import { DashboardHistory, electionIntervals, type NodeAt, type TimeRange } from "../history.ts";
 import {
   type About,
+  type AlarmsMessage,
   type EventLine,
   type FaultMark,
+  type JobsMessage,
   KEPT,
   type Leadership,
   type PageMessage,
@@ -32,6 +34,8 @@ export class Model {
   about: About | null = null;
   store: StoreMessage | null = null;
   story: StoryMessage | null = null;
+  alarms: AlarmsMessage["alarms"] = [];
+  jobs: JobsMessage | null = null;
   samples: Sample[] = [];
   /** The lines of the event log, by a number that counts them. */
   readonly lines = new Map<number, EventLine>();
@@ -71,6 +75,8 @@ export class Model {
   apply(message: PageMessage): void {
     if (message.type === "about") this.about = message;
     if (message.type === "store") this.store = message;
+    if (message.type === "alarms") this.alarms = message.alarms;
+    if (message.type === "jobs") this.jobs = message;
     if (message.type === "story") this.story = message;
     if (message.type === "sample") this.samples = [...this.samples, message].slice(-KEPT.samples);
     if (message.type === "line") setBounded(this.lines, ++this.#lineCount, message, LINES_MAX);

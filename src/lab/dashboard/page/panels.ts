@@ -2,8 +2,9 @@
 import type { PanelName } from "../protocol.ts";
 import { chartsView } from "./charts.ts";
 import type { Context, View } from "./context.ts";
-import { button, html, label, named, set } from "./dom.ts";
+import { button, html, label, named, set, setText } from "./dom.ts";
 import { eventsView } from "./events.ts";
+import { jobsView } from "./jobs.ts";
 import { logsView } from "./logs.ts";
 import { storeView } from "./store.ts";
 
@@ -12,10 +13,12 @@ const VIEWS: Readonly<Record<PanelName, (context: Context) => View>> = {
   store: storeView,
   charts: chartsView,
   events: eventsView,
+  jobs: jobsView,
 };
 
 export function panelsView(context: Context): View {
-  const { choice } = context;
+  const { choice, model } = context;
+  const problems = html("span", { class: "tag bad" });
   const panels = (Object.keys(VIEWS) as PanelName[]).map((name) => {
     const view = VIEWS[name](context);
     const select = (): void => {
@@ -25,6 +28,7 @@ export function panelsView(context: Context): View {
       { id: `tab-${name}`, role: "tab", "aria-controls": `panel-${name}` },
       select,
       label(`panel.${name}`),
+      name === "jobs" && problems,
     );
     const attributes = { id: `panel-${name}`, role: "tabpanel", tabindex: 0, "aria-labelledby": `tab-${name}` };
     return { name, view, tab, panel: html("div", attributes, view.element) };
@@ -41,6 +45,9 @@ export function panelsView(context: Context): View {
   return {
     element: html("section", { id: "panels", class: "card" }, tabs, ...panels.map(({ panel }) => panel)),
     show(moment) {
+      const totals = model.jobs?.view?.totals;
+      const count = totals ? totals.failed + totals.overdue + totals.unserved + totals.failing : 0;
+      setText(set(problems, { hidden: count === 0 }), String(count));
       for (const { name, view, tab, panel } of panels) {
         const isShown = name === choice.panel;
         set(tab, { "aria-selected": String(isShown), tabindex: isShown ? 0 : -1 });

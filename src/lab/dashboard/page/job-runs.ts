@@ -1,0 +1,45 @@
+/** Draws the runs of one schedule on a time axis of its own, from the oldest run to the next tick. */
+
+import { formatSpan } from "../../../i18n/format.ts";
+import type { RunReport, ScheduleDetail } from "../../../lib/operations/jobs/report.ts";
+import { html, svg } from "./dom.ts";
+import { t } from "./text.ts";
+
+/** In percent of the axis. A short run would otherwise be invisible. */
+const MARK_WIDTH = 1.2;
+const HEIGHT = 18;
+
+/** Swedish writes dates as ISO 8601 does. */
+const DATE_AND_TIME = new Intl.DateTimeFormat("sv", { dateStyle: "short", timeStyle: "medium" });
+
+export const dateAndTime = (wallMs: number): string => DATE_AND_TIME.format(wallMs);
+
+function runText({ startedMs, endedMs, outcome, runner, error }: RunReport, nowMs: number): string {
+  const span = formatSpan(Math.max(0, (endedMs ?? nowMs) - startedMs));
+  return [dateAndTime(startedMs), t(`jobs.${outcome}`), runner, span, error].filter(Boolean).join(" · ");
+}
+
+export function runsAxis({ runs, nextMs }: ScheduleDetail, nowMs: number, isPaused: boolean): HTMLElement {
+  const times = [nowMs, ...(isPaused ? [] : [nextMs]), ...runs.map(({ startedMs }) => startedMs)];
+  const [fromMs, untilMs] = [Math.min(...times), Math.max(...times)];
+  const percentAt = (ms: number): number => ((100 - MARK_WIDTH) * (ms - fromMs)) / Math.max(1, untilMs - fromMs);
+  const mark = (kind: string, startMs: number, endMs: number, title: string): SVGElement => {
+    const width = Math.max(MARK_WIDTH, percentAt(endMs) - percentAt(startMs));
+    // A failure is taller, so that colour is not its only sign.
+    const y = kind === "failed" ? 0 : 4;
+    const place = { x: `${percentAt(startMs)}%`, y, width: `${width}%`, height: HEIGHT - 2 * y, rx: 2 };
+    return svg("rect", { class: kind, ...place }, svg("title", {}, title));
+  };
+  const next = isPaused ? t("jobs.noTick") : t("jobs.next", { time: dateAndTime(nextMs) });
+  const failed = runs.filter(({ outcome }) => outcome === "failed").length;
+  const now = `${percentAt(nowMs) + MARK_WIDTH / 2}%`;
+  const axis = svg(
+    "svg",
+    { height: HEIGHT, role: "img", "aria-label": t("jobs.runs", { count: runs.length, failed }) },
+    svg("line", { x1: now, x2: now, y1: 0, y2: HEIGHT }),
+    !isPaused && mark("upcoming", nextMs, nextMs, next),
+    ...runs.toReversed().map((run) => mark(run.outcome, run.startedMs, run.endedMs ?? nowMs, runText(run, nowMs))),
+  );
+  const ends = html("p", { class: "card-head note" }, html("span", {}, dateAndTime(fromMs)), html("span", {}, next));
+  return html("div", { class: "runs" }, axis, ends);
+}
