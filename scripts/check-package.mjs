@@ -1,33 +1,21 @@
 // Packs the built package and uses the tarball the way a user would: from ES modules, CommonJS, strict TypeScript and the shell.
 // Run `npm run build` first. Installing the tarball needs the npm registry or npm's cache.
 import assert from "node:assert/strict";
-import { execFileSync, spawnSync } from "node:child_process";
-import { copyFileSync, cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { copyFileSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { checkClient, RUNTIMES } from "./check-client.mjs";
+import { newProject, node, npm, pack, step, TIMEOUT_MS } from "./packed.mjs";
 import { ROOT, readJson, runTool } from "./project.mjs";
 
 const PACKED_BYTES_MAX = 2_500_000;
-const TIMEOUT_MS = 180_000;
 /** Only this check needs Jest, so it is installed into the project that uses the package. */
 const JEST = ["jest@30.5.2", "jest-environment-jsdom@30.5.2"];
 
-const step = (text) => process.stdout.write(`== ${text}\n`);
-
-const node = (cwd, ...args) =>
-  execFileSync(process.execPath, args, { cwd, encoding: "utf8", timeout: TIMEOUT_MS, stdio: ["ignore", "pipe", 2] });
-
-function npm(cwd, ...args) {
-  assert(process.env.npm_execpath, 'Start this script with "npm run check:package".');
-  return node(cwd, process.env.npm_execpath, ...args);
-}
-
 /** Returns the path of the tarball. */
-function pack(folder) {
-  const [{ filename, size, files }] = JSON.parse(
-    npm(ROOT, "pack", "--json", "--ignore-scripts", "--pack-destination", folder),
-  );
+function checkedTarball(folder) {
+  const { filename, size, files } = pack(folder);
   step(`${filename}: ${size} bytes, ${files.length} files`);
   assert(size < PACKED_BYTES_MAX, `The tarball must be smaller than ${PACKED_BYTES_MAX} bytes.`);
   const paths = files.map(({ path }) => path);
@@ -39,10 +27,8 @@ function pack(folder) {
 }
 
 function installInto(project, tarball) {
-  cpSync(join(ROOT, "test/package"), project, { recursive: true });
-  writeFileSync(join(project, "package.json"), JSON.stringify({ private: true }));
   const nodeTypes = `@types/node@${readJson(join(ROOT, "node_modules/@types/node/package.json")).version}`;
-  npm(project, "install", "--prefer-offline", "--no-audit", "--no-fund", tarball, nodeTypes, ...JEST, ...RUNTIMES);
+  newProject(project, [tarball, nodeTypes, ...JEST, ...RUNTIMES]);
 }
 
 function useFromJavaScript(project) {
@@ -99,7 +85,7 @@ function runCronExample(project) {
 
 const folder = mkdtempSync(join(tmpdir(), "graft-package-"));
 try {
-  const tarball = pack(folder);
+  const tarball = checkedTarball(folder);
   runTool("publint", "publint", ["run", tarball, "--strict"]);
   runTool("@arethetypeswrong/cli", "attw", [tarball, "--no-definitely-typed", "--format", "ascii"]);
   const project = join(folder, "project");

@@ -36,3 +36,20 @@ jobs:
         run: .ci/install && npm run soak -- --minutes 240
         env:
           GRAFT_CI: "1"
+
+  desktop:
+    if: github.event_name != 'schedule'
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 22
+      - run: npm ci
+      - run: npm run check:smoke
+      - run: npm test

@@ -78,20 +78,17 @@ for (const kind of SERVER_KINDS) {
       await watcher.end();
     });
 
-    test.skipIf(!kind.embedded)(
-      "the disconnect event also goes to the $SYS subject, on which clients may not publish",
-      async () => {
-        const watcher = await watch("$SYS.ACCOUNT.*.DISCONNECT");
-        const client = await RawClient.connect(server.port);
-        const refusal = await client.exchange(
-          `${connectLine({ name: "n4" })}PUB $SYS.ACCOUNT.$G.DISCONNECT 1\r\nx\r\n`,
-        );
-        expect(refusal).toBe(`-ERR 'Permissions Violation for Publish to "$SYS.ACCOUNT.$G.DISCONNECT"'\r\n`);
-        await client.end();
-        expect((await eventOf(watcher, client.info.client_id)).client).toMatchObject({ name: "n4", acc: "$G" });
-        expect(watcher.output).not.toContain("\r\nx\r\n");
-        await watcher.end();
-      },
-    );
+    if (!kind.embedded) return;
+
+    test("the disconnect event also goes to the $SYS subject, on which clients may not publish", async () => {
+      const watcher = await watch("$SYS.ACCOUNT.*.DISCONNECT");
+      const client = await RawClient.connect(server.port);
+      const refusal = await client.exchange(`${connectLine({ name: "n4" })}PUB $SYS.ACCOUNT.$G.DISCONNECT 1\r\nx\r\n`);
+      expect(refusal).toBe(`-ERR 'Permissions Violation for Publish to "$SYS.ACCOUNT.$G.DISCONNECT"'\r\n`);
+      await client.end();
+      expect((await eventOf(watcher, client.info.client_id)).client).toMatchObject({ name: "n4", acc: "$G" });
+      expect(watcher.output).not.toContain("\r\nx\r\n");
+      await watcher.end();
+    });
   });
 }

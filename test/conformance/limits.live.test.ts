@@ -116,14 +116,17 @@ for (const kind of SERVER_KINDS) {
       await Promise.all(clients.map((client) => client.end()));
     });
 
-    test.runIf(kind.embedded)("the embedded broker requires no credentials, and accepts any", async () => {
-      const server = await start();
-      const client = await RawClient.connect(server.port);
-      expect(client.info.auth_required).toBeUndefined();
-      expect(await client.exchange(connectLine({ user: "me", pass: "wrong", auth_token: "x" }))).toBe("");
-    });
+    if (kind.embedded) {
+      test("the embedded broker requires no credentials, and accepts any", async () => {
+        const server = await start();
+        const client = await RawClient.connect(server.port);
+        expect(client.info.auth_required).toBeUndefined();
+        expect(await client.exchange(connectLine({ user: "me", pass: "wrong", auth_token: "x" }))).toBe("");
+      });
+      return;
+    }
 
-    test.skipIf(kind.embedded).each([
+    test.each([
       ["a wrong password", { user: "me", pass: "wrong" }],
       ["an unknown user", { user: "you", pass: "right" }],
       ["no credentials", {}],

@@ -13,10 +13,11 @@ import { once } from "node:events";
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { findNatsServer, startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { startBroker } from "../../src/lab/broker/server.ts";
 import { connect } from "../../src/lib/client/connect.ts";
+import { skipOnWindows } from "../support/platform.ts";
 import { POLL } from "../support/poll.ts";
 import { codeBlocksOf, isChinese, ROOT, read } from "./pages.ts";
 
@@ -135,6 +136,8 @@ async function follow(page: string, text = read(page)): Promise<{ commands: numb
   for (const terminal of open) await terminal.interrupt();
   return counts;
 }
+
+beforeEach((context) => skipOnWindows(context, "a POSIX shell and signals"));
 
 test.each(["README.md", "README.zh-CN.md"])("%s works as it is written", async (page) => {
   expect(await follow(page)).toEqual({ commands: 4, outputs: 1 });

@@ -1,4 +1,5 @@
-import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
@@ -153,18 +154,26 @@ describe("a cluster that cannot start prints one line and exits with 1", () => {
     rmSync(folder, { recursive: true });
   });
 
-  test.skipIf(process.getuid?.() === 0)(
-    "if the data folder is not accessible (skipped: root may read all)",
-    async () => {
-      const folder = mkdtempSync(join(tmpdir(), "graft-data-"));
-      chmodSync(folder, 0o000);
-      const { code, stderr } = await runCluster("--data", folder);
-      expect(code).toBe(1);
-      expect(stderr).toMatch(oneLine);
-      chmodSync(folder, 0o700);
-      rmSync(folder, { recursive: true });
-    },
-  );
+  test("if the data folder is not accessible", () => {
+    const folder = mkdtempSync(join(tmpdir(), "graft-data-"));
+    onTestFinished(() => rmdirSync(folder));
+    chmodSync(folder, 0o000);
+    // Permissions bind root only when it has no capabilities.
+    const launcher = process.getuid?.() === 0 ? ["setpriv", "--bounding-set=-all", "--inh-caps=-all"] : [];
+    const [program = "", ...args] = [
+      ...launcher,
+      process.execPath,
+      "dist/cluster.js",
+      "--data",
+      folder,
+      "--duration",
+      "30s",
+    ];
+    const { status, stderr } = spawnSync(program, args, { encoding: "utf8" });
+    expect(status).toBe(1);
+    expect(stderr).toMatch(oneLine);
+    expect(stderr).toContain(folder);
+  });
 
   test.each([
     ["--bogus"],

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
 import type { Graft } from "../../src/lib/client/graft.ts";
 import { STEADY } from "../support/live-cluster.ts";
+import { skipOnWindows } from "../support/platform.ts";
 import { Program } from "../support/program.ts";
 
 let cluster: Cluster;
@@ -50,7 +51,8 @@ test("payment-lock.js pays an invoice once", async () => {
   expect((await graft.kv.get("invoice/7/receipt"))?.string()).toBe("receipt for invoice/7");
 });
 
-test("live-config.js follows the configuration, and exits on SIGTERM", async () => {
+test("live-config.js follows the configuration, and exits on SIGTERM", async (context) => {
+  skipOnWindows(context, "signals");
   await graft.kv.put("config/limit", "10");
   const program = run("live-config");
   await program.shows('{"config/limit":"10"}');
@@ -61,7 +63,8 @@ test("live-config.js follows the configuration, and exits on SIGTERM", async () 
   expect(program.lines).toHaveLength(2);
 });
 
-test("service-discovery.js lists the instances that are alive", async () => {
+test("service-discovery.js lists the instances that are alive", async (context) => {
+  skipOnWindows(context, "signals");
   const start = (address: string): Program => run("service-discovery", address);
   const [a, b, c] = [start("a:1"), start("b:2"), start("c:3")];
   await Promise.all([a, b, c].map((instance) => instance.shows("instances: a:1, b:2, c:3")));

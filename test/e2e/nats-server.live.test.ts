@@ -1,11 +1,14 @@
 import { spawnSync } from "node:child_process";
-import { describe, expect, test } from "vitest";
+import { beforeEach, describe, expect, test } from "vitest";
 import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
+import { skipOnWindows } from "../support/platform.ts";
 import { runUntilLeader } from "./run-cluster.ts";
 
 const missing = spawnSync("nats-server", ["--version"]).error !== undefined;
 
 describe.skipIf(missing)("with a real nats-server (skipped where none is on PATH)", () => {
+  beforeEach((context) => skipOnWindows(context, "signals"));
+
   test("--broker nats-server starts a server on which the cluster elects a leader", async () => {
     const { code, lines, stderr } = await runUntilLeader("--broker", "nats-server");
     expect(stderr).toBe("");

@@ -12,6 +12,7 @@ import {
 } from "../../../../src/lib/node/compat/data-folder.ts";
 import { decodeBallot, encodeBallot } from "../../../../src/lib/node/compat/state-file.ts";
 import { realFileSystem } from "../../../../src/lib/storage/file-system.ts";
+import { dropRootForTest, skipOnWindows } from "../../../support/platform.ts";
 import { FOLDER, STATE_PATH } from "./rig.ts";
 
 const options = (fileSystem: ElectionFolderOptions["fileSystem"], folder = FOLDER): ElectionFolderOptions => ({
@@ -132,9 +133,11 @@ describe("on a real disk", () => {
     await folder.close();
   });
 
-  test.skipIf(process.getuid?.() === 0)("a read-only folder is refused (skipped for root)", async () => {
+  test("a read-only folder is refused", async (context) => {
+    skipOnWindows(context, "POSIX permissions");
     const path = await realFolder();
-    await chmod(path, 0o500);
+    await chmod(path, 0o555);
+    dropRootForTest();
     await expect(openElectionFolder(options(realFileSystem, path))).rejects.toMatchObject({
       code: "STATE_NOT_SAVED",
     });
