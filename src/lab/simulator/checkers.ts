@@ -41,10 +41,12 @@ export interface Violation {
   readonly what: string;
 }
 
+export type CommandKind = "client" | "extended" | "leader" | "logged";
+
 export interface ExecutedCommand {
   readonly index: Index;
   readonly command: Uint8Array;
-  readonly kind: "client" | "extended" | "leader" | "logged";
+  readonly kind: CommandKind;
   /** That of the envelope. A logged command names its namespace itself. */
   readonly namespace: string;
 }
@@ -148,17 +150,11 @@ export class Checkers {
     index: number,
     command: Uint8Array,
     result: Uint8Array,
-    kind: "client" | "extended" = "client",
+    kind: CommandKind = "client",
     namespace: string = DEFAULT_NAMESPACE,
   ): void {
     this.#machines.executes(instance, index, command, result);
     for (const listener of this.onExecuted) listener({ index, command, kind, namespace });
-  }
-
-  /** A leader's own command for the store has no result. */
-  executesLeaderCommand(instance: string, index: number, command: Uint8Array, kind: "leader" | "logged"): void {
-    this.#machines.executes(instance, index, command, new Uint8Array());
-    for (const listener of this.onExecuted) listener({ index, command, kind, namespace: DEFAULT_NAMESPACE });
   }
 
   restored(instance: string): void {
@@ -167,7 +163,9 @@ export class Checkers {
 
   /** Runs the checks that need the complete history. */
   finish(operations: readonly KvOperation[]): void {
-    this.#clientOutcomes.finish(operations, this.#writes());
+    const keys = new Set(operations.map(({ key }) => key));
+    const writes = this.#writes().filter(({ key }) => keys.has(key));
+    this.#clientOutcomes.finish(operations, writes);
     const problem = linearizabilityViolation(operations);
     if (problem !== null) this.report("linearizability", problem);
   }

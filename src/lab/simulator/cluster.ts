@@ -7,6 +7,7 @@ import {
   type Configuration,
   configurationOfVoters,
   FEATURE_LEVEL_MAX,
+  featureLevelOf,
   type Member,
   sameMember,
 } from "../../lib/raft/core/types.ts";
@@ -122,7 +123,7 @@ export class SimulatedCluster {
     this.#restarting.add(node);
     this.#surroundings.loop.after(soon ? 1 : this.#rng.scaled(5, 4_000), () => {
       this.#restarting.delete(node);
-      if (node.isUp) return;
+      if (node.isUp || node.staysDown) return;
       if (node.hasRefused) this.replaceDisk(node);
       void node.start(this.#formationNow());
     });
@@ -210,6 +211,33 @@ export class SimulatedCluster {
       if (driver === null || latest === undefined || latest.index > lastIndex) return false;
       return latest.configuration.outgoing.length === 0 && latest.configuration.voters.length === voters.length;
     });
+  }
+
+  /** Whether the other nodes are a majority of every configuration that may be in force, and have all features enabled. */
+  worksWithout(absent: readonly SimulatedNode[]): boolean {
+    const sound = this.nodes.flatMap((node) =>
+      absent.includes(node) || node.isDamaged ? [] : (this.memberOf(node) ?? []),
+    );
+    const hasMajority = (voters: readonly Member[]): boolean =>
+      voters.length === 0 ||
+      2 * voters.filter((voter) => sound.some((one) => sameMember(one, voter))).length > voters.length;
+    const latest = this.nodes.flatMap(({ state }) => state?.log.configurations.at(-1)?.configuration ?? []);
+    const committed = this.configuration();
+    if (featureLevelOf(committed) < FEATURE_LEVEL_MAX) return false;
+    return [committed, ...latest].every(({ voters, outgoing }) => hasMajority(voters) && hasMajority(outgoing));
+  }
+
+  /** Describes what has not recovered yet, or returns null. */
+  unsettled(): string | null {
+    if (this.leader === null) return "nobody leads";
+    const [voters, { lastIndex }] = [this.voters(), this.#surroundings.checkers.ledger];
+    const behind = voters.find(({ state }) => state === null || state.appliedIndex < lastIndex);
+    if (behind !== undefined) return `${behind.id} has not caught up`;
+    return voters.length < this.configuration().voters.length ? "a voter has not been replaced" : null;
+  }
+
+  get term(): number {
+    return Math.max(...this.nodes.map(({ state }) => state?.term ?? 0));
   }
 
   get isReplacing(): boolean {

@@ -19,7 +19,7 @@ export interface Scheduled {
 const BATCH = 512;
 const macrotask = hostTime.setImmediate;
 
-/** Computing takes no virtual time, so code that keeps waking itself would never let a run end. */
+/** Most computing takes no virtual time, so code that keeps waking itself would never let a run end. */
 const EVENTS_AT_ONE_TIME_MAX = 1_000_000;
 
 export class EventLoop {

@@ -8,9 +8,7 @@
  *
  * The kinds of fault are in `faults/`, grouped by target. `faults/profiles.ts` chooses the kinds for a run.
  */
-import type { Message } from "../../lib/raft/core/message.ts";
-import type { RngState } from "../scenario/rng.ts";
-import { clientFaults } from "./faults/clients.ts";
+
 import { diskFaults } from "./faults/disks.ts";
 import { machineFaults } from "./faults/hosts.ts";
 import { memberFaults } from "./faults/members.ts";
@@ -18,21 +16,15 @@ import { networkFaults } from "./faults/network.ts";
 import { drawWeights, pickWeighted } from "./faults/profiles.ts";
 import { rollbackFaults } from "./faults/rollback.ts";
 import { faultSequences } from "./faults/sequences.ts";
-import { type FaultDeps, type FaultTable, FaultTools } from "./faults/tools.ts";
-import type { SimulatedNode } from "./node.ts";
+import { type FaultTable, FaultTools } from "./faults/tools.ts";
+import type { Trace } from "./trace.ts";
+import type { RecordedFault } from "./verdict.ts";
+import type { Workload, WorkloadDeps } from "./workload.ts";
 
-export interface RecordedFault {
-  /** Faults are numbered from 1, in the order of the original run. */
-  readonly number: number;
-  readonly atMs: number;
-  readonly kind: string;
-  /** The generator's state before the fault fired (`from`) and after all draws of that instant (`to`). */
-  readonly from: RngState;
-  readonly to: RngState;
-}
+export type { RecordedFault };
 
 export class Faults {
-  readonly #options: FaultDeps;
+  readonly #trace: Trace;
   readonly #tools: FaultTools;
   readonly #faultTable: FaultTable;
   readonly #weights: ReadonlyMap<string, number>;
@@ -42,37 +34,40 @@ export class Faults {
   /** The plan to replay, or null to draw faults during the run. */
   readonly #plan: readonly RecordedFault[] | null;
 
-  /** `ownFaults` takes the place of the usual kinds. */
   constructor(
-    options: FaultDeps,
-    profile: string,
-    plan: readonly RecordedFault[] | null = null,
-    ownFaults?: (tools: FaultTools) => FaultTable,
+    { environment, setup }: WorkloadDeps,
+    workloads: readonly Workload[],
+    plan?: readonly RecordedFault[] | null,
   ) {
-    this.#options = options;
-    this.#plan = plan;
-    const tools = new FaultTools(options);
+    const tools = new FaultTools(environment, setup.timing);
+    this.#trace = environment.trace;
+    this.#plan = plan ?? null;
     this.#tools = tools;
-    const ofClients = clientFaults(tools);
-    this.#faultTable = ownFaults?.(tools) ?? {
+    environment.onSend = (node, message) => tools.onSend(node, message);
+    // A kind that several workloads have strikes one of them.
+    const tables = workloads.map((workload) => workload.faults?.(tools) ?? {});
+    const strike = (kind: string) => (): string | null =>
+      tools.rng.pick(tables.flatMap((table) => table[kind] ?? []))();
+    const ofClients = Object.fromEntries(tables.flatMap(Object.keys).map((kind) => [kind, strike(kind)]));
+    this.#faultTable = {
       ...machineFaults(tools),
       ...networkFaults(tools),
       ...diskFaults(tools),
       ...memberFaults(tools),
       ...faultSequences(tools),
-      ...rollbackFaults(tools),
+      ...rollbackFaults(tools, workloads),
       ...ofClients,
     };
-    this.#weights = drawWeights(options.rng, profile, Object.keys(this.#faultTable), Object.keys(ofClients));
+    this.#weights = drawWeights(tools.rng, setup.profile, Object.keys(this.#faultTable), Object.keys(ofClients));
   }
 
   start(): void {
     if (this.#plan === null) return this.#later();
-    for (const planned of this.#plan) this.#options.loop.at(planned.atMs, () => this.#strikeAgain(planned));
+    for (const planned of this.#plan) this.#tools.loop.at(planned.atMs, () => this.#strikeAgain(planned));
   }
 
   #later(): void {
-    const { loop, timing, rng } = this.#options;
+    const { loop, timing, rng } = this.#tools;
     loop.after(rng.scaled(timing.electionTimeoutMaxMs / 8, timing.electionTimeoutMaxMs * 4), () => {
       this.#strike(() => this.#later());
     });
@@ -83,15 +78,18 @@ export class Faults {
     this.#tools.calm();
   }
 
-  /** Must be called for every message that a node sends, because messages trigger some faults. */
-  onSend(node: SimulatedNode, message: Message): void {
-    this.#tools.onSend(node, message);
+  get isCalm(): boolean {
+    return this.#tools.isCalm;
+  }
+
+  count(kind: string): void {
+    this.counts[kind] = (this.counts[kind] ?? 0) + 1;
   }
 
   /** Fires a fault, and often schedules another shortly after. `then` makes the remaining draws of this instant. */
   #strike(then: () => void): void {
     if (this.#tools.isCalm) return;
-    const { loop, timing, rng } = this.#options;
+    const { loop, timing, rng } = this.#tools;
     const kind = pickWeighted(rng, this.#weights);
     const from = rng.state;
     this.#fire(kind);
@@ -103,7 +101,7 @@ export class Faults {
 
   #strikeAgain(planned: RecordedFault): void {
     if (this.#tools.isCalm) return;
-    const { rng } = this.#options;
+    const { rng } = this.#tools;
     rng.restore(planned.from);
     this.#fire(planned.kind);
     rng.restore(planned.to);
@@ -114,7 +112,7 @@ export class Faults {
     if (this.#tools.isExclusiveFaultActive) return;
     const happened = this.#faultTable[kind]?.() ?? null;
     if (happened === null) return;
-    this.counts[kind] = (this.counts[kind] ?? 0) + 1;
-    this.#options.trace.write(`fault ${kind}: ${happened}`);
+    this.count(kind);
+    this.#trace.write(`fault ${kind}: ${happened}`);
   }
 }

@@ -4,6 +4,8 @@
  *
  * Callbacks that become due during a pause run on resumption, in the order of Node's event loop: expired timers, then
  * input, then `afterInput` callbacks. A dead process never runs another callback.
+ *
+ * Work moves the process's clocks ahead of true time. Its messages and its next callback wait until true time has caught up.
  */
 import type { Clock, Timer, WallClock } from "../../lib/raft/ports/clock.ts";
 import type { EventLoop, Scheduled } from "./event-loop.ts";
@@ -12,6 +14,14 @@ import type { EventLoop, Scheduled } from "./event-loop.ts";
 const CLOCK_BEGINS_MS = 1_000;
 const WALL_BEGAN_MS = 1_700_000_000_000;
 
+/**
+ * The time that a node's work takes. A `call` applies a command, answers a query or encodes a message, and each of its bytes costs extra.
+ * A `key` is one step of a long scan. It stands for dozens of real keys, so that a small store keeps a node as busy as a large one does.
+ */
+export const COST_MS = { call: 0.005, byte: 0.000_002, key: 0.1 };
+/** Less work than this does not delay the next callback, which saves most of the events. */
+const BUSY_MS_MIN = 0.1;
+
 const PHASES = ["timer", "input", "afterInput"] as const;
 type Phase = (typeof PHASES)[number];
 
@@ -19,6 +29,8 @@ export interface HostOptions {
   readonly loop: EventLoop;
   /** The speed of the monotonic clock relative to true time: 1 plus or minus the drift. */
   readonly clockRate: number;
+  /** Multiplies the cost of calls. Default: no work takes any time. */
+  readonly cpuFactor?: number | undefined;
   /**
    * Called after each timer or `afterInput` callback, possibly before promises have settled. It is not called after
    * input, which is only queued and does not change the server's state.
@@ -40,6 +52,9 @@ export class Host {
   #sleptMs = 0;
   /** The offset of the wall clock from true time. */
   #wallOffMs = 0;
+  /** The end of the work so far, in true time minus suspensions, and the callbacks that wait for it. */
+  #busyUntilMs = 0;
+  readonly #queued: (readonly [Phase, () => void])[] = [];
 
   constructor(options: HostOptions) {
     this.#options = options;
@@ -49,11 +64,12 @@ export class Host {
 
   readonly clock: Clock & WallClock = {
     nowMs: () => this.#nowMs(),
-    wallMs: () => Math.floor(WALL_BEGAN_MS + this.#options.loop.nowMs + this.#wallOffMs),
+    wallMs: () => Math.floor(WALL_BEGAN_MS + this.#options.loop.nowMs + this.busyMs + this.#wallOffMs),
     at: (atMs, callback) => this.#timer(atMs, callback),
     afterInput: (callback) => {
       const { loop } = this.#options;
-      loop.at(loop.nowMs, () => this.#run("afterInput", callback));
+      const run = (): void => this.#run("afterInput", callback);
+      loop.at(loop.nowMs, () => (this.busyMs < BUSY_MS_MIN ? run() : loop.after(this.busyMs, run)));
     },
   };
 
@@ -63,6 +79,19 @@ export class Host {
 
   get isPaused(): boolean {
     return this.#isPaused;
+  }
+
+  /** How far the process's work reaches beyond the true time. */
+  get busyMs(): number {
+    return Math.max(0, this.#busyUntilMs - this.#awakeMs());
+  }
+
+  /** Accounts for one call that handles `bytes` and scans `keys`. */
+  work(bytes: number, keys = 0): void {
+    const { cpuFactor } = this.#options;
+    if (cpuFactor === undefined) return;
+    const costMs = cpuFactor * (COST_MS.call + bytes * COST_MS.byte) + keys * COST_MS.key;
+    this.#busyUntilMs = Math.max(this.#busyUntilMs, this.#awakeMs()) + costMs;
   }
 
   /** Delivers external input, such as a frame or a disk completion. */
@@ -123,6 +152,20 @@ export class Host {
   }
 
   #run(phase: Phase, callback: () => void): void {
+    if (this.#queued.length === 0 && (this.#isPaused || this.busyMs < BUSY_MS_MIN)) this.#call(phase, callback);
+    else if (this.#queued.push([phase, callback]) === 1) this.#runQueued();
+  }
+
+  #runQueued(): void {
+    this.#options.loop.after(this.#isPaused ? 0 : this.busyMs, () => {
+      const [next] = this.#queued;
+      if (next !== undefined) this.#call(...next);
+      this.#queued.shift();
+      if (this.#queued.length > 0) this.#runQueued();
+    });
+  }
+
+  #call(phase: Phase, callback: () => void): void {
     if (!this.#isAlive) return;
     if (this.#isPaused) {
       this.#waiting[phase].push(callback);
@@ -133,7 +176,8 @@ export class Host {
   }
 
   #nowMs(): number {
-    return this.#rateFrom.clockMs + (this.#awakeMs() - this.#rateFrom.trueTimeMs) * this.#clockRate;
+    const awakeMs = Math.max(this.#busyUntilMs, this.#awakeMs());
+    return this.#rateFrom.clockMs + (awakeMs - this.#rateFrom.trueTimeMs) * this.#clockRate;
   }
 
   /** Returns the current true time minus all suspensions. */

@@ -4,7 +4,7 @@
  */
 
 import type { FormationDriver } from "../../lib/node/bootstrap/formation-driver.ts";
-import type { NodeEnvironment, NodeSizes } from "../../lib/node/environment.ts";
+import { type NodeEnvironment, type NodeSizes, realEnvironment } from "../../lib/node/environment.ts";
 import type { OpenNode } from "../../lib/node/open-node.ts";
 import type { Message } from "../../lib/raft/core/message.ts";
 import type { ServerState } from "../../lib/raft/core/state.ts";
@@ -22,7 +22,7 @@ import type { EventLoop } from "./event-loop.ts";
 import { Host } from "./host.ts";
 import { LeaseHold } from "./lease-hold.ts";
 import type { SimulatedLink } from "./link.ts";
-import { observedCodec, observedStorage, observedStore } from "./observers.ts";
+import { ObservedStore, observedCodec, observedStorage } from "./observers.ts";
 import type { Trace } from "./trace.ts";
 
 /** What all instances of a simulation share. */
@@ -37,6 +37,10 @@ export interface SharedEnvironment {
   readonly sizes: Required<NodeSizes>;
   /** The maximum clock drift, as a fraction. */
   readonly driftMax: number;
+  /** See `HostOptions`. */
+  readonly cpuFactor?: number;
+  /** Whether a node also runs all that only observes it, as a real node does. This makes a run slower. */
+  readonly hasDiagnostics?: boolean;
 }
 
 export interface NodeInstance {
@@ -58,10 +62,10 @@ export interface NodeInstance {
 const EXTREME_CLOCKS = 0.8;
 
 export function createInstance(name: string, rng: Rng, shared: SharedEnvironment, onTurn: () => void): NodeInstance {
-  const { loop, checkers, driftMax } = shared;
+  const { loop, checkers, driftMax, cpuFactor } = shared;
   const isExtreme = rng.chance(EXTREME_CLOCKS);
   const drift = isExtreme ? rng.pick([-driftMax, driftMax]) : rng.between(-driftMax, driftMax);
-  const host = new Host({ loop, clockRate: 1 + drift, onTurn });
+  const host = new Host({ loop, clockRate: 1 + drift, cpuFactor, onTurn });
   const lease = new LeaseHold(
     host,
     () => loop.nowMs,
@@ -95,12 +99,14 @@ export function environmentOf(
   instance: NodeInstance,
   machine: SimulatedMachine,
   rng: Rng,
-  { loop, broker, checkers }: SharedEnvironment,
+  { loop, broker, checkers, hasDiagnostics }: SharedEnvironment,
   onSend: (message: Message) => void,
 ): NodeEnvironment {
   const { host, name } = instance;
   const { files, disk } = machine;
+  const openThreadMeter = () => ({ read: () => null, close: () => undefined });
   return {
+    ...(hasDiagnostics && { ...realEnvironment, serviceVersion: "0.0.0", openThreadMeter }),
     fileSystem: new ProcessDisk(files, host, rng.fork("disk"), disk, () => loop.nowMs),
     clock: host.clock,
     connect: () => connected(instance, machine.name, broker, rng),
@@ -109,7 +115,7 @@ export function environmentOf(
         checkers.onSend(name, message, instance.state);
         onSend(message);
       }),
-    watchStore: (store) => observedStore(store, name, checkers),
+    createStore: () => new ObservedStore(name, host, checkers),
     openMemoryMeter: () => ({
       read: () => ({
         heapBytes: 0,

@@ -20,6 +20,12 @@ export const LATENCIES: Readonly<Record<string, Latency>> = {
   wan: { hopMs: [10, 60], spikeChance: 0.01, spikeMs: 400 },
 };
 
+export function latencyOf(network: string): Latency {
+  const latency = LATENCIES[network];
+  if (latency === undefined) throw new RangeError(`there is no network ${network}`);
+  return latency;
+}
+
 /** A condition on the link from `from` to `to`. An end of null matches any host. */
 export interface LinkRule {
   readonly from: string | null;

@@ -74,6 +74,7 @@ export class SimulatedLink implements NatsLink {
     if (this.#isLost) return true;
     const { loop } = this.#broker.options;
     const era = this.#era;
+    this.#host.work(bytes.length);
     // The bytes are not copied. A publisher must not modify them afterwards, and the simulation exposes one that does.
     loop.hop(this.#arrivalMs(wireBytesOf(subject, reply, bytes)), () => {
       if (this.#era === era) this.#broker.publish(this, subject, bytes, reply);
@@ -191,7 +192,7 @@ export class SimulatedLink implements NatsLink {
   /** Returns the time at which something sent now reaches the broker. */
   #arrivalMs(wireBytes = 0): number {
     const { loop, conditions } = this.#broker.options;
-    const readyMs = Math.max(loop.nowMs, this.#cloggedUntilMs);
+    const readyMs = Math.max(loop.nowMs + this.#host.busyMs, this.#cloggedUntilMs);
     const earliestMs = (this.#line?.toBroker.carry(readyMs, wireBytes) ?? readyMs) + conditions.hopMs(this.name);
     this.#lastToBrokerMs = Math.max(this.#lastToBrokerMs, earliestMs);
     return this.#lastToBrokerMs;

@@ -15,6 +15,7 @@ import type { Announcement } from "../../lib/raft/driver/driver-deps.ts";
 import type { Consistency, Respond } from "../../lib/raft/ports/client-listener.ts";
 import type { FormationWait } from "../../lib/raft/ports/formation.ts";
 import type { Logger } from "../../lib/raft/ports/log.ts";
+import type { StateMachineFactory } from "../../lib/raft/ports/state-machine.ts";
 import type { Formation, Identity } from "../../lib/raft/ports/storage.ts";
 import { type Choose, MemoryFileSystem } from "../memory/memory-file-system.ts";
 import type { Rng } from "../scenario/rng.ts";
@@ -72,6 +73,9 @@ export class SimulatedNode {
    * clears the flag.
    */
   isDamaged = false;
+  /** While this is set, the operator does not restart the node. */
+  staysDown = false;
+  createStateMachine: StateMachineFactory | null = null;
   /** Whether the node has refused to start. */
   hasRefused = false;
   /** The error code with which the latest instance stopped or refused to start, or null. */
@@ -167,6 +171,7 @@ export class SimulatedNode {
         priority: this.priority,
         preferences: this.#preferences,
         sizes,
+        ...(this.createStateMachine && { createStateMachine: this.createStateMachine }),
         log: QUIET,
         observer: {
           onLease: (given) => instance.lease.set(given),
@@ -227,7 +232,8 @@ export class SimulatedNode {
     const { driver, host, name } = instance;
     host.input(() => {
       const served = this.#surroundings.checkers.reads(name);
-      driver.request({ type: "read", consistency, query }, (response) => {
+      const target = this.createStateMachine && { store: { waitMs: 0 } };
+      driver.request({ type: "read", consistency, query, ...target }, (response) => {
         if (response.type === "ok" && consistency === "linearizable") served(response.index);
         respond(response);
       });

@@ -2,14 +2,18 @@
  * Wrappers around a node's storage, codec and state machine that report each call to the checkers. They do not change
  * behaviour. The checkers learn of a confirmed write before the node does.
  */
+
 import type { Message } from "../../lib/raft/core/message.ts";
 import type { LogPosition, Member } from "../../lib/raft/core/types.ts";
 import type { Codec } from "../../lib/raft/ports/codec.ts";
 import type { SnapshotStore } from "../../lib/raft/ports/snapshots.ts";
 import type { StateMachine } from "../../lib/raft/ports/state-machine.ts";
 import type { Storage, StorageBatch } from "../../lib/raft/ports/storage.ts";
-import type { ReplicatedStore } from "../../lib/raft/ports/store.ts";
-import type { Checkers } from "./checkers.ts";
+import type { StoreBacklog } from "../../lib/raft/ports/store.ts";
+import { SLICE_STEPS } from "../../lib/store/backlog.ts";
+import { Store } from "../../lib/store/store.ts";
+import type { Checkers, CommandKind } from "./checkers.ts";
+import type { Host } from "./host.ts";
 
 export function observedStorage(storage: Storage, instance: string, checkers: Checkers): Storage {
   const { nodeId, incarnation } = storage.recovered.identity;
@@ -72,37 +76,63 @@ export const observedCodec = (codec: Codec, onSend: (message: Message) => void):
   },
 });
 
-export const observedStore = (store: ReplicatedStore, instance: string, checkers: Checkers): ReplicatedStore => ({
-  ...observedStateMachine(store, instance, checkers),
-  kv: observedStateMachine(store.kv, instance, checkers),
-  applyExtendedCommand: (command, index, namespace) => {
-    const result = store.applyExtendedCommand(command, index, namespace);
-    checkers.executes(instance, index, command, result, "extended", namespace);
-    return result;
-  },
-  applyLeaderCommand: (command, index) => {
-    store.applyLeaderCommand(command, index);
-    checkers.executesLeaderCommand(instance, index, command, "leader");
-  },
-  applyLoggedCommand: (command, index) => {
-    const result = store.applyLoggedCommand(command, index);
-    checkers.executesLeaderCommand(instance, index, command, "logged");
-    return result;
-  },
-  sessionLimits: (namespace) => store.sessionLimits(namespace),
-  clear: () => store.clear(),
-});
+/** The production store, whose work also takes virtual time. As a subclass, it cannot hide a method of the store from the node. */
+export class ObservedStore extends Store {
+  declare readonly kv: StateMachine;
+  readonly #instance: string;
+  readonly #host: Host;
+  readonly #checkers: Checkers;
 
-const observedStateMachine = (machine: StateMachine, instance: string, checkers: Checkers): StateMachine => ({
-  apply: (command, index) => {
-    const result = machine.apply(command, index);
-    checkers.executes(instance, index, command, result);
+  constructor(instance: string, host: Host, checkers: Checkers) {
+    super();
+    [this.#instance, this.#host, this.#checkers] = [instance, host, checkers];
+    const { kv } = this as Store;
+    this.kv = {
+      ...kv,
+      apply: (command, index) => this.#executed(index, command, kv.apply(command, index)),
+      restore: (chunks) => kv.restore(chunks).then(() => checkers.restored(instance)),
+    };
+  }
+
+  override apply(command: Uint8Array, index: number): Uint8Array {
+    return this.#executed(index, command, super.apply(command, index));
+  }
+
+  override applyExtendedCommand(command: Uint8Array, index: number, name?: string): Uint8Array {
+    return this.#executed(index, command, super.applyExtendedCommand(command, index, name), "extended", name);
+  }
+
+  override applyLeaderCommand(command: Uint8Array, index: number): void {
+    super.applyLeaderCommand(command, index);
+    this.#executed(index, command, new Uint8Array(), "leader");
+  }
+
+  override applyLoggedCommand(command: Uint8Array, index: number): Uint8Array {
+    return this.#executed(index, command, super.applyLoggedCommand(command, index), "logged");
+  }
+
+  override query(...query: Parameters<Store["query"]>): Uint8Array {
+    const result = super.query(...query);
+    this.#host.work(result.length);
     return result;
-  },
-  query: (query) => machine.query(query),
-  snapshot: () => machine.snapshot(),
-  restore: async (chunks) => {
-    await machine.restore(chunks);
-    checkers.restored(instance);
-  },
-});
+  }
+
+  override deferLongWork(): StoreBacklog {
+    const backlog = super.deferLongWork();
+    const runSlice = (): void => {
+      backlog.runSlice();
+      this.#host.work(0, SLICE_STEPS);
+    };
+    return { ...backlog, runSlice };
+  }
+
+  override restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
+    return super.restore(chunks).then(() => this.#checkers.restored(this.#instance));
+  }
+
+  #executed(index: number, command: Uint8Array, result: Uint8Array, kind?: CommandKind, name?: string): Uint8Array {
+    this.#host.work(command.length);
+    this.#checkers.executes(this.#instance, index, command, result, kind, name);
+    return result;
+  }
+}

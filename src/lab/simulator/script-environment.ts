@@ -2,6 +2,7 @@
  * The simulated environment of a scenario. It has the same components as a seed's run, but only latencies and timeouts
  * are random. The scenario, its options and its seed determine everything.
  */
+
 import { BATCH_ENTRIES_MAX, TRAILING_ENTRIES } from "../../lib/raft/core/state.ts";
 import {
   type Configuration,
@@ -16,19 +17,16 @@ import { KvHistory } from "../checkers/history.ts";
 import type { ClusterView, GrantedVote, ScenarioNode } from "../scenario/backend.ts";
 import type { ScenarioCluster } from "../scenario/language/syntax.ts";
 import { Rng } from "../scenario/rng.ts";
-import { SimulatedBroker } from "./broker.ts";
 import { Checkers, type Violation } from "./checkers.ts";
 import { SimulatedCluster } from "./cluster.ts";
-import { EventLoop } from "./event-loop.ts";
-import { LATENCIES, LinkConditions } from "./link-conditions.ts";
+import { CLUSTER_NAME, SimulatedEnvironment, type Site } from "./environment.ts";
 import { MessageInterceptor } from "./message-interceptor.ts";
-import { type NodeSurroundings, SimulatedNode } from "./node.ts";
-import { Trace } from "./trace.ts";
+import { SimulatedNode } from "./node.ts";
 
-export const CLUSTER_NAME = "sim";
+export { CLUSTER_NAME };
+
 const SEGMENT_BYTES = 262_144;
 const SYNC_MS = [0.1, 2] as const;
-const FORMING_MS_MAX = 10_000;
 
 /** In a scenario, these errors are not violations. The scenario itself states whether it expects them. */
 const MAY_STOP_WITH = new Set([
@@ -41,20 +39,30 @@ const MAY_STOP_WITH = new Set([
   "CLUSTER_FULL",
 ]);
 
-export class ScriptEnvironment {
-  readonly loop = new EventLoop();
+function siteOf(options: ScenarioCluster, nodes: number): Site {
+  const [electionTimeoutMinMs, electionTimeoutMaxMs] = options.electionTimeoutMs;
+  return {
+    nodes,
+    network: options.network,
+    syncMs: SYNC_MS,
+    timing: { ...DEFAULT_TIMING, electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs: options.heartbeatMs },
+    snapshotEvery: options.snapshotEvery,
+    sizes: {
+      segmentBytes: options.segmentBytes ?? SEGMENT_BYTES,
+      segmentBytesMax: options.segmentBytes ?? SEGMENT_BYTES,
+      batchEntries: options.batchEntries ?? BATCH_ENTRIES_MAX,
+      trailingEntries: options.keepEntries ?? TRAILING_ENTRIES,
+      chunkBytes: options.chunkBytes ?? SNAPSHOT_CHUNK_BYTES,
+    },
+    driftMax: 0,
+    scripted: { priorityOf: (id) => options.priorities.get(id) ?? 0, mayStopWith: MAY_STOP_WITH },
+  };
+}
+
+export class ScriptEnvironment extends SimulatedEnvironment {
   readonly history = new KvHistory();
-  readonly rng: Rng;
-  readonly checkers: Checkers;
-  readonly trace: Trace;
-  readonly conditions: LinkConditions;
-  readonly broker: SimulatedBroker;
-  readonly interceptor: MessageInterceptor;
-  readonly cluster: SimulatedCluster;
+  readonly interceptor = new MessageInterceptor(this.loop, this.rng.fork("mailroom"));
   readonly options: ScenarioCluster;
-  /** The number of frames that have arrived. */
-  deliveries = 0;
-  readonly #surroundings: NodeSurroundings;
   readonly #copies: SimulatedNode[] = [];
   readonly #rivals: { readonly cluster: SimulatedCluster; readonly checkers: Checkers }[] = [];
   readonly #votes: GrantedVote[] = [];
@@ -64,54 +72,14 @@ export class ScriptEnvironment {
 
   /** Creates nodes up to number `nodes`. `onLine` receives every line of the trace. */
   constructor(options: ScenarioCluster, nodes: number, seed: number, onLine: ((line: string) => void) | null) {
-    const { loop } = this;
+    super(siteOf(options, nodes), new Rng(`script ${seed}`), onLine);
     this.options = options;
-    this.rng = new Rng(`script ${seed}`);
-    const [electionTimeoutMinMs, electionTimeoutMaxMs] = options.electionTimeoutMs;
-    const timing = { ...DEFAULT_TIMING, electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs: options.heartbeatMs };
-    this.checkers = new Checkers(() => loop.nowMs, timing);
-    this.trace = new Trace(() => loop.nowMs, onLine);
-    const latency = LATENCIES[options.network];
-    if (latency === undefined) throw new RangeError("no such network");
-    this.conditions = new LinkConditions(this.rng.fork("weather"), latency);
-    const interceptor = new MessageInterceptor(loop, this.rng.fork("mailroom"));
-    this.interceptor = interceptor;
-    this.broker = new SimulatedBroker({
-      loop,
-      rng: this.rng.fork("broker"),
-      conditions: this.conditions,
-      onDelivery: (from, to, bytes) => {
-        this.deliveries += 1;
-        this.trace.frame(from, to, bytes);
-      },
-      intercept: (transit) => interceptor.intercept(transit),
-    });
-    interceptor.broker = this.broker;
-    this.#surroundings = {
-      loop,
-      broker: this.broker,
-      checkers: this.checkers,
-      trace: this.trace,
-      clusterName: CLUSTER_NAME,
-      timing,
-      snapshotEvery: options.snapshotEvery,
-      sizes: {
-        segmentBytes: options.segmentBytes ?? SEGMENT_BYTES,
-        segmentBytesMax: options.segmentBytes ?? SEGMENT_BYTES,
-        batchEntries: options.batchEntries ?? BATCH_ENTRIES_MAX,
-        trailingEntries: options.keepEntries ?? TRAILING_ENTRIES,
-        chunkBytes: options.chunkBytes ?? SNAPSHOT_CHUNK_BYTES,
-      },
-      driftMax: 0,
-      onSend: ({ name }, { to, term, body }) => {
-        if (body.type === "voteResponse" && body.granted && to !== null)
-          this.#votes.push({ voter: name, candidate: to, term });
-      },
-      scripted: { priorityOf: (id) => options.priorities.get(id) ?? 0, mayStopWith: MAY_STOP_WITH },
+    this.interceptor.broker = this.broker;
+    this.intercept = (transit) => this.interceptor.intercept(transit);
+    this.onSend = ({ name: voter }, { to, term, body }) => {
+      if (body.type === "voteResponse" && body.granted && to !== null) this.#votes.push({ voter, candidate: to, term });
     };
-    const ids = Array.from({ length: nodes }, (_, at) => `n${at + 1}`);
-    this.cluster = new SimulatedCluster(ids, this.rng.fork("nodes"), this.#surroundings, SYNC_MS);
-    loop.afterEvent = () => {
+    this.loop.afterEvent = () => {
       this.cluster.check();
       for (const copy of this.#copies) copy.check();
       for (const rival of this.#rivals) rival.cluster.check();
@@ -131,31 +99,14 @@ export class ScriptEnvironment {
     const { loop, options } = this;
     for (const node of this.cluster.nodes) node.preferFeatureLevel(featureLevel);
     if (options.isSelfFormed) return this.cluster.formThemselves(options.size, options.leaseMs);
-    const outcomes: (string | null)[] = [];
-    this.cluster.form(options.size, options.leaseMs, featureLevel).then(
-      () => outcomes.push(null),
-      (error: unknown) => outcomes.push(String(error)),
-    );
-    await this.pass(FORMING_MS_MAX, () => outcomes.length > 0);
-    const [problem = "it took too long"] = outcomes;
-    if (problem !== null) this.checkers.report("formation", `the cluster was not formed: ${problem}`);
+    await this.awaitFormation(this.cluster.form(options.size, options.leaseMs, featureLevel));
     this.trace.write(`formed at ${loop.nowMs}`);
-  }
-
-  /** Advances time by `forMs`, or until `isOver` returns true or a checker finds a violation. */
-  async pass(forMs: number, isOver: () => boolean): Promise<void> {
-    const { loop, checkers } = this;
-    try {
-      await loop.run(loop.nowMs + forMs, () => this.violations.length > 0 || isOver());
-    } catch (error) {
-      checkers.report("exception", error instanceof Error ? (error.stack ?? error.message) : String(error));
-    }
   }
 
   /** Creates a second process with the id of `node` and a copy of its current disk. */
   async copy(node: SimulatedNode, name: string): Promise<SimulatedNode> {
     const disk = { syncMs: SYNC_MS, stuckUntilMs: 0 };
-    const copy = new SimulatedNode(node.id, this.rng.fork(name), this.#surroundings, disk, name);
+    const copy = new SimulatedNode(node.id, this.rng.fork(name), this.surroundings, disk, name);
     const folder = `/data/${node.id}`;
     await copy.files.makeFolder(folder);
     for (const file of await node.files.list(folder)) {
@@ -173,8 +124,8 @@ export class ScriptEnvironment {
    */
   async addRival(names: readonly string[]): Promise<void> {
     const { loop, options } = this;
-    const checkers = new Checkers(() => loop.nowMs, this.#surroundings.timing);
-    const surroundings = { ...this.#surroundings, checkers, onSend: () => undefined };
+    const checkers = new Checkers(() => loop.nowMs, this.surroundings.timing);
+    const surroundings = { ...this.surroundings, checkers, onSend: () => undefined };
     const ids = names.map((_, at) => `n${at + 1}`);
     const cluster = new SimulatedCluster(
       ids,
@@ -184,18 +135,11 @@ export class ScriptEnvironment {
       (id, at) => names[at] ?? id,
     );
     this.#rivals.push({ cluster, checkers });
-    let isFormed = false;
-    cluster.form(names.length, options.leaseMs).then(
-      () => {
-        isFormed = true;
-      },
-      (error: unknown) => checkers.report("formation", `the rival was not formed: ${String(error)}`),
-    );
-    await this.pass(FORMING_MS_MAX, () => isFormed);
+    await this.awaitFormation(cluster.form(names.length, options.leaseMs));
   }
 
   /** The violations of this cluster and its rivals. */
-  get violations(): readonly Violation[] {
+  override get violations(): readonly Violation[] {
     return [this.checkers, ...this.#rivals.map(({ checkers }) => checkers)].flatMap(({ violations }) => violations);
   }
 

@@ -4,11 +4,11 @@ import { mayTakeDown, nodesOf, split, takesDown } from "../cluster/faults/kinds-
 import { planFor } from "../cluster/faults/node-plan.ts";
 import { UnsupportedAction } from "../scenario/backend.ts";
 import type { DiskFault, Fault } from "../scenario/language/syntax.ts";
+import { SimulatedClient } from "./key-client.ts";
 import type { SimulatedNode } from "./node.ts";
-import { CLUSTER_NAME, type ScriptEnvironment } from "./script-environment.ts";
+import type { ScriptEnvironment } from "./script-environment.ts";
 import { beginNetworkFault } from "./script-network.ts";
 import type { ScriptRequests } from "./script-requests.ts";
-import { SimulatedClient } from "./workload.ts";
 
 /** The default duration of a clog or a disconnect. */
 const CLOGGED_MS = 1_000;
@@ -162,13 +162,12 @@ export class ScriptFaults {
 
   #load(count: number): void {
     for (const client of this.#clients) client.end();
-    const { rng, loop, broker, trace, history, nodes, checkers } = this.#environment;
+    const { history, rng, nodes } = this.#environment;
     const keys = Array.from({ length: LOAD_KEYS }, (_, at) => `load-${at + 1}`);
-    const onBug = (error: unknown): void => checkers.report("client", `a client threw ${String(error)}`);
     this.#clients = Array.from({ length: count }, () => {
       this.#clientCount += 1;
       const name = `load${this.#clientCount}`;
-      const shared = { loop, broker, trace, history, nodes, keys, clusterName: CLUSTER_NAME, onBug };
+      const shared = { environment: this.#environment, history, nodes, keys };
       const times = { thinkMs: THINK_MS, callTimeoutMs: CALL_TIMEOUT_MS };
       return new SimulatedClient({ ...shared, ...times, name, rng: rng.fork(name) });
     });

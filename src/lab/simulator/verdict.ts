@@ -1,6 +1,17 @@
 /** The options and the result of one simulated seed. */
+
+import type { RngState } from "../scenario/rng.ts";
 import type { Violation } from "./checkers.ts";
-import type { RecordedFault } from "./faults.ts";
+
+export interface RecordedFault {
+  /** Faults are numbered from 1, in the order of the original run. */
+  readonly number: number;
+  readonly atMs: number;
+  readonly kind: string;
+  /** The generator's state before the fault fired (`from`) and after all draws of that instant (`to`). */
+  readonly from: RngState;
+  readonly to: RngState;
+}
 
 export interface SimulationOptions {
   readonly seed: number;

@@ -1,145 +1,83 @@
-/**
- * A simulated client: the production client on a simulated connection. It makes one call at a time and records each
- * outcome in the history, exactly as the client saw it.
- */
-
-import type { KvClient } from "../../lib/client/kv/kv-client.ts";
-import { type ClientConnection, kvOver } from "../../lib/client/session/connect.ts";
-import { byteStringOf } from "../../lib/store/keys/bytes.ts";
-import { encodeQuery } from "../../lib/store/keys/format.ts";
-import type { Call, KvHistory, KvOutcome } from "../checkers/history.ts";
-import { operationText } from "../checkers/history.ts";
-import { callKv, outcomeOfError, readOutcome } from "../scenario/client-call.ts";
+/** A workload starts, stops and checks itself. A run composes several, which share the cluster and know nothing of each other. */
+import type { ProgressChecker } from "../checkers/progress.ts";
 import type { Rng } from "../scenario/rng.ts";
-import { KvCalls } from "../workload/kv-calls.ts";
-import type { SimulatedBroker } from "./broker.ts";
-import type { EventLoop } from "./event-loop.ts";
-import { Host } from "./host.ts";
-import type { SimulatedNode } from "./node.ts";
-import type { Trace } from "./trace.ts";
+import { isExplainedByFaults } from "../workload/activity.ts";
+import type { SimulatedEnvironment } from "./environment.ts";
+import type { FaultTable, FaultTools } from "./faults/tools.ts";
+import type { Setup } from "./setup.ts";
 
-export interface SimulatedClientOptions {
-  readonly name: string;
+export interface WorkloadDeps {
+  readonly environment: SimulatedEnvironment;
+  readonly setup: Setup;
+  readonly progress: ProgressChecker;
+  /** The workload's own generator. */
   readonly rng: Rng;
-  readonly loop: EventLoop;
-  readonly broker: SimulatedBroker;
-  readonly trace: Trace;
-  readonly history: KvHistory;
-  readonly clusterName: string;
-  readonly nodes: readonly SimulatedNode[];
-  readonly keys: readonly string[];
-  /** The longest pause between a response and the next call. */
-  readonly thinkMs: number;
-  readonly callTimeoutMs: number;
-  /** Called with any unexpected exception from the client. */
-  readonly onBug: (error: unknown) => void;
 }
 
-const LOCAL_READ_TIMEOUT_MS = 2_000;
+export interface Workload {
+  readonly operations: number;
+  /** The longest indivisible piece of its work, for which the call of another client may have to wait. */
+  readonly delayMs?: number;
+  /** Set if its checks do not allow for a restore from a backup. */
+  readonly forbidsRollback?: boolean;
+  /** The faults begin when this has resolved. */
+  start(): void | Promise<void>;
+  /** The faults that strike its own processes. */
+  faults?(tools: FaultTools): FaultTable;
+  /** Called when all folders are copied. The result is called when they are put back. */
+  onBackup?(rng: Rng): () => void;
+  /** Makes a burst of load while progress is checked. The check lasts until this has resolved. */
+  surge?(): Promise<void>;
+  /** Called when the last fault has ended. */
+  stop(): void;
+  /** After `stop`: describes what it still waits for, or returns null. */
+  unfinished(): string | null;
+  /** Runs the checks that need the complete history. */
+  check?(): void;
+}
 
-export class SimulatedClient {
-  readonly #options: SimulatedClientOptions;
-  readonly #host: Host;
-  #connection: ClientConnection<KvClient>;
-  readonly #calls: KvCalls;
-  #isEnding = false;
-  #isRestartDue = false;
-  /** Whether a write has succeeded after `end`. The client then makes no more calls. */
-  isDone = false;
+const RETRY_MS = 100;
 
-  constructor(options: SimulatedClientOptions) {
-    this.#options = options;
-    this.#calls = new KvCalls(options.name);
-    this.#host = new Host({ loop: options.loop, clockRate: 1, onTurn: () => undefined });
-    this.#connection = this.#connect();
+/** The loops of a workload, with the parts of `Workload` that follow from them. */
+export class Loops {
+  operations = 0;
+  protected isStopped = false;
+  protected readonly deps: WorkloadDeps;
+  readonly #running = new Set<{ readonly name: string }>();
+
+  constructor(deps: WorkloadDeps) {
+    this.deps = deps;
   }
 
-  start(): void {
-    this.#thenNext();
+  stop(): void {
+    this.isStopped = true;
   }
 
-  /** Makes the client's next call the first one of a new process, with a new session. */
-  restartSoon(): void {
-    this.#isRestartDue = true;
+  unfinished(): string | null {
+    const [first] = this.#running;
+    return first === undefined ? null : `${first.name} has not ended`;
   }
 
-  /** Makes the client write until one write succeeds, and then stop. */
-  end(): void {
-    this.#isEnding = true;
+  /** Resolves to whether `work` has succeeded. It may fail only with an error that the run's faults explain. */
+  protected async attempt(name: string, work: Promise<unknown>): Promise<boolean> {
+    const running = { name };
+    this.#running.add(running);
+    try {
+      await work;
+      this.operations += 1;
+      return true;
+    } catch (error) {
+      if (!isExplainedByFaults(error) || !(this.deps.setup.mayFail || this.isStopped))
+        this.deps.environment.report("client", `${name} failed: ${String(error)}`);
+      return false;
+    } finally {
+      this.#running.delete(running);
+    }
   }
 
-  #connect(): ClientConnection<KvClient> {
-    const { broker, name, clusterName: cluster, rng, callTimeoutMs } = this.#options;
-    const link = broker.connect(name, this.#host);
-    return kvOver({ cluster, link, clock: this.#host.clock, random: () => rng.unit(), callTimeoutMs });
-  }
-
-  #thenNext(): void {
-    if (this.isDone) return;
-    const { rng, thinkMs } = this.#options;
-    this.#host.inputAfter(this.#isEnding ? 1 : rng.scaled(thinkMs / 30, thinkMs), () => this.#next());
-  }
-
-  #next(): void {
-    if (this.isDone) return;
-    const { rng } = this.#options;
-    if (this.#isRestartDue || (!this.#isEnding && rng.chance(0.01))) this.#forgetSession();
-    const key = rng.pick(this.#options.keys);
-    if (this.#isEnding) return void this.#last(key);
-    const kind = rng.unit();
-    if (kind < 0.85) void this.#call(key, this.#calls.choose(key, kind));
-    else this.#readFromNode(key, rng.chance(0.3));
-  }
-
-  /** Simulates a restart of the client process, with a new session. Pending calls keep an unknown outcome. */
-  #forgetSession(): void {
-    this.#isRestartDue = false;
-    void this.#connection.close();
-    this.#connection = this.#connect();
-  }
-
-  async #last(key: string): Promise<void> {
-    const outcome = await this.#call(key, this.#calls.put());
-    if (outcome.type === "done") this.isDone = true;
-  }
-
-  async #call(key: string, call: Call): Promise<KvOutcome> {
-    const { history, loop, name, onBug } = this.#options;
-    const id = history.begin(name, key, call, loop.nowMs);
-    const outcome = await callKv(this.#connection.client, key, call).catch((error: unknown) =>
-      outcomeOfError(error, onBug),
-    );
-    this.#ended(id, key, call, outcome);
-    this.#thenNext();
-    return outcome;
-  }
-
-  #ended(id: number, key: string, call: Call, outcome: KvOutcome): void {
-    const { history, loop, trace, name } = this.#options;
-    history.end(id, outcome, loop.nowMs);
-    const ended = { client: name, key, call, isStale: false, startMs: 0, endMs: loop.nowMs, outcome };
-    trace.write(operationText(ended));
-    this.#calls.ended(key, call, outcome);
-  }
-
-  /** Reads as a program on a node's host would, whether or not the node leads. */
-  #readFromNode(key: string, isStale: boolean): void {
-    const { rng, nodes, history, loop, name } = this.#options;
-    const leaders = nodes.filter(({ isLeader }) => isLeader);
-    const node = rng.pick(leaders.length > 0 && rng.chance(0.4) ? leaders : nodes);
-    if (node.driver === null) return this.#thenNext();
-    const call = { type: "get" } as const;
-    const id = history.begin(name, key, call, loop.nowMs, isStale);
-    let isOver = false;
-    const end = (outcome: KvOutcome): void => {
-      if (isOver) return;
-      isOver = true;
-      this.#ended(id, key, call, outcome);
-      this.#thenNext();
-    };
-    const consistency = isStale ? "stale" : "linearizable";
-    const query = encodeQuery({ type: "get", key: byteStringOf(key) });
-    node.read(consistency, query, (response) => end(readOutcome(response)));
-    this.#host.inputAfter(LOCAL_READ_TIMEOUT_MS, () => end({ type: "unknown" }));
+  /** Repeats `step` until the workload stops. */
+  protected async repeat(name: string, step: () => Promise<unknown>, pauseMs: () => number = () => 0): Promise<void> {
+    while (!this.isStopped)
+      await this.deps.environment.sleep((await this.attempt(name, step())) ? pauseMs() : RETRY_MS);
   }
 }

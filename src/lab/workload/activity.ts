@@ -67,11 +67,13 @@ export const GIVEN_UP = new Error("the caller has given up");
 
 const EXPECTED: readonly ErrorCode[] = ["LOCK_LOST", "LEASE_EXPIRED", "FEATURE_NOT_ENABLED", "CLIENT_CLOSED"];
 
+export const isExplainedByFaults = (error: unknown): boolean =>
+  isTemporary(error) || EXPECTED.some((code) => hasCode(error, code));
+
 /** Reports an error that no fault explains. Returns false, the result of a step that failed. */
 export function failed({ process, report, hasMetDeletion }: ActivityDeps, error: unknown): false {
   if (hasCode(error, "UNKNOWN_NAMESPACE") && hasMetDeletion?.()) return false;
-  if (error !== GIVEN_UP && !isTemporary(error) && !EXPECTED.some((code) => hasCode(error, code)))
-    report("client", `${process.name} threw ${String(error)}`);
+  if (error !== GIVEN_UP && !isExplainedByFaults(error)) report("client", `${process.name} threw ${String(error)}`);
   return false;
 }
 

@@ -26,10 +26,10 @@ import type { NatsClientConnection } from "../raft/ports/nats-connection.ts";
 import type { NatsLink } from "../raft/ports/nats-link.ts";
 import type { StateMachineFactory } from "../raft/ports/state-machine.ts";
 import type { Storage } from "../raft/ports/storage.ts";
-import type { ReplicatedStore } from "../raft/ports/store.ts";
 import type { ThreadMeter } from "../raft/ports/thread-meter.ts";
 import type { HintSources } from "../raft/ports/transport.ts";
 import { realFileSystem } from "../storage/file-system.ts";
+import type { Store } from "../store/store.ts";
 import { createCodec } from "../wire/codec.ts";
 import type { KeySource } from "../wire/signature.ts";
 
@@ -45,8 +45,8 @@ export interface NodeEnvironment {
   randomSeed(): number;
   /** Receives the storage once it is open, and returns the storage that the node uses in its place. */
   watchStorage?(storage: Storage): Storage;
-  /** Receives the built-in store, and returns the store that the node applies its entries to. */
-  watchStore?(store: ReplicatedStore): ReplicatedStore;
+  /** Creates the built-in store. The simulator observes it through a subclass. */
+  createStore?(): Store;
   /** The version that the node reports as a NATS micro service. Without a version, the service is not started. */
   readonly serviceVersion?: string;
   /** Starts measuring the node's thread. Without this method, the node does not explain leader changes. */

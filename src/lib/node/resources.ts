@@ -106,9 +106,9 @@ async function withMachine(
   const { link } = deps;
   const storage = environment.watchStorage?.(deps.storage) ?? deps.storage;
   try {
-    const store = new Store();
+    const store = environment.createStore?.() ?? new Store();
     const own: NamedStateMachine | null = options.createStateMachine?.() ?? null;
-    const machine = new Sessions(own, environment.watchStore?.(store) ?? store);
+    const machine = new Sessions(own, store);
     if (storage.snapshots.latest !== null) await machine.restore(latestChunks(storage.snapshots));
     return { ...deps, storage, machine, store, own };
   } catch (error) {

@@ -47,7 +47,7 @@ export interface KeyWrite {
 }
 
 /** The most keys that one command expires, so that it does not delay heartbeats. The leader repeats the command for the rest. */
-const EXPIRED_KEYS_MAX = 1000;
+export const EXPIRED_KEYS_MAX = 1000;
 
 const NOTHING = new Uint8Array();
 

@@ -1,23 +1,23 @@
-/** Campaigns of simulator seeds for every profile. */
+/** The mixed seeds of the gate, and the presets that no seed draws. */
 import { expect, test } from "vitest";
-import { GREEDY_PROFILE, PROFILE_NAMES } from "../../../src/lab/simulator/faults/profiles.ts";
+import { PROFILE_NAMES, PROFILES } from "../../../src/lab/simulator/faults/profiles.ts";
 import { SEED } from "../../support/seed.ts";
 import { expectNoViolation } from "./campaign.ts";
 
-const SEEDS = 16;
+test.each([0, 50, 100, 150])(
+  "50 mixed seeds from offset %i find no violation",
+  { timeout: 1_200_000 },
+  async (offset) => {
+    const { faults, operations } = await expectNoViolation(null, 50, SEED + offset);
+    expect(Object.keys(faults).length).toBeGreaterThan(30);
+    expect(operations).toBeGreaterThan(3_000);
+  },
+);
 
-test(`${SEEDS} seeds that draw their own profiles find no violation`, async () => {
-  const { faults, operations } = await expectNoViolation(null, SEEDS);
-  expect(Object.keys(faults).length).toBeGreaterThan(15);
-  expect(operations).toBeGreaterThan(1_000);
-});
-
-test(`${SEEDS} seeds with all six kinds of greedy client find no violation`, async () => {
-  const { faults } = await expectNoViolation(GREEDY_PROFILE, SEEDS);
-  expect(Object.keys(faults)).toHaveLength(6);
-});
-
-// A seed also decides the size and the timing of its cluster, so each profile gets other seeds.
-for (const [at, profile] of PROFILE_NAMES.filter((name) => name !== GREEDY_PROFILE).entries())
-  test(`${SEEDS} seeds of the profile ${profile} find no violation`, () =>
-    expectNoViolation(profile, SEEDS, SEED + 100 * (at + 1)));
+test.each(PROFILE_NAMES.filter((name) => !(name in PROFILES)))(
+  "16 seeds of the preset %s find no violation",
+  async (name) => {
+    const { faults } = await expectNoViolation(name, 16);
+    if (name === "greedy") expect(Object.keys(faults)).toHaveLength(6);
+  },
+);

@@ -1,8 +1,7 @@
 /** Greedy runs as an instrument: each kind does its work, and the checkers report what no flow control could prevent. */
 import { expect, test } from "vitest";
 import { GREEDY_KINDS, type GreedySizes } from "../../../src/lab/greedy/greedy-client.ts";
-import { GreedyRun } from "../../../src/lab/simulator/greedy-run.ts";
-import type { GreedyLoad } from "../../../src/lab/simulator/greedy-sizes.ts";
+import type { GreedyLoad } from "../../../src/lab/greedy/greedy-load.ts";
 import { simulate } from "../../../src/lab/simulator/run.ts";
 
 const SIZES: GreedySizes = {
@@ -12,9 +11,11 @@ const SIZES: GreedySizes = {
 const FAST = 1e9;
 
 async function verdictOf(changes: Partial<GreedyLoad>) {
-  const run = new GreedyRun({ seed: 1, nodes: 3 }, { sizes: SIZES, nodeRate: FAST, clientRate: FAST, ...changes });
-  await run.run();
-  return run.verdict();
+  const greedy: GreedyLoad = { kind: "reads", sizes: SIZES, nodeRate: FAST, clientRate: FAST, ...changes };
+  const lines: string[] = [];
+  const options = { seed: 1, nodes: 3, profile: "greedy", onLine: (line: string) => lines.push(line) };
+  const { violations } = await simulate(options, { greedy, nodeRate: greedy.nodeRate });
+  return { violations, operations: Number(/closes after (\d+) operations/.exec(lines.join("\n"))?.[1]) };
 }
 
 test.each(GREEDY_KINDS)("a small load of %s on fast lines completes every call without a violation", async (kind) => {

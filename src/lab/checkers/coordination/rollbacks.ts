@@ -9,12 +9,15 @@
  *
  * A batch that a watcher asked for before the restore may hold lost changes, and so may the pushes behind it. They are
  * dropped if a reset follows. If a change of the surviving history follows instead, the cluster has accepted their cursor,
- * so they are checked like any other batch.
+ * so they are checked like any other batch. The same holds if an empty batch follows when no stream from before the restore can be open.
  */
 import { type CoordinationEvent, groupedBy, type RolledBack, type SeenBatch, type SeenChange } from "./events.ts";
 import { isWatchBatch } from "./watches.ts";
 
 type Overlaps = (fromMs: number, untilMs: number) => boolean;
+
+/** A client gives a stream up after its 3 s, its longest retry timeout of 4 s, and an allowance for a slow line. */
+const STREAM_MS_MAX = 10_000;
 
 /** `events` are sorted by time. */
 export function withoutLostEvents(events: readonly CoordinationEvent[]): readonly CoordinationEvent[] {
@@ -65,7 +68,10 @@ function lostBatches(
   let askedMs = Number.NEGATIVE_INFINITY;
   for (const batch of batches) {
     if (batch.type === "reset") lost.push(...inDoubt.splice(0));
-    const mayBeLatePush = inDoubt.length > 0 && !holdsSurvivor(batch);
+    // Changes can wait in the client for a slow consumer, but an empty batch comes straight from a stream.
+    const mayBeOld =
+      batch.changes.length > 0 ? !holdsSurvivor(batch) : overlaps(batch.atMs - STREAM_MS_MAX, batch.atMs);
+    const mayBeLatePush = inDoubt.length > 0 && mayBeOld;
     inDoubt = mayBeLatePush || overlaps(askedMs, batch.atMs) ? [...inDoubt, batch] : [];
     askedMs = batch.atMs;
   }

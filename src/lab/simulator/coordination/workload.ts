@@ -5,10 +5,10 @@
  * After the faults, each activity must succeed once more. Then, while the clients still renew their leases, no claim
  * may remain and every watcher must catch up. At last the clients close, and no lease may remain.
  */
-import type { Timing } from "../../../lib/raft/core/types.ts";
+
+import { FEATURE_LEVEL_MAX } from "../../../lib/raft/core/types.ts";
 import { DEFAULT_NAMESPACE } from "../../../lib/raft/ports/store.ts";
 import type { CoordinationEvent } from "../../checkers/coordination/events.ts";
-import type { Rng } from "../../scenario/rng.ts";
 import { type Activity, type CreateActivity, GIVEN_UP, repeatActivity } from "../../workload/activity.ts";
 import {
   election,
@@ -21,23 +21,15 @@ import {
 } from "../../workload/claim-activities.ts";
 import { counting, sweeping } from "../../workload/extended-key-activities.ts";
 import { BANK_PREFIX, burst, expiring, transfer, watching } from "../../workload/key-activities.ts";
-import type { Checkers } from "../checkers.ts";
-import type { SimulatedCluster } from "../cluster.ts";
-import type { Trace } from "../trace.ts";
+import { CLUSTER_NAME } from "../environment.ts";
+import type { FaultTable, FaultTools } from "../faults/tools.ts";
+import type { Workload, WorkloadDeps } from "../workload.ts";
 import { Evidence } from "./evidence.ts";
+import { clientFaults } from "./faults.ts";
 import { MEMBER_PREFIX, member } from "./member-activity.ts";
 import { NamespaceOperator } from "./namespace-operator.ts";
 import { runOnce } from "./once-activity.ts";
-import { ClientProcess, type ProcessDeps, type SimulatedActivityDeps } from "./process.ts";
-
-export interface WorkloadDeps
-  extends Pick<ProcessDeps, "loop" | "broker" | "clusterName" | "namespace" | "callTimeoutMs"> {
-  readonly cluster: SimulatedCluster;
-  readonly rng: Rng;
-  readonly timing: Timing;
-  readonly trace: Trace;
-  readonly checkers: Checkers;
-}
+import { ClientProcess, type SimulatedActivityDeps } from "./process.ts";
 
 type Group = readonly CreateActivity<SimulatedActivityDeps>[];
 
@@ -63,13 +55,13 @@ interface Running {
   unfinished: number;
 }
 
-export class CoordinationWorkload {
+export class CoordinationWorkload implements Workload {
   readonly namespace: string;
   readonly evidence: Evidence;
   readonly operator: NamespaceOperator;
   readonly ttlMs: number;
   /** Describes what has not recovered yet. It is null once the run is complete. */
-  missing: string | null = "the faults have not ended";
+  #missing: string | null = "the faults have not ended";
   /** Called when the work of a `once` has returned, before its completion is sent. */
   onOnceFinished: (runner: ClientProcess) => void = () => undefined;
   readonly #deps: WorkloadDeps;
@@ -80,13 +72,14 @@ export class CoordinationWorkload {
   #started = 0;
   #phase: "faults" | "calm" | "closing" = "faults";
 
-  constructor(deps: WorkloadDeps) {
-    const { rng, timing, loop, trace, checkers, namespace } = deps;
-    this.#deps = deps;
+  constructor(deps: WorkloadDeps, namespace: string) {
+    const { loop, trace, checkers, cluster } = deps.environment;
+    const [rng, { timing }] = [deps.rng.fork(namespace), deps.setup];
+    this.#deps = { ...deps, rng };
     this.namespace = namespace;
     this.evidence = new Evidence(loop, trace, checkers, namespace);
     const report = (what: string): void => checkers.report("namespaces", what);
-    this.operator = new NamespaceOperator(deps.cluster, this.evidence.store, report);
+    this.operator = new NamespaceOperator(cluster, this.evidence.store, report);
     this.ttlMs = Math.ceil(Math.max(TTL_MS_MIN, timing.electionTimeoutMaxMs * rng.scaled(0.5, 2)));
     const kinds = rng.fork("kinds of claims");
     const plain = rng.pick(CLAIM_GROUPS);
@@ -112,49 +105,70 @@ export class CoordinationWorkload {
     return this.#activities.includes(activity);
   }
 
-  start(): void {
-    this.#tend();
-    if (this.namespace !== DEFAULT_NAMESPACE) this.#operate();
+  get operations(): number {
+    return this.evidence.puts.operations().length;
   }
 
-  /** Called when the faults have ended. Dead processes stay dead. */
-  end(): void {
+  async start(): Promise<void> {
+    if (this.namespace !== DEFAULT_NAMESPACE) this.#operate();
+    while (!this.operator.isSettled) await this.#deps.environment.sleep(TEND_MS);
+    this.#tend();
+  }
+
+  faults(tools: FaultTools): FaultTable {
+    return clientFaults(tools, this, this.#deps.setup.featureLevel === FEATURE_LEVEL_MAX);
+  }
+
+  onBackup(): () => void {
+    const { nowMs } = this.#deps.environment.loop;
+    return () => this.evidence.rollBack(nowMs);
+  }
+
+  unfinished(): string | null {
+    return this.#missing;
+  }
+
+  check(): void {
+    this.evidence.finish();
+  }
+
+  /** Dead processes stay dead. */
+  stop(): void {
     this.#phase = "calm";
     for (const { process, calm } of this.#running.values()) process.input(() => calm.abort(GIVEN_UP));
   }
 
   #operate(): void {
     this.operator.poll();
-    this.#deps.loop.after(this.ttlMs / 4, () => this.#operate());
+    this.#deps.environment.loop.after(this.ttlMs / 4, () => this.#operate());
   }
 
   #tend(): void {
-    const { loop, rng } = this.#deps;
+    const { environment, rng } = this.#deps;
     if (this.#phase === "faults") {
       for (const hostName of this.#hostNames)
         if (this.#running.get(hostName)?.process.isAlive !== true && rng.chance(0.5)) this.#startOn(hostName);
     } else if (this.#phase === "calm") {
       const unsettled = this.#unsettled();
       if (unsettled === null) this.#close();
-      this.missing = unsettled ?? "the clients have not closed";
+      this.#missing = unsettled ?? "the clients have not closed";
     } else if (this.processes.length === 0)
-      this.missing = this.evidence.store.leaseCount === 0 ? null : "a lease outlives its client";
-    loop.after(TEND_MS, () => this.#tend());
+      this.#missing = this.evidence.store.leaseCount === 0 ? null : "a lease outlives its client";
+    environment.loop.after(TEND_MS, () => this.#tend());
   }
 
   #startOn(hostName: string): void {
-    const { loop, rng, trace, checkers } = this.#deps;
-    const { evidence, ttlMs } = this;
+    const { environment, setup, rng } = this.#deps;
+    const { loop, broker, trace, checkers } = environment;
+    const { evidence, ttlMs, namespace } = this;
     this.#started += 1;
     const record = (event: CoordinationEvent): void => {
       evidence.record(event);
       if (event.type === "finished") this.onOnceFinished(process);
     };
-    const process = new ClientProcess(hostName, this.#started, rng.fork(this.#started), {
-      ...this.#deps,
-      ttlMs,
-      record,
-    });
+    const { callTimeoutMs } = setup;
+    const shared = { loop, broker, clusterName: CLUSTER_NAME, namespace, callTimeoutMs, ttlMs, record };
+    const process = new ClientProcess(hostName, this.#started, rng.fork(this.#started), shared);
     trace.write(`${process.name} starts${process.releasesOnDisconnect ? " with releaseOnDisconnect" : ""}`);
     const calm = new AbortController();
     const firstId = evidence.store.id;

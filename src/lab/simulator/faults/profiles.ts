@@ -1,11 +1,21 @@
 /**
- * Chooses the kinds of fault in a run and their frequencies. The seed decides unless a profile is requested. Some runs
+ * Chooses the workloads and the kinds of fault in a run. The seed decides unless a profile is requested. Some runs
  * have only a few kinds and others have all, because each mix finds bugs that the other hides (swarm testing, Groce et
  * al., 2012).
  */
 import type { Rng } from "../../scenario/rng.ts";
 
+/** The chance that a mixed seed has each workload. The loads are drawn only in `LOADED_SHARE` of the seeds, so that they meet often. */
+const SHARES = { bystander: 1, keys: 1, locks: 0.03, watches: 0.06, machine: 0.15, schedules: 0.07, shards: 0.07 };
+const LOAD_SHARES = { largeReads: 0.6, steadyWrites: 0.6, massExpiry: 0.35, greedy: 0.25 };
+const LOADED_SHARE = 0.18;
+
+export type WorkloadName = keyof typeof SHARES | keyof typeof LOAD_SHARES;
+export const LOADS: readonly string[] = Object.keys(LOAD_SHARES);
+
 interface Profile {
+  /** Every run of the profile has these workloads. If the profile was requested, it has only them and the bystander. */
+  readonly workloads?: readonly WorkloadName[];
   /** The kinds that the profile emphasizes. Other kinds occur less often. An empty list emphasizes none. */
   readonly kinds: readonly string[];
   /** Uses the maximum supported clock drift and lease duration, and election timeouts with little spread. */
@@ -62,39 +72,36 @@ export const PROFILES: Readonly<Record<string, Profile>> = {
     ),
     isTight: true,
   },
-  coordination: about("kill", "pause", "isolatedLeader", "transfer", "storm", "slowDisk", "brokerRestart", "rollback"),
+  coordination: {
+    ...about("kill", "pause", "isolatedLeader", "transfer", "storm", "slowDisk", "brokerRestart", "rollback"),
+    workloads: ["keys", "locks"],
+  },
 };
 
-/** Greedy clients take the place of all faults (`greedy-run.ts`). No seed draws this profile. */
-export const GREEDY_PROFILE = "greedy";
-
-/** Disks, links and CPUs change their speed under a steady load (`degraded/run.ts`). No seed draws this profile. */
-export const DEGRADED_PROFILE = "degraded";
-
-/** Replicas run a schedule and shards under faults of their own (`jobs/run.ts`). No seed draws this profile. */
-export const JOBS_PROFILE = "jobs";
-
-/** Pushed changes and grants are lost, repeated and late (`streams/run.ts`). No seed draws this profile. */
-export const STREAMS_PROFILE = "streams";
+/** No seed draws these, but mixed seeds have their workloads. In the first two nothing is broken, so they demand more (`setup.ts`). */
+const PRESETS: Readonly<Record<string, Profile>> = {
+  greedy: { ...about(), workloads: ["greedy"] },
+  degraded: { ...about(), workloads: ["steadyWrites"] },
+  jobs: { ...about("kill"), workloads: ["schedules", "shards"] },
+  streams: { ...about("kill", "pause", "isolatedLeader"), workloads: ["watches"] },
+};
 
 /** The profiles that can be requested. */
-export const PROFILE_NAMES: readonly string[] = [
-  ...Object.keys(PROFILES),
-  GREEDY_PROFILE,
-  DEGRADED_PROFILE,
-  JOBS_PROFILE,
-  STREAMS_PROFILE,
-];
+export const PROFILE_NAMES: readonly string[] = Object.keys({ ...PROFILES, ...PRESETS });
 
-export const profileNamed = (name: string): Profile => PROFILES[name] ?? about();
+export const profileNamed = (name: string): Profile => PROFILES[name] ?? PRESETS[name] ?? about();
 
 export const drawProfile = (rng: Rng): string => (rng.chance(0.2) ? "any" : rng.pick(Object.keys(PROFILES)));
 
-/** The share of runs with the coordination workload, apart from those of its own profile, which all have it. */
-const COORDINATION_SHARE = 0.03;
-
-export const drawsCoordination = (rng: Rng, profile: string): boolean =>
-  profile === "coordination" || rng.chance(COORDINATION_SHARE);
+export function drawWorkloads(rng: Rng, profile: string, isMixed: boolean): WorkloadName[] {
+  const { workloads } = profileNamed(profile);
+  if (workloads !== undefined && !isMixed) return ["bystander", ...workloads];
+  const shares = Object.entries({ ...SHARES, ...(rng.chance(LOADED_SHARE) && LOAD_SHARES) }) as [
+    WorkloadName,
+    number,
+  ][];
+  return shares.filter(([name, share]) => rng.chance(share) || workloads?.includes(name)).map(([name]) => name);
+}
 
 /**
  * Returns the relative frequency of each kind. A kind that is missing from the map never occurs. The kinds in

@@ -10,25 +10,22 @@
 import { featureLevelOf } from "../../../lib/raft/core/types.ts";
 import { RANDOM_IDS_LEVEL } from "../../../lib/raft/driver/requests/client-ids.ts";
 import { Checkers } from "../checkers.ts";
+import type { Workload } from "../workload.ts";
 import { type FaultTable, type FaultTools, mendDisk } from "./tools.ts";
 
-export function rollbackFaults(tools: FaultTools): FaultTable {
-  const { cluster, rng, loop, timing, history } = tools;
+export function rollbackFaults(tools: FaultTools, workloads: readonly Workload[]): FaultTable {
+  const { cluster, rng, loop, timing } = tools;
 
   function rollBack(): string | null {
     // At feature level 1 a restore does repeat client ids.
     if (cluster.isReplacing || featureLevelOf(cluster.configuration()) < RANDOM_IDS_LEVEL) return null;
-    const backupAtMs = loop.nowMs;
-    const clients = rng.shuffled(tools.clients);
-    const [early, late] = [clients.splice(0, Math.ceil(clients.length / 2)), clients];
     const ignored = new Checkers(() => loop.nowMs, timing);
     for (const node of cluster.nodes) {
       node.die("power");
       mendDisk(node);
       node.runOnCopy(ignored);
     }
-    // Both groups register right after a start from the same log, so their entries tend to get the same indexes.
-    for (const client of early) client.restartSoon();
+    const restores = workloads.flatMap((workload) => workload.onBackup?.(rng) ?? []);
     for (const node of cluster.nodes) cluster.restart(node);
 
     const forMs = tools.timeoutsMs(1, 5);
@@ -37,13 +34,11 @@ export function rollbackFaults(tools: FaultTools): FaultTable {
         node.die("power");
         node.discardCopy();
       }
-      history.rollBack(backupAtMs, loop.nowMs);
-      for (const { evidence } of tools.coordination) evidence.rollBack(backupAtMs);
-      for (const client of late) client.restartSoon();
+      for (const restore of restores) restore();
       for (const node of cluster.nodes) cluster.restart(node);
     });
     return `all folders, after ${Math.round(forMs)} ms`;
   }
 
-  return { rollback: rollBack };
+  return workloads.some(({ forbidsRollback }) => forbidsRollback) ? {} : { rollback: rollBack };
 }

@@ -2,32 +2,16 @@
  * Helpers shared by all simulated faults: random durations, the choice of a victim, and traps that a message triggers.
  * After `calm`, no scheduled fault fires and all active faults end.
  */
+
 import type { Body, Message } from "../../../lib/raft/core/message.ts";
 import { leaseMarginMs, type NodeId, type Timing } from "../../../lib/raft/core/types.ts";
-import type { KvHistory } from "../../checkers/history.ts";
 import type { Rng } from "../../scenario/rng.ts";
 import type { SimulatedBroker } from "../broker.ts";
 import type { SimulatedCluster } from "../cluster.ts";
-import type { CoordinationWorkload } from "../coordination/workload.ts";
+import type { SimulatedEnvironment } from "../environment.ts";
 import type { EventLoop } from "../event-loop.ts";
 import type { LinkConditions, LinkRule } from "../link-conditions.ts";
 import type { SimulatedNode } from "../node.ts";
-import type { Trace } from "../trace.ts";
-import type { SimulatedClient } from "../workload.ts";
-
-export interface FaultDeps {
-  readonly rng: Rng;
-  readonly loop: EventLoop;
-  readonly cluster: SimulatedCluster;
-  readonly broker: SimulatedBroker;
-  readonly conditions: LinkConditions;
-  readonly timing: Timing;
-  readonly trace: Trace;
-  readonly clients: readonly SimulatedClient[];
-  readonly history: KvHistory;
-  /** One for each namespace, and none in a run without that workload. */
-  readonly coordination: readonly CoordinationWorkload[];
-}
 
 /**
  * The faults by kind. Each function injects its fault and describes it, or returns null if there was no suitable
@@ -52,19 +36,13 @@ export class FaultTools {
   readonly broker: SimulatedBroker;
   readonly conditions: LinkConditions;
   readonly timing: Timing;
-  readonly clients: readonly SimulatedClient[];
-  readonly history: KvHistory;
-  readonly coordination: readonly CoordinationWorkload[];
   isCalm = false;
   #traps: Trap[] = [];
   /** Ends the fault that runs alone; null if there is none. */
   #endExclusive: (() => void) | null = null;
 
-  constructor({ rng, loop, cluster, broker, conditions, timing, clients, history, coordination }: FaultDeps) {
-    this.coordination = coordination;
-    this.clients = clients;
-    this.history = history;
-    this.rng = rng;
+  constructor({ rng, loop, cluster, broker, conditions }: SimulatedEnvironment, timing: Timing) {
+    this.rng = rng.fork("faults");
     this.loop = loop;
     this.cluster = cluster;
     this.broker = broker;

@@ -1,5 +1,3 @@
-/** The faults of a run with schedules and shards. Their durations are drawn around the TTL of a lease. */
-import { machineFaults } from "../faults/hosts.ts";
 import type { FaultTable, FaultTools } from "../faults/tools.ts";
 import { cutLink } from "../link-conditions.ts";
 import type { JobReplica, JobsWorkload } from "./replica.ts";
@@ -19,7 +17,6 @@ export function jobFaults(tools: FaultTools, workload: JobsWorkload, alive: () =
   };
 
   return {
-    ...machineFaults(tools),
     outage() {
       const forMs = durationMs();
       if (broker.isUp && rng.chance(0.5)) broker.restart(forMs);

@@ -8,16 +8,18 @@ import type { ShardGrant } from "../../../lib/client/jobs/shards.ts";
 import { DRIFT_MAX } from "../../../lib/raft/core/types.ts";
 import type { JobOwners, TickAttempt } from "../../checkers/jobs.ts";
 import type { Rng } from "../../scenario/rng.ts";
+import { CLUSTER_NAME, type SimulatedEnvironment } from "../environment.ts";
 import { Host } from "../host.ts";
 import type { SimulatedLink } from "../link.ts";
-import { CLUSTER_NAME, type ScriptEnvironment } from "../script-environment.ts";
 
 export interface JobsWorkload {
-  readonly environment: ScriptEnvironment;
+  readonly environment: SimulatedEnvironment;
   readonly ttlMs: number;
+  readonly hasSchedule: boolean;
   readonly everyMs: number;
   readonly catchUp: CatchUp;
   readonly retries: number;
+  /** Empty in a run without shards. */
   readonly shards: readonly string[];
   readonly owners: JobOwners;
   readonly attempts: TickAttempt[];
@@ -59,8 +61,9 @@ export class JobReplica {
     // Both forms give the same ticks.
     const times = rng.chance(0.5) ? { everyMs } : { cron: `*/${everyMs / 1000} * * * * *` };
     Promise.all([
-      this.#graft.schedule("schedule", { ...times, catchUp, retries }).run((tick) => this.#runTick(tick), options),
-      this.#graft.shards("shards", this.listed).run((grant) => this.#runShard(grant), options),
+      workload.hasSchedule &&
+        this.#graft.schedule("schedule", { ...times, catchUp, retries }).run((tick) => this.#runTick(tick), options),
+      shards.length > 0 && this.#graft.shards("shards", this.listed).run((grant) => this.#runShard(grant), options),
     ]).catch((error: unknown) => checkers.report("client", `${name} threw ${String(error)}`));
   }
 

@@ -277,6 +277,10 @@ describe("a rollback from 10 to 20 ms", () => {
     const latePush = at(22, batch(put("ab", 4)));
     expect(broken([start, latePush, at(23, reset(3, kept))], options)).toEqual([]);
     expect(broken([start, latePush, at(23, batch(kept)), at(24, reset(3, kept))], options)).toEqual(["watch"]);
+    const emptyMinute = Array.from({ length: 20 }, (_, index) => at(3000 * (index + 1), batch()));
+    expect(broken([start, emptyMinute], options)).toEqual(["watch"]);
+    expect(broken([start, emptyMinute, at(61_000, reset(3, kept))], options)).toEqual(["watch"]);
+    expect(broken([start, latePush, at(2500, batch()), at(61_000, reset(3, kept))], options)).toEqual([]);
   });
 });
 

@@ -1,23 +1,25 @@
 /** Faults of the processes of the coordination workload. Their durations are drawn around the TTL of a lease. */
 
 import { DEFAULT_NAMESPACE } from "../../../lib/raft/ports/store.ts";
-import { MEMBER_PREFIX, member } from "../coordination/member-activity.ts";
-import { sendOperatorCommand } from "../coordination/namespace-operator.ts";
-import { runOnce } from "../coordination/once-activity.ts";
-import type { ClientProcess } from "../coordination/process.ts";
-import type { CoordinationWorkload } from "../coordination/workload.ts";
+import type { FaultTable, FaultTools } from "../faults/tools.ts";
 import { cutLink } from "../link-conditions.ts";
-import type { FaultTable, FaultTools } from "./tools.ts";
+import type { Evidence } from "./evidence.ts";
+import { MEMBER_PREFIX, member } from "./member-activity.ts";
+import { type NamespaceOperator, sendOperatorCommand } from "./namespace-operator.ts";
+import { runOnce } from "./once-activity.ts";
+import type { ClientProcess } from "./process.ts";
 
-/** Each fault strikes one of the namespaces whose workload it suits. */
-export function clientFaults(tools: FaultTools): FaultTable {
-  const tables = tools.coordination.map((workload) => faultsOf(tools, workload));
-  if (tables.length < 2) return tables[0] ?? {};
-  const strike = (kind: string) => (): string | null => tools.rng.pick(tables.flatMap((table) => table[kind] ?? []))();
-  return Object.fromEntries(tables.flatMap(Object.keys).map((kind) => [kind, strike(kind)]));
+export interface ClientFaultTarget {
+  readonly namespace: string;
+  readonly evidence: Evidence;
+  readonly operator: NamespaceOperator;
+  readonly ttlMs: number;
+  readonly processes: ClientProcess[];
+  onOnceFinished: (runner: ClientProcess) => void;
+  has(activity: typeof member): boolean;
 }
 
-function faultsOf(tools: FaultTools, workload: CoordinationWorkload): FaultTable {
+export function clientFaults(tools: FaultTools, workload: ClientFaultTarget, mayEvict: boolean): FaultTable {
   const { rng, loop } = tools;
   const { namespace, operator } = workload;
   const isDeletable = namespace !== DEFAULT_NAMESPACE;
@@ -106,8 +108,7 @@ function faultsOf(tools: FaultTools, workload: CoordinationWorkload): FaultTable
     delayClient: onVictim(delay),
     disconnectClient: onVictim(({ link }, forMs) => link.lose(rng.scaled(0.1, forMs), forMs)),
     clogClient: onVictim(({ link }, forMs) => link.clog(forMs)),
-    // These runs are sure to be at feature level 3.
-    ...(tools.coordination.length > 1 ? { evictClient: onVictim(evict) } : {}),
+    ...(mayEvict ? { evictClient: onVictim(evict) } : {}),
     ...(isDeletable ? { recreateNamespace: () => (operator.recreate() ? namespace : null) } : {}),
     ...(workload.has(member) ? { cutClientTwice: onVictim(cutTwice) } : {}),
     ...(workload.has(runOnce) ? { deafenAtCompletion } : {}),

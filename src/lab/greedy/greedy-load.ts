@@ -2,8 +2,9 @@
  * Draws the load and the lines of a greedy run. Sizes and bandwidths are scaled down together, so a large value occupies a line about as
  * long as 200 kB do at 100 Mbit/s, and a run is cheap.
  */
-import { GREEDY_KINDS, type GreedyKind, type GreedySizes } from "../greedy/greedy-client.ts";
+
 import type { Rng } from "../scenario/rng.ts";
+import { GREEDY_KINDS, type GreedyKind, type GreedySizes } from "./greedy-client.ts";
 
 export interface GreedyLoad {
   readonly kind: GreedyKind;
@@ -31,11 +32,11 @@ const VALUE_MS: Range = [8, 24];
 /** The greedy client's bandwidth, relative to a node's. */
 const CLIENT_FACTORS = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY, 1, 0.25];
 
-/** The kinds take turns, so any six consecutive seeds cover all of them. */
-export function drawGreedyLoad(seed: number, rng: Rng): GreedyLoad {
+/** The kinds take turns, so any six consecutive seeds cover all of them. `share` scales the number of calls. */
+export function drawGreedyLoad(seed: number, rng: Rng, share = 1): GreedyLoad {
   const kind = GREEDY_KINDS[seed % GREEDY_KINDS.length] ?? "reads";
-  const whole = (min: number, max: number): number => Math.round(rng.scaled(min, max));
-  const nodeRate = whole(...NODE_RATES[kind]);
+  const whole = (min: number, max: number): number => Math.ceil(share * rng.scaled(min, max));
+  const nodeRate = Math.round(rng.scaled(...NODE_RATES[kind]));
   const sizes: GreedySizes = {
     valueBytes: Math.round((nodeRate * rng.between(...VALUE_MS)) / 1000),
     reads: whole(100, 600),
