@@ -1,3 +1,4 @@
+/** The faults of the replicas that run schedules and shards. Their durations are drawn around the TTL of a lease. */
 import type { FaultTable, FaultTools } from "../faults/tools.ts";
 import { cutLink } from "../link-conditions.ts";
 import type { JobReplica, JobsWorkload } from "./replica.ts";

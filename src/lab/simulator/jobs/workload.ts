@@ -1,3 +1,4 @@
+/** Replicas share a schedule, a group of shards or both. After the faults the schedule must go on, and all shards must be owned and even. */
 import { SCHEDULES_PREFIX, scheduleStateOf } from "../../../lib/client/jobs/schedule-state.ts";
 import { checkNoTickMissing, checkTicksRunOnce, JobOwners, type TickCompletion } from "../../checkers/jobs.ts";
 import type { FaultTable, FaultTools } from "../faults/tools.ts";
