@@ -1,13 +1,13 @@
 /** What the features of one client share: its access to the store, its lease, and the signals of its closing. */
 
 import { GraftError } from "../errors.ts";
+import type { Latch } from "../platform/latch.ts";
 import type { Clock } from "../raft/ports/clock.ts";
 import { onAbort, sharedController } from "./calls/signals.ts";
 import { StoreAccess } from "./calls/store-access.ts";
 import { ClientLease } from "./claims/lease.ts";
 import { LeaseTtl, type TtlSettings } from "./claims/lease-ttl.ts";
 import type { LossReason } from "./claims/lock-lost.ts";
-import { PendingClaims } from "./claims/pending-claims.ts";
 import { ReleaseRetries } from "./claims/release-retries.ts";
 import { KvClient } from "./kv/kv-client.ts";
 import { CallTracer } from "./monitor/call-tracer.ts";
@@ -33,7 +33,8 @@ export class ClientContext {
   readonly monitor: ClientMonitor;
   readonly tracer: CallTracer;
   readonly versions: VersionAdapter;
-  readonly pendingClaims = new PendingClaims();
+  /** The requests and releases that the cluster has not answered yet. A read could overtake them, so `locks.query` waits. */
+  readonly pendingClaims = new Set<Latch>();
   readonly releases: ReleaseRetries;
   readonly #settings: LeaseSettings;
   readonly #ttl: LeaseTtl;

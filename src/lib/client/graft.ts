@@ -77,7 +77,7 @@ export class Graft {
     const kvDeps = { context, random, client, ephemeralKeys: new EphemeralKeys(context) };
     this.#client = client;
     this.#context = context;
-    this.#runner = new WorkRunner(context, (claim) => new Kv(kvDeps, claim));
+    this.#runner = new WorkRunner(clock, (claim) => new Kv(kvDeps, claim));
     this.kv = new Kv(kvDeps, null);
     this.locks = new Locks(context, this.#runner);
     this.limits = new Limits(context);
@@ -222,7 +222,7 @@ export class Graft {
 
   /** The work that `close` would wait for. @internal */
   get jobs(): RunningJob[] {
-    return this.#runner.jobs;
+    return [...this.#runner.running];
   }
 
   /** Works like `close`, but resolves only when the client is closed, for every caller. @internal */
@@ -233,7 +233,7 @@ export class Graft {
     const drainMs = given.drainMs === undefined ? null : checkedDrainMs(given.drainMs);
     this.#closing ??= Promise.resolve().then(() => this.#close());
     this.beginDrain();
-    if (drainMs !== null) this.#runner.limitDrain(drainMs);
+    if (drainMs !== null) for (const work of this.#runner.running) work.limitDrain(drainMs);
     await this.#closing;
   }
 
@@ -254,7 +254,7 @@ export class Graft {
 
   async #close(): Promise<void> {
     const { clock, closeConnection } = this.#deps;
-    await this.#runner.drained();
+    await Promise.all(Array.from(this.#runner.running, ({ drained }) => drained));
     // What follows the drained work, such as the release of its claim, is submitted in this turn.
     await new Promise<void>((resolve) => clock.afterInput(resolve));
     void this.#context.revokeLease();

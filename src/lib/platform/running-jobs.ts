@@ -24,7 +24,7 @@ export function newRunningJob(): RunningJob {
 export async function closedForCaller(closed: Promise<void>, jobs: readonly RunningJob[]): Promise<void> {
   const callers = await awaitersAmong(jobs);
   if (callers.length === 0) return await closed;
-  for (const { onYield } of callers) onYield();
+  for (const caller of callers) caller.onYield();
   await Promise.race([closed, Promise.all(jobs.map(({ yielded }) => yielded))]);
   closed.catch((error: unknown) =>
     process.emitWarning(`close has failed after the work that called it returned: ${reasonOf(error)}`, "GraftWarning"),

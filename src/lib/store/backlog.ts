@@ -17,7 +17,7 @@ function advance(steps: Steps): boolean {
   return false;
 }
 
-export function runToEnd(steps: Steps): void {
+function runToEnd(steps: Steps): void {
   while (!advance(steps));
 }
 

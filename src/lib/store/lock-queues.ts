@@ -11,7 +11,7 @@
  */
 
 import type { LockKind } from "../wire/store-codec.ts";
-import { runToEnd, type Steps } from "./backlog.ts";
+import type { Steps } from "./backlog.ts";
 import type { ByteString } from "./keys/bytes.ts";
 import { Tree } from "./keys/tree.ts";
 import { type Claim, Lock } from "./lock.ts";
@@ -20,6 +20,8 @@ export interface NewClaim extends Omit<Claim, "locks" | "revision" | "token"> {
   readonly kind: LockKind;
   readonly names: readonly [ByteString, ...ByteString[]];
 }
+
+const NO_VALUE = new Uint8Array();
 
 const keyOf = (kind: LockKind, name: ByteString): string => `${kind}${name}`;
 
@@ -101,7 +103,9 @@ export class LockQueues {
     const claim = this.#create(request, token, 0);
     for (const lock of claim.locks) lock.enqueue(claim);
     this.#waiterCount += claim.locks.length;
-    runToEnd(this.#grantWaiters(claim.locks, token));
+    // The claim is the last in each queue, so it cannot make room for another.
+    if (this.#mayGrant(claim)) this.#grant(claim, token);
+    else for (const lock of claim.locks) this.#contended.add(lock);
     return claim;
   }
 
@@ -142,7 +146,16 @@ export class LockQueues {
     const { lease, id, kind, names, limit, isStrict, value } = request;
     const [first, ...others] = names;
     const locks: Claim["locks"] = [this.#lockFor(kind, first), ...others.map((name) => this.#lockFor(kind, name))];
-    const claim: Claim = { lease, id, locks, limit, isStrict, value: new Uint8Array(value), revision, token };
+    const claim: Claim = {
+      lease,
+      id,
+      locks,
+      limit,
+      isStrict,
+      value: value.length === 0 ? NO_VALUE : new Uint8Array(value),
+      revision,
+      token,
+    };
     this.#byLease.set(lease.id, (this.#byLease.get(lease.id) ?? new Map()).set(id, claim));
     return claim;
   }

@@ -72,17 +72,27 @@ interface CommandHooks extends Pick<ProposalHooks, "order"> {
   onResult(result: Result, index: number): void;
 }
 
-const onBytes = (hooks: CommandHooks): ProposalHooks => ({
-  order: hooks.order,
-  update() {
-    const updated = hooks.update();
+/** Keeps the decoded result, so that it is decoded only once. */
+class EncodedHooks implements ProposalHooks {
+  readonly order: ProposalHooks["order"];
+  readonly #hooks: CommandHooks;
+  result: Result | null = null;
+
+  constructor(hooks: CommandHooks) {
+    this.order = hooks.order;
+    this.#hooks = hooks;
+  }
+
+  update(): Uint8Array | null {
+    const updated = this.#hooks.update();
     return updated && encodeStoreCommand(updated);
-  },
-  onResult(bytes, index) {
-    const result = decodeStoreResult(bytes);
-    if (result !== null) hooks.onResult(result, index);
-  },
-});
+  }
+
+  onResult(bytes: Uint8Array, index: number): void {
+    this.result = decodeStoreResult(bytes);
+    if (this.result !== null) this.#hooks.onResult(this.result, index);
+  }
+}
 
 export class StoreAccess {
   /** While this is false, a stream has a single result. */
@@ -109,8 +119,9 @@ export class StoreAccess {
   async execute(command: ExtendedCommand, name = "", signal?: AbortSignal, hooks?: CommandHooks): Promise<Result> {
     const bytes = encodeStoreCommand(command);
     const target = hasExtendedBody(bytes) ? "extended" : "store";
-    const { result } = await this.#client.submit(ownProposalOf(bytes, hooks && onBytes(hooks)), target, signal);
-    return checkedResult(result, "UNCERTAIN", name);
+    const encoded = hooks && new EncodedHooks(hooks);
+    const { result } = await this.#client.submit(ownProposalOf(bytes, encoded), target, signal);
+    return checkedResult(encoded?.result ?? decodeStoreResult(result), "UNCERTAIN", name);
   }
 
   async query(query: StoreQuery, options?: StoreQueryOptions): Promise<QueryResult> {
@@ -118,7 +129,7 @@ export class StoreAccess {
     try {
       const { result, index: revision } = await this.#client.queryStore(encodeStoreQuery(query), options);
       this.#outage = null;
-      return Object.assign(checkedResult(result, "INVALID_REQUEST", ""), { revision, sentAtMs });
+      return Object.assign(checkedResult(decodeStoreResult(result), "INVALID_REQUEST", ""), { revision, sentAtMs });
     } catch (error) {
       if (isTemporary(error) && options?.signal?.aborted !== true) this.#outage = error;
       throw error;
@@ -177,8 +188,7 @@ export class StoreAccess {
   }
 }
 
-function checkedResult(bytes: Uint8Array, ifGarbled: ErrorCode, name: string): Result {
-  const result = decodeStoreResult(bytes);
+function checkedResult(result: Result | null, ifGarbled: ErrorCode, name: string): Result {
   const reason = "the answer is not a result of the built-in store";
   if (result === null) throw new GraftError(ifGarbled, reason, { reason });
   if (result.refusal !== null) throw errorOf(result.refusal, name);

@@ -11,9 +11,10 @@
 
 import { GraftError, reasonOf } from "../../errors.ts";
 import { withoutStack } from "../../platform/call-chain.ts";
+import { Latch } from "../../platform/latch.ts";
 import { explainTimeout } from "../../platform/timeouts.ts";
 import { ClaimState, type Fence, LockKind } from "../../wire/store-messages.ts";
-import { abortable, onAbort } from "../calls/signals.ts";
+import { onAbort } from "../calls/signals.ts";
 import { hasCode, isTemporary, type Result } from "../calls/store-access.ts";
 import type { ClientContext } from "../context.ts";
 import type { ClaimCommand, ClaimRequest } from "../versions/claim-commands.ts";
@@ -23,59 +24,51 @@ import { LazyAbort } from "./lazy-abort.ts";
 import type { ClientLease } from "./lease.ts";
 import { type LossReason, lockLost } from "./lock-lost.ts";
 
-/** "refused": the lock is busy and `ifAvailable` is set, or the `once` is complete. "gone": the lease ended, so ask again. */
+/** "refused": the lock is busy and `ifAvailable` is set, or the `once` is complete. "gone": the claim was given up, or its lease ended. */
 type Outcome = "held" | "refused" | "gone";
 
 /**
  * Waits for a claim, through any outage once it is queued. Returns null if it is refused.
- * @throws GraftError NO_LEADER or TIMED_OUT if the claim could not be queued; the reason of `signal`
+ * @throws GraftError NO_LEADER or TIMED_OUT if the claim could not be queued; the reason of `signal` or `stop`
  */
 export async function acquire(
   context: ClientContext,
   request: ClaimRequest,
-  signal: AbortSignal,
+  stop: AbortSignal,
+  signal = stop,
 ): Promise<ClientClaim | null> {
-  signal.throwIfAborted();
-  const answered = context.pendingClaims.begin();
+  const isAborted = (): boolean => signal.aborted || stop.aborted;
+  if (isAborted()) throw (signal.aborted ? signal : stop).reason;
+  const answered = beginChange(context);
   try {
-    return await requestUntilDecided(context, request, signal, answered);
+    for (let wasQueued = false; ; ) {
+      const claim = new ClientClaim(context, request, answered);
+      const giveUp = (): void => void claim.release();
+      // The release leaves in the turn of the abort, so that it precedes the caller's next request.
+      const [unlinkStop, unlinkSignal] = [onAbort(stop, giveUp), onAbort(signal === stop ? undefined : signal, giveUp)];
+      try {
+        const outcome = await claim.outcome;
+        if (outcome !== "gone" && !isAborted()) return outcome === "held" ? claim : null;
+        wasQueued = true;
+      } catch (error) {
+        giveUp();
+        if (wasQueued && isTemporary(error)) await context.store.pauseBeforeRetry(signal);
+        else if (isUncertain(error)) throw notAcquired(context.cluster, error);
+        else if (!hasCode(error, "LEASE_EXPIRED")) throw error;
+      } finally {
+        unlinkStop();
+        unlinkSignal();
+      }
+      if (isAborted()) throw abortReason(context, claim, signal.aborted ? signal : stop);
+    }
   } finally {
     answered();
   }
 }
 
-async function requestUntilDecided(
-  context: ClientContext,
-  request: ClaimRequest,
-  signal: AbortSignal,
-  onQueued: () => void,
-): Promise<ClientClaim | null> {
-  for (let wasQueued = false; !signal.aborted; ) {
-    const claim = new ClientClaim(context, request);
-    const giveUp = (): void => void claim.release();
-    // The release leaves in the turn of the abort, so that it precedes the caller's next request.
-    const cancel = onAbort(signal, giveUp);
-    try {
-      const outcome = await claim.request(request, signal, onQueued);
-      signal.throwIfAborted();
-      if (outcome === "held") return claim;
-      if (outcome === "refused") return null;
-      wasQueued = true;
-    } catch (error) {
-      giveUp();
-      if (signal.aborted) throw abortReason(context, claim.name, claim.isQueued, signal);
-      if (wasQueued && isTemporary(error)) await context.store.pauseBeforeRetry(signal);
-      else if (isUncertain(error)) throw notAcquired(context.cluster, error);
-      else if (!hasCode(error, "LEASE_EXPIRED")) throw error;
-    } finally {
-      cancel();
-    }
-  }
-  throw abortReason(context, request.name, false, signal);
-}
-
 export class ClientClaim {
   readonly name: string;
+  readonly outcome: Promise<Outcome>;
   /** 0 until the claim is granted. */
   token = 0;
   /** True once the cluster has said that the claim must wait. */
@@ -94,31 +87,40 @@ export class ClientClaim {
   /** True once the cluster surely has no such claim, although the lease had not ended. */
   #isGone = false;
   #released: Promise<void> | null = null;
-  #stopWatchingLease: () => void = () => {};
+  #stopWatchingLease: (() => void) | undefined;
+  #decide: ((outcome: Outcome) => void) | undefined;
   /** Null unless the claim is held. */
   #heldAs: LockKind | null = null;
 
-  constructor(context: ClientContext, { kind, name, otherNames = [] }: ClaimRequest) {
+  /** Requests the claim. */
+  constructor(context: ClientContext, request: ClaimRequest, onQueued: () => void) {
+    const { kind, name, otherNames = [] } = request;
     this.name = name;
     this.#ticket = new Ticket([name, ...otherNames].map((each) => `${kind}${each}`));
     this.#context = context;
     this.#lease = context.lease();
     this.#id = context.nextClaimId();
     this.#lease.claims.begun += 1;
+    this.outcome = new Promise((resolve, reject) => {
+      this.#decide = resolve;
+      this.#request(request, onQueued).then(resolve, reject);
+    });
   }
 
-  async request(request: ClaimRequest, signal: AbortSignal, onQueued: () => void): Promise<Outcome> {
-    const [lease, claim] = [this.#lease, this.#id];
+  /** Every wait in here ends when the claim is given up, because that aborts `lost`. */
+  async #request(request: ClaimRequest, onQueued: () => void): Promise<Outcome> {
+    const { versions } = this.#context;
+    const lease = this.#lease;
     // Join the queue.
-    const requested = this.#context.versions.requestClaim(request, (command) => this.#sendRequest(command, request));
-    const queued = await abortable(requested, signal);
+    const queued = await versions.requestClaim(request, (command) => this.#sendRequest(command, request));
     onQueued();
-    if (queued.claim?.state === ClaimState.WAITING) lease.grants.noteWaiting(this.#ticket);
+    if (this.lost.aborted) return "gone";
     this.isQueued = queued.claim?.state === ClaimState.WAITING;
+    if (this.isQueued) lease.grants.noteWaiting(this.#ticket);
     // Wait for the claim's turn.
     let latest: ClaimNews = queued;
     while (latest.claim?.state === ClaimState.WAITING && !lease.hasEnded)
-      latest = await this.#context.versions.claimWaits.next(lease, claim, latest, signal);
+      latest = await versions.claimWaits.next(lease, this.#id, latest, this.lost.signal);
     const { claim: status } = latest;
     if (status?.state !== ClaimState.HELD) lease.grants.leave(this.#ticket);
     // A refusal takes this step too, so that its callback does not start before that of an earlier grant.
@@ -127,9 +129,8 @@ export class ClientClaim {
     if (request.kind === LockKind.ONCE && wasSentAway(queued, latest) && !lease.hasEnded) return this.#refused();
     if (status?.state !== ClaimState.HELD) return "gone";
     // The grant may be old news, for example after a pause of this process. Only a valid lease proves that it still stands.
-    while (!lease.isValid && !lease.hasEnded) await lease.nextRenewal(signal);
-    if (lease.hasEnded) return "gone";
-    signal.throwIfAborted();
+    while (!lease.isValid && !lease.hasEnded) await lease.nextRenewal(this.lost.signal);
+    if (lease.hasEnded || this.lost.aborted) return "gone";
     this.token = status.token;
     this.#stopWatchingLease = lease.onChange(() => this.lose(lease.lossReason));
     this.#heldAs = request.kind;
@@ -157,34 +158,25 @@ export class ClientClaim {
    * lasts. The caller waits for the first try, unless the claim was lost, which may mean that the cluster cannot be reached.
    */
   release(): Promise<void> {
-    this.#released ??= this.#release();
+    if (this.#released !== null) return this.#released;
+    if (this.#heldAs !== null) this.#lease.checkValidity();
+    const wasLost = this.lost.aborted;
+    const firstTry = this.#release();
+    this.#released = wasLost ? Promise.resolve() : firstTry;
     return this.#released;
   }
 
-  /**
-   * Releases the claim of work that has ended well.
-   * @throws GraftError LOCK_LOST unless the claim is proven to have held until now
-   */
-  async releaseProven(): Promise<void> {
-    await this.release();
-    if (this.loss !== null) throw this.loss;
-  }
-
   async #release(): Promise<void> {
-    const { releases, pendingClaims } = this.#context;
     const lease = this.#lease;
-    if (this.#heldAs !== null) lease.checkValidity();
-    const wasLost = this.lost.aborted;
     const unprovenAs = lease.isCertain ? null : this.#heldAs;
-    const answered = pendingClaims.begin();
+    const answered = beginChange(this.#context);
     this.#endAsReleased();
-    const firstTry = releases.run(async () => {
-      if (this.#requests === 0) this.#noteGone();
-      else if (!lease.hasEnded) await this.#sendRelease();
-    });
-    void firstTry.then(answered);
-    if (wasLost) return;
-    await firstTry;
+    try {
+      await this.#tryRelease();
+    } catch (error) {
+      this.#context.releases.repeat(async () => this.#tryRelease(), error);
+    }
+    answered();
     // A held claim ends only with its lease, so an accepted release or a later renewal proves that it has held.
     if (unprovenAs !== null && !this.#isGone && !lease.isCertain)
       this.#noteLoss(unprovenAs, lockLost(this.name, lease.lossReason));
@@ -234,6 +226,11 @@ export class ClientClaim {
     }
   }
 
+  #tryRelease(): Promise<void> | void {
+    if (this.#requests === 0) this.#noteGone();
+    else if (!this.#lease.hasEnded) return this.#sendRelease();
+  }
+
   async #sendRelease(completion?: { readonly keepMs: number }): Promise<void> {
     const order = { type: "release", keys: [this.#id, ...this.#ticket.locks] } as const;
     // A completion passes nothing. Its record could expire before an earlier request arrives, which would run the work again.
@@ -279,10 +276,21 @@ export class ClientClaim {
   #end(createReason: () => GraftError): void {
     if (this.#heldAs !== null) this.#context.monitor.counts.claims -= 1;
     this.#heldAs = null;
-    this.#stopWatchingLease();
+    this.#stopWatchingLease?.();
+    if (this.token === 0) this.#decide?.("gone");
     this.#lease.grants.leave(this.#ticket);
     this.lost.abort(createReason);
   }
+}
+
+/** Makes `locks.query` wait until the returned function is first called. */
+function beginChange({ pendingClaims }: ClientContext): () => void {
+  const answer = new Latch();
+  pendingClaims.add(answer);
+  return () => {
+    pendingClaims.delete(answer);
+    answer.open();
+  };
 }
 
 const isUncertain = (error: unknown): boolean => hasCode(error, "UNCERTAIN");
@@ -293,7 +301,7 @@ const wasSentAway = (queued: ClaimNews, latest: ClaimNews): boolean =>
   latest.claim?.state === ClaimState.GONE && latest.leaseVersion > queued.leaseVersion;
 
 /** Returns the reason of `signal`. If that is a timeout, its message then says what the caller waited for. */
-function abortReason({ cluster, store }: ClientContext, name: string, isQueued: boolean, signal: AbortSignal): unknown {
+function abortReason({ cluster, store }: ClientContext, { name, isQueued }: ClientClaim, signal: AbortSignal): unknown {
   const state = isQueued ? "it is queued behind another claim" : "the cluster has not answered the request";
   explainTimeout(signal.reason, signal, `a claim on ${name} in the cluster ${cluster}`, store.outage ?? state);
   return signal.reason;

@@ -60,14 +60,15 @@ export class GrantOrder {
 
   /** Resolves when the granted claim may start, or has left. */
   turn(ticket: Ticket, token: number): Promise<void> {
-    // The caller must await the promise before it resolves, or the claims that waited for this one would resume first.
-    return new Promise((start) => queueMicrotask(() => this.#noteGranted(ticket, token, start)));
+    // The promise needs a handler before it resolves, or the claims that waited for this one would resume first.
+    const turn = new Promise<void>((start) => (ticket.start = start)).then();
+    if (ticket.hasLeft) ticket.start?.();
+    else this.#noteGranted(ticket, token);
+    return turn;
   }
 
-  #noteGranted(ticket: Ticket, token: number, start: () => void): void {
-    if (ticket.hasLeft) return start();
+  #noteGranted(ticket: Ticket, token: number): void {
     ticket.token = token;
-    ticket.start = start;
     this.noteIndex(token);
     this.#unanswered.delete(ticket);
     const before = this.#granted.findLastIndex((other) => (other.token - token || other.number - ticket.number) < 0);

@@ -2,7 +2,7 @@
  * An abort controller that creates its signal and its reason only when somebody asks for them. Work under a lock seldom reads all
  * of its signals, and signals and errors are the most expensive objects that a client creates for a lock.
  */
-import { onAbort, sharedController } from "../calls/signals.ts";
+import { sharedController } from "../calls/signals.ts";
 
 export class LazyAbort {
   #controller: AbortController | null = null;
@@ -18,7 +18,7 @@ export class LazyAbort {
     if (this.#controller === null) {
       this.#controller = sharedController();
       if (this.#createReason !== null) this.#controller.abort(this.#createReason());
-      else onAbort(this.#controller.signal, () => this.#follower?.());
+      else this.#controller.signal.addEventListener("abort", () => this.#follower?.());
     }
     return this.#controller.signal;
   }

@@ -1,8 +1,9 @@
 /** Adds properties whose values are costly to create, and often never read. */
 
-const VALUE_OF = Symbol("valueOf");
+/** Holds the object from which the values are read. */
+export const SOURCE = Symbol("source");
 
-type Getters<Values> = { readonly [Name in keyof Values]: () => Values[Name] };
+type Source<Values> = { read(name: keyof Values): Values[keyof Values] };
 
 /**
  * Returns a function that adds the properties of `names` to an object. They can be spread and assigned like plain properties. All objects
@@ -10,20 +11,20 @@ type Getters<Values> = { readonly [Name in keyof Values]: () => Values[Name] };
  */
 export function lazyProperties<Values>(
   names: readonly (keyof Values)[],
-): <T extends object>(object: T, getters: Getters<Values>) => T & Values {
+): <T extends object>(object: T, source: Source<Values>) => T & Values {
   const accessorOf = (name: keyof Values): PropertyDescriptor => ({
     enumerable: true,
     configurable: true,
-    get(this: { [VALUE_OF](name: keyof Values): unknown }): unknown {
-      return this[VALUE_OF](name);
+    get(this: { [SOURCE]: Source<Values> }): unknown {
+      return this[SOURCE].read(name);
     },
     set(value: unknown): void {
       Object.defineProperty(this, name, { value, enumerable: true, configurable: true, writable: true });
     },
   });
   const accessors = Object.fromEntries(names.map((name) => [name, accessorOf(name)]));
-  return <T extends object>(object: T, getters: Getters<Values>) => {
-    Object.defineProperty(object, VALUE_OF, { value: (name: keyof Values): unknown => getters[name]() });
+  return <T extends object>(object: T, source: Source<Values>) => {
+    Object.defineProperty(object, SOURCE, { value: source });
     return Object.defineProperties(object, accessors) as T & Values;
   };
 }

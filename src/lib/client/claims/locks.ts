@@ -4,7 +4,7 @@ import { invalidOption } from "../../errors.ts";
 import { type Decoded, type LockInfo, LockKind } from "../../wire/store-messages.ts";
 import { checkedOptions, checkFunction } from "../calls/arguments.ts";
 import { bindMethods } from "../calls/bind-methods.ts";
-import { abortable, linkSignals } from "../calls/signals.ts";
+import { abortable } from "../calls/signals.ts";
 import type { ClientContext } from "../context.ts";
 import { checkedText } from "../kv/kv-arguments.ts";
 import { type CallOptions, signalIn } from "../session/arguments.ts";
@@ -103,15 +103,16 @@ export class Locks {
     const request = checkedLockRequest("locks.request", name, given);
     checkFunction("callback", callback);
     const work = callback as CallbackIfAvailable<T>;
-    const claim = await this.#claim(request);
+    const claim = await acquire(this.#context, request.claim, this.#context.closing, request.signal);
     if (claim === null) return work(null);
+    let result: T;
     try {
-      const result = await this.#run(claim, request, work);
-      await claim.releaseProven();
-      return result;
+      result = await this.#run(claim, request, work);
     } finally {
       await claim.release();
     }
+    if (claim.loss !== null) throw claim.loss;
+    return result;
   }
 
   /**
@@ -133,7 +134,7 @@ export class Locks {
 
   async #acquire(name: string | readonly string[], options?: LockOptions): Promise<HeldLock | null> {
     const request = checkedLockRequest("locks.acquire", name, options);
-    const claim = await this.#claim(request);
+    const claim = await acquire(this.#context, request.claim, this.#context.closing, request.signal);
     if (claim === null) return null;
     return new Promise((handOver) => {
       const holdUntilReleased = (grant: LockGrant): Promise<void> =>
@@ -168,8 +169,10 @@ export class Locks {
     checkedText("prefix", prefix);
     const { store, pendingClaims } = this.#context;
     // The small read starts the time limit now. Otherwise an outage would cost one limit for the claims and another for the list.
-    if (pendingClaims.size > 0)
-      await Promise.all([store.query({ getLimits: {} }, { signal }), abortable(pendingClaims.ended(), signal)]);
+    if (pendingClaims.size > 0) {
+      const answered = Promise.all(Array.from(pendingClaims, ({ opened }) => opened));
+      await Promise.all([store.query({ getLimits: {} }, { signal }), abortable(answered, signal)]);
+    }
     const all: LockState[] = [];
     for (let more = true; more; ) {
       const listLocks = { kind: KINDS[kind], prefix, after: all.at(-1)?.name ?? "" };
@@ -179,17 +182,6 @@ export class Locks {
       more = page?.more === true;
     }
     return all;
-  }
-
-  /** Takes equally many microtasks with and without a signal, so that callbacks start in the order of their grants. */
-  async #claim({ claim, signal }: LockRequest): Promise<ClientClaim | null> {
-    const { closing } = this.#context;
-    const waiting = signal && linkSignals(signal, closing);
-    try {
-      return await acquire(this.#context, claim, waiting?.signal ?? closing);
-    } finally {
-      waiting?.unlink();
-    }
   }
 
   #run<T>(claim: ClientClaim, { names, mode, drainMs }: LockRequest, work: Callback<T>): Promise<T> {

@@ -2,7 +2,6 @@
 import { KEY_TTL_MS_MAX } from "../../store/limits.ts";
 import { LockKind } from "../../wire/store-messages.ts";
 import { checkedClaimName, checkedOptions, checkedSignal, checkedWhole, checkFunction } from "../calls/arguments.ts";
-import { linkSignals } from "../calls/signals.ts";
 import type { ClientContext } from "../context.ts";
 import { acquire } from "./claim.ts";
 import { checkedDrainMs, type GrantedWork, type WorkRunner } from "./work.ts";
@@ -30,8 +29,7 @@ export async function once(
   const given = checkedOptions("options", options, ["keepMs", "signal", "drainMs"]);
   const drainMs = checkedDrainMs(given.drainMs);
   const keepMs = checkedWhole("keepMs", given.keepMs ?? KEEP_MS, 1, KEY_TTL_MS_MAX);
-  const waiting = linkSignals(checkedSignal(given.signal), context.closing);
-  const claim = await acquire(context, request, waiting.signal).finally(waiting.unlink);
+  const claim = await acquire(context, request, context.closing, checkedSignal(given.signal));
   if (claim === null) return { ran: false };
   try {
     const complete = (): Promise<void> => claim.complete(keepMs);

@@ -19,19 +19,17 @@ export class ReleaseRetries {
     this.#closed = closed;
   }
 
-  /** Resolves after the first try, and never rejects. */
-  run(release: Release): Promise<void> {
-    return release().catch((error: unknown) => {
-      if (!isTemporary(error) || this.#closed.aborted) return;
-      if (this.#isProbing) this.#waiting.push(release);
-      else void this.#probe(release);
-    });
+  /** Takes a release whose last try has failed with `error`. */
+  repeat(release: Release, error: unknown): void {
+    if (!isTemporary(error) || this.#closed.aborted) return;
+    if (this.#isProbing) this.#waiting.push(release);
+    else void this.#probe(release);
   }
 
   async #probe(release: Release): Promise<void> {
     this.#isProbing = true;
     await this.#store.persist(release, this.#closed).catch(() => undefined);
     this.#isProbing = false;
-    for (const next of this.#waiting.splice(0)) void this.run(next);
+    for (const next of this.#waiting.splice(0)) next().catch((error: unknown) => this.repeat(next, error));
   }
 }

@@ -3,17 +3,17 @@
  * its time for that is over.
  */
 
-import { callInFrame } from "../../platform/call-chain.ts";
-import { newRunningJob, type RunningJob } from "../../platform/running-jobs.ts";
+import { callInFrame, newFrameName } from "../../platform/call-chain.ts";
+import { Latch } from "../../platform/latch.ts";
+import type { RunningJob } from "../../platform/running-jobs.ts";
 import { WAIT_MS_MAX } from "../../raft/core/types.ts";
-import type { Timer } from "../../raft/ports/clock.ts";
+import type { Clock, Timer } from "../../raft/ports/clock.ts";
 import { checkedWhole } from "../calls/arguments.ts";
 import { onAbort } from "../calls/signals.ts";
-import type { ClientContext } from "../context.ts";
 import type { Kv } from "../kv/kv.ts";
 import type { ClientClaim } from "./claim.ts";
 import { LazyAbort } from "./lazy-abort.ts";
-import { lazyProperties } from "./lazy-properties.ts";
+import { lazyProperties, SOURCE } from "./lazy-properties.ts";
 
 /**
  * What work receives when it holds a lock, leads an election, or runs as a `once`.
@@ -53,110 +53,109 @@ export interface WorkOptions {
   readonly complete?: () => Promise<void>;
 }
 
-export interface RunningWork<T> {
-  /** Whether the signal that the work received has aborted. */
-  readonly signal: Pick<AbortSignal, "aborted">;
-  /** Settles as the work does. */
-  readonly result: Promise<T>;
-  /** Resolves when the work has settled, or when the time of a drain is over. */
-  readonly drained: Promise<void>;
-}
-
 const DRAIN_MS = 10_000;
 
 export const checkedDrainMs = (drainMs: number | undefined): number =>
   checkedWhole("drainMs", drainMs ?? DRAIN_MS, 0, WAIT_MS_MAX);
 
-const claims = new WeakMap<Grant, ClientClaim>();
+type LazyPart = "kv" | "signal" | "lost";
+
+const withLazyParts = lazyProperties<Pick<Grant, LazyPart>>(["kv", "signal", "lost"]);
 
 /** Returns for how long the claim of a grant surely holds, even if this process stops now. */
-export const remainingMsOf = (grant: Grant): number => claims.get(grant)?.remainingMs ?? 0;
-
-const withLazyParts = lazyProperties<Pick<Grant, "kv" | "signal" | "lost">>(["kv", "signal", "lost"]);
-
-/** Work that is not drained yet. */
-interface Job extends RunningJob {
-  readonly drained: Promise<void>;
-  /** Stops waiting for the work after `drainMs` from now, instead of any earlier limit. */
-  readonly limitDrain: (drainMs: number) => void;
-  readonly giveUp: () => void;
-}
+export const remainingMsOf = (grant: Grant & { readonly [SOURCE]?: RunningWork<unknown> }): number =>
+  grant[SOURCE]?.claim.remainingMs ?? 0;
 
 export class WorkRunner {
-  readonly #context: ClientContext;
-  readonly #fencedKv: (claim: ClientClaim) => Kv;
-  readonly #jobs = new Set<Job>();
+  readonly clock: Clock;
+  readonly fencedKv: (claim: ClientClaim) => Kv;
+  /** The work that is not drained yet. */
+  readonly running = new Set<RunningWork<unknown>>();
 
-  constructor(context: ClientContext, fencedKv: (claim: ClientClaim) => Kv) {
-    this.#context = context;
-    this.#fencedKv = fencedKv;
+  constructor(clock: Clock, fencedKv: (claim: ClientClaim) => Kv) {
+    this.clock = clock;
+    this.fencedKv = fencedKv;
   }
 
   /** The caller releases the claim. */
   start<T>(claim: ClientClaim, work: GrantedWork<T>, options: WorkOptions): RunningWork<T> {
-    const { name, lost, token: fencingToken } = claim;
-    const signal = new LazyAbort();
-    const unlinkLost = lost.forwardTo(signal);
-    const unlinkStop = onAbort(options.letFinish ? undefined : options.stop, (reason) => signal.abort(() => reason));
-    const unlink = (): void => {
+    return new RunningWork(this, claim, work, options);
+  }
+}
+
+export class RunningWork<T> implements RunningJob {
+  readonly frame = newFrameName();
+  readonly claim: ClientClaim;
+  /** Stands for the signal that the work receives. */
+  readonly signal = new LazyAbort();
+  /** Settles as the work does. */
+  readonly result: Promise<T>;
+  /** True once the work has read a part of its grant through which it would learn of a loss. */
+  mayKnowOfLoss = false;
+  readonly #runner: WorkRunner;
+  readonly #drained = new Latch();
+  readonly #yielded = new Latch();
+  #kv: Kv | undefined;
+  #timer: Timer | undefined;
+
+  constructor(runner: WorkRunner, claim: ClientClaim, work: GrantedWork<T>, options: WorkOptions) {
+    this.#runner = runner;
+    this.claim = claim;
+    runner.running.add(this);
+    this.result = this.#run(work, options);
+  }
+
+  /** Resolves when the work has settled, or when the time of a drain is over. */
+  get drained(): Promise<void> {
+    return this.#drained.opened;
+  }
+
+  get yielded(): Promise<void> {
+    return this.#yielded.opened;
+  }
+
+  onYield(): void {
+    this.#yielded.open();
+  }
+
+  /** Stops waiting for the work after `drainMs` from now, instead of any earlier limit. */
+  limitDrain(drainMs: number): void {
+    const { clock } = this.#runner;
+    this.#timer?.cancel();
+    this.#timer = clock.at(clock.nowMs() + drainMs, () => this.#endDrain());
+  }
+
+  read(part: LazyPart): Grant[LazyPart] {
+    this.mayKnowOfLoss = true;
+    if (part !== "kv") return (part === "lost" ? this.claim.lost : this.signal).signal;
+    this.#kv ??= this.#runner.fencedKv(this.claim);
+    return this.#kv;
+  }
+
+  async #run(work: GrantedWork<T>, { stop, drainMs, letFinish, complete }: WorkOptions): Promise<T> {
+    const { name, lost, token: fencingToken } = this.claim;
+    // Work that outlasts its drain must still learn that it loses its claim, so the signals stay linked until it returns.
+    const unlinkLost = lost.forwardTo(this.signal);
+    const unlinkStop = onAbort(stop, (reason) => {
+      if (!letFinish) this.signal.abort(() => reason);
+      if (this.#runner.running.has(this)) this.limitDrain(drainMs);
+    });
+    try {
+      const value = await callInFrame(this.frame, () => work(withLazyParts({ name, fencingToken }, this)));
+      unlinkLost();
+      if (complete !== undefined) await complete();
+      return value;
+    } finally {
       unlinkLost();
       unlinkStop();
-    };
-    let kv: Kv | undefined;
-    const grant: Grant = withLazyParts(
-      { name, fencingToken },
-      { kv: () => (kv ??= this.#fencedKv(claim)), signal: () => signal.signal, lost: () => lost.signal },
-    );
-    claims.set(grant, claim);
-    const { frame, drained, giveUp } = this.#register(options);
-    const run = async (): Promise<T> => {
-      try {
-        // Work that outlasts its drain must still learn that it loses its claim, so the signals stay linked until it returns.
-        const value = await callInFrame(frame, () => work(grant)).finally(unlink);
-        await options.complete?.();
-        return value;
-      } finally {
-        giveUp();
-      }
-    };
-    return { signal, result: run(), drained };
+      this.#endDrain();
+    }
   }
 
-  get jobs(): RunningJob[] {
-    return [...this.#jobs];
-  }
-
-  /** Gives all running work `drainMs` from now, instead of its own limit. */
-  limitDrain(drainMs: number): void {
-    for (const { limitDrain } of this.#jobs) limitDrain(drainMs);
-  }
-
-  /** Resolves when all work is drained. */
-  async drained(): Promise<void> {
-    await Promise.all([...this.#jobs].map(({ drained }) => drained));
-  }
-
-  #register({ stop, drainMs }: WorkOptions): Job {
-    const { clock } = this.#context;
-    let giveUp = (): void => {};
-    const drained = new Promise<void>((resolve) => {
-      giveUp = resolve;
-    });
-    let timer: Timer | undefined;
-    const limitDrain = (ms: number): void => {
-      timer?.cancel();
-      timer = clock.at(clock.nowMs() + ms, giveUp);
-    };
-    const { frame, yielded, onYield } = newRunningJob();
-    const job = { frame, yielded, onYield, drained, limitDrain, giveUp };
-    this.#jobs.add(job);
-    const cancel = onAbort(stop, () => limitDrain(drainMs));
-    void drained.then(() => {
-      this.#jobs.delete(job);
-      job.onYield();
-      timer?.cancel();
-      cancel();
-    });
-    return job;
+  #endDrain(): void {
+    this.#runner.running.delete(this);
+    this.#timer?.cancel();
+    this.#drained.open();
+    this.onYield();
   }
 }

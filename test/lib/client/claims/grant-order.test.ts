@@ -46,7 +46,7 @@ test.each(["leave", "noteWaiting"] as const)("a grant waits for an earlier reque
   const started = await grant(second, 9);
   expect(started).toEqual([]);
   order[step](first);
-  await null;
+  await new Promise(setImmediate);
   expect(started).toEqual([2]);
 });
 

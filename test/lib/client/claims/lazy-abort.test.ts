@@ -37,7 +37,7 @@ test("an abort is forwarded although nobody has asked for a signal, also if it c
 
 test("a lazy signal of an object can be spread, read through a proxy or a prototype, and assigned", () => {
   const lost = new LazyAbort();
-  const grant = lazyProperties(["lost"])({ name: "job" }, { lost: () => lost.signal });
+  const grant = lazyProperties(["lost"])({ name: "job" }, { read: () => lost.signal });
   expect(Reflect.ownKeys({ ...grant })).toEqual(["name", "lost"]);
   for (const view of [{ ...grant }, new Proxy(grant, {}), Object.create(grant)]) expect(view.lost).toBe(lost.signal);
   const other = AbortSignal.abort();
