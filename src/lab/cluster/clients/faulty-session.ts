@@ -1,6 +1,12 @@
-/** Stands between a production client and its session, to take its lease away or to lose the outcome of a write. */
+/**
+ * Stands between a production client and its session, to take its lease away or to lose the outcome of a write.
+ *
+ * During a pause, the application's own calls are answered, so that its work can try a late write. All that the client would learn
+ * in the background waits until the pause ends: pushes, the answers to held reads, and those to schedules and shards.
+ */
 
 import { abortable } from "../../../lib/client/calls/signals.ts";
+import { JOBS_PREFIX } from "../../../lib/client/jobs/job.ts";
 import { type Outcome, uncertain } from "../../../lib/client/session/attempts.ts";
 import type { ProposalClient, StoreQueryOptions } from "../../../lib/client/session/session-client.ts";
 import { GraftError } from "../../../lib/errors.ts";
@@ -19,6 +25,9 @@ export interface FaultySessionDeps {
 }
 
 const RENEWED: Outcome = { index: 0, result: new Uint8Array() };
+
+/** Every format of a request holds its keys and the names of its claims as plain text. */
+const concernsJobs = (request: Uint8Array): boolean => Buffer.from(request).includes(JOBS_PREFIX);
 
 export class FaultySession implements ProposalClient {
   /** The client ends its lease when these are told that the connection has ended. */
@@ -60,9 +69,12 @@ export class FaultySession implements ProposalClient {
 
   submit(proposal: ClientProposal, target: Target = "machine", signal?: AbortSignal): Promise<Outcome> {
     const send = (): Promise<Outcome> => this.#deps.inner.submit(proposal, target, signal);
+    if (target !== "machine" && concernsJobs(proposal.command)) return send().finally(() => this.#resumed(signal));
     if (target === "machine" || isKvFormat(proposal.command)) return this.#write(send);
     const command = extendedCommands.decode(proposal.command);
     if (command?.transaction || command?.increment || command?.deletePrefix) return this.#write(send);
+    // A client that closes waits for the answers to its commands.
+    if (command?.revokeLease) this.resume();
     const outcome = send();
     if (command?.grantLease) this.#lease = { id: command.grantLease.id, answered: outcome.catch(() => undefined) };
     return outcome;
@@ -70,17 +82,25 @@ export class FaultySession implements ProposalClient {
 
   /** The pause may have begun while the query was under way, so only the answer is changed. */
   async queryStore(bytes: Uint8Array, options?: StoreQueryOptions): Promise<Outcome> {
-    const query = storeQueries.decode(bytes);
     const deliver = options?.onPush;
-    // A grant that is pushed during a pause counts as lost, so the client asks for it again.
-    const onPush = deliver && ((push: Outcome) => (this.#paused === null || !query?.awaitClaim) && deliver(push));
-    const outcome = await this.#deps.inner.queryStore(bytes, { ...options, onPush });
+    const onPush = deliver && ((push: Outcome) => this.#whenAwake(() => deliver(push)));
+    const answer = this.#deps.inner.queryStore(bytes, { ...options, onPush });
+    if (options?.waitMs || concernsJobs(bytes)) return await answer.finally(() => this.#resumed(options?.signal));
+    const outcome = await answer;
+    const isHidden =
+      this.#paused !== null && storeQueries.decode(bytes)?.renewLease?.lease?.id === this.#paused.leaseId;
+    return isHidden ? RENEWED : outcome;
+  }
+
+  #whenAwake(deliver: () => boolean): boolean {
+    if (this.#paused === null) return deliver();
+    this.#paused.waiting.push(deliver);
+    return true;
+  }
+
+  async #resumed(signal: AbortSignal | undefined): Promise<void> {
     const paused = this.#paused;
-    if (paused === null) return outcome;
-    if (query?.renewLease?.lease?.id === paused.leaseId) return RENEWED;
-    if (query?.awaitClaim)
-      await abortable(new Promise<void>((resolve) => paused.waiting.push(resolve)), options?.signal);
-    return outcome;
+    if (paused !== null) await abortable(new Promise<void>((resolve) => paused.waiting.push(resolve)), signal);
   }
 
   async #write(send: () => Promise<Outcome>): Promise<Outcome> {

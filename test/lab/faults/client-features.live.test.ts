@@ -1,0 +1,112 @@
+/** Each fault of a client against each feature that it may be using. */
+import { describe, expect, onTestFinished, test } from "vitest";
+import { startCluster } from "../../../src/lab/cluster/cluster.ts";
+import type { Grant } from "../../../src/lib/client/claims/work.ts";
+import type { Graft } from "../../../src/lib/client/graft.ts";
+
+type Work = (grant: Grant) => unknown;
+
+const QUIET = { drainMs: 0, onError: () => {} };
+const SILENT = { debug() {}, info() {}, warn() {}, error() {} };
+const DELAY_MS = 50;
+const TICK_MS = 200;
+
+const CLAIMS: Record<string, (graft: Graft, work: Work) => Promise<unknown>> = {
+  lock: (graft, work) => graft.locks.request("lock", work),
+  election: (graft, work) => graft.election("election").run(work),
+  schedule: (graft, work) => graft.schedule("schedule", { everyMs: TICK_MS }).run(work, QUIET),
+  shard: (graft, work) => graft.shards("shards", 1).run(work, QUIET),
+};
+
+/**
+ * What holds during each fault: whether a successor gets the claim, whether the first holder knows of that, how its fenced write
+ * ends, and whether its watches get changes.
+ */
+const FAULTS = [
+  { fault: "expire", moves: true, knows: true, write: "LOCK_LOST", watches: true },
+  { fault: "pause", moves: true, knows: false, write: "LOCK_LOST", watches: false },
+  { fault: "isolate", moves: true, knows: true, write: "LOCK_LOST", watches: false },
+  { fault: "delay", moves: false, knows: false, write: "done", watches: true },
+  { fault: "failNextWrite", moves: false, knows: false, write: "UNCERTAIN", watches: true },
+] as const;
+
+async function start(fault: (typeof FAULTS)[number]["fault"]) {
+  const cluster = await startCluster({ size: 1, logLevel: "silent" });
+  let finish = () => {};
+  const finished = new Promise<void>((resolve) => (finish = resolve));
+  onTestFinished(async () => {
+    finish();
+    await cluster.close();
+  });
+  // Only isolation waits for the TTL.
+  const worker = await cluster.connect({ name: "worker", logger: SILENT, ttlMs: fault === "isolate" ? 3000 : 600_000 });
+  const other = await cluster.connect({ name: "other", logger: SILENT });
+  const faults = cluster.client("worker");
+  const inject = () => {
+    if (fault === "delay") return faults.delay(DELAY_MS);
+    return fault === "failNextWrite" ? faults.failNextWrite({ executed: false }) : faults[fault]();
+  };
+  /** Returns the grants so far. Their work lasts until it is aborted. */
+  const claim = (graft: Graft, feature: string): Grant[] => {
+    const grants: Grant[] = [];
+    const work: Work = (grant) => {
+      grants.push(grant);
+      return Promise.race([finished, new Promise((resolve) => grant.signal.addEventListener("abort", resolve))]);
+    };
+    CLAIMS[feature](graft, work).catch(() => undefined);
+    return grants;
+  };
+  /** Waits on the cluster's clock, so that whatever must not reach the worker would have arrived. */
+  const twoTicks = async () => {
+    await other.kv.put("timer", "", { ttlMs: 2 * TICK_MS });
+    await expect.poll(() => other.kv.get("timer")).toBeNull();
+  };
+  return { cluster, worker, other, inject, claim, twoTicks };
+}
+
+describe.for(FAULTS)("$fault", ({ fault, watches, ...expected }) => {
+  test.for(Object.keys(CLAIMS))(
+    "has its effect on a held %s, beside a schedule that keeps ticking",
+    async (feature) => {
+      const { cluster, worker, other, inject, claim, twoTicks } = await start(fault);
+      void worker.schedule("beside", { everyMs: TICK_MS }).run(() => {}, QUIET);
+      const own = claim(worker, feature);
+      await expect.poll(() => own).toHaveLength(1);
+      const successors = claim(other, feature);
+      await twoTicks();
+      await inject();
+      if (expected.moves) await expect.poll(() => own.length + successors.length).toBeGreaterThan(1);
+      await twoTicks();
+      const [{ signal, lost, kv }] = own;
+      const knows = signal.aborted || lost.aborted;
+      const moves = own.length + successors.length > 1;
+      const write = await kv.put("late", "").then(
+        () => "done",
+        ({ code }) => code,
+      );
+      expect({ moves, knows, write }).toEqual(expected);
+      expect((await other.kv.get("late")) !== null).toBe(write === "done");
+      await cluster.heal();
+      expect(lost.aborted).toBe(moves);
+    },
+  );
+
+  test("has its effect on a watch, which misses no change", async () => {
+    const { cluster, worker, other, inject, twoTicks } = await start(fault);
+    const seen: string[] = [];
+    const watch = async () => {
+      for await (const batch of worker.kv.watch({ prefix: "k" }))
+        seen.push(...(batch.type === "reset" ? ["reset"] : batch.changes.map(({ key }) => key)));
+    };
+    watch().catch(() => undefined);
+    await expect.poll(() => seen).toEqual(["reset"]);
+    await inject();
+    for (const key of ["k1", "k2"]) await other.kv.put(key, "");
+    if (!watches) {
+      await twoTicks();
+      expect(seen).toEqual(["reset"]);
+      await cluster.heal();
+    }
+    await expect.poll(() => seen).toEqual(["reset", "k1", "k2"]);
+  });
+});
