@@ -20,6 +20,8 @@ export interface BenchRun {
 export interface Bench extends BenchDefaults {
   /** Describes what has been synced to disk when an operation counts as done. */
   readonly sync: string;
+  /** Prints the distributions as a table, instead of a line for each. */
+  readonly hasTable?: boolean;
   run(run: BenchRun): Promise<void>;
   /** Returns a chart of the results, or null if there is nothing to draw. */
   picture(recorded: readonly Recorded[]): Picture | null;

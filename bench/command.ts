@@ -44,7 +44,7 @@ export async function runBenchCommand(environment: BenchEnvironment): Promise<nu
   environment.prepare(parsed);
   const { result, error } = await measure(environment, parsed, bench);
   if (parsed.json) environment.stdout.write(`${JSON.stringify(benchSummaryOf(result))}\n`);
-  else print(output, result);
+  else print(output, result, bench);
   // With `--json`, stdout holds only the JSON line, so the comparison goes to stderr.
   const comparing = parsed.json ? { ...output, out: environment.stderr } : output;
   if (parsed.against !== null && earlier !== null) printComparison(comparing, parsed.against, result, earlier);

@@ -22,6 +22,7 @@ export const electionBench: Bench = {
   acceptsManySizes: false,
   cases: [],
   sync: "fdatasync before each vote",
+  hasTable: true,
   run: (run) => (run.options.setting === undefined ? benchElection(run) : benchRestart(run, run.options.setting)),
   picture: (recorded) => ({
     type: "distribution",

@@ -36,6 +36,7 @@ export const heartbeat: Bench = {
   acceptsManySizes: false,
   cases: CASES,
   sync: "nothing is written",
+  hasTable: true,
   run: benchHeartbeat,
   picture: (recorded) => ({
     type: "distribution",

@@ -1,8 +1,10 @@
 /**
  * Outputs the results of a run as text, as JSON and as files. Every form includes the conditions of the measurement.
  */
+
 import { mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import { tableLines } from "../src/i18n/text-width.ts";
 import { codeOf, reasonOf } from "../src/lib/errors.ts";
 import { RESULT_FILE_BYTES_MAX, readTextFile, unreadableReason } from "../src/lib/platform/text-file.ts";
 import type { Bench } from "./bench.ts";
@@ -11,7 +13,7 @@ import { type Comparison, compare, type FigureChange } from "./compare.ts";
 import type { BenchTranslate } from "./messages.ts";
 import { plainCase } from "./record.ts";
 import { type EarlierResult, parseResult, type ResultFile, resultText } from "./result-file.ts";
-import { type BenchSummary, lineOf } from "./summary.ts";
+import { type BenchSummary, type Case, lineOf } from "./summary.ts";
 
 export interface BenchOutput {
   readonly out: { write(text: string): unknown };
@@ -29,13 +31,25 @@ export const benchSummaryOf = ({
   cases: result.cases.map(plainCase),
 });
 
-export function print({ out, translate }: BenchOutput, result: ResultFile): void {
+export function print({ out, translate }: BenchOutput, result: ResultFile, { hasTable }: Bench): void {
   if (result.interrupted) out.write(`${translate("interrupted")}\n`);
   if (result.cases.length === 0) out.write(`${translate("nothing")}\n`);
-  for (const one of result.cases) out.write(`${lineOf(plainCase(one))}\n`);
+  const cases = result.cases.map(plainCase);
+  for (const line of hasTable ? tableOf(translate, cases) : cases.map(lineOf)) out.write(`${line}\n`);
   const { loadBefore, load, cores, cpu, node, sync } = result;
   const values = { loadBefore: loadBefore.toFixed(2), load: load.toFixed(2), cores, cpu, node, sync };
   out.write(`${translate("circumstances", values)}\n`);
+}
+
+const STATISTICS = ["n", "p50", "p90", "p99", "max", "mean"] as const;
+
+/** Single figures have no statistics, so they precede the table. */
+function tableOf(translate: BenchTranslate, cases: readonly Case[]): string[] {
+  const head = [...STATISTICS, translate("column.unit"), translate("column.case")];
+  const rows = cases.flatMap((one) =>
+    "rate" in one ? [] : [[...STATISTICS.map((name) => String(one[name])), one.unit, one.name]],
+  );
+  return [...cases.filter((one) => "rate" in one).map(lineOf), ...(rows.length > 0 ? tableLines([head, ...rows]) : [])];
 }
 
 /**

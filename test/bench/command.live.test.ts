@@ -58,6 +58,11 @@ describe("the benchmark command", () => {
     expect(out).toMatch(/load [\d.]+ before, [\d.]+ after; \d+ cores, .*; node v\d+.*; sync: none\n$/);
   });
 
+  test("prints a table for a benchmark that has one", async () => {
+    const { out } = await command(["transfer"], { ...counting(), hasTable: true });
+    expect(out).toMatch(/n +p50 +p90 +p99 +max +mean +unit +measurement\n4 +2 +4 +4 +4 +2.5 +ms +wait\n/);
+  });
+
   test("shows its progress on a terminal, and erases it at the end", async () => {
     const { err } = await command(["transfer"], counting(), { isTTY: true });
     expect(err).toContain("\r4/4");

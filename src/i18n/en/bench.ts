@@ -75,6 +75,8 @@ See docs/reference/benchmarks.md for details.
   "verdict.better": "better",
   "verdict.worse": "worse",
   "verdict.noise": "within noise",
+  "column.case": "measurement",
+  "column.unit": "unit",
   circumstances: "load {loadBefore} before, {load} after; {cores} {cores|core|cores}, {cpu}; node {node}; sync: {sync}",
   interrupted: "the run stopped early; these are the results so far",
   written: "written: {files}",

@@ -77,6 +77,8 @@ export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
   "verdict.better": "更好",
   "verdict.worse": "更差",
   "verdict.noise": "在误差之内",
+  "column.case": "测量项",
+  "column.unit": "单位",
   circumstances: "负载：开始 {loadBefore}，结束 {load}；{cores} 核，{cpu}；node {node}；落盘：{sync}",
   interrupted: "中途停下，以下是已经测得的",
   written: "已写入：{files}",
