@@ -1,4 +1,5 @@
 /** Measures a timing in virtual time. The checkers watch the run, and the same task always gives the same result. */
+import { type Graft, graftOver } from "../../lib/client/graft.ts";
 import { byteStringOf } from "../../lib/store/keys/bytes.ts";
 import { encodeCommand } from "../../lib/store/keys/format.ts";
 import { parseScenario } from "../scenario/language/parse.ts";
@@ -11,12 +12,12 @@ import {
   type TimingTask,
 } from "../timing/measure.ts";
 import type { SimulatedNode } from "./node.ts";
+import { scriptClientHost } from "./script-clients.ts";
 import { ScriptEnvironment } from "./script-environment.ts";
 import { ScriptFaults } from "./script-faults.ts";
 import { ScriptRequests } from "./script-requests.ts";
 
 const SEED = 1;
-const IDLE_HEARTBEATS = 200;
 /** Like the embedded broker, the server reports every ended connection at once. */
 const DISCONNECT_EVENTS = { areSent: true, lateMs: 2 };
 const PUT = encodeCommand({ type: "put", key: byteStringOf("timing"), value: new Uint8Array() });
@@ -38,19 +39,9 @@ export async function simulateTiming(task: TimingTask): Promise<TimingResult> {
   environment.broker.disconnectEvents = DISCONNECT_EVENTS;
   await environment.form();
   const faults = new ScriptFaults(environment, new ScriptRequests(environment));
-  for (const fault of faultsOfConditions(
-    conditions,
-    environment.nodes.map(({ id }) => id),
-  ))
-    await faults.perform(fault);
-  const cluster = new SimulatedTiming(environment, conditions);
-  const result = await measureTiming(cluster, task);
-
-  const idleMs = IDLE_HEARTBEATS * heartbeatMs;
-  await cluster.settle(idleMs);
-  const before = environment.deliveries;
-  await cluster.pass(idleMs);
-  return { ...result, idleMessagesPerSecond: ((environment.deliveries - before) * 1000) / idleMs };
+  const ids = environment.nodes.map(({ id }) => id);
+  for (const fault of faultsOfConditions(conditions, ids)) await faults.perform(fault);
+  return measureTiming(new SimulatedTiming(environment, conditions), task);
 }
 
 class SimulatedTiming implements MeasuredCluster {
@@ -76,6 +67,14 @@ class SimulatedTiming implements MeasuredCluster {
 
   get nowMs(): number {
     return this.#environment.loop.nowMs;
+  }
+
+  get messages(): number {
+    return this.#environment.deliveries;
+  }
+
+  connect(): Promise<Graft> {
+    return scriptClientHost(this.#environment).start("holder").then(graftOver);
   }
 
   random(): number {

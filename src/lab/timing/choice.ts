@@ -1,7 +1,15 @@
 /** Chooses the election timeouts that are worth trying, and the setting to recommend. */
+import { isDeepStrictEqual } from "node:util";
+import { defaultLeaseMs } from "../../lib/node/options.ts";
 import type { DurationRange } from "../../lib/platform/duration.ts";
-import type { TimingConditions } from "./conditions.ts";
+import { DEFAULT_TIMING } from "../../lib/raft/core/types.ts";
+import type { TimingConditions, TimingSetting } from "./conditions.ts";
 import type { TimingResult } from "./measure.ts";
+
+const { earlyStartStepMs: _, ...DEFAULTS } = DEFAULT_TIMING;
+export const DEFAULT_SETTING: TimingSetting = { ...DEFAULTS, leaseMs: defaultLeaseMs(DEFAULTS.electionTimeoutMinMs) };
+
+export const isSameSetting = (a: TimingSetting, b: TimingSetting): boolean => isDeepStrictEqual(a, b);
 
 const TIMEOUTS_MS = [
   150,

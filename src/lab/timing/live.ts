@@ -53,7 +53,11 @@ export async function measureLive(
   try {
     await imposeConditions(cluster, task.conditions);
     keepPausing(cluster, task.conditions);
-    return await measureTiming(new LiveTiming(cluster, await cluster.connect(), signal), task, onProgress);
+    return await measureTiming(
+      new LiveTiming(cluster, await cluster.connect(), task.conditions, signal),
+      task,
+      onProgress,
+    );
   } finally {
     await cluster.close();
   }
@@ -62,14 +66,17 @@ export async function measureLive(
 class LiveTiming implements MeasuredCluster {
   term = 0;
   unleasedMs = 0;
+  readonly messages = null;
   readonly random = Math.random;
   readonly #cluster: Cluster;
   readonly #client: Graft;
+  readonly #conditions: TimingConditions;
   readonly #signal: AbortSignal;
 
-  constructor(cluster: Cluster, client: Graft, signal: AbortSignal) {
+  constructor(cluster: Cluster, client: Graft, conditions: TimingConditions, signal: AbortSignal) {
     this.#cluster = cluster;
     this.#client = client;
+    this.#conditions = conditions;
     this.#signal = signal;
     cluster.observe((event) => {
       if (event.type === "stateChange") this.term = Math.max(this.term, event.term);
@@ -88,6 +95,13 @@ class LiveTiming implements MeasuredCluster {
       this.#signal.throwIfAborted();
       if (!cluster.nodeIds.some((id) => cluster.node(id).isLeader())) this.unleasedMs += this.nowMs - beganMs;
     }
+  }
+
+  async connect(): Promise<Graft> {
+    const client = await this.#cluster.connect({ name: "holder" });
+    const ms = Math.floor(this.#conditions.rttMs / 2);
+    if (ms > 0) await this.#cluster.inject({ type: "ofClient", client: "holder", how: { type: "delay", ms } }, LASTING);
+    return client;
   }
 
   write(): void {

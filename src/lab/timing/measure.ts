@@ -1,5 +1,7 @@
 /** The procedure that measures one timing. It is the same for a simulated and a live cluster, so their results can be compared. */
+import type { Graft } from "../../lib/client/graft.ts";
 import type { TimingConditions, TimingSetting } from "./conditions.ts";
+import { LockHolder } from "./holder.ts";
 
 export interface TimingTask {
   readonly nodes: number;
@@ -19,7 +21,11 @@ export interface MeasuredCluster {
   /** The total time so far for which no node has held the lease. */
   readonly unleasedMs: number;
   readonly nowMs: number;
+  /** The messages that the nodes have received so far, or null if they are not counted. */
+  readonly messages: number | null;
   random(): number;
+  /** Connects a client with default options, as far from the nodes as those are from each other. */
+  connect(): Promise<Graft>;
   pass(forMs: number): Promise<void>;
   /** Begins a small write, so that the disks take part. */
   write(): void;
@@ -37,13 +43,19 @@ export interface FailoverTimes {
   readonly samplesMs: readonly number[];
 }
 
+/** A false election, a lapse of the leader's lease, a trial without a new leader, or a lock that a default client could not keep. */
+export type Flaw = "elections" | "lease" | "failover" | "lock";
+
 export interface TimingResult extends Record<LeaderFailure, FailoverTimes> {
   readonly setting: TimingSetting;
   /** Less than the task's duration if the setting was given up early. */
   readonly watchedMs: number;
   readonly falseElectionsPerHour: number;
   readonly leaseShare: number;
-  /** There was no false election, the lease never lapsed, and every trial ended with a new leader. */
+  /** How often a default client lost its lock during the trials. */
+  readonly locksLost: number;
+  /** Why the setting is not stable. */
+  readonly flaws: readonly Flaw[];
   readonly isStable: boolean;
   /** Only the simulator counts messages. */
   readonly idleMessagesPerSecond: number | null;
@@ -56,37 +68,71 @@ const UNSTABLE_SHARE = 0.25;
 /** More than this shows that a setting is of no use, and watching it longer would only take time. */
 const FALSE_ELECTIONS_MAX = 30;
 const UNLEASED_MS_MAX = 30_000;
+/** The trials of a rejected setting only fill its row, and fewer are enough for that. */
+const REJECTED_TRIALS = 20;
+const IDLE_HEARTBEATS = 200;
 const PATIENCE_TIMEOUTS = 20;
 const PATIENCE_MS_MIN = 20_000;
 
 /** `onProgress` receives the finished share of the task. */
 export async function measureTiming(
   cluster: MeasuredCluster,
-  { setting, conditions, durationMs, trials }: TimingTask,
+  task: TimingTask,
   onProgress: (share: number) => void = () => {},
 ): Promise<TimingResult> {
-  const patienceMs = Math.max(PATIENCE_MS_MIN, PATIENCE_TIMEOUTS * setting.electionTimeoutMaxMs);
-  /** Ends at a random moment between two heartbeats, after a new leader has had time to take its lease. */
-  const rest = async (): Promise<boolean> => {
-    if (!(await cluster.settle(patienceMs))) return false;
-    await cluster.pass(setting.electionTimeoutMinMs + conditions.rttMs + cluster.random() * setting.heartbeatMs);
-    return cluster.settle(patienceMs);
-  };
+  const { setting, durationMs, trials } = task;
+  const flaws = new Set<Flaw>();
+  await rest(cluster, task);
+  const watched = await watch(cluster, durationMs, (share) => onProgress(share / 3));
+  if (watched.falseElectionsPerHour > 0) flaws.add("elections");
+  if (watched.leaseShare < 1) flaws.add("lease");
+  const idleMessagesPerSecond = await idleMessageRate(cluster, IDLE_HEARTBEATS * setting.heartbeatMs);
+  // The holder comes only now, because each of its renewals causes a heartbeat, which could hide a lapse of the lease.
+  const holder = new LockHolder(await cluster.connect());
   const failovers = async (failure: LeaderFailure, phase: number): Promise<FailoverTimes> => {
     const samplesMs: number[] = [];
-    while (samplesMs.length < trials && (await rest())) {
-      const tookMs = await cluster.failOver(failure, patienceMs);
-      if (tookMs === null) break;
+    while (samplesMs.length < (flaws.size > 0 ? Math.min(trials, REJECTED_TRIALS) : trials)) {
+      if (!(await takeLock(cluster, task, holder)) || holder.losses > 0) flaws.add("lock");
+      const tookMs = (await rest(cluster, task)) ? await cluster.failOver(failure, patienceMsOf(task)) : null;
+      if (tookMs === null) {
+        flaws.add("failover");
+        break;
+      }
       onProgress((phase + samplesMs.push(tookMs) / trials) / 3);
     }
     return failoverTimesOf(samplesMs);
   };
-  await rest();
-  const watched = await watch(cluster, durationMs, (share) => onProgress(share / 3));
   const crash = await failovers("crash", 1);
   const pause = await failovers("pause", 2);
-  const isStable = watched.falseElectionsPerHour === 0 && watched.leaseShare === 1 && crash.n + pause.n === 2 * trials;
-  return { setting, ...watched, isStable, idleMessagesPerSecond: null, crash, pause };
+  await rest(cluster, task); // The lock is safe only when the last leader has renewed it.
+  if (holder.losses > 0) flaws.add("lock");
+  const verdict = { locksLost: holder.losses, flaws: [...flaws], isStable: flaws.size === 0 };
+  return { setting, ...watched, ...verdict, idleMessagesPerSecond, crash, pause };
+}
+
+const patienceMsOf = ({ setting }: TimingTask): number =>
+  Math.max(PATIENCE_MS_MIN, PATIENCE_TIMEOUTS * setting.electionTimeoutMaxMs);
+
+/** Ends at a random moment between two heartbeats, after a new leader has had time to take its lease. */
+async function rest(cluster: MeasuredCluster, task: TimingTask): Promise<boolean> {
+  const { setting, conditions } = task;
+  if (!(await cluster.settle(patienceMsOf(task)))) return false;
+  await cluster.pass(setting.electionTimeoutMinMs + conditions.rttMs + cluster.random() * setting.heartbeatMs);
+  return cluster.settle(patienceMsOf(task));
+}
+
+async function takeLock(cluster: MeasuredCluster, task: TimingTask, holder: LockHolder): Promise<boolean> {
+  const untilMs = cluster.nowMs + patienceMsOf(task);
+  while (!holder.hold() && cluster.nowMs < untilMs) await cluster.pass(task.setting.heartbeatMs);
+  return holder.hold();
+}
+
+async function idleMessageRate(cluster: MeasuredCluster, forMs: number): Promise<number | null> {
+  if (cluster.messages === null) return null;
+  await cluster.settle(forMs);
+  const before = cluster.messages;
+  await cluster.pass(forMs);
+  return ((cluster.messages - before) * 1000) / forMs;
 }
 
 async function watch(

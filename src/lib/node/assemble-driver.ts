@@ -1,5 +1,6 @@
 /** Builds the driver of a formed node, and connects it to the transport, the listeners and the diagnostics. */
 
+import { DelayMonitor } from "../operations/diagnostics/delays.ts";
 import { divergenceAlarm } from "../operations/diagnostics/divergence/alarm.ts";
 import { comparedState } from "../operations/diagnostics/divergence/compared-state.ts";
 import { DivergenceMonitor } from "../operations/diagnostics/divergence/monitor.ts";
@@ -85,6 +86,8 @@ export function assembleDriver(
     commandWaitMs: () => node.inspector.listener?.commandWaitMs ?? 0,
   });
   node.inspector.addAlarmSource(() => slowness.alarms);
+  if (environment.serviceVersion !== undefined)
+    node.inspector.delays = new DelayMonitor(state, environment.clock.nowMs());
   const driver = new Driver({
     state,
     identity: { clusterName, clusterId, nodeId, incarnation },
@@ -121,7 +124,10 @@ export function assembleDriver(
       store: node.store,
     },
     tracer: tracing,
-    afterDrain: (nowMs, isDiskFull) => slowness.poll(nowMs, isDiskFull),
+    afterDrain: (nowMs, isDiskFull) => {
+      slowness.poll(nowMs, isDiskFull);
+      node.inspector.delays?.poll(nowMs);
+    },
     snapshotEvery,
     ...(sizes.chunkBytes === undefined ? {} : { chunkBytesMax: sizes.chunkBytes }),
     clock: environment.clock,
@@ -192,7 +198,10 @@ function leaderChangeDeps(node: NodeParts, boot: string, bus: EventBus): LeaderC
     meter,
     boot,
     onObservation: (observation) => observer.onObservation?.(observation),
-    onEventLoopDelay: (ms) => node.inspector.metrics.eventLoopDelay.observe(ms),
+    onEventLoopDelay: (ms) => {
+      node.inspector.metrics.eventLoopDelay.observe(ms);
+      node.inspector.delays?.noteEventLoopDelay(node.environment.clock.nowMs(), ms);
+    },
     onWhy: (update) => {
       log.info({ why: update.why, refined: update.refined }, "the leader has changed");
       node.inspector.recordLeaderChange(update);

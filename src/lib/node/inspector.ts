@@ -3,6 +3,7 @@
  * node's probes both rest on it. It changes nothing.
  */
 
+import type { DelayMonitor } from "../operations/diagnostics/delays.ts";
 import type { Why } from "../operations/diagnostics/leader-change/explain.ts";
 import type { WhyUpdate } from "../operations/diagnostics/leader-change/history.ts";
 import { NodeMetrics } from "../operations/diagnostics/metrics/node-metrics.ts";
@@ -55,6 +56,7 @@ export class NodeInspector {
   running: RunningParts | null = null;
   coordinator: StoreCoordinator | null = null;
   listener: Pick<NatsClientListener, "load" | "commandWaitMs" | "useOfLease"> | null = null;
+  delays: DelayMonitor | null = null;
   waitingFor: FormationWait | null = null;
   readonly #deps: InspectorDeps;
   readonly #alarmSources: (() => readonly Alarm[])[] = [];

@@ -12,6 +12,7 @@ import { type ManagedNode, manageHandler } from "../operations/manage/handler.ts
 import { MANAGE_VERB } from "../operations/manage/messages.ts";
 import { jobsHandler } from "../operations/operator/jobs.ts";
 import { listenToOperator } from "../operations/operator/listener.ts";
+import { encodeDelays } from "../operations/operator/node-delays.ts";
 import { encodeStatus } from "../operations/operator/node-status.ts";
 import { traceHandler } from "../operations/operator/trace.ts";
 import {
@@ -121,6 +122,7 @@ export class OpenNode {
       {
         backup: backups.handle,
         jobs: jobsHandler((filter) => this.inspector.jobs.view(filter)),
+        delays: (_, reply) => reply(encodeDelays(this.inspector.delays?.read(this.#environment.clock.nowMs()))),
         [MANAGE_VERB]: manageHandler(() => this.#managedNode()),
         status: (_, reply) => reply(encodeStatus(this.inspector.status())),
         trace: traceHandler(() => this.#tracing, this.#environment.clock),

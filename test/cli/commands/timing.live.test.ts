@@ -1,9 +1,12 @@
-/** Runs `graft timing` and the benchmarks with a setting, at the smallest size. Only lower bounds of times are checked. */
+/** Runs `graft timing` and the benchmarks with a setting, at the smallest size. */
 import { execFile } from "node:child_process";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { startCluster } from "../../../src/lab/cluster/cluster.ts";
+import { imposeConditions } from "../../../src/lab/timing/live.ts";
+import { STEADY } from "../../support/live-cluster.ts";
 
 const run = (line: string, ...more: string[]): Promise<{ code: unknown; stdout: string }> =>
   new Promise((resolve) => {
@@ -28,9 +31,61 @@ test(
     expect(results).toMatchObject([{ isStable: false }, { isStable: true }]);
     expect(live.crash.p50).toBeGreaterThanOrEqual(100);
     expect(code).toBe(live.isStable ? 0 : 3);
-    expect((await readFile(join(out, "timing.svg"), "utf8")).match(/--election-timeout/g)).toHaveLength(2);
+    expect(live.locksLost).toBe(0);
+    expect(stdout).toContain("ttlMs: 10000");
+    expect((await readFile(join(out, "timing.svg"), "utf8")).match(/[^>]*--election-timeout[^<]*/g)).toEqual([
+      expect.stringMatching(/150ms-300ms.*lease lapses/),
+      expect.stringContaining("[default] --election-timeout 500ms-1000ms"),
+      "--election-timeout 1000ms-2000ms --heartbeat 50ms (recommended)",
+    ]);
   },
 );
+
+async function measurable(size: number) {
+  const cluster = await startCluster({ size, timing: STEADY, logLevel: "silent" });
+  onTestFinished(() => cluster.close());
+  await cluster.waitForLeader();
+  const { servers } = (await cluster.access()).nats;
+  const measure = async (...more: string[]) => {
+    const line = `dist/graft.js timing --measure --nats ${servers} ${SMALL} --election-timeout 3s --live-trials 0 --json`;
+    const { code, stdout } = await run(line, ...more);
+    return { exitCode: code, ...JSON.parse(stdout) };
+  };
+  return { cluster, measure };
+}
+
+test(
+  "--measure finds injected delays within a quarter, tries the current setting, and writes nothing",
+  SLOW,
+  async () => {
+    const { cluster, measure } = await measurable(3);
+    await imposeConditions(cluster, { rttMs: 500, syncMs: 400, jitterMs: 0, loss: 0, pauseMs: 0, pauseEveryMs: 0 });
+    await cluster.node("n2").pause(400);
+    const { kv } = await cluster.connect();
+    for (let put = 0; put < 9; put += 1) await kv.put("k", "v");
+    const { lastIndex } = await cluster.node(await cluster.waitForLeader()).report();
+    const { conditions, measured, current } = await measure("--pause", "50ms");
+    expect(Math.abs(conditions.rttMs / 500 - 1)).toBeLessThan(0.25);
+    expect(Math.abs(conditions.syncMs / 400 - 1)).toBeLessThan(0.25);
+    expect(conditions.pauseMs).toBe(50);
+    expect(measured.pause.ms).toBeGreaterThanOrEqual(300);
+    expect(measured.rtt.coveredMs).toBeGreaterThan(9 * 500);
+    expect(current.setting).toEqual({
+      electionTimeoutMinMs: 1500,
+      electionTimeoutMaxMs: 3000,
+      heartbeatMs: 100,
+      leaseMs: 900,
+    });
+    expect(await cluster.node("n1").report()).toMatchObject({ lastIndex });
+  },
+);
+
+test("--measure names the flags for what a cluster cannot give, and works with them", SLOW, async () => {
+  const { measure } = await measurable(1);
+  expect(await measure()).toMatchObject({ exitCode: 2, message: expect.stringMatching(/Pass --rtt.*Pass --sync/) });
+  expect(await measure("--rtt", "5ms", "--sync", "1ms", "--pause", "0ms")).toMatchObject({ exitCode: 0, nodes: 3 });
+  expect(await measure("--name", "other")).toMatchObject({ exitCode: 1, message: expect.stringContaining("--name") });
+});
 
 test("the timing benchmark says so if no setting works", SLOW, async () => {
   const result = await run(

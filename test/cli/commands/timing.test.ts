@@ -34,6 +34,14 @@ test.each([
   expect(timing(line)).toMatchObject({ type: "misused", problem: { option: line.slice(2, line.indexOf(" ")) } });
 });
 
+test("a connection option needs --measure, and no variable turns that on", () => {
+  expect(timing("--name billing").type).toBe("misused");
+  expect(timing("--name billing --measure")).toMatchObject({ settings: { target: { name: "billing" } } });
+  expect(TIMING_COMMAND.parse([], { GRAFT_MEASURE: "1", GRAFT_NAME: "a" })).toMatchObject({
+    settings: { target: null },
+  });
+});
+
 test("failover takes one setting, and refuses it where it would have no effect", () => {
   const cluster = { timing: { heartbeatMs: 50 }, leaseMs: 300, conditions: { rttMs: 80, loss: 0.01, pauseMs: 0 } };
   expect(bench("failover --rtt 80ms --loss 1% --heartbeat 50")).toMatchObject({ options: { setting: { cluster } } });

@@ -20,13 +20,24 @@ test("a crash costs a round trip and a sync, a pause costs a timeout, and an idl
 
 test("a round trip that leaves the lease too little time keeps the leader, but is not stable", async () => {
   const result = await measure({ rttMs: 244 });
-  expect(result).toMatchObject({ isStable: false, falseElectionsPerHour: 0 });
+  expect(result).toMatchObject({ isStable: false, flaws: ["lease"], falseElectionsPerHour: 0 });
   // Each round's lease lasts 294 ms from its sending, which leaves 50 ms of every 100.
   expect(result.leaseShare).toBeCloseTo(0.5, 1);
 });
 
 test("pauses beyond the timeout cause false elections", async () => {
   expect((await measure({ pauseMs: 1200 })).falseElectionsPerHour).toBeGreaterThan(0);
+});
+
+test("syncs that make an election outlast the TTL cost the lock, which rejects the setting", async () => {
+  const { locksLost, flaws } = await measure({ syncMs: 1500 });
+  expect(locksLost).toBeGreaterThan(0);
+  expect(flaws).toContain("lock");
+});
+
+test("a rejected setting gets only 20 trials", async () => {
+  const task = { nodes: 3, setting, conditions: { ...PERFECT, rttMs: 244 }, durationMs: 5000, trials: 100 };
+  expect(await simulateTiming(task)).toMatchObject({ crash: { n: 20 }, pause: { n: 20 } });
 });
 
 test("a network that loses everything has no failover and no recommendation", async () => {

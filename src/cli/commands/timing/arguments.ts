@@ -14,7 +14,7 @@ import { timingText } from "./text.ts";
 
 type After<Prefix extends string, Key = keyof typeof TIMING_EN> = Key extends `${Prefix}.${infer Name}` ? Name : never;
 
-const DELAY_MS_MAX = 10_000;
+export const CONDITION_MS_MAX = 10_000;
 const LIST_MAX = 10;
 
 /** These flags have no variables, because GRAFT_HEARTBEAT and its like configure real nodes. */
@@ -42,7 +42,7 @@ export const conditionFlags = (defaults: { readonly rtt?: string; readonly pause
 
 function parseDelay(text: string): number | null {
   const ms = parseDurationMs(text, 1);
-  return ms !== null && ms <= DELAY_MS_MAX ? ms : null;
+  return ms !== null && ms <= CONDITION_MS_MAX ? ms : null;
 }
 
 function parseLoss(text: string): number | null {

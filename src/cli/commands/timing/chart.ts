@@ -1,78 +1,68 @@
-/** Draws failover time against false elections. It writes the SVG itself, because an installed package has no library for charts. */
+/**
+ * Draws a row for each setting, with its verdict and a bar for each figure that decides it. It writes the SVG itself, because an
+ * installed package has no library for charts.
+ */
 import type { TimingResult } from "../../../lab/timing/measure.ts";
-import { timingFlagsOf } from "./report.ts";
+import { type Comparison, settingTags, settingVerdict, timingFlagsOf } from "./report.ts";
 import type { TimingTranslate } from "./text.ts";
 
 const WIDTH = 860;
-const PLOT = { left: 80, right: 820, top: 90, bottom: 380 };
-const LEGEND_TOP = 450;
-const ROW = 20;
-const LABEL_SIZE = 14;
-const TICKS = 5;
-const COLORS = { recommended: "#009e73", stable: "#0072b2", unstable: "#d55e00" };
+const MARGIN = 20;
+const ROWS_TOP = 72;
+const ROW_HEIGHT = 40;
+const COLUMN_WIDTH = 280;
+/** The smallest flaw rejects a setting, so its bar must be visible. */
+const BAR_WIDTH = { min: 3, max: 210 };
+const COLORS = { recommended: "#009e73", stable: "#0072b2", rejected: "#d55e00" };
 
-const label = (x: number, y: number, text: string | number, anchor = "middle"): string =>
-  `<text x="${x}" y="${y}" text-anchor="${anchor}">${text}</text>`;
+const roundedUp = (value: number): number => Math.ceil(value * 10) / 10;
 
-const dot = (x: number, y: number, color: string): string =>
-  `<circle cx="${x}" cy="${y}" r="5" fill="${color}" stroke="#fff"/>`;
+const FIGURES = [
+  ["failover", ({ pause }: TimingResult) => pause.p50 && Math.round(pause.p50)],
+  ["elections", ({ falseElectionsPerHour }: TimingResult) => roundedUp(falseElectionsPerHour)],
+  ["unleased", ({ leaseShare }: TimingResult) => roundedUp(3600 * (1 - leaseShare))],
+] as const;
 
-/** Returns round ticks from 0 that cover the values, and the position of a value between `from` and `to`. */
-function axisOf(values: readonly number[], from: number, to: number) {
-  const least = Math.max(TICKS, ...values) / TICKS;
-  const power = 10 ** Math.floor(Math.log10(least));
-  const step = Math.ceil(least / power) * power;
-  return {
-    ticks: Array.from({ length: TICKS + 1 }, (_, tick) => tick * step),
-    at: (value: number): number => Math.round(from + ((to - from) * value) / (step * TICKS)),
-  };
-}
+const label = (x: number, y: number, text: string | number): string => `<text x="${x}" y="${y}">${text}</text>`;
+
+const box = (x: number, y: number, width: number, height: number, color: string): string =>
+  `<rect x="${x}" y="${y}" width="${width}" height="${height}" fill="${color}"/>`;
+
+const leftOf = (column: number): number => MARGIN + column * COLUMN_WIDTH;
 
 export function timingChart(
   translate: TimingTranslate,
   results: readonly TimingResult[],
-  recommended: TimingResult | null,
+  comparison: Comparison,
 ): string {
-  const { left, right, top, bottom } = PLOT;
-  const xs = axisOf(
-    results.map(({ pause }) => pause.p50 ?? 0),
-    left,
-    right,
-  );
-  const ys = axisOf(
-    results.map((result) => result.falseElectionsPerHour),
-    bottom,
-    top,
-  );
-  const grid = [
-    ...xs.ticks.map((x) => `M${xs.at(x)} ${top}V${bottom}`),
-    ...ys.ticks.map((y) => `M${left} ${ys.at(y)}H${right}`),
-  ];
-  const numbers: { x: number; y: number }[] = [];
-  const settings = results.flatMap((result, at) => {
-    const kind = result === recommended ? "recommended" : result.isStable ? "stable" : "unstable";
-    const row = LEGEND_TOP + at * ROW;
-    const name = `${at + 1}: ${timingFlagsOf(result.setting)} (${translate(`chart.${kind}`)})`;
-    const legend = [dot(left, row - 4, COLORS[kind]), label(left + LABEL_SIZE, row, name, "start")];
-    if (result.pause.p50 === null) return legend;
-    const [x, y] = [xs.at(result.pause.p50), ys.at(result.falseElectionsPerHour)];
-    // The numbers of points that lie close together are stacked.
-    const number = { x, y: y - 9 };
-    while (numbers.some((other) => Math.abs(other.x - x) < LABEL_SIZE && Math.abs(other.y - number.y) < LABEL_SIZE))
-      number.y -= LABEL_SIZE;
-    numbers.push(number);
-    return [...legend, dot(x, y, COLORS[kind]), label(x, number.y, at + 1)];
+  const rows = results.flatMap((result, row) => {
+    const top = ROWS_TOP + row * ROW_HEIGHT;
+    const kind = result === comparison.recommended ? "recommended" : result.isStable ? "stable" : "rejected";
+    const name = settingTags(translate, result, comparison) + timingFlagsOf(result.setting);
+    const bars = FIGURES.flatMap(([, figureOf], column) => {
+      const value = figureOf(result);
+      const highest = Math.max(...results.map((one) => figureOf(one) ?? 0));
+      const width = value ? Math.max(BAR_WIDTH.min, Math.round((BAR_WIDTH.max * value) / highest)) : 0;
+      return [
+        box(leftOf(column), top + 23, width, 10, COLORS[kind]),
+        label(leftOf(column) + width + 4, top + 32, value ?? "-"),
+      ];
+    });
+    return [
+      kind === "recommended" ? box(0, top, WIDTH, ROW_HEIGHT, "#e0f5ee") : box(0, top, WIDTH, 1, "#ddd"),
+      label(MARGIN, top + 16, `${name} (${settingVerdict(translate, result, comparison)})`),
+      ...bars,
+    ];
   });
+  const height = ROWS_TOP + results.length * ROW_HEIGHT;
   return [
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${LEGEND_TOP + results.length * ROW}" font-family="DejaVu Sans, sans-serif" font-size="12">`,
-    '<rect width="100%" height="100%" fill="#fff"/>',
-    `<g font-size="15">${label(WIDTH / 2, 28, translate("chart.title"))}</g>`,
-    `<path d="${grid.join("")}" stroke="#ddd"/>`,
-    ...xs.ticks.map((x) => label(xs.at(x), bottom + ROW, x)),
-    ...ys.ticks.map((y) => label(left - 10, ys.at(y) + 4, y, "end")),
-    label(WIDTH / 2, bottom + 2 * ROW, translate("chart.x")),
-    label(ROW, top - 2 * LABEL_SIZE, translate("chart.y"), "start"),
-    ...settings,
+    `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${height}" font-family="DejaVu Sans, sans-serif" font-size="12">`,
+    box(0, 0, WIDTH, height, "#fff"),
+    `<g font-size="15">${label(MARGIN, 28, translate("chart.title"))}</g>`,
+    '<g font-weight="bold">',
+    ...FIGURES.map(([name], column) => label(leftOf(column), ROWS_TOP - 10, translate(`chart.${name}`))),
+    "</g>",
+    ...rows,
     "</svg>\n",
   ].join("\n");
 }

@@ -1,4 +1,4 @@
-/** `graft timing`: simulates election timeouts and heartbeats on a described network, recommends one, and checks it on live nodes. */
+/** `graft timing`: simulates election timeouts and heartbeats on a measured or described network, recommends one, and checks it on live nodes. */
 
 import { once } from "node:events";
 import { mkdir, writeFile } from "node:fs/promises";
@@ -6,18 +6,23 @@ import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { formatSpan } from "../../../i18n/format.ts";
 import { printable } from "../../../i18n/text-width.ts";
-import { recommendTiming } from "../../../lab/timing/choice.ts";
+import { DEFAULT_SETTING, isSameSetting, recommendTiming } from "../../../lab/timing/choice.ts";
+import type { ClusterDelays } from "../../../lab/timing/cluster-delays.ts";
 import type { TimingSetting } from "../../../lab/timing/conditions.ts";
 import type { TimingResult, TimingTask } from "../../../lab/timing/measure.ts";
 import { invalidOption, reasonOf } from "../../../lib/errors.ts";
-import { fileName, optionalFlag, required, wholeNumber } from "../../args/arguments.ts";
+import { fileName, type GivenValues, optionalFlag, required, wholeNumber } from "../../args/arguments.ts";
+import type { ClusterTarget } from "../../args/client-flags.ts";
 import { durationWithin } from "../../args/duration.ts";
+import { UsageError, usageMessage } from "../../args/usage.ts";
 import { type CommandRun, defineCommand } from "../../define-command.ts";
+import { misuseJson } from "../../terminal/json-lines.ts";
 import { ProgressBar } from "../../terminal/progress-bar.ts";
 import { stopSignal, thisProcess } from "../../this-process.ts";
-import { conditionFlags, settingsToTry, timingConditionsOf, timingFlag } from "./arguments.ts";
+import { CONDITION_MS_MAX, conditionFlags, settingsToTry, timingConditionsOf, timingFlag } from "./arguments.ts";
 import { timingChart } from "./chart.ts";
-import { liveVerdictOf, timingFlagsOf, timingOptionsOf, timingTable } from "./report.ts";
+import { MEASURE_FLAGS, measureCluster, measuredConditions, measuredTargetOf } from "./measured.ts";
+import { adviceLines, type Comparison, clientDefaultsOf, liveVerdictOf, timingFlagsOf, timingTable } from "./report.ts";
 import { timingText, timingTranslator } from "./text.ts";
 
 interface Sweep {
@@ -26,12 +31,18 @@ interface Sweep {
   readonly live: Pick<TimingTask, "durationMs" | "trials">;
   readonly threads: number;
   readonly out: string | null;
+  /** The cluster of `--measure`. Its delays replace the conditions that are not `given`, and with them the settings. */
+  readonly target: ClusterTarget | null;
+  readonly given: GivenValues;
+  readonly measured: ClusterDelays | null;
 }
 
 interface SweepRun extends CommandRun {
   readonly signal: AbortSignal;
   readonly progress: ProgressBar;
 }
+
+const NODES = { min: 3, max: 9 };
 
 const parseWatchTime = durationWithin(1000, 24 * 3_600_000);
 
@@ -51,15 +62,25 @@ export const TIMING_COMMAND = defineCommand({
     timingFlag("live-trials", "N", "9", "liveTrials"),
     timingFlag("threads", "N", null, "threads"),
     timingFlag("out", "DIR", null, "folder"),
+    ...MEASURE_FLAGS,
   ],
-  examples: [["--rtt 80ms --sync 20ms", timingText("example")]],
+  examples: [
+    ["--measure --name billing", timingText("exampleMeasure")],
+    ["--rtt 80ms --sync 20ms", timingText("example")],
+  ],
   exit: timingText("exit"),
-  settingsOf({ given }): Sweep {
+  settingsOf(typed): Sweep {
+    const { given } = typed;
+    const target = measuredTargetOf(typed);
     const conditions = timingConditionsOf(given);
     return {
-      settings: settingsToTry(given, conditions),
+      target,
+      given,
+      measured: null,
+      // Before the measurement, only values that suit no network are refused.
+      settings: settingsToTry(given, target === null ? conditions : { ...conditions, rttMs: CONDITION_MS_MAX }),
       simulated: {
-        nodes: required(given, "nodes", wholeNumber(3, 9)),
+        nodes: required(given, "nodes", wholeNumber(NODES.min, NODES.max)),
         conditions,
         durationMs: required(given, "duration", parseWatchTime),
         trials: required(given, "trials", wholeNumber(1, 10_000)),
@@ -72,7 +93,9 @@ export const TIMING_COMMAND = defineCommand({
       out: optionalFlag(given, "out", fileName),
     };
   },
-  async perform(run, sweep, environment) {
+  async perform(run, described, environment) {
+    const sweep = described.target === null ? described : await measuredSweep(run, described, described.target);
+    if (typeof sweep === "number") return sweep;
     const { out } = sweep;
     if (out !== null)
       await mkdir(out, { recursive: true }).catch((error: unknown) => {
@@ -91,29 +114,64 @@ export const TIMING_COMMAND = defineCommand({
   processEnvironment: () => thisProcess,
 });
 
+/** Returns the exit code if the sweep cannot begin. */
+async function measuredSweep(run: CommandRun, sweep: Sweep, target: ClusterTarget): Promise<Sweep | number> {
+  const { given, simulated } = sweep;
+  const measured = await measureCluster(run, target);
+  if (measured === null) return 1;
+  const found = measuredConditions(run, measured, given);
+  if (found === null) return 2;
+  const conditions = { ...simulated.conditions, ...found };
+  const nodes = given.has("nodes") ? simulated.nodes : Math.min(NODES.max, Math.max(NODES.min, measured.voters));
+  try {
+    const settings = including(settingsToTry(given, conditions), measured.setting);
+    return { ...sweep, measured, settings, simulated: { ...simulated, nodes, conditions } };
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    if (run.json) run.stdout.write(misuseJson(error.problem, thisProcess.nowMs(), run.program, given));
+    run.printError(usageMessage(run.translate, error.problem, run.program, given));
+    return 2;
+  }
+}
+
+const including = (settings: readonly TimingSetting[], one: TimingSetting | null): readonly TimingSetting[] =>
+  one === null || settings.some((setting) => isSameSetting(setting, one)) ? settings : [...settings, one];
+
 async function runSweep(run: SweepRun, sweep: Sweep): Promise<number> {
   const translate = timingTranslator(run.language);
   const { nodes, conditions, durationMs } = sweep.simulated;
   const loss = Number((conditions.loss * 100).toFixed(6));
   run.print(translate("conditions", { ...conditions, nodes, loss, every: formatSpan(conditions.pauseEveryMs) }));
-  const results = await simulateAll(run, sweep);
-  run.print(`\n${translate("simulated", { duration: formatSpan(durationMs) })}\n${timingTable(translate, results)}\n`);
+  // The default setting is always shown, but competes only if it is among those to try.
+  const all = await simulateAll(run, { ...sweep, settings: including(sweep.settings, DEFAULT_SETTING) });
+  const results = all.filter(({ setting }) => sweep.settings.some((one) => isSameSetting(one, setting)));
+  const resultOf = (one: TimingSetting | null): TimingResult | null =>
+    all.find(({ setting }) => one !== null && isSameSetting(one, setting)) ?? null;
+  const best = run.signal.aborted ? null : recommendTiming(results);
+  const { measured } = sweep;
+  const comparison: Comparison = {
+    recommended: best,
+    default: resultOf(DEFAULT_SETTING),
+    current: resultOf(measured?.setting ?? null),
+  };
+  const rows = all.toSorted((a, b) => a.setting.electionTimeoutMinMs - b.setting.electionTimeoutMinMs);
+  run.print(
+    `\n${translate("simulated", { duration: formatSpan(durationMs) })}\n${timingTable(translate, rows, comparison)}\n`,
+  );
   run.signal.throwIfAborted();
-  const best = recommendTiming(results);
   const live = best === null || sweep.live.trials === 0 ? null : await checkLive(run, sweep, best);
   const flags = best && timingFlagsOf(best.setting);
-  const report = { ...sweep.simulated, results, recommended: best, live, flags };
+  const clients = best && clientDefaultsOf(best.setting);
+  const report = { ...sweep.simulated, measured, results, ...comparison, live, flags, clients };
   if (sweep.out !== null) {
     const [json, svg] = [join(sweep.out, "timing.json"), join(sweep.out, "timing.svg")];
     await writeFile(json, `${JSON.stringify({ format: 1, ...report })}\n`);
-    await writeFile(svg, timingChart(translate, results, best));
+    await writeFile(svg, timingChart(translate, rows, comparison));
     run.print(`${translate("written", { json: printable(json), svg: printable(svg) })}\n`);
   }
   run.emitJson("timing", report);
   run.print(`${translate("rule")}\n`);
-  if (best === null) run.print(translate("none"));
-  else
-    run.print(translate("recommended", { options: timingOptionsOf(best.setting), flags: timingFlagsOf(best.setting) }));
+  run.print(adviceLines(translate, comparison).join("\n\n"));
   return best === null || live?.isStable === false ? 3 : 0;
 }
 

@@ -1,7 +1,11 @@
 /** Formats the results of `graft timing` for a terminal. */
+import { formatSpan } from "../../../i18n/format.ts";
 import { tableLines } from "../../../i18n/text-width.ts";
 import type { TimingSetting } from "../../../lab/timing/conditions.ts";
 import type { FailoverTimes, TimingResult } from "../../../lab/timing/measure.ts";
+import { LEASE_TTL_MS } from "../../../lib/client/claims/lease-ttl.ts";
+import { scaledToTimeout } from "../../../lib/client/session/cluster-timing.ts";
+import { CALL_TIMEOUT_MS } from "../../../lib/client/session/session-client.ts";
 import { defaultLeaseMs } from "../../../lib/node/options.ts";
 import type { TimingTranslate } from "./text.ts";
 
@@ -16,9 +20,25 @@ const COLUMNS = [
   "pause",
   "elections",
   "leased",
+  "locks",
   "messages",
-  "stable",
+  "verdict",
 ] as const;
+
+/** The results that the report points out. */
+export type Comparison = Readonly<Record<"recommended" | "default" | "current", TimingResult | null>>;
+
+/** Says that the setting is recommended or stable, or why it is rejected. */
+export function settingVerdict(translate: TimingTranslate, result: TimingResult, comparison?: Comparison): string {
+  if (result.isStable) return translate(result === comparison?.recommended ? "verdict.recommended" : "verdict.stable");
+  return result.flaws.map((flaw) => translate(`flaw.${flaw}`)).join(translate("comma"));
+}
+
+/** Returns a prefix for the default and the current setting, and "" for any other. */
+export const settingTags = (translate: TimingTranslate, result: TimingResult, comparison?: Comparison): string =>
+  (["default", "current"] as const)
+    .map((tag) => (comparison?.[tag] === result ? `[${translate(`tag.${tag}`)}] ` : ""))
+    .join("");
 
 export function timingFlagsOf({
   electionTimeoutMinMs: minMs,
@@ -30,7 +50,7 @@ export function timingFlagsOf({
   return `--election-timeout ${minMs}ms-${maxMs}ms --heartbeat ${heartbeatMs}ms${lease}`;
 }
 
-export function timingOptionsOf({ leaseMs, ...timing }: TimingSetting): string {
+function timingOptionsOf({ leaseMs, ...timing }: TimingSetting): string {
   const fields = Object.entries(timing).map(([name, ms]) => `${name}: ${ms}`);
   return `{ timing: { ${fields.join(", ")} }, leaseMs: ${leaseMs} }`;
 }
@@ -39,20 +59,55 @@ const whole = (value: number | null): string => (value === null ? "-" : value.to
 const failoverCell = ({ n, p50, p99 }: FailoverTimes): string => `${whole(p50)}/${whole(p99)} (${n})`;
 
 /** Rounds towards the worse figure, so that only a flawless run shows 0 and 100%. */
-export function timingTable(translate: TimingTranslate, results: readonly TimingResult[]): string {
+export function timingTable(
+  translate: TimingTranslate,
+  results: readonly TimingResult[],
+  comparison?: Comparison,
+): string {
   const heads = COLUMNS.map((column) => translate(`column.${column}`).split("\n"));
-  const rows = results.map(({ setting, ...result }) => [
-    `${setting.electionTimeoutMinMs}-${setting.electionTimeoutMaxMs}`,
-    String(setting.heartbeatMs),
-    String(setting.leaseMs),
+  const rows = results.map((result) => [
+    `${result.setting.electionTimeoutMinMs}-${result.setting.electionTimeoutMaxMs}`,
+    String(result.setting.heartbeatMs),
+    String(result.setting.leaseMs),
     failoverCell(result.crash),
     failoverCell(result.pause),
     String(Math.ceil(result.falseElectionsPerHour * 10) / 10),
     `${Math.floor(result.leaseShare * 100_000) / 1000}%`,
+    String(result.locksLost),
     whole(result.idleMessagesPerSecond),
-    translate(result.isStable ? "yes" : "no"),
+    settingTags(translate, result, comparison) + settingVerdict(translate, result, comparison),
   ]);
   return tableLines([...[0, 1].map((line) => heads.map((head) => head[line] ?? "")), ...rows]).join("\n");
+}
+
+export const clientDefaultsOf = ({
+  electionTimeoutMaxMs,
+}: TimingSetting): Record<"ttlMs" | "callTimeoutMs", number> => ({
+  ttlMs: scaledToTimeout(LEASE_TTL_MS, electionTimeoutMaxMs),
+  callTimeoutMs: scaledToTimeout(CALL_TIMEOUT_MS, electionTimeoutMaxMs),
+});
+
+/** Returns the paragraphs that end the report. Its last line holds the flags. */
+export function adviceLines(translate: TimingTranslate, { recommended, current }: Comparison): string[] {
+  if (recommended === null) return [translate("none")];
+  const { setting } = recommended;
+  const { ttlMs, callTimeoutMs } = clientDefaultsOf(setting);
+  const clients = translate("clients", { ttl: formatSpan(ttlMs), timeout: formatSpan(callTimeoutMs) });
+  return [
+    ...(current === null ? [] : [comparedWith(translate, current, recommended)]),
+    ttlMs > LEASE_TTL_MS ? `${clients}\n${translate("clients.longer", { ttlMs })}` : clients,
+    translate("recommended", { options: timingOptionsOf(setting), flags: timingFlagsOf(setting) }),
+  ];
+}
+
+function comparedWith(translate: TimingTranslate, current: TimingResult, recommended: TimingResult): string {
+  if (current === recommended) return translate("current.same");
+  return translate("current.other", {
+    flags: timingFlagsOf(current.setting),
+    verdict: settingVerdict(translate, current),
+    currentMs: whole(current.pause.p50),
+    recommendedMs: whole(recommended.pause.p50),
+  });
 }
 
 export function liveVerdictOf(simulated: TimingResult, live: TimingResult): "agrees" | "differs" | "unstable" {

@@ -24,6 +24,9 @@ const PERIOD_MAX_MS = 125;
 /** The period in heartbeat intervals. It is above 1, so that even a slightly late heartbeat comes before the timer. */
 const PERIOD_HEARTBEATS = 1.25;
 
+export const eventLoopPeriodMs = (heartbeatMs: number): number =>
+  Math.min(PERIOD_MAX_MS, Math.max(PERIOD_MIN_MS, PERIOD_HEARTBEATS * heartbeatMs));
+
 export class EventLoopMonitor {
   readonly #clock: Clock;
   readonly #meter: ThreadMeter;
@@ -39,7 +42,7 @@ export class EventLoopMonitor {
     this.#onDelay = onDelay;
     this.#clock = clock;
     this.#meter = meter;
-    this.#periodMs = Math.min(PERIOD_MAX_MS, Math.max(PERIOD_MIN_MS, PERIOD_HEARTBEATS * heartbeatMs));
+    this.#periodMs = eventLoopPeriodMs(heartbeatMs);
     this.#lastMs = clock.nowMs();
     this.#lastUse = meter.read();
     this.#arm();

@@ -1,0 +1,108 @@
+/**
+ * Remembers the worst round trips, syncs and pauses of a node's last hour, for `graft timing --measure`. It only reads the core's state.
+ *
+ * A round trip or a sync counts by the median of consecutive samples, so a slow spell counts in full and a single outlier does not.
+ */
+import type { Progress } from "../../raft/core/progress.ts";
+import type { ServerState } from "../../raft/core/state.ts";
+import type { NodeDelays } from "../operator/node-delays.ts";
+import { eventLoopPeriodMs } from "./leader-change/event-loop-monitor.ts";
+
+const MINUTE_MS = 60_000;
+const KEPT_MINUTES = 60;
+const MEDIAN_SAMPLES = 9;
+/** Without these gaps, the samples of a busy node would all lie within one short burst. */
+const ROUND_TRIP_GAP_MS = 90;
+const SYNC_GAP_MS = 10;
+
+export class DelayMonitor {
+  readonly #state: ServerState;
+  readonly #startedMs: number;
+  readonly #roundTrip = new HourlyMaximum();
+  readonly #sync = new HourlyMaximum();
+  readonly #lateness = new HourlyMaximum();
+  readonly #syncs = new MovingMedian(SYNC_GAP_MS, this.#sync);
+  readonly #roundTrips = new WeakMap<Progress, MovingMedian>();
+
+  constructor(state: ServerState, nowMs: number) {
+    this.#state = state;
+    this.#startedMs = nowMs;
+  }
+
+  /** Call this after each batch of steps. */
+  poll(nowMs: number): void {
+    const { disk, role } = this.#state;
+    if (disk !== undefined && disk.lastSyncAtMs > this.#startedMs)
+      this.#syncs.offer(disk.lastSyncAtMs - disk.lastSyncMs, disk.lastSyncMs);
+    if (role.name !== "leader") return;
+    for (const progress of role.progress.values()) {
+      if (progress.answeredRound === 0) continue;
+      let median = this.#roundTrips.get(progress);
+      if (median === undefined) {
+        median = new MovingMedian(ROUND_TRIP_GAP_MS, this.#roundTrip);
+        this.#roundTrips.set(progress, median);
+      }
+      median.offer(progress.answeredMs, nowMs - progress.answeredMs);
+    }
+  }
+
+  noteEventLoopDelay(nowMs: number, lateMs: number): void {
+    this.#lateness.note(nowMs, lateMs);
+  }
+
+  read(nowMs: number): NodeDelays {
+    const { timing, preferences } = this.#state;
+    const { electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs } = timing;
+    const lateMs = this.#lateness.read(nowMs);
+    return {
+      setting: { electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs, leaseMs: preferences.leaseMs },
+      coveredMs: Math.min(nowMs - this.#startedMs, KEPT_MINUTES * MINUTE_MS),
+      rttMs: this.#roundTrip.read(nowMs),
+      syncMs: this.#sync.read(nowMs),
+      // The pause may have begun a whole period before the timer was due.
+      pauseMs: lateMs === null ? null : lateMs + eventLoopPeriodMs(heartbeatMs),
+    };
+  }
+}
+
+/** Passes the median of the latest samples on, once there are enough. */
+class MovingMedian {
+  readonly #gapMs: number;
+  readonly #maximum: HourlyMaximum;
+  readonly #samples: number[] = [];
+  #nextAtMs = Number.NEGATIVE_INFINITY;
+
+  constructor(gapMs: number, maximum: HourlyMaximum) {
+    this.#gapMs = gapMs;
+    this.#maximum = maximum;
+  }
+
+  /** Ignores a sample that began before the last one had ended. Otherwise one pause would show in several samples. */
+  offer(beganMs: number, ms: number): void {
+    if (beganMs < this.#nextAtMs) return;
+    this.#nextAtMs = beganMs + Math.max(this.#gapMs, Math.floor(ms));
+    if (this.#samples.push(ms) < MEDIAN_SAMPLES) return;
+    this.#maximum.note(beganMs, this.#samples.toSorted((a, b) => a - b)[(MEDIAN_SAMPLES - 1) / 2] ?? 0);
+    this.#samples.shift();
+  }
+}
+
+class HourlyMaximum {
+  readonly #byMinute = new Map<number, number>();
+
+  note(nowMs: number, ms: number): void {
+    const minute = Math.floor(nowMs / MINUTE_MS);
+    if (!this.#byMinute.has(minute)) this.#forgetOld(nowMs);
+    this.#byMinute.set(minute, Math.max(ms, this.#byMinute.get(minute) ?? 0));
+  }
+
+  read(nowMs: number): number | null {
+    this.#forgetOld(nowMs);
+    return this.#byMinute.size === 0 ? null : Math.max(...this.#byMinute.values());
+  }
+
+  #forgetOld(nowMs: number): void {
+    const oldest = Math.floor(nowMs / MINUTE_MS) - KEPT_MINUTES;
+    for (const minute of this.#byMinute.keys()) if (minute < oldest) this.#byMinute.delete(minute);
+  }
+}

@@ -1,0 +1,37 @@
+import { expect, test } from "vitest";
+import { DelayMonitor } from "../../../../src/lib/operations/diagnostics/delays.ts";
+import type { ServerState } from "../../../../src/lib/raft/core/state.ts";
+import { DEFAULT_TIMING } from "../../../../src/lib/raft/core/types.ts";
+
+/** Returns the monitor of a leader that had a sync and a round trip of each duration, one in each second. */
+function monitorAfter(durationsMs: number[]) {
+  const [disk, follower] = [{}, {}];
+  const role = { name: "leader", progress: new Map([["n2", follower]]) };
+  const state = { disk, role, timing: DEFAULT_TIMING, preferences: { leaseMs: 300 } };
+  const monitor = new DelayMonitor(state as unknown as ServerState, 0);
+  for (const [at, ms] of durationsMs.entries()) {
+    const sentMs = 1000 * (at + 1);
+    Object.assign(disk, { lastSyncMs: ms, lastSyncAtMs: sentMs + ms });
+    Object.assign(follower, { answeredRound: at + 1, answeredMs: sentMs });
+    for (const laterMs of [0, 100, 200]) monitor.poll(sentMs + ms + laterMs);
+  }
+  return monitor;
+}
+
+const times = (count: number, ms: number): number[] => Array(count).fill(ms);
+
+test.for([
+  ["too few samples give no value", times(8, 5), null],
+  ["outliers do not count", [...times(9, 5), 700, 5, 700, ...times(9, 5)], 5],
+  ["answers that one pause has held up count once", [...times(9, 5), 5500, 4500, 3500, 2500, 1500, 500, 5], 5],
+  ["a slow spell counts after it has ended", [...times(9, 5), ...times(5, 80), ...times(30, 5)], 80],
+] as const)("%s", ([, durationsMs, ms]) => {
+  expect(monitorAfter([...durationsMs]).read(60_000)).toMatchObject({ rttMs: ms, syncMs: ms, coveredMs: 60_000 });
+});
+
+test("a pause counts with the period of its timer, and all delays are forgotten after an hour", () => {
+  const monitor = monitorAfter(times(9, 5));
+  monitor.noteEventLoopDelay(10_000, 600);
+  expect(monitor.read(3_600_000)).toMatchObject({ rttMs: 5, pauseMs: 725 });
+  expect(monitor.read(3_700_000)).toMatchObject({ rttMs: null, syncMs: null, pauseMs: null, coveredMs: 3_600_000 });
+});
