@@ -3,7 +3,7 @@
  * installed package has no library for charts.
  */
 import type { TimingResult } from "../../../lab/timing/measure.ts";
-import { type Comparison, settingTags, settingVerdict, timingFlagsOf } from "./report.ts";
+import { type Highlights, settingTags, settingVerdict, timingFlagsOf } from "./report.ts";
 import type { TimingTranslate } from "./text.ts";
 
 const WIDTH = 860;
@@ -33,12 +33,12 @@ const leftOf = (column: number): number => MARGIN + column * COLUMN_WIDTH;
 export function timingChart(
   translate: TimingTranslate,
   results: readonly TimingResult[],
-  comparison: Comparison,
+  highlights: Highlights,
 ): string {
   const rows = results.flatMap((result, row) => {
     const top = ROWS_TOP + row * ROW_HEIGHT;
-    const kind = result === comparison.recommended ? "recommended" : result.isStable ? "stable" : "rejected";
-    const name = settingTags(translate, result, comparison) + timingFlagsOf(result.setting);
+    const kind = result === highlights.recommended ? "recommended" : result.isStable ? "stable" : "rejected";
+    const name = settingTags(translate, result, highlights) + timingFlagsOf(result.setting);
     const bars = FIGURES.flatMap(([, figureOf], column) => {
       const value = figureOf(result);
       const highest = Math.max(...results.map((one) => figureOf(one) ?? 0));
@@ -50,7 +50,7 @@ export function timingChart(
     });
     return [
       kind === "recommended" ? box(0, top, WIDTH, ROW_HEIGHT, "#e0f5ee") : box(0, top, WIDTH, 1, "#ddd"),
-      label(MARGIN, top + 16, `${name} (${settingVerdict(translate, result, comparison)})`),
+      label(MARGIN, top + 16, `${name} (${settingVerdict(translate, result, highlights)})`),
       ...bars,
     ];
   });

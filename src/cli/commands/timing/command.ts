@@ -22,7 +22,7 @@ import { stopSignal, thisProcess } from "../../this-process.ts";
 import { CONDITION_MS_MAX, conditionFlags, settingsToTry, timingConditionsOf, timingFlag } from "./arguments.ts";
 import { timingChart } from "./chart.ts";
 import { MEASURE_FLAGS, measureCluster, measuredConditions, measuredTargetOf } from "./measured.ts";
-import { adviceLines, type Comparison, clientDefaultsOf, liveVerdictOf, timingFlagsOf, timingTable } from "./report.ts";
+import { adviceLines, clientDefaultsOf, type Highlights, liveVerdictOf, timingFlagsOf, timingTable } from "./report.ts";
 import { timingText, timingTranslator } from "./text.ts";
 
 interface Sweep {
@@ -149,29 +149,29 @@ async function runSweep(run: SweepRun, sweep: Sweep): Promise<number> {
     all.find(({ setting }) => one !== null && isSameSetting(one, setting)) ?? null;
   const best = run.signal.aborted ? null : recommendTiming(results);
   const { measured } = sweep;
-  const comparison: Comparison = {
+  const highlights: Highlights = {
     recommended: best,
     default: resultOf(DEFAULT_SETTING),
     current: resultOf(measured?.setting ?? null),
   };
   const rows = all.toSorted((a, b) => a.setting.electionTimeoutMinMs - b.setting.electionTimeoutMinMs);
   run.print(
-    `\n${translate("simulated", { duration: formatSpan(durationMs) })}\n${timingTable(translate, rows, comparison)}\n`,
+    `\n${translate("simulated", { duration: formatSpan(durationMs) })}\n${timingTable(translate, rows, highlights)}\n`,
   );
   run.signal.throwIfAborted();
   const live = best === null || sweep.live.trials === 0 ? null : await checkLive(run, sweep, best);
   const flags = best && timingFlagsOf(best.setting);
   const clients = best && clientDefaultsOf(best.setting);
-  const report = { ...sweep.simulated, measured, results, ...comparison, live, flags, clients };
+  const report = { ...sweep.simulated, measured, results, ...highlights, live, flags, clients };
   if (sweep.out !== null) {
     const [json, svg] = [join(sweep.out, "timing.json"), join(sweep.out, "timing.svg")];
     await writeFile(json, `${JSON.stringify({ format: 1, ...report })}\n`);
-    await writeFile(svg, timingChart(translate, rows, comparison));
+    await writeFile(svg, timingChart(translate, rows, highlights));
     run.print(`${translate("written", { json: printable(json), svg: printable(svg) })}\n`);
   }
   run.emitJson("timing", report);
   run.print(`${translate("rule")}\n`);
-  run.print(adviceLines(translate, comparison).join("\n\n"));
+  run.print(adviceLines(translate, highlights).join("\n\n"));
   return best === null || live?.isStable === false ? 3 : 0;
 }
 

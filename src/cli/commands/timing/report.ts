@@ -26,18 +26,18 @@ const COLUMNS = [
 ] as const;
 
 /** The results that the report points out. */
-export type Comparison = Readonly<Record<"recommended" | "default" | "current", TimingResult | null>>;
+export type Highlights = Readonly<Record<"recommended" | "default" | "current", TimingResult | null>>;
 
 /** Says that the setting is recommended or stable, or why it is rejected. */
-export function settingVerdict(translate: TimingTranslate, result: TimingResult, comparison?: Comparison): string {
-  if (result.isStable) return translate(result === comparison?.recommended ? "verdict.recommended" : "verdict.stable");
+export function settingVerdict(translate: TimingTranslate, result: TimingResult, highlights?: Highlights): string {
+  if (result.isStable) return translate(result === highlights?.recommended ? "verdict.recommended" : "verdict.stable");
   return result.flaws.map((flaw) => translate(`flaw.${flaw}`)).join(translate("comma"));
 }
 
 /** Returns a prefix for the default and the current setting, and "" for any other. */
-export const settingTags = (translate: TimingTranslate, result: TimingResult, comparison?: Comparison): string =>
+export const settingTags = (translate: TimingTranslate, result: TimingResult, highlights?: Highlights): string =>
   (["default", "current"] as const)
-    .map((tag) => (comparison?.[tag] === result ? `[${translate(`tag.${tag}`)}] ` : ""))
+    .map((tag) => (highlights?.[tag] === result ? `[${translate(`tag.${tag}`)}] ` : ""))
     .join("");
 
 export function timingFlagsOf({
@@ -62,7 +62,7 @@ const failoverCell = ({ n, p50, p99 }: FailoverTimes): string => `${whole(p50)}/
 export function timingTable(
   translate: TimingTranslate,
   results: readonly TimingResult[],
-  comparison?: Comparison,
+  highlights?: Highlights,
 ): string {
   const heads = COLUMNS.map((column) => translate(`column.${column}`).split("\n"));
   const rows = results.map((result) => [
@@ -75,7 +75,7 @@ export function timingTable(
     `${Math.floor(result.leaseShare * 100_000) / 1000}%`,
     String(result.locksLost),
     whole(result.idleMessagesPerSecond),
-    settingTags(translate, result, comparison) + settingVerdict(translate, result, comparison),
+    settingTags(translate, result, highlights) + settingVerdict(translate, result, highlights),
   ]);
   return tableLines([...[0, 1].map((line) => heads.map((head) => head[line] ?? "")), ...rows]).join("\n");
 }
@@ -88,7 +88,7 @@ export const clientDefaultsOf = ({
 });
 
 /** Returns the paragraphs that end the report. Its last line holds the flags. */
-export function adviceLines(translate: TimingTranslate, { recommended, current }: Comparison): string[] {
+export function adviceLines(translate: TimingTranslate, { recommended, current }: Highlights): string[] {
   if (recommended === null) return [translate("none")];
   const { setting } = recommended;
   const { ttlMs, callTimeoutMs } = clientDefaultsOf(setting);

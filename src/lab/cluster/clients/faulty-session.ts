@@ -6,7 +6,7 @@
  */
 
 import { abortable } from "../../../lib/client/calls/signals.ts";
-import { JOBS_PREFIX } from "../../../lib/client/jobs/job.ts";
+import { JOBS_PREFIX } from "../../../lib/client/jobs/records.ts";
 import { type Outcome, uncertain } from "../../../lib/client/session/attempts.ts";
 import type { ProposalClient, StoreQueryOptions } from "../../../lib/client/session/session-client.ts";
 import { GraftError } from "../../../lib/errors.ts";
