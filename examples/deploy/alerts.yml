@@ -57,6 +57,13 @@ groups:
         annotations:
           summary: "Commands wait for seconds on {{ $labels.member }}."
 
+      - alert: GraftReadsQueued
+        expr: max by (job, member) (graft_alarm{type="readsQueued"}) == 1
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "Reads wait for their turn on {{ $labels.member }}."
+
       - alert: GraftNodeDown
         expr: up{job=~"graft.*"} == 0 or graft_live == 0
         for: 1m

@@ -20,7 +20,7 @@ export function alarmText({ type, node, values, message }: Alarm, language: Lang
       others: values.differsFrom ?? "",
       index: values.index ?? "",
     });
-  if (type === "diskSlow" || type === "diskHung" || type === "commandsQueued")
+  if (type === "diskSlow" || type === "diskHung" || type === "commandsQueued" || type === "readsQueued")
     return translate(`alarm.${type}`, { node: node ?? "", time: formatSpan(Number(values.syncMs ?? values.waitMs)) });
   if (type === "leaseTooShort")
     return translate("alarm.leaseTooShort", {

@@ -43,6 +43,7 @@ tests:
       - { series: 'graft_alarm{job="graft",instance="a",type="diskSlow",member="n1"}', values: 1x40 }
       - { series: 'graft_alarm{job="graft",instance="a",type="leaseTooShort",member="n1"}', values: 1x40 }
       - { series: 'graft_alarm{job="graft",instance="a",type="commandsQueued",member="n1"}', values: 1x40 }
+      - { series: 'graft_alarm{job="graft",instance="a",type="readsQueued",member="n1"}', values: 1x40 }
       - { series: 'graft_alarm{job="graft",instance="a",type="memory",member="n2"}', values: 1x40 }
       - { series: 'graft_alarm{job="graft",instance="b",type="memory",member="n2"}', values: 1x40 }
       - { series: 'graft_memory_budget_ratio{job="graft",instance="a"}', values: 0.85x40 }
@@ -65,6 +66,7 @@ tests:
           - { value: 1, labels: '{alertname="GraftDiskSlowAlarm",member="n1"}' }
           - { value: 1, labels: '{alertname="GraftLeaseTooShort",member="n1"}' }
           - { value: 1, labels: '{alertname="GraftCommandsQueued",member="n1"}' }
+          - { value: 1, labels: '{alertname="GraftReadsQueued",member="n1"}' }
           - { value: 1, labels: '{alertname="GraftNodeDown",instance="b"}' }
           - { value: 1, labels: '{alertname="GraftNodeDown",instance="c"}' }
           - { value: 1, labels: '{alertname="GraftMemberMissing"}' }

@@ -67,6 +67,8 @@ export const STATUS_EN = {
     "the disk of {node} hangs: a sync has not ended within {time}. Repair its volume, or replace the node.",
   "alarm.leaseTooShort":
     "the leader's lease of {lease} keeps lapsing, because a majority takes {time} to answer {node}. Restart the nodes one at a time with: {flags}",
+  "alarm.readsQueued":
+    "reads wait {time} for their turn on {node}, because its line or its CPU cannot keep up. graft clients shows the clients' load.",
   "alarm.commandsQueued":
     "commands wait {time} for their turn on {node}, because the clients send more than the cluster commits. graft clients shows their load.",
   "alarm.quota":

@@ -60,6 +60,7 @@ export const STATUS_ZH = {
   "alarm.diskHung": "{node} 的磁盘卡死：一次同步过了 {time} 仍未结束。请修复它的存储卷，或替换该节点。",
   "alarm.leaseTooShort":
     "多数节点要 {time} 才能应答 {node}，导致领导者 {lease} 的租约反复失效。请用以下参数逐个重启节点：{flags}",
+  "alarm.readsQueued": "{node} 的线路或 CPU 跟不上，读取要排队 {time}。可用 graft clients 查看各客户端的负载。",
   "alarm.commandsQueued":
     "客户端的写入超过了集群的提交能力，命令在 {node} 上要排队 {time}。可用 graft clients 查看各客户端的负载。",
   "alarm.quota":

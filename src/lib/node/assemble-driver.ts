@@ -84,6 +84,7 @@ export function assembleDriver(
     state,
     log,
     commandWaitMs: () => node.inspector.listener?.commandWaitMs ?? 0,
+    readWaitMs: () => Math.max(node.inspector.listener?.readWaitMs ?? 0, node.inspector.coordinator?.readWaitMs ?? 0),
   });
   node.inspector.addAlarmSource(() => slowness.alarms);
   if (environment.serviceVersion !== undefined)

@@ -55,7 +55,7 @@ export class NodeInspector {
   readonly jobs: JobMonitor;
   running: RunningParts | null = null;
   coordinator: StoreCoordinator | null = null;
-  listener: Pick<NatsClientListener, "load" | "commandWaitMs" | "useOfLease"> | null = null;
+  listener: Pick<NatsClientListener, "load" | "commandWaitMs" | "readWaitMs" | "useOfLease"> | null = null;
   delays: DelayMonitor | null = null;
   waitingFor: FormationWait | null = null;
   readonly #deps: InspectorDeps;

@@ -17,7 +17,7 @@ import type { File, FileLock, FileSystem, OpenMode } from "../raft/ports/file-sy
 import { lockFolder } from "./folder-lock.ts";
 import { type ExpectedFile, FolderWatch } from "./folder-watch.ts";
 import { io } from "./io.ts";
-import { COPIED_BYTES_MAX, type Io, type Written } from "./io-calls.ts";
+import { COPIED_BYTES_MAX, type Io, type WriteOutcome } from "./io-calls.ts";
 
 /** The block size of common file systems. */
 const BLOCK_BYTES = 4096;
@@ -34,9 +34,9 @@ class DiskFile implements File {
   readonly #watch: FolderWatch | undefined;
   #descriptor: number | null;
   /** The latest write call. The descriptor is not closed under it, because its number could pass to another file. */
-  #writing: Promise<Written> | null = null;
+  #writing: Promise<WriteOutcome> | null = null;
   /** The outcome of a sync that came with a write, until `sync` reports it. */
-  #synced: Written["synced"] = false;
+  #synced: WriteOutcome["synced"] = false;
 
   constructor(io: Io, descriptor: number, expected: ExpectedFile, watch: FolderWatch | undefined) {
     this.#io = io;

@@ -16,7 +16,7 @@ export interface FileStatus {
 /** Bytes are copied on their way to and from an I/O thread. This limits the time and the memory that one copy takes. */
 export const COPIED_BYTES_MAX = 1024 * 1024;
 
-export interface Written {
+export interface WriteOutcome {
   readonly count: number;
   /** Whether the file was synced after the write, or the error of that sync. */
   readonly synced: boolean | Error;
@@ -29,7 +29,7 @@ export interface IoCalls {
   /** Fills the start of `buffer`, and returns the number of bytes. */
   read(descriptor: number, buffer: Uint8Array, position: number): number;
   /** Writes at most `COPIED_BYTES_MAX`. With `maySync`, a complete write may be followed by `fdatasync`. */
-  write(descriptor: number, bytes: Uint8Array, position: number, maySync: boolean): Written;
+  write(descriptor: number, bytes: Uint8Array, position: number, maySync: boolean): WriteOutcome;
   fdatasync(descriptor: number): void;
   fsync(descriptor: number): void;
   fstat(descriptor: number): FileStatus;

@@ -131,6 +131,7 @@ test.each([
   ["diskSlow", { syncMs: 800 }, "the disk of n1 is slow: a sync has taken 800 ms"],
   ["diskHung", { syncMs: 30_000 }, "the disk of n1 hangs"],
   ["commandsQueued", { waitMs: 2_500 }, "commands wait 2.5 s for their turn on n1"],
+  ["readsQueued", { waitMs: 2_500 }, "reads wait 2.5 s for their turn on n1"],
   [
     "leaseTooShort",
     { roundTripMs: 200, leaseMs: 300, advisedLeaseMs: 500, advisedTimeoutMinMs: 750, advisedTimeoutMaxMs: 1500 },

@@ -1,5 +1,5 @@
 /**
- * Names what slows a node down: its disk, a round trip that is too long for the leader's lease, or queued commands.
+ * Names what slows a node down: its disk, a round trip that is too long for the leader's lease, or queued commands or reads.
  * Each is an alarm, and is logged when it begins and when it ends. The monitor only reads the core's state.
  */
 import type { Lease } from "../../raft/core/effect.ts";
@@ -17,12 +17,15 @@ const KEPT_SAMPLES = 30;
 const RAISING_SAMPLES = 10;
 
 const COMMAND_WAIT_MS_MAX = 2_000;
+/** A read is refused soon after this, so a longer wait is seldom seen. */
+const READ_WAIT_MS_MAX = 400;
 
 export interface SlownessDeps {
   readonly state: ServerState;
   readonly log: Logger;
   /** Returns how long the oldest command has waited for its turn. */
   readonly commandWaitMs: () => number;
+  readonly readWaitMs: () => number;
 }
 
 export class SlownessMonitor {
@@ -30,6 +33,7 @@ export class SlownessMonitor {
   readonly #disk: Condition;
   readonly #lease: Condition;
   readonly #queue: Condition;
+  readonly #reads: Condition;
   #sampleAtMs = Number.NEGATIVE_INFINITY;
   #lastLease: Lease | null = null;
   /** How long a majority took to answer the heartbeat that last renewed the lease, or 0 without a lease. */
@@ -41,15 +45,16 @@ export class SlownessMonitor {
     this.#disk = new Condition(log, (ms) => diskAlarm(state, ms));
     this.#lease = new Condition(log, (ms) => leaseAlarm(state, ms));
     this.#queue = new Condition(log, (ms) => queueAlarm(state, ms));
+    this.#reads = new Condition(log, (ms) => readsAlarm(state, ms));
   }
 
   get alarms(): Alarm[] {
-    return [this.#disk, this.#lease, this.#queue].flatMap(({ alarm }) => alarm ?? []);
+    return [this.#disk, this.#lease, this.#queue, this.#reads].flatMap(({ alarm }) => alarm ?? []);
   }
 
   /** Call this after each batch of steps. Heartbeats cause enough of those, so the monitor needs no timer. */
   poll(nowMs: number, isDiskFull: boolean): void {
-    const { state, commandWaitMs } = this.#deps;
+    const { state, commandWaitMs, readWaitMs } = this.#deps;
     if (state.lease !== this.#lastLease) this.#leaseChanged(nowMs);
     if (nowMs < this.#sampleAtMs) return;
     this.#sampleAtMs = nowMs + SAMPLE_EVERY_MS;
@@ -58,6 +63,7 @@ export class SlownessMonitor {
     this.#disk.sample(isSyncing ? ownSyncMs(state, nowMs) : 0, SLOW_SYNC_MS);
     this.#lease.sample(this.#roundTripMs, roundTripMsMax(state));
     this.#queue.sample(commandWaitMs(), COMMAND_WAIT_MS_MAX);
+    this.#reads.sample(readWaitMs(), READ_WAIT_MS_MAX);
   }
 
   #leaseChanged(nowMs: number): void {
@@ -129,5 +135,12 @@ const queueAlarm = ({ self: { id } }: ServerState, waitMs: number): Alarm => ({
   type: "commandsQueued",
   node: id,
   message: `commands wait ${waitMs} ms for their turn on the leader ${id}: the clients send more than the cluster commits`,
+  values: { waitMs },
+});
+
+const readsAlarm = ({ self: { id } }: ServerState, waitMs: number): Alarm => ({
+  type: "readsQueued",
+  node: id,
+  message: `reads wait ${waitMs} ms for their turn on the leader ${id}: its line or its CPU cannot keep up`,
   values: { waitMs },
 });

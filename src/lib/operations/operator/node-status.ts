@@ -32,6 +32,7 @@ export const ALARM_TYPES = [
   "diskHung",
   "leaseTooShort",
   "commandsQueued",
+  "readsQueued",
 ] as const;
 
 /** A condition that needs an operator. Any alarm makes the cluster unhealthy. */
@@ -42,6 +43,7 @@ export interface Alarm {
    * `memory`: `node` has used up its memory budget, so the built-in store refuses to grow. `permissions`: namespaces exist, but NATS does
    * not let the leader `node` serve them. `diskSlow` and `diskHung`: a sync on `node` takes `values.syncMs`. `leaseTooShort`: the
    * round trip of the leader `node` is too long for its lease. `commandsQueued`: commands wait `values.waitMs` for their turn.
+   * `readsQueued`: reads wait that long.
    */
   readonly type: (typeof ALARM_TYPES)[number];
   /** The node that the alarm is about, which need not be the node that raised it. Null if it is about the whole cluster. */

@@ -5,13 +5,13 @@ import { configurationOfVoters, FEATURE_LEVEL_MAX } from "../../../../src/lib/ra
 import { a, b, c, heartbeatAck, leader, on, persisted, receiveFrom } from "../../raft/core/unit.ts";
 
 /** A leader that always has something to write. Only b answers it, so it stays whatever its disk does. */
-function monitored(leaseMs = 300) {
+function monitored(leaseMs = 300, readWaitMs = () => 0) {
   let { state, nowMs } = leader({ configuration: configurationOfVoters([a, b, c], leaseMs, FEATURE_LEVEL_MAX) });
   const logged = [];
   const keep = (level) => (_values, message) => logged.push(`${level}: ${message}`);
   let commandWaitMs = 0;
   const log = { info: keep("info"), warn: keep("warn") };
-  const monitor = new SlownessMonitor({ state, log, commandWaitMs: () => commandWaitMs });
+  const monitor = new SlownessMonitor({ state, log, readWaitMs, commandWaitMs: () => commandWaitMs });
   const run = (forMs, { syncMs = 10, roundTripMs = 10, waitMs = 0, isFull = false } = {}) => {
     commandWaitMs = waitMs;
     for (const endMs = nowMs + forMs; nowMs < endMs; nowMs += 10) {
@@ -78,4 +78,12 @@ test("commands that queue for seconds raise an alarm", () => {
   expect(run(3_000, { waitMs: 3_000 })).toMatchObject([
     { type: "commandsQueued", node: "a", values: { waitMs: 3_000 } },
   ]);
+});
+
+test("reads that wait almost until they are refused raise an alarm, which ends with the wait", () => {
+  let waitMs = 450;
+  const { run } = monitored(300, () => waitMs);
+  expect(run(3_000)).toMatchObject([{ type: "readsQueued", node: "a", values: { waitMs: 450 } }]);
+  waitMs = 200;
+  expect(run(3_500)).toEqual([]);
 });
