@@ -8,7 +8,7 @@
  *
  * `crash` and `kill` invalidate all open files and locks, so the previous user's further operations on them fail.
  */
-import { basename, dirname } from "node:path";
+import { posix } from "node:path";
 import type { File, FileLock, FileSystem, OpenMode } from "../../lib/raft/ports/file-system.ts";
 import {
   type Choose,
@@ -48,6 +48,11 @@ interface Folder {
   durable: Map<string, Inode>;
   unsynced: NameChange[];
 }
+
+/** The storage joins paths with the host's separator. Both separators name the same file here, so a simulation runs alike on Windows. */
+const portable = (path: string): string => path.replaceAll("\\", "/");
+const dirname = (path: string): string => posix.dirname(portable(path));
+const basename = (path: string): string => posix.basename(portable(path));
 
 export class MemoryFileSystem implements FileSystem {
   /** Called before each operation. If it returns an error, the operation fails with that error and is not performed. */
@@ -97,7 +102,7 @@ export class MemoryFileSystem implements FileSystem {
 
   /** Returns what `list` would return, synchronously. */
   names(folder: string): string[] {
-    return [...(this.#folders.get(folder)?.names.keys() ?? [])].sort();
+    return [...(this.#folders.get(portable(folder))?.names.keys() ?? [])].sort();
   }
 
   /** Returns a copy of the file as a reader would see it. */
@@ -114,8 +119,8 @@ export class MemoryFileSystem implements FileSystem {
 
   async makeFolder(path: string): Promise<void> {
     this.#operate({ type: "makeFolder", path, bytes: 0 }, () => {
-      if (this.#folders.has(path)) return;
-      this.#folders.set(path, { names: new Map(), durable: new Map(), unsynced: [] });
+      if (this.#folders.has(portable(path))) return;
+      this.#folders.set(portable(path), { names: new Map(), durable: new Map(), unsynced: [] });
     });
   }
 
@@ -138,7 +143,7 @@ export class MemoryFileSystem implements FileSystem {
       if (dirname(from) !== dirname(to)) throw failure("EXDEV", `rename '${from}' to another folder`);
       const inode = this.#inode(from);
       changeFolder(this.#folder(dirname(to)), { name: basename(to), inode, former: basename(from) });
-      inode.path = to;
+      inode.path = portable(to);
     });
   }
 
@@ -157,7 +162,8 @@ export class MemoryFileSystem implements FileSystem {
     });
   }
 
-  async lock(folder: string): Promise<FileLock | null> {
+  async lock(path: string): Promise<FileLock | null> {
+    const folder = portable(path);
     this.#check(this.#generation);
     this.#folder(folder);
     if (this.#locks.has(folder)) return null;
@@ -173,7 +179,7 @@ export class MemoryFileSystem implements FileSystem {
     const folder = this.#folder(dirname(path));
     const name = basename(path);
     if (folder.names.has(name)) throw failure("EEXIST", `open '${path}'`);
-    changeFolder(folder, { name, inode: newInode(path), former: null });
+    changeFolder(folder, { name, inode: newInode(portable(path)), former: null });
   }
 
   #handle(inode: Inode, generation: number): File {
@@ -208,7 +214,8 @@ export class MemoryFileSystem implements FileSystem {
     };
   }
 
-  #operate(operation: FileOperation, perform: () => void, failed = (): void => undefined): void {
+  #operate({ type, path, bytes }: FileOperation, perform: () => void, failed = (): void => undefined): void {
+    const operation = { type, path: portable(path), bytes };
     const generation = this.#generation;
     this.#check(generation);
     const error = this.failOperation?.(operation) ?? null;
@@ -226,7 +233,7 @@ export class MemoryFileSystem implements FileSystem {
   }
 
   #folder(path: string): Folder {
-    const folder = this.#folders.get(path);
+    const folder = this.#folders.get(portable(path));
     if (folder === undefined) throw failure("ENOENT", `no folder '${path}'`);
     return folder;
   }

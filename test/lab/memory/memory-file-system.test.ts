@@ -152,3 +152,13 @@ test("a missing path fails with ENOENT, and creating an existing file fails with
   await expect(disk.rename("/d/b", "/d/c")).rejects.toThrow("ENOENT");
   await expect(disk.remove("/d/b")).rejects.toThrow("ENOENT");
 });
+
+test("a path with the separators of Windows names the same file, and is reported with slashes", async () => {
+  const disk = new MemoryFileSystem();
+  const paths = new Set<string>();
+  disk.onOperation = ({ path }) => paths.add(path);
+  await durableFile(disk, "\\d\\a", "kept");
+  await disk.rename("\\d\\a", "/d/b");
+  expect([await disk.list("\\d"), text(disk, "\\d\\b")]).toEqual([["b"], "kept"]);
+  expect([...paths]).toEqual(["/d", "/d/a", "/d/b"]);
+});
