@@ -9,8 +9,8 @@ import { readTextFile } from "./text-file.ts";
 
 const HIDDEN = "(hidden)";
 
-/** Several lines, a PEM header, a long word such as a seed or a key in hex, or base64 with its slashes. */
-const CONTENT = /[\r\n]|-----|[A-Za-z\d]{32}|^(?=.*[A-Z])(?=.*\d)[\w+/=-]{40,}$/;
+/** Several lines, a PEM header, a long word such as a seed or a key in hex, or base64 with its slashes, which Windows turns around. */
+const CONTENT = /[\r\n]|-----|[A-Za-z\d]{32}|^(?=.*[A-Z])(?=.*\d)[\w+/\\=-]{40,}$/;
 
 /**
  * Works like `readTextFile`.

@@ -1,5 +1,5 @@
 import { mkdirSync, writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { join, resolve, win32 } from "node:path";
 import { inspect } from "node:util";
 import { describe, expect, test } from "vitest";
 import { connectNats } from "../../../src/lib/nats/connection.ts";
@@ -31,7 +31,7 @@ describe.each<[string, (value: string) => unknown]>([
     ["a key in base64", `abc/${MARK}defghij/klmnopqrstu+vwxyz0123/4567=`],
     ["a text too long for a path", MARK.repeat(2000)],
   ])("%s is refused, and no part of the error repeats it", async (_, secret) => {
-    for (const value of [secret, resolve(secret)]) {
+    for (const value of [secret, resolve(secret), win32.normalize(secret)]) {
       const error = await (async () => use(value))().catch((thrown: unknown) => thrown);
       expect(error).toMatchObject({ code: "INVALID_OPTION" });
       expect(inspect(error, { depth: null })).not.toContain(MARK);
