@@ -78,7 +78,9 @@ test(
       return "drained";
     });
     await sim.until(() => onSignal);
+    const closingMs = sim.now;
     await present(onSignal)();
+    expect(sim.now - closingMs).toBeGreaterThanOrEqual(1000);
     expect(await outcome).toBe("drained");
   }, "cluster of 1"),
 );
