@@ -3,7 +3,7 @@
  * by looking, never by a list that may be out of date.
  */
 import { readdirSync, readFileSync } from "node:fs";
-import { dirname, join, normalize } from "node:path";
+import { join, posix } from "node:path";
 import { fileURLToPath } from "node:url";
 
 export interface Source {
@@ -28,6 +28,7 @@ export const sourcesUnder = (...folders: readonly string[]): Source[] =>
     .flatMap((folder) =>
       readdirSync(join(ROOT, folder), { recursive: true, encoding: "utf8" }).map((name) => `${folder}/${name}`),
     )
+    .map((path) => path.replaceAll("\\", "/"))
     .filter((path) => /\.(ts|js)$/.test(path))
     .sort()
     .map((path) => ({ path, text: readFileSync(join(ROOT, path), "utf8") }));
@@ -57,7 +58,7 @@ const onlyTypes = (keyword: string | undefined, clause: string): boolean => {
 };
 
 const targetOf = (from: string, specifier: string): string | null =>
-  specifier.startsWith(".") ? normalize(join(dirname(from), specifier)) : null;
+  specifier.startsWith(".") ? posix.join(posix.dirname(from), specifier) : null;
 
 export function importsOf({ path, text }: Source): Import[] {
   const code = withoutComments(text);

@@ -15,7 +15,7 @@ test("the history file holds all written lines after it is closed", async () => 
 });
 
 test.skipIf(!existsSync("/dev/full"))(
-  "a full disk is recorded as the history file's failure, and later writes do not throw",
+  "a full disk is recorded as the history file's failure, and later writes do not throw (skipped without /dev/full)",
   async () => {
     const history = await HistoryFile.open("/dev/full");
     history.write("one\n");

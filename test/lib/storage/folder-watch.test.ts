@@ -1,13 +1,16 @@
 /** A data folder that other programs change while the storage has it open. */
 import * as fs from "node:fs";
 import { join } from "node:path";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { DiskFileSystem, realFileSystem } from "../../../src/lib/storage/file-system.ts";
 import { FORMATION_FILE, openFormationFile } from "../../../src/lib/storage/formation-file.ts";
 import { io } from "../../../src/lib/storage/io.ts";
 import type { FileStatus, Io } from "../../../src/lib/storage/io-calls.ts";
+import { skipOnWindows } from "../../support/platform.ts";
 import { scratchFolder } from "./scratch.ts";
 import { append, commands, formation, INCARNATION, NOTHING, open, takeSnapshot, write } from "./support.ts";
+
+beforeEach((context) => skipOnWindows(context, "symbolic links, and renames of open files"));
 
 /** Opens a storage through a symbolic link. `check` makes it look at once, as it does before it lists the folder. */
 async function watched() {

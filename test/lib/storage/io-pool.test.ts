@@ -27,7 +27,7 @@ test.each([
   await io("close", descriptor);
 
   await io("rename", file, renamed);
-  expect(await io("statAll", [file, renamed])).toEqual(["ENOENT", status]);
+  expect(await io("statAll", [file, renamed])).toEqual(["ENOENT", { ...status, dev: expect.any(BigInt) }]);
   symlinkSync(folder, link, "junction");
   expect([await io("stat", link), await io("lstat", link)]).toMatchObject([{ isFolder: true }, { isFolder: false }]);
   await io("unlink", renamed);

@@ -1,4 +1,5 @@
 /** How entries are stored, replaced, compacted and reset, across many segments. */
+import { normalize } from "node:path";
 import { describe, expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
 import type { Entry } from "../../../src/lib/raft/core/entry.ts";
@@ -246,7 +247,10 @@ describe("damage (SCENARIO 6)", () => {
       for (const { position, end } of batches.slice(0, -1)) {
         for (const at of [position, position + 20, end - 1]) {
           flip(disk, path, at);
-          expect(await refusal(open(disk))).toEqual({ code: "LOG_DAMAGED", values: { file: path, offset: position } });
+          expect(await refusal(open(disk))).toEqual({
+            code: "LOG_DAMAGED",
+            values: { file: normalize(path), offset: position },
+          });
           flip(disk, path, at);
         }
       }

@@ -1,3 +1,4 @@
+import { normalize } from "node:path";
 import { describe, expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
 import { encodeSegmentHeader, findBatches } from "../../../src/lib/storage/segment.ts";
@@ -141,7 +142,7 @@ describe("damage", () => {
       for (let at = position; at < end; at++) {
         flip(disk, SEGMENT_0, at);
         const before = await snapshot(disk);
-        const values = { file: SEGMENT_0, offset: position };
+        const values = { file: normalize(SEGMENT_0), offset: position };
         expect(await refusal(open(disk)), `byte ${at}`).toEqual({ code: "LOG_DAMAGED", values });
         expect(await snapshot(disk)).toEqual(before);
         flip(disk, SEGMENT_0, at);
@@ -159,7 +160,7 @@ describe("damage", () => {
       for (let at = 0; at < 32; at++) {
         flip(disk, active, at);
         const before = await snapshot(disk);
-        const values = { file: active, offset: 0 };
+        const values = { file: normalize(active), offset: 0 };
         expect(await refusal(open(disk)), `byte ${at}`).toEqual({ code: "LOG_DAMAGED", values });
         expect(await snapshot(disk)).toEqual(before);
         flip(disk, active, at);
@@ -183,7 +184,10 @@ describe("damage", () => {
     disk.crash(loseAll);
     expect((await reopen(disk)).hardState.term).toBe(term);
     flip(disk, SEGMENT_1, 20);
-    expect(await refusal(open(disk))).toEqual({ code: "LOG_DAMAGED", values: { file: SEGMENT_1, offset: 0 } });
+    expect(await refusal(open(disk))).toEqual({
+      code: "LOG_DAMAGED",
+      values: { file: normalize(SEGMENT_1), offset: 0 },
+    });
   });
 
   test("is reported when a segment was truncated or removed", async () => {
@@ -191,7 +195,10 @@ describe("damage", () => {
     const kept = disk.contents(SEGMENT_0).subarray(0, 2000);
     await disk.remove(SEGMENT_0);
     await (await disk.open(SEGMENT_0, "create")).write(kept, 0);
-    expect(await refusal(open(disk))).toEqual({ code: "LOG_DAMAGED", values: { file: SEGMENT_0, offset: 2000 } });
+    expect(await refusal(open(disk))).toEqual({
+      code: "LOG_DAMAGED",
+      values: { file: normalize(SEGMENT_0), offset: 2000 },
+    });
     await disk.remove(SEGMENT_0);
     expect((await refusal(open(disk))).code).toBe("LOG_DAMAGED");
   });

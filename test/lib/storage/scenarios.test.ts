@@ -1,4 +1,5 @@
 /** Bugs that real systems shipped, replayed against the log alone. */
+import { normalize } from "node:path";
 import { describe, expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
 import type { HardState } from "../../../src/lib/raft/core/types.ts";
@@ -99,7 +100,7 @@ describe("scenario 6: minority corruption", () => {
     const offset = damaged?.position ?? 0;
     disk.corrupt(SEGMENT_0, offset + 40, Buffer.from([disk.contents(SEGMENT_0).readUInt8(offset + 40) ^ 4]));
     const before = disk.contents(SEGMENT_0);
-    const expected = { code: "LOG_DAMAGED", values: { file: SEGMENT_0, offset } };
+    const expected = { code: "LOG_DAMAGED", values: { file: normalize(SEGMENT_0), offset } };
     expect(await refusal(open(disk))).toEqual(expected);
     expect(await refusal(open(disk))).toEqual(expected);
     expect(disk.contents(SEGMENT_0).equals(before)).toBe(true);
@@ -117,7 +118,7 @@ describe("scenario 6: minority corruption", () => {
     disk.corrupt(file, 3, Buffer.from([disk.contents(file).readUInt8(3) ^ 16]));
     const before = disk.contents(file);
     for (let start = 0; start < 2; start += 1)
-      expect(await refusal(open(disk))).toMatchObject({ code: "LOG_DAMAGED", values: { file } });
+      expect(await refusal(open(disk))).toMatchObject({ code: "LOG_DAMAGED", values: { file: normalize(file) } });
     expect(disk.contents(file).equals(before)).toBe(true);
   });
 });

@@ -1,4 +1,5 @@
 /** Snapshot files, and how the log is recovered with them. */
+import { normalize } from "node:path";
 import { describe, expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
 import type { Storage } from "../../../src/lib/raft/ports/storage.ts";
@@ -221,7 +222,7 @@ describe("a snapshot", () => {
     await disk.remove(`${FOLDER}/snapshot.dat`);
     expect(await refusal(open(disk))).toEqual({
       code: "LOG_DAMAGED",
-      values: { file: `${FOLDER}/snapshot.dat`, offset: 0 },
+      values: { file: normalize(`${FOLDER}/snapshot.dat`), offset: 0 },
     });
   });
 
@@ -266,7 +267,7 @@ describe("a snapshot", () => {
     const whole = disk.contents(path);
     for (let position = 0; position < whole.length; position++) {
       disk.corrupt(path, position, Uint8Array.of((whole[position] ?? 0) ^ 0x40));
-      expect(await refusal(open(disk))).toMatchObject({ code: "LOG_DAMAGED", values: { file: path } });
+      expect(await refusal(open(disk))).toMatchObject({ code: "LOG_DAMAGED", values: { file: normalize(path) } });
       disk.corrupt(path, position, Uint8Array.of(whole[position] ?? 0));
     }
     expect((await reopen(disk)).entries).toHaveLength(3);

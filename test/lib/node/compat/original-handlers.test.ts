@@ -1,4 +1,5 @@
 /** The original's own tests of its handlers, each by its name there (handler_test.go). */
+import { normalize } from "node:path";
 import { afterEach, expect, test } from "vitest";
 import type { StateChange } from "../../../../src/lib/node/compat/graft-node.ts";
 import { Listeners } from "../../../../src/lib/platform/listeners.ts";
@@ -29,7 +30,7 @@ test("TestErrorHandler: a failed save is reported with its file and reason, and 
   await rig.until(() => rig.codesOf("a").length > 0);
   expect(rig.errors.get("a")?.[0]).toMatchObject({
     code: "STATE_NOT_SAVED",
-    values: { file: "/data/node/graft-state.json", reason: expect.stringContaining("EACCES") },
+    values: { file: normalize("/data/node/graft-state.json"), reason: expect.stringContaining("EACCES") },
   });
   expect([node.state, node.term]).toEqual(["follower", 0]);
   refuseWrites(rig.disk("a"), false);

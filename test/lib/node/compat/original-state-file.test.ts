@@ -1,5 +1,7 @@
 /** The original's own tests of its state file, each by its name there (log_test.go). */
+
 import { createHash } from "node:crypto";
+import { normalize } from "node:path";
 import { afterEach, describe, expect, test } from "vitest";
 import type { MemoryFileSystem } from "../../../../src/lab/memory/memory-file-system.ts";
 import { decodeBallot, encodeBallot } from "../../../../src/lib/node/compat/state-file.ts";
@@ -97,7 +99,7 @@ test("TestLogCreationOnNew: a candidate's term and vote are on disk before its r
 });
 
 describe("TestCorruption", () => {
-  const damaged = { code: "STATE_CORRUPT", values: { file: STATE_PATH } };
+  const damaged = { code: "STATE_CORRUPT", values: { file: normalize(STATE_PATH) } };
 
   test.each([
     ["other data than the digest is of", JSON.stringify({ ...JSON.parse(BY_GO), Data: "WlpaWg==" })],
@@ -124,11 +126,14 @@ describe("TestCorruption", () => {
     ["no vote", '{"CurrentTerm":1}'],
   ])("a state file with %s is refused despite a valid digest", (_, data) => {
     const bytes = envelope(data, createHash("sha1").update(data).digest());
-    expect(() => decodeBallot(bytes, STATE_PATH)).toThrow(expect.objectContaining(damaged));
+    expect(() => decodeBallot(bytes, damaged.values.file)).toThrow(expect.objectContaining(damaged));
   });
 
   test("an empty state file, which Go leaves when it is killed during a write, is refused with STATE_EMPTY", async () => {
-    expect(await refusalOn(new Uint8Array())).toMatchObject({ code: "STATE_EMPTY", values: { file: STATE_PATH } });
+    expect(await refusalOn(new Uint8Array())).toMatchObject({
+      code: "STATE_EMPTY",
+      values: { file: normalize(STATE_PATH) },
+    });
   });
 
   test("a folder that has a name and no state file is refused with STATE_MISSING", async () => {
@@ -136,7 +141,10 @@ describe("TestCorruption", () => {
     const node = await rig.start("a");
     await node.close();
     await rig.disk("a").remove(STATE_PATH);
-    await expect(rig.start("a")).rejects.toMatchObject({ code: "STATE_MISSING", values: { file: STATE_PATH } });
+    await expect(rig.start("a")).rejects.toMatchObject({
+      code: "STATE_MISSING",
+      values: { file: normalize(STATE_PATH) },
+    });
   });
 });
 

@@ -10,6 +10,7 @@ import { openBackup } from "../../../../src/lib/operations/backup/backup-reader.
 import { verify } from "../../../../src/lib/operations/backup/verify.ts";
 import { configurationOfVoters, FEATURE_LEVEL_MAX } from "../../../../src/lib/raft/core/types.ts";
 import { testFolder } from "../../../support/live-cluster.ts";
+import { skipOnWindows } from "../../../support/platform.ts";
 
 const FIXTURE = join(import.meta.dirname, "fixtures/version-1.backup");
 
@@ -170,17 +171,15 @@ describe("the writer", () => {
     expect((await read(file)).data.toString()).toBe("x");
   });
 
-  test.skipIf(process.platform === "win32")(
-    "replaces the target of a link with a file of the owner alone",
-    async () => {
-      const [file, link] = [await newFile(), await newFile()];
-      writeFileSync(file, "");
-      symlinkSync(file, link);
-      await write(link, headerFor(1), [Buffer.from("x")]);
-      expect((await read(file)).data.toString()).toBe("x");
-      expect(statSync(file).mode & 0o777).toBe(0o600);
-    },
-  );
+  test("replaces the target of a link with a file of the owner alone", async (context) => {
+    skipOnWindows(context, "symbolic links and POSIX permissions");
+    const [file, link] = [await newFile(), await newFile()];
+    writeFileSync(file, "");
+    symlinkSync(file, link);
+    await write(link, headerFor(1), [Buffer.from("x")]);
+    expect((await read(file)).data.toString()).toBe("x");
+    expect(statSync(file).mode & 0o777).toBe(0o600);
+  });
 
   test("does not replace a file that is not a backup", async () => {
     const [file, folder] = [await newFile(), await newFile()];

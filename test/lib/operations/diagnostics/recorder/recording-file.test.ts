@@ -1,4 +1,5 @@
 /** Recording files get numbered names, are limited in number, and never overwrite an existing file. */
+import { normalize } from "node:path";
 import { describe, expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../../../src/lab/memory/memory-file-system.ts";
 import { saveAs, saveInFolder } from "../../../../../src/lib/operations/diagnostics/recorder/recording-file.ts";
@@ -17,9 +18,11 @@ async function contents(files: FileSystem, path: string): Promise<number[]> {
 describe("saving a recording in a folder", () => {
   test("uses the first free number, and returns the path", async () => {
     const files = new MemoryFileSystem();
-    expect(await saveInFolder(files, "/data/n1", "n1", BYTES)).toBe("/data/n1/recording-n1-1.graft");
-    expect(await saveInFolder(files, "/data/n1", "n1", Uint8Array.of(9))).toBe("/data/n1/recording-n1-2.graft");
-    expect(await saveInFolder(files, "/data/n1", "n2", BYTES)).toBe("/data/n1/recording-n2-1.graft");
+    expect(await saveInFolder(files, "/data/n1", "n1", BYTES)).toBe(normalize("/data/n1/recording-n1-1.graft"));
+    expect(await saveInFolder(files, "/data/n1", "n1", Uint8Array.of(9))).toBe(
+      normalize("/data/n1/recording-n1-2.graft"),
+    );
+    expect(await saveInFolder(files, "/data/n1", "n2", BYTES)).toBe(normalize("/data/n1/recording-n2-1.graft"));
     expect(await contents(files, "/data/n1/recording-n1-1.graft")).toEqual([1, 2, 3]);
     expect(await contents(files, "/data/n1/recording-n1-2.graft")).toEqual([9]);
   });
