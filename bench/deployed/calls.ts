@@ -65,3 +65,6 @@ export async function measureDeployedCalls(
     ? calls
     : { ...calls, messages: (after - before) / calls.tookMs.count };
 }
+
+/** Every load of every system runs for this long before it is measured, because the rows before it differ from system to system. */
+export const warmUpMs = (seconds: number): number => Math.min(10_000, 4000 * seconds);

@@ -2,7 +2,7 @@
 import { numberedValue, numberOf, times } from "../../src/lab/greedy/load-client.ts";
 import { sharedController } from "../../src/lib/client/calls/signals.ts";
 import { withDeadline } from "../harness.ts";
-import { type CountedCalls, measureDeployedCalls } from "./calls.ts";
+import { type CountedCalls, measureDeployedCalls, warmUpMs } from "./calls.ts";
 import type { Deployment } from "./system.ts";
 
 const CONNECTIONS = 64;
@@ -14,7 +14,7 @@ const GAP_MS = 20;
 
 export const FAN_OUT_TITLE = `one change to ${CONNECTIONS * WATCHES_EACH} watches on ${CONNECTIONS} connections`;
 
-/** The changes are measured for `seconds`, after a warm-up of the same length. */
+/** The changes are measured for `seconds`, after the warm-up. */
 export async function measureFanOut(deployment: Deployment, seconds: number): Promise<CountedCalls> {
   const leader = await deployment.leader();
   const writer = await deployment.connect(leader);
@@ -37,7 +37,7 @@ export async function measureFanOut(deployment: Deployment, seconds: number): Pr
     return withDeadline("a change to reach all watches", shown, end.signal);
   }
   const limits = { callers: 1, ms: 1000 * seconds, gapMs: GAP_MS };
-  await measureDeployedCalls(deployment, limits, change);
+  await measureDeployedCalls(deployment, { ...limits, ms: warmUpMs(seconds) }, change);
   const calls = await measureDeployedCalls(deployment, limits, change);
   await Promise.all(watches.map((watch) => watch.return?.()));
   end.abort();

@@ -20,6 +20,7 @@ export const FIGURES = {
   memory: cost("resident memory of the largest member", "MiB"),
   putP50: cost("one put at a time, p50"),
   putP99: cost("one put at a time, p99"),
+  lockP50: cost("one free lock at a time, p50"),
   fleetPuts: rate("puts by 64 connections"),
   fleetLocks: rate("free locks taken and released by 64 connections"),
   largePuts: rate("32 concurrent puts of 64 KiB"),

@@ -4,6 +4,7 @@
  */
 import { EventEmitter, on } from "node:events";
 import { join } from "node:path";
+import type { NatsConnection } from "nats";
 import type { BenchBroker } from "../arguments.ts";
 import { isInstalled, until } from "../peers/scratch.ts";
 import { BENCH_PROGRAM } from "../program.ts";
@@ -11,11 +12,11 @@ import { brokerAbsence, deployBroker, loadNats } from "./broker.ts";
 import { FLOOR_MEMBER, FLOOR_SUBJECTS, type FloorMemberOptions } from "./floor-member.ts";
 import { HEALTHY_MS_MAX, MEMBERS, Members, type StoreClient, type System } from "./system.ts";
 
-const REQUEST = { timeout: 10_000 };
+const SILENCE_MS_MAX = 10_000;
 const LOCK_RECORD = new Uint8Array(32);
 
 export const floorSystem = (kind: BenchBroker): System => ({
-  rows: ["puts", "latency", "fleet-puts", "fleet-locks", "large", "fan-out"],
+  rows: ["puts", "latency", "lock-latency", "fleet-puts", "fleet-locks", "large", "fan-out"],
   absent: async () => (isInstalled("nats") ? brokerAbsence(kind) : "the package nats is not installed"),
   connect: connectFloor,
   async deploy(folder, _route, size = MEMBERS) {
@@ -43,12 +44,37 @@ export const floorSystem = (kind: BenchBroker): System => ({
   },
 });
 
+/** `request` of `nats` makes a timer and a random id for each call, which a floor must not pay for. Here all calls share one of each. */
+function requesterOn(connection: NatsConnection): (subject: string, bytes?: Uint8Array) => Promise<void> {
+  const inbox = `${loadNats().createInbox()}.`;
+  const pending = new Map<number, { resolve(): void; reject(error: Error): void }>();
+  let [lastId, overdueId] = [0, 0];
+  connection.subscribe(`${inbox}*`, {
+    callback(_, { subject, headers }) {
+      const id = Number(subject.slice(inbox.length));
+      if (headers?.hasError) pending.get(id)?.reject(new Error("the floor has no leader"));
+      else pending.get(id)?.resolve();
+      pending.delete(id);
+    },
+  });
+  const timer = setInterval(() => {
+    for (const [id, { reject }] of pending) if (id <= overdueId) reject(new Error("the floor has not answered"));
+    overdueId = lastId;
+  }, SILENCE_MS_MAX);
+  void connection.closed().then(() => clearInterval(timer));
+  return (subject, bytes) =>
+    new Promise((resolve, reject) => {
+      pending.set(++lastId, { resolve, reject });
+      connection.publish(subject, bytes, { reply: inbox + lastId });
+    });
+}
+
 async function connectFloor(servers: string): Promise<StoreClient> {
-  // By default, `nats` captures a stack trace for each request.
-  const connection = await loadNats().connect({ servers, noAsyncTraces: true });
+  const connection = await loadNats().connect({ servers });
+  const request = requesterOn(connection);
   const changes = new EventEmitter();
   const never = new AbortController().signal;
-  const put: StoreClient["put"] = (key, value) => connection.request(FLOOR_SUBJECTS.put + key, value, REQUEST);
+  const put: StoreClient["put"] = (key, value) => request(FLOOR_SUBJECTS.put + key, value);
   return {
     put,
     get: () => Promise.reject(new Error("the floor has no reads")),
@@ -57,7 +83,7 @@ async function connectFloor(servers: string): Promise<StoreClient> {
       if (changes.listenerCount(key) === 0)
         connection.subscribe(FLOOR_SUBJECTS.change + key, { callback: (_, { data }) => changes.emit(key, data) });
       const changed = on(changes, key, { signal });
-      await connection.request(FLOOR_SUBJECTS.watch + key, undefined, REQUEST);
+      await request(FLOOR_SUBJECTS.watch + key);
       yield { values: [], cursor: "" };
       for await (const values of changed) yield { values, cursor: "" };
     },

@@ -19,7 +19,7 @@ const noStore = (): never => {
 
 /** An address lists the ports of all servers. */
 export const redlockSystem: System = {
-  rows: ["fleet-locks"],
+  rows: ["fleet-locks", "lock-latency"],
   async absent() {
     if (redisProgram() === null) return "there is no redis-server on PATH";
     return isInstalled("redlock") ? null : "the package redlock is not installed";

@@ -7,7 +7,7 @@ import { KEYS, keyName } from "../peers/peer.ts";
 import { cpuUsOfOther, residentMibOf, Scratch } from "../peers/scratch.ts";
 import { ProcessCluster } from "../process-cluster.ts";
 import { summarise } from "../summary.ts";
-import { type CountedCalls, type LoadCall, measureDeployedCalls } from "./calls.ts";
+import { type CountedCalls, type LoadCall, measureDeployedCalls, warmUpMs } from "./calls.ts";
 import { etcdSystem } from "./etcd.ts";
 import { measureFanOut } from "./fan-out.ts";
 import { longestWait } from "./faults.ts";
@@ -54,10 +54,6 @@ const LOCK_CLIENTS = 16;
 const FLEET = 64;
 /** With the default of `--seconds`, an idle cluster is left alone for a minute, and then measured for 15 s. */
 const IDLE_FACTORS = { wait: 20, measure: 5 };
-/** The puts right after the start are measured for this long, or less in a short run. The warm-up then lasts as long again. */
-const FIRST_SECONDS_MAX = 5;
-/** Each other load runs for this share of its time before it is measured. */
-const RUN_UP_SHARE = 0.2;
 const HAND_OVERS_PER_TRIAL = 4;
 /** The values are random, because JetStream compresses large messages. */
 const SMALL = randomBytes(256);
@@ -72,16 +68,15 @@ const smallPuts =
 export const ROWS: Readonly<Record<string, (turn: Turn) => Promise<void>>> = {
   idle: measureIdle,
   async puts(turn) {
-    const measure = (seconds: number) =>
-      measureDeployedCalls(turn.deployment, { callers: CONCURRENT, ms: 1000 * seconds }, smallPuts(turn));
-    const firstSeconds = Math.min(FIRST_SECONDS_MAX, 2 * turn.seconds);
-    reportRate(turn, "firstPuts", await measure(firstSeconds));
-    await measure(firstSeconds);
-    reportRate(turn, "puts", await measure(turn.seconds));
+    const measure = (ms: number) => measureDeployedCalls(turn.deployment, { callers: CONCURRENT, ms }, smallPuts(turn));
+    // The first half of the warm-up is a figure of its own.
+    reportRate(turn, "firstPuts", await measure(warmUpMs(turn.seconds) / 2));
+    await measure(warmUpMs(turn.seconds) / 2);
+    reportRate(turn, "puts", await measure(1000 * turn.seconds));
   },
   async gets(turn) {
     await measureDeployedCalls(turn.deployment, { callers: CONCURRENT, count: KEYS }, smallPuts(turn));
-    const calls = await afterRunUp(turn, CONCURRENT, async (number) => {
+    const calls = await afterWarmUp(turn, CONCURRENT, async (number) => {
       if ((await turn.client.get(keyName(number % KEYS))) === null)
         throw new Error("a key that was written is missing");
     });
@@ -89,7 +84,7 @@ export const ROWS: Readonly<Record<string, (turn: Turn) => Promise<void>>> = {
   },
   memory: async ({ deployment, report }) => report("memory", Math.max(...deployment.members.pids.map(residentMibOf))),
   async latency(turn) {
-    const calls = await afterRunUp(turn, 1, smallPuts(turn));
+    const calls = await afterWarmUp(turn, 1, smallPuts(turn));
     reportTime(turn, "putP50", calls);
     turn.report("putP99", summarise("", "ms", calls.tookMs).p99);
   },
@@ -101,9 +96,13 @@ export const ROWS: Readonly<Record<string, (turn: Turn) => Promise<void>>> = {
       client.withLock?.(`lock-${caller}`, async () => {}),
     );
   },
+  async "lock-latency"(turn) {
+    if (turn.client.withLock === undefined) return;
+    reportTime(turn, "lockP50", await afterWarmUp(turn, 1, async () => turn.client.withLock?.("free", async () => {})));
+  },
   async large(turn) {
     const put: LoadCall = (number) => turn.client.put(`large-${number % LARGE_KEYS}`, LARGE);
-    reportRate(turn, "largePuts", await afterRunUp(turn, LARGE_CONCURRENT, put));
+    reportRate(turn, "largePuts", await afterWarmUp(turn, LARGE_CONCURRENT, put));
   },
   lock: measureLock,
   "fan-out": async (turn) => reportTime(turn, "fanOut", await measureFanOut(turn.deployment, turn.seconds)),
@@ -126,8 +125,8 @@ export const serveTurn = (job: TurnJob): Promise<never> =>
     await deployment.close();
   });
 
-async function afterRunUp({ deployment, seconds }: Turn, callers: number, call: LoadCall): Promise<CountedCalls> {
-  await measureDeployedCalls(deployment, { callers, ms: 1000 * seconds * RUN_UP_SHARE }, call);
+async function afterWarmUp({ deployment, seconds }: Turn, callers: number, call: LoadCall): Promise<CountedCalls> {
+  await measureDeployedCalls(deployment, { callers, ms: warmUpMs(seconds) }, call);
   return measureDeployedCalls(deployment, { callers, ms: 1000 * seconds }, call);
 }
 
@@ -159,7 +158,9 @@ async function measureClients(
 ): Promise<void> {
   const leader = await turn.deployment.leader();
   const clients = await Promise.all(Array.from({ length: count }, () => turn.deployment.connect(leader)));
-  const calls = await afterRunUp(turn, count, (number, caller) => call(clients[caller] ?? turn.client, number, caller));
+  const calls = await afterWarmUp(turn, count, (number, caller) =>
+    call(clients[caller] ?? turn.client, number, caller),
+  );
   reportRate(turn, figure, calls);
   await Promise.all(clients.map((client) => client.close()));
 }

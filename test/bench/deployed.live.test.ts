@@ -22,7 +22,7 @@ describe("the deployed benchmark", () => {
   test.for([
     ["graft-ts", ["memory", "fleet-puts", "lock", "term"], ["memory", "fleetPuts", "lock", "term"]],
     ["floor", ["gets", "fleet-locks", "large"], ["fleetLocks", "largePuts"]],
-    ["redlock", ["memory", "fleet-locks"], ["fleetLocks"]],
+    ["redlock", ["memory", "fleet-locks", "lock-latency"], ["fleetLocks", "lockP50"]],
     ["etcd", ["latency", "lock"], ["putP50", "putP99", "lock"]],
     ["jetstream", ["large", "lock"], ["largePuts"]],
   ] as const)("deploys %s", { timeout: 120_000 }, async ([system, rows, figures], { skip, signal }) => {
