@@ -1,5 +1,5 @@
 /**
- * A cluster of version 0.3.0, under the server configuration of that release, is upgraded one node at a time. Meanwhile clients of both
+ * A cluster of version 0.3.0 or 0.4.0, under their server configuration, is upgraded one node at a time. Meanwhile clients of both
  * versions share a lock, a counter and mirrors in a namespace, and operators of both versions create and delete other namespaces.
  */
 import { join } from "node:path";
@@ -7,7 +7,7 @@ import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import * as currentLibrary from "../../src/index.ts";
 import { eventually } from "../support/eventually.ts";
 import { testFolder } from "../support/live-cluster.ts";
-import { distOf, releasedLibrary, releasedMissing, releasedSkipNote } from "./released.ts";
+import { distOf, releasedLibrary, releasedMissing, releasedSkipNote, type Version } from "./released.ts";
 import { CLUSTER, MixedCluster } from "./upgrade-cluster.ts";
 import { expectRenewals, Holder, LONG_TTL_MS } from "./upgrade-holder.ts";
 import { Load } from "./upgrade-load.ts";
@@ -22,7 +22,7 @@ const MANY_KEYS = 2_500;
 const inShop = (cluster: MixedCluster) => ({ ...cluster.login("shop"), namespace: "shop", ttlMs: LONG_TTL_MS });
 
 /** Starts the client and the operator of one version. */
-async function startUser(cluster: MixedCluster, version: "0.3.0" | "current") {
+async function startUser(cluster: MixedCluster, version: Version) {
   const library = version === "current" ? currentLibrary : await releasedLibrary(version);
   const admin = { cluster: CLUSTER, ...cluster.login("admin") };
   const operator = await library.connectOperator({ ...admin, callTimeoutMs: 30_000 });
@@ -32,6 +32,8 @@ async function startUser(cluster: MixedCluster, version: "0.3.0" | "current") {
   const holder = await Holder.start(graft, version);
   await holder.watch();
   const reader = await graft.locks.acquire("document", { mode: "shared", drainMs: 0 });
+  const leaders = graft.election(version).observe();
+  await leaders.next();
   const mirror = await graft.kv.mirror({ prefix: "config/" });
   const mirrored: unknown[] = [];
   mirror.on("change", (changes) => mirrored.push(...changes.map(({ entry }) => entry?.json())));
@@ -45,6 +47,11 @@ async function startUser(cluster: MixedCluster, version: "0.3.0" | "current") {
     expect(await operator.locks({ namespace: "shop", prefix: "document" })).toMatchObject([
       { holders: [{ mode: "shared" }, { mode: "shared" }], waiters: [{ mode: "exclusive" }] },
     ]);
+    const [elected, resign] = [leaders.next(), new AbortController()];
+    await graft
+      .election(version)
+      .run(() => elected.then(() => resign.abort()), { value: version, signal: resign.signal });
+    expect([await elected, await leaders.next()]).toMatchObject([{ value: { value: version } }, { value: null }]);
     const scratch = `scratch-${version.replaceAll(".", "")}`;
     await operator.createNamespace(scratch);
     await operator.deleteNamespace(scratch);
@@ -78,13 +85,15 @@ const expectSameState = (cluster: MixedCluster): Promise<void> =>
     expect(hashes).toEqual(IDS.map(() => hashes[0]));
   });
 
-describe.skipIf(releasedMissing)(`an upgrade from version 0.3.0${releasedSkipNote}`, { timeout: 360_000 }, () => {
-  beforeAll(() => distOf("0.3.0"));
+const eachRelease = describe.skipIf(releasedMissing).each(["0.3.0", "0.4.0"] as const);
+
+eachRelease(`an upgrade from version %s${releasedSkipNote}`, { timeout: 360_000 }, (release) => {
+  beforeAll(() => distOf(release));
 
   test("costs no client of a namespace its shared lock, its place in a queue, an increment or a change of its mirror", async () => {
     const cluster = await MixedCluster.open(CONFIGURATION);
-    await Promise.all(IDS.map((id) => cluster.start(id, "0.3.0")));
-    const [old, current] = [await startUser(cluster, "0.3.0"), await startUser(cluster, "current")];
+    await Promise.all(IDS.map((id) => cluster.start(id, release)));
+    const [old, current] = [await startUser(cluster, release), await startUser(cluster, "current")];
     const users = [old, current];
     const writer = await cluster.connect(inShop(cluster));
     const writerToken = writer.locks.request("document", ({ fencingToken }) => fencingToken);
@@ -98,7 +107,7 @@ describe.skipIf(releasedMissing)(`an upgrade from version 0.3.0${releasedSkipNot
 
     const leadMixed = async (id: string): Promise<void> => {
       await cluster.makeLeader(id);
-      await expectRenewals(cluster, "0.3.0", inShop(cluster));
+      await expectRenewals(cluster, release, inShop(cluster));
       await removeManyKeys(cluster);
       for (const user of users) expect(await user.backUp()).toMatchObject({ namespaces: 1, featureLevel: 3 });
       await load.paused(() => expectSameState(cluster));
@@ -106,7 +115,7 @@ describe.skipIf(releasedMissing)(`an upgrade from version 0.3.0${releasedSkipNot
     const steps: Record<string, () => Promise<unknown>> = {
       "a follower is upgraded": () => cluster.makeLeader("n3").then(() => cluster.restartAs("n1", "current")),
       "the upgraded node leads two old ones": () => leadMixed("n1"),
-      "it is rolled back while the others are still old": () => cluster.restartAs("n1", "0.3.0"),
+      "it is rolled back while the others are still old": () => cluster.restartAs("n1", release),
       "it is upgraded again": () => cluster.restartAs("n1", "current"),
       "a second node is killed and upgraded": async () => {
         await cluster.node("n2").kill();

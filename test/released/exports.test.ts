@@ -27,34 +27,41 @@ const TYPES = words(`
   StateHash StateMachine StateMachineFactory Term TimelineEntry Timing Why WhyCause WhyEvidence
 `);
 
-/** The names of version 0.3.0, from its modules and its API reports. */
-const LATER: Record<"values" | "types", Record<string, string>> & { errorCodes: string } = JSON.parse(
-  readFileSync(new URL("fixtures/93c15a27/exports.json", import.meta.url), "utf8"),
-);
+type Names = Record<"values" | "types", Record<string, string>> & { errorCodes: string };
+
+/** The names of the later versions, from their modules and their API reports. */
+const LATER = Object.entries({ "0.3.0": "93c15a27", "0.4.0": "ad1ceb3b" }).map(([version, commit]): [string, Names] => [
+  version,
+  JSON.parse(readFileSync(new URL(`fixtures/${commit}/exports.json`, import.meta.url), "utf8")),
+]);
 
 const reportOf = (name: string): string =>
   readFileSync(new URL(`../../scripts/api/${name}.api.md`, import.meta.url), "utf8");
 
 test.each([
   ["graft-ts", "0.1.0", VALUES, graft],
-  ["graft-ts", "0.3.0", words(LATER.values.index ?? ""), graft],
-  ["graft-ts/client", "0.3.0", words(LATER.values.client ?? ""), client],
-  ["graft-ts/lab", "0.3.0", words(LATER.values.lab ?? ""), lab],
+  ...LATER.flatMap(([version, { values }]): [string, string, string[], object][] => [
+    ["graft-ts", version, words(values.index ?? ""), graft],
+    ["graft-ts/client", version, words(values.client ?? ""), client],
+    ["graft-ts/lab", version, words(values.lab ?? ""), lab],
+  ]),
 ])("%s still exports every function, class and constant of version %s", (_entry, _version, names, module) => {
   expect(names.filter((name) => !(name in module))).toEqual([]);
 });
 
 test.each([
   ["graft-ts", "0.1.0", TYPES],
-  ["graft-ts", "0.3.0", words(LATER.types.index ?? "")],
-  ["graft-ts-lab", "0.3.0", words(LATER.types.lab ?? "")],
+  ...LATER.flatMap(([version, { types }]): [string, string, string[]][] => [
+    ["graft-ts", version, words(types.index ?? "")],
+    ["graft-ts-lab", version, words(types.lab ?? "")],
+  ]),
 ])("the API report %s still has every type of version %s", (report, _version, names) => {
   const exports = reportOf(report).matchAll(/^export (?:(?:abstract )?class |interface |type |\{ (?:\w+ as )?)(\w+)/gm);
   const exported = new Set([...exports].map(([, name]) => name));
   expect(names.filter((name) => !exported.has(name))).toEqual([]);
 });
 
-test("every error code of version 0.3.0 still exists", () => {
+test.each(LATER)("every error code of version %s still exists", (_version, { errorCodes }) => {
   const [codes = ""] = /^export type ErrorCode =.*?";$/ms.exec(reportOf("graft-ts")) ?? [];
-  expect(words(LATER.errorCodes).filter((code) => !codes.includes(`"${code}"`))).toEqual([]);
+  expect(words(errorCodes).filter((code) => !codes.includes(`"${code}"`))).toEqual([]);
 });

@@ -1,10 +1,10 @@
 /**
- * The current code reads what version 0.3.0 wrote. The fixtures come from `write-level-3-fixtures.mjs` and must never change.
+ * The current code reads what versions 0.3.0 and 0.4.0 wrote. The fixtures come from `write-level-3-fixtures.mjs` and must never change.
  *
  * Namespaces, their sessions, deletions, evictions, counters and all kinds of claims are both in the snapshots and in the logs.
  */
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { connect, connectOperator, type Graft, type LockState, type Member, restore } from "../../src/index.ts";
 import { statusFrom } from "../../src/lib/operations/operator/node-status.ts";
 import { realFileSystem } from "../../src/lib/storage/file-system.ts";
@@ -39,8 +39,6 @@ interface Manifest {
   readonly frames: readonly string[];
 }
 
-const { manifest, dataFolderOf } = fixturesOf<Manifest>("93c15a27");
-const { clusterId, voters } = manifest;
 const ACCESS = { cluster: "fixture", callTimeoutMs: 30_000 };
 
 /** Checks the state that a restore keeps too. */
@@ -51,73 +49,84 @@ async function expectState(graft: Graft, entries: readonly string[]): Promise<vo
   expect(await graft.kv.increment("counter")).toBe(15);
 }
 
-test("the data folders are at feature level 3, and hold a snapshot and the envelopes 4 to 7 after it", async () => {
-  const { recovered, snapshots, configuration, close } = await readFolder(realFileSystem, await dataFolderOf("a"));
-  await close();
-  const later = recovered.entries.filter(({ index }) => index > (snapshots.latest?.last.index ?? index));
-  const envelopes = new Set(later.flatMap((entry) => (entry.type === "command" ? [entry.command[0]] : [])));
-  expect([configuration?.featureLevel, envelopes]).toEqual([3, new Set([4, 5, 6, 7])]);
-});
+describe.each(["93c15a27", "ad1ceb3b"])("the release %s", (commit) => {
+  const { manifest, dataFolderOf } = fixturesOf<Manifest>(commit);
+  const { clusterId, voters } = manifest;
 
-test("a cluster starts on the data folders with the keys, claims, sessions and cursors of each namespace", async () => {
-  const { servers, nodes } = await clusterOn(await Promise.all(voters.map(({ id }) => dataFolderOf(id))));
-  for (const node of nodes) expect(await node.report()).toMatchObject({ clusterId, voters });
-  const operator = await connectOperator({ ...ACCESS, servers });
-  onTestFinished(() => operator.close());
-  expect(await operator.namespaces()).toMatchObject(manifest.listed);
-  expect(await operator.clients()).toMatchObject(manifest.clients);
+  test("the data folders are at feature level 3, and hold a snapshot and the envelopes 4 to 7 after it", async () => {
+    const { recovered, snapshots, configuration, close } = await readFolder(realFileSystem, await dataFolderOf("a"));
+    await close();
+    const later = recovered.entries.filter(({ index }) => index > (snapshots.latest?.last.index ?? index));
+    const envelopes = new Set(later.flatMap((entry) => (entry.type === "command" ? [entry.command[0]] : [])));
+    expect([configuration?.featureLevel, envelopes]).toEqual([3, new Set([4, 5, 6, 7])]);
+  });
 
-  for (const [namespace, { locks, cursor, changes, commands, reads, entries }] of Object.entries(manifest.namespaces)) {
-    await using graft = await connect({ ...ACCESS, servers, namespace });
-    expect(await graft.locks.query()).toMatchObject(locks);
-    const { value: batch } = await graft.kv.watch({ prefix: "late/", after: cursor }).next();
-    const seen = batch?.type === "changes" ? batch.changes : [];
-    expect(seen.map((one) => `${one.key} ${one.revision} ${one.type === "put" ? "put" : one.cause}`)).toEqual(changes);
+  test("a cluster starts on the data folders with the keys, claims, sessions and cursors of each namespace", async () => {
+    const { servers, nodes } = await clusterOn(await Promise.all(voters.map(({ id }) => dataFolderOf(id))));
+    for (const node of nodes) expect(await node.report()).toMatchObject({ clusterId, voters });
+    const operator = await connectOperator({ ...ACCESS, servers });
+    onTestFinished(() => operator.close());
+    expect(await operator.namespaces()).toMatchObject(manifest.listed);
+    expect(await operator.clients()).toMatchObject(manifest.clients);
 
-    const send = await rawClient(servers, namespace);
-    // An increment that is sent again gets its first response, and does not count a second time.
-    for (const command of Object.values(commands))
-      await expect.poll(() => send("propose", command)).toEqual(okResponse(fromHex(command.response)));
-    for (const read of Object.values(reads))
-      await expect.poll(() => send("read", read)).toMatchObject({ result: okResponse(fromHex(read.response)).result });
-    await expectState(graft, entries);
+    for (const [namespace, { locks, cursor, changes, commands, reads, entries }] of Object.entries(
+      manifest.namespaces,
+    )) {
+      await using graft = await connect({ ...ACCESS, servers, namespace });
+      expect(await graft.locks.query()).toMatchObject(locks);
+      const { value: batch } = await graft.kv.watch({ prefix: "late/", after: cursor }).next();
+      const seen = batch?.type === "changes" ? batch.changes : [];
+      expect(seen.map((one) => `${one.key} ${one.revision} ${one.type === "put" ? "put" : one.cause}`)).toEqual(
+        changes,
+      );
 
-    const isFree = (name: string, options = {}): Promise<boolean> =>
-      graft.locks.request(name, { ...options, ifAvailable: true }, (lock) => lock !== null);
-    expect(await isFree("document", { mode: "shared" })).toBe(true);
-    expect([await isFree("document"), await isFree("pool", { limit: 3 })]).toEqual([false, false]);
+      const send = await rawClient(servers, namespace);
+      // An increment that is sent again gets its first response, and does not count a second time.
+      for (const command of Object.values(commands))
+        await expect.poll(() => send("propose", command)).toEqual(okResponse(fromHex(command.response)));
+      for (const read of Object.values(reads))
+        await expect
+          .poll(() => send("read", read))
+          .toMatchObject({ result: okResponse(fromHex(read.response)).result });
+      await expectState(graft, entries);
+
+      const isFree = (name: string, options = {}): Promise<boolean> =>
+        graft.locks.request(name, { ...options, ifAvailable: true }, (lock) => lock !== null);
+      expect(await isFree("document", { mode: "shared" })).toBe(true);
+      expect([await isFree("document"), await isFree("pool", { limit: 3 })]).toEqual([false, false]);
+    }
+  });
+
+  async function restoredBackup(): Promise<string> {
+    const file = join(import.meta.dirname, `fixtures/${commit}/fixture.backup.gz`);
+    return (await restore(file, { dataDir: join(await testFolder(), "restored"), maxTtlMs: 0 })).folder;
   }
-});
 
-async function restoredBackup(): Promise<string> {
-  const file = join(import.meta.dirname, "fixtures/93c15a27/fixture.backup.gz");
-  return (await restore(file, { dataDir: join(await testFolder(), "restored"), maxTtlMs: 0 })).folder;
-}
+  test.each([
+    ["a backup is restored", restoredBackup],
+    ["a restored folder opens", () => dataFolderOf("restored")],
+  ])("%s with its namespaces and without its leases, and the deletions in it are completed", async (_, folder) => {
+    const { servers } = await clusterOn([await folder()]);
+    const operator = await connectOperator({ ...ACCESS, servers });
+    onTestFinished(() => operator.close());
+    const shop = { name: "shop", leases: 0, limits: { storeBytes: 2 ** 27, sessions: 77 } };
+    await expect.poll(() => operator.namespaces()).toMatchObject([{ name: "default", leases: 0 }, shop]);
+    for (const [namespace, { entries }] of Object.entries(manifest.namespaces)) {
+      await using graft = await connect({ ...ACCESS, servers, namespace });
+      const kept = entries.filter((entry) => !entry.includes("/ephemeral "));
+      await expectState(graft, kept);
+    }
+  });
 
-test.each([
-  ["a backup is restored", restoredBackup],
-  ["a restored folder opens", () => dataFolderOf("restored")],
-])("%s with its namespaces and without its leases, and the deletions in it are completed", async (_, folder) => {
-  const { servers } = await clusterOn([await folder()]);
-  const operator = await connectOperator({ ...ACCESS, servers });
-  onTestFinished(() => operator.close());
-  const shop = { name: "shop", leases: 0, limits: { storeBytes: 2 ** 27, sessions: 77 } };
-  await expect.poll(() => operator.namespaces()).toMatchObject([{ name: "default", leases: 0 }, shop]);
-  for (const [namespace, { entries }] of Object.entries(manifest.namespaces)) {
-    await using graft = await connect({ ...ACCESS, servers, namespace });
-    const kept = entries.filter((entry) => !entry.includes("/ephemeral "));
-    await expectState(graft, kept);
-  }
-});
+  test("the frames of feature level 3 are read and written again unchanged", () => {
+    const codec = createCodec();
+    const frames = manifest.frames.map((hex) => codec.decode(fromHex(hex))).flatMap((one) => (one.ok ? one.frame : []));
+    expect(frames.map((frame) => toHex(codec.encode(frame)))).toEqual(manifest.frames);
+    const marked = frames.flatMap(({ message }) => (message?.featureLevel === 3 ? message.body.type : []));
+    expect(marked.sort()).toEqual(["appendEntries", "heartbeat", "installSnapshot"]);
+  });
 
-test("the frames of feature level 3 are read and written again unchanged", () => {
-  const codec = createCodec();
-  const frames = manifest.frames.map((hex) => codec.decode(fromHex(hex))).flatMap((one) => (one.ok ? one.frame : []));
-  expect(frames.map((frame) => toHex(codec.encode(frame)))).toEqual(manifest.frames);
-  const marked = frames.flatMap(({ message }) => (message?.featureLevel === 3 ? message.body.type : []));
-  expect(marked.sort()).toEqual(["appendEntries", "heartbeat", "installSnapshot"]);
-});
-
-test("the reply to `status` is read whole", () => {
-  expect({ type: "status", ...statusFrom(Buffer.from(manifest.status)) }).toEqual(JSON.parse(manifest.status));
+  test("the reply to `status` is read whole", () => {
+    expect({ type: "status", ...statusFrom(Buffer.from(manifest.status)) }).toEqual(JSON.parse(manifest.status));
+  });
 });

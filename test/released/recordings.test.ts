@@ -1,4 +1,4 @@
-/** The recordings of version 0.3.0 come from `write-recordings.mjs` and `write-level-3-fixtures.mjs`, and must never change. */
+/** The recordings come from `write-recordings.mjs` and `write-level-3-fixtures.mjs`, and must never change. */
 import { expect, test } from "vitest";
 import { replay } from "../../src/lab/simulator/replay.ts";
 import { decodeRecording } from "../../src/lib/operations/diagnostics/recorder/recording.ts";
@@ -17,5 +17,10 @@ test.each([
 ])("what version 0.3.0 recorded of %s replays bit for bit", (_, name) => {
   const recording = decodeRecording(unzipped(`${name}.graft.gz`));
   expect(recording.header.steps).toBeGreaterThan(100);
+  expect(replay(recording)).toMatchObject({ steps: recording.header.steps, difference: null, broken: null });
+});
+
+test("what version 0.4.0 recorded of a leader replays bit for bit", () => {
+  const recording = decodeRecording(fixturesOf("ad1ceb3b").unzipped("recording.graft.gz"));
   expect(replay(recording)).toMatchObject({ steps: recording.header.steps, difference: null, broken: null });
 });
