@@ -1,0 +1,22 @@
+/** The clients that the library and the commands create follow the timeouts of their cluster. */
+import { expect, onTestFinished, test } from "vitest";
+import { startBroker } from "../../src/lab/broker/server.ts";
+import { startNode } from "../../src/lib/node/start-node.ts";
+import { GRAFT, GraftProcess } from "../support/graft-cluster.ts";
+import { STEADY, testFolder } from "../support/live-cluster.ts";
+
+test("with timeouts of 3 s, node.client and graft lock triple their TTL, and a short --ttl gets one warning", async () => {
+  const broker = await startBroker({ port: 0 });
+  onTestFinished(() => broker.close());
+  const place = { cluster: { name: "graft", size: 1 }, nats: { servers: broker.url }, dataDir: await testFolder() };
+  const node = await startNode({ ...place, thread: "same", timing: STEADY, logLevel: "silent" });
+  onTestFinished(() => node.close());
+  await node.client.locks.acquire("a");
+  const listUnderLock = async (...flags: string[]) => {
+    const args = ["lock", "b", ...flags, "--", process.execPath, GRAFT, "clients", "list", "--json"];
+    const { stdout, stderr } = await new GraftProcess(args, { NATS_URL: broker.url }).ended;
+    return { ttls: stdout.match(/(?<="ttlMs":)\d+/g)?.sort(), warnings: stderr.match(/GRAFT_SHORT_TTL/g)?.length ?? 0 };
+  };
+  expect(await listUnderLock()).toEqual({ ttls: ["15000", "30000"], warnings: 0 });
+  expect(await listUnderLock("--ttl", "5s")).toEqual({ ttls: ["15000", "5000"], warnings: 1 });
+});
