@@ -127,6 +127,8 @@ export function beginEpisode(
 async function failMinority(environment: SimulatedEnvironment, episode: Episode, isOver: () => boolean): Promise<void> {
   const { cluster, conditions, rng, trace } = environment;
   const { minority: fault, hitsLeader } = episode;
+  // A node that was started in this event must open its folder before it can be killed.
+  await environment.sleep(0);
   const rank = (node: SimulatedNode): number => (hitsLeader && node.isLeader ? -1 : Number(node.isUp));
   const victims: SimulatedNode[] = [];
   for (const node of rng.shuffled(cluster.voters()).sort((a, b) => rank(a) - rank(b)))

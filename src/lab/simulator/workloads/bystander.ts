@@ -67,7 +67,12 @@ export class BystanderWorkload extends Loops implements Workload {
 
   async #hold(grant: Grant, ttlMs: number): Promise<void> {
     const { environment, progress } = this.deps;
-    const cancel = onAbort(grant.lost, (reason) => progress.lost(`the bystander lost its lock: ${String(reason)}`));
+    const cancel = onAbort(grant.lost, (reason) => {
+      if (this.isStopped) return;
+      const what = `the bystander lost its lock: ${String(reason)}`;
+      if (this.deps.setup.mayFail) progress.lost(what);
+      else environment.report("progress", what);
+    });
     while (!grant.signal.aborted) {
       const [renewed, beforeMs] = [progress.begin(BYSTANDER, "renewal"), remainingMsOf(grant)];
       await environment.sleep(ttlMs / 10);

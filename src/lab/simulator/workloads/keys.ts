@@ -18,7 +18,9 @@ export class KeysWorkload extends Loops implements Workload {
     const { environment, setup, rng } = this.deps;
     const [{ timing, callTimeoutMs, workloads }, { nodes }] = [setup, environment.cluster];
     const keys = times(1 + rng.below(4), (at) => `k${at}`);
-    const thinkMs = timing.electionTimeoutMaxMs * rng.scaled(0.15, 3);
+    // With shorter timeouts, the calls would cost much while a client waits for its own retry timeouts.
+    const paceMs = Math.max(300, timing.electionTimeoutMaxMs);
+    const thinkMs = paceMs * rng.scaled(0.15, 3);
     const shared = { environment, history: this.#history, nodes, keys, thinkMs, callTimeoutMs };
     // Other workloads replace most of these clients, which limits the cost of a run.
     const names = times(workloads.length > 2 ? 1 : 2 + rng.below(5), (at) => `c${at + 1}`);
@@ -26,7 +28,7 @@ export class KeysWorkload extends Loops implements Workload {
     for (const client of this.#clients) client.start();
     // Of these reads, the checkers examine only the index at which they are served.
     const read = async (): Promise<boolean> => pickNode(rng, nodes, 0.6).read("linearizable", QUERY, () => undefined);
-    const pauseMs = timing.electionTimeoutMinMs * rng.scaled(0.1, 5);
+    const pauseMs = paceMs * rng.scaled(0.05, 2.5);
     void this.repeat("a read", read, () => rng.scaled(pauseMs / 30, pauseMs));
   }
 
