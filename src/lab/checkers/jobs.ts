@@ -1,43 +1,75 @@
 /** Checks the promises of schedules and shards, from what their work and an observer of the store have seen. */
+import { NO_CONTROL, type ScheduleControl, type StoredRun } from "../../lib/client/jobs/schedule-state.ts";
 import type { ReportViolation } from "./server-view.ts";
 
 export interface TickAttempt {
   readonly dueMs: number;
   readonly runner: string;
   readonly token: number;
-  /** The work has returned, or has thrown for the last time that `retries` allows. */
+  readonly triggered: boolean;
+  /** The work has done all that it should, and has returned. */
   isFinished: boolean;
 }
 
-/** The store has recorded at `revision` that `runner` completed a tick. */
-export interface TickCompletion {
-  readonly dueMs: number;
-  readonly runner: string;
-  readonly revision: number;
-}
+/** Tokens are indexes of the log, so they order the runs without a clock. Each trigger must have a `dueMs` of its own. */
+export class ScheduleChecker {
+  readonly attempts: TickAttempt[] = [];
+  /** The `dueMs` of each trigger that was confirmed. */
+  readonly triggers: number[] = [];
+  /** The runs that the store has recorded as final, by their tokens. */
+  readonly #completions = new Map<number, StoredRun>();
+  readonly #report: (checker: string, what: string) => void;
+  #control = NO_CONTROL;
+  #lastRun: StoredRun | null = null;
 
-/** Tokens and revisions are both indexes of the log, so they order attempts and completions without a clock. */
-export function checkTicksRunOnce(
-  attempts: readonly TickAttempt[],
-  completions: readonly TickCompletion[],
-  report: ReportViolation,
-): void {
-  const ordered = attempts.toSorted((a, b) => a.token - b.token);
-  for (const [at, { dueMs, runner }] of ordered.entries())
-    if (dueMs < (ordered[at - 1]?.dueMs ?? dueMs)) return report(`${runner} ran the tick ${dueMs} after a later one`);
-  for (const { dueMs, runner, revision } of completions) {
-    const last = ordered.findLast((attempt) => attempt.dueMs === dueMs);
-    if (last !== undefined && (last.runner !== runner || last.token > revision))
-      return report(`${last.runner} ran the tick ${dueMs} again, which ${runner} completed at revision ${revision}`);
+  constructor(report: (checker: string, what: string) => void) {
+    this.#report = report;
   }
-}
 
-/** Every tick from the first attempt up to the last one must have been finished. */
-export function checkNoTickMissing(attempts: readonly TickAttempt[], everyMs: number, report: ReportViolation): void {
-  const times = attempts.map(({ dueMs }) => dueMs);
-  const finished = new Set(attempts.filter(({ isFinished }) => isFinished).map(({ dueMs }) => dueMs));
-  for (let dueMs = Math.min(...times); dueMs < Math.max(...times); dueMs += everyMs)
-    if (!finished.has(dueMs)) return report(`nobody has finished the tick ${dueMs}`);
+  /** This and `sawRun` receive the changes of the store in their order. */
+  sawControl(control: ScheduleControl): void {
+    this.#control = control;
+  }
+
+  sawRun(run: StoredRun): void {
+    const [earlier, { paused, cancel }] = [this.#lastRun, this.#control];
+    this.#lastRun = run;
+    if (run.isFinal) this.#completions.set(run.token ?? 0, run);
+    if (earlier === null || run.token === earlier.token) return;
+    if (paused && run.trigger === undefined)
+      this.#report("pause", `${run.runner} began the tick ${run.dueMs} in a pause`);
+    if (earlier.token === cancel && earlier.dueMs === run.dueMs)
+      this.#report("cancel", `${run.runner} repeated the cancelled tick ${run.dueMs}`);
+  }
+
+  hasSucceededAfter(ms: number): boolean {
+    return [...this.#completions.values()].some(({ dueMs, outcome }) => dueMs > ms && outcome === "succeeded");
+  }
+
+  get hasOpenTriggers(): boolean {
+    return this.#control.triggers.length > 0;
+  }
+
+  /** `everyMs` is given if no tick may be skipped. A tick that is not done must at least be recorded as failed. */
+  check(everyMs: number | null): void {
+    const ordered = this.attempts.toSorted((a, b) => a.token - b.token);
+    const ticks = ordered.filter(({ triggered }) => !triggered).map(({ dueMs }) => dueMs);
+    const late = ticks.find((dueMs, at) => dueMs < (ticks[at - 1] ?? dueMs));
+    if (late !== undefined) this.#report("ticks run once", `the tick ${late} ran after a later one`);
+    for (const [token, { dueMs, runner, outcome }] of this.#completions) {
+      const last = ordered.findLast((attempt) => attempt.dueMs === dueMs);
+      if (last !== undefined && last.token > token)
+        this.#report("ticks run once", `${last.runner} ran the tick ${dueMs} again, which ${runner} had completed`);
+      else if (outcome === "succeeded" && !(last?.token === token && last.isFinished))
+        this.#report("no missing tick", `${runner} recorded the unfinished tick ${dueMs} as a success`);
+    }
+    const completed = new Set([...this.#completions.values()].map(({ dueMs }) => dueMs));
+    for (const dueMs of this.triggers)
+      if (!completed.has(dueMs)) this.#report("no lost trigger", `nobody has completed the trigger ${dueMs}`);
+    if (everyMs === null) return;
+    for (let dueMs = Math.min(...ticks); dueMs < Math.max(...completed); dueMs += everyMs)
+      if (!completed.has(dueMs)) return this.#report("no missing tick", `nobody has completed the tick ${dueMs}`);
+  }
 }
 
 /** Work that runs for a shard or a schedule. */
@@ -63,6 +95,10 @@ export class JobOwners {
     if (other !== undefined && work.isValid()) this.#report(`${work.replica} and ${other} both own ${work.subject}`);
     this.#running.add(work);
     return () => this.#running.delete(work);
+  }
+
+  areAllOwnedBy(shards: readonly string[], replicas: readonly string[]): boolean {
+    return shards.every((shard) => replicas.includes(this.#ownerOf(shard) ?? ""));
   }
 
   /** Returns null if all shards are owned, and the shares of the replicas differ by at most one. */

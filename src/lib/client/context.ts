@@ -36,6 +36,8 @@ export class ClientContext {
   /** The requests and releases that the cluster has not answered yet. A read could overtake them, so `locks.query` waits. */
   readonly pendingClaims = new Set<Latch>();
   readonly releases: ReleaseRetries;
+  /** When an outage that made the lease lapse last began or ended. A blocked event loop is no outage. */
+  outageAtMs = Number.NEGATIVE_INFINITY;
   readonly #settings: LeaseSettings;
   readonly #ttl: LeaseTtl;
   readonly #random: () => number;
@@ -83,7 +85,11 @@ export class ClientContext {
     if (this.#lease === null || this.#lease.hasEnded) {
       const { name: client, presence } = this.#settings;
       const lease = new ClientLease({ id: this.randomId(), client, presence }, this.#ttl, this.store, this.clock);
+      let wasCutOff = false;
       lease.onChange(() => {
+        const isCutOff = lease.lacksAnswer || lease.lossReason === "disconnected";
+        if (isCutOff || wasCutOff) this.outageAtMs = this.clock.nowMs();
+        wasCutOff = isCutOff;
         if (lease.lacksAnswer) this.monitor.reachability.leaseLapsed();
       });
       this.#lease = lease;

@@ -84,6 +84,8 @@ export class Graft {
     this.#jobDeps = {
       context,
       runner: this.#runner,
+      kv: new Kv(kvDeps, null),
+      random,
       kvOf: (claim) => new Kv(kvDeps, claim),
       locks: this.locks,
       clientName: deps.name,
@@ -125,12 +127,13 @@ export class Graft {
   }
 
   /**
-   * Returns the schedule of that name, whose ticks each run on one of all replicas.
+   * Returns the schedule of that name, whose ticks each run on one of all replicas. Without `options` it can be read and controlled,
+   * but not run, and its calls reject with INVALID_OPTION if no such schedule is stored.
    * @throws GraftError INVALID_OPTION
    * @example
    * await graft.schedule("report", { cron: "0 3 * * *", timeZone: "Asia/Shanghai" }).run(sendReport);
    */
-  schedule(name: string, options: ScheduleOptions): Schedule {
+  schedule(name: string, options?: ScheduleOptions): Schedule {
     return new Schedule(name, options, this.#jobDeps);
   }
 

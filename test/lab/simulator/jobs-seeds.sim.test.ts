@@ -1,4 +1,4 @@
-/** Seeds with a schedule and shards. Each checker has a test of its own, so that a mutant can name the checker that must catch it. */
+/** Seeds with a schedule and shards. */
 import { beforeAll, expect, test } from "vitest";
 import type { RecordedFault } from "../../../src/lab/simulator/faults.ts";
 import { simulate, type Verdict } from "../../../src/lab/simulator/run.ts";
@@ -9,13 +9,6 @@ const violations = () => verdicts.flatMap(({ seed, violations }) => violations.m
 beforeAll(async () => {
   for (let seed = 1; seed <= 8; seed++) verdicts.push(await simulate({ seed, nodes: null, profile: "jobs" }));
 }, 120_000);
-
-test.each(["ticks run once", "no missing tick", "one owner", "even shards"])(
-  "the checker of %s finds nothing",
-  (name) => {
-    expect(violations().filter(({ checker }) => checker === name)).toEqual([]);
-  },
-);
 
 test("the seeds pass under kills, pauses, outages and skewed clocks", () => {
   expect(violations()).toEqual([]);

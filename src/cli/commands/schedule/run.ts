@@ -8,7 +8,7 @@
 
 import { printable } from "../../../i18n/text-width.ts";
 import { logText } from "../../../lib/client/jobs/job.ts";
-import { type TickGrant, TickInterrupted } from "../../../lib/client/jobs/schedule-turn.ts";
+import { type TickGrant, TickInterrupted } from "../../../lib/client/jobs/tick-run.ts";
 import type { Logger } from "../../../lib/raft/ports/log.ts";
 import { type ExitCode, reportFailure } from "../../command.ts";
 import { type CommandRun, defineCommand } from "../../define-command.ts";

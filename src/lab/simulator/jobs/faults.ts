@@ -4,14 +4,14 @@ import { cutLink } from "../link-conditions.ts";
 import type { JobReplica, JobsWorkload } from "./replica.ts";
 
 export function jobFaults(tools: FaultTools, workload: JobsWorkload, alive: () => readonly JobReplica[]): FaultTable {
-  const { rng, loop, broker } = tools;
+  const { rng, broker } = tools;
   const durationMs = (): number => Math.round(workload.ttlMs * rng.between(0.3, 2.5));
 
   /** Strikes a replica, with a bias towards the one that began the latest tick. */
   const onReplica = (strike: (victim: JobReplica) => unknown) => (): string | null => {
     const replicas = alive().filter(({ host }) => !host.isPaused);
     if (replicas.length === 0) return null;
-    const runner = replicas.find(({ name }) => name === workload.attempts.at(-1)?.runner);
+    const runner = replicas.find(({ name }) => name === workload.ticks.attempts.at(-1)?.runner);
     const victim = runner !== undefined && rng.chance(0.5) ? runner : rng.pick(replicas);
     strike(victim);
     return victim.name;
@@ -27,10 +27,7 @@ export function jobFaults(tools: FaultTools, workload: JobsWorkload, alive: () =
     killReplica: onReplica((victim) => victim.kill()),
     closeReplica: onReplica((victim) => victim.close()),
     stopReplica: onReplica((victim) => victim.stop()),
-    pauseReplica: onReplica(({ host }) => {
-      host.pause();
-      loop.after(durationMs(), () => host.resume());
-    }),
+    pauseReplica: onReplica((victim) => victim.block(durationMs())),
     cutReplica: onReplica(({ name }) =>
       tools.applyRules([rng.pick([cutLink(name, null), cutLink(null, name)])], durationMs()),
     ),

@@ -1,12 +1,13 @@
-/** One process that runs a schedule and a group of shards. Its work is sometimes slow, and sometimes throws. */
+/** One process that runs a schedule and a group of shards. Its work is sometimes slow, or hangs, blocks, throws or crashes. */
 
 import { abortablePause } from "../../../lib/client/calls/signals.ts";
 import { type Grant, remainingMsOf } from "../../../lib/client/claims/work.ts";
 import { type Graft, graftOver } from "../../../lib/client/graft.ts";
-import type { CatchUp, TickGrant } from "../../../lib/client/jobs/schedule-turn.ts";
-import type { ShardGrant } from "../../../lib/client/jobs/shards.ts";
+import type { CatchUp } from "../../../lib/client/jobs/schedule-rules.ts";
+import type { ShardGrant } from "../../../lib/client/jobs/shard-worker.ts";
+import type { TickGrant } from "../../../lib/client/jobs/tick-run.ts";
 import { DRIFT_MAX } from "../../../lib/raft/core/types.ts";
-import type { JobOwners, TickAttempt } from "../../checkers/jobs.ts";
+import type { JobOwners, ScheduleChecker } from "../../checkers/jobs.ts";
 import type { Rng } from "../../scenario/rng.ts";
 import { CLUSTER_NAME, type SimulatedEnvironment } from "../environment.ts";
 import { Host } from "../host.ts";
@@ -22,7 +23,7 @@ export interface JobsWorkload {
   /** Empty in a run without shards. */
   readonly shards: readonly string[];
   readonly owners: JobOwners;
-  readonly attempts: TickAttempt[];
+  readonly ticks: ScheduleChecker;
   /** Once the faults have ended, all work behaves well. */
   isCalm: boolean;
 }
@@ -36,6 +37,8 @@ export class JobReplica {
   /** Some replicas list only a part of the shards, as during a deployment. */
   readonly listed: readonly string[];
   isLeaving = false;
+  /** All its work throws, as with a wrong configuration. */
+  isBroken = false;
   readonly #workload: JobsWorkload;
   readonly #rng: Rng;
   readonly #graft: Graft;
@@ -62,7 +65,9 @@ export class JobReplica {
     const times = rng.chance(0.5) ? { everyMs } : { cron: `*/${everyMs / 1000} * * * * *` };
     Promise.all([
       workload.hasSchedule &&
-        this.#graft.schedule("schedule", { ...times, catchUp, retries }).run((tick) => this.#runTick(tick), options),
+        this.#graft
+          .schedule("schedule", { ...times, catchUp, retries, timeoutMs: 3 * everyMs })
+          .run((tick) => this.#runTick(tick), options),
       shards.length > 0 && this.#graft.shards("shards", this.listed).run((grant) => this.#runShard(grant), options),
     ]).catch((error: unknown) => checkers.report("client", `${name} threw ${String(error)}`));
   }
@@ -71,6 +76,12 @@ export class JobReplica {
   skewClock(skewMs: number): void {
     this.host.setWall(skewMs - this.#skewMs);
     this.#skewMs = skewMs;
+  }
+
+  block(forMs: number): void {
+    if (this.host.isPaused) return;
+    this.host.pause();
+    this.#workload.environment.loop.after(forMs, () => this.host.resume());
   }
 
   kill(): void {
@@ -90,22 +101,33 @@ export class JobReplica {
   }
 
   async #runTick(tick: TickGrant): Promise<void> {
-    const { attempts, everyMs, retries } = this.#workload;
-    const attempt = { dueMs: tick.dueAt.getTime(), runner: this.name, token: tick.fencingToken, isFinished: false };
-    attempts.push(attempt);
+    const { ticks, everyMs } = this.#workload;
+    const { dueAt, fencingToken: token, triggered } = tick;
+    const attempt = { dueMs: dueAt.getTime(), runner: this.name, token, triggered, isFinished: false };
+    ticks.attempts.push(attempt);
+    if (this.isBroken) throw new Error("the replica is broken");
     const end = this.#begin("the schedule", tick, `the tick ${attempt.dueMs}`);
-    await abortablePause(this.host.clock, everyMs * this.#rng.between(0, this.#misbehaves(0.3) ? 2 : 0.1), tick.signal);
+    const { signal } = this.#rng.chance(0.3) ? new AbortController() : tick;
+    await this.#goWrong(0.05);
+    await abortablePause(this.host.clock, everyMs * this.#rng.between(0, this.#misbehaves(0.3) ? 2 : 0.1), signal);
     end();
-    if (tick.signal.aborted) return;
-    const fails = this.#misbehaves(0.15);
-    attempt.isFinished = !fails || tick.attempt > retries;
-    if (fails) throw new Error("the tick has failed");
+    if (this.#misbehaves(0.15)) throw new Error("the tick has failed");
+    attempt.isFinished = !signal.aborted;
+  }
+
+  /** Blocks the event loop, crashes the process or hangs, each with this chance. */
+  async #goWrong(chance: number): Promise<void> {
+    if (this.#misbehaves(chance)) this.block(this.#workload.ttlMs * this.#rng.between(0.5, 2));
+    else if (this.#misbehaves(chance)) this.kill();
+    else if (this.#misbehaves(chance)) await new Promise(() => {});
   }
 
   async #runShard(grant: ShardGrant): Promise<void> {
     const { ttlMs } = this.#workload;
     const { shard, signal, lost } = grant;
+    if (this.isBroken) throw new Error("the replica is broken");
     const end = this.#begin(shard, grant, shard);
+    await this.#goWrong(0.01);
     await abortablePause(this.host.clock, this.#misbehaves(0.2) ? ttlMs * this.#rng.unit() : FOREVER_MS, signal);
     if (this.#misbehaves(0.3)) await abortablePause(this.host.clock, 2 * ttlMs * this.#rng.unit(), lost);
     end();

@@ -1,14 +1,16 @@
 /** Replicas share a schedule, a group of shards or both. After the faults the schedule must go on, and all shards must be owned and even. */
-import { SCHEDULES_PREFIX, scheduleStateOf } from "../../../lib/client/jobs/schedule-state.ts";
-import { checkNoTickMissing, checkTicksRunOnce, JobOwners, type TickCompletion } from "../../checkers/jobs.ts";
+import { JobOwners, ScheduleChecker } from "../../checkers/jobs.ts";
 import type { FaultTable, FaultTools } from "../faults/tools.ts";
 import { Host } from "../host.ts";
 import type { Workload, WorkloadDeps } from "../workload.ts";
 import { jobFaults } from "./faults.ts";
+import { observe, operate } from "./operator.ts";
 import { JobReplica, type JobsWorkload } from "./replica.ts";
 
 /** How often dead replicas are replaced. */
 const TEND_MS = 250;
+/** A bad replica stays after the faults, until the healthy ones have done all work on time for this long. */
+const UNDISTURBED_MS = 8000;
 
 export class Jobs implements Workload {
   readonly forbidsRollback = true;
@@ -16,13 +18,17 @@ export class Jobs implements Workload {
   readonly #observer: Host;
   readonly #wantedReplicas: number;
   readonly #replicas: JobReplica[] = [];
-  readonly #completions: TickCompletion[] = [];
-  #calmWallMs = 0;
+  readonly #pauses: boolean;
+  #badReplica: "crashes" | "throws" | null;
+  #disturbedMs = 0;
+  #calmWallMs = Number.POSITIVE_INFINITY;
 
   constructor({ environment, setup, rng: scale }: WorkloadDeps) {
     const { loop, checkers } = environment;
     this.#observer = new Host({ loop, clockRate: 1, onTurn: () => undefined });
     this.#wantedReplicas = 2 + scale.below(3);
+    this.#pauses = scale.chance(0.5);
+    this.#badReplica = scale.pick(["crashes", "throws", null, null] as const);
     this.#workload = {
       environment,
       ttlMs: scale.pick([1500, 3000]),
@@ -35,18 +41,26 @@ export class Jobs implements Workload {
         (_, at) => `shard ${at}`,
       ),
       owners: new JobOwners((what) => checkers.report("one owner", what)),
-      attempts: [],
+      ticks: new ScheduleChecker((checker, what) => environment.report(checker, what)),
       isCalm: false,
     };
   }
 
   get operations(): number {
-    return this.#workload.attempts.length;
+    return this.#workload.ticks.attempts.length;
   }
 
   start(): void {
-    const { environment } = this.#workload;
-    this.#observe().catch((error: unknown) => environment.report("client", `the observer threw ${String(error)}`));
+    const { environment, hasSchedule } = this.#workload;
+    const operated = async (): Promise<void> => {
+      await operate(this.#workload, this.#pauses);
+      this.#calmWallMs = this.#observer.clock.wallMs();
+    };
+    if (hasSchedule)
+      Promise.all([observe(this.#workload), operated()]).catch((error: unknown) =>
+        environment.report("client", `the operator of the schedule threw ${String(error)}`),
+      );
+    void this.#runBadReplica();
     this.#tend();
   }
 
@@ -55,10 +69,8 @@ export class Jobs implements Workload {
   }
 
   check(): void {
-    const { environment, attempts, everyMs, catchUp, owners, shards } = this.#workload;
-    const { checkers } = environment;
-    checkTicksRunOnce(attempts, this.#completions, (what) => checkers.report("ticks run once", what));
-    if (catchUp === "all") checkNoTickMissing(attempts, everyMs, (what) => checkers.report("no missing tick", what));
+    const { environment, ticks, everyMs, catchUp, owners, shards } = this.#workload;
+    ticks.check(catchUp === "all" && !this.#pauses ? everyMs : null);
     const uneven = owners.unevenness(shards, this.#active);
     if (uneven !== null) environment.report("even shards", uneven);
   }
@@ -73,8 +85,8 @@ export class Jobs implements Workload {
 
   /** Ends the deployment. */
   stop(): void {
-    const { shards } = this.#workload;
-    this.#calmWallMs = this.#observer.clock.wallMs();
+    const { shards, hasSchedule } = this.#workload;
+    if (!hasSchedule) this.#calmWallMs = this.#observer.clock.wallMs();
     this.#workload.isCalm = true;
     for (const replica of this.#alive) {
       replica.skewClock(0);
@@ -83,11 +95,12 @@ export class Jobs implements Workload {
   }
 
   unfinished(): string | null {
-    const { shards, owners, ttlMs, hasSchedule } = this.#workload;
+    const { shards, owners, ttlMs, hasSchedule, ticks } = this.#workload;
+    if (this.#badReplica !== null) return `a replica that ${this.#badReplica} still disturbs the healthy ones`;
     // By this time, what the last fault did to the leases has shown.
     const settledMs = this.#calmWallMs + ttlMs;
     const goesOn = hasSchedule
-      ? this.#completions.some(({ dueMs }) => dueMs > settledMs)
+      ? !ticks.hasOpenTriggers && ticks.hasSucceededAfter(settledMs)
       : this.#observer.clock.wallMs() > settledMs;
     return goesOn ? owners.unevenness(shards, this.#active) : "the schedule has not caught up";
   }
@@ -97,17 +110,27 @@ export class Jobs implements Workload {
     const { environment, isCalm } = this.#workload;
     if (this.#active.length < this.#wantedReplicas && (isCalm || environment.rng.chance(0.4)))
       this.#replicas.push(new JobReplica(`r${this.#replicas.length + 1}`, this.#workload));
+    if (!isCalm || !this.#isAllWorkDone) this.#disturbedMs = environment.loop.nowMs;
+    if (environment.loop.nowMs - this.#disturbedMs > UNDISTURBED_MS) this.#badReplica = null;
     environment.loop.after(TEND_MS, () => this.#tend());
   }
 
-  async #observe(): Promise<void> {
-    const { environment, retries } = this.#workload;
-    const { kv } = environment.connect("observer");
-    for await (const batch of kv.watch({ prefix: SCHEDULES_PREFIX }))
-      for (const entry of batch.type === "reset" ? batch.entries : batch.changes.filter((one) => one.type === "put")) {
-        const { lastRun: run } = scheduleStateOf(entry);
-        if (run?.outcome === "succeeded" || (run?.outcome === "failed" && run.attempt > retries))
-          this.#completions.push({ ...run, revision: entry.revision });
-      }
+  get #isAllWorkDone(): boolean {
+    const { owners, shards, ticks, everyMs, hasSchedule } = this.#workload;
+    const isOnTime = !hasSchedule || ticks.hasSucceededAfter(this.#observer.clock.wallMs() - 1.75 * everyMs);
+    return isOnTime && owners.areAllOwnedBy(shards, this.#active);
+  }
+
+  async #runBadReplica(): Promise<void> {
+    const { environment } = this.#workload;
+    const lifeMs = environment.rng.fork("bad replica").between(500, 3000);
+    for (let life = 1; this.#badReplica !== null; life++) {
+      const replica = new JobReplica(`bad${life}`, this.#workload);
+      replica.skewClock(0);
+      replica.isBroken = this.#badReplica === "throws";
+      do await environment.sleep(lifeMs);
+      while (this.#badReplica === "throws");
+      replica.kill();
+    }
   }
 }

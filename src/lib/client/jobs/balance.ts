@@ -28,15 +28,28 @@ export function balance(shares: readonly Share[]): void {
   }
 }
 
+/**
+ * Where some replicas have no shard, makes sure that these are the last ones. Each group has its own random order of replicas, so many
+ * small groups do not all stay on the replica that started first.
+ */
+export function preferFirst(shares: readonly Share[]): void {
+  for (const [at, taker] of shares.entries())
+    if (taker.assigned.size === 0) shares.slice(at + 1).findLast((giver) => moveOne(giver, taker));
+}
+
 const smallestFirst = (shares: Share[]): Share[] => shares.sort((a, b) => a.assigned.size - b.assigned.size);
 
-function giveOne(giver: Share, shares: readonly Share[]): boolean {
-  for (const taker of smallestFirst(shares.filter(({ assigned }) => assigned.size <= giver.assigned.size - 2)))
-    for (const shard of giver.assigned)
-      if (taker.listed.has(shard)) {
-        giver.assigned.delete(shard);
-        taker.assigned.add(shard);
-        return true;
-      }
+const giveOne = (giver: Share, shares: readonly Share[]): boolean =>
+  smallestFirst(shares.filter(({ assigned }) => assigned.size <= giver.assigned.size - 2)).some((taker) =>
+    moveOne(giver, taker),
+  );
+
+function moveOne(giver: Share, taker: Share): boolean {
+  for (const shard of giver.assigned)
+    if (taker.listed.has(shard)) {
+      giver.assigned.delete(shard);
+      taker.assigned.add(shard);
+      return true;
+    }
   return false;
 }

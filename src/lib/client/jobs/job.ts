@@ -1,9 +1,9 @@
-/** What schedules and shards share: their names, the options of `run`, their reports, and the loop that takes a claim again and again. */
-import { reasonOf } from "../../errors.ts";
+/** What schedules and shards share: their names, the options of `run`, their reports, and how they take and hold a claim. */
+
 import type { Logger } from "../../raft/ports/log.ts";
 import { LockKind } from "../../wire/store-messages.ts";
 import { checkedOptions, checkedSignal, checkFunction } from "../calls/arguments.ts";
-import { abortablePause, linkSignals } from "../calls/signals.ts";
+import { abortablePause, linkSignals, onAbort, sharedController } from "../calls/signals.ts";
 import { hasCode, isTemporary } from "../calls/store-access.ts";
 import { acquire, type ClientClaim } from "../claims/claim.ts";
 import type { Locks } from "../claims/locks.ts";
@@ -12,19 +12,24 @@ import type { ClientContext } from "../context.ts";
 import type { Kv } from "../kv/kv.ts";
 import { checkedText } from "../kv/kv-arguments.ts";
 import { ClientLog } from "../monitor/client-log.ts";
+import { CAUSES_MAX, errorText } from "./records.ts";
 
-/** All keys and claims of schedules and shards begin with this. */
-export const JOBS_PREFIX = "_graft/";
+/** Tells the claims of this version from those of 0.4.0, which have no value. */
+const CLAIM_VALUE = new TextEncoder().encode("2");
 
 export const JOB_NAME_BYTES_MAX = 200;
 const PAUSE_MS_MIN = 1000;
 const PAUSE_MS_MAX = 30_000;
+/** This many calls in a row that time out while reads are answered cause a warning. */
+const SLOW_CALLS_MAX = 3;
 
 export interface JobDeps {
   readonly context: ClientContext;
   readonly runner: WorkRunner;
-  /** Returns the store, fenced by `claim` unless that is null. */
-  readonly kvOf: (claim: ClientClaim | null) => Kv;
+  readonly kv: Kv;
+  /** Returns the store, fenced by `claim`. */
+  readonly kvOf: (claim: ClientClaim) => Kv;
+  readonly random: () => number;
   readonly locks: Locks;
   readonly clientName: string;
   readonly wallMs: () => number;
@@ -35,7 +40,7 @@ export interface JobDeps {
 export interface JobOptions<Given> {
   /** Ends this replica's part. Running work is drained, as by `close`. */
   readonly signal?: AbortSignal | undefined;
-  /** How long a shutdown, or the move of a shard, waits for the work to return, in ms from 0 to 3,600,000. The default is 10,000. */
+  /** How long a shutdown, a time limit or the move of a shard waits for the work to return, in ms from 0 to 3,600,000. The default is 10,000. */
   readonly drainMs?: number;
   /** Receives what the work has thrown, and what it was called with. Without it, the error is logged. */
   readonly onError?: (error: unknown, given: Given) => unknown;
@@ -52,69 +57,61 @@ export const pauseMsAfter = (failures: number): number =>
 
 /** Makes one line of the arguments of a logger. */
 export const logText = ({ err, ...values }: { readonly err?: unknown }, message: string): string =>
-  `${message}${err === undefined ? "" : `: ${reasonOf(err)}`} ${JSON.stringify(values)}`;
+  `${message}${err === undefined ? "" : `: ${errorText(err)}`} ${JSON.stringify(values)}`;
 
-const emitWarning = (values: object, message: string): void =>
-  process.emitWarning(logText(values, message), "GraftWarning");
+const emitWarning = (values: { readonly err?: unknown }, message: string): void =>
+  process.emitWarning(logText(values, message), {
+    type: "GraftWarning",
+    ...(values.err instanceof Error && { detail: stacksOf(values.err) }),
+  });
+
+/** Leaves out the other properties of the errors, which may hold a request with its secrets. */
+const stacksOf = ({ stack, cause }: Error, depth = 0): string =>
+  cause instanceof Error && depth < CAUSES_MAX ? `${stack}\nCaused by: ${stacksOf(cause, depth + 1)}` : `${stack}`;
 
 /** Stands in for a missing logger, because nothing else would show that a job fails. */
 const WARNINGS: Logger = { debug: () => {}, info: () => {}, warn: emitWarning, error: emitWarning };
 
-/** One call of `run`. */
-export class JobRun<Given> {
-  readonly work: (given: Given) => unknown;
-  readonly drainMs: number;
-  /** Aborts when the caller's signal does, when the client closes, or at `end`. */
-  readonly stop: AbortSignal;
-  readonly #context: ClientContext;
-  readonly #log: ClientLog;
+/** Writes the log lines of a job, including those about calls that do not get through. */
+export class JobReporter {
+  protected readonly deps: JobDeps;
   readonly #labels: object;
-  readonly #onError: JobOptions<Given>["onError"];
-  readonly #ended = new AbortController();
-  readonly #unlink: () => void;
+  #log: ClientLog | undefined;
 
   /** `labels` name the job in the log. */
-  constructor(deps: JobDeps, labels: object, work: (given: Given) => unknown, options: JobOptions<Given> | undefined) {
-    const { context, logger = WARNINGS } = deps;
-    checkFunction("work", work);
-    const { signal, drainMs, onError } = checkedOptions("options", options, ["signal", "drainMs", "onError"]);
-    if (onError !== undefined) checkFunction("onError", onError);
-    this.drainMs = checkedDrainMs(drainMs);
-    context.closing.throwIfAborted();
-    const linked = linkSignals(checkedSignal(signal), context.closing, this.#ended.signal);
-    context.monitor.hasEndlessCall = true;
-    this.work = work;
-    this.stop = linked.signal;
-    this.#unlink = linked.unlink;
-    this.#context = context;
-    this.#log = new ClientLog(logger, context.cluster, context.clock);
+  constructor(deps: JobDeps, labels: object) {
+    this.deps = deps;
     this.#labels = labels;
-    this.#onError = onError;
-  }
-
-  end(): void {
-    this.#ended.abort();
-    this.#unlink();
   }
 
   log(level: keyof Logger, values: object, message: string): void {
+    const { context, logger = WARNINGS } = this.deps;
+    this.#log ??= new ClientLog(logger, context.cluster, context.clock);
     this.#log.write(level, { ...this.#labels, ...values }, message);
   }
 
-  workFailed(error: unknown, given: Given, values: object): void {
-    const onError = this.#onError;
-    if (onError === undefined) return this.log("error", { ...values, err: error }, "the work of a job has failed");
-    new Promise((resolve) => resolve(onError(error, given))).catch(this.#context.monitor.onListenerError);
+  /** A single death is no crash loop. */
+  beganProbation(deaths: number, probationMs: number): void {
+    const message =
+      "replicas have died soon after their start, so this one at first takes only work that no other does";
+    this.log(deaths > 1 ? "warn" : "info", { deaths, probationMs }, message);
   }
 
   /** Repeats `call` through any outage, and while a limit is in the way. Rejects with the reason of `signal` after that has aborted. */
   async persist<T>(call: () => Promise<T>, signal: AbortSignal): Promise<T> {
-    const { store, clock } = this.#context;
-    for (let refusals = 0; ; ) {
+    const { store, clock } = this.deps.context;
+    for (let refusals = 0, timeouts = 0; ; ) {
       signal.throwIfAborted();
       try {
         return await call();
       } catch (error) {
+        const isSlow = store.outage === null && (hasCode(error, "TIMED_OUT") || hasCode(error, "UNCERTAIN"));
+        if (isSlow && ++timeouts === SLOW_CALLS_MAX)
+          this.log(
+            "warn",
+            { reason: errorText(error) },
+            "a job waits because its writes are slow; check the disks of the nodes, or raise callTimeoutMs",
+          );
         if (isTemporary(error) || hasCode(error, "LEASE_EXPIRED")) await store.pauseBeforeRetry(signal);
         else if (hasCode(error, "LIMIT_EXCEEDED")) {
           this.log("error", { err: error }, "a job waits because of a limit of the cluster");
@@ -123,30 +120,82 @@ export class JobRun<Given> {
       }
     }
   }
+}
 
-  /**
-   * Waits for the claim, calls `hold`, releases the claim, and starts over, until `stop` aborts. The signal `over` aborts with `stop`,
-   * or when the claim is lost.
-   */
-  async takeTurns(
-    name: string,
-    stop: AbortSignal,
-    hold: (claim: ClientClaim, over: AbortSignal) => Promise<void>,
-  ): Promise<void> {
-    const request = { kind: LockKind.ELECTION, name };
-    while (!stop.aborted) {
-      const claim = await unlessAborted(
-        this.persist(() => acquire(this.#context, request, stop), stop),
-        stop,
-      );
-      if (claim === null) continue;
-      const { signal: over, unlink } = linkSignals(stop, claim.lost.signal);
-      try {
-        await unlessAborted(hold(claim, over), over);
-      } finally {
-        unlink();
-        await claim.release();
-      }
+/** One call of `run`. */
+export class JobRun<Given> extends JobReporter {
+  readonly work: (given: Given) => unknown;
+  readonly drainMs: number;
+  /** Aborts when the caller's signal does, when the client closes, or at `end`. */
+  readonly stop: AbortSignal;
+  readonly #onError: JobOptions<Given>["onError"];
+  readonly #stop = sharedController();
+  readonly #unlinks: (() => void)[];
+
+  constructor(deps: JobDeps, labels: object, work: (given: Given) => unknown, options: JobOptions<Given> | undefined) {
+    super(deps, labels);
+    const { context } = deps;
+    checkFunction("work", work);
+    const { signal, drainMs, onError } = checkedOptions("options", options, ["signal", "drainMs", "onError"]);
+    if (onError !== undefined) checkFunction("onError", onError);
+    this.drainMs = checkedDrainMs(drainMs);
+    context.closing.throwIfAborted();
+    this.#unlinks = [checkedSignal(signal), context.closing].map((each) =>
+      onAbort(each, (reason) => this.#stop.abort(reason)),
+    );
+    context.monitor.hasEndlessCall = true;
+    this.work = work;
+    this.stop = this.#stop.signal;
+    this.#onError = onError;
+  }
+
+  end(): void {
+    this.#stop.abort();
+    for (const unlink of this.#unlinks) unlink();
+  }
+
+  workFailed(error: unknown, given: Given, values: object): void {
+    const onError = this.#onError;
+    if (onError === undefined) return this.log("error", { ...values, err: error }, "the work of a job has failed");
+    new Promise((resolve) => resolve(onError(error, given))).catch(this.deps.context.monitor.onListenerError);
+  }
+
+  gaveUpWork(values: object): void {
+    this.log(
+      "warn",
+      { ...values, drainMs: this.drainMs },
+      "the work of a job has not returned within drainMs, and may still be running",
+    );
+  }
+
+  /** Returns true if the claim has lapsed although the cluster has answered since `sinceMs`. */
+  warnIfBlocked(claim: ClientClaim, sinceMs: number, values: object): boolean {
+    const { context } = this.deps;
+    const hasLapsed = claim.lost.aborted ? claim.loss?.values.reason === "notRenewed" : claim.remainingMs === 0;
+    if (!hasLapsed || context.outageAtMs > sinceMs) return false;
+    const message =
+      "a job has lost its claim because the event loop was blocked; move synchronous work off the loop, or raise ttlMs";
+    this.log("warn", values, message);
+    return true;
+  }
+
+  /** Waits for the claim through any outage. Returns null if `signal` aborts. */
+  acquire(name: string, signal: AbortSignal): Promise<ClientClaim | null> {
+    const request = { kind: LockKind.ELECTION, name, value: CLAIM_VALUE };
+    return unlessAborted(
+      this.persist(() => acquire(this.deps.context, request, signal), signal),
+      signal,
+    );
+  }
+
+  /** Calls `use`, and then releases the claim. The signal `over` aborts with `stop`, or when the claim is lost. */
+  async hold<T>(claim: ClientClaim, stop: AbortSignal, use: (over: AbortSignal) => Promise<T>): Promise<T | null> {
+    const { signal: over, unlink } = linkSignals(stop, claim.lost.signal);
+    try {
+      return await unlessAborted(use(over), over);
+    } finally {
+      unlink();
+      await claim.release();
     }
   }
 }
@@ -155,11 +204,15 @@ export class JobRun<Given> {
 export const unlessAborted = <T>(promise: Promise<T>, signal: AbortSignal): Promise<T | null> =>
   promise.catch((error: unknown) => (signal.aborted ? null : Promise.reject(error)));
 
-/** Returns null for a value that is not JSON. Anybody can write to the keys of jobs. */
-export function jsonOrNull(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
+/** Reads all keys of a prefix, with their values as text. */
+export async function textsUnder(
+  kv: Kv,
+  prefix: string,
+  signal: AbortSignal | undefined,
+): Promise<Map<string, string>> {
+  const texts = new Map<string, string>();
+  for (let page = await kv.list({ prefix, signal }); ; page = await kv.list({ prefix, signal, after: page.next })) {
+    for (const entry of page.items) texts.set(entry.key, entry.string());
+    if (page.next === null) return texts;
   }
 }

@@ -5,7 +5,7 @@ import { reasonOf } from "../../errors.ts";
 export const JOBS_PREFIX = "_graft/";
 
 const ERROR_CHARACTERS_MAX = 500;
-const CAUSES_MAX = 5;
+export const CAUSES_MAX = 5;
 
 /** With a slash in its name, the keys of one job would lie among those of another. */
 export const escapedName = (name: string): string => name.replace(/[%/]/g, encodeURIComponent);

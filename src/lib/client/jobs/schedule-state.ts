@@ -58,6 +58,8 @@ export interface StoredRun extends Pick<ScheduleRun, "runner" | "outcome" | "att
   readonly endedMs: number | null;
   /** The fencing token, which identifies the run. */
   readonly token?: number;
+  /** The first tick after the start. */
+  readonly followingMs?: number;
   /** The id of the trigger that asked for the run. */
   readonly trigger?: string | undefined;
   /** How many starts of this tick have counted towards `maxStarts`. */
@@ -81,7 +83,9 @@ export interface ScheduleState {
   /** The number of runs that have entered the history. */
   readonly runs?: number;
   readonly jitterMs?: number | undefined;
-  /** These two describe the runs before `lastRun`. */
+  readonly timeoutMs?: number | undefined;
+  /** These three describe the runs before `lastRun`. */
+  readonly lastError?: string | null;
   readonly lastSuccessMs?: number | null;
   readonly lastOutcome?: ScheduleHealth["lastOutcome"];
 }
@@ -108,6 +112,7 @@ export interface ScheduleHealth {
   readonly lastSuccessMs: number | null;
   /** The outcome of the latest run that has one. */
   readonly lastOutcome: "succeeded" | "failed" | null;
+  readonly lastError: string | null;
   /** For how long a tick or a trigger has been due without being complete. This includes the time for which it has run. */
   readonly overdueMs: number;
 }
@@ -118,7 +123,7 @@ export const NO_CONTROL: ScheduleControl = { paused: false, resumedMs: null, tri
 export const SKEW_MS_MAX = 1000;
 
 const isStoredRun = (run: StoredRun): boolean =>
-  [run.dueMs, run.startedMs, run.endedMs ?? 0].every(isTime) &&
+  [run.dueMs, run.startedMs, run.endedMs ?? 0, run.followingMs ?? 0].every(isTime) &&
   [run.runner, run.error ?? "", run.trigger ?? ""].every((text) => typeof text === "string") &&
   ["running", "succeeded", "failed"].includes(run.outcome) &&
   [run.attempt, run.token ?? 0, run.interruptions ?? 0, run.number ?? 0].every(Number.isSafeInteger);
@@ -138,9 +143,11 @@ export function parseScheduleState(text: string): ScheduleState | null {
   const { times, lastRun } = state;
   const isValid =
     (typeof times?.cron === "string" || typeof times?.everyMs === "number") &&
-    [times.cron ?? "", times.timeZone ?? ""].every((part) => typeof part === "string") &&
+    [times.cron ?? "", times.timeZone ?? "", state.lastError ?? ""].every((part) => typeof part === "string") &&
     [state.nextMs, state.decidedMs, state.lastSuccessMs ?? 0].every(isTime) &&
-    [state.skipped, state.runs ?? 0, state.jitterMs ?? 0, times.everyMs ?? 0].every(Number.isSafeInteger) &&
+    [state.skipped, state.runs ?? 0, state.jitterMs ?? 0, state.timeoutMs ?? 0, times.everyMs ?? 0].every(
+      Number.isSafeInteger,
+    ) &&
     ["succeeded", "failed", null].includes(state.lastOutcome ?? null) &&
     (lastRun === null || isStoredRun(Object(lastRun)));
   return isValid ? state : null;
@@ -167,12 +174,13 @@ export function undamaged<Parsed>(key: string, parsed: Parsed | null): Parsed {
 export const scheduleStateOf = (entry: StoredEntry): ScheduleState =>
   undamaged(entry.key, parseScheduleState(entry.string()));
 
-export function outcomesOf(state: ScheduleState): Pick<ScheduleHealth, "lastSuccessMs" | "lastOutcome"> {
-  const { lastRun, lastSuccessMs = null, lastOutcome = null } = state;
-  if (lastRun === null || lastRun.outcome === "running") return { lastSuccessMs, lastOutcome };
+export function outcomesOf(state: ScheduleState): Pick<ScheduleHealth, "lastSuccessMs" | "lastOutcome" | "lastError"> {
+  const { lastRun, lastSuccessMs = null, lastOutcome = null, lastError = null } = state;
+  if (lastRun === null || lastRun.outcome === "running") return { lastSuccessMs, lastOutcome, lastError };
   return {
     lastSuccessMs: lastRun.outcome === "succeeded" ? (lastRun.endedMs ?? null) : lastSuccessMs,
     lastOutcome: lastRun.outcome,
+    lastError: lastRun.error ?? null,
   };
 }
 

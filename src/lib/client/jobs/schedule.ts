@@ -1,18 +1,18 @@
 /** Schedules: the replicas take turns at one claim, and its holder runs the next tick. */
+
+import { types } from "node:util";
 import { invalidOption } from "../../errors.ts";
-import { checkedOptions, checkedWhole } from "../calls/arguments.ts";
+import { KEY_TTL_MS_MAX } from "../../store/limits.ts";
+import { checkedFlag, checkedOptions, checkedWhole } from "../calls/arguments.ts";
 import { bindMethods } from "../calls/bind-methods.ts";
-import type { CallOptions } from "../session/arguments.ts";
+import { type CallOptions, signalIn } from "../session/arguments.ts";
 import { checkedJobName, type JobDeps, type JobOptions, JobRun } from "./job.ts";
-import { SCHEDULES_PREFIX, type ScheduleStatus, scheduleStateOf, scheduleStatusOf } from "./schedule-state.ts";
-import {
-  type CatchUp,
-  MISSED_TICKS_KEPT,
-  newScheduleState,
-  type ScheduleSettings,
-  ScheduleTurn,
-  type TickGrant,
-} from "./schedule-turn.ts";
+import { ScheduleControls } from "./schedule-controls.ts";
+import { ScheduleReplica } from "./schedule-replica.ts";
+import { type CatchUp, MISSED_TICKS_KEPT, type ScheduleSettings } from "./schedule-rules.ts";
+import type { ScheduleRun, ScheduleStatus } from "./schedule-state.ts";
+import { ScheduleWatch } from "./schedule-watch.ts";
+import type { TickGrant } from "./tick-run.ts";
 import { type ScheduleTimes, timetableOf } from "./timetable.ts";
 
 /** The options of `Graft.schedule`. */
@@ -21,12 +21,54 @@ export interface ScheduleOptions extends ScheduleTimes {
   readonly catchUp?: CatchUp | undefined;
   /** How often a tick is repeated if its work throws, from 0 to 100. The default is 0. */
   readonly retries?: number | undefined;
+  /** A tick fails when this many of its runs were interrupted by a crash or a lost claim, from 1 to 100. The default is 3. */
+  readonly maxStarts?: number | undefined;
+  /** After this time a run fails: its `signal` aborts, and it keeps its claim for at most `drainMs`. By default there is no limit. */
+  readonly timeoutMs?: number | undefined;
+  /** Delays each tick by a part of this time that follows from the schedule's name, in ms from 0 to a day. `dueAt` stays the same. */
+  readonly jitterMs?: number | undefined;
+}
+
+/** The options of `Schedule.trigger`. */
+export interface TriggerOptions extends CallOptions {
+  /** The `dueAt` that the work receives, such as that of a failed tick. The default is now. */
+  readonly dueAt?: Date | undefined;
+  /** Waits, through any outage, until a replica has ended the run and its retries. */
+  readonly wait?: boolean | undefined;
+}
+
+/** The result of `Schedule.pause`. */
+export interface PauseOutcome {
+  /** The names of the replicas of version 0.4.0, which go on running ticks. */
+  readonly ignoredBy: readonly string[];
 }
 
 export const TICK_RETRIES_MAX = 100;
+const STARTS_MAX = 100;
+const JITTER_MS_MAX = 86_400_000;
 
 export const isCatchUp = (value: unknown): value is CatchUp =>
   typeof value === "string" && Object.hasOwn(MISSED_TICKS_KEPT, value);
+
+function settingsOf(name: string, options: ScheduleOptions): ScheduleSettings {
+  const given = checkedOptions("options", options, [
+    "cron",
+    "timeZone",
+    "everyMs",
+    "catchUp",
+    "retries",
+    "maxStarts",
+    "timeoutMs",
+    "jitterMs",
+  ]);
+  const { catchUp = "latest", retries = 0, maxStarts = 3, timeoutMs, jitterMs } = given;
+  if (!isCatchUp(catchUp)) throw invalidOption("catchUp", catchUp, Object.keys(MISSED_TICKS_KEPT).join(", "));
+  checkedWhole("retries", retries, 0, TICK_RETRIES_MAX);
+  checkedWhole("maxStarts", maxStarts, 1, STARTS_MAX);
+  if (timeoutMs !== undefined) checkedWhole("timeoutMs", timeoutMs, 1, KEY_TTL_MS_MAX);
+  if (jitterMs !== undefined) checkedWhole("jitterMs", jitterMs, 0, JITTER_MS_MAX);
+  return { name, timetable: timetableOf(given), catchUp, retries, maxStarts, timeoutMs, jitterMs };
+}
 
 /**
  * A job that one of all replicas runs at each tick. `graft.schedule(name, options)` returns it.
@@ -35,19 +77,15 @@ export const isCatchUp = (value: unknown): value is CatchUp =>
  */
 export class Schedule {
   readonly name: string;
-  readonly #settings: ScheduleSettings;
+  readonly #settings: ScheduleSettings | null;
   readonly #deps: JobDeps;
 
   /** Use `graft.schedule`. @internal */
-  constructor(name: string, options: ScheduleOptions, deps: JobDeps) {
+  constructor(name: string, options: ScheduleOptions | undefined, deps: JobDeps) {
     this.name = checkedJobName("name", name);
-    const given = checkedOptions("options", options, ["cron", "timeZone", "everyMs", "catchUp", "retries"]);
-    const { catchUp = "latest", retries = 0 } = given;
-    if (!isCatchUp(catchUp)) throw invalidOption("catchUp", catchUp, Object.keys(MISSED_TICKS_KEPT).join(", "));
-    checkedWhole("retries", retries, 0, TICK_RETRIES_MAX);
-    this.#settings = { name, timetable: timetableOf(given), catchUp, retries };
+    this.#settings = options === undefined ? null : settingsOf(name, options);
     this.#deps = deps;
-    bindMethods(this, ["run", "status"]);
+    bindMethods(this, ["run", "status", "history", "trigger", "pause", "resume", "cancel", "remove"]);
   }
 
   /**
@@ -59,12 +97,10 @@ export class Schedule {
    */
   run(work: (tick: TickGrant) => unknown, options?: JobOptions<TickGrant>): Promise<void> {
     return this.#deps.context.tracer.call("schedule.run", this.name, async () => {
-      const job = new JobRun(this.#deps, { schedule: this.name }, work, options);
-      await job
-        .takeTurns(SCHEDULES_PREFIX + this.name, job.stop, (claim, over) =>
-          new ScheduleTurn(this.#deps, this.#settings, job, claim, over).take(),
-        )
-        .finally(() => job.end());
+      const [deps, settings] = [this.#deps, this.#settings ?? settingsOf(this.name, {})];
+      const job = new JobRun(deps, { schedule: this.name }, work, options);
+      for (const warning of settings.timetable.warnings) job.log("warn", {}, warning);
+      await new ScheduleReplica(deps, settings, job, ScheduleWatch.of(deps)).run().finally(() => job.end());
     });
   }
 
@@ -74,11 +110,88 @@ export class Schedule {
    * const { lastRun, nextAt } = await graft.schedule("report", { cron: "0 3 * * *" }).status();
    */
   status(options?: CallOptions): Promise<ScheduleStatus> {
-    const { context, kvOf, wallMs } = this.#deps;
-    return context.tracer.call("schedule.status", this.name, async () => {
-      const entry = await kvOf(null).get(SCHEDULES_PREFIX + this.name, checkedOptions("options", options, ["signal"]));
-      const state = entry === null ? newScheduleState(this.#settings.timetable, wallMs()) : scheduleStateOf(entry);
-      return scheduleStatusOf(this.name, state, wallMs());
+    return this.#call("schedule.status", options, (controls) => controls.status());
+  }
+
+  /**
+   * Returns the latest 20 runs, newest first.
+   * @example
+   * const failed = (await graft.schedule("report").history()).find(({ outcome }) => outcome === "failed");
+   */
+  history(options?: CallOptions): Promise<ScheduleRun[]> {
+    return this.#call("schedule.history", options, (controls) => controls.history());
+  }
+
+  /**
+   * Asks for one extra run, even in a pause, and resolves when the request is stored. With `wait` it resolves with the ended run, which
+   * may have failed. At most 16 requests can be open.
+   * @example
+   * const { outcome, error } = await graft.schedule("report").trigger({ wait: true });
+   */
+  trigger(options: TriggerOptions & { readonly wait: true }): Promise<ScheduleRun>;
+  trigger(options?: TriggerOptions): Promise<ScheduleRun | undefined>;
+  trigger(options?: TriggerOptions): Promise<ScheduleRun | undefined> {
+    return this.#deps.context.tracer.call("schedule.trigger", this.name, async () => {
+      const { dueAt, wait, ...rest } = checkedOptions("options", options, ["dueAt", "wait", "signal"]);
+      if (dueAt !== undefined && (!types.isDate(dueAt) || Number.isNaN(dueAt.getTime())))
+        throw invalidOption("dueAt", dueAt, "a valid Date");
+      const [waits, controls] = [checkedFlag("wait", wait), this.#controls(rest)];
+      const id = await controls.trigger(dueAt);
+      return waits ? await controls.runOfTrigger(id) : undefined;
     });
+  }
+
+  /**
+   * Skips all ticks until `resume`, across deployments. A run whose start is already stored goes on.
+   * @example
+   * const { ignoredBy } = await graft.schedule("report").pause();
+   */
+  pause(options?: CallOptions): Promise<PauseOutcome> {
+    return this.#call("schedule.pause", options, async (controls) => ({ ignoredBy: await controls.pause() }));
+  }
+
+  /**
+   * Ends a pause. The schedule goes on with its next tick.
+   * @example
+   * await graft.schedule("report").resume();
+   */
+  resume(options?: CallOptions): Promise<void> {
+    return this.#call("schedule.resume", options, (controls) => controls.resume());
+  }
+
+  /**
+   * Ends the current run as its time limit would, but without a retry. It resolves when the request is stored, or with false if nothing runs.
+   * @throws GraftError INVALID_REQUEST if the runner has version 0.4.0
+   * @example
+   * await graft.schedule("report").cancel();
+   */
+  cancel(options?: CallOptions): Promise<boolean> {
+    return this.#call("schedule.cancel", options, (controls) => controls.cancel());
+  }
+
+  /**
+   * Deletes the schedule with its history, its pause and its triggers, and returns whether it existed. Running replicas begin a new one.
+   * @example
+   * await graft.schedule("report").remove();
+   */
+  remove(options?: CallOptions): Promise<boolean> {
+    return this.#call("schedule.remove", options, (controls) => controls.remove());
+  }
+
+  #call<T>(
+    call: `schedule.${"status" | "history" | "pause" | "resume" | "cancel" | "remove"}`,
+    options: CallOptions | undefined,
+    use: (controls: ScheduleControls) => Promise<T>,
+  ): Promise<T> {
+    return this.#deps.context.tracer.call(call, this.name, async () => await use(this.#controls(options)));
+  }
+
+  #controls(options: CallOptions | undefined): ScheduleControls {
+    return new ScheduleControls(
+      this.#deps,
+      this.name,
+      this.#settings,
+      signalIn(checkedOptions("options", options, ["signal"])),
+    );
   }
 }

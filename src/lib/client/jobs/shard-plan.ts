@@ -1,40 +1,49 @@
 /**
- * Lets the replicas of a group agree on who should own which shard. Each replica lists its shards in an ephemeral key, and mirrors the
- * keys of the group. The replica with the smallest id writes the plan, which gives each replica positions in its own list.
+ * Lets the replicas of a group agree on who should own which shard. Each replica offers shards in an ephemeral key, and mirrors the
+ * keys of the group. The replica with the smallest id writes the plan, which gives each replica positions in its own offer.
  *
  * The plan only says which claims a replica asks for. Exclusion rests on those claims, so an outdated plan does no harm.
  */
 
 import { abortable } from "../calls/signals.ts";
+import { hasCode } from "../calls/store-access.ts";
 import type { Kv } from "../kv/kv.ts";
 import type { StoredEntry } from "../kv/kv-entry.ts";
-import { balance } from "./balance.ts";
-import { type JobDeps, type JobRun, jsonOrNull } from "./job.ts";
+import type { KvWrite } from "../kv/transactions.ts";
+import { balance, preferFirst, type Share } from "./balance.ts";
+import type { JobDeps, JobRun } from "./job.ts";
+import { arrayOrEmpty, jsonOrNull } from "./records.ts";
+import type { ShardOffer } from "./shard-offer.ts";
+import { parseShardList } from "./shard-state.ts";
 
 type GroupKeys = ReadonlyMap<string, StoredEntry>;
 type Plan = Readonly<Record<string, unknown>>;
 
-const arrayOrEmpty = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
-
 const shardsAt = <Shard>(positions: unknown, list: readonly Shard[]): Set<Shard> =>
   new Set(arrayOrEmpty(positions).flatMap((at) => list[Number(at)] ?? []));
+
+const positionsOf = <Shard>(shards: ReadonlySet<Shard>, list: readonly Shard[]): number[] =>
+  list.flatMap((shard, at) => (shards.has(shard) ? at : []));
 
 export class ShardPlan<Shard> {
   readonly #deps: JobDeps;
   readonly #job: Pick<JobRun<unknown>, "stop" | "persist">;
   readonly #kv: Kv;
-  readonly #list: readonly Shard[];
+  readonly #offer: ShardOffer<Shard>;
   readonly #id: string;
   readonly #prefix: string;
   readonly #planKey: string;
   readonly #replicasPrefix: string;
+  #keys: GroupKeys = new Map();
+  /** What `#shares` has returned since the last change. */
+  #knownShares: ReadonlyMap<string, Share> | undefined;
   #hasJoined = false;
 
-  constructor(deps: JobDeps, job: Pick<JobRun<unknown>, "stop" | "persist">, prefix: string, list: readonly Shard[]) {
+  constructor(deps: JobDeps, job: Pick<JobRun<unknown>, "stop" | "persist">, prefix: string, offer: ShardOffer<Shard>) {
     this.#deps = deps;
     this.#job = job;
-    this.#kv = deps.kvOf(null);
-    this.#list = list;
+    this.#kv = deps.kv;
+    this.#offer = offer;
     this.#id = deps.context.randomId();
     this.#prefix = prefix;
     this.#planKey = `${prefix}plan`;
@@ -47,6 +56,8 @@ export class ShardPlan<Shard> {
     const keys = await this.#kv.mirror({ prefix: this.#prefix, signal });
     let wake = (): void => {};
     let failure: unknown = null;
+    this.#keys = keys;
+    this.#offer.onChange = () => wake();
     keys.on("change", () => wake());
     keys.on("error", (error) => {
       failure = error;
@@ -55,8 +66,9 @@ export class ShardPlan<Shard> {
     try {
       while (failure === null) {
         const changed = new Promise<void>((resolve) => (wake = resolve));
-        onShare(shardsAt(this.#planIn(keys)[this.#id], this.#list));
-        await this.#job.persist(() => this.#writeWhatIsDue(keys), signal);
+        this.#knownShares = undefined;
+        onShare(shardsAt(this.#plan[this.#id], this.#offered));
+        await this.#job.persist(() => this.#writeWhatIsDue(), signal);
         await abortable(changed, signal);
       }
       throw failure;
@@ -72,45 +84,102 @@ export class ShardPlan<Shard> {
     await remove().catch(() => void this.#job.persist(remove, this.#deps.context.closed).catch(() => undefined));
   }
 
-  async #writeWhatIsDue(keys: GroupKeys): Promise<void> {
-    const { stop: signal } = this.#job;
+  failureKeyOf(shard: Shard | string): string {
+    return `${this.#prefix}failures/${shard}`;
+  }
+
+  /**
+   * Leaves a shard to another replica, and all shards if this replica fails at all that it has. Returns false if no other replica does
+   * better: while their database is down, for example, moves would only pile the shards up on one of them.
+   */
+  passOn(shard: Shard): boolean {
+    this.#knownShares ??= this.#shares();
+    const failsAtAll = ({ assigned }: Share): boolean =>
+      assigned.size > 0 && [...assigned].every((each) => this.#keys.has(this.failureKeyOf(each)));
+    const own = this.#knownShares.get(this.#id);
+    const canTake = (share: Share): boolean => share !== own && share.listed.has(String(shard)) && !failsAtAll(share);
+    if (own === undefined || ![...this.#knownShares.values()].some(canTake)) return false;
+    this.#offer.decline(failsAtAll(own) ? this.#offer.list : [shard]);
+    return true;
+  }
+
+  async #writeWhatIsDue(): Promise<void> {
     const ownKey = this.#replicasPrefix + this.#id;
-    if (!keys.has(ownKey)) {
-      this.#hasJoined = true;
-      await this.#kv.put(ownKey, JSON.stringify(this.#list), { ephemeral: true, signal });
-      return;
-    }
-    const replicas = [...keys.values()].filter(({ key }) => key.startsWith(this.#replicasPrefix));
-    if (replicas.sort((a, b) => (a.key < b.key ? -1 : 1))[0]?.key !== ownKey) return;
-    const stored = keys.get(this.#planKey);
-    const plan = JSON.stringify(this.#balanced(this.#planIn(keys), replicas));
-    if (plan === stored?.string()) return;
-    // After a conflict the mirror changes, which brings the next try.
-    const expectation = stored
-      ? ({ type: "revision", revision: stored.revision } as const)
-      : ({ type: "absent" } as const);
-    await this.#kv.compareAndSet(this.#planKey, expectation, plan, { signal });
+    const ofOthers = (): Set<string> => {
+      const texts = new Set(this.#replicas.filter(({ key }) => key !== ownKey).map((entry) => entry.string()));
+      return new Set([...texts].flatMap(parseShardList));
+    };
+    const offer = this.#offer.shards(this.#offered, ofOthers);
+    if (JSON.stringify(offer) !== (this.#keys.get(ownKey)?.string() ?? "[]"))
+      return await this.#writeOffer(ownKey, offer);
+    if (this.#replicas[0]?.key !== ownKey) return;
+    const shares = this.#shares();
+    balance([...shares.values()]);
+    preferFirst([...shares.values()]);
+    const plan = Object.fromEntries(
+      [...shares].map(([id, { listed, assigned }]) => [id, positionsOf(assigned, [...listed])]),
+    );
+    if (JSON.stringify(plan) !== this.#keys.get(this.#planKey)?.string()) await this.#writePlan(plan);
+    const [listKey, list] = [`${this.#prefix}list`, JSON.stringify(this.#offer.list)];
+    if (list === this.#keys.get(listKey)?.string()) return;
+    // Only monitoring reads the list, so a full store must not hold the plan up for it.
+    await this.#kv
+      .put(listKey, list, { signal: this.#job.stop })
+      .catch((error: unknown) => hasCode(error, "LIMIT_EXCEEDED") || Promise.reject(error));
   }
 
-  #planIn(keys: GroupKeys): Plan {
-    return Object(jsonOrNull(keys.get(this.#planKey)?.string() ?? ""));
+  /** A replica that offers nothing has no key, so that it does not become the one that writes the plan. */
+  async #writeOffer(key: string, offer: readonly Shard[]): Promise<void> {
+    this.#hasJoined = true;
+    const write = offer.length === 0 ? { delete: key } : { put: key, value: JSON.stringify(offer), ephemeral: true };
+    const writeAlone = (): Promise<unknown> => this.#kv.transact({ write: [write] }, { signal: this.#job.stop });
+    // The positions in the plan change with the offer. If both do not fit into one command, some shards move without need.
+    const positions = positionsOf(shardsAt(this.#plan[this.#id], this.#offered), offer);
+    if (!this.#keys.has(key)) await writeAlone();
+    else
+      await this.#writePlan({ ...this.#plan, [this.#id]: positions }, write).catch((error: unknown) =>
+        hasCode(error, "TOO_LARGE") ? writeAlone() : Promise.reject(error),
+      );
   }
 
-  #balanced(plan: Plan, replicas: readonly StoredEntry[]): Plan {
-    // Most replicas have the same list, which is parsed once.
+  /** After a conflict the mirror changes, which brings the next try. */
+  async #writePlan(plan: Plan, ...others: KvWrite[]): Promise<void> {
+    const [key, stored] = [this.#planKey, this.#keys.get(this.#planKey)];
+    const expect = [stored ? { key, revision: stored.revision } : { key, absent: true as const }];
+    await this.#kv.transact(
+      { expect, write: [{ put: key, value: JSON.stringify(plan) }, ...others] },
+      { signal: this.#job.stop },
+    );
+  }
+
+  get #plan(): Plan {
+    return Object(jsonOrNull(this.#keys.get(this.#planKey)?.string() ?? "{}"));
+  }
+
+  /** The offer of this replica as it is stored. */
+  get #offered(): Shard[] {
+    const stored = new Set(parseShardList(this.#keys.get(this.#replicasPrefix + this.#id)?.string() ?? "[]"));
+    return this.#offer.list.filter((shard) => stored.has(String(shard)));
+  }
+
+  get #replicas(): StoredEntry[] {
+    return [...this.#keys.values()]
+      .filter(({ key }) => key.startsWith(this.#replicasPrefix))
+      .sort((a, b) => (a.key < b.key ? -1 : 1));
+  }
+
+  /** Returns the share of each replica, in the order of their ids. */
+  #shares(): Map<string, Share> {
+    const plan = this.#plan;
+    // Most replicas have the same offer, which is parsed once.
     const lists = new Map<string, ReadonlySet<string>>();
-    const shares = replicas.map((entry) => {
-      const [id, text] = [entry.key.slice(this.#replicasPrefix.length), entry.string()];
-      const listed = lists.get(text) ?? new Set(arrayOrEmpty(jsonOrNull(text)).map(String));
-      lists.set(text, listed);
-      return { id, listed, assigned: shardsAt(plan[id], [...listed]) };
-    });
-    balance(shares);
-    return Object.fromEntries(
-      shares.map(({ id, listed, assigned }) => [
-        id,
-        [...listed].flatMap((shard, at) => (assigned.has(shard) ? at : [])),
-      ]),
+    return new Map(
+      this.#replicas.map((entry) => {
+        const [id, text] = [entry.key.slice(this.#replicasPrefix.length), entry.string()];
+        const listed = lists.get(text) ?? new Set(parseShardList(text));
+        lists.set(text, listed);
+        return [id, { listed, assigned: shardsAt(plan[id], [...listed]) }];
+      }),
     );
   }
 }

@@ -3,37 +3,15 @@ import { invalidOption } from "../../errors.ts";
 import { VALUE_BYTES_MAX } from "../../store/keys/format.ts";
 import { checkedOptions, checkedWhole } from "../calls/arguments.ts";
 import { bindMethods } from "../calls/bind-methods.ts";
-import { abortablePause, linkSignals } from "../calls/signals.ts";
-import type { ClientClaim } from "../claims/claim.ts";
-import type { Grant } from "../claims/work.ts";
 import { type CallOptions, signalIn } from "../session/arguments.ts";
-import {
-  checkedJobName,
-  JOBS_PREFIX,
-  type JobDeps,
-  type JobOptions,
-  JobRun,
-  pauseMsAfter,
-  unlessAborted,
-} from "./job.ts";
+import { checkedJobName, type JobDeps, type JobOptions, JobRun, textsUnder, unlessAborted } from "./job.ts";
+import { markStart, probationMsAfter } from "./probation.ts";
+import { ShardOffer } from "./shard-offer.ts";
 import { ShardPlan } from "./shard-plan.ts";
-
-/** What the work of a shard receives. Its `signal` also aborts when the shard is to move to another replica. */
-export interface ShardGrant<Shard = string> extends Grant {
-  /** One of the names, or a number from 0 if the shards were given as a count. */
-  readonly shard: Shard;
-}
-
-/** The replica that holds the claim of a shard. */
-export interface ShardOwner {
-  /** The option `name` of the owner's client. */
-  readonly client: string;
-  readonly fencingToken: number;
-}
+import { groupPrefixOf, type ShardOwner, type ShardsStatus, shardsStatusOf } from "./shard-state.ts";
+import { type ShardGrant, ShardWorker } from "./shard-worker.ts";
 
 const SHARDS_MAX = 4096;
-/** Work that has run for this long gets the shortest pause again. */
-const HEALTHY_MS = 60_000;
 
 /** @throws GraftError INVALID_OPTION */
 export function checkedShards(shards: number | readonly string[]): readonly (string | number)[] {
@@ -70,9 +48,8 @@ export class Shards<Shard extends string | number = string> {
     this.name = checkedJobName("name", name);
     this.#list = list;
     this.#deps = deps;
-    bindMethods(this, ["run", "owners"]);
-    // With a slash in its name, a group would lie inside another.
-    this.#prefix = `${JOBS_PREFIX}shards/${name.replace(/[%/]/g, encodeURIComponent)}/`;
+    bindMethods(this, ["run", "owners", "status"]);
+    this.#prefix = groupPrefixOf(name);
   }
 
   /**
@@ -94,18 +71,41 @@ export class Shards<Shard extends string | number = string> {
    * for (const [shard, owner] of await graft.shards("users", 30).owners()) console.log(shard, owner?.client);
    */
   owners(options?: CallOptions): Promise<Map<Shard, ShardOwner | null>> {
-    const { context, locks } = this.#deps;
-    return context.tracer.call("shards.owners", this.name, async () => {
-      const signal = signalIn(checkedOptions("options", options, ["signal"]));
-      const owners = new Map<string, ShardOwner>();
-      for (const { name, holders } of await locks.queues("election", this.#prefix, signal))
-        for (const { client, fencingToken } of holders) owners.set(name, { client, fencingToken });
+    return this.#deps.context.tracer.call("shards.owners", this.name, async () => {
+      const owners = await this.#ownersOfClaims(signalIn(checkedOptions("options", options, ["signal"])));
       return new Map(this.#list.map((shard) => [shard, owners.get(this.#prefix + shard) ?? null]));
     });
   }
 
+  /**
+   * Returns the owner and the current failure of each shard in this client's list.
+   * @example
+   * const { unserved, failing } = await graft.shards("users", 30).status();
+   */
+  status(options?: CallOptions): Promise<ShardsStatus<Shard>> {
+    const { context, kv } = this.#deps;
+    return context.tracer.call("shards.status", this.name, async () => {
+      const signal = signalIn(checkedOptions("options", options, ["signal"]));
+      const [owners, failures] = await Promise.all([
+        this.#ownersOfClaims(signal),
+        textsUnder(kv, `${this.#prefix}failures/`, signal),
+      ]);
+      return shardsStatusOf(this.name, this.#list, failures, (claim) => owners.get(claim) ?? null);
+    });
+  }
+
+  async #ownersOfClaims(signal: AbortSignal | undefined): Promise<Map<string, ShardOwner>> {
+    const owners = new Map<string, ShardOwner>();
+    for (const { name, holders } of await this.#deps.locks.queues("election", this.#prefix, signal))
+      for (const { client, fencingToken } of holders) owners.set(name, { client, fencingToken });
+    return owners;
+  }
+
   async #run(job: JobRun<ShardGrant<Shard>>): Promise<void> {
-    const plan = new ShardPlan(this.#deps, job, this.#prefix, this.#list);
+    const deps = this.#deps;
+    const offer = new ShardOffer(this.#list, deps.context.clock, job.stop);
+    const plan = new ShardPlan(deps, job, this.#prefix, offer);
+    const group = { name: this.name, deps, job, offer, plan };
     const workers = new Map<Shard, { readonly moved: AbortController; readonly ended: Promise<void> }>();
     const errors: unknown[] = [];
     const fail = (error: unknown): void => {
@@ -119,44 +119,20 @@ export class Shards<Shard extends string | number = string> {
         if (earlier?.moved.signal.aborted === false) continue;
         const moved = new AbortController();
         // A shard may come back while its work still drains.
-        const ended = Promise.resolve(earlier?.ended).then(() => this.#own(job, shard, moved.signal));
+        const ended = Promise.resolve(earlier?.ended).then(() => new ShardWorker(group, shard).run(moved.signal));
         workers.set(shard, { moved, ended: ended.catch(fail) });
       }
     };
-    await unlessAborted(
-      job.persist(() => plan.follow(onShare), job.stop),
-      job.stop,
-    ).catch(fail);
+    const follow = async (): Promise<void> => {
+      const deaths = await markStart(deps, this.#prefix, job.stop);
+      if (deaths > 0) job.beganProbation(deaths, probationMsAfter(deaths));
+      offer.beginProbation(deaths);
+      await job.persist(() => plan.follow(onShare), job.stop);
+    };
+    await unlessAborted(follow(), job.stop).catch(fail);
     job.end();
     // The replica leaves before its work is drained, so that each shard passes on as soon as its own work has returned.
     await Promise.all([plan.leave(), ...[...workers.values()].map(({ ended }) => ended)]);
     if (errors.length > 0) throw errors[0];
-  }
-
-  async #own(job: JobRun<ShardGrant<Shard>>, shard: Shard, moved: AbortSignal): Promise<void> {
-    const { signal: stop, unlink } = linkSignals(job.stop, moved);
-    const hold = (claim: ClientClaim, over: AbortSignal): Promise<void> => {
-      const work = (grant: Grant): Promise<void> =>
-        this.#repeat(job, Object.assign(grant, { name: this.name, shard }), over);
-      return this.#deps.runner.start(claim, work, { stop, drainMs: job.drainMs }).drained;
-    };
-    await job.takeTurns(this.#prefix + shard, stop, hold).finally(unlink);
-  }
-
-  async #repeat(job: JobRun<ShardGrant<Shard>>, grant: ShardGrant<Shard>, over: AbortSignal): Promise<void> {
-    const { clock } = this.#deps.context;
-    const { work } = job;
-    for (let failures = 0; !over.aborted; ) {
-      const startedMs = clock.nowMs();
-      try {
-        await work(grant);
-        failures = 0;
-      } catch (error) {
-        // Work that passes its signal on ends with an error when that aborts, which is no failure.
-        if (!over.aborted) job.workFailed(error, grant, { shard: grant.shard });
-        failures = clock.nowMs() - startedMs < HEALTHY_MS ? failures + 1 : 1;
-      }
-      await abortablePause(clock, pauseMsAfter(failures), over);
-    }
   }
 }

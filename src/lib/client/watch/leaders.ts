@@ -7,7 +7,7 @@ import { hasCode, type Result, type StoreAccess } from "../calls/store-access.ts
 type Leader = Result["leader"];
 
 /** No leader has this token, so the answer comes at once. */
-const UNKNOWN_TOKEN = Number.MAX_SAFE_INTEGER;
+export const UNKNOWN_TOKEN = Number.MAX_SAFE_INTEGER;
 
 const tokenOf = (leader: Leader): number => leader?.token ?? 0;
 

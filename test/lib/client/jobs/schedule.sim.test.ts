@@ -1,44 +1,11 @@
 /** Schedules on a simulated cluster. Ticks are given in seconds since the simulation began. */
 import { expect, test } from "vitest";
-import type { JobOptions, ScheduleOptions, TickGrant } from "../../../../src/client.ts";
-import { aborted, present, type Simulation, simulated } from "../simulated.ts";
+import { aborted, present, simulated } from "../simulated.ts";
 import { recordingClient } from "./recording-client.ts";
-
-const BEGAN_MS = 1_700_000_000_000;
-const KEY = "_graft/schedules/job";
-const EVERY_2_S = { everyMs: 2000 };
-
-const untilSecond = (sim: Simulation, second: number) => sim.sleep(second * 1000 - sim.now);
-
-function replica(
-  sim: Simulation,
-  options: ScheduleOptions,
-  work: (tick: TickGrant) => unknown = () => {},
-  runOptions?: JobOptions<TickGrant>,
-) {
-  const client = recordingClient(sim);
-  const schedule = client.schedule("job", options);
-  const ticks: number[] = [];
-  const ended = schedule.run((tick) => {
-    ticks.push((tick.dueAt.getTime() - BEGAN_MS) / 1000);
-    return work(tick);
-  }, runOptions);
-  return { client, schedule, ticks, ended };
-}
-
-/** Starts two replicas, of which the first has the first turn. */
-async function pair(
-  sim: Simulation,
-  options: ScheduleOptions,
-  ...first: [((tick: TickGrant) => unknown)?, JobOptions<TickGrant>?]
-) {
-  const a = replica(sim, options, ...first);
-  await sim.sleep(100);
-  return [a, replica(sim, options)] as const;
-}
+import { BEGAN_MS, EVERY_2_S, KEY, messagesOf, onOneNode, pair, replica, untilSecond } from "./schedule-replicas.ts";
 
 test(
-  "replicas take turns, a new schedule has no past, and its state is one key",
+  "replicas take turns, and a new schedule has no past",
   simulated(async (sim) => {
     await untilSecond(sim, 5);
     const [a, b] = await pair(sim, { ...EVERY_2_S, catchUp: "all" });
@@ -47,7 +14,6 @@ test(
       [6, 10],
       [8, 12],
     ]);
-    expect((await a.client.kv.list()).items.map(({ key }) => key)).toEqual([KEY]);
     expect(await a.schedule.status()).toMatchObject({
       name: "job",
       everyMs: 2000,
@@ -230,17 +196,123 @@ test(
   }),
 );
 
+/** The simulation begins at 22:13:20. */
+const dailyAt = (second: number) => ({ cron: `${20 + second} 13 22 * * *` });
+
 test(
-  "other times count from their replica's turn on, and have no past",
-  simulated(async (sim) => {
-    const a = replica(sim, { everyMs: 100_000 });
-    await sim.sleep(100);
-    const b = replica(sim, { ...EVERY_2_S, catchUp: "all" });
-    await untilSecond(sim, 7);
-    expect(await b.schedule.status()).toMatchObject({ everyMs: 100_000 });
+  "a daily job that is moved earlier runs once, although an old replica had the turn at the new time",
+  onOneNode(async (sim) => {
+    const a = replica(sim, dailyAt(20));
+    await untilSecond(sim, 6);
+    const b = replica(sim, dailyAt(10));
+    await untilSecond(sim, 12);
     await a.client.close();
-    await untilSecond(sim, 11);
-    expect(b.ticks).toEqual([8, 10]);
+    await untilSecond(sim, 25);
+    expect([a.ticks, b.ticks, messagesOf(b)]).toEqual([[], [10], "the times of a schedule have changed"]);
+  }),
+);
+
+test(
+  "a daily job that is moved later runs once, although its old time has passed in the deployment",
+  onOneNode(async (sim) => {
+    const a = replica(sim, dailyAt(5));
+    await untilSecond(sim, 3);
+    await a.client.close();
+    await untilSecond(sim, 7);
+    const b = replica(sim, dailyAt(10));
+    await untilSecond(sim, 15);
+    expect(b.ticks).toEqual([10]);
+    expect(b.client.logged).toMatchObject([
+      { replacedAt: new Date(BEGAN_MS + 5000), nextAt: new Date(BEGAN_MS + 10_000) },
+    ]);
+  }),
+);
+
+test(
+  "new times are stored at once, have no past, and do not change back while no tick is near",
+  onOneNode(async (sim) => {
+    const a = replica(sim, { cron: "@daily" });
+    await untilSecond(sim, 7);
+    const b = replica(sim, dailyAt(5));
+    await untilSecond(sim, 15);
+    expect([b.ticks, a.client.logged, await a.schedule.status()]).toMatchObject([[], [], dailyAt(5)]);
+  }),
+);
+
+test(
+  "a replica with other times and a clock that is behind repeats no tick",
+  onOneNode(async (sim) => {
+    const a = replica(sim, EVERY_2_S);
+    await untilSecond(sim, 5);
+    await a.client.close();
+    const [client, ticks] = [recordingClient(sim), [] as number[]];
+    client.host.setWall(-1500);
+    void client.schedule("job", { everyMs: 1000 }).run(({ dueAt }) => ticks.push(dueAt.getTime() - BEGAN_MS));
+    await sim.until(() => ticks.length > 0);
+    expect([a.ticks, ticks]).toEqual([[2, 4], [5000]]);
+  }),
+);
+
+test(
+  "a tick from other time zone data does not run again an hour later",
+  onOneNode(async (sim) => {
+    const times = { cron: "22 13 23 * * *", timeZone: "UTC" };
+    await sim
+      .client()
+      .kv.put(KEY, JSON.stringify({ times, nextMs: BEGAN_MS + 2000, decidedMs: BEGAN_MS, skipped: 0, lastRun: null }));
+    const a = replica(sim, times);
+    await untilSecond(sim, 3);
+    expect([a.ticks, (await a.schedule.status()).nextAt]).toEqual([[2], new Date(BEGAN_MS + 2000 + 25 * 3_600_000)]);
+    expect(messagesOf(a)).toContain("time zone data");
+  }),
+);
+
+for (const everyMs of [5000, 100_000])
+  test(
+    `60 schedules that are due every ${everyMs} ms spread over replicas that start one after the other`,
+    onOneNode(async (sim) => {
+      const dueMs = Math.max(everyMs, 20_000);
+      const shares: Set<string>[] = [];
+      for (const second of [1, 6, 11]) {
+        await untilSecond(sim, second);
+        const [client, share] = [sim.client(), new Set<string>()];
+        shares.push(share);
+        for (let n = 0; n < 60; n++)
+          void client
+            .schedule(`job ${n}`, { everyMs })
+            .run(({ name, dueAt }) => dueAt.getTime() === BEGAN_MS + dueMs && share.add(name));
+      }
+      await untilSecond(sim, dueMs / 1000 + 1);
+      expect(shares.flatMap((share) => [...share])).toHaveLength(60);
+      expect(Math.max(...shares.map(({ size }) => size))).toBeLessThanOrEqual(33);
+    }),
+  );
+
+test(
+  "a client with 100 idle schedules sends no more than a client with one",
+  onOneNode(async (sim) => {
+    const [one, many] = [sim.client(), sim.client()];
+    for (let n = 0; n <= 100; n++)
+      void (n === 0 ? one : many).schedule(`job ${n}`, { cron: "* * * * *" }).run(() => {});
+    await untilSecond(sim, 10);
+    one.traffic.sent = many.traffic.sent = 0;
+    await untilSecond(sim, 30);
+    expect(many.traffic.sent).toBeLessThan(1.2 * one.traffic.sent);
+  }),
+);
+
+test(
+  "jitterMs spreads the starts, and neither changes dueAt nor skips a tick",
+  onOneNode(async (sim) => {
+    const [client, startsMs] = [sim.client(), [] as number[]];
+    for (let n = 0; n < 20; n++)
+      void client
+        .schedule(`job ${n}`, { ...EVERY_2_S, jitterMs: 5000, catchUp: "none" })
+        .run(({ dueAt }) => dueAt.getTime() === BEGAN_MS + 4000 && startsMs.push(sim.now));
+    await untilSecond(sim, 9.1);
+    expect(startsMs).toHaveLength(20);
+    expect(Math.min(...startsMs)).toBeGreaterThanOrEqual(4000);
+    expect(Math.max(...startsMs) - Math.min(...startsMs)).toBeGreaterThan(2500);
   }),
 );
 
@@ -272,7 +344,6 @@ test(
     const bad = {
       cron: [
         {},
-        undefined,
         ...["", "* * *", "61 * * * *", "0 0 30 2 *", "2030-01-01T00:00:00", "0 0 0 1 1 * 2020", 5].map((cron) => ({
           cron,
         })),
@@ -284,6 +355,9 @@ test(
       everyMs: [{ everyMs: 0 }, { everyMs: "1000" }, { everyMs: 1000, cron: "@daily" }],
       catchUp: [{ ...EVERY_2_S, catchUp: "toString" }],
       retries: [{ ...EVERY_2_S, retries: -1 }],
+      maxStarts: [{ ...EVERY_2_S, maxStarts: 0 }],
+      timeoutMs: [{ ...EVERY_2_S, timeoutMs: 0 }],
+      jitterMs: [{ ...EVERY_2_S, jitterMs: "1s" }],
       options: [{ cron: "@daily", timezone: "UTC" }],
     };
     for (const [option, cases] of Object.entries(bad))
@@ -292,6 +366,9 @@ test(
     await expect(client.schedule("job", EVERY_2_S).run(() => {}, { retries: 1 } as never)).rejects.toMatchObject({
       code: "INVALID_OPTION",
     });
+    await expect(client.schedule("job").run(() => {})).rejects.toThrow("Invalid cron:");
+    for (const dueAt of ["today", 5, new Date(Number.NaN)])
+      await expect(client.schedule("job").trigger({ dueAt } as never)).rejects.toThrow("Invalid dueAt:");
     await sim.sleep(100);
     expect(client.traffic.sent).toBe(0);
   }),

@@ -4,6 +4,7 @@ import type { ShardGrant } from "../../../../src/client.ts";
 import { repeats } from "../../../support/repeats.ts";
 import { aborted, type Simulation, simulated } from "../simulated.ts";
 import { recordingClient } from "./recording-client.ts";
+import { hang, messagesOf, onOneNode } from "./schedule-replicas.ts";
 
 type Work = (grant: ShardGrant<string | number>) => unknown;
 
@@ -35,7 +36,7 @@ test(
     await sim.until(() => three.every(({ owned }) => owned.size === 10));
     const before = starts();
     const fourth = replica(sim, 30);
-    await sim.sleep(1000);
+    await sim.sleep(1500);
     expect([starts() - before, fourth.startedMs.length]).toEqual([0, 7]);
     const owners = [...(await fourth.shards.owners())];
     expect(new Set(owners.flatMap(([shard, owner]) => (owner?.client === "c4" ? shard : [])))).toEqual(fourth.owned);
@@ -64,7 +65,7 @@ for (const [cause, moving] of [
       if (cause === "close") void a.client.close();
       if (cause === "the signal") a.stop();
       const b = replica(sim, 6);
-      await sim.until(() => b.owned.size === moving - 1, 500);
+      await sim.until(() => b.owned.size === moving - 1, cause === "a join" ? 1500 : 500);
       await sim.sleep(4000);
       expect(b.owned.size).toBe(moving - 1);
       await sim.until(() => b.owned.size === moving, 1500);
@@ -150,6 +151,112 @@ test(
     await a.ended;
     start();
     await sim.until(() => b.owned.size === 4);
+  }),
+);
+
+const fail = () => Promise.reject(new Error("fetch failed", { cause: new Error("no route") }));
+
+for (const lifeMs of [500, 3000])
+  test(
+    `a replica that keeps dying after ${lifeMs} ms takes no shards, and one that stays does`,
+    onOneNode(async (sim) => {
+      const a = replica(sim, 6);
+      const starts: number[] = [];
+      for (let life = 0; life < 8; life++) {
+        await sim.sleep(500);
+        const bad = replica(sim, 6);
+        await sim.sleep(lifeMs);
+        bad.client.kill();
+        starts.push(bad.startedMs.length);
+      }
+      expect([starts.slice(2), a.owned.size]).toEqual([Array(6).fill(0), 6]);
+      const mended = replica(sim, 6);
+      await sim.until(() => mended.owned.size === 3, 41_000);
+      expect(messagesOf(mended)).toContain("died soon after their start");
+      await Promise.all([a.client.close(), mended.client.close()]);
+      const alone = replica(sim, 6);
+      await sim.until(() => alone.owned.size === 6, 500);
+    }),
+  );
+
+test(
+  "a rolling deployment puts no replica on probation",
+  onOneNode(async (sim) => {
+    for (let [step, old] = [0, replica(sim, 6)]; step < 4; step++) {
+      const next = replica(sim, 6);
+      await sim.until(() => next.owned.size === 3, 1500);
+      await old.client.close();
+      await sim.until(() => next.owned.size === 6, 200);
+      expect(next.client.logged).toEqual([]);
+      old = next;
+    }
+  }),
+);
+
+test(
+  "a replica whose work always fails leaves all shards to a healthy one, and tries again later",
+  onOneNode(async (sim) => {
+    const [a, bad] = [replica(sim, 6), replica(sim, 6, (grant) => (sim.now < 20_000 ? fail() : aborted(grant.signal)))];
+    await sim.sleep(5000);
+    expect([a.owned.size, await a.shards.status()]).toMatchObject([6, { unserved: [], failing: [] }]);
+    await sim.until(() => bad.owned.size === 3);
+    expect(sim.now).toBeGreaterThan(30_000);
+  }),
+);
+
+test(
+  "a shard that fails everywhere moves ever more rarely, and the status shows its cause",
+  onOneNode(async (sim) => {
+    const tokens = new Set<number>();
+    const work: Work = ({ shard, signal, fencingToken }) =>
+      shard === 0 ? tokens.add(fencingToken) && fail() : aborted(signal);
+    const [a, b] = [replica(sim, 6, work), replica(sim, 6, work)];
+    await sim.sleep(120_000);
+    expect(tokens.size).toBeGreaterThan(1);
+    expect(tokens.size).toBeLessThanOrEqual(7);
+    const { shards, unserved, failing } = await a.shards.status();
+    expect([unserved, failing, a.owned.size + b.owned.size]).toEqual([[], [0], 5]);
+    expect(shards[0]?.failure).toMatchObject({ client: shards[0]?.owner?.client, error: "fetch failed: no route" });
+    await Promise.all([a.client.close(), b.client.close()]);
+    expect(await sim.client().shards("group", 2).status()).toMatchObject({ unserved: [0, 1], failing: [] });
+  }),
+);
+
+test(
+  "no shard moves while the work fails on all replicas, and the failures clear afterwards",
+  onOneNode(async (sim) => {
+    const work: Work = ({ signal }) => (sim.now < 10_000 ? fail() : aborted(signal));
+    const [{ shards }] = [replica(sim, 6, work), replica(sim, 6, work)];
+    await sim.sleep(2000);
+    const owners = await shards.owners();
+    await sim.sleep(26_000);
+    expect([await shards.owners(), (await shards.status()).failing]).toEqual([owners, []]);
+  }),
+);
+
+test(
+  "a shard whose work hangs after it has lost its claim goes to another replica",
+  onOneNode(async (sim) => {
+    const [a, b] = [replica(sim, 2, hang), replica(sim, 2)];
+    await sim.sleep(7000);
+    const hung = b.owned.has(0) ? 1 : 0;
+    await sim.sleep(3000).then(sim.stopAll());
+    await sim.until(() => b.owned.has(hung));
+    expect(messagesOf(a)).toContain("has not returned within drainMs");
+  }),
+);
+
+test(
+  "30 groups of one shard spread over replicas that start one after the other",
+  onOneNode(async (sim) => {
+    const clients = [sim.client(), sim.client(), sim.client()];
+    for (const client of clients) {
+      for (let n = 0; n < 30; n++) void client.shards(`group ${n}`, 1).run(({ signal }) => aborted(signal));
+      await sim.sleep(2000);
+    }
+    const shares = clients.map((client) => client.stats().claims);
+    expect(shares.reduce((sum, share) => sum + share)).toBe(30);
+    expect(Math.max(...shares)).toBeLessThanOrEqual(18);
   }),
 );
 

@@ -1,0 +1,164 @@
+/** What any client can do with a schedule, whether or not it runs the job: read it, store requests for its replicas, and remove it. */
+import { GraftError, invalidOption, invalidValue } from "../../errors.ts";
+import { UNKNOWN_TOKEN } from "../watch/leaders.ts";
+import { type JobDeps, JobReporter, textsUnder } from "./job.ts";
+import { markedClients } from "./probation.ts";
+import { ScheduleRecord } from "./schedule-record.ts";
+import { newScheduleState, type ScheduleSettings, unfinishedRun } from "./schedule-rules.ts";
+import {
+  historyOf,
+  RUNS_KEPT,
+  runOf,
+  runsPrefixOf,
+  SCHEDULES_PREFIX,
+  type ScheduleControl,
+  type ScheduleRun,
+  type ScheduleState,
+  type ScheduleStatus,
+  type StoredRun,
+  scheduleStateOf,
+  scheduleStatusOf,
+  storedRunsOf,
+} from "./schedule-state.ts";
+
+const TRIGGERS_MAX = 16;
+
+/** Serves one call. */
+export class ScheduleControls {
+  readonly #deps: JobDeps;
+  readonly #settings: ScheduleSettings | null;
+  readonly #record: ScheduleRecord;
+  readonly #signal: AbortSignal | undefined;
+
+  constructor(deps: JobDeps, name: string, settings: ScheduleSettings | null, signal: AbortSignal | undefined) {
+    this.#deps = deps;
+    this.#settings = settings;
+    this.#record = new ScheduleRecord(name, deps);
+    this.#signal = signal;
+  }
+
+  async status(): Promise<ScheduleStatus> {
+    return scheduleStatusOf(this.#record.name, await this.#read(), this.#deps.wallMs(), this.#record.control);
+  }
+
+  async history(): Promise<ScheduleRun[]> {
+    return historyOf(await this.#read(), await this.#slots(), this.#deps.wallMs());
+  }
+
+  /** Returns the id of the trigger. */
+  async trigger(dueAt: Date | undefined): Promise<string> {
+    const askedMs = Math.floor(this.#deps.wallMs());
+    const trigger = { id: this.#deps.context.randomId(), dueMs: dueAt?.getTime() ?? askedMs, askedMs };
+    await this.#change(({ triggers }) => {
+      if (triggers.length < TRIGGERS_MAX) return { triggers: [...triggers, trigger] };
+      throw invalidOption("trigger", triggers.length + 1, `at most ${TRIGGERS_MAX} triggered runs that have not ended`);
+    });
+    return trigger.id;
+  }
+
+  /** Waits for the final run of a trigger, through any outage. */
+  async runOfTrigger(id: string): Promise<ScheduleRun> {
+    const { kv, context, wallMs } = this.#deps;
+    const isWanted = (run: StoredRun | null): boolean => run?.trigger === id && run.isFinal === true;
+    const lookUp = async (): Promise<StoredRun | undefined> => {
+      await this.#record.read(this.#signal);
+      if (this.#record.control.triggers.some((trigger) => trigger.id === id)) return undefined;
+      const run = storedRunsOf(await this.#read(), await this.#slots()).find(isWanted);
+      if (run !== undefined) return run;
+      throw invalidValue(this.#record.keyOf("control"), "the trigger was removed, or its run has left the history");
+    };
+    for await (const batch of kv.watch({ key: this.#record.keyOf("state"), signal: this.#signal })) {
+      const puts = batch.type === "reset" ? batch.entries : batch.changes.filter((change) => change.type === "put");
+      const hasGap = batch.type === "reset" || puts.length < batch.changes.length;
+      const seen = puts.map((entry) => scheduleStateOf(entry).lastRun).find(isWanted);
+      const run = seen ?? (hasGap ? await context.store.persist(lookUp, this.#signal ?? context.closing) : undefined);
+      if (run !== undefined) return runOf(run, wallMs());
+    }
+    throw this.#signal?.aborted ? this.#signal.reason : context.closing.reason;
+  }
+
+  /** Returns the names of the replicas that ignore the pause. */
+  async pause(): Promise<string[]> {
+    const ignoredBy = await this.#oldReplicas();
+    await this.#change(({ paused }) => (paused ? null : { paused: true }));
+    if (ignoredBy.length > 0)
+      new JobReporter(this.#deps, { schedule: this.#record.name }).log(
+        "warn",
+        { ignoredBy },
+        "replicas of version 0.4.0 ignore the pause of a schedule",
+      );
+    return ignoredBy;
+  }
+
+  async resume(): Promise<void> {
+    await this.#change(({ paused }) => (paused ? { paused: false, resumedMs: this.#deps.wallMs() } : null));
+  }
+
+  cancel(): Promise<boolean> {
+    return this.#change((control, state) => {
+      const run = unfinishedRun(state, control);
+      if (run === null) return null;
+      if (run.token !== undefined) return { cancel: run.token };
+      const reason = `the runner ${run.runner} has version 0.4.0, which cannot cancel a run`;
+      throw new GraftError("INVALID_REQUEST", reason, { reason, runner: run.runner });
+    }, true);
+  }
+
+  async remove(): Promise<boolean> {
+    const [record, signal, { kv }] = [this.#record, this.#signal, this.#deps];
+    const slots = Array.from({ length: RUNS_KEPT }, (_, slot) => runsPrefixOf(record.name) + slot);
+    await record.read(signal);
+    await kv.transact(
+      { write: [record.keyOf("state"), record.keyOf("control"), ...slots].map((key) => ({ delete: key })) },
+      { signal },
+    );
+    return record.revisionOf("state") !== 0;
+  }
+
+  /** A schedule that is not stored counts as new if the caller has given its times. */
+  async #read(): Promise<ScheduleState> {
+    await this.#record.read(this.#signal);
+    const { state, name } = this.#record;
+    if (state !== null) return state;
+    if (this.#settings === null) throw invalidOption("name", name, "the name of a schedule that exists");
+    return newScheduleState(this.#settings, this.#deps.wallMs());
+  }
+
+  async #slots(): Promise<string[]> {
+    return [...(await textsUnder(this.#deps.kv, runsPrefixOf(this.#record.name), this.#signal)).values()];
+  }
+
+  /** Returns false if `decide` finds nothing to change. */
+  async #change(
+    decide: (control: ScheduleControl, state: ScheduleState) => Partial<ScheduleControl> | null,
+    dependsOnState = false,
+  ): Promise<boolean> {
+    const record = this.#record;
+    for (;;) {
+      const state = await this.#read();
+      const changed = decide(record.control, state);
+      if (changed === null) return false;
+      const isNew = record.state === null;
+      const change = { state: isNew ? state : undefined, control: { ...record.control, ...changed } };
+      const expect = isNew || dependsOnState ? record.unchanged("state", "control") : record.unchanged("control");
+      if ((await record.write(change, expect, this.#deps.kv, this.#signal)) !== "conflict") return true;
+    }
+  }
+
+  /** A replica of 0.4.0 is always in the queue. It has no mark, and its claim has no value, which can be seen only of the holder. */
+  async #oldReplicas(): Promise<string[]> {
+    const { locks, context } = this.#deps;
+    const [key, signal] = [this.#record.keyOf("state"), this.#signal];
+    const [queues, { leader: holder }, marked] = await Promise.all([
+      locks.queues("election", key, signal),
+      context.store.query({ observeElection: { name: key, knownToken: UNKNOWN_TOKEN } }, { signal }),
+      markedClients(this.#deps, SCHEDULES_PREFIX, signal),
+    ]);
+    const old = new Set(holder === null || holder.value.length > 0 ? [] : [holder.client]);
+    const { holders = [], waiters = [] } = queues.find(({ name }) => name === key) ?? {};
+    const queued = [...holders, ...waiters].map(({ client }) => client);
+    const count = (names: string[], client: string): number => names.filter((name) => name === client).length;
+    for (const { client } of waiters) if (count(queued, client) > count(marked, client)) old.add(client);
+    return [...old];
+  }
+}

@@ -1,0 +1,109 @@
+/** Serves one shard on one replica: it takes the shard's claim again and again, repeats the work under it, and reports its failures. */
+import { abortablePause, linkSignals } from "../calls/signals.ts";
+import type { ClientClaim } from "../claims/claim.ts";
+import type { Grant } from "../claims/work.ts";
+import { type JobDeps, type JobRun, pauseMsAfter } from "./job.ts";
+import { errorText } from "./records.ts";
+import type { ShardOffer } from "./shard-offer.ts";
+import type { ShardPlan } from "./shard-plan.ts";
+import { groupPrefixOf } from "./shard-state.ts";
+
+/** What the work of a shard receives. Its `signal` also aborts when the shard is to move to another replica. */
+export interface ShardGrant<Shard = string> extends Grant {
+  /** One of the names, or a number from 0 if the shards were given as a count. */
+  readonly shard: Shard;
+}
+
+interface Group<Shard> {
+  readonly name: string;
+  readonly deps: JobDeps;
+  readonly job: JobRun<ShardGrant<Shard>>;
+  readonly offer: ShardOffer<Shard>;
+  readonly plan: ShardPlan<Shard>;
+}
+
+/** Work that has run for this long is no longer shown as failing. */
+const RECOVERED_MS = 10_000;
+/** Work that has run for this long gets the shortest pause again. */
+const HEALTHY_MS = 60_000;
+/** After this many failures in a row, another replica gets its chance. */
+const FAILURES_MAX = 3;
+
+export class ShardWorker<Shard> {
+  readonly #group: Group<Shard>;
+  readonly #shard: Shard;
+  #showsFailure = false;
+
+  constructor(group: Group<Shard>, shard: Shard) {
+    this.#group = group;
+    this.#shard = shard;
+  }
+
+  async run(moved: AbortSignal): Promise<void> {
+    const { job, name } = this.#group;
+    const { signal: stop, unlink } = linkSignals(job.stop, moved);
+    try {
+      while (!stop.aborted) {
+        const claim = await job.acquire(groupPrefixOf(name) + this.#shard, stop);
+        if (claim !== null) await job.hold(claim, stop, (over) => this.#serve(claim, over));
+      }
+    } finally {
+      unlink();
+    }
+  }
+
+  async #serve(claim: ClientClaim, over: AbortSignal): Promise<void> {
+    const { deps, job, name, offer, plan } = this.#group;
+    const [shard, startedMs] = [this.#shard, deps.context.clock.nowMs()];
+    let hasReturned = false;
+    const work = async (grant: Grant): Promise<void> => {
+      await this.#repeat(Object.assign(grant, { name, shard }), over);
+      hasReturned = true;
+    };
+    await deps.runner.start(claim, work, { stop: over, drainMs: job.drainMs }).drained;
+    this.#clearFailure();
+    if (job.warnIfBlocked(claim, startedMs, { shard })) offer.noteBlock();
+    if (hasReturned) return;
+    job.gaveUpWork({ shard });
+    if (claim.lost.aborted) plan.passOn(shard);
+  }
+
+  async #repeat(grant: ShardGrant<Shard>, over: AbortSignal): Promise<void> {
+    const { clock } = this.#group.deps.context;
+    const { work } = this.#group.job;
+    for (let failures = 0; !over.aborted; ) {
+      const startedMs = clock.nowMs();
+      const recovery = failures === 0 ? null : clock.at(startedMs + RECOVERED_MS, () => this.#clearFailure());
+      try {
+        await work(grant);
+        failures = 0;
+        this.#clearFailure();
+      } catch (error) {
+        failures = clock.nowMs() - startedMs < HEALTHY_MS ? failures + 1 : 1;
+        // Work that passes its signal on ends with an error when that aborts, which is no failure.
+        if (!over.aborted) this.#fail(error, grant, failures);
+      }
+      recovery?.cancel();
+      await abortablePause(clock, pauseMsAfter(failures), over);
+    }
+  }
+
+  #fail(error: unknown, grant: ShardGrant<Shard>, failures: number): void {
+    const { deps, job, plan } = this.#group;
+    const shard = this.#shard;
+    job.workFailed(error, grant, { shard });
+    const failure = { client: deps.clientName, failures, error: errorText(error), atMs: deps.wallMs() };
+    this.#showsFailure = true;
+    // The next failure brings the next try.
+    grant.kv.put(plan.failureKeyOf(shard), JSON.stringify(failure), { ephemeral: true }).catch(() => undefined);
+    if (failures >= FAILURES_MAX && plan.passOn(shard))
+      job.log("warn", { shard, failures }, "a shard that keeps failing is left to another replica");
+  }
+
+  #clearFailure(): void {
+    if (!this.#showsFailure) return;
+    this.#showsFailure = false;
+    const { deps, job, plan } = this.#group;
+    job.persist(() => deps.kv.delete(plan.failureKeyOf(this.#shard)), deps.context.closed).catch(() => undefined);
+  }
+}

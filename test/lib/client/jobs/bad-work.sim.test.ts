@@ -1,0 +1,159 @@
+/** Schedules whose work hangs, blocks its event loop, throws or crashes its process. */
+import { expect, test } from "vitest";
+import { aborted, type Client, type Simulation, TTL_MS } from "../simulated.ts";
+import { EVERY_2_S, hang, messagesOf, onOneNode, pair, replica, untilSecond } from "./schedule-replicas.ts";
+
+async function block(sim: Simulation, { host }: Client): Promise<void> {
+  host.pause();
+  await sim.sleep(2 * TTL_MS);
+  host.resume();
+  await sim.sleep(50);
+}
+
+for (const maxStarts of [undefined, 1])
+  test(
+    `a tick that crashes its process fails after ${maxStarts ?? 3} starts, and the schedule goes on`,
+    onOneNode(async (sim) => {
+      let crashes = 0;
+      const all = [1, 2, 3, 4].map(() => {
+        const one = replica(sim, { ...EVERY_2_S, maxStarts, retries: 5 }, (): unknown => {
+          if (one.ticks.at(-1) !== 2) return;
+          crashes += 1;
+          one.client.kill();
+          return hang();
+        });
+        return one;
+      });
+      await sim.until(() => all.some(({ ticks }) => ticks.some((tick) => tick > 2)));
+      const [, ...failed] = await sim.client().schedule("job").history();
+      expect(crashes).toBe(maxStarts ?? 3);
+      expect(failed).toMatchObject(
+        Array(crashes).fill({
+          outcome: "failed",
+          interrupted: true,
+          attempt: 1,
+          error: expect.stringContaining("died"),
+        }),
+      );
+      expect(messagesOf(...all)).toContain("maxStarts");
+    }),
+  );
+
+test(
+  "a shutdown does not count towards maxStarts, even while the start is being stored",
+  onOneNode(async (sim) => {
+    const options = { ...EVERY_2_S, maxStarts: 1 };
+    const a = replica(sim, options);
+    await untilSecond(sim, 1.99);
+    const heal = sim.cut(null, "c1");
+    await untilSecond(sim, 2.1);
+    await Promise.all([a.client.close(), sim.sleep(50).then(heal)]);
+    const b = replica(sim, options, hang, { drainMs: 10 });
+    await sim.until(() => b.ticks.length > 0);
+    await b.client.close();
+    const c = replica(sim, options);
+    await sim.until(() => c.ticks.length > 0);
+    expect([a.ticks, b.ticks, c.ticks[0]]).toEqual([[], [2], 2]);
+  }),
+);
+
+for (const dies of [false, true])
+  test(
+    `an outage does not count towards maxStarts if the runner ${dies ? "exits in" : "survives"} it`,
+    onOneNode(async (sim) => {
+      const [a, b] = await pair(sim, { ...EVERY_2_S, maxStarts: 1 }, ({ signal }) => aborted(signal));
+      await untilSecond(sim, 3);
+      const start = sim.stopAll();
+      await sim.sleep(8000);
+      if (dies) a.client.kill();
+      start();
+      await sim.until(() => b.ticks.length > 0);
+      expect(b.ticks[0]).toBe(2);
+      expect(messagesOf(a, b)).not.toContain("blocked");
+    }),
+  );
+
+for (const readsSignal of [false, true])
+  test(
+    `work that returns after a blocked loop ${readsSignal ? "runs three times if it has" : "is complete if it has not"} read its signal`,
+    onOneNode(async (sim) => {
+      const a = replica(sim, EVERY_2_S, async (tick): Promise<unknown> => {
+        if (a.ticks.at(-1) === 2) await block(sim, a.client);
+        return readsSignal && tick.signal.aborted;
+      });
+      await sim.until(() => a.ticks.some((tick) => tick > 2));
+      expect(a.ticks.slice(0, -1)).toEqual(readsSignal ? [2, 2, 2] : [2]);
+      expect((await a.schedule.history())[1]?.outcome).toBe(readsSignal ? "failed" : "succeeded");
+      expect(messagesOf(a)).toMatch(/event loop was blocked.*ttlMs/);
+    }),
+  );
+
+test(
+  "a run that outlasts later ticks causes warnings at growing intervals",
+  onOneNode(async (sim) => {
+    const a = replica(sim, EVERY_2_S, hang);
+    await untilSecond(sim, 15);
+    expect(a.client.logged).toMatchObject(
+      Array(3).fill({ schedule: "job", message: expect.stringContaining("timeoutMs") }),
+    );
+  }),
+);
+
+for (const hangs of [false, true])
+  test(
+    `at timeoutMs work that ${hangs ? "hangs keeps its claim for drainMs, and" : "returns for its signal"} has failed`,
+    onOneNode(async (sim) => {
+      const errors: unknown[] = [];
+      const [, b] = await pair(
+        sim,
+        { everyMs: 10_000, timeoutMs: 500, retries: 1 },
+        ({ signal }) => (hangs ? hang() : aborted(signal)),
+        { drainMs: 3000, onError: (error) => errors.push(error) },
+      );
+      await sim.until(() => b.ticks.length > 0);
+      expect(sim.now / 1000).toBeCloseTo(hangs ? 14.5 : 11.5, 0);
+      expect(await b.schedule.history()).toMatchObject([
+        { attempt: 2 },
+        { outcome: "failed", error: expect.stringContaining("500 ms") },
+      ]);
+      expect(errors).toMatchObject([{ code: "TIMED_OUT" }]);
+    }),
+  );
+
+test(
+  "a replica whose hung run was taken over runs ticks again",
+  onOneNode(async (sim) => {
+    const [a, b] = await pair(sim, EVERY_2_S, () => sim.now < 3000 && hang(), { drainMs: 1000 });
+    await untilSecond(sim, 3);
+    await sim.until(() => b.ticks.length > 0).then(sim.isolate("c1"));
+    await b.client.close();
+    await sim.until(() => a.ticks.length > 1);
+    expect(messagesOf(a)).toContain("has not returned within drainMs");
+  }),
+);
+
+test(
+  "a replica whose work always fails leaves most ticks to a healthy one, and the record has the causes",
+  onOneNode(async (sim) => {
+    const cause = new AggregateError([new Error("refused")]);
+    const [a, b] = await pair(sim, EVERY_2_S, () => Promise.reject(new Error("x".repeat(999), { cause })));
+    await untilSecond(sim, 41);
+    expect([a.ticks.length, b.ticks.length]).toEqual([2, 18]);
+    expect((await a.schedule.history()).at(-1)?.error).toMatch(/^x+: refused$/);
+  }),
+);
+
+test(
+  "a replica in a crash loop costs a healthy one no tick, and runs the ticks when it is alone",
+  onOneNode(async (sim) => {
+    const options = { everyMs: 1000, catchUp: "none" } as const;
+    const a = replica(sim, options);
+    while (sim.now < 20_000) await sim.sleep(700).then(replica(sim, options).client.kill);
+    expect(a.ticks.filter((tick) => tick >= 10 && tick < 20)).toHaveLength(10);
+    await untilSecond(sim, 21.5);
+    await a.client.close();
+    const alone = replica(sim, options);
+    await untilSecond(sim, 24.1);
+    expect(alone.ticks).toEqual([22, 23, 24]);
+  }),
+);

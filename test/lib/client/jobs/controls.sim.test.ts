@@ -1,0 +1,151 @@
+/** An operator's client reads and controls a schedule that others run. */
+import { expect, test } from "vitest";
+import { aborted, follow } from "../simulated.ts";
+import { BEGAN_MS, EVERY_2_S, hang, KEY, onOneNode, pair, replica, untilSecond } from "./schedule-replicas.ts";
+
+const NIGHTLY = { cron: "0 3 * * *" };
+
+test(
+  "a trigger reruns a given tick with its retries, and the regular ticks do not move",
+  onOneNode(async (sim) => {
+    const { schedule, ticks } = replica(sim, { ...NIGHTLY, retries: 1 }, ({ attempt, triggered }) =>
+      expect([attempt, triggered]).toEqual([2, true]),
+    );
+    const { nextAt } = await schedule.status();
+    const run = await schedule.trigger({ wait: true, dueAt: nextAt });
+    expect(run).toMatchObject({ dueAt: nextAt, outcome: "succeeded", attempt: 2, triggered: true, isInFuture: false });
+    await sim.sleep(3000);
+    expect(await schedule.status()).toMatchObject({ nextAt, lastSuccessAt: run.endedAt, pendingTriggers: 0 });
+    expect(ticks).toHaveLength(2);
+  }),
+);
+
+test(
+  "a trigger waits for a replica, and survives the death of its runner",
+  onOneNode(async (sim) => {
+    const run = sim.client().schedule("job", NIGHTLY).trigger({ wait: true });
+    await sim.sleep(1000);
+    const a = replica(sim, NIGHTLY, hang);
+    await sim.until(() => a.ticks.length > 0);
+    a.client.kill();
+    const b = replica(sim, NIGHTLY);
+    expect([await run, b.ticks]).toMatchObject([{ runner: "c3", outcome: "succeeded" }, a.ticks]);
+  }),
+);
+
+test(
+  "a trigger that the runner has not heard of outlasts the end of its run",
+  onOneNode(async (sim) => {
+    const a = replica(sim, NIGHTLY, () => sim.sleep(300));
+    const operator = sim.client().schedule("job", NIGHTLY);
+    await operator.trigger();
+    await sim.until(() => a.ticks.length > 0);
+    void sim.sleep(500).then(sim.cut(null, "c1"));
+    await operator.trigger();
+    await sim.sleep(8000);
+    expect(a.ticks).toHaveLength(2);
+  }),
+);
+
+test(
+  "triggers and ticks alternate, and the seventeenth open trigger is refused",
+  onOneNode(async (sim) => {
+    const operator = sim.client().schedule("job", EVERY_2_S);
+    await Promise.all(Array.from({ length: 16 }, () => operator.trigger({ dueAt: new Date(BEGAN_MS) })));
+    await expect(operator.trigger()).rejects.toThrow("at most 16");
+    const a = replica(sim, { ...EVERY_2_S, catchUp: "all" }, () => sim.sleep(2000));
+    await sim.until(() => a.ticks.length === 5);
+    expect(a.ticks).toEqual([0, 2, 0, 4, 0]);
+  }),
+);
+
+test(
+  "a pause outlasts a deployment, skips its ticks even under catchUp all, and lets a trigger run",
+  onOneNode(async (sim) => {
+    const options = { ...EVERY_2_S, catchUp: "all" } as const;
+    const [a, b] = await pair(sim, options);
+    const operator = sim.client().schedule("job");
+    await untilSecond(sim, 3.5);
+    expect(await operator.pause()).toEqual({ ignoredBy: [] });
+    await untilSecond(sim, 5);
+    await Promise.all([a.client.close(), b.client.close()]);
+    const c = replica(sim, options);
+    await operator.trigger({ wait: true, dueAt: new Date(BEGAN_MS) });
+    await untilSecond(sim, 9);
+    expect(await operator.status()).toMatchObject({ paused: true });
+    await operator.resume();
+    await untilSecond(sim, 11);
+    expect([a.ticks, b.ticks, c.ticks]).toEqual([[2], [], [0, 10]]);
+    expect(await operator.status()).toMatchObject({ paused: false, skipped: 3 });
+  }),
+);
+
+test(
+  "a replica that has not heard of a pause begins no tick",
+  onOneNode(async (sim) => {
+    const a = replica(sim, EVERY_2_S);
+    await untilSecond(sim, 3.7);
+    void sim.sleep(500).then(sim.cut(null, "c1"));
+    await sim.client().schedule("job").pause();
+    await untilSecond(sim, 10);
+    expect(a.ticks).toEqual([2]);
+  }),
+);
+
+for (const runner of ["returns", "hangs", "is dead"])
+  test(
+    `a cancelled run fails without a retry if its runner ${runner}`,
+    onOneNode(async (sim) => {
+      const [a, b] = await pair(
+        sim,
+        { everyMs: 10_000, retries: 3 },
+        ({ signal }) => sim.now < 11_000 && (runner === "returns" ? aborted(signal) : hang()),
+        { drainMs: 500 },
+      );
+      expect(await b.schedule.cancel()).toBe(false);
+      await sim.until(() => a.ticks.length > 0);
+      if (runner === "is dead") a.client.kill();
+      expect(await b.schedule.cancel()).toBe(true);
+      await untilSecond(sim, 21);
+      expect(await b.schedule.history()).toMatchObject([
+        { dueAt: new Date(BEGAN_MS + 20_000), outcome: "succeeded" },
+        { outcome: "failed", error: "the run was cancelled" },
+      ]);
+    }),
+  );
+
+test(
+  "the history has the latest 20 runs, each run writes one of its keys, and a damaged one is left out",
+  onOneNode(async (sim) => {
+    const seen = follow(sim.client(), "_graft/runs/");
+    await untilSecond(sim, 1.01);
+    const a = replica(sim, { everyMs: 200 }, () => sim.now > 5500 && Promise.reject("bad"));
+    await untilSecond(sim, 6.1);
+    await a.schedule.pause();
+    const history = await a.schedule.history();
+    expect(history.map(({ dueAt }) => (dueAt.getTime() - BEGAN_MS) / 1000)).toEqual(a.ticks.slice(-20).reverse());
+    expect([seen.state.size, seen.revisions.length]).toEqual([20, a.ticks.length]);
+    expect((await a.schedule.status()).lastSuccessAt).toEqual(history[3]?.endedAt);
+    await a.client.kv.put("_graft/runs/job/0", "null");
+    expect(await a.schedule.history()).toHaveLength(19);
+  }),
+);
+
+test(
+  "remove deletes all keys of a schedule, even damaged ones, and ends the wait for a trigger",
+  onOneNode(async (sim) => {
+    const a = replica(sim, EVERY_2_S);
+    await untilSecond(sim, 3);
+    await a.client.close();
+    const client = sim.client();
+    const operator = client.schedule("job");
+    const waited = operator.trigger({ wait: true }).catch((error) => error.code);
+    await sim.sleep(500);
+    expect([await operator.remove(), await operator.remove(), await waited]).toEqual([true, false, "INVALID_OPTION"]);
+    await client.kv.put(KEY, "?");
+    await operator.remove();
+    for (const call of [operator.status, operator.history, operator.pause, operator.resume, operator.cancel])
+      await expect(call()).rejects.toThrow("Invalid name:");
+    expect((await client.kv.list()).items.map(({ key }) => key)).toEqual(["_graft/schedules-joined"]);
+  }),
+);
