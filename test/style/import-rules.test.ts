@@ -11,6 +11,28 @@ const LAYERS = ["node", "operations", "client", "storage", "store", "nats", "wir
 
 const layerOf = (path: string) => LAYERS.indexOf(path.split("/")[2] ?? "");
 
+/** The features that each folder of the client may import. Every folder may import the parts that are no feature. */
+const CLIENT_FOLDERS: Record<string, string[]> = {
+  jobs: ["jobs", "claims", "kv", "watch"],
+  // Work under a claim has keys, and keys have fences and leases.
+  claims: ["claims", "kv", "watch"],
+  kv: ["claims", "kv", "watch"],
+  versions: ["claims", "watch"],
+  watch: ["watch"],
+  monitor: [],
+  calls: [],
+  session: [],
+};
+
+/** These files of the features hold only plain values, their checks, and the client of `connectKv`. */
+const CLIENT_BASICS = /\/(kv-arguments|kv-client|kv-entry|json-value|lease-ttl|lock-lost)\.ts$/;
+
+function breaksClientOrder(from: string, to: string): boolean {
+  const [own = "", other = ""] = [from, to].map((path) => /^src\/lib\/client\/(\w+)\//.exec(path)?.[1]);
+  const isFeature = CLIENT_FOLDERS.jobs?.includes(other) === true && !CLIENT_BASICS.test(to);
+  return own !== "" && isFeature && !CLIENT_FOLDERS[own]?.includes(other);
+}
+
 /** Each rule returns true if `from` must not import the file `to`. */
 const FILE_RULES: Record<string, (from: string, to: string) => boolean> = {
   "the library imports only the library": (from, to) =>
@@ -27,6 +49,7 @@ const FILE_RULES: Record<string, (from: string, to: string) => boolean> = {
     within(from, ...lib("raft/ports/")) && !within(to, ...lib("raft/ports/", "raft/core/", "errors.ts")),
   "a client loads nothing of a node": (from, to) =>
     within(from, ...lib("client/", "store/keys/", "store/machine/")) && within(to, ...lib("raft/driver/", "storage/")),
+  "a folder of the client imports no feature above it": breaksClientOrder,
   "only node/ assembles a node": (from, to) =>
     within(from, "src/lib/") && !within(from, ...lib("node/")) && within(to, ...lib("raft/driver/driver.ts")),
 };
@@ -123,6 +146,7 @@ describe("the checks", () => {
     ["src/lib/raft/ports/x.ts", 'export * from "../driver/inbox.ts";', "ports import only"],
     ["src/lib/raft/driver/x.ts", 'import {\n  x,\n} from "../../wire/codec.ts";', "only the folders below"],
     ["src/lib/store/x.ts", 'import "../client/graft.ts";', "only the folders below"],
+    ["src/lib/client/watch/x.ts", 'import "../claims/claim.ts";', "no feature above"],
     ["src/lib/client/x.ts", 'import "../storage/wal.ts";', "a client loads nothing"],
     ["src/lib/operations/x.ts", 'import "../raft/driver/driver.ts";', "assemble"],
     ["src/cli/x.ts", 'import { connect } from "nats";', "nats belongs elsewhere"],

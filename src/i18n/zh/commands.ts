@@ -251,7 +251,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "page.crash": "崩溃",
   "page.restart": "重启",
   "page.pause": "暂停",
-  "page.isolate": "隔离",
+  "page.isolate": "断网",
   "page.transfer": "设为领导者",
   "page.heal": "解除所有故障",
   "page.add": "添加节点",

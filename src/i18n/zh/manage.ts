@@ -1,7 +1,7 @@
 /** Chinese messages of `graft namespaces`, `graft limits` and `graft clients`. */
 export const MANAGE_ZH = {
   "namespaces.summary": "列出、创建和删除命名空间",
-  "namespaces.intro": "管理用来隔离各应用的命名空间。需要使用运维人员的 NATS 用户。",
+  "namespaces.intro": "管理用来分隔各应用的命名空间。需要使用运维人员的 NATS 用户。",
   "namespaces.list": "显示每个命名空间的用量和配额（默认）",
   "namespaces.create": "创建命名空间；各项限额见 graft limits --help",
   "namespaces.delete": "等租约到期后，删除命名空间及其全部数据",

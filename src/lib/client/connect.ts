@@ -40,7 +40,7 @@ export interface ConnectOptions extends Omit<NatsOptions, "servers" | "name"> {
   readonly ttlMs?: number;
   /**
    * Ends the client's claims as soon as its connection is gone, if somebody waits for them. A client that is merely cut off may learn of
-   * that late, so use this only for work that is fenced. The default is false.
+   * that late, so use this only for work that is fenced. It is refused outside the NATS account of the nodes. The default is false.
    */
   readonly releaseOnDisconnect?: boolean;
   /**

@@ -93,8 +93,8 @@ export class Election {
   }
 
   /**
-   * Yields the current leader, or null if there is none, and then each new one. A leader that came and went between two answers of the
-   * cluster is left out. The iteration ends when `signal` aborts or the client is closed.
+   * Yields the current leader, or null if there is none, and then each new one. A leader that came and went while the consumer was busy or
+   * between two answers of the cluster is left out. The iteration ends when `signal` aborts or the client is closed.
    * @example
    * for await (const leader of graft.election("mailer").observe({ signal })) route(leader?.value);
    */

@@ -33,7 +33,7 @@ export interface Grant {
   /** Aborts, with LOCK_LOST, only when the claim is really gone. That happens before another client is granted it. */
   readonly lost: AbortSignal;
   /**
-   * Greater than the token of every earlier holder, except that holders of a semaphore can share one. Give it to other systems, so that
+   * Greater than the token of every earlier holder, except that holders of a semaphore or a shared lock can share one. Give it to other systems, so that
    * they can refuse a former holder.
    */
   readonly fencingToken: number;
