@@ -187,6 +187,8 @@ export const PAGE_EN = {
   "jobs.overdue": "overdue by {span}",
   "jobs.every": "every {span}",
   "jobs.next": "next tick {time}",
+  "jobs.due": "due since {time}",
+  "jobs.noRuns": "no run yet",
   "jobs.noTick": "no tick until it is resumed",
   "jobs.runs": "{count} {count|run|runs}, {failed} failed",
   "jobs.shardCount": "{count} {count|shard|shards}",

@@ -184,6 +184,8 @@ export const PAGE_ZH = {
   "jobs.overdue": "已逾期 {span}",
   "jobs.every": "每 {span} 一次",
   "jobs.next": "下次触发 {time}",
+  "jobs.due": "应于 {time} 触发",
+  "jobs.noRuns": "尚未运行",
   "jobs.noTick": "恢复之前不会触发",
   "jobs.runs": "运行 {count} 次，失败 {failed} 次",
   "jobs.shardCount": "{count} 个分片",

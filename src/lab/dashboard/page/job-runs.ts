@@ -30,7 +30,9 @@ export function runsAxis({ runs, nextMs }: ScheduleDetail, nowMs: number, isPaus
     const place = { x: `${percentAt(startMs)}%`, y, width: `${width}%`, height: HEIGHT - 2 * y, rx: 2 };
     return svg("rect", { class: kind, ...place }, svg("title", {}, title));
   };
-  const next = isPaused ? t("jobs.noTick") : t("jobs.next", { time: dateAndTime(nextMs) });
+  const next = isPaused
+    ? t("jobs.noTick")
+    : t(nextMs < nowMs ? "jobs.due" : "jobs.next", { time: dateAndTime(nextMs) });
   const failed = runs.filter(({ outcome }) => outcome === "failed").length;
   const now = `${percentAt(nowMs) + MARK_WIDTH / 2}%`;
   const axis = svg(
@@ -40,6 +42,7 @@ export function runsAxis({ runs, nextMs }: ScheduleDetail, nowMs: number, isPaus
     !isPaused && mark("upcoming", nextMs, nextMs, next),
     ...runs.toReversed().map((run) => mark(run.outcome, run.startedMs, run.endedMs ?? nowMs, runText(run, nowMs))),
   );
-  const ends = html("p", { class: "card-head note" }, html("span", {}, dateAndTime(fromMs)), html("span", {}, next));
-  return html("div", { class: "runs" }, axis, ends);
+  const first = runs.length === 0 ? t("jobs.noRuns") : dateAndTime(fromMs);
+  const ends = html("p", { class: "card-head note" }, html("span", {}, first), html("span", {}, next));
+  return html("div", { class: "runs" }, runs.length > 0 && axis, ends);
 }
