@@ -41,7 +41,9 @@ describe.concurrent("graft schedule", () => {
     await sleep(10_000); // This is the length of the outage.
     expect(ran()).toEqual([]);
     own.startNode("n1");
-    await Promise.any(replicas.map((replica) => replica.prints(new RegExp(new Date(firstMs + 10_000).toISOString()))));
+    await Promise.any(
+      replicas.map((replica) => replica.prints(new RegExp(`^${new Date(firstMs + 10_000).toISOString()}`, "m"))),
+    );
     expect(ran().sort()).toEqual(missed);
   });
 
@@ -78,6 +80,24 @@ describe.concurrent("graft schedule", () => {
     await replica.prints(/(exit code 7.*){3}/s);
     await replica.kill();
     expect(startsOf(replica).slice(0, 3)).toMatchObject([{ attempt: 1 }, { attempt: 2 }, { attempt: 1 }]);
+  });
+
+  test("kills a program that ignores SIGTERM after --time-limit, records a failure, and goes on", async () => {
+    const replica = schedule("limited --every 1s --time-limit 3s --grace 200ms", "trap '' TERM; exec sleep 600");
+    await replica.prints(/"started".*"stopped".*"started"/s);
+    const [first, second] = startsOf(replica);
+    expect(() => process.kill(first?.pid, 0)).toThrow("ESRCH");
+    expect(second?.dueAt).not.toBe(first?.dueAt);
+    await replica.kill();
+    expect((await cluster.run("job", "history", "limited", "--json")).json).toContainEqual(
+      expect.objectContaining({ dueAt: first?.dueAt, outcome: "failed", error: expect.stringContaining("3000 ms") }),
+    );
+  });
+
+  test("prints the next three ticks in their zone, and warns of an ambiguous expression", async () => {
+    const replica = cluster.spawn(["schedule", "weekly", "--cron", "CRON_TZ=Asia/Shanghai 0 0 9 ? * 2", "--", "true"]);
+    await replica.prints(/Quartz counts Sunday as 1/);
+    expect((await replica.kill()).stderr).toMatch(/in Asia\/Shanghai:(\n {2}Tuesday, .* 09:00:00){3}\n/);
   });
 
   test("exits with 127 if the program does not exist", async () => {

@@ -29,6 +29,8 @@ export interface GuardSettings {
   readonly graceMs: number;
   /** Further environment variables of the program. */
   readonly variables?: NodeJS.ProcessEnv;
+  /** Ends the program as the loss of its claim would. */
+  readonly stop?: AbortSignal;
 }
 
 export type ProgramOutcome = Omit<Extract<WatchdogReport, { type: "ended" }>, "type">;
@@ -69,6 +71,7 @@ export function runGuarded(
   const timer = setInterval(sendDeadline, ttlMs / DEADLINES_PER_TTL);
   const stopWatching = onAbort(grant.lost, () => send({ type: "lost" }));
   const releases = FORWARDED_SIGNALS.map((signal) => onSignal(signal, () => send({ type: "signal", signal })));
+  if (settings.stop) releases.push(onAbort(settings.stop, () => send({ type: "lost" })));
   // Ctrl-Z would stop the renewals but not the program.
   releases.push(onSignal("SIGTSTP", () => undefined));
 

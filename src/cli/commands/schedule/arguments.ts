@@ -1,6 +1,12 @@
 /** The flags of `graft schedule`, and the settings that they are parsed to. */
 import { JOB_NAME_BYTES_MAX } from "../../../lib/client/jobs/job.ts";
-import { isCatchUp, type ScheduleOptions, TICK_RETRIES_MAX } from "../../../lib/client/jobs/schedule.ts";
+import {
+  isCatchUp,
+  JITTER_MS_MAX,
+  type ScheduleOptions,
+  STARTS_MAX,
+  TICK_RETRIES_MAX,
+} from "../../../lib/client/jobs/schedule.ts";
 import { EVERY_MS_MIN, type ScheduleTimes, timetableOf } from "../../../lib/client/jobs/timetable.ts";
 import { toHalfWidth } from "../../../lib/platform/full-width.ts";
 import { KEY_TTL_MS_MAX } from "../../../lib/store/limits.ts";
@@ -17,7 +23,7 @@ export interface ScheduledProgram extends HoldSettings {
   readonly schedule: ScheduleOptions;
 }
 
-type FlagName = "cron" | "time-zone" | "every" | "catch-up" | "retries";
+type FlagName = "cron" | "time-zone" | "every" | "catch-up" | "retries" | "time-limit" | "jitter" | "max-starts";
 
 const flag = (name: FlagName, value: string, byDefault: string | null = null): Flag =>
   valueFlag(name, value, byDefault, { help: scheduleText(`help.${name}`), allowed: scheduleText(`allowed.${name}`) });
@@ -30,11 +36,15 @@ export const SCHEDULE_FLAGS = clientFlags(
   flag("every", "TIME"),
   flag("catch-up", "latest|all|none", "latest"),
   flag("retries", "N", "0"),
+  flag("time-limit", "TIME"),
+  flag("jitter", "TIME"),
+  flag("max-starts", "N", "3"),
 );
 
 function validTimes(times: ScheduleTimes): ScheduleTimes | null {
   try {
-    return timetableOf(times).times;
+    timetableOf(times);
+    return times;
   } catch {
     return null;
   }
@@ -44,8 +54,8 @@ function timesOf({ given: all }: TypedCommand): ScheduleTimes {
   const given = all.exclusive("cron", "every");
   if (given.has("cron") === given.has("every")) throw usageError(scheduleText("cronOrEvery"));
   if (given.has("cron")) {
-    const inUtc = required(given, "cron", (cron) => validTimes({ cron: toHalfWidth(cron) }));
-    return optionalFlag(given, "time-zone", (timeZone) => validTimes({ ...inUtc, timeZone })) ?? inUtc;
+    const alone = required(given, "cron", (cron) => validTimes({ cron: toHalfWidth(cron) }));
+    return optionalFlag(given, "time-zone", (timeZone) => validTimes({ ...alone, timeZone })) ?? alone;
   }
   if (given.typed.has("time-zone")) throw usageError(scheduleText("zoneWithoutCron"));
   return { everyMs: required(given, "every", durationWithin(EVERY_MS_MIN, KEY_TTL_MS_MAX)) };
@@ -57,5 +67,8 @@ export function scheduledProgramOf(typed: TypedCommand): ScheduledProgram {
   if (bytes > JOB_NAME_BYTES_MAX) throw usageError(scheduleText("longName", { bytes, max: JOB_NAME_BYTES_MAX }));
   const catchUp = required(typed.given, "catch-up", (value) => (isCatchUp(value) ? value : null));
   const retries = required(typed.given, "retries", wholeNumber(0, TICK_RETRIES_MAX));
-  return { ...settings, schedule: { ...timesOf(typed), catchUp, retries } };
+  const timeoutMs = optionalFlag(typed.given, "time-limit", durationWithin(1, KEY_TTL_MS_MAX)) ?? undefined;
+  const jitterMs = optionalFlag(typed.given, "jitter", durationWithin(0, JITTER_MS_MAX)) ?? undefined;
+  const maxStarts = required(typed.given, "max-starts", wholeNumber(1, STARTS_MAX));
+  return { ...settings, schedule: { ...timesOf(typed), catchUp, retries, timeoutMs, jitterMs, maxStarts } };
 }

@@ -2,11 +2,16 @@
 import { formatSpan } from "../../../i18n/format.ts";
 import { columns, printable } from "../../../i18n/text-width.ts";
 import { connect } from "../../../lib/client/connect.ts";
+import { textsUnder } from "../../../lib/client/jobs/job.ts";
 import {
+  CONTROLS_PREFIX,
+  outcomesOf,
+  parseScheduleControl,
   SCHEDULES_PREFIX,
   type ScheduleStatus,
   scheduleStateOf,
   scheduleStatusOf,
+  undamaged,
 } from "../../../lib/client/jobs/schedule-state.ts";
 import type { StoredEntry } from "../../../lib/client/kv/kv-entry.ts";
 import { clientFlags, NAMESPACE_FLAG, storeOptions, storeTargetOf } from "../../args/client-flags.ts";
@@ -33,9 +38,10 @@ export const SCHEDULES_COMMAND = defineCommand({
     const graft = await connect(storeOptions(settings));
     const shown: boolean[] = [];
     try {
+      const controls = await textsUnder(graft.kv, CONTROLS_PREFIX + prefix, undefined);
       for (let after: string | null = ""; after !== null; ) {
         const page = await graft.kv.list({ prefix: SCHEDULES_PREFIX + prefix, after });
-        for (const entry of page.items) shown.push(show(run, entry));
+        for (const entry of page.items) shown.push(show(run, entry, controls));
         after = page.next;
       }
     } finally {
@@ -49,15 +55,14 @@ export const SCHEDULES_COMMAND = defineCommand({
 });
 
 /** Returns false for a key that holds no schedule, which must not hide the others. */
-function show(run: CommandRun, entry: StoredEntry): boolean {
+function show(run: CommandRun, entry: StoredEntry, controls: ReadonlyMap<string, string>): boolean {
   try {
-    const status = scheduleStatusOf(
-      entry.key.slice(SCHEDULES_PREFIX.length),
-      scheduleStateOf(entry),
-      thisProcess.wallMs(),
-    );
+    const name = entry.key.slice(SCHEDULES_PREFIX.length);
+    const control = undamaged(CONTROLS_PREFIX + name, parseScheduleControl(controls.get(CONTROLS_PREFIX + name)));
+    const state = scheduleStateOf(entry);
+    const status = scheduleStatusOf(name, state, thisProcess.wallMs(), control);
     run.emitJson("schedule", status);
-    run.print(described(scheduleTranslator(run.language), status).join("\n"));
+    run.print(described(scheduleTranslator(run.language), status, outcomesOf(state).lastError).join("\n"));
     return true;
   } catch (error) {
     reportFailure(run, error, thisProcess.nowMs());
@@ -65,18 +70,38 @@ function show(run: CommandRun, entry: StoredEntry): boolean {
   }
 }
 
-function described(translate: ReturnType<typeof scheduleTranslator>, status: ScheduleStatus): string[] {
-  const { name, cron, timeZone = "", everyMs = 0, lastRun, nextAt, skipped } = status;
+function described(
+  translate: ReturnType<typeof scheduleTranslator>,
+  status: ScheduleStatus,
+  lastError: string | null,
+): string[] {
+  const {
+    name,
+    cron,
+    timeZone = "",
+    everyMs = 0,
+    lastRun,
+    nextAt,
+    skipped,
+    paused,
+    lastSuccessAt,
+    pendingTriggers,
+  } = status;
   const rows: [string, string][] = [];
-  const add = (label: "last" | "error" | "next" | "skipped" | "warning", cell: string): void =>
-    void rows.push([translate(`list.${label}`), printable(cell)]);
+  const add = (
+    label: "last" | "error" | "earlier" | "success" | "next" | "triggers" | "skipped" | "warning",
+    cell: string,
+  ): void => void rows.push([translate(`list.${label}`), printable(cell)]);
   if (lastRun === null) add("last", translate("list.never"));
   else {
     const { dueAt, runner, outcome, attempt, error } = lastRun;
     add("last", translate(`list.${outcome}`, { dueAt: dueAt.toISOString(), runner, attempt }));
     if (error) add("error", error);
+    else if (lastError) add("earlier", lastError);
   }
-  add("next", nextAt.toISOString());
+  if (lastSuccessAt !== null && lastRun?.outcome !== "succeeded") add("success", lastSuccessAt.toISOString());
+  add("next", paused ? translate("list.paused") : nextAt.toISOString());
+  if (pendingTriggers > 0) add("triggers", String(pendingTriggers));
   if (skipped > 0) add("skipped", String(skipped));
   if (lastRun?.isInFuture) add("warning", translate("list.future", { key: SCHEDULES_PREFIX + name }));
   const title =

@@ -1,7 +1,7 @@
 /**
  * `graft schedule`: runs a program at each tick of a schedule, on one of all hosts, under the watchdog of `graft lock`.
  *
- * `--json` prints `waiting`, then `started` and `exited` or `lost` for each run, and at last `interrupted` or `error`. A signal
+ * `--json` prints `waiting`, then `started` and `exited`, `stopped` or `lost` for each run, and at last `interrupted` or `error`. A signal
  * ends the command with 130. If the program cannot be started, the command leaves the tick to the other hosts, and exits with 126
  * or 127.
  */
@@ -9,6 +9,8 @@
 import { printable } from "../../../i18n/text-width.ts";
 import { logText } from "../../../lib/client/jobs/job.ts";
 import { type TickGrant, TickInterrupted } from "../../../lib/client/jobs/tick-run.ts";
+import { timetableOf } from "../../../lib/client/jobs/timetable.ts";
+import { WAIT_MS_MAX } from "../../../lib/raft/core/types.ts";
 import type { Logger } from "../../../lib/raft/ports/log.ts";
 import { type ExitCode, reportFailure } from "../../command.ts";
 import { type CommandRun, defineCommand } from "../../define-command.ts";
@@ -24,6 +26,7 @@ export const SCHEDULE_COMMAND = defineCommand({
   intro: scheduleText("run.intro"),
   operands: "NAME -- PROGRAM [ARG...]",
   flags: SCHEDULE_FLAGS,
+  flagHelp: { timeout: scheduleText("help.timeout") },
   examples: [
     ["report --cron @daily -- ./report.sh", scheduleText("run.example")],
     ["sweep --every 5m --retries 2 -- ./sweep.sh", scheduleText("run.exampleEvery")],
@@ -33,6 +36,10 @@ export const SCHEDULE_COMMAND = defineCommand({
   perform: (run, settings) => new ProgramSchedule(run, settings).perform(),
   processEnvironment: () => thisProcess,
 });
+
+/** A program that is stopped keeps its claim for its grace period, and for this long to record its end. */
+const DRAIN_MARGIN_MS = 10_000;
+const TICKS_SHOWN = 3;
 
 class ProgramSchedule {
   readonly #run: CommandRun;
@@ -49,7 +56,7 @@ class ProgramSchedule {
 
   async perform(): Promise<ExitCode> {
     const run = this.#run;
-    const { claim: name, schedule } = this.#settings;
+    const { claim: name, schedule, graceMs } = this.#settings;
     const graft = await connectForProgram(run, this.#settings, this.#logger());
     const cancels = (["SIGINT", "SIGTERM", "SIGHUP"] as const).map((signal) =>
       thisProcess.onSignal(signal, () => {
@@ -58,8 +65,7 @@ class ProgramSchedule {
         if (!this.#isRunning) this.#stop.abort();
       }),
     );
-    run.emitJson("waiting", { name });
-    if (run.stderr.isTTY) run.printError(scheduleTranslator(run.language)("waiting", { name: printable(name) }));
+    this.#announce();
     const work = (tick: TickGrant): Promise<void> => {
       this.#isRunning = true;
       return this.#runProgram(tick).finally(() => {
@@ -67,9 +73,10 @@ class ProgramSchedule {
         if (this.#exitCode !== null) this.#stop.abort();
       });
     };
+    const drainMs = Math.min(graceMs + DRAIN_MARGIN_MS, WAIT_MS_MAX);
     try {
       // `#runProgram` has already reported what it throws.
-      await graft.schedule(name, schedule).run(work, { signal: this.#stop.signal, onError: () => undefined });
+      await graft.schedule(name, schedule).run(work, { signal: this.#stop.signal, drainMs, onError: () => undefined });
     } finally {
       for (const cancel of cancels) cancel();
       await graft.close();
@@ -78,19 +85,45 @@ class ProgramSchedule {
     return this.#exitCode ?? 1;
   }
 
+  /** Shows the next ticks in the schedule's own zone and with their weekdays, which reveals an expression that was misread. */
+  #announce(): void {
+    const run = this.#run;
+    const { claim: name, schedule } = this.#settings;
+    const { after, times } = timetableOf(schedule);
+    const nextTicks: Date[] = [];
+    while (nextTicks.length < TICKS_SHOWN)
+      nextTicks.push(new Date(after(nextTicks.at(-1)?.getTime() ?? thisProcess.wallMs())));
+    run.emitJson("waiting", { name, nextTicks });
+    if (run.json) return;
+    const { timeZone = "UTC" } = times;
+    const { format } = new Intl.DateTimeFormat(run.language, {
+      timeZone,
+      dateStyle: "full",
+      timeStyle: "medium",
+      hourCycle: "h23",
+    });
+    const heading = scheduleTranslator(run.language)("waiting", { name: printable(name), timeZone });
+    run.printError([heading, ...nextTicks.map(format)].join("\n  "));
+  }
+
   async #runProgram(tick: TickGrant): Promise<void> {
     const run = this.#run;
     const translate = scheduleTranslator(run.language);
     const { name, fencingToken, attempt } = tick;
     const dueAt = tick.dueAt.toISOString();
-    const settings = { ...this.#settings, variables: { GRAFT_DUE_AT: dueAt } };
+    const settings = {
+      ...this.#settings,
+      variables: { GRAFT_DUE_AT: dueAt, GRAFT_TRIGGERED: tick.triggered ? "1" : "0" },
+      stop: tick.signal,
+    };
     const running = runGuarded(tick, settings, (pid) =>
       run.emitJson("started", { name, dueAt, attempt, fencingToken, pid }),
     );
     const outcome = await running.catch(() => null);
     if (outcome?.wasLost) {
-      run.emitJson("lost", { name, dueAt });
-      run.printError(translate("lost", { dueAt }));
+      const type = tick.signal.aborted && !tick.lost.aborted ? "stopped" : "lost";
+      run.emitJson(type, { name, dueAt });
+      run.printError(translate(type, { dueAt }));
       throw new TickInterrupted();
     }
     const exitCode = await reportOutcome(run, settings, running).catch((error: unknown) =>

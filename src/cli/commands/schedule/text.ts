@@ -1,4 +1,4 @@
-/** The messages of `graft schedule` and `graft schedules`. */
+/** The messages of the commands for schedules and shards. */
 import { SCHEDULE_EN } from "../../../i18n/en/schedule.ts";
 import { createTranslator, textsOf } from "../../../i18n/messages.ts";
 import { SCHEDULE_ZH } from "../../../i18n/zh/schedule.ts";

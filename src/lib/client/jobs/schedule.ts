@@ -44,8 +44,8 @@ export interface PauseOutcome {
 }
 
 export const TICK_RETRIES_MAX = 100;
-const STARTS_MAX = 100;
-const JITTER_MS_MAX = 86_400_000;
+export const STARTS_MAX = 100;
+export const JITTER_MS_MAX = 86_400_000;
 
 export const isCatchUp = (value: unknown): value is CatchUp =>
   typeof value === "string" && Object.hasOwn(MISSED_TICKS_KEPT, value);

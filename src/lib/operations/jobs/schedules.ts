@@ -1,5 +1,4 @@
 /** Reads one schedule from a node's own store. */
-import { isTime } from "../../client/jobs/records.ts";
 import {
   CONTROLS_PREFIX,
   historyOf,
@@ -33,8 +32,8 @@ export function* readSchedule(
     return { namespace, name, hasFailed: true, isPaused: false, overdueMs: 0, lastSuccessMs: null };
   const { paused: isPaused, lastOutcome, lastSuccessMs, overdueMs: dueForMs } = scheduleHealthOf(state, control, nowMs);
   // A long run of a live replica is in order until it holds up the following tick.
-  const { outcome, followingMs } = Object(state.lastRun);
-  const excusedUntilMs = isHeld && outcome === "running" && isTime(followingMs) ? followingMs : 0;
+  const { outcome, followingMs } = state.lastRun ?? {};
+  const excusedUntilMs = isHeld && outcome === "running" ? (followingMs ?? 0) : 0;
   const overdueMs = Math.max(0, Math.min(dueForMs, nowMs - excusedUntilMs));
   return { namespace, name, hasFailed: lastOutcome === "failed", isPaused, overdueMs, lastSuccessMs };
 }

@@ -1,7 +1,7 @@
 /** Records of schedules as replicas store them. */
 import type { ScheduleState, StoredRun } from "../../../../src/lib/client/jobs/schedule-state.ts";
 
-export const storedRun = (dueMs: number, fields: Partial<StoredRun & { followingMs: number }> = {}): StoredRun => ({
+export const storedRun = (dueMs: number, fields: Partial<StoredRun> = {}): StoredRun => ({
   ...{ dueMs, startedMs: dueMs, endedMs: dueMs + 1000, runner: "web-1" },
   ...{ outcome: "succeeded", attempt: 1, error: null },
   ...fields,

@@ -1,0 +1,91 @@
+/** `graft shards`: shows the owners of each group's shards and those that are unserved or failing, or removes a retired group. */
+import { columns, printable } from "../../../i18n/text-width.ts";
+import { connect } from "../../../lib/client/connect.ts";
+import type { Graft } from "../../../lib/client/graft.ts";
+import { textsUnder } from "../../../lib/client/jobs/job.ts";
+import { escapedName } from "../../../lib/client/jobs/records.ts";
+import {
+  groupPrefixOf,
+  SHARDS_PREFIX,
+  type ShardOwner,
+  type ShardsStatus,
+  shardGroupsOf,
+} from "../../../lib/client/jobs/shard-state.ts";
+import { clientFlags, NAMESPACE_FLAG, storeOptions, storeTargetOf } from "../../args/client-flags.ts";
+import { switchFlag } from "../../args/flags.ts";
+import type { ExitCode } from "../../command.ts";
+import { type CommandRun, defineCommand } from "../../define-command.ts";
+import { thisProcess } from "../../this-process.ts";
+import { refuseJobName } from "./names.ts";
+import { scheduleText, scheduleTranslator } from "./text.ts";
+
+export const SHARDS_COMMAND = defineCommand({
+  name: "graft shards",
+  summary: scheduleText("shards.summary"),
+  intro: scheduleText("shards.intro"),
+  operands: "[PREFIX | NAME --remove]",
+  flags: clientFlags("5s", NAMESPACE_FLAG, switchFlag("remove", { help: scheduleText("help.remove"), variable: null })),
+  examples: [["mail", scheduleText("shards.example")]],
+  exit: scheduleText("shards.exit"),
+  settingsOf(typed) {
+    const [operand = "", ...others] = typed.operands;
+    const isRemoving = typed.given.has("remove");
+    if (others.length > 0 || (isRemoving && operand === "")) throw typed.badArguments();
+    return { ...storeTargetOf(typed), operand, isRemoving };
+  },
+  async perform(run, settings) {
+    const graft = await connect(storeOptions(settings));
+    const perform = settings.isRemoving ? remove : list;
+    return await perform(run, graft, settings.operand, settings.namespace).finally(() => graft.close());
+  },
+  processEnvironment: () => thisProcess,
+});
+
+async function groupsOf({ kv, locks }: Graft, namePrefix: string): Promise<ShardsStatus[]> {
+  const prefix = SHARDS_PREFIX + escapedName(namePrefix);
+  const [texts, elections] = await Promise.all([textsUnder(kv, prefix, undefined), locks.queues("election", prefix)]);
+  const owners = new Map<string, ShardOwner>();
+  for (const { name, holders } of elections)
+    for (const { client, fencingToken } of holders) owners.set(name, { client, fencingToken });
+  return shardGroupsOf(texts, (claim) => owners.get(claim) ?? null);
+}
+
+async function list(run: CommandRun, graft: Graft, prefix: string, namespace: string): Promise<ExitCode> {
+  const translate = scheduleTranslator(run.language);
+  const groups = await groupsOf(graft, prefix);
+  for (const group of groups) {
+    run.emitJson("group", group);
+    run.print(described(translate, group).join("\n"));
+  }
+  run.emitJson("shards", { prefix, count: groups.length });
+  if (groups.length === 0 && !run.json) run.printError(translate("shards.none", { namespace }));
+  return 0;
+}
+
+function described(translate: ReturnType<typeof scheduleTranslator>, group: ShardsStatus): string[] {
+  const { name, shards, unserved, failing } = group;
+  const clients = [...new Set(shards.flatMap(({ owner }) => owner?.client ?? []))].sort();
+  const ownedBy = (client: string): string[] =>
+    shards.flatMap(({ shard, owner }) => (owner?.client === client ? shard : []));
+  const rows = clients.map((client): [string, string] => [printable(client), ownedBy(client).join(", ")]);
+  if (unserved.length > 0) rows.push([translate("shards.unserved"), unserved.join(", ")]);
+  for (const { shard, failure } of shards)
+    if (failure !== null) rows.push([translate("shards.failing"), translate("shards.failure", { shard, ...failure })]);
+  const counts = { count: shards.length, unserved: unserved.length, failing: failing.length };
+  return [translate("shards.title", { name, ...counts }), ...columns(rows)].map(printable);
+}
+
+async function remove(run: CommandRun, graft: Graft, name: string, namespace: string): Promise<ExitCode> {
+  const translate = scheduleTranslator(run.language);
+  const groups = await groupsOf(graft, "");
+  if (groups.find((group) => group.name === name)?.shards.some(({ owner }) => owner !== null)) {
+    run.emitJson("busy", { name });
+    run.printError(translate("shards.inUse", { name: printable(name) }));
+    return 3;
+  }
+  const names = groups.map((group) => group.name);
+  if ((await graft.kv.deletePrefix(groupPrefixOf(name))) === 0) return refuseJobName(run, name, namespace, names);
+  run.emitJson("removed", { name });
+  run.print(translate("done.removed", { name: printable(name) }));
+  return 0;
+}

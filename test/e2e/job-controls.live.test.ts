@@ -1,0 +1,113 @@
+/** An operator finds, reruns, pauses and removes jobs on three nodes, with the commands and the metrics. */
+import { once } from "node:events";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { connect } from "../../src/lib/client/connect.ts";
+import type { Graft } from "../../src/lib/client/graft.ts";
+import { GraftCluster } from "../support/graft-cluster.ts";
+
+/** No tick of this expression comes during a test. */
+const FAR_AWAY = `0 3 1 ${((new Date().getUTCMonth() + 6) % 12) + 1} *`;
+
+let cluster: GraftCluster;
+beforeAll(async () => {
+  cluster = await GraftCluster.start({ nodeArgs: ["--listen", "127.0.0.1:0"] });
+});
+afterAll(() => cluster.close());
+
+async function replica(name: string): Promise<Graft> {
+  const graft = await connect({ servers: cluster.url, cluster: "graft", name });
+  onTestFinished(() => graft.close());
+  return graft;
+}
+
+async function metricOf(id: string, series: string): Promise<number> {
+  const [address] = await cluster.node(id).prints(/http:\/\/[\d.:]+/);
+  const lines = (await (await fetch(`${address}/metrics`)).text()).split("\n");
+  return Number(lines.find((line) => line.startsWith(`${series} `))?.slice(series.length));
+}
+
+const allNodesShow = (series: string, value: number) =>
+  expect.poll(() => Promise.all(cluster.ids.map((id) => metricOf(id, series)))).toEqual([value, value, value]);
+
+test("a job fails, the metric and the commands show it, and a rerun clears the metric", async () => {
+  const labels = '{ns="default",schedule="report"}';
+  for (const graft of await Promise.all(["web-1", "web-2"].map(replica))) {
+    const report = graft.schedule("report", { everyMs: 500 });
+    void report.run(
+      async ({ triggered }) => {
+        if (triggered) return;
+        // As with a nightly job, no further tick comes while the operator is at work.
+        await report.pause();
+        throw new Error("fetch failed", { cause: new Error("refused by \x1b[31mdb") });
+      },
+      { onError: () => undefined },
+    );
+  }
+  await allNodesShow(`graft_schedule_failed${labels}`, 1);
+  await expect
+    .poll(() => cluster.run("status").then(({ code, stdout }) => [code, stdout]))
+    .toEqual([0, expect.stringContaining("Jobs: schedules 1 (1 failed, 0 overdue, 1 paused)")]);
+  const { stdout } = await cluster.run("schedules");
+  expect(stdout).toMatch(/fetch failed: refused by \\x1b\[31mdb\n.*paused/);
+
+  const [dueAt = ""] = /\S+Z/.exec(stdout) ?? [];
+  const { code, json } = await cluster.run("job", "trigger", "report", "--due-at", dueAt, "--wait", "--json");
+  expect([code, json]).toMatchObject([0, [{ type: "run", dueAt, outcome: "succeeded", triggered: true }]]);
+  await allNodesShow(`graft_schedule_failed${labels}`, 0);
+  await allNodesShow(`graft_schedule_last_success_timestamp_seconds${labels}`, Date.parse(json[0]?.endedAt) / 1000);
+  expect((await cluster.run("job", "history", "report", "--lang", "zh")).stdout).toMatch(
+    /手动触发 +成功\n.*失败 +fetch failed: refused by \\x1b/,
+  );
+  expect((await cluster.run("job", "resume", "report")).stdout).toBe("report is resumed.\n");
+  await allNodesShow("graft_schedules_failed", 1);
+});
+
+test("a triggered program is cancelled, its next trigger is overdue without a replica, and the schedule is removed", async () => {
+  const job = (verb: string, ...flags: string[]) => cluster.run("job", verb, "backup", "--json", ...flags);
+  const overdue = () => metricOf("n1", 'graft_schedule_overdue_seconds{ns="default",schedule="backup"}');
+  const script = 'echo "triggered $GRAFT_TRIGGERED"; exec sleep 600';
+  const host = cluster.spawn(["schedule", "backup", "--cron", FAR_AWAY, "--", "sh", "-c", script]);
+  await expect.poll(overdue).toBe(0);
+  expect(await job("cancel")).toMatchObject({ code: 3, json: [{ type: "idle" }] });
+  expect(await job("pause")).toMatchObject({ code: 0, json: [{ type: "paused", ignoredBy: [] }] });
+  const waiting = job("trigger", "--wait");
+  await host.prints(/triggered 1/);
+  await expect.poll(overdue).toBe(0);
+  expect((await job("cancel")).code).toBe(0);
+  expect(await waiting).toMatchObject({ code: 3, json: [{ error: expect.stringContaining("cancelled") }] });
+
+  await host.kill("SIGTERM");
+  expect((await job("trigger")).json).toMatchObject([{ type: "triggered" }]);
+  await expect.poll(overdue).toBeGreaterThan(0);
+  expect(await cluster.run("job", "pause", "bakup")).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining("exist: backup"),
+  });
+  for (const time of ["2027-02-30T03:00Z", "2027-01-01T03:00"])
+    expect((await job("trigger", "--due-at", time)).code).toBe(2);
+  expect((await job("remove")).code).toBe(0);
+  await expect.poll(overdue).toBeNaN();
+});
+
+test("shards show their owner and their failures, and are unserved from the last replica's end until their removal", async () => {
+  const graft = await replica("web-3");
+  void graft
+    .shards("mail/in", ["eu", "us"])
+    .run(({ shard, signal }) => (shard === "eu" ? once(signal, "abort") : Promise.reject(new Error("no\nroute"))), {
+      onError: () => undefined,
+    });
+  await allNodesShow('graft_shard_group_failing{ns="default",group="mail/in"}', 1);
+  await expect
+    .poll(async () => (await cluster.run("shards", "mail/")).stdout)
+    .toMatch(/^group mail\/in, 2 shards.*\n +web-3 +eu, us\n +failing +us on web-3, \d+ times?: no\\x0aroute\n$/);
+  expect((await cluster.run("shards", "mail/in", "--remove")).code).toBe(3);
+  await graft.close();
+  await allNodesShow("graft_shards_unserved", 2);
+  expect((await cluster.run("shards", "--json")).json).toMatchObject([{ unserved: ["eu", "us"] }, { count: 1 }]);
+  expect(await cluster.run("shards", "mail", "--remove")).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining("mail/in"),
+  });
+  expect((await cluster.run("shards", "mail/in", "--remove")).code).toBe(0);
+  await allNodesShow("graft_shards", 0);
+});
