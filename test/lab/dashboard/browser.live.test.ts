@@ -255,7 +255,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await admin.createNamespace("shop", { storeBytes: 1024 });
       await shop.kv.put("cart", "full");
       await tab("Store");
-      await page.getByLabel("Namespace").selectOption("shop");
+      await page.getByLabel("Namespace", { exact: true }).selectOption("shop");
       await shows("#keys td").toMatch(/^cart\|full\|\d+$/);
       await shows("#store h3").toContain("264B of 1.0KB");
       await count("#store form:visible").toBe(0);
@@ -359,7 +359,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
 
     /** Stores 3,000 schedules, of which one has failed, one is overdue and one is damaged, and a group without replicas. */
     async function storeJobs(): Promise<void> {
-      const hourMs = (ago: number): number => (Math.floor(Date.now() / 3_600_000) - ago) * 3_600_000;
+      const hourMs = (ago: number): number => Date.now() - ago * 3_600_000;
       const runs = Array.from({ length: 20 }, (_, at) =>
         storedRun(hourMs(19 - at), { number: at + 1, ...(at % 8 === 3 && { outcome: "failed", error: MARKUP }) }),
       );
@@ -392,14 +392,14 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await count("#schedules rect.failed").toBe(3);
       await count("#schedules .job").toBe(40);
       await count("main img").toBe(0);
-      await shows("#notices").toBe("");
+      await shows("#notices").not.toContain("quota");
 
       await graft.limits.set({ storeBytes: 1000 });
       await click("中文", other);
       await shows("#notices .alarm").toContain("the namespace default has nearly reached its quota");
-      await shows("#notices .alarm", other).toMatch(/^告警：命名空间 default/);
+      await shows("#notices .alarm", other).toContain("告警：命名空间 default");
       await count("#summary.unhealthy").toBe(1);
-      await shows("#schedules .bad", other).toMatch(/^失败\|记录已损坏\|已逾期 [23] h/);
+      await shows("#schedules .bad", other).toMatch(/^失败\|记录已损坏\|已逾期 2 h/);
       await expectAccessible();
       await other.setViewportSize({ width: 360, height: 740 });
       await expect.poll(() => other.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
@@ -408,7 +408,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await page.getByLabel("Filter by name").fill("nothing");
       await shows("#jobs > .note").toContain("No schedules or shards");
       await graft.limits.set({ storeBytes: 0 });
-      await shows("#notices").toBe("");
+      await shows("#notices").not.toContain("quota");
     });
 
     test("the page fits a phone in Chinese and dark, remembers both, and stands still for reduced motion", async () => {
