@@ -19,6 +19,7 @@ import type { JobDeps } from "./jobs/job.ts";
 import { Schedule, type ScheduleOptions } from "./jobs/schedule.ts";
 import { checkedShards, Shards } from "./jobs/shards.ts";
 import { EphemeralKeys } from "./kv/ephemeral-keys.ts";
+import { KeyWriter } from "./kv/key-writer.ts";
 import { Kv } from "./kv/kv.ts";
 import { Limits } from "./limits.ts";
 import { type MachineClient, machineClient } from "./machine.ts";
@@ -86,7 +87,7 @@ export class Graft {
       runner: this.#runner,
       kv: new Kv(kvDeps, null),
       random,
-      kvOf: (claim) => new Kv(kvDeps, claim),
+      writerOf: (claim) => new KeyWriter(kvDeps, claim),
       locks: this.locks,
       clientName: deps.name,
       wallMs: () => clock.wallMs?.() ?? Date.now(),

@@ -12,6 +12,7 @@ import type { Timer } from "../raft/ports/clock.ts";
 
 /** From this duration on, one more millisecond does not matter. */
 const LONG_MS = 50;
+const HORIZON_MS = 250;
 /** Node.js fires at once for a longer delay, so longer waits are split. */
 const NODE_MS_MAX = 2 ** 31 - 1;
 
@@ -30,7 +31,10 @@ class TimerScope extends AsyncResource {
 export class SharedTimer {
   /** Callbacks must not run in the asynchronous context of whichever caller happened to arm the timer last. */
   readonly #scope = new TimerScope("graft-ts timer");
-  readonly #waiting = new Set<Waiting>();
+  /** The timers that are due before `#horizonMs`, and the rest. Thousands of long timers thus add nothing to the cost of a short one. */
+  readonly #near = new Set<Waiting>();
+  readonly #far = new Set<Waiting>();
+  #horizonMs = Number.NEGATIVE_INFINITY;
   #handle: NodeJS.Timeout | null = null;
   /** The deadline for which the Node.js timer is armed, or Infinity. */
   #armedAtMs = Number.POSITIVE_INFINITY;
@@ -43,14 +47,14 @@ export class SharedTimer {
 
   at(atMs: number, callback: () => void): Timer {
     const timer: Waiting = { atMs, callback, cancel: () => this.#cancel(timer) };
-    this.#waiting.add(timer);
+    (atMs < this.#horizonMs ? this.#near : this.#far).add(timer);
     if (atMs < this.#armedAtMs) this.#arm(atMs);
     return timer;
   }
 
   /** Cancelling the last timer also clears the Node.js timer, which would otherwise keep the process alive. */
   #cancel(timer: Waiting): void {
-    if (this.#waiting.delete(timer) && this.#waiting.size === 0) this.#disarm();
+    if ((this.#near.delete(timer) || this.#far.delete(timer)) && this.#near.size + this.#far.size === 0) this.#disarm();
   }
 
   #arm(atMs: number): void {
@@ -69,18 +73,24 @@ export class SharedTimer {
   #fireDue(): void {
     this.#disarm();
     const nowMs = this.#nowMs();
-    const due = [...this.#waiting].filter(({ atMs }) => atMs <= nowMs).sort((a, b) => a.atMs - b.atMs);
+    if (nowMs >= this.#horizonMs) this.#moveHorizon(nowMs + HORIZON_MS);
+    const due = [...this.#near].filter(({ atMs }) => atMs <= nowMs).sort((a, b) => a.atMs - b.atMs);
     try {
       // A callback may cancel another timer that is due.
-      for (const timer of due) if (this.#waiting.delete(timer)) timer.callback();
+      for (const timer of due) if (this.#near.delete(timer)) timer.callback();
     } finally {
       this.#armForNext();
     }
   }
 
+  #moveHorizon(toMs: number): void {
+    this.#horizonMs = toMs;
+    for (const timer of this.#far) if (timer.atMs < toMs && this.#far.delete(timer)) this.#near.add(timer);
+  }
+
   #armForNext(): void {
     let nextMs = Number.POSITIVE_INFINITY;
-    for (const { atMs } of this.#waiting) nextMs = Math.min(nextMs, atMs);
+    for (const { atMs } of this.#near.size > 0 ? this.#near : this.#far) nextMs = Math.min(nextMs, atMs);
     if (nextMs < this.#armedAtMs) this.#arm(nextMs);
   }
 }

@@ -39,7 +39,7 @@ export class LazyAbort {
    * Aborts `other` with the same reason, before the listeners of this signal are called. Only one other can follow at a time.
    * Returns a function that cancels this.
    */
-  forwardTo(other: LazyAbort): () => void {
+  forwardTo(other: Pick<LazyAbort, "abort">): () => void {
     this.#follower = () => other.abort(() => this.signal.reason);
     if (this.aborted) this.#follower();
     return () => {

@@ -1,9 +1,9 @@
-/** What schedules and shards share: their names, the options of `run`, their reports, and how they take and hold a claim. */
+/** What schedules and shards share: their names, the options of `run`, their reports, and how they take a claim. */
 
 import type { Logger } from "../../raft/ports/log.ts";
 import { LockKind } from "../../wire/store-messages.ts";
 import { checkedOptions, checkedSignal, checkFunction } from "../calls/arguments.ts";
-import { abortablePause, linkSignals, onAbort, sharedController } from "../calls/signals.ts";
+import { abortablePause, onAbort, sharedController } from "../calls/signals.ts";
 import { hasCode, isTemporary } from "../calls/store-access.ts";
 import { acquire, type ClientClaim } from "../claims/claim.ts";
 import type { Locks } from "../claims/locks.ts";
@@ -28,7 +28,7 @@ export interface JobDeps {
   readonly runner: WorkRunner;
   readonly kv: Kv;
   /** Returns the store, fenced by `claim`. */
-  readonly kvOf: (claim: ClientClaim) => Kv;
+  readonly writerOf: (claim: ClientClaim) => Pick<Kv, "transact">;
   readonly random: () => number;
   readonly locks: Locks;
   readonly clientName: string;
@@ -143,6 +143,8 @@ export class JobRun<Given> extends JobReporter {
     this.#unlinks = [checkedSignal(signal), context.closing].map((each) =>
       onAbort(each, (reason) => this.#stop.abort(reason)),
     );
+    // This keeps the one listener that all callbacks share, which each wait would otherwise add and remove.
+    onAbort(this.#stop.signal, () => {});
     context.monitor.hasEndlessCall = true;
     this.work = work;
     this.stop = this.#stop.signal;
@@ -186,17 +188,6 @@ export class JobRun<Given> extends JobReporter {
       this.persist(() => acquire(this.deps.context, request, signal), signal),
       signal,
     );
-  }
-
-  /** Calls `use`, and then releases the claim. The signal `over` aborts with `stop`, or when the claim is lost. */
-  async hold<T>(claim: ClientClaim, stop: AbortSignal, use: (over: AbortSignal) => Promise<T>): Promise<T | null> {
-    const { signal: over, unlink } = linkSignals(stop, claim.lost.signal);
-    try {
-      return await unlessAborted(use(over), over);
-    } finally {
-      unlink();
-      await claim.release();
-    }
   }
 }
 

@@ -107,17 +107,20 @@ export class ScheduleRecord {
   }
 
   /** Resolves at the next change, after `waitMs`, or when `signal` aborts. */
-  async changed(waitMs: number, signal: AbortSignal): Promise<void> {
+  changed(waitMs: number, signal: AbortSignal): Promise<void> {
     const { clock } = this.#deps.context;
-    let wake = (): void => {};
-    const woken = new Promise<void>((resolve) => (wake = resolve));
-    const timer = Number.isFinite(waitMs) ? clock.at(clock.nowMs() + Math.max(waitMs, 1), wake) : null;
-    const cancel = onAbort(signal, wake);
-    this.#listeners.add(wake);
-    await woken;
-    this.#listeners.delete(wake);
-    timer?.cancel();
-    cancel();
+    return new Promise((resolve) => {
+      if (signal.aborted) return resolve();
+      const wake = (): void => {
+        this.#listeners.delete(wake);
+        timer?.cancel();
+        cancel();
+        resolve();
+      };
+      const timer = Number.isFinite(waitMs) ? clock.at(clock.nowMs() + Math.max(waitMs, 1), wake) : null;
+      const cancel = onAbort(signal, wake);
+      this.#listeners.add(wake);
+    });
   }
 
   async read(signal?: AbortSignal): Promise<void> {
@@ -154,7 +157,7 @@ export class ScheduleRecord {
   async write(
     { state, control }: RecordChange,
     expect: KvCondition[],
-    kv: Kv,
+    kv: Pick<Kv, "transact">,
     signal?: AbortSignal,
   ): Promise<"done" | "shortened" | "conflict"> {
     const before = { ...this.#versions };

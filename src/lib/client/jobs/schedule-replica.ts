@@ -7,6 +7,7 @@
  */
 import { crc32 } from "node:zlib";
 import { abortable, onAbort } from "../calls/signals.ts";
+import type { ClientClaim } from "../claims/claim.ts";
 import type { JobDeps, JobRun } from "./job.ts";
 import type { ScheduleRecord } from "./schedule-record.ts";
 import {
@@ -20,6 +21,7 @@ import {
 import { type ScheduleState, SKEW_MS_MAX } from "./schedule-state.ts";
 import { ScheduleTurn, type TurnDeps } from "./schedule-turn.ts";
 import type { ScheduleWatch } from "./schedule-watch.ts";
+import type { StepLimit } from "./step-limit.ts";
 import type { TickGrant } from "./tick-run.ts";
 
 const FIRST_DRAW = -1;
@@ -55,6 +57,10 @@ export class ScheduleReplica implements TurnDeps {
     this.sinceMs = deps.wallMs();
   }
 
+  get steps(): StepLimit {
+    return this.#watch.steps;
+  }
+
   nowMs(): number {
     return this.deps.wallMs() - this.#delayMs;
   }
@@ -88,7 +94,7 @@ export class ScheduleReplica implements TurnDeps {
       job.stop.throwIfAborted();
       const { state } = record;
       if (state === null) {
-        await this.#create();
+        await job.persist(() => this.steps.run("other", job.stop, () => this.#create()), job.stop);
         continue;
       }
       const [nowMs, farMs, aheadMs] = [clock.nowMs(), this.#farMs(state), state.decidedMs - deps.wallMs()];
@@ -104,15 +110,27 @@ export class ScheduleReplica implements TurnDeps {
 
   async #create(): Promise<void> {
     const { deps, job, record, settings } = this;
-    const expect = record.unchanged("state");
-    await job.persist(async () => {
-      const state = newScheduleState(settings, deps.wallMs());
-      if ((await record.write({ state }, expect, deps.kv, job.stop)) === "conflict") await record.read(job.stop);
-    }, job.stop);
+    if (record.state !== null) return;
+    const state = newScheduleState(settings, deps.wallMs());
+    if ((await record.write({ state }, record.unchanged("state"), deps.kv, job.stop)) === "conflict")
+      await record.read(job.stop);
+  }
+
+  async #acquire(mustLeave: () => boolean): Promise<ClientClaim | null> {
+    const { job, record } = this;
+    const leave = new AbortController();
+    const cancelLeave = record.when(mustLeave, () => leave.abort(null));
+    const cancelStop = onAbort(job.stop, (reason) => leave.abort(reason));
+    try {
+      return await job.acquire(record.keyOf("state"), leave.signal);
+    } finally {
+      cancelLeave();
+      cancelStop();
+    }
   }
 
   async #takeTurn(): Promise<void> {
-    const { job, record } = this;
+    const { record } = this;
     const first = record.state;
     if (first === null) return;
     // A tick that this replica has left to the others on purpose is not missed.
@@ -122,24 +140,17 @@ export class ScheduleReplica implements TurnDeps {
       const { state } = record;
       return state === null || this.#farMs(state) > 0 || (state.nextMs !== nextMs && !this.#keepsPlace(state));
     };
-    const leave = new AbortController();
-    const cancelLeave = record.when(mustLeave, () => leave.abort(null));
-    const cancelStop = onAbort(job.stop, (reason) => leave.abort(reason));
-    const claim = await job.acquire(record.keyOf("state"), leave.signal).finally(() => {
-      cancelLeave();
-      cancelStop();
-    });
+    const claim = await this.#acquire(mustLeave);
     if (claim === null) return;
     this.#lastToken = claim.token;
     const turn = new ScheduleTurn(this, claim, this.nowMs() - graceMs);
-    const ending = await job.hold(claim, job.stop, (over) => turn.take(mustLeave, over));
+    const ending = await turn.take(mustLeave);
     if (ending?.type === "succeeded") [this.#failures, this.#standsBackUntilRun] = [0, 0];
     if (ending?.type === "failed" || ending?.type === "interrupted")
       this.#standsBackUntilRun = (record.state?.runs ?? 0) + Math.min(4 ** ++this.#failures, STAND_BACK_RUNS_MAX);
   }
 
-  /** Returns the time until a holder of the claim has something to do, which is minus infinity if that does not depend on a clock. */
-  #dueInMs(state: ScheduleState): number {
+  dueInMs(state: ScheduleState): number {
     const { control } = this.record;
     const { timetable } = this.settings;
     this.#hasSetTimes ||= hasTimesOf(state, timetable);
@@ -153,20 +164,20 @@ export class ScheduleReplica implements TurnDeps {
 
   /** Returns for how long this replica has no reason to be in the queue. With a clock that is behind, it would only hold the others up. */
   #farMs(state: ScheduleState): number {
-    const dueInMs = this.#dueInMs(state);
+    const dueInMs = this.dueInMs(state);
     return dueInMs <= 0 ? 0 : Math.max(dueInMs - LEAD_MS, state.decidedMs - SKEW_MS_MAX - this.deps.wallMs());
   }
 
   #drawnDelayMs(state: ScheduleState, lot: number): number {
     if (this.#keepsPlace(state)) return 0;
-    const drawMs = Math.min(this.#dueInMs(state) / 2, DRAW_MS_MAX);
+    const drawMs = Math.min(this.dueInMs(state) / 2, DRAW_MS_MAX);
     if (!this.#standsBack(state)) return Math.max(drawMs, 0) * lot;
     return drawMs > 0 ? drawMs * (1 + lot / 2) : STAND_BACK_MS;
   }
 
   #lastResortInMs(state: ScheduleState): number {
     const quietMs = this.deps.context.clock.nowMs() - this.record.changedAtMs;
-    return isRunning(state) ? DRAW_MS_MAX - quietMs : Math.max(this.#dueInMs(state), -quietMs) + STAND_BACK_MS;
+    return isRunning(state) ? DRAW_MS_MAX - quietMs : Math.max(this.dueInMs(state), -quietMs) + STAND_BACK_MS;
   }
 
   #keepsPlace(state: ScheduleState): boolean {

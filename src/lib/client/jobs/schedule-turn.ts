@@ -14,6 +14,7 @@ import {
   CANCELLED,
   type Ending,
   ended,
+  hasTimesOf,
   isCancelled,
   isRunning,
   isTickOf,
@@ -23,12 +24,16 @@ import {
   unfinishedRun,
   withTimesOf,
 } from "./schedule-rules.ts";
-import type { ScheduleControl, ScheduleState } from "./schedule-state.ts";
+import type { ScheduleControl, ScheduleState, StoredRun } from "./schedule-state.ts";
+import type { StepLimit } from "./step-limit.ts";
 import { type RunDeps, reportInterruption, TickRun } from "./tick-run.ts";
 
 export interface TurnDeps extends RunDeps {
   /** When the replica started. */
   readonly sinceMs: number;
+  readonly steps: StepLimit;
+  /** Returns the time until a holder of the claim has something to do, which is minus infinity if that does not depend on a clock. */
+  dueInMs(state: ScheduleState): number;
 }
 
 /** The news of a run that began as the cluster failed can arrive this long after the outage. */
@@ -51,38 +56,60 @@ export class ScheduleTurn {
     this.#beganMs = beganMs;
   }
 
-  /** Returns how the run has ended, or null if the turn had none. */
-  async take(mustLeave: () => boolean, over: AbortSignal): Promise<Ending | null> {
-    const { record, settings, deps } = this.#replica;
-    for (let { state, control } = record; state !== null; { state, control } = record) {
-      if (state.lastRun?.token === this.#claim.token && isRunning(state)) {
-        if (over.aborted) return this.#withdraw(state, record.textOf(state));
-        const { attempt } = state.lastRun;
-        const ending = await new TickRun(this.#replica, this.#claim, state, state.lastRun).perform();
-        if (ending.type === "failed" && attempt <= settings.retries)
-          await abortablePause(deps.context.clock, pauseMsAfter(attempt), over);
-        return ending;
+  /** Releases the claim at its end. Returns how the run has ended, or null if the turn had none. */
+  async take(mustLeave: () => boolean): Promise<Ending | null> {
+    const { record, settings, job, steps } = this.#replica;
+    this.#claim.lost.forwardTo({ abort: () => record.notify() });
+    try {
+      for (let { state } = record; state !== null; { state } = record) {
+        if (state.lastRun?.token === this.#claim.token && isRunning(state))
+          return await this.#run(state, state.lastRun);
+        if (this.#isOver || mustLeave()) break;
+        const waitMs = hasTimesOf(state, settings.timetable) ? this.#replica.dueInMs(state) : 0;
+        await (waitMs > 0 ? record.changed(waitMs, job.stop) : steps.run("start", job.stop, () => this.#step()));
       }
-      if (over.aborted || mustLeave()) break;
-      if (isRunning(state) || isCancelled(state, control)) await this.#endEarlierRun(state, control, over);
-      else await this.#advance(state, control, over);
+    } catch (error) {
+      if (!this.#isOver) throw error;
+    } finally {
+      await steps.run("other", job.stop, () => this.#claim.release());
     }
     return null;
   }
 
-  async #endEarlierRun(state: ScheduleState, control: ScheduleControl, over: AbortSignal): Promise<void> {
+  get #isOver(): boolean {
+    return this.#replica.job.stop.aborted || this.#claim.lost.aborted;
+  }
+
+  async #run(state: ScheduleState, run: StoredRun): Promise<Ending | null> {
+    const { record, settings, deps, job } = this.#replica;
+    if (this.#isOver) return this.#withdraw(state, record.textOf(state));
+    const ending = await new TickRun(this.#replica, this.#claim, state, run).perform();
+    if (ending.type === "failed" && run.attempt <= settings.retries)
+      await abortablePause(deps.context.clock, pauseMsAfter(run.attempt), job.stop);
+    return ending;
+  }
+
+  async #step(): Promise<void> {
+    const { state, control } = this.#replica.record;
+    if (state === null || this.#isOver) return;
+    await (isRunning(state) || isCancelled(state, control)
+      ? this.#endEarlierRun(state, control)
+      : this.#advance(state, control));
+  }
+
+  async #endEarlierRun(state: ScheduleState, control: ScheduleControl): Promise<void> {
     const { record, settings, deps, job } = this.#replica;
     const wasOutage = deps.context.outageAtMs > record.changedAtMs - LATE_NEWS_MS;
     const ending = isCancelled(state, control) ? CANCELLED : wasOutage ? OUTAGE : RUNNER_GONE;
     const change = ended(state, control, settings, ending, deps.wallMs());
-    if (await this.#writer(over)(change)) reportInterruption(job, change);
+    if (await this.#writer()(change)) reportInterruption(job, change);
   }
 
-  /** Stores what has become due, or else waits for that. */
-  async #advance(stored: ScheduleState, control: ScheduleControl, over: AbortSignal): Promise<void> {
+  /** Stores what has become due. */
+  async #advance(stored: ScheduleState, control: ScheduleControl): Promise<void> {
     const { record, settings, deps, sinceMs } = this.#replica;
     const { timetable, jitterMs, timeoutMs } = settings;
-    const write = this.#writer(over);
+    const write = this.#writer();
     const timed = withTimesOf(stored, timetable, sinceMs);
     // A tick that had begun before a pause is finished first.
     const isResuming = control.resumedMs !== null && !control.paused && unfinishedRun(timed, control) === null;
@@ -96,12 +123,6 @@ export class ScheduleTurn {
       runner: deps.clientName,
       token: this.#claim.token,
     });
-    if (started === null && decided === stored && !isResuming) {
-      // The awaits above leave room for a change, which would not wake the wait.
-      if (record.state === stored && record.control === control)
-        await record.changed(stored.nextMs - this.#replica.nowMs(), over);
-      return;
-    }
     const state = { ...(started ?? decided), jitterMs, timeoutMs };
     const text = started && record.textOf(state);
     try {
@@ -169,14 +190,14 @@ export class ScheduleTurn {
   }
 
   /** Returns a function that makes a change if the record is still as it is known now. Otherwise that reads the record, and returns false. */
-  #writer(over: AbortSignal): (change: RecordChange) => Promise<boolean> {
+  #writer(): (change: RecordChange) => Promise<boolean> {
     const { record, deps, job } = this.#replica;
     const expect = record.unchanged("state", "control");
     return (change) =>
       job.persist(async () => {
-        const isDone = (await record.write(change, expect, deps.kvOf(this.#claim), over)) !== "conflict";
-        if (!isDone) await record.read(over);
+        const isDone = (await record.write(change, expect, deps.writerOf(this.#claim), job.stop)) !== "conflict";
+        if (!isDone) await record.read(job.stop);
         return isDone;
-      }, over);
+      }, job.stop);
   }
 }

@@ -6,6 +6,7 @@ import { markStart, probationMsAfter } from "./probation.ts";
 import { JOBS_PREFIX } from "./records.ts";
 import { ABSENT, ScheduleRecord } from "./schedule-record.ts";
 import { CONTROLS_PREFIX, SCHEDULES_PREFIX } from "./schedule-state.ts";
+import { StepLimit } from "./step-limit.ts";
 
 /** Covers the states, the controls and `JOINED_KEY`. */
 const WATCHED_PREFIX = `${JOBS_PREFIX}schedules`;
@@ -22,6 +23,7 @@ export class ScheduleWatch {
   /** Changes whenever a replica has joined. */
   joinedRevision = 0;
   isOnProbation = false;
+  readonly steps = new StepLimit();
   /** Resolves when the records have their first state. */
   readonly ready: Promise<void>;
   readonly #deps: JobDeps;

@@ -45,14 +45,15 @@ export class ShardWorker<Shard> {
     try {
       while (!stop.aborted) {
         const claim = await job.acquire(groupPrefixOf(name) + this.#shard, stop);
-        if (claim !== null) await job.hold(claim, stop, (over) => this.#serve(claim, over));
+        if (claim !== null) await this.#serve(claim, stop).finally(() => claim.release());
       }
     } finally {
       unlink();
     }
   }
 
-  async #serve(claim: ClientClaim, over: AbortSignal): Promise<void> {
+  async #serve(claim: ClientClaim, stop: AbortSignal): Promise<void> {
+    const { signal: over, unlink } = linkSignals(stop, claim.lost.signal);
     const { deps, job, name, offer, plan } = this.#group;
     const [shard, startedMs] = [this.#shard, deps.context.clock.nowMs()];
     let hasReturned = false;
@@ -61,6 +62,7 @@ export class ShardWorker<Shard> {
       hasReturned = true;
     };
     await deps.runner.start(claim, work, { stop: over, drainMs: job.drainMs }).drained;
+    unlink();
     this.#clearFailure();
     if (job.warnIfBlocked(claim, startedMs, { shard })) offer.noteBlock();
     if (hasReturned) return;

@@ -8,7 +8,7 @@
  */
 import { GraftError } from "../../errors.ts";
 import type { Timer } from "../../raft/ports/clock.ts";
-import { abortable, onAbort } from "../calls/signals.ts";
+import { abortable } from "../calls/signals.ts";
 import type { ClientClaim } from "../claims/claim.ts";
 import type { Grant, RunningWork } from "../claims/work.ts";
 import { type JobDeps, type JobRun, unlessAborted } from "./job.ts";
@@ -57,7 +57,6 @@ export class TickRun {
   readonly #run: StoredRun;
   readonly #revision: number;
   readonly #startedMs: number;
-  readonly #drain = new AbortController();
   #work: RunningWork<unknown> | undefined;
   #tick: TickGrant | undefined;
   #warningTimer: Timer | undefined;
@@ -78,7 +77,7 @@ export class TickRun {
     const { deps, job } = this.#replica;
     const { stop, drainMs } = job;
     const work = deps.runner.start(this.#claim, (grant) => this.#workAndRecord(grant), {
-      stop: this.#drain.signal,
+      stop,
       drainMs,
       letFinish: true,
     });
@@ -126,9 +125,9 @@ export class TickRun {
     return { type: "interrupted", error: errorText(new Error("the run was interrupted", { cause: this.#claim.loss })) };
   }
 
-  /** Begins a drain at a shutdown, the time limit or a cancellation, or when another replica has gone on. Returns what stops this. */
+  /** Begins a drain at the time limit or a cancellation, or when another replica has gone on. Returns what stops this. */
   #watchOver(): () => void {
-    const { deps, job, record, settings } = this.#replica;
+    const { deps, record, settings } = this.#replica;
     const { timeoutMs, timetable } = settings;
     const { token, lost } = this.#claim;
     const isTakenOver = (): boolean => lost.aborted && record.state?.lastRun?.token !== token;
@@ -137,7 +136,6 @@ export class TickRun {
         ? null
         : deps.context.clock.at(this.#startedMs + timeoutMs, () => this.#timeOut(timeoutMs));
     const cancels = [
-      onAbort(job.stop, () => this.#drain.abort()),
       record.when(
         () => record.control.cancel === token,
         () => this.#halt(CANCELLED, new DOMException(CANCELLED.error, "AbortError")),
@@ -165,7 +163,8 @@ export class TickRun {
     if (this.#ending !== undefined) return;
     this.#ending = ending;
     this.#work?.signal.abort(() => reason);
-    this.#drain.abort();
+    const { stop, drainMs } = this.#replica.job;
+    if (!stop.aborted) this.#work?.limitDrain(drainMs);
   }
 
   #warnAfter(runningMs: number): void {
