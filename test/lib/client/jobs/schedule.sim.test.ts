@@ -90,8 +90,8 @@ test(
   "a tick that ends as a long outage begins does not run again",
   simulated(async (sim) => {
     const [a, b] = await pair(sim, { everyMs: 2000, catchUp: "all" }, () => void sim.sleep(12_000).then(sim.stopAll()));
-    await sim.until(() => b.ticks.length > 0);
-    expect([a.ticks[0], b.ticks[0]]).toEqual([2, 4]);
+    await sim.until(() => a.ticks.length + b.ticks.length > 1);
+    expect([...a.ticks, ...b.ticks]).toEqual([2, 4]);
   }),
 );
 
@@ -298,6 +298,25 @@ test(
     one.traffic.sent = many.traffic.sent = 0;
     await untilSecond(sim, 30);
     expect(many.traffic.sent).toBeLessThan(1.2 * one.traffic.sent);
+  }),
+);
+
+test(
+  "more schedules than may write at once all run their tick, and all stop in an outage",
+  onOneNode(async (sim) => {
+    const [client, stop, ran] = [recordingClient(sim), new AbortController(), new Set<string>()];
+    const runs = Array.from({ length: 300 }, (_, n) =>
+      client
+        .schedule(`job ${n}`, { everyMs: 5000, catchUp: "none" })
+        .run(({ name }) => ran.add(name), { signal: stop.signal }),
+    );
+    await untilSecond(sim, 9.9);
+    expect([ran.size, client.logged]).toEqual([300, []]);
+    sim.stopAll();
+    await untilSecond(sim, 10.1);
+    stop.abort();
+    await Promise.all(runs);
+    expect(sim.now).toBeLessThan(16_000);
   }),
 );
 
