@@ -13,9 +13,10 @@ const begin = (dueMs) => void runs.push({ dueMs, lateMs: Date.now() - dueMs });
 async function runGraft() {
   const { connect } = await import("../dist/client.js");
   const graft = await connect({ servers: address, cluster: "graft" });
+  // A read fails until the cluster has formed.
+  while (!(await graft.limits.get().catch(() => null))) await sleep(500);
   for (const name of names) void graft.schedule(name, { cron: CRON }).run(({ dueAt }) => begin(dueAt.getTime()));
-  // The count fails until the cluster has formed.
-  while ((await graft.kv.count({ prefix: "_graft/schedules/" }).catch(() => 0)) < names.length) await sleep(500);
+  while ((await graft.kv.count({ prefix: "_graft/schedules/" })) < names.length) await sleep(500);
 }
 
 async function runBullmq() {
