@@ -276,7 +276,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await page.getByLabel("Filter by prefix").fill("");
       await graft.locks.request(MARKUP, async ({ fencingToken }) => {
         await shows("#locks code, #locks li").toBe(`${MARKUP}|tester holds token ${fencingToken}`);
-        await shows("#leases").toMatch(/tester[\d.]+ m?s \/ 5\.0 s/);
+        await shows("#leases").toMatch(/tester[\d.]+ m?s \/ 7\.5 s/);
         await expectAccessible();
       });
       await tab("Events");
