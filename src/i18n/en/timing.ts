@@ -57,7 +57,7 @@ export const TIMING_EN = {
   "flaw.elections": "false elections",
   "flaw.lease": "lease lapses",
   "flaw.failover": "failover fails",
-  "flaw.lock": "loses locks",
+  "flaw.lock": "locks at risk",
   comma: ", ",
   "tag.default": "default",
   "tag.current": "current",
@@ -67,7 +67,7 @@ export const TIMING_EN = {
   "live.unstable":
     "Warning: the live cluster was not stable. If your hosts are as busy as this one, try a longer --pause.",
   written: "Written: {json}, {svg}",
-  rule: "Rule: a setting is stable if it had no false election, never lost its lease, and completed every failover\nwhile a default client kept its lock.\nThe shortest stable timeout wins, with the heartbeat and lease that leave the most room for delays.",
+  rule: "Rule: a setting is stable if it had no false election, never lost its lease, and completed every failover\nwhile a default client kept its lock, with time to spare for a split vote.\nThe shortest stable timeout wins, with the heartbeat and lease that leave the most room for delays.",
   none: "No setting works on this network. Try longer timeouts with --election-timeout, or shorter heartbeats.",
   recommended: "For startNode:\n  {options}\nFor graft node:\n  {flags}",
   exampleMeasure: "for the delays of a running cluster",

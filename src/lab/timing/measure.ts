@@ -1,7 +1,7 @@
 /** The procedure that measures one timing. It is the same for a simulated and a live cluster, so their results can be compared. */
 import type { Graft } from "../../lib/client/graft.ts";
 import type { TimingConditions, TimingSetting } from "./conditions.ts";
-import { LockHolder } from "./holder.ts";
+import { LockHolder, outlastsSplitVote } from "./holder.ts";
 
 export interface TimingTask {
   readonly nodes: number;
@@ -43,7 +43,7 @@ export interface FailoverTimes {
   readonly samplesMs: readonly number[];
 }
 
-/** A false election, a lapse of the leader's lease, a trial without a new leader, or a lock that a default client could not keep. */
+/** A false election, a lapse of the leader's lease, a trial without a new leader, or a lock that a default client has lost or may lose. */
 export type Flaw = "elections" | "lease" | "failover" | "lock";
 
 export interface TimingResult extends Record<LeaderFailure, FailoverTimes> {
@@ -86,6 +86,7 @@ export async function measureTiming(
   const watched = await watch(cluster, durationMs, (share) => onProgress(share / 3));
   if (watched.falseElectionsPerHour > 0) flaws.add("elections");
   if (watched.leaseShare < 1) flaws.add("lease");
+  if (!outlastsSplitVote(setting, task.conditions)) flaws.add("lock");
   const idleMessagesPerSecond = await idleMessageRate(cluster, IDLE_HEARTBEATS * setting.heartbeatMs);
   // The holder comes only now, because each of its renewals causes a heartbeat, which could hide a lapse of the lease.
   const holder = new LockHolder(await cluster.connect());

@@ -35,6 +35,10 @@ test("syncs that make an election outlast the TTL cost the lock, which rejects t
   expect(flaws).toContain("lock");
 });
 
+test("a setting is rejected if a split vote would cost the lock, although no trial has lost it", async () => {
+  expect(await measure({ syncMs: 600 })).toMatchObject({ locksLost: 0, flaws: ["lock"] });
+});
+
 test("a rejected setting gets only 20 trials", async () => {
   const task = { nodes: 3, setting, conditions: { ...PERFECT, rttMs: 244 }, durationMs: 5000, trials: 100 };
   expect(await simulateTiming(task)).toMatchObject({ crash: { n: 20 }, pause: { n: 20 } });
