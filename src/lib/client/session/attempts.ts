@@ -8,7 +8,7 @@
 
 import { type ErrorCode, GraftError, reasonOf } from "../../errors.ts";
 import { explainTimeout } from "../../platform/timeouts.ts";
-import type { ClientResponse } from "../../raft/ports/client-listener.ts";
+import { type ClientResponse, MISSED_REQUEST } from "../../raft/ports/client-listener.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { CallerCodec } from "../../wire/client-codec.ts";
 import type { SessionActivity } from "./activity.ts";
@@ -40,6 +40,8 @@ export interface Failure {
   readonly inDoubt: boolean;
   /** Another attempt cannot succeed. */
   readonly final: boolean;
+  /** The attempt went to a dead subscriber. Waiting does not improve the next one, so the backoff does not grow. */
+  readonly isLost?: boolean;
   /** For FEATURE_NOT_ENABLED: the nodes that lack the feature. */
   readonly nodes?: string;
   /** For FEATURE_NOT_ENABLED: the named command that those nodes lack. Absent if they lack the feature level. */
@@ -133,7 +135,7 @@ export async function repeat(
     failure = answer;
     attempts.count += 1;
     if (failure.final || isOutdated?.()) break;
-    await backOff(deps, attempts, leaderAnnouncements);
+    await backOff(deps, { ...attempts, failure }, leaderAnnouncements);
   }
   return failure;
 }
@@ -144,12 +146,12 @@ export async function repeat(
  */
 export async function backOff(
   deps: AttemptDeps,
-  { count, deadlineMs }: Attempts,
+  { count, deadlineMs, failure }: Attempts & { readonly failure: Failure },
   announcements: number,
 ): Promise<void> {
   const { clock, random, transport } = deps;
   if (transport.leaderAnnouncements !== announcements) return;
-  const fullMs = doubled(BACKOFF_MS_MIN, count - 1, BACKOFF_MS_MAX);
+  const fullMs = failure.isLost ? BACKOFF_MS_MIN : doubled(BACKOFF_MS_MIN, count - 1, BACKOFF_MS_MAX);
   const untilMs = Math.min(deadlineMs, clock.nowMs() + fullMs * (0.5 + random() / 2));
   await new Promise<void>((resolve) => {
     const timer = clock.at(untilMs, () => {
@@ -237,7 +239,7 @@ function refusal(response: Extract<ClientResponse, { type: "error" }>): Failure 
       if (response.resultBytes === undefined) return failing(code, message, mayHaveExecuted);
       return { ...failing(code, message, mayHaveExecuted, true), resultBytes: response.resultBytes };
     case "UNCERTAIN":
-      return failing("TIMED_OUT", message, true);
+      return { ...failing("TIMED_OUT", message, true), isLost: message === MISSED_REQUEST };
     case "NOT_LEADER":
     case "NODE_STOPPED":
       return failing("NO_LEADER", message, mayHaveExecuted);

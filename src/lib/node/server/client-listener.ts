@@ -42,6 +42,7 @@ import {
   type ClientRequest,
   type ClientResponse,
   isLastResponse,
+  MISSED_REQUEST,
   type OnRequest,
   type Respond,
 } from "../../raft/ports/client-listener.ts";
@@ -383,7 +384,7 @@ const RESPONSE_OVERHEAD_BYTES = 64;
 
 const RESULT_NOT_SENT = failureResponse("UNCERTAIN", "the result of the command could not be sent in time", true);
 
-const MISSED = failureResponse("UNCERTAIN", "NATS gave the request to a subscriber that does not answer", true);
+const MISSED = failureResponse("UNCERTAIN", MISSED_REQUEST, true);
 
 const invalid = (message: string): ClientResponse => failureResponse("INVALID_REQUEST", message);
 

@@ -130,3 +130,6 @@ export interface ClientListener {
   open(onRequest: OnRequest, commitLatencyMs?: () => number): void;
   close(): void;
 }
+
+/** Clients recognize this message of an UNCERTAIN response, so its text must not change. */
+export const MISSED_REQUEST = "NATS gave the request to a subscriber that does not answer";
