@@ -9,14 +9,15 @@ import { decodeRecording } from "../../../src/lib/operations/diagnostics/recorde
 import type { ServerState } from "../../../src/lib/raft/core/state.ts";
 import type * as StepModule from "../../../src/lib/raft/core/step.ts";
 
-const SEEDS = 3;
+const SEEDS_MAX = 20;
+const KINDS = ["propose", "readIndex", "snapshotSaved", "changeMembers"];
 
 afterEach(() => {
   vi.doUnmock("../../../src/lib/raft/core/step.ts");
   vi.resetModules();
 });
 
-test(`the recordings of ${SEEDS} simulated clusters stay small, and replay bit for bit`, {
+test("the recordings of simulated clusters stay small, and replay bit for bit", {
   timeout: 1_200_000,
 }, async () => {
   const recorders = new Map<ServerState, FlightRecorder>();
@@ -35,8 +36,11 @@ test(`the recordings of ${SEEDS} simulated clusters stay small, and replay bit f
   });
   const { simulate } = await import("../../../src/lab/simulator/run.ts");
   const seen = { instances: 0, steps: 0, dropped: 0, kinds: new Set<string>() };
-  for (let seed = 1; seed <= SEEDS; seed++) {
-    expect((await simulate({ seed, nodes: null })).violations).toEqual([]);
+  const isEnough = () => seen.instances > 20 && seen.steps > 5_000 && KINDS.every((kind) => seen.kinds.has(kind));
+  for (let seed = 1; seed <= SEEDS_MAX && !isEnough(); seed++) {
+    expect(
+      (await simulate({ seed, nodes: null, profile: "members" }, { workloads: ["bystander", "keys"] })).violations,
+    ).toEqual([]);
     for (const recorder of recorders.values()) {
       const recording = decodeRecording(Buffer.from(recorder.recording(null)));
       const replayed = replay(recording, ({ event }) => seen.kinds.add(event.type));
@@ -50,7 +54,7 @@ test(`the recordings of ${SEEDS} simulated clusters stay small, and replay bit f
   expect(seen.instances).toBeGreaterThan(20);
   expect(seen.steps).toBeGreaterThan(5_000);
   expect(seen.dropped).toBeGreaterThan(500);
-  expect([...seen.kinds]).toEqual(expect.arrayContaining(["propose", "readIndex", "snapshotSaved", "changeMembers"]));
+  expect([...seen.kinds]).toEqual(expect.arrayContaining(KINDS));
 });
 
 const recorderOf = (state: ServerState): FlightRecorder =>

@@ -1,4 +1,5 @@
 /** Shrinking a failing run: which faults are left out, and that the rest replays the same run. */
+
 import { describe, expect, test } from "vitest";
 import { shrunkJson, shrunkText } from "../../../src/cli/commands/simulate/shrink-report.ts";
 import type { RecordedFault } from "../../../src/lab/simulator/faults.ts";
@@ -11,6 +12,17 @@ import {
   type Simulate,
   shrink,
 } from "../../../src/lab/simulator/shrink.ts";
+import { DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
+
+/** Whatever the seed draws, the run is cheap and has at least four faults. */
+const MANY_FAULTS = {
+  workloads: ["bystander"],
+  timing: DEFAULT_TIMING,
+  leaseMs: 300,
+  syncMs: [0.1, 1],
+  network: "lan",
+  faultMs: 17_000,
+} as const;
 
 async function planOf(
   options: SimulationOptions,
@@ -20,7 +32,7 @@ async function planOf(
   const onPlan = (drawn: readonly RecordedFault[]): void => {
     plan = drawn;
   };
-  const verdict = await simulate({ ...options, onPlan, onLine: (line) => lines.push(line) });
+  const verdict = await simulate({ ...options, onPlan, onLine: (line) => lines.push(line) }, MANY_FAULTS);
   return { verdict, plan, lines };
 }
 
