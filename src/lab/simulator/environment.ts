@@ -1,5 +1,7 @@
 /** What a seed or a scenario runs in: virtual time, NATS, the nodes and the checkers. */
+
 import { type Graft, type GraftOverDeps, graftOver } from "../../lib/client/graft.ts";
+import type { Logger } from "../../lib/raft/ports/log.ts";
 import type { Rng } from "../scenario/rng.ts";
 import { type InTransit, SimulatedBroker } from "./broker.ts";
 import { Checkers, type Violation } from "./checkers.ts";
@@ -88,11 +90,17 @@ export class SimulatedEnvironment {
     return new Promise((resolve) => void this.loop.after(forMs, resolve));
   }
 
+  loggerOf(name: string): Logger {
+    const log = (_: object, message: string): void => this.trace.write(`${name}: ${message}`);
+    return { debug: log, info: log, warn: log, error: log };
+  }
+
   /** Starts a client in a process that no fault strikes. Link rules and lines find it by `name`. */
   connect(name: string, options: Partial<GraftOverDeps> = {}): Graft {
     const host = new Host({ loop: this.loop, clockRate: 1, onTurn: () => undefined });
     const link = this.broker.connect(name, host);
     const rng = this.rng.fork(link.connection);
-    return graftOver({ cluster: CLUSTER_NAME, name, link, clock: host.clock, random: () => rng.unit(), ...options });
+    const [random, logger] = [() => rng.unit(), this.loggerOf(name)];
+    return graftOver({ cluster: CLUSTER_NAME, name, link, clock: host.clock, random, logger, ...options });
   }
 }

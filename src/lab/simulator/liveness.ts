@@ -46,8 +46,7 @@ class Liveness {
   readonly #deps: WorkloadDeps;
   readonly #workloads: readonly Workload[];
   readonly #loadMs: number;
-  /** The number of surges that have not ended, or null before they begin. */
-  #surges: number | null = null;
+  #surges: "due" | "running" | "over" = "due";
 
   constructor(deps: WorkloadDeps, workloads: readonly Workload[]) {
     this.#deps = deps;
@@ -98,6 +97,13 @@ class Liveness {
     }
   }
 
+  async #surge(): Promise<void> {
+    if (this.#surges !== "due") return;
+    this.#surges = "running";
+    await Promise.all(this.#workloads.map((workload) => workload.surge?.()));
+    this.#surges = "over";
+  }
+
   /** Resolves to false if `leadership` has ended first. */
   async #measure(bounds: WaitBounds, leadership: string): Promise<boolean> {
     const { environment, progress } = this.#deps;
@@ -106,15 +112,13 @@ class Liveness {
     let untilMs = fromMs + (this.#loadMs > 0 ? MEASURED_MS.loaded : MEASURED_MS.idle) + bounds.put.longest;
     environment.trace.write("the bystander is served");
     progress.restart(true);
-    this.#surges ??= this.#workloads.flatMap(
-      (one) => one.surge?.().then(() => this.#surges && this.#surges--) ?? [],
-    ).length;
+    void this.#surge();
     while (loop.nowMs < untilMs || progress.isWaitingSince(untilMs)) {
       await environment.sleep(POLL_MS);
       if (leadership !== this.#leadership) return false;
       // The last messages of a surge may still be queued when it ends.
-      if (this.#surges > 0) untilMs = Math.max(untilMs, loop.nowMs + bounds.get.longest);
-      const isStuck = this.#surges > 0 && loop.nowMs > fromMs + SURGE_MS_MAX;
+      if (this.#surges === "running") untilMs = Math.max(untilMs, loop.nowMs + bounds.get.longest);
+      const isStuck = this.#surges === "running" && loop.nowMs > fromMs + SURGE_MS_MAX;
       const problem = isStuck ? `a surge of load has not ended in ${SURGE_MS_MAX} ms` : progress.late(bounds);
       if (problem !== null) environment.report("progress", problem);
     }

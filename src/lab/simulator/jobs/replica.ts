@@ -47,7 +47,7 @@ export class JobReplica {
 
   constructor(name: string, workload: JobsWorkload) {
     const { environment, ttlMs, everyMs, catchUp, retries, shards, isCalm } = workload;
-    const { loop, broker, checkers, trace } = environment;
+    const { loop, broker, checkers } = environment;
     const rng = environment.rng.fork(name);
     this.name = name;
     this.#workload = workload;
@@ -56,8 +56,7 @@ export class JobReplica {
     this.link = broker.connect(name, this.host);
     this.listed = !isCalm && rng.chance(0.2) ? rng.shuffled(shards).slice(rng.below(shards.length)) : shards;
     if (!isCalm) this.skewClock(everyMs * rng.between(-1, 1));
-    const log = (_: object, message: string): void => trace.write(`${name}: ${message}`);
-    const logger = { debug: log, info: log, warn: log, error: log };
+    const logger = environment.loggerOf(name);
     const [link, clock, random] = [this.link, this.host.clock, () => rng.unit()];
     this.#graft = graftOver({ cluster: CLUSTER_NAME, name, link, clock, random, ttlMs, logger, callTimeoutMs: ttlMs });
     const options = { signal: this.#stop.signal, drainMs: rng.pick([0, ttlMs, 10_000]) };
