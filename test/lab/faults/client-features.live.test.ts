@@ -1,4 +1,5 @@
 /** Each fault of a client against each feature that it may be using. */
+import { randomUUID } from "node:crypto";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { startCluster } from "../../../src/lab/cluster/cluster.ts";
 import type { Grant } from "../../../src/lib/client/claims/work.ts";
@@ -15,7 +16,9 @@ const CLAIMS: Record<string, (graft: Graft, work: Work) => Promise<unknown>> = {
   lock: (graft, work) => graft.locks.request("lock", work),
   election: (graft, work) => graft.election("election").run(work),
   schedule: (graft, work) => graft.schedule("schedule", { everyMs: TICK_MS }).run(work, QUIET),
-  shard: (graft, work) => graft.shards("shards", 1).run(work, QUIET),
+  // Each replica also has a shard of its own. A replica without any may be given the shared one, even without a fault.
+  shard: (graft, work) =>
+    graft.shards("shards", ["shared", randomUUID()]).run((grant) => grant.shard === "shared" && work(grant), QUIET),
 };
 
 /**
