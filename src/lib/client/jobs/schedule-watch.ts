@@ -23,7 +23,7 @@ export class ScheduleWatch {
   /** Changes whenever a replica has joined. */
   joinedRevision = 0;
   isOnProbation = false;
-  readonly steps = new StepLimit();
+  readonly steps: StepLimit;
   /** Resolves when the records have their first state. */
   readonly ready: Promise<void>;
   readonly #deps: JobDeps;
@@ -40,6 +40,7 @@ export class ScheduleWatch {
 
   private constructor(deps: JobDeps) {
     this.#deps = deps;
+    this.steps = new StepLimit(deps.context.clock);
     const { signal, unlink } = linkSignals(this.#ended.signal, deps.context.closing);
     this.ready = new Promise((resolve) => {
       void this.#follow(resolve, signal)

@@ -1,0 +1,20 @@
+import { expect, test } from "vitest";
+import { StepLimit } from "../../../../src/lib/client/jobs/step-limit.ts";
+import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
+
+test.each([
+  [10, 32],
+  [2000, 1024],
+])("of 3,000 writes that take %i ms each, %i are under way at once", async (writeMs, expected) => {
+  const clock = new VirtualClock();
+  const [limit, { signal }] = [new StepLimit(clock), new AbortController()];
+  let [running, most, ended] = [0, 0, 0];
+  const write = async () => {
+    most = Math.max(most, ++running);
+    await new Promise((resolve) => clock.at(clock.nowMs() + writeMs, resolve));
+    running -= 1;
+  };
+  for (let at = 0; at < 3000; at++) void limit.run("start", signal, write).then(() => ended++);
+  for (; ended < 3000; await new Promise(setImmediate)) clock.pass(10);
+  expect(most).toBe(expected);
+});
