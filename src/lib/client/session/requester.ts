@@ -335,6 +335,9 @@ class LinkRequester implements Requester {
     const held = this.#held ?? [];
     this.#held = null;
     for (const { subject, all } of held) this.#send(subject, unsettled(all));
+    // A former leader may have announced itself last. A stream that went to it would stay silent until its timeout.
+    for (const [token, sent] of node === null ? [] : [...this.#sent])
+      if (sent.to !== null && sent.to !== this.#listener) this.#settleMessage(token, sent, { kind: "leaderChanged" });
   }
 
   #sendTo(to: string | null, subject: string, all: readonly QueuedRequest[]): void {

@@ -1,8 +1,10 @@
-/** A leader that loses power and leads again shares its subject with its dead connections, until NATS drops them. */
+/** Requests that go to a former leader or to its dead connections, which stay subscribed until NATS drops them. */
+
 import { expect, test } from "vitest";
 import { CLUSTER_NAME } from "../../../../src/lab/simulator/environment.ts";
-import { directSubject, LEADERS, proposals, reads } from "../../../../src/lib/nats/subjects.ts";
-import { simulated } from "../simulated.ts";
+import { directSubject, events, LEADERS, proposals, reads } from "../../../../src/lib/nats/subjects.ts";
+import { encodeListensEvent } from "../../../../src/lib/wire/listener-events.ts";
+import { follow, simulated } from "../simulated.ts";
 
 test(
   "calls stay quick while NATS gives most attempts to dead subscribers",
@@ -24,5 +26,25 @@ test(
       expect(simulation.now - startMs).toBeLessThan(700);
     }
     expect(swallowed).toBeGreaterThan(200);
+  }),
+);
+
+test(
+  "a watch that went to a deaf former leader returns as soon as another call has found the leader",
+  simulated(async (simulation) => {
+    const [client, { link }] = [simulation.client(), simulation.client()];
+    const seen = follow(client, "key");
+    await simulation.sleep(500);
+    const deaf = link.subscribe(
+      directSubject("old", reads(CLUSTER_NAME)),
+      () => undefined,
+      () => undefined,
+    );
+    link.publish(events(CLUSTER_NAME, "old"), encodeListensEvent("old"));
+    await simulation.sleep(100);
+    deaf.drain();
+    await client.kv.put("key", "value");
+    await simulation.sleep(300);
+    expect(seen.state.get("key")).toBe("value");
   }),
 );
