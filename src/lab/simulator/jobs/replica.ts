@@ -116,9 +116,9 @@ export class JobReplica {
 
   /** Blocks the event loop, crashes the process or hangs, each with this chance. */
   async #goWrong(chance: number): Promise<void> {
-    if (this.#misbehaves(chance)) this.block(this.#workload.ttlMs * this.#rng.between(0.5, 2));
-    else if (this.#misbehaves(chance)) this.kill();
-    else if (this.#misbehaves(chance)) await new Promise(() => {});
+    if (this.#misbehaves(chance)) return this.block(this.#workload.ttlMs * this.#rng.between(0.5, 2));
+    if (this.#misbehaves(chance)) return this.kill();
+    if (this.#misbehaves(chance)) await new Promise(() => {});
   }
 
   async #runShard(grant: ShardGrant): Promise<void> {
