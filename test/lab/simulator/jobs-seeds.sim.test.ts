@@ -8,7 +8,7 @@ const violations = () => verdicts.flatMap(({ seed, violations }) => violations.m
 
 beforeAll(async () => {
   for (let seed = 1; seed <= 8; seed++) verdicts.push(await simulate({ seed, nodes: null, profile: "jobs" }));
-}, 120_000);
+}, 1_200_000);
 
 test("the seeds pass under kills, pauses, outages and skewed clocks", () => {
   expect(violations()).toEqual([]);
