@@ -181,9 +181,9 @@ export class JobRun<Given> extends JobReporter {
     return true;
   }
 
-  /** Waits for the claim through any outage. Returns null if `signal` aborts. */
-  acquire(name: string, signal: AbortSignal): Promise<ClientClaim | null> {
-    const request = { kind: LockKind.ELECTION, name, value: CLAIM_VALUE };
+  /** Waits for the claim through any outage. Returns null if `signal` aborts, or with `ifAvailable` if the claim is taken. */
+  acquire(name: string, signal: AbortSignal, ifAvailable = false): Promise<ClientClaim | null> {
+    const request = { kind: LockKind.ELECTION, name, value: CLAIM_VALUE, ifAvailable };
     return unlessAborted(
       this.persist(() => acquire(this.deps.context, request, signal), signal),
       signal,

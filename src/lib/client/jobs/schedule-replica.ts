@@ -3,7 +3,8 @@
  *
  * About a minute before a tick, each replica joins the queue after a random delay, so each is equally likely to be first. While the ticks
  * are closer together than that, the replicas stay in the queue and take turns. They draw their places again when another one has joined.
- * A replica whose run has failed joins after the others, and one on probation joins only when nobody has begun the tick.
+ * A replica whose run has failed joins after the others. One on probation takes the claim only if it is free when the tick is due:
+ * if it died in the queue, it would hold the others up until its lease has ended.
  */
 import { crc32 } from "node:zlib";
 import { abortable, onAbort } from "../calls/signals.ts";
@@ -29,6 +30,8 @@ const LEAD_MS = 70_000;
 const DRAW_MS_MAX = 5000;
 /** If a run is due already, a replica that stands back gives the others this long to begin it. */
 const STAND_BACK_MS = 250;
+/** A replica on probation that finds the claim taken tries again after this time. */
+const TAKEN_PAUSE_MS = 1000;
 const STAND_BACK_RUNS_MAX = 64;
 
 export class ScheduleReplica implements TurnDeps {
@@ -116,13 +119,15 @@ export class ScheduleReplica implements TurnDeps {
       await record.read(job.stop);
   }
 
-  async #acquire(mustLeave: () => boolean): Promise<ClientClaim | null> {
+  async #acquire(mustLeave: () => boolean, ifAvailable: boolean): Promise<ClientClaim | null> {
     const { job, record } = this;
     const leave = new AbortController();
     const cancelLeave = record.when(mustLeave, () => leave.abort(null));
     const cancelStop = onAbort(job.stop, (reason) => leave.abort(reason));
     try {
-      return await job.acquire(record.keyOf("state"), leave.signal);
+      const claim = await job.acquire(record.keyOf("state"), leave.signal, ifAvailable);
+      if (claim === null) await record.changed(TAKEN_PAUSE_MS, leave.signal);
+      return claim;
     } finally {
       cancelLeave();
       cancelStop();
@@ -140,7 +145,7 @@ export class ScheduleReplica implements TurnDeps {
       const { state } = record;
       return state === null || this.#farMs(state) > 0 || (state.nextMs !== nextMs && !this.#keepsPlace(state));
     };
-    const claim = await this.#acquire(mustLeave);
+    const claim = await this.#acquire(mustLeave, this.#isLastResort(first));
     if (claim === null) return;
     this.#lastToken = claim.token;
     const turn = new ScheduleTurn(this, claim, this.nowMs() - graceMs);

@@ -157,3 +157,20 @@ test(
     expect(alone.ticks).toEqual([22, 23, 24]);
   }),
 );
+
+test(
+  "a replica on probation does not queue behind a dead holder, so its own death holds nobody up",
+  onOneNode(async (sim) => {
+    const options = { everyMs: 1000 };
+    const holder = replica(sim, options);
+    await untilSecond(sim, 2);
+    await sim.sleep(300).then(replica(sim, options).client.kill);
+    await untilSecond(sim, 7.9);
+    holder.client.kill();
+    const newcomer = replica(sim, options);
+    await untilSecond(sim, 9);
+    const queues = await sim.client().locks.queues("election", "_graft/schedules/");
+    expect(queues).toMatchObject([{ holders: [{ client: holder.client.name }], waiters: [] }]);
+    await sim.until(() => newcomer.ticks.length > 0, 3000);
+  }),
+);
