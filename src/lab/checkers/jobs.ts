@@ -34,12 +34,16 @@ export class ScheduleChecker {
   sawRun(run: StoredRun): void {
     const [earlier, { paused, cancel }] = [this.#lastRun, this.#control];
     this.#lastRun = run;
-    if (run.isFinal) this.#completions.set(run.token ?? 0, run);
+    this.sawInHistory(run);
     if (earlier === null || run.token === earlier.token) return;
     if (paused && run.trigger === undefined)
       this.#report("pause", `${run.runner} began the tick ${run.dueMs} in a pause`);
     if (earlier.token === cancel && earlier.dueMs === run.dueMs)
       this.#report("cancel", `${run.runner} repeated the cancelled tick ${run.dueMs}`);
+  }
+
+  sawInHistory(run: StoredRun): void {
+    if (run.isFinal) this.#completions.set(run.token ?? 0, run);
   }
 
   hasSucceededAfter(ms: number): boolean {

@@ -3,6 +3,7 @@ import { isTemporary } from "../../../lib/client/calls/store-access.ts";
 import {
   CONTROLS_PREFIX,
   parseScheduleControl,
+  runsPrefixOf,
   SCHEDULES_PREFIX,
   scheduleStateOf,
   undamaged,
@@ -39,11 +40,19 @@ export async function operate(workload: JobsWorkload, pauses: boolean): Promise<
 }
 
 export async function observe({ environment, ticks }: JobsWorkload): Promise<void> {
-  for await (const batch of environment.connect("observer").kv.watch({ prefix: SCHEDULES_PREFIX.slice(0, -1) }))
+  const { kv } = environment.connect("observer");
+  for await (const batch of kv.watch({ prefix: SCHEDULES_PREFIX.slice(0, -1) })) {
+    // A reset skips the runs that have ended meanwhile. Unlike `list`, a watch waits through an outage.
+    if (batch.type === "reset" && ticks.attempts.length > 0)
+      for await (const history of kv.watch({ prefix: runsPrefixOf("schedule") })) {
+        if (history.type === "reset") for (const run of history.entries) ticks.sawInHistory(JSON.parse(run.string()));
+        break;
+      }
     for (const entry of batch.type === "reset" ? batch.entries : batch.changes.filter((one) => one.type === "put")) {
       const { key } = entry;
       const run = key.startsWith(SCHEDULES_PREFIX) ? scheduleStateOf(entry).lastRun : null;
       if (run !== null) ticks.sawRun(run);
       if (key.startsWith(CONTROLS_PREFIX)) ticks.sawControl(undamaged(key, parseScheduleControl(entry.string())));
     }
+  }
 }
