@@ -22,6 +22,9 @@ import { COPIED_BYTES_MAX, type Io, type WriteOutcome } from "./io-calls.ts";
 /** The block size of common file systems. */
 const BLOCK_BYTES = 4096;
 
+/** Awaited before a write, so that the connection's microtask first flushes the messages published in this turn. */
+const SETTLED = Promise.resolve();
+
 /** These codes mean that the platform cannot sync folders at all, not that a sync failed. Windows returns EPERM. */
 const CANNOT_SYNC_FOLDERS = new Set(["EISDIR", "EPERM", "EINVAL", "ENOTSUP", "EOPNOTSUPP"]);
 
@@ -57,6 +60,7 @@ class DiskFile implements File {
   }
 
   async write(bytes: Uint8Array, position: number, willSync = false): Promise<void> {
+    await SETTLED;
     let written = 0;
     while (written < bytes.length) {
       // A part that is not the last one ends with a block.
