@@ -241,4 +241,10 @@ tests:
           - exp_labels: { job: graft, severity: warning }
             exp_annotations: { summary: Further schedules are overdue. graft schedules shows more. }
     promql_expr_test:
-      - { expr: 'count(ALERTS{alertstate="firing"})', eval_time: 4m, exp_samples: [{ value: 4, labels: "{}" }] }
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples:
+          - { value: 1, labels: '{alertname="GraftScheduleFailed"}' }
+          - { value: 1, labels: '{alertname="GraftScheduleOverdue"}' }
+          - { value: 1, labels: '{alertname="GraftShardsUnserved"}' }
+          - { value: 1, labels: '{alertname="GraftShardsFailing"}' }
