@@ -11,12 +11,13 @@ function busy(ms) {
   while (performance.now() < untilMs);
 }
 
-/** For `ms`, calls `instead` with the I/O thread whenever the node asks one for a sync, which it does with a bare descriptor. */
+/** For `ms`, calls `instead` with the I/O thread whenever the node asks one for a sync, alone or along with a write. */
 const { postMessage } = Worker.prototype;
 function disk(instead, ms) {
   Worker.prototype.postMessage = function (call, ...rest) {
     const send = () => postMessage.call(this, call, ...rest);
-    return typeof call === "number" ? instead(this, send) : send();
+    const syncs = call[0] === "fdatasync" || (call[0] === "write" && call[4]);
+    return syncs ? instead(this, send) : send();
   };
   setTimeout(() => {
     Worker.prototype.postMessage = postMessage;
