@@ -32,7 +32,7 @@ const DRAW_MS_MAX = 5000;
 const STAND_BACK_MS = 250;
 /** A replica on probation that finds the claim taken tries again after this time. */
 const TAKEN_PAUSE_MS = 1000;
-const STAND_BACK_RUNS_MAX = 64;
+const STAND_BACK_TICKS_MAX = 64;
 
 export class ScheduleReplica implements TurnDeps {
   readonly deps: JobDeps;
@@ -48,7 +48,8 @@ export class ScheduleReplica implements TurnDeps {
   #hasSetTimes = false;
   #lastToken = 0;
   #failures = 0;
-  #standsBackUntilRun = 0;
+  /** The first tick for which this replica competes again. Runs cannot be counted instead, because replicas of 0.4.0 number none. */
+  #standsBackUntilMs = 0;
 
   constructor(deps: JobDeps, settings: ScheduleSettings, job: JobRun<TickGrant>, watch: ScheduleWatch) {
     this.deps = deps;
@@ -150,9 +151,14 @@ export class ScheduleReplica implements TurnDeps {
     this.#lastToken = claim.token;
     const turn = new ScheduleTurn(this, claim, this.nowMs() - graceMs);
     const ending = await turn.take(mustLeave);
-    if (ending?.type === "succeeded") [this.#failures, this.#standsBackUntilRun] = [0, 0];
-    if (ending?.type === "failed" || ending?.type === "interrupted")
-      this.#standsBackUntilRun = (record.state?.runs ?? 0) + Math.min(4 ** ++this.#failures, STAND_BACK_RUNS_MAX);
+    if (ending?.type === "succeeded") [this.#failures, this.#standsBackUntilMs] = [0, 0];
+    if (ending?.type === "failed" || ending?.type === "interrupted") this.#standBack(record.state?.nextMs ?? nextMs);
+  }
+
+  #standBack(fromMs: number): void {
+    this.#standsBackUntilMs = fromMs;
+    for (let ticks = Math.min(4 ** ++this.#failures, STAND_BACK_TICKS_MAX); ticks > 0; ticks--)
+      this.#standsBackUntilMs = this.settings.timetable.after(this.#standsBackUntilMs);
   }
 
   dueInMs(state: ScheduleState): number {
@@ -189,8 +195,8 @@ export class ScheduleReplica implements TurnDeps {
     return this.#drawnAt === this.#watch.joinedRevision && !this.#standsBack(state) && !this.#isLastResort(state);
   }
 
-  #standsBack({ runs = 0 }: ScheduleState): boolean {
-    return runs < this.#standsBackUntilRun;
+  #standsBack({ nextMs }: ScheduleState): boolean {
+    return nextMs < this.#standsBackUntilMs;
   }
 
   /** If the last run was left to this replica, there is no other to wait for. */
