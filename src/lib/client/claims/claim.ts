@@ -170,7 +170,7 @@ export class ClientClaim {
     const lease = this.#lease;
     const unprovenAs = lease.isCertain ? null : this.#heldAs;
     const answered = beginChange(this.#context);
-    this.#endAsReleased();
+    this.#end();
     try {
       await this.#tryRelease();
     } catch (error) {
@@ -189,7 +189,7 @@ export class ClientClaim {
    */
   async complete(keepMs: number): Promise<void> {
     this.fence();
-    this.#endAsReleased();
+    this.#end();
     let doubt: unknown = null;
     const attempt = (): Promise<unknown> =>
       this.#sendRelease({ keepMs }).catch((error: unknown) => {
@@ -217,7 +217,7 @@ export class ClientClaim {
     const keys = ifAvailable ? [this.#id, ...ticket.locks] : [this.#id];
     const hooks = { order: { type: "request", keys }, onSend: () => grants.noteSent(ticket) } as const;
     try {
-      return await this.#lease.execute((lease) => command(lease, this.#id), "", undefined, hooks);
+      return await this.#lease.execute((lease) => command(lease, this.#id), hooks);
     } catch (error) {
       grants.leave(ticket);
       this.#ticket = new Ticket(ticket.locks);
@@ -234,13 +234,8 @@ export class ClientClaim {
   async #sendRelease(completion?: { readonly keepMs: number }): Promise<void> {
     const order = { type: "release", keys: [this.#id, ...this.#ticket.locks] } as const;
     // A completion passes nothing. Its record could expire before an earlier request arrives, which would run the work again.
-    const hooks = completion === undefined ? { order } : {};
-    await this.#lease.execute(
-      (lease) => ({ release: { lease, claim: this.#id, ...completion } }),
-      this.name,
-      undefined,
-      hooks,
-    );
+    const options = { name: this.name, order: completion === undefined ? order : undefined };
+    await this.#lease.execute((lease) => ({ release: { lease, claim: this.#id, ...completion } }), options);
     this.#noteGone();
   }
 
@@ -258,7 +253,7 @@ export class ClientClaim {
   lose(reason: LossReason): void {
     const error = lockLost(this.name, reason);
     if (this.#heldAs !== null) this.#noteLoss(this.#heldAs, error);
-    this.#end(() => error);
+    this.#end(error);
   }
 
   /** A closed client has given up all its claims, so it reports no loss. */
@@ -268,18 +263,14 @@ export class ClientClaim {
     if (!closed.aborted) monitor.claimLost(kind, this.name, error);
   }
 
-  #endAsReleased(): void {
-    // Nothing has gone wrong, and a stack trace would be the most expensive part of a release.
-    this.#end(() => withoutStack(() => lockLost(this.name, "released")));
-  }
-
-  #end(createReason: () => GraftError): void {
+  #end(loss?: GraftError): void {
     if (this.#heldAs !== null) this.#context.monitor.counts.claims -= 1;
     this.#heldAs = null;
     this.#stopWatchingLease?.();
     if (this.token === 0) this.#decide?.("gone");
     this.#lease.grants.leave(this.#ticket);
-    this.lost.abort(createReason);
+    // At a release nothing has gone wrong, and a stack trace would be its most expensive part.
+    this.lost.abort(() => loss ?? withoutStack(() => lockLost(this.name, "released")));
   }
 }
 

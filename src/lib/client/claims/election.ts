@@ -8,6 +8,7 @@ import { abortablePause, linkSignals } from "../calls/signals.ts";
 import { isTemporary } from "../calls/store-access.ts";
 import type { ClientContext } from "../context.ts";
 import { checkedValue } from "../kv/kv-arguments.ts";
+import type { CallOptions } from "../session/arguments.ts";
 import { leadersOf } from "../watch/leaders.ts";
 import { acquire, type ClientClaim } from "./claim.ts";
 import { checkedDrainMs, type GrantedWork, type WorkOptions, type WorkRunner } from "./work.ts";
@@ -62,34 +63,32 @@ export class Election {
    * await graft.election("mailer").run(({ signal }) => serve(signal), { signal: shutdown, value: "10.0.0.7:8080" });
    */
   run(work: GrantedWork<unknown>, options?: ElectionOptions): Promise<void> {
-    return this.#context.tracer.call("election.run", this.name, () => this.#campaign(work, options));
-  }
-
-  async #campaign(work: GrantedWork<unknown>, options?: ElectionOptions): Promise<void> {
-    checkFunction("work", work);
-    const given = checkedOptions("options", options, ["signal", "value", "drainMs"]);
-    const value = new Uint8Array(checkedValue(given.value ?? "", CLAIM_VALUE_BYTES_MAX));
-    const drainMs = checkedDrainMs(given.drainMs);
-    const request = { kind: LockKind.ELECTION, name: this.name, value };
-    const { store, clock, closing } = this.#context;
-    closing.throwIfAborted();
-    this.#context.monitor.hasEndlessCall = true;
-    const { signal: stop, unlink } = linkSignals(checkedSignal(given.signal), closing);
-    try {
-      while (!stop.aborted) {
-        const claim = await acquire(this.#context, request, stop).catch(async (error: unknown) => {
-          if (!stop.aborted && !isTemporary(error)) throw error;
-          await store.pauseBeforeRetry(stop);
-          return null;
-        });
-        if (claim === null) continue;
-        const nextMs = clock.nowMs() + TERM_MS_MIN;
-        await this.#lead(claim, work, { stop, drainMs });
-        if (clock.nowMs() < nextMs) await abortablePause(clock, nextMs - clock.nowMs(), stop);
+    return this.#context.tracer.call("election.run", this.name, async () => {
+      checkFunction("work", work);
+      const given = checkedOptions("options", options, ["signal", "value", "drainMs"]);
+      const value = new Uint8Array(checkedValue(given.value ?? "", CLAIM_VALUE_BYTES_MAX));
+      const drainMs = checkedDrainMs(given.drainMs);
+      const request = { kind: LockKind.ELECTION, name: this.name, value };
+      const { store, clock, closing } = this.#context;
+      closing.throwIfAborted();
+      this.#context.monitor.hasEndlessCall = true;
+      const { signal: stop, unlink } = linkSignals(checkedSignal(given.signal), closing);
+      try {
+        while (!stop.aborted) {
+          const claim = await acquire(this.#context, request, stop).catch(async (error: unknown) => {
+            if (!stop.aborted && !isTemporary(error)) throw error;
+            await store.pauseBeforeRetry(stop);
+            return null;
+          });
+          if (claim === null) continue;
+          const nextMs = clock.nowMs() + TERM_MS_MIN;
+          await this.#lead(claim, work, { stop, drainMs });
+          if (clock.nowMs() < nextMs) await abortablePause(clock, nextMs - clock.nowMs(), stop);
+        }
+      } finally {
+        unlink();
       }
-    } finally {
-      unlink();
-    }
+    });
   }
 
   /**
@@ -99,13 +98,10 @@ export class Election {
    * for await (const leader of graft.election("mailer").observe({ signal })) route(leader?.value);
    */
   observe(options?: { readonly signal?: AbortSignal | undefined }): AsyncGenerator<ElectionLeader | null, void> {
-    return this.#context.tracer.iterate("election.observe", this.name, (left) => this.#observe(options, left));
+    return this.#context.tracer.iterate("election.observe", this.name, (left) => this.#observe(left, options));
   }
 
-  async *#observe(
-    options: { readonly signal?: AbortSignal | undefined } | undefined,
-    left: AbortSignal,
-  ): AsyncGenerator<ElectionLeader | null, void> {
+  async *#observe(left: AbortSignal, options?: CallOptions): AsyncGenerator<ElectionLeader | null, void> {
     const given = checkedOptions("options", options, ["signal"]);
     const { signal, unlink } = linkSignals(checkedSignal(given.signal), this.#context.closing, left);
     this.#context.monitor.hasEndlessCall = true;

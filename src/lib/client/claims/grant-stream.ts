@@ -105,13 +105,10 @@ export class GrantStream {
 
   /** If more claims wait than one request can list, they take turns. The others still get the decisions that are pushed. */
   #nextListed(): number[] {
-    const ids = [...this.#waiters.keys()].slice(0, AWAITED_CLAIMS_MAX);
-    if (ids.length < this.#waiters.size)
-      for (const [id, waiter] of [...this.#waiters].slice(0, ids.length)) {
-        this.#waiters.delete(id);
-        this.#waiters.set(id, waiter);
-      }
-    return ids.sort((a, b) => a - b);
+    const listed = [...this.#waiters].slice(0, AWAITED_CLAIMS_MAX);
+    for (const [id] of listed) this.#waiters.delete(id);
+    for (const [id, waiter] of listed) this.#waiters.set(id, waiter);
+    return listed.map(([id]) => id).sort((a, b) => a - b);
   }
 
   #receive(request: Request, result: Result): void {

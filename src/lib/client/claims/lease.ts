@@ -12,6 +12,7 @@
  */
 
 import { isGraftError } from "../../errors.ts";
+import { Latch } from "../../platform/latch.ts";
 import { leaseMarginMs } from "../../raft/core/types.ts";
 import type { Clock, Timer, WallClock } from "../../raft/ports/clock.ts";
 import type { ClaimOrder } from "../../wire/proposal.ts";
@@ -38,8 +39,11 @@ interface Moment {
   readonly wallMs: number;
 }
 
-interface ClaimHooks {
-  readonly order?: ClaimOrder;
+interface CommandOptions {
+  /** The lock that an error names. */
+  readonly name?: string | undefined;
+  readonly signal?: AbortSignal | undefined;
+  readonly order?: ClaimOrder | undefined;
   /** Is called before each attempt. */
   readonly onSend?: () => void;
 }
@@ -57,7 +61,7 @@ export class ClientLease {
   readonly #clock: LeaseClock;
   readonly #listeners = new Set<() => void>();
   /** Those who wait for a valid lease cannot use `#listeners`, which never learn of a lapse that a renewal has undone. */
-  readonly #renewalListeners = new Set<() => void>();
+  #nextRenewal = new Latch();
   /** Settles when the cluster has answered the request for the lease. */
   readonly #granted: Promise<void>;
   #ttlMs: number;
@@ -84,23 +88,8 @@ export class ClientLease {
     this.#hasPresence = Boolean(request.presence);
     this.#store = store;
     this.#clock = clock;
-    const sent = this.#now();
-    this.#granted = this.#request(request).then(
-      () => {
-        this.#acknowledged(sent);
-        this.#renewAt(sent.nowMs + this.#ttlMs / RENEWALS_PER_TTL);
-      },
-      (error: unknown) => {
-        if (!ttl.yieldsTo(error)) throw error;
-        // The commands that have followed fail with LEASE_EXPIRED, so their callers ask for the next lease.
-        this.end();
-      },
-    );
-    this.#granted.catch((error: unknown) => {
-      // Otherwise a claim that followed the request could keep others waiting for a whole TTL.
-      if (hasCode(error, "UNCERTAIN")) store.execute({ revokeLease: { id: this.id } }).catch(() => undefined);
-      this.end();
-    });
+    this.#granted = this.#request(request);
+    this.#granted.catch(() => undefined);
   }
 
   get isValid(): boolean {
@@ -146,10 +135,7 @@ export class ClientLease {
 
   /** Resolves at the next acknowledged renewal, or when the lease ends. Rejects with the reason of `signal`. */
   nextRenewal(signal: AbortSignal): Promise<void> {
-    let listener = (): void => {};
-    const renewed = new Promise<void>((resolve) => (listener = resolve));
-    this.#renewalListeners.add(listener);
-    return abortable(renewed, signal).finally(() => this.#renewalListeners.delete(listener));
+    return abortable(this.#nextRenewal.opened, signal);
   }
 
   /**
@@ -158,12 +144,8 @@ export class ClientLease {
    * sends the next command, whose floor would let it pass over the commands that a rollback has undone.
    * @throws GraftError LEASE_EXPIRED; the error with which the request for the lease failed
    */
-  async execute(
-    command: (lease: LeaseRef) => ExtendedCommand,
-    name?: string,
-    signal?: AbortSignal,
-    { order, onSend }: ClaimHooks = {},
-  ): Promise<Result> {
+  async execute(command: (lease: LeaseRef) => ExtendedCommand, options: CommandOptions): Promise<Result> {
+    const { name, signal, order, onSend } = options;
     this.#mayHaveKeys ||= order === undefined;
     const firstVersion = this.#version;
     const latest = (): ExtendedCommand => command({ id: this.id, version: this.#version });
@@ -182,12 +164,8 @@ export class ClientLease {
       // Delayed requests may still bring the lease and its claims into a new namespace of that name, without the refused release.
       if (hasCode(error, "LEASE_EXPIRED") || hasCode(error, "UNKNOWN_NAMESPACE"))
         this.end(endShownBy(error) ?? "ended");
-      throw hasCode(error, "UNCERTAIN")
-        ? error
-        : await this.#granted.then(
-            () => error,
-            (cause) => causeOf(error, cause),
-          );
+      if (!hasCode(error, "UNCERTAIN")) await this.#granted.catch((cause) => Promise.reject(causeOf(error, cause)));
+      throw error;
     }
   }
 
@@ -211,14 +189,15 @@ export class ClientLease {
     this.#renewalTimer?.cancel();
     this.#validityTimer?.cancel();
     this.#notify();
-    for (const listener of this.#renewalListeners) listener();
+    this.#nextRenewal.open();
   }
 
   /**
    * The TTL is chosen when the request is first sent, because the session's registration has brought the cluster's timeouts by then.
    * It must not change after that, because any copy of the request may be the one that is executed.
    */
-  #request(request: LeaseRequest): Promise<Result> {
+  async #request(request: LeaseRequest): Promise<void> {
+    const sent = this.#now();
     let wasSent = false;
     const command = (): ExtendedCommand => ({ grantLease: { ...request, ttlMs: this.#ttlMs } });
     const update = (): ExtendedCommand => {
@@ -226,7 +205,18 @@ export class ClientLease {
       wasSent = true;
       return command();
     };
-    return this.#store.execute(command(), "", undefined, { update, onResult: () => {} });
+    try {
+      await this.#store.execute(command(), "", undefined, { update, onResult: () => {} });
+      this.#acknowledged(sent);
+      this.#renewAt(sent.nowMs + this.#ttlMs / RENEWALS_PER_TTL);
+    } catch (error) {
+      // Otherwise a claim that followed the request could keep others waiting for a whole TTL.
+      if (hasCode(error, "UNCERTAIN")) this.#store.execute({ revokeLease: { id: this.id } }).catch(() => undefined);
+      // If the TTL yields, the commands that have followed fail with LEASE_EXPIRED, so their callers ask for the next lease.
+      const hasYielded = this.#ttl.yieldsTo(error);
+      this.end();
+      if (!hasYielded) throw error;
+    }
   }
 
   /** A renewal does not wait for the previous one, so that one lost message does not cost the lease. */
@@ -262,7 +252,8 @@ export class ClientLease {
     this.#validityTimer?.cancel();
     this.#validityTimer = this.#clock.at(sent.nowMs + this.#validMs + 1, () => this.checkValidity());
     this.checkValidity();
-    for (const listener of this.#renewalListeners) listener();
+    this.#nextRenewal.open();
+    this.#nextRenewal = new Latch();
   }
 
   /** Notifies the listeners of a lapse: at once, or after the socket has been read if an answer there could still undo it. */

@@ -89,30 +89,24 @@ export class Locks {
   ): Promise<T>;
   request<T>(name: string | readonly string[], options: LockOptions, callback: CallbackIfAvailable<T>): Promise<T>;
   request<T>(name: string | readonly string[], second: LockOptions | Callback<T>, third?: Callback<T>): Promise<T> {
-    return this.#context.tracer.call("locks.request", name, () => this.#request(name, second, third));
-  }
-
-  async #request<T>(
-    name: string | readonly string[],
-    second: LockOptions | Callback<T>,
-    third?: Callback<T>,
-  ): Promise<T> {
-    const [given, callback] = typeof second === "function" ? [undefined, second] : [second, third];
-    if (typeof second === "function" && third !== undefined)
-      throw invalidOption("options", third, "the options before the callback");
-    const request = checkedLockRequest("locks.request", name, given);
-    checkFunction("callback", callback);
-    const work = callback as CallbackIfAvailable<T>;
-    const claim = await acquire(this.#context, request.claim, this.#context.closing, request.signal);
-    if (claim === null) return work(null);
-    let result: T;
-    try {
-      result = await this.#run(claim, request, work);
-    } finally {
-      await claim.release();
-    }
-    if (claim.loss !== null) throw claim.loss;
-    return result;
+    return this.#context.tracer.call("locks.request", name, async () => {
+      const [given, callback] = typeof second === "function" ? [undefined, second] : [second, third];
+      if (typeof second === "function" && third !== undefined)
+        throw invalidOption("options", third, "the options before the callback");
+      const request = checkedLockRequest("locks.request", name, given);
+      checkFunction("callback", callback);
+      const work = callback as CallbackIfAvailable<T>;
+      const claim = await acquire(this.#context, request.claim, this.#context.closing, request.signal);
+      if (claim === null) return work(null);
+      let result: T;
+      try {
+        result = await this.#run(claim, request, work);
+      } finally {
+        await claim.release();
+      }
+      if (claim.loss !== null) throw claim.loss;
+      return result;
+    });
   }
 
   /**
@@ -129,25 +123,23 @@ export class Locks {
   ): Promise<HeldLock>;
   acquire(name: string | readonly string[], options: LockOptions): Promise<HeldLock | null>;
   acquire(name: string | readonly string[], options?: LockOptions): Promise<HeldLock | null> {
-    return this.#context.tracer.call("locks.acquire", name, () => this.#acquire(name, options));
-  }
-
-  async #acquire(name: string | readonly string[], options?: LockOptions): Promise<HeldLock | null> {
-    const request = checkedLockRequest("locks.acquire", name, options);
-    const claim = await acquire(this.#context, request.claim, this.#context.closing, request.signal);
-    if (claim === null) return null;
-    return new Promise((handOver) => {
-      const holdUntilReleased = (grant: LockGrant): Promise<void> =>
-        new Promise((finish) => {
-          const release = (): Promise<void> =>
-            this.#context.tracer.call("locks.release", name, async () => {
-              finish();
-              await claim.release();
-              Object.assign(grant, { wasLost: claim.loss !== null });
-            });
-          handOver(Object.assign(grant, { release, [Symbol.asyncDispose]: release }));
-        });
-      void this.#run(claim, request, holdUntilReleased);
+    return this.#context.tracer.call("locks.acquire", name, async () => {
+      const request = checkedLockRequest("locks.acquire", name, options);
+      const claim = await acquire(this.#context, request.claim, this.#context.closing, request.signal);
+      if (claim === null) return null;
+      return new Promise((handOver) => {
+        const holdUntilReleased = (grant: LockGrant): Promise<void> =>
+          new Promise((finish) => {
+            const release = (): Promise<void> =>
+              this.#context.tracer.call("locks.release", name, async () => {
+                finish();
+                await claim.release();
+                Object.assign(grant, { wasLost: claim.loss !== null });
+              });
+            handOver(Object.assign(grant, { release, [Symbol.asyncDispose]: release }));
+          });
+        void this.#run(claim, request, holdUntilReleased);
+      });
     });
   }
 

@@ -6,13 +6,10 @@
  */
 import { isTemporary, type StoreAccess } from "../calls/store-access.ts";
 
-type Release = () => Promise<void>;
-
 export class ReleaseRetries {
   readonly #store: StoreAccess;
   readonly #closed: AbortSignal;
-  readonly #waiting: Release[] = [];
-  #isProbing = false;
+  #probe: Promise<null> | null = null;
 
   constructor(store: StoreAccess, closed: AbortSignal) {
     this.#store = store;
@@ -20,16 +17,10 @@ export class ReleaseRetries {
   }
 
   /** Takes a release whose last try has failed with `error`. */
-  repeat(release: Release, error: unknown): void {
+  repeat(release: () => Promise<void>, error: unknown): void {
     if (!isTemporary(error) || this.#closed.aborted) return;
-    if (this.#isProbing) this.#waiting.push(release);
-    else void this.#probe(release);
-  }
-
-  async #probe(release: Release): Promise<void> {
-    this.#isProbing = true;
-    await this.#store.persist(release, this.#closed).catch(() => undefined);
-    this.#isProbing = false;
-    for (const next of this.#waiting.splice(0)) next().catch((error: unknown) => this.repeat(next, error));
+    const endProbe = (): null => (this.#probe = null);
+    if (this.#probe === null) this.#probe = this.#store.persist(release, this.#closed).then(endProbe, endProbe);
+    else this.#probe.then(release).catch((next: unknown) => this.repeat(release, next));
   }
 }

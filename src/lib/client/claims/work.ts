@@ -13,7 +13,6 @@ import { onAbort } from "../calls/signals.ts";
 import type { Kv } from "../kv/kv.ts";
 import type { ClientClaim } from "./claim.ts";
 import { LazyAbort } from "./lazy-abort.ts";
-import { lazyProperties, SOURCE } from "./lazy-properties.ts";
 
 /**
  * What work receives when it holds a lock, leads an election, or runs as a `once`.
@@ -60,7 +59,22 @@ export const checkedDrainMs = (drainMs: number | undefined): number =>
 
 type LazyPart = "kv" | "signal" | "lost";
 
-const withLazyParts = lazyProperties<Pick<Grant, LazyPart>>(["kv", "signal", "lost"]);
+const SOURCE = Symbol("source");
+
+/** Describes a part of a grant that is costly to create, and often never read. It can be spread and assigned like a plain property. */
+const lazyPart = (name: LazyPart): PropertyDescriptor => ({
+  enumerable: true,
+  configurable: true,
+  get(this: { [SOURCE]: RunningWork<unknown> }): unknown {
+    return this[SOURCE].read(name);
+  },
+  set(value: unknown): void {
+    Object.defineProperty(this, name, { value, enumerable: true, configurable: true, writable: true });
+  },
+});
+
+/** All grants share these accessors, because V8 keeps an object that has its own until the next full garbage collection. */
+const LAZY_PARTS = { kv: lazyPart("kv"), signal: lazyPart("signal"), lost: lazyPart("lost") };
 
 /** Returns for how long the claim of a grant surely holds, even if this process stops now. */
 export const remainingMsOf = (grant: Grant & { readonly [SOURCE]?: RunningWork<unknown> }): number =>
@@ -134,6 +148,7 @@ export class RunningWork<T> implements RunningJob {
 
   async #run(work: GrantedWork<T>, { stop, drainMs, letFinish, complete }: WorkOptions): Promise<T> {
     const { name, lost, token: fencingToken } = this.claim;
+    const grant = Object.defineProperty({ name, fencingToken }, SOURCE, { value: this });
     // Work that outlasts its drain must still learn that it loses its claim, so the signals stay linked until it returns.
     const unlinkLost = lost.forwardTo(this.signal);
     const unlinkStop = onAbort(stop, (reason) => {
@@ -141,7 +156,7 @@ export class RunningWork<T> implements RunningJob {
       if (this.#runner.running.has(this)) this.limitDrain(drainMs);
     });
     try {
-      const value = await callInFrame(this.frame, () => work(withLazyParts({ name, fencingToken }, this)));
+      const value = await callInFrame(this.frame, () => work(Object.defineProperties(grant, LAZY_PARTS) as Grant));
       unlinkLost();
       if (complete !== undefined) await complete();
       return value;

@@ -42,11 +42,10 @@ export class EphemeralKeys {
   /** Executes a transaction that has ephemeral writes. */
   transact(transaction: Transaction, name?: string, signal?: AbortSignal): Promise<Result> {
     signal?.throwIfAborted(); // An aborted call must not request a lease.
-    return this.#watched(this.#context.lease()).execute(
-      (lease) => ({ transaction: { ...transaction, lease } }),
+    return this.#watched(this.#context.lease()).execute((lease) => ({ transaction: { ...transaction, lease } }), {
       name,
       signal,
-    );
+    });
   }
 
   /** Writes a key and keeps it alive. */

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
 import { LazyAbort } from "../../../../src/lib/client/claims/lazy-abort.ts";
-import { lazyProperties } from "../../../../src/lib/client/claims/lazy-properties.ts";
+import { WorkRunner } from "../../../../src/lib/client/claims/work.ts";
 
 test("a signal that is first asked for after the abort has the first reason, which is created only then and only once", () => {
   const lazy = new LazyAbort();
@@ -35,10 +35,10 @@ test("an abort is forwarded although nobody has asked for a signal, also if it c
   expect(spared.aborted).toBe(false);
 });
 
-test("a lazy signal of an object can be spread, read through a proxy or a prototype, and assigned", () => {
+test("a lazy signal of a grant can be spread, read through a proxy or a prototype, and assigned", async () => {
   const lost = new LazyAbort();
-  const grant = lazyProperties(["lost"])({ name: "job" }, { read: () => lost.signal });
-  expect(Reflect.ownKeys({ ...grant })).toEqual(["name", "lost"]);
+  const grant = await new WorkRunner(null, () => null).start({ name: "job", lost }, (given) => given, {}).result;
+  expect(Reflect.ownKeys({ ...grant })).toEqual(["name", "fencingToken", "kv", "signal", "lost"]);
   for (const view of [{ ...grant }, new Proxy(grant, {}), Object.create(grant)]) expect(view.lost).toBe(lost.signal);
   const other = AbortSignal.abort();
   grant.lost = other;
