@@ -85,3 +85,7 @@ export function abortablePause(clock: Clock, waitMs: number, signal: AbortSignal
     });
   });
 }
+
+/** Turns a rejection into null if `signal` has aborted by then. */
+export const unlessAborted = <T>(promise: Promise<T>, signal: AbortSignal): Promise<T | null> =>
+  promise.catch((error: unknown) => (signal.aborted ? null : Promise.reject(error)));

@@ -3,7 +3,7 @@
 import type { Logger } from "../../raft/ports/log.ts";
 import { LockKind } from "../../wire/store-messages.ts";
 import { checkedOptions, checkedSignal, checkFunction } from "../calls/arguments.ts";
-import { abortablePause, onAbort, sharedController } from "../calls/signals.ts";
+import { abortablePause, onAbort, sharedController, unlessAborted } from "../calls/signals.ts";
 import { hasCode, isTemporary } from "../calls/store-access.ts";
 import { acquire, type ClientClaim } from "../claims/claim.ts";
 import type { Locks } from "../claims/locks.ts";
@@ -27,8 +27,8 @@ export interface JobDeps {
   readonly context: ClientContext;
   readonly runner: WorkRunner;
   readonly kv: Kv;
-  /** Returns the store, fenced by `claim`. */
-  readonly writerOf: (claim: ClientClaim) => Pick<Kv, "transact">;
+  /** Returns the store, fenced by `claim` unless that is null. */
+  readonly writerOf: (claim: ClientClaim | null) => Pick<Kv, "transact">;
   readonly random: () => number;
   readonly locks: Locks;
   readonly clientName: string;
@@ -190,10 +190,6 @@ export class JobRun<Given> extends JobReporter {
     );
   }
 }
-
-/** Turns a rejection into null if `signal` has aborted by then. */
-export const unlessAborted = <T>(promise: Promise<T>, signal: AbortSignal): Promise<T | null> =>
-  promise.catch((error: unknown) => (signal.aborted ? null : Promise.reject(error)));
 
 /** Reads all keys of a prefix, with their values as text. */
 export async function textsUnder(

@@ -146,8 +146,8 @@ export class ScheduleRecord {
   }
 
   /** Returns the value that `write` would store now. */
-  textOf(state: ScheduleState): string {
-    return padded(JSON.stringify(state), Math.max(STATE_BYTES_MIN, this.#storedBytes));
+  textOf(state: ScheduleState, bytesMin = STATE_BYTES_MIN): string {
+    return padded(JSON.stringify(state), Math.max(bytesMin, Buffer.byteLength(this.#versions.state.text ?? "")));
   }
 
   /**
@@ -161,28 +161,27 @@ export class ScheduleRecord {
     signal?: AbortSignal,
   ): Promise<"done" | "shortened" | "conflict"> {
     const before = { ...this.#versions };
-    const transact = async (stateText: string | undefined, history: KvWrite[]): Promise<boolean> => {
-      const puts: [Part, string][] = stateText === undefined ? [] : [["state", stateText]];
+    const transact = async (
+      stored: ScheduleState | undefined,
+      history: KvWrite[],
+      bytesMin?: number,
+    ): Promise<boolean> => {
+      const puts: [Part, string][] = stored === undefined ? [] : [["state", this.textOf(stored, bytesMin)]];
       if (control !== undefined) puts.push(["control", JSON.stringify(control)]);
       const write = [...puts.map(([part, value]) => ({ put: this.keyOf(part), value })), ...history];
       const { done, revision } = await kv.transact({ expect, write }, { signal });
       if (!done) return false;
       for (const [part, text] of puts) this.#setUnlessChanged(part, before[part], { revision, text });
+      if (this.revisionOf("state") === revision) this.#state ??= stored;
       this.notify();
       return true;
     };
     try {
-      return (await transact(state && this.textOf(state), this.#historyOf(state))) ? "done" : "conflict";
+      return (await transact(state, this.#historyOf(state))) ? "done" : "conflict";
     } catch (error) {
       if (state === undefined || before.state === ABSENT || !hasCode(error, "LIMIT_EXCEEDED")) throw error;
-      return (await transact(padded(JSON.stringify(shortened(state)), this.#storedBytes), []))
-        ? "shortened"
-        : "conflict";
+      return (await transact(shortened(state), [], 0)) ? "shortened" : "conflict";
     }
-  }
-
-  get #storedBytes(): number {
-    return Buffer.byteLength(this.#versions.state.text ?? "");
   }
 
   #historyOf(state: ScheduleState | undefined): KvWrite[] {

@@ -24,10 +24,13 @@ import { ScheduleTurn, type TurnDeps } from "./schedule-turn.ts";
 import type { ScheduleWatch } from "./schedule-watch.ts";
 import type { StepLimit } from "./step-limit.ts";
 import type { TickGrant } from "./tick-run.ts";
+import type { WriteBatcher } from "./write-batcher.ts";
 
 const FIRST_DRAW = -1;
 const LEAD_MS = 70_000;
-const DRAW_MS_MAX = 5000;
+const DRAW_MS = 5000;
+/** A draw for thousands of schedules takes longer. Otherwise their requests would pile up, and the fastest replica would win most. */
+const DRAW_MS_PER_SCHEDULE = 3;
 /** If a run is due already, a replica that stands back gives the others this long to begin it. */
 const STAND_BACK_MS = 250;
 /** A replica on probation that finds the claim taken tries again after this time. */
@@ -63,6 +66,14 @@ export class ScheduleReplica implements TurnDeps {
 
   get steps(): StepLimit {
     return this.#watch.steps;
+  }
+
+  get batcher(): WriteBatcher {
+    return this.#watch.batcher;
+  }
+
+  get scheduleCount(): number {
+    return this.#watch.size;
   }
 
   nowMs(): number {
@@ -116,7 +127,9 @@ export class ScheduleReplica implements TurnDeps {
     const { deps, job, record, settings } = this;
     if (record.state !== null) return;
     const state = newScheduleState(settings, deps.wallMs());
-    if ((await record.write({ state }, record.unchanged("state"), deps.kv, job.stop)) === "conflict")
+    if (
+      (await record.write({ state }, record.unchanged("state"), this.batcher.writerOf(null), job.stop)) === "conflict"
+    )
       await record.read(job.stop);
   }
 
@@ -181,14 +194,14 @@ export class ScheduleReplica implements TurnDeps {
 
   #drawnDelayMs(state: ScheduleState, lot: number): number {
     if (this.#keepsPlace(state)) return 0;
-    const drawMs = Math.min(this.dueInMs(state) / 2, DRAW_MS_MAX);
+    const drawMs = Math.min(this.dueInMs(state) / 2, Math.max(DRAW_MS, DRAW_MS_PER_SCHEDULE * this.scheduleCount));
     if (!this.#standsBack(state)) return Math.max(drawMs, 0) * lot;
     return drawMs > 0 ? drawMs * (1 + lot / 2) : STAND_BACK_MS;
   }
 
   #lastResortInMs(state: ScheduleState): number {
     const quietMs = this.deps.context.clock.nowMs() - this.record.changedAtMs;
-    return isRunning(state) ? DRAW_MS_MAX - quietMs : Math.max(this.dueInMs(state), -quietMs) + STAND_BACK_MS;
+    return isRunning(state) ? DRAW_MS - quietMs : Math.max(this.dueInMs(state), -quietMs) + STAND_BACK_MS;
   }
 
   #keepsPlace(state: ScheduleState): boolean {

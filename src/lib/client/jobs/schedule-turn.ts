@@ -25,19 +25,23 @@ import {
   withTimesOf,
 } from "./schedule-rules.ts";
 import type { ScheduleControl, ScheduleState, StoredRun } from "./schedule-state.ts";
-import type { StepLimit } from "./step-limit.ts";
 import { type RunDeps, reportInterruption, TickRun } from "./tick-run.ts";
 
 export interface TurnDeps extends RunDeps {
   /** When the replica started. */
   readonly sinceMs: number;
-  readonly steps: StepLimit;
+  /** How many schedules its client runs. */
+  readonly scheduleCount: number;
   /** Returns the time until a holder of the claim has something to do, which is minus infinity if that does not depend on a clock. */
   dueInMs(state: ScheduleState): number;
 }
 
 /** The news of a run that began as the cluster failed can arrive this long after the outage. */
 const LATE_NEWS_MS = 5000;
+
+/** Runs that were interrupted together begin again apart. Otherwise one that crashes its process would use up the starts of all. */
+const SPREAD_MS_PER_SCHEDULE = 50;
+const SPREAD_MS_MAX = 10_000;
 
 const RUNNER_GONE: Ending = {
   type: "interrupted",
@@ -49,6 +53,8 @@ export class ScheduleTurn {
   readonly #claim: ClientClaim;
   /** A tick from this time on is not missed, because this replica has waited for it. */
   readonly #beganMs: number;
+  /** No step is taken before this time on the monotonic clock. */
+  #notBeforeMs = Number.NEGATIVE_INFINITY;
 
   constructor(replica: TurnDeps, claim: ClientClaim, beganMs: number) {
     this.#replica = replica;
@@ -58,14 +64,16 @@ export class ScheduleTurn {
 
   /** Releases the claim at its end. Returns how the run has ended, or null if the turn had none. */
   async take(mustLeave: () => boolean): Promise<Ending | null> {
-    const { record, settings, job, steps } = this.#replica;
+    const { record, job, steps } = this.#replica;
     this.#claim.lost.forwardTo({ abort: () => record.notify() });
     try {
+      // A grant can overtake the watch, so what seems due may be done already. A write would find that out too, but spoil its batch.
+      if (this.#isDue) await steps.run("other", job.stop, () => this.#readIfDue());
       for (let { state } = record; state !== null; { state } = record) {
         if (state.lastRun?.token === this.#claim.token && isRunning(state))
           return await this.#run(state, state.lastRun);
         if (this.#isOver || mustLeave()) break;
-        const waitMs = hasTimesOf(state, settings.timetable) ? this.#replica.dueInMs(state) : 0;
+        const waitMs = this.#waitMs(state);
         await (waitMs > 0 ? record.changed(waitMs, job.stop) : steps.run("start", job.stop, () => this.#step()));
       }
     } catch (error) {
@@ -76,13 +84,29 @@ export class ScheduleTurn {
     return null;
   }
 
+  #waitMs(state: ScheduleState): number {
+    const { settings, deps } = this.#replica;
+    const dueInMs = hasTimesOf(state, settings.timetable) ? this.#replica.dueInMs(state) : 0;
+    return Math.max(dueInMs, this.#notBeforeMs - deps.context.clock.nowMs());
+  }
+
+  get #isDue(): boolean {
+    const { state } = this.#replica.record;
+    return state !== null && this.#waitMs(state) <= 0;
+  }
+
+  async #readIfDue(): Promise<void> {
+    const { record, job } = this.#replica;
+    if (this.#isDue) await job.persist(() => record.read(job.stop), job.stop);
+  }
+
   get #isOver(): boolean {
     return this.#replica.job.stop.aborted || this.#claim.lost.aborted;
   }
 
   async #run(state: ScheduleState, run: StoredRun): Promise<Ending | null> {
-    const { record, settings, deps, job } = this.#replica;
-    if (this.#isOver) return this.#withdraw(state, record.textOf(state));
+    const { settings, deps, job } = this.#replica;
+    if (this.#isOver) return this.#withdraw(state);
     const ending = await new TickRun(this.#replica, this.#claim, state, run).perform();
     if (ending.type === "failed" && run.attempt <= settings.retries)
       await abortablePause(deps.context.clock, pauseMsAfter(run.attempt), job.stop);
@@ -102,12 +126,15 @@ export class ScheduleTurn {
     const wasOutage = deps.context.outageAtMs > record.changedAtMs - LATE_NEWS_MS;
     const ending = isCancelled(state, control) ? CANCELLED : wasOutage ? OUTAGE : RUNNER_GONE;
     const change = ended(state, control, settings, ending, deps.wallMs());
-    if (await this.#writer()(change)) reportInterruption(job, change);
+    if (!(await this.#writer()(change))) return;
+    reportInterruption(job, change);
+    const spreadMs = Math.min(SPREAD_MS_PER_SCHEDULE * (this.#replica.scheduleCount - 1), SPREAD_MS_MAX);
+    if (ending === RUNNER_GONE) this.#notBeforeMs = deps.context.clock.nowMs() + spreadMs * deps.random();
   }
 
   /** Stores what has become due. */
   async #advance(stored: ScheduleState, control: ScheduleControl): Promise<void> {
-    const { record, settings, deps, sinceMs } = this.#replica;
+    const { settings, deps, sinceMs } = this.#replica;
     const { timetable, jitterMs, timeoutMs } = settings;
     const write = this.#writer();
     const timed = withTimesOf(stored, timetable, sinceMs);
@@ -124,12 +151,11 @@ export class ScheduleTurn {
       token: this.#claim.token,
     });
     const state = { ...(started ?? decided), jitterMs, timeoutMs };
-    const text = started && record.textOf(state);
     try {
       if (await write({ state, control: isResuming ? { ...control, resumedMs: null } : undefined }))
         this.#report(stored, timed, resumed, state);
     } catch (error) {
-      if (text !== null) this.#withdraw(state, text);
+      if (started !== null) this.#withdraw(state);
       throw error;
     }
   }
@@ -181,21 +207,21 @@ export class ScheduleTurn {
       );
   }
 
-  /** Takes back a start that may have been stored as `value`, but whose work was never called. It would otherwise count as a crash. */
-  #withdraw(state: ScheduleState, value: string): null {
+  /** Takes back a start that may have been stored, but whose work was never called. It would otherwise count as a crash. */
+  #withdraw(state: ScheduleState): null {
     const { record, settings, deps, job } = this.#replica;
     const change = ended(state, record.control, settings, job.stop.aborted ? SHUT_DOWN : OUTAGE, deps.wallMs());
-    record.write(change, [{ key: record.keyOf("state"), value }], deps.kv).catch(() => undefined);
+    record.write(change, [{ key: record.keyOf("state"), value: record.textOf(state) }], deps.kv).catch(() => undefined);
     return null;
   }
 
   /** Returns a function that makes a change if the record is still as it is known now. Otherwise that reads the record, and returns false. */
   #writer(): (change: RecordChange) => Promise<boolean> {
-    const { record, deps, job } = this.#replica;
+    const { record, batcher, job } = this.#replica;
     const expect = record.unchanged("state", "control");
     return (change) =>
       job.persist(async () => {
-        const isDone = (await record.write(change, expect, deps.writerOf(this.#claim), job.stop)) !== "conflict";
+        const isDone = (await record.write(change, expect, batcher.writerOf(this.#claim), job.stop)) !== "conflict";
         if (!isDone) await record.read(job.stop);
         return isDone;
       }, job.stop);

@@ -7,6 +7,7 @@ import { JOBS_PREFIX } from "./records.ts";
 import { ABSENT, ScheduleRecord } from "./schedule-record.ts";
 import { CONTROLS_PREFIX, SCHEDULES_PREFIX } from "./schedule-state.ts";
 import { StepLimit } from "./step-limit.ts";
+import { WriteBatcher } from "./write-batcher.ts";
 
 /** Covers the states, the controls and `JOINED_KEY`. */
 const WATCHED_PREFIX = `${JOBS_PREFIX}schedules`;
@@ -24,6 +25,7 @@ export class ScheduleWatch {
   joinedRevision = 0;
   isOnProbation = false;
   readonly steps: StepLimit;
+  readonly batcher: WriteBatcher;
   /** Resolves when the records have their first state. */
   readonly ready: Promise<void>;
   readonly #deps: JobDeps;
@@ -41,6 +43,7 @@ export class ScheduleWatch {
   private constructor(deps: JobDeps) {
     this.#deps = deps;
     this.steps = new StepLimit(deps.context.clock);
+    this.batcher = new WriteBatcher(deps);
     const { signal, unlink } = linkSignals(this.#ended.signal, deps.context.closing);
     this.ready = new Promise((resolve) => {
       void this.#follow(resolve, signal)
@@ -52,6 +55,11 @@ export class ScheduleWatch {
   /** Aborts with the error that has ended the watch, or when its last record is closed. */
   get ended(): AbortSignal {
     return this.#ended.signal;
+  }
+
+  /** The number of schedules that this client runs. */
+  get size(): number {
+    return this.#users.size;
   }
 
   open(name: string): ScheduleRecord {
@@ -79,7 +87,7 @@ export class ScheduleWatch {
     void this.#followClock(signal);
     await reporter.persist(async () => {
       for await (const batch of this.#deps.kv.watch({ prefix: WATCHED_PREFIX, signal })) {
-        this.#apply(batch);
+        await this.steps.run("watch", signal, async () => this.#apply(batch));
         onReady();
       }
     }, signal);

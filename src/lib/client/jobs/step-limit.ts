@@ -1,8 +1,9 @@
 /**
  * Limits the writes that the schedules of a client have under way. Thousands may be due at the same moment, and a write that waits in the
- * session takes far more memory than a place in this queue. Runs begin before anything else is done.
+ * session takes far more memory than a place in this queue. Runs begin first, then the changes of the watch are applied, and the ends of
+ * runs and the releases come last. These cannot starve, because a schedule begins no run before they are done.
  *
- * A few writes keep a fast cluster busy, but not one on slow disks or lines. So the limit doubles whenever no write has ended for a while.
+ * A few writes keep a fast cluster busy, but not one on slow disks or lines. So the limit grows with the longest time in which no write has ended.
  */
 import { Fifo } from "../../platform/fifo.ts";
 import type { Clock, Timer } from "../../raft/ports/clock.ts";
@@ -10,14 +11,21 @@ import { onAbort } from "../calls/signals.ts";
 
 const STEPS_MIN = 32;
 const STEPS_MAX = 1024;
-const GROW_AFTER_MS = 100;
+const DOUBLE_AFTER_MS = 100;
+/** Starts are always written in batches, so this many times as many of them may be under way. */
+const STARTS_FACTOR = 4;
+
+/** In the order of their priority. */
+const KINDS = ["start", "watch", "other"] as const;
+type Kind = (typeof KINDS)[number];
 
 export class StepLimit {
-  readonly #waiting = { start: new Fifo<() => void>(), other: new Fifo<() => void>() };
+  readonly #waiting = { start: new Fifo<() => void>(), watch: new Fifo<() => void>(), other: new Fifo<() => void>() };
+  readonly #running = { start: 0, watch: 0, other: 0 };
   readonly #clock: Clock;
-  #running = 0;
-  #ended = 0;
   #limit = STEPS_MIN;
+  /** How many checks have passed since a write last ended. */
+  #idleChecks = 0;
   #growTimer: Timer | null = null;
 
   constructor(clock: Clock) {
@@ -25,46 +33,53 @@ export class StepLimit {
   }
 
   /** Once `stop` has aborted, the step waits no longer. */
-  async run<T>(kind: "start" | "other", stop: AbortSignal, step: () => Promise<T>): Promise<T> {
-    if (this.#running < this.#limit || stop.aborted) this.#running += 1;
-    else await this.#turn(this.#waiting[kind], stop);
+  async run<T>(kind: Kind, stop: AbortSignal, step: () => Promise<T>): Promise<T> {
+    if (this.#hasPlaceFor(kind) || stop.aborted) this.#running[kind] += 1;
+    else await this.#turn(kind, stop);
     try {
       return await step();
     } finally {
-      this.#running -= 1;
-      this.#ended += 1;
+      this.#running[kind] -= 1;
+      if (kind !== "watch") this.#idleChecks = 0;
       this.#admitWaiting();
-      if (this.#running === 0) this.#limit = STEPS_MIN;
+      if (this.#running.start + this.#running.other === 0) this.#limit = STEPS_MIN;
     }
   }
 
+  #hasPlaceFor(kind: Kind): boolean {
+    const { start, other } = this.#running;
+    if (kind === "start") return start < STARTS_FACTOR * this.#limit;
+    return start + (kind === "other" ? other : 0) < this.#limit;
+  }
+
   #admitWaiting(): void {
-    const { start, other } = this.#waiting;
-    while (this.#running < this.#limit && start.size + other.size > 0) (start.shift() ?? other.shift())?.();
-    if (start.size + other.size > 0) this.#growLater();
+    for (const kind of KINDS) {
+      const queue = this.#waiting[kind];
+      while (queue.size > 0 && this.#hasPlaceFor(kind)) queue.shift()?.();
+      if (queue.size > 0) this.#growLater();
+    }
   }
 
   #growLater(): void {
     if (this.#growTimer !== null || this.#limit === STEPS_MAX) return;
-    const ended = this.#ended;
     // Answers that have arrived while the event loop was busy are counted first.
     const check = (): void => {
       this.#growTimer = null;
-      if (this.#ended === ended) this.#limit *= 2;
+      this.#limit = Math.max(this.#limit, STEPS_MIN * 2 ** this.#idleChecks++);
       this.#admitWaiting();
     };
-    this.#growTimer = this.#clock.at(this.#clock.nowMs() + GROW_AFTER_MS, () => this.#clock.afterInput(check));
+    this.#growTimer = this.#clock.at(this.#clock.nowMs() + DOUBLE_AFTER_MS, () => this.#clock.afterInput(check));
   }
 
-  #turn(queue: Fifo<() => void>, stop: AbortSignal): Promise<void> {
+  #turn(kind: Kind, stop: AbortSignal): Promise<void> {
     return new Promise((resolve) => {
       const admit = (): void => {
         cancel();
-        this.#running += 1;
+        this.#running[kind] += 1;
         resolve();
       };
       const cancel = onAbort(stop, admit);
-      queue.push(() => stop.aborted || admit());
+      this.#waiting[kind].push(() => stop.aborted || admit());
       this.#growLater();
     });
   }

@@ -8,14 +8,16 @@
  */
 import { GraftError } from "../../errors.ts";
 import type { Timer } from "../../raft/ports/clock.ts";
-import { abortable } from "../calls/signals.ts";
+import { abortable, unlessAborted } from "../calls/signals.ts";
 import type { ClientClaim } from "../claims/claim.ts";
 import type { Grant, RunningWork } from "../claims/work.ts";
-import { type JobDeps, type JobRun, unlessAborted } from "./job.ts";
+import type { JobDeps, JobRun } from "./job.ts";
 import { errorText } from "./records.ts";
 import type { RecordChange, ScheduleRecord } from "./schedule-record.ts";
 import { CANCELLED, type Ending, ended, OUTAGE, type ScheduleSettings, SHUT_DOWN } from "./schedule-rules.ts";
 import type { ScheduleState, StoredRun } from "./schedule-state.ts";
+import type { StepLimit } from "./step-limit.ts";
+import type { WriteBatcher } from "./write-batcher.ts";
 
 /** What the work of a schedule receives. Its `signal` aborts when the claim is gone, at `timeoutMs` and at `cancel`, but not at a shutdown. */
 export interface TickGrant extends Grant {
@@ -35,6 +37,8 @@ export interface RunDeps {
   readonly settings: ScheduleSettings;
   readonly job: JobRun<TickGrant>;
   readonly record: ScheduleRecord;
+  readonly steps: StepLimit;
+  readonly batcher: WriteBatcher;
   /** Returns the time by which ticks are due: the wall clock, less the jitter. */
   nowMs(): number;
 }
@@ -177,22 +181,23 @@ export class TickRun {
     });
   }
 
-  /** The first try is sent in this turn of the event loop, so that it precedes the release of the claim. */
+  /** At a shutdown the first try is sent in this turn of the event loop, so that it precedes the release of the claim. */
   #record(ending: Ending): Promise<void> {
-    const { deps, job, record, settings } = this.#replica;
+    const { deps, job, record, settings, steps, batcher } = this.#replica;
     const endedMs = deps.wallMs();
     const asAtStart = { key: record.keyOf("state"), revision: this.#revision };
-    return job.persist(async () => {
+    const write = async (): Promise<void> => {
       for (;;) {
         const change = ended(this.#state, record.control, settings, ending, endedMs);
         const expect = [asAtStart, ...(change.control ? record.unchanged("control") : [])];
-        const outcome = await record.write(change, expect, deps.kv);
+        const outcome = await record.write(change, expect, job.stop.aborted ? deps.kv : batcher.writerOf(null));
         if (outcome === "shortened") job.log("warn", {}, "the store is full, so a run is left out of the history");
         if (outcome !== "conflict") return reportInterruption(job, change);
         await record.read();
         // An operator's request has come between only if the state is still the same.
         if (record.revisionOf("state") !== this.#revision) return;
       }
-    }, deps.context.closed);
+    };
+    return job.persist(() => steps.run("other", job.stop, write), deps.context.closed);
   }
 }

@@ -14,7 +14,15 @@ test.each([
     await new Promise((resolve) => clock.at(clock.nowMs() + writeMs, resolve));
     running -= 1;
   };
-  for (let at = 0; at < 3000; at++) void limit.run("start", signal, write).then(() => ended++);
+  for (let at = 0; at < 3000; at++) void limit.run("other", signal, write).then(() => ended++);
   for (; ended < 3000; await new Promise(setImmediate)) clock.pass(10);
   expect(most).toBe(expected);
+});
+
+test("while many runs begin, the watch and the other writes wait, in that order", async () => {
+  const [limit, { signal }] = [new StepLimit(new VirtualClock()), new AbortController()];
+  const begun = [];
+  const kinds = [...Array(200).fill("start"), "other", "watch", "start"];
+  await Promise.all(kinds.map((kind) => limit.run(kind, signal, async () => begun.push(kind))));
+  expect(begun.slice(200)).toEqual(["start", "watch", "other"]);
 });
