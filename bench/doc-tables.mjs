@@ -8,11 +8,11 @@
  * @typedef {{ head: Text, rows: readonly Row[], note?: Note }} Table The columns of `head` are separated by " | ". `note` gets the first run.
  */
 
-const BUSY_CASES = "puts,gets,memory,latency,fleet-puts,fleet-locks,large,lock,fan-out,kill,stop,term,hand-over";
+const BUSY_CASES = "puts,gets,memory,latency,fleet-puts,fleet-locks,lock-latency,large,lock,fan-out,kill,stop,term,hand-over";
 
 /** Maps the name of each run, which is also the folder of its results, to its arguments. */
 export const RUNS = {
-  deployed: `deployed --peers etcd,jetstream,redlock,floor --runs 3 --seconds 2 --trials 1 --case ${BUSY_CASES}`,
+  deployed: `deployed --peers etcd,jetstream,redlock,floor --runs 3 --seconds 1 --trials 1 --case ${BUSY_CASES}`,
   idle: "deployed --peers etcd,jetstream --seconds 2 --case idle",
   neighbours: "neighbours --lines 100mbit --case reads,writes,watches,resumes,burst,locks",
   degraded: "degraded",
@@ -46,6 +46,7 @@ const WITH_FLOOR = [
   ["64 KiB", ["puts/s of 64 KiB, 32 concurrent", "每秒写入 64 KiB 的值，32 个并发"]],
   ["64 connections, p50", ["change to 256 watches, p50 ms", "变更送达 256 个监听，p50（毫秒）"]],
   ["at a time, p50", ["single put, p50 ms", "逐个写入，p50（毫秒）"]],
+  ["free lock at a time, p50", ["single free lock, p50 ms", "逐个获取空闲的锁，p50（毫秒）"], ["etcd", "redlock"]],
 ];
 
 const WITHOUT_FLOOR = [

@@ -65,7 +65,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: graft
-          image: registry.example/graft-ts:0.4.0
+          image: registry.example/graft-ts:0.5.0
           env:
             - name: GRAFT_ID
               valueFrom:
