@@ -98,7 +98,10 @@ export const ROWS: Readonly<Record<string, (turn: Turn) => Promise<void>>> = {
   },
   async "lock-latency"(turn) {
     if (turn.client.withLock === undefined) return;
-    reportTime(turn, "lockP50", await afterWarmUp(turn, 1, async () => turn.client.withLock?.("free", async () => {})));
+    // The lease of the turn's own client would last into the faults, after which etcd's client may fail to revoke it.
+    const client = await turn.deployment.connect(await turn.deployment.leader());
+    reportTime(turn, "lockP50", await afterWarmUp(turn, 1, async () => client.withLock?.("free", async () => {})));
+    await client.close();
   },
   async large(turn) {
     const put: LoadCall = (number) => turn.client.put(`large-${number % LARGE_KEYS}`, LARGE);
