@@ -1,6 +1,6 @@
 // Measures one tick of many minutely schedules on three replicas: lateness, memory, and the CPU time between two ticks.
 //   node bench/schedules.mjs graft|bullmq COUNT
-// It needs Linux, and nats-server or redis-server on PATH. A run takes up to two minutes, because it waits for a full minute.
+// It needs Linux, and nats-server or redis-server on PATH. A run takes up to three minutes, because it waits for a full minute.
 import { fork, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
@@ -8,8 +8,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { cpuMsOf, mibOf, scratch, startNatsServer } from "./processes.mjs";
 
 const MINUTE_MS = 60_000;
-const SETTLE_MS = 5000;
-const IDLE_MS = 10_000;
+const SETTLE_MS = 15_000;
+const IDLE_MS = 5000;
 const THREE = [0, 1, 2];
 
 const SYSTEMS = {
@@ -60,7 +60,7 @@ const answers = () => Promise.all(replicas.map(async (replica) => (await once(re
 progress(`creating ${count} schedules`);
 await answers();
 
-const dueMs = Math.ceil((Date.now() + 3 * SETTLE_MS) / MINUTE_MS) * MINUTE_MS;
+const dueMs = Math.ceil((Date.now() + SETTLE_MS) / MINUTE_MS) * MINUTE_MS;
 progress(`waiting for ${new Date(dueMs).toISOString()}`);
 await sleep(dueMs - 500 - Date.now());
 const beforeTickMs = sum(children, cpuMsOf);
@@ -70,7 +70,8 @@ while (lateMs.length < count && Date.now() < dueMs + MINUTE_MS) {
   for (const replica of replicas) replica.send(dueMs);
   lateMs = (await answers()).flat().sort((a, b) => a - b);
 }
-await sleep(SETTLE_MS);
+// The records of the runs and the queues for the next tick follow the starts, so the idle time is taken at the end of the minute.
+await sleep(Math.max(0, dueMs + MINUTE_MS - IDLE_MS - 2000 - Date.now()));
 const afterTickMs = sum(children, cpuMsOf);
 await sleep(IDLE_MS);
 

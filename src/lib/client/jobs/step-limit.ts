@@ -14,6 +14,9 @@ const STEPS_MAX = 1024;
 const DOUBLE_AFTER_MS = 100;
 /** Starts are always written in batches, so this many times as many of them may be under way. */
 const STARTS_FACTOR = 4;
+/** After a burst of starts the other steps pause, because they would slow the cluster down for replicas that are not done with theirs. */
+const PAUSE_MS_PER_START = 0.4;
+const PAUSE_MS_MAX = 1500;
 
 /** In the order of their priority. */
 const KINDS = ["start", "watch", "other"] as const;
@@ -27,6 +30,9 @@ export class StepLimit {
   /** How many checks have passed since a write last ended. */
   #idleChecks = 0;
   #growTimer: Timer | null = null;
+  /** How many starts have had to wait since the last pause. */
+  #burst = 0;
+  #pauses = 0;
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -49,7 +55,7 @@ export class StepLimit {
   #hasPlaceFor(kind: Kind): boolean {
     const { start, other } = this.#running;
     if (kind === "start") return start < STARTS_FACTOR * this.#limit;
-    return start + (kind === "other" ? other : 0) < this.#limit;
+    return this.#pauses === 0 && start + (kind === "other" ? other : 0) < this.#limit;
   }
 
   #admitWaiting(): void {
@@ -57,11 +63,21 @@ export class StepLimit {
       const queue = this.#waiting[kind];
       while (queue.size > 0 && this.#hasPlaceFor(kind)) queue.shift()?.();
       if (queue.size > 0) this.#growLater();
+      else if (kind === "start" && this.#burst > 0) this.#pause();
     }
   }
 
+  #pause(): void {
+    this.#pauses += 1;
+    this.#clock.at(this.#clock.nowMs() + Math.min(PAUSE_MS_PER_START * this.#burst, PAUSE_MS_MAX), () => {
+      this.#pauses -= 1;
+      this.#admitWaiting();
+    });
+    this.#burst = 0;
+  }
+
   #growLater(): void {
-    if (this.#growTimer !== null || this.#limit === STEPS_MAX) return;
+    if (this.#growTimer !== null || this.#pauses > 0 || this.#limit === STEPS_MAX) return;
     // Answers that have arrived while the event loop was busy are counted first.
     const check = (): void => {
       this.#growTimer = null;
@@ -72,6 +88,7 @@ export class StepLimit {
   }
 
   #turn(kind: Kind, stop: AbortSignal): Promise<void> {
+    if (kind === "start") this.#burst += 1;
     return new Promise((resolve) => {
       const admit = (): void => {
         cancel();

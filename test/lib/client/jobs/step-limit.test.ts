@@ -19,10 +19,15 @@ test.each([
   expect(most).toBe(expected);
 });
 
-test("while many runs begin, the watch and the other writes wait, in that order", async () => {
-  const [limit, { signal }] = [new StepLimit(new VirtualClock()), new AbortController()];
+test("while many runs begin and for a moment after that, the watch and the other writes wait, in that order", async () => {
+  const clock = new VirtualClock();
+  const [limit, { signal }] = [new StepLimit(clock), new AbortController()];
   const begun = [];
   const kinds = [...Array(200).fill("start"), "other", "watch", "start"];
-  await Promise.all(kinds.map((kind) => limit.run(kind, signal, async () => begun.push(kind))));
+  const ended = Promise.all(kinds.map((kind) => limit.run(kind, signal, async () => begun.push(kind))));
+  await new Promise(setImmediate);
+  expect(begun).toEqual(Array(201).fill("start"));
+  clock.pass(50);
+  await ended;
   expect(begun.slice(200)).toEqual(["start", "watch", "other"]);
 });
