@@ -8,7 +8,8 @@
  * @typedef {{ head: Text, rows: readonly Row[], note?: Note }} Table The columns of `head` are separated by " | ". `note` gets the first run.
  */
 
-const BUSY_CASES = "puts,gets,memory,latency,fleet-puts,fleet-locks,lock-latency,large,lock,fan-out,kill,stop,term,hand-over";
+const BUSY_CASES =
+  "puts,gets,memory,latency,fleet-puts,fleet-locks,lock-latency,large,lock,fan-out,kill,stop,term,hand-over";
 
 /** Maps the name of each run, which is also the folder of its results, to its arguments. */
 export const RUNS = {
