@@ -42,7 +42,7 @@ export class ScheduleWatch {
 
   private constructor(deps: JobDeps) {
     this.#deps = deps;
-    this.steps = new StepLimit(deps.context.clock);
+    this.steps = new StepLimit(deps.context.clock, this.ended);
     this.batcher = new WriteBatcher(deps);
     const { signal, unlink } = linkSignals(this.#ended.signal, deps.context.closing);
     this.ready = new Promise((resolve) => {

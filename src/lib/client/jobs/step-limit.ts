@@ -7,7 +7,7 @@
  */
 import { Fifo } from "../../platform/fifo.ts";
 import type { Clock, Timer } from "../../raft/ports/clock.ts";
-import { onAbort } from "../calls/signals.ts";
+import { abortablePause, onAbort } from "../calls/signals.ts";
 
 const STEPS_MIN = 32;
 const STEPS_MAX = 1024;
@@ -26,6 +26,7 @@ export class StepLimit {
   readonly #waiting = { start: new Fifo<() => void>(), watch: new Fifo<() => void>(), other: new Fifo<() => void>() };
   readonly #running = { start: 0, watch: 0, other: 0 };
   readonly #clock: Clock;
+  readonly #ended: AbortSignal;
   #limit = STEPS_MIN;
   /** How many checks have passed since a write last ended. */
   #idleChecks = 0;
@@ -34,8 +35,10 @@ export class StepLimit {
   #burst = 0;
   #pauses = 0;
 
-  constructor(clock: Clock) {
+  /** `ended` cuts a pause short, whose timer would keep the process alive. */
+  constructor(clock: Clock, ended: AbortSignal) {
     this.#clock = clock;
+    this.#ended = ended;
   }
 
   /** Once `stop` has aborted, the step waits no longer. */
@@ -69,7 +72,7 @@ export class StepLimit {
 
   #pause(): void {
     this.#pauses += 1;
-    this.#clock.at(this.#clock.nowMs() + Math.min(PAUSE_MS_PER_START * this.#burst, PAUSE_MS_MAX), () => {
+    void abortablePause(this.#clock, Math.min(PAUSE_MS_PER_START * this.#burst, PAUSE_MS_MAX), this.#ended).then(() => {
       this.#pauses -= 1;
       this.#admitWaiting();
     });

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { StepLimit } from "../../../../src/lib/client/jobs/step-limit.ts";
 import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
 
@@ -7,7 +7,8 @@ test.each([
   [2000, 1024],
 ])("of 3,000 writes that take %i ms each, %i are under way at once", async (writeMs, expected) => {
   const clock = new VirtualClock();
-  const [limit, { signal }] = [new StepLimit(clock), new AbortController()];
+  const { signal } = new AbortController();
+  const limit = new StepLimit(clock, signal);
   let [running, most, ended] = [0, 0, 0];
   const write = async () => {
     most = Math.max(most, ++running);
@@ -21,7 +22,8 @@ test.each([
 
 test("while many runs begin and for a moment after that, the watch and the other writes wait, in that order", async () => {
   const clock = new VirtualClock();
-  const [limit, { signal }] = [new StepLimit(clock), new AbortController()];
+  const { signal } = new AbortController();
+  const limit = new StepLimit(clock, signal);
   const begun = [];
   const kinds = [...Array(200).fill("start"), "other", "watch", "start"];
   const ended = Promise.all(kinds.map((kind) => limit.run(kind, signal, async () => begun.push(kind))));
@@ -30,4 +32,17 @@ test("while many runs begin and for a moment after that, the watch and the other
   clock.pass(50);
   await ended;
   expect(begun.slice(200)).toEqual(["start", "watch", "other"]);
+});
+
+test("the pause after a burst of starts ends with the schedules", async () => {
+  const [ended, { signal }] = [new AbortController(), new AbortController()];
+  const limit = new StepLimit(new VirtualClock(), ended.signal);
+  await Promise.all(Array.from({ length: 200 }, () => limit.run("start", signal, async () => {})));
+  const step = vi.fn();
+  void limit.run("other", signal, step);
+  await new Promise(setImmediate);
+  expect(step).not.toHaveBeenCalled();
+  ended.abort();
+  await new Promise(setImmediate);
+  expect(step).toHaveBeenCalled();
 });
