@@ -1,5 +1,6 @@
 /** Schedules and shards with real processes: `graft schedule`, `graft schedules`, and the example for shards. */
 import { setTimeout as sleep } from "node:timers/promises";
+import { crc32 } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { GraftCluster, type GraftProcess } from "../support/graft-cluster.ts";
 import { Program } from "../support/program.ts";
@@ -58,6 +59,24 @@ describe.concurrent("graft schedule", () => {
     await second.prints(/"exited"/);
     await second.kill();
     expect(startsOf(second)[0]).toMatchObject({ dueAt: startsOf(first)[0]?.dueAt, attempt: 1 });
+  });
+
+  test("fails a tick whose host has died --max-starts times, and goes on", async () => {
+    const first = schedule("once-only --every 500ms --max-starts 1", "exec sleep 600");
+    await first.prints(/"started"/);
+    await first.kill("SIGKILL");
+    const second = schedule("once-only --every 500ms --max-starts 1", "true");
+    await second.prints(/"exited"/);
+    await second.kill();
+    expect(startsOf(second)[0].dueAt).not.toBe(startsOf(first)[0].dueAt);
+  });
+
+  test("starts a tick late by its name's share of --jitter", async () => {
+    const replica = schedule("spread --every 1s --jitter 4s", "true");
+    await replica.prints(/"started"/);
+    const lateMs = Date.now() - Date.parse(startsOf(replica)[0].dueAt);
+    await replica.kill();
+    expect(lateMs).toBeGreaterThanOrEqual(Math.floor((crc32("spread") / 2 ** 32) * 4000));
   });
 
   test("completes the tick of a program that handles SIGTERM and exits with 0", async () => {

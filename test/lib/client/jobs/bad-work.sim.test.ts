@@ -1,7 +1,7 @@
 /** Schedules whose work hangs, blocks its event loop, throws or crashes its process. */
 import { expect, test } from "vitest";
 import { aborted, type Client, type Simulation, TTL_MS } from "../simulated.ts";
-import { EVERY_2_S, hang, messagesOf, onOneNode, pair, replica, untilSecond } from "./schedule-replicas.ts";
+import { EVERY_2_S, hang, KEY, messagesOf, onOneNode, pair, replica, untilSecond } from "./schedule-replicas.ts";
 
 async function block(sim: Simulation, { host }: Client): Promise<void> {
   host.pause();
@@ -140,6 +140,21 @@ test(
     await untilSecond(sim, 41);
     expect([a.ticks.length, b.ticks.length]).toEqual([2, 18]);
     expect((await a.schedule.history()).at(-1)?.error).toMatch(/^x+: refused$/);
+  }),
+);
+
+test(
+  "a replica that has failed once competes again, although its peer numbers no runs, as in version 0.4.0",
+  onOneNode(async (sim) => {
+    let runs = 0;
+    const [a] = await pair(sim, EVERY_2_S, () => (++runs === 1 ? Promise.reject(new Error("once")) : null));
+    const { kv } = sim.client();
+    for (let second = 3; second < 31; second += 2) {
+      await untilSecond(sim, second);
+      await kv.put(KEY, JSON.stringify({ ...(await kv.get(KEY)).json(), runs: undefined }));
+    }
+    expect(a.ticks[1]).toBeGreaterThan(10);
+    expect(a.ticks.length).toBeGreaterThan(3);
   }),
 );
 

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
+import { simulated } from "../simulated.ts";
 import { recordingClient } from "./recording-client.ts";
-import { onOneNode, untilSecond } from "./schedule-replicas.ts";
+import { messagesOf, onOneNode, untilSecond } from "./schedule-replicas.ts";
 
 test(
   "500 runs that are due together share log entries, and a paused schedule among them stays out",
@@ -18,6 +19,28 @@ test(
     expect(Math.max(...begun.values()) - before).toBeLessThan(200);
     for (const schedule of schedules.slice(480)) expect((await schedule.status()).lastRun.outcome).toBe("succeeded");
   }),
+);
+
+test(
+  "with syncs of 1.2 s, two replicas run each of 1,000 schedules once a tick, and a bystander's puts go on",
+  simulated(async (sim) => {
+    const replicas = [recordingClient(sim), recordingClient(sim)];
+    const runs = [];
+    const work = ({ name, dueAt }) => void runs.push(`${name} ${dueAt.getTime()}`);
+    for (const client of replicas)
+      for (let at = 0; at < 1000; at++) void client.schedule(`${at}`, { everyMs: 50_000 }).run(work);
+    await untilSecond(sim, 30);
+    for (const node of sim.nodes) node.disk.slowMs = 1200;
+    const { kv } = sim.client();
+    await kv.put("bystander", "");
+    while (sim.now < 140_000) {
+      const startedMs = sim.now;
+      await kv.put("bystander", "");
+      expect(sim.now - startedMs).toBeLessThan(4 * 1200);
+    }
+    expect([runs.length, new Set(runs).size]).toEqual([2000, 2000]);
+    expect(messagesOf(...replicas.map((client) => ({ client })))).toBe("");
+  }, "cluster of 3, segments of 8388608 bytes"),
 );
 
 test(
