@@ -22,7 +22,7 @@ import type { Job } from "./fair-queue.ts";
 import { NamespaceQueue } from "./namespace-queue.ts";
 import { failureResponse, NOT_LEADER } from "./refusals.ts";
 
-const WINDOW = { ...BATCHED_PATH, targetMs: 20, bytesMin: 8 * 1024, bytesMax: 8 * 1024 * 1024 };
+const WINDOW = { ...BATCHED_PATH, targetMs: 10, bytesMin: 8 * 1024, bytesMax: 8 * 1024 * 1024 };
 
 /** A client may always have this much in the log, so the small commands of a modest client never wait for a turn. */
 const ALLOWANCE_COST = 2 * 1024;
