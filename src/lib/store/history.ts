@@ -131,18 +131,18 @@ export class History {
       for (const candidate of this.#candidates(first, last, prefixes)) {
         const { revision = 0, changes: all = [] } = this.#ring.get(candidate) ?? {};
         const changes = all.filter(({ key }) => prefixes.matches(key));
-        if (changes.length > 0) yield { position: candidate, revision, changes };
+        yield { position: candidate, revision, changes };
       }
       first = last + 1;
     }
   }
 
-  /** Returns the positions from `first` to `last`, which lie in one block, whose steps may match. */
+  /** Returns the positions from `first` to `last`, which lie in one block, whose steps match. */
   #candidates(first: number, last: number, prefixes: PrefixSet): number[] {
     const length = last - first + 1;
     // Building an index looks at the whole block, so only a search of the whole block does that.
     if (searchCost(prefixes) >= length || (length < BLOCK_STEPS && !this.#indexes.has(last)))
-      return Array.from({ length }, (_, offset) => first + offset);
+      return this.#scan(first, last, prefixes);
     const { sorted, keys: exact } = prefixes;
     const { keys, positions } = this.#indexOf(last);
     const found = new Set<number>();
@@ -151,6 +151,14 @@ export class History {
     for (const key of exact)
       for (let at = firstNotBelow(keys, key); keys[at] === key; at += 1) found.add(positions[at] ?? 0);
     return [...found].filter((position) => position >= first).sort((a, b) => a - b);
+  }
+
+  #scan(first: number, last: number, prefixes: PrefixSet): number[] {
+    const isWatched = ({ key }: StoredChange): boolean => prefixes.matches(key);
+    const found: number[] = [];
+    for (let position = first; position <= last; position += 1)
+      if (this.#ring.get(position)?.changes.some(isWatched)) found.push(position);
+    return found;
   }
 
   #indexOf(last: number): BlockIndex {

@@ -31,7 +31,8 @@ export class PrefixSet {
   matches(key: ByteString): boolean {
     if (this.keys.has(key)) return true;
     const at = firstNotBelow(this.sorted, key);
-    const before = this.sorted[at - 1];
+    // V8 looks the index -1 up as a named property, which is far slower.
+    const before = at === 0 ? undefined : this.sorted[at - 1];
     return this.sorted[at] === key || (before !== undefined && key.startsWith(before));
   }
 }
