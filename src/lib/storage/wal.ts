@@ -228,7 +228,7 @@ export class Wal implements Storage {
     const at = { generation, sequence: sequence + 1, position: end, size };
     await this.#put(file, this.#buffer.batch(at, file.blockBytes), end);
     await file.sync();
-    this.#written(plan, { end: end + plan.length, sequence: sequence + 1 });
+    this.#written(plan, this.#active, end + plan.length, sequence + 1);
   }
 
   async #roll(plan: Plan): Promise<void> {
@@ -255,7 +255,7 @@ export class Wal implements Storage {
     const needed = plan.oldest <= full.generation;
     if (needed) await sealSegment(full, generation);
     else await retire(full.file);
-    this.#written(plan, { name, file, size, end, sequence });
+    this.#written(plan, { name, file, size }, end, sequence);
     if (needed) this.#spares.prepare(this.#nextSize());
   }
 
@@ -280,15 +280,21 @@ export class Wal implements Storage {
     }
   }
 
-  /** Applies the plan after a successful append. `active` holds the changed fields of the last segment. */
-  #written({ state, batch, base, segments, oldest }: Plan, active: Partial<LogSegment>): void {
+  /** Applies the plan after a successful append. The other arguments describe the last segment. */
+  #written(plan: Plan, { name, file, size }: SegmentFile, end: number, sequence: number): void {
+    const { state, batch, base, segments, oldest } = plan;
     this.#state = state;
     if (batch.restartFrom !== null) this.#shape.restart(batch.restartFrom);
     else if (base.index > this.#shape.base.index) this.#shape.forget(base);
     this.#shape.take(batch.entries);
     this.#restartFrom = null;
     if ((this.#forgettable?.index ?? 0) <= this.#shape.base.index) this.#forgettable = null;
-    const chain = segments.map((each, i) => (i === segments.length - 1 ? { ...each, ...active } : each));
+    // The fields are listed, because V8 is slow to spread an object that a spread has made.
+    const chain = segments.map((each, i) =>
+      i === segments.length - 1
+        ? { name, file, size, end, sequence, generation: each.generation, lastIndex: each.lastIndex }
+        : each,
+    );
     this.#segments = chain;
     if ((chain[0]?.generation ?? oldest) >= oldest) return;
     this.#segments = chain.filter(({ generation }) => generation >= oldest);
