@@ -174,6 +174,7 @@ describe("faults", () => {
   });
 
   test("a fault that would break the quorum needs force, and a put then fails in time", async () => {
+    const leader = await settledLeader(cluster);
     expect(await refused("crash followers")).toMatch(
       /^crash n\d n\d would break the quorum: .* end the line with "force"\.$/,
     );
@@ -182,8 +183,10 @@ describe("faults", () => {
     expect(await refused("put a 1")).toMatch(
       /^(there is no leader, and none was elected within|no answer within|the outcome is not known)/,
     );
+    // A leader that steps down only after the repair would make the next put wait for an election.
+    await expect.poll(async () => (await cluster.node(leader).report()).role, { timeout: 10_000 }).not.toBe("leader");
     await did("heal");
-    await cluster.waitForLeader();
+    await settledLeader(cluster);
     expect(await did("put a 2")).toMatch(/^a = 2, revision \d+$/);
   });
 
