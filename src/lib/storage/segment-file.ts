@@ -27,12 +27,13 @@ export interface SegmentFile {
   readonly size: number;
 }
 
-const CHUNK_BYTES = 1024 * 1024;
+const CHUNK_BYTES_MIN = 32 * 1024;
+export const CHUNK_BYTES_MAX = 1024 * 1024;
 
 /**
  * Durably creates a segment that holds `content` followed by zeros up to `size`, replacing any file of that name. If
  * the disk is full, rejects with DISK_FULL and leaves no file. A failed sync is a disk failure, whatever its error
- * code.
+ * code. `chunkBytes` is asked for the size of each write.
  */
 export async function createSegment(
   fileSystem: FileSystem,
@@ -40,12 +41,13 @@ export async function createSegment(
   name: string,
   size: number,
   content: Buffer,
+  chunkBytes = (): number => CHUNK_BYTES_MAX,
 ): Promise<SegmentFile> {
   const path = join(folder, name);
   const temporaryPath = `${path}.new`;
   const file = await needingSpace(fileSystem.open(temporaryPath, "create"));
   try {
-    await needingSpace(fill(file, size, content));
+    await needingSpace(fill(file, size, content, chunkBytes));
     await file.sync();
     await needingSpace(fileSystem.rename(temporaryPath, path));
     await fileSystem.syncFolder(folder);
@@ -59,14 +61,21 @@ export async function createSegment(
 }
 
 /** Writes in chunks, so that a large segment does not block other writes for long. */
-async function fill(file: File, size: number, content: Buffer): Promise<void> {
-  const head = Buffer.alloc(Math.max(content.length, Math.min(size, CHUNK_BYTES)));
+async function fill(file: File, size: number, content: Buffer, chunkBytes: () => number): Promise<void> {
+  const head = Buffer.alloc(Math.max(content.length, Math.min(size, chunkBytes())));
   content.copy(head);
   await file.write(head, 0);
-  const zeros = Buffer.alloc(size > head.length ? CHUNK_BYTES : 0);
-  for (let at = head.length; at < size; at += CHUNK_BYTES)
-    await file.write(zeros.subarray(0, Math.min(CHUNK_BYTES, size - at)), at);
+  const zeros = Buffer.alloc(size > head.length ? CHUNK_BYTES_MAX : 0);
+  for (let at = head.length; at < size; ) {
+    const chunk = zeros.subarray(0, Math.min(chunkBytes(), size - at));
+    await file.write(chunk, at);
+    at += chunk.length;
+  }
 }
+
+/** Rounds `bytes` up to the size of a chunk, which is a whole number of disk blocks. */
+export const chunkOfAtLeast = (bytes: number): number =>
+  Math.min(CHUNK_BYTES_MAX, CHUNK_BYTES_MIN * Math.ceil(bytes / CHUNK_BYTES_MIN));
 
 export async function readWhole(file: File): Promise<Buffer> {
   const bytes = Buffer.alloc(await file.size());

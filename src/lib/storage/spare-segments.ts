@@ -13,7 +13,7 @@
 import { join } from "node:path";
 import { isGraftError } from "../errors.ts";
 import type { FileSystem } from "../raft/ports/file-system.ts";
-import { createSegment, type SegmentFile, segmentName } from "./segment-file.ts";
+import { CHUNK_BYTES_MAX, chunkOfAtLeast, createSegment, type SegmentFile, segmentName } from "./segment-file.ts";
 
 /** A snapshot after 64 MiB of entries frees this many segments. */
 const SPARES_MAX = 8;
@@ -29,6 +29,7 @@ export class SpareSegments {
   #making: Promise<void> | null = null;
   /** Resolves when the pending removals have finished. */
   #removing: Promise<void> = Promise.resolve();
+  #chunkBytes = CHUNK_BYTES_MAX;
   #full = false;
   #failure: unknown = null;
 
@@ -80,8 +81,17 @@ export class SpareSegments {
     );
   }
 
+  /**
+   * Sets the size of the writes that create a spare, until somebody waits for it. They should be no larger than is needed to stay ahead of
+   * the log: Linux caches a file in pieces as large as its writes, and each later append and sync goes through a whole piece.
+   */
+  pace(bytes: number): void {
+    this.#chunkBytes = chunkOfAtLeast(bytes);
+  }
+
   /** Returns a spare of at least `sizeMin` bytes. If there is none, creates a segment of `size` bytes or more. */
   async take(sizeMin: number, size: number): Promise<SegmentFile> {
+    this.pace(CHUNK_BYTES_MAX);
     if ((this.#spares[0]?.size ?? 0) < sizeMin) await this.#making;
     const [largest, ...others] = this.#spares;
     if (largest === undefined || largest.size < sizeMin) return this.#create(Math.max(size, sizeMin));
@@ -107,6 +117,7 @@ export class SpareSegments {
   }
 
   async close(): Promise<void> {
+    this.pace(CHUNK_BYTES_MAX);
     await this.#making;
     await this.#removing;
     await Promise.allSettled(this.#spares.map(({ file }) => file.close()));
@@ -124,7 +135,14 @@ export class SpareSegments {
     const name = segmentName(slot);
     this.#names.add(name);
     try {
-      const segment = await createSegment(this.#fileSystem, this.#folder, name, size, Buffer.alloc(0));
+      const segment = await createSegment(
+        this.#fileSystem,
+        this.#folder,
+        name,
+        size,
+        Buffer.alloc(0),
+        () => this.#chunkBytes,
+      );
       this.#full = false;
       return segment;
     } catch (error) {

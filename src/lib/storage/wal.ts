@@ -284,6 +284,7 @@ export class Wal implements Storage {
   #written(plan: Plan, { name, file, size }: SegmentFile, end: number, sequence: number): void {
     const { state, batch, base, segments, oldest } = plan;
     this.#state = state;
+    this.#spares.pace(GROWTH * plan.length);
     if (batch.restartFrom !== null) this.#shape.restart(batch.restartFrom);
     else if (base.index > this.#shape.base.index) this.#shape.forget(base);
     this.#shape.take(batch.entries);

@@ -1,0 +1,59 @@
+/** The size of the writes that create a spare segment. On a slow disk, their number is how long that takes. */
+import { expect, test, vi } from "vitest";
+import { DiskFileSystem } from "../../../src/lib/storage/file-system.ts";
+import { io } from "../../../src/lib/storage/io.ts";
+import { scratchFolder } from "./scratch.ts";
+import { append, commands, formation, NOTHING, open, write } from "./support.ts";
+
+const KIB = 1024;
+
+/** Appends small entries until a spare of 2 MiB is being created, and holds its first write back. */
+async function creatingSpare() {
+  const chunksKib = [];
+  let held = null;
+  let resume = () => {};
+  const fileSystem = new DiskFileSystem(async (name, ...args) => {
+    if (held !== null && name === "write" && args[1].every((byte) => byte === 0)) {
+      chunksKib.push(args[1].length / KIB);
+      await held;
+    }
+    return io(name, ...args);
+  });
+  const storage = await open(fileSystem, {
+    folder: scratchFolder(),
+    segmentBytes: 256 * KIB,
+    segmentBytesMax: 2048 * KIB,
+  });
+  await append(storage, { ...NOTHING, formation });
+  held = new Promise((resolve) => {
+    resume = resolve;
+  });
+  let index = 0;
+  const add = (bytes) => append(storage, write(...commands(1, ++index, index, bytes)));
+  for (const bytes of [238 * KIB, 3 * KIB]) await add(bytes);
+  await vi.waitFor(() => expect(chunksKib).toEqual([32]), 10_000);
+  return { storage, add, resume, chunksKib };
+}
+
+test.each([
+  [100, 32],
+  [60_000, 480],
+])("beside appends of %i bytes, a spare is written in chunks of %i KiB", async (bytes, chunkKib) => {
+  const { storage, add, resume, chunksKib } = await creatingSpare();
+  await add(bytes);
+  resume();
+  await vi.waitFor(() => expect(chunksKib.slice(1, 4)).toEqual([chunkKib, chunkKib, chunkKib]), 10_000);
+  await storage.close();
+});
+
+test.each(["an append", "closing"])(
+  "a spare is finished in the largest chunks when %s waits for it",
+  async (waiter) => {
+    const { storage, add, resume, chunksKib } = await creatingSpare();
+    const waiting = waiter === "closing" ? storage.close() : add(300 * KIB);
+    resume();
+    await waiting;
+    await storage.close();
+    expect(chunksKib.slice(0, 3)).toEqual([32, 1024, 992]);
+  },
+);
