@@ -33,6 +33,9 @@ import { MemoryBudget } from "./memory-budget.ts";
 const SAMPLE_MS = 20;
 /** While nothing is applied and memory is plentiful, a measurement is kept for this long. */
 const IDLE_SAMPLE_MS = 1_000;
+/** Under a light load, it is kept for this long, or until the store and the log have grown by LIGHT_GROWTH_BYTES. */
+const LIGHT_SAMPLE_MS = 200;
+const LIGHT_GROWTH_BYTES = 256 * 1024;
 /** From here on the log is kept short. It is below the warning, so that a long log alone causes none. */
 const SHORT_LOG_PERCENT = 70;
 /** A short log is at most this share of the state, or SHORT_LOG_BYTES_MIN. A lower share would mean more snapshots. */
@@ -61,7 +64,7 @@ export class MemoryGuard {
   readonly #meter: MemoryMeter;
   #usage: MemoryUsage;
   #nextSampleMs = Number.NEGATIVE_INFINITY;
-  #measured = { atMs: Number.NEGATIVE_INFINITY, appliedIndex: 0 };
+  #measured = { atMs: Number.NEGATIVE_INFINITY, appliedIndex: 0, heldBytes: 0 };
   #decision: AlarmDecision | null = null;
   /** True while a command of this guard is in the log and has no outcome. */
   #isLogging = false;
@@ -109,11 +112,16 @@ export class MemoryGuard {
   }
 
   #refresh(nowMs: number): void {
-    const { appliedIndex } = this.#deps.state;
-    const isIdle = appliedIndex === this.#measured.appliedIndex && this.#usage.budgetPercent < SHORT_LOG_PERCENT;
-    if (isIdle && nowMs < this.#measured.atMs + IDLE_SAMPLE_MS) return;
-    this.#measured = { atMs: nowMs, appliedIndex };
+    if (nowMs < this.#measured.atMs + this.#keptMs()) return;
+    this.#measured = { atMs: nowMs, appliedIndex: this.#deps.state.appliedIndex, heldBytes: this.#held().bytes };
     this.#usage = this.#measure();
+  }
+
+  /** Returns for how long the last measurement stays valid. A new one takes system calls, which delay the writes in progress. */
+  #keptMs(): number {
+    if (this.#usage.budgetPercent >= SHORT_LOG_PERCENT) return 0;
+    if (this.#deps.state.appliedIndex === this.#measured.appliedIndex) return IDLE_SAMPLE_MS;
+    return this.#held().bytes - this.#measured.heldBytes < LIGHT_GROWTH_BYTES ? LIGHT_SAMPLE_MS : 0;
   }
 
   #measure(): MemoryUsage {

@@ -98,6 +98,8 @@ test("the alarm names another voter when the first has recovered and the other i
 
 test("the alarm is logged although clients offer more commands than the log accepts", async () => {
   const { rig, meter } = await guarded();
+  meter.percent = 99;
+  pass(rig, 1000);
   rig.clock.pass(TIMING.heartbeatMs - 1);
   meter.percent = 100;
   const clock = rig.clock.nowMs() + 2 * TIMING.heartbeatMs;
@@ -155,3 +157,22 @@ test("an idle node with enough memory measures it once a second, and at once aft
   pass(rig, 100);
   expect(rig.store.memoryAlarm).toBe("n1");
 });
+
+test.each([
+  { bytes: 100, percent: 10, reads: 5 },
+  { bytes: 300_000, percent: 10, reads: 50 },
+  { bytes: 100, percent: 70, reads: 50 },
+])(
+  "at $percent% of its budget, a node that applies $bytes bytes every 20 ms measures $reads times a second",
+  async ({ bytes, percent, reads }) => {
+    const { rig, meter } = await guarded();
+    meter.percent = percent;
+    pass(rig, 1500);
+    for (let count = -10; count < 50; count++) {
+      if (count === 0) meter.reads = 0;
+      for (const half of [bytes / 2, bytes / 2]) propose(rig, half);
+      pass(rig, 20);
+    }
+    expect(meter.reads).toBe(reads);
+  },
+);
