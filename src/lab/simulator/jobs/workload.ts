@@ -11,8 +11,6 @@ import { JobReplica, type JobsWorkload } from "./replica.ts";
 const TEND_MS = 250;
 /** A bad replica stays after the faults, until the healthy ones have done all work on time for this long. */
 const UNDISTURBED_MS = 8000;
-/** A run makes four calls, each over three times the distance. Beyond this one, a tick every second leaves no time to catch up. */
-const FAR_MS = 55;
 
 export class Jobs implements Workload {
   readonly forbidsRollback = true;
@@ -31,14 +29,12 @@ export class Jobs implements Workload {
     this.#wantedReplicas = 2 + scale.below(3);
     this.#pauses = scale.chance(0.5);
     this.#badReplica = scale.pick(["crashes", "throws", null, null] as const);
-    const [ttlMs, everyMs] = [scale.pick([1500, 3000]), scale.pick([1000, 1000, 2000])];
-    const catchUp = scale.pick(["all", "all", "latest", "none"] as const);
     this.#workload = {
       environment,
-      ttlMs,
+      ttlMs: scale.pick([1500, 3000]),
       hasSchedule: setup.workloads.includes("schedules"),
-      everyMs: catchUp === "all" && setup.distanceMs > FAR_MS ? 2000 : everyMs,
-      catchUp,
+      everyMs: scale.pick([1000, 1000, 2000]),
+      catchUp: scale.pick(["all", "all", "latest", "none"] as const),
       retries: scale.below(3),
       shards: Array.from(
         { length: setup.workloads.includes("shards") ? 1 + scale.below(9) : 0 },

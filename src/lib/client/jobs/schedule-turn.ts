@@ -67,8 +67,7 @@ export class ScheduleTurn {
     const { record, job, steps } = this.#replica;
     this.#claim.lost.forwardTo({ abort: () => record.notify() });
     try {
-      // A grant can overtake the watch, so what seems due may be done already. A write would find that out too, but spoil its batch.
-      if (this.#isDue) await steps.run("other", job.stop, () => this.#readIfDue());
+      if (this.#shouldRead) await steps.run("other", job.stop, () => this.#readIfDue());
       for (let { state } = record; state !== null; { state } = record) {
         if (state.lastRun?.token === this.#claim.token && isRunning(state))
           return await this.#run(state, state.lastRun);
@@ -93,6 +92,17 @@ export class ScheduleTurn {
   get #isDue(): boolean {
     const { state } = this.#replica.record;
     return state !== null && this.#waitMs(state) <= 0;
+  }
+
+  /**
+   * A grant can overtake the watch, so what seems due may be done already. A write finds that out too, but spoils its batch. A schedule
+   * that is catching up takes that risk if the client's other schedules are idle, because each round trip saved lets it gain on its ticks.
+   */
+  get #shouldRead(): boolean {
+    const { record, steps } = this.#replica;
+    const { state } = record;
+    const isCatchingUp = state !== null && !isRunning(state) && state.nextMs <= state.decidedMs;
+    return this.#isDue && !(isCatchingUp && steps.isIdle);
   }
 
   async #readIfDue(): Promise<void> {
@@ -193,6 +203,12 @@ export class ScheduleTurn {
     const { job, settings } = this.#replica;
     const [skipped, nextAt] = [state.skipped - resumed.skipped, new Date(timed.nextMs)];
     if (skipped > 0) job.log("warn", { skipped }, "a schedule has skipped ticks that it had missed");
+    if (state.decidedMs > resumed.decidedMs && settings.timetable.after(state.nextMs) <= state.decidedMs)
+      job.log(
+        "warn",
+        { behindMs: state.decidedMs - state.nextMs },
+        "a schedule is behind, and runs the ticks that it has missed",
+      );
     if (timed !== stored)
       job.log(
         "warn",

@@ -41,6 +41,10 @@ export class StepLimit {
     this.#ended = ended;
   }
 
+  get isIdle(): boolean {
+    return KINDS.every((kind) => this.#running[kind] + this.#waiting[kind].size === 0);
+  }
+
   /** Once `stop` has aborted, the step waits no longer. */
   async run<T>(kind: Kind, stop: AbortSignal, step: () => Promise<T>): Promise<T> {
     if (this.#hasPlaceFor(kind) || stop.aborted) this.#running[kind] += 1;

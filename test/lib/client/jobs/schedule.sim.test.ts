@@ -46,6 +46,7 @@ for (const [catchUp, ticks, skipped] of [
         expect(a.ticks).toEqual(ticks);
         expect(await a.schedule.status()).toMatchObject({ skipped });
         expect(a.client.logged.flatMap((line) => line.skipped ?? [])).toEqual(skipped > 0 ? [skipped] : []);
+        expect(a.client.logged.filter((line) => line.behindMs >= 8000)).toHaveLength(catchUp === "all" ? 1 : 0);
       }),
     );
 
@@ -61,6 +62,28 @@ test(
     await sim.until(() => a.ticks.length >= 2);
     expect(a.ticks.slice(0, 2)).toEqual([-1998, -1996]);
     expect(await a.schedule.status()).toMatchObject({ skipped: 7 + 501 });
+  }),
+);
+
+test(
+  "a schedule catches up on a line that allows three round trips between two ticks, but not four",
+  simulated(async (sim) => {
+    const [a, b] = await pair(sim, { everyMs: 1000, catchUp: "all" }, () => sim.now < 20_000 && untilSecond(sim, 20));
+    for (const { client } of [a, b]) sim.environment.conditions.extraHopMs.set(client.name, 130);
+    await untilSecond(sim, 150);
+    expect(a.ticks.at(-1)).toBeGreaterThan(145);
+  }),
+);
+
+test(
+  "a schedule whose runs are each short enough, but which falls behind, keeps warning",
+  simulated(async (sim) => {
+    const a = replica(sim, { everyMs: 1000, catchUp: "all" });
+    sim.environment.conditions.extraHopMs.set(a.client.name, 250);
+    await untilSecond(sim, 200);
+    const reported = a.client.logged.flatMap((line) => line.behindMs ?? []);
+    expect(reported.at(0)).toBeLessThan(5000);
+    expect(reported.at(-1)).toBeGreaterThan(20_000);
   }),
 );
 
