@@ -27,8 +27,8 @@ export interface SegmentFile {
   readonly size: number;
 }
 
-const CHUNK_BYTES_MIN = 32 * 1024;
-export const CHUNK_BYTES_MAX = 1024 * 1024;
+const FILL_BYTES_MIN = 32 * 1024;
+export const FILL_BYTES_MAX = 1024 * 1024;
 
 /**
  * Durably creates a segment that holds `content` followed by zeros up to `size`, replacing any file of that name. If
@@ -41,7 +41,7 @@ export async function createSegment(
   name: string,
   size: number,
   content: Buffer,
-  chunkBytes = (): number => CHUNK_BYTES_MAX,
+  chunkBytes = (): number => FILL_BYTES_MAX,
 ): Promise<SegmentFile> {
   const path = join(folder, name);
   const temporaryPath = `${path}.new`;
@@ -65,7 +65,7 @@ async function fill(file: File, size: number, content: Buffer, chunkBytes: () =>
   const head = Buffer.alloc(Math.max(content.length, Math.min(size, chunkBytes())));
   content.copy(head);
   await file.write(head, 0);
-  const zeros = Buffer.alloc(size > head.length ? CHUNK_BYTES_MAX : 0);
+  const zeros = Buffer.alloc(size > head.length ? FILL_BYTES_MAX : 0);
   for (let at = head.length; at < size; ) {
     const chunk = zeros.subarray(0, Math.min(chunkBytes(), size - at));
     await file.write(chunk, at);
@@ -75,7 +75,7 @@ async function fill(file: File, size: number, content: Buffer, chunkBytes: () =>
 
 /** Rounds `bytes` up to the size of a chunk, which is a whole number of disk blocks. */
 export const chunkOfAtLeast = (bytes: number): number =>
-  Math.min(CHUNK_BYTES_MAX, CHUNK_BYTES_MIN * Math.ceil(bytes / CHUNK_BYTES_MIN));
+  Math.min(FILL_BYTES_MAX, FILL_BYTES_MIN * Math.ceil(bytes / FILL_BYTES_MIN));
 
 export async function readWhole(file: File): Promise<Buffer> {
   const bytes = Buffer.alloc(await file.size());

@@ -13,7 +13,7 @@
 import { join } from "node:path";
 import { isGraftError } from "../errors.ts";
 import type { FileSystem } from "../raft/ports/file-system.ts";
-import { CHUNK_BYTES_MAX, chunkOfAtLeast, createSegment, type SegmentFile, segmentName } from "./segment-file.ts";
+import { chunkOfAtLeast, createSegment, FILL_BYTES_MAX, type SegmentFile, segmentName } from "./segment-file.ts";
 
 /** A snapshot after 64 MiB of entries frees this many segments. */
 const SPARES_MAX = 8;
@@ -29,7 +29,7 @@ export class SpareSegments {
   #making: Promise<void> | null = null;
   /** Resolves when the pending removals have finished. */
   #removing: Promise<void> = Promise.resolve();
-  #chunkBytes = CHUNK_BYTES_MAX;
+  #chunkBytes = FILL_BYTES_MAX;
   #full = false;
   #failure: unknown = null;
 
@@ -91,7 +91,7 @@ export class SpareSegments {
 
   /** Returns a spare of at least `sizeMin` bytes. If there is none, creates a segment of `size` bytes or more. */
   async take(sizeMin: number, size: number): Promise<SegmentFile> {
-    this.pace(CHUNK_BYTES_MAX);
+    this.pace(FILL_BYTES_MAX);
     if ((this.#spares[0]?.size ?? 0) < sizeMin) await this.#making;
     const [largest, ...others] = this.#spares;
     if (largest === undefined || largest.size < sizeMin) return this.#create(Math.max(size, sizeMin));
@@ -117,7 +117,7 @@ export class SpareSegments {
   }
 
   async close(): Promise<void> {
-    this.pace(CHUNK_BYTES_MAX);
+    this.pace(FILL_BYTES_MAX);
     await this.#making;
     await this.#removing;
     await Promise.allSettled(this.#spares.map(({ file }) => file.close()));
