@@ -11,7 +11,7 @@
  *   an empty path tells them apart. So a probe (BBR's ProbeRTT) lets the path drain, and then sends one message alone. Only a window
  *   that holds its sender back probes.
  *
- * Invariant: a probe ends when its message is acknowledged, whatever its size and whatever else is sent.
+ * Invariant: a probe ends after a fixed number of messages at most, whatever their size and whatever else is sent.
  *
  * The window decides only when something is sent, so a wrong estimate costs only time.
  */
@@ -30,6 +30,8 @@ export interface FlowWindowOptions {
    */
   readonly smallBytesMax: number;
   readonly latencyMs?: () => number;
+  /** How often a probe that would raise the base delay sends another message first. The shortest delay counts. The default is 0. */
+  readonly probeRepeatsMax?: number;
   /** False if one flight stands for many messages. */
   readonly isFlightOneMessage: boolean;
 }
@@ -64,8 +66,9 @@ interface Probe {
   readonly afterFlight: number;
   /** What is still in flight from before the probe. */
   drainingBytes: number;
-  /** The first flight after those. Its acknowledgement ends the probe. */
+  /** The first flight after those. Its acknowledgement ends or repeats the probe. */
   flight: Flight | null;
+  repeatsLeft: number;
   shortestMs: number;
 }
 
@@ -229,6 +232,10 @@ export class FlowWindow {
     const probe = this.#probe;
     if (probe !== null && flight.number > probe.afterFlight) probe.shortestMs = Math.min(probe.shortestMs, tookMs);
     this.#baseMs = Math.min(this.#baseMs ?? tookMs, JITTER_FACTOR * tookMs);
+    if (flight === probe?.flight && probe.repeatsLeft > 0 && probe.shortestMs > this.#baseMs) {
+      probe.repeatsLeft -= 1;
+      return;
+    }
     const measuredMs = this.#baseShownBy(flight, bytes, tookMs);
     this.#shortestMs = measuredMs === null ? Math.min(this.#shortestMs, tookMs) : tookMs;
     if (measuredMs !== null) return this.#endProbe(measuredMs, nowMs);
@@ -239,6 +246,7 @@ export class FlowWindow {
         afterFlight: this.#flights,
         drainingBytes: this.#inFlightBytes,
         flight: null,
+        repeatsLeft: this.#options.probeRepeatsMax ?? 0,
         shortestMs: Infinity,
       };
   }

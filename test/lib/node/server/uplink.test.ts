@@ -17,3 +17,41 @@ test("a probe ends within three round trips, although small answers are sent all
   expect(longestMs).toBeGreaterThan(ROUND_TRIP_MS);
   expect(longestMs).toBeLessThanOrEqual(3 * ROUND_TRIP_MS);
 });
+
+test("log entries ahead of a probe's ping do not lengthen the queue of answers", async () => {
+  const [BYTES_PER_MS, ENTRIES_MS, pings] = [10_000, 30, []];
+  let [nowMs, freeAtMs, longestMs, probes, hasAnswered] = [0, 0, 0, 0, false];
+  const flush = () => {
+    // Only a probe lets the line run empty.
+    if (nowMs > 1000 && hasAnswered && freeAtMs <= nowMs) [freeAtMs, probes] = [nowMs + ENTRIES_MS, probes + 1];
+    hasAnswered = freeAtMs > nowMs && pings.length > 0;
+    return new Promise((pong) => pings.push({ atMs: Math.max(nowMs, freeAtMs) + 1, pong }));
+  };
+  const uplink = new Uplink({ isUp: true, flush }, { nowMs: () => nowMs }, () => {});
+  uplink.restart();
+  for (; nowMs < 9000; nowMs += 1) {
+    while (pings[0]?.atMs <= nowMs) pings.shift().pong();
+    await new Promise(setImmediate);
+    while (uplink.hasRoom) {
+      freeAtMs = Math.max(nowMs, freeAtMs) + 1;
+      longestMs = Math.max(longestMs, freeAtMs - nowMs);
+      uplink.sent(BYTES_PER_MS);
+    }
+  }
+  expect(probes).toBeGreaterThan(1);
+  expect(longestMs).toBeLessThan(ENTRIES_MS);
+});
+
+test("a probe ends although each of its pings takes longer than the base delay", async () => {
+  const pings = [];
+  let [nowMs, roomAtMs] = [0, 0];
+  const flush = () => new Promise((pong) => pings.push({ atMs: nowMs + (nowMs < 1000 ? 5 : 200), pong }));
+  const uplink = new Uplink({ isUp: true, flush }, { nowMs: () => nowMs }, () => {});
+  uplink.restart();
+  for (; nowMs < 6000; nowMs += 5) {
+    while (pings[0]?.atMs <= nowMs) pings.shift().pong();
+    await new Promise(setImmediate);
+    for (; uplink.hasRoom; roomAtMs = nowMs) uplink.sent(100_000);
+    expect(nowMs - roomAtMs).toBeLessThanOrEqual(3 * 200);
+  }
+});

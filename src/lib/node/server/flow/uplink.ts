@@ -5,7 +5,7 @@
  * The server answers a ping when it has read everything before the ping. A ping after some answers therefore acknowledges them.
  *
  * Invariant: only the answers that wait for room are counted. Other traffic, such as the replies to writes, can make the window
- * smaller, but can neither fill it nor prolong a probe.
+ * smaller, but can neither fill it nor keep a probe from ending.
  */
 import { FlowWindow } from "../../../platform/flow-window.ts";
 import type { Clock } from "../../../raft/ports/clock.ts";
@@ -18,6 +18,8 @@ const WINDOW = {
   bytesMin: 8 * 1024,
   bytesMax: 1024 * 1024,
   smallBytesMax: 0,
+  // A probe does not drain the log entries on the same line, and a ping behind them would enlarge the window for seconds.
+  probeRepeatsMax: 1,
   isFlightOneMessage: false,
 };
 
