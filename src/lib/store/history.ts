@@ -11,6 +11,7 @@
  * before a restore is refused even when the position has been reached again.
  */
 import { crc32 } from "node:zlib";
+import { freeIfLarge } from "../platform/large-buffers.ts";
 import type { ChangeKind, Cursor, Decoded } from "../wire/store-codec.ts";
 import type { ByteString } from "./keys/bytes.ts";
 import { DEFAULT_OPERATOR_LIMITS } from "./limits.ts";
@@ -173,7 +174,7 @@ export class History {
     return index;
   }
 
-  /** Copies the values. */
+  /** Copies the values. Those of the steps that leave the ring are freed, so a reader must not keep a value across this call. */
   add(revision: number, changes: readonly StoredChange[]): void {
     let { digest } = this.cursorAt(this.position);
     for (const { kind, key, value } of changes) {
@@ -190,6 +191,7 @@ export class History {
       this.#ring.delete(this.#start.position);
       this.#indexes.delete(this.#start.position);
       this.#ringBytes -= sizeOf(oldest);
+      for (const { value } of oldest.changes) freeIfLarge(value);
     }
   }
 }

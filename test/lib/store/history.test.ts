@@ -51,3 +51,14 @@ test("a value in the history keeps no other bytes alive", () => {
   const [step] = history.after(0);
   expect(step?.changes.map(({ value }) => value.buffer.byteLength)).toEqual([2, 0]);
 });
+
+test("a large value is freed when it leaves the history, and not before", () => {
+  const value = new Uint8Array(100_000).fill(7);
+  const history = new History({ history: 1, position: 0, digest: 0 }, 2.5 * value.length);
+  const kept = [1, 2, 3].flatMap((revision) => {
+    history.add(revision, [{ ...put("a"), value }]);
+    return [...history.after(revision - 1)].flatMap(({ changes }) => changes);
+  });
+  expect(kept.map((change) => change.value.length)).toEqual([0, 100_000, 100_000]);
+  expect(value).toHaveLength(100_000);
+});
