@@ -10,9 +10,12 @@ const FREED_BYTES_MIN = 32 * 1024;
 /** A closed port drops what is transferred to it. */
 let closedPort: MessagePort | undefined;
 
-/** Frees `bytes` at once, if they are large and fill their buffer. The caller must own that buffer, whose views all become empty. */
-export function freeIfLarge({ buffer, length }: Uint8Array): void {
-  if (length < FREED_BYTES_MIN || length < buffer.byteLength) return;
+/**
+ * Frees `bytes` at once, if they are large and fill their buffer except for `unusedBytesMax`. The caller must own that buffer, whose
+ * views all become empty.
+ */
+export function freeIfLarge({ buffer, length }: Uint8Array, unusedBytesMax = 0): void {
+  if (length < FREED_BYTES_MIN || length + unusedBytesMax < buffer.byteLength) return;
   if (closedPort === undefined) {
     closedPort = new MessageChannel().port1;
     closedPort.close();

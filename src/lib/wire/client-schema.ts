@@ -2,19 +2,11 @@
  * Exports the part of the generated code that a client needs: the encoders of requests and the decoders of answers. A client must not
  * load `schema.ts`, which would be half of a program that bundles it.
  */
-import protobuf from "protobufjs/minimal.js";
 import { graft as decoders } from "./generated/client-decoders.js";
 import { graft as encoders } from "./generated/client-encoders.js";
 
 type Encoder<Schema extends { encode: unknown }> = Pick<Schema, "encode">;
 type Decoder<Schema extends { decode: unknown }> = Pick<Schema, "decode">;
-
-/** Returns a writer with room for `bytes`. By itself, a writer grows to fit a large field, and then doubles to add its message's length. */
-export function writerFor(bytes: number): protobuf.Writer {
-  const writer = protobuf.Writer.create();
-  if (bytes > writer.buf.length) writer.buf = Buffer.allocUnsafe(bytes);
-  return writer;
-}
 
 export const requestEncoder: Encoder<typeof encoders.raft.v1.ClientRequest> = encoders.raft.v1.ClientRequest;
 export const responseDecoder: Decoder<typeof decoders.raft.v1.ClientResponse> = decoders.raft.v1.ClientResponse;

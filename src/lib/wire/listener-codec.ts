@@ -23,7 +23,7 @@ import {
   RESPONSE_BYTES_MAX,
 } from "./client-codec.ts";
 import { checkedCount, isCount } from "./counts.ts";
-import { bytesFrom, copyOf, tryDecode } from "./protobuf.ts";
+import { bytesFrom, copyOf, tryDecode, writerFor } from "./protobuf.ts";
 import {
   ClientRequest as RequestSchema,
   ClientResponse as ResponseSchema,
@@ -59,6 +59,9 @@ export interface ClientCodec extends CallerCodec {
  * add.
  */
 const REQUEST_OVERHEAD_BYTES = 256;
+
+/** An upper bound for the tags, the lengths and the index in a response. */
+export const RESPONSE_OVERHEAD_BYTES = 64;
 
 /** An upper bound for the tags, lengths and position that a batch adds to one response. */
 export const ANSWER_OVERHEAD_BYTES = 16;
@@ -158,7 +161,8 @@ function storeReadFrom(wire: WireRequest["storeRead"]): ReadRequest | DecodeProb
 }
 
 function encodeResponse(response: WireResponse, responseBytesMax: number): Uint8Array {
-  const bytes = ResponseSchema.encode(response).finish(true);
+  const writer = writerFor((response.done?.result?.length ?? 0) + RESPONSE_OVERHEAD_BYTES);
+  const bytes = ResponseSchema.encode(response, writer).finish(true);
   if (bytes.length > responseBytesMax) throw new RangeError(`${bytes.length} bytes: allowed are ${responseBytesMax}`);
   return bytes;
 }
@@ -192,5 +196,10 @@ export function batchFrom(bytes: Uint8Array): readonly Uint8Array[] | null {
   return requests.length === 0 ? null : requests;
 }
 
-export const encodeAnswers = (answers: readonly BatchAnswer[]): Uint8Array =>
-  ResponseSchema.encode({ answers: { answers: [...answers] } }).finish(true);
+export function encodeAnswers(answers: readonly BatchAnswer[]): Uint8Array {
+  const bytes = answers.reduce(
+    (sum, { response }) => sum + response.length + ANSWER_OVERHEAD_BYTES,
+    ANSWER_OVERHEAD_BYTES,
+  );
+  return ResponseSchema.encode({ answers: { answers: [...answers] } }, writerFor(bytes)).finish(true);
+}

@@ -1,7 +1,8 @@
 /** Holds a client's command from the moment of the call until a session is free to send it. */
 import type { Pipelining } from "../raft/ports/client-listener.ts";
-import { requestEncoder, writerFor } from "./client-schema.ts";
+import { requestEncoder } from "./client-schema.ts";
 import { checkedCount } from "./counts.ts";
+import { writerFor } from "./protobuf.ts";
 
 /** Covers the tags, lengths and numbers around a command. */
 const HEAD_BYTES_MAX = 48;

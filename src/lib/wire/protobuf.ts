@@ -1,4 +1,12 @@
-/** Helpers for the code that calls generated decoders. */
+/** Helpers for the code that calls generated encoders and decoders. */
+import protobuf from "protobufjs/minimal.js";
+
+/** Returns a writer with room for `bytes`. By itself, a writer grows to fit a large field, and then doubles to add its message's length. */
+export function writerFor(bytes: number): protobuf.Writer {
+  const writer = protobuf.Writer.create();
+  if (bytes > writer.buf.length) writer.buf = Buffer.allocUnsafe(bytes);
+  return writer;
+}
 
 /**
  * Reads a bytes field. For an absent field, protobufjs returns a Buffer that all messages share, so a new array

@@ -8,3 +8,9 @@ test("a large buffer is freed, while a small one and a part of a larger one are 
   for (const bytes of all) freeIfLarge(bytes);
   expect(all.map(({ length }) => length)).toEqual([0, 100, 64 * KIB]);
 });
+
+test("a buffer is freed only if its unused part is within the given limit", () => {
+  const all = [64, 65].map((unused) => new Uint8Array(64 * KIB + unused).subarray(0, 64 * KIB));
+  for (const bytes of all) freeIfLarge(bytes, 64);
+  expect(all.map(({ length }) => length)).toEqual([0, 64 * KIB]);
+});

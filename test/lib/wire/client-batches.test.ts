@@ -7,6 +7,7 @@ import {
   batchFrom,
   createClientCodec,
   encodeAnswers,
+  RESPONSE_OVERHEAD_BYTES,
 } from "../../../src/lib/wire/listener-codec.ts";
 import { request } from "./arbitraries.ts";
 import { bytesField, toHex, varintField } from "./bytes.ts";
@@ -96,6 +97,13 @@ describe("the answers to a batch", () => {
   test("are read with their fields in any order", () => {
     const bytes = new Uint8Array(bytesField(10, bytesField(1, [...bytesField(2, [7]), ...varintField(1, 3n)])));
     expect(answersFrom(bytes)).toEqual([{ position: 3, response: new Uint8Array([7]) }]);
+  });
+
+  test("are encoded in a buffer of about their size, as is a single response", () => {
+    const result = new Uint8Array(200_000);
+    const response = createClientCodec({ electionTimeoutMaxMs: 300 }).encodeResponse({ type: "ok", index: 1, result });
+    for (const bytes of [response, encodeAnswers([{ position: 1, response }])])
+      expect(bytes.buffer.byteLength - bytes.length).toBeLessThanOrEqual(RESPONSE_OVERHEAD_BYTES);
   });
 
   test("add no more than ANSWER_OVERHEAD_BYTES each to the encoded size", () => {

@@ -36,6 +36,7 @@ import {
   reads,
   whoListens,
 } from "../../nats/subjects.ts";
+import { freeIfLarge } from "../../platform/large-buffers.ts";
 import { realClock } from "../../platform/real-clock.ts";
 import {
   type ClientListener,
@@ -53,7 +54,13 @@ import type { LinkFrame, LinkSubscription, NatsLink } from "../../raft/ports/nat
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { canonicalRequest } from "../../wire/canonical-request.ts";
 import { COMMAND_BYTES_MAX, RESPONSE_BYTES_MAX } from "../../wire/client-codec.ts";
-import { batchFrom, type ClientCodec, createClientCodec, type DecodedRequest } from "../../wire/listener-codec.ts";
+import {
+  batchFrom,
+  type ClientCodec,
+  createClientCodec,
+  type DecodedRequest,
+  RESPONSE_OVERHEAD_BYTES,
+} from "../../wire/listener-codec.ts";
 import { encodeImportedReplies, encodeListensEvent } from "../../wire/listener-events.ts";
 import { type ClientAccount, ClientAccounts } from "./flow/client-accounts.ts";
 import { CommandScheduler } from "./flow/command-scheduler.ts";
@@ -372,15 +379,13 @@ class LinkClientListener implements NatsClientListener {
 
   #publish(reply: string, answer: Uint8Array): void {
     if (!this.#link.publish(reply, answer)) this.#dropped();
+    if (this.#link.isDrained === true) freeIfLarge(answer, RESPONSE_OVERHEAD_BYTES);
   }
 
   #dropped(): void {
     this.counters.droppedDisconnected += 1;
   }
 }
-
-/** An upper bound for the tags, the lengths and the index in a response. */
-const RESPONSE_OVERHEAD_BYTES = 64;
 
 const RESULT_NOT_SENT = failureResponse("UNCERTAIN", "the result of the command could not be sent in time", true);
 

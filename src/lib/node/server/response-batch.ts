@@ -2,8 +2,9 @@
  * Collects the responses to a batch of requests. Small responses that are added in the same turn are sent together. Each response is
  * sent once, and never waits for the response to another request.
  */
+import { freeIfLarge } from "../../platform/large-buffers.ts";
 import type { BatchAnswer } from "../../wire/client-batches.ts";
-import { ANSWER_OVERHEAD_BYTES, encodeAnswers } from "../../wire/listener-codec.ts";
+import { ANSWER_OVERHEAD_BYTES, encodeAnswers, RESPONSE_OVERHEAD_BYTES } from "../../wire/listener-codec.ts";
 
 /** A message holds at most this much, or one larger response. Nothing can overtake a message, so several small ones are better. */
 const MESSAGE_BYTES_MAX = 64 * 1024;
@@ -22,6 +23,7 @@ export class ResponseBatch {
     this.#send = send;
   }
 
+  /** The batch takes over the buffer of `response`. */
   add(position: number, response: Uint8Array): void {
     const overheadBytes = (this.#pending.length + 2) * ANSWER_OVERHEAD_BYTES;
     if (this.#responseBytes + response.length + overheadBytes > this.#bytesMax) this.#flush();
@@ -32,6 +34,7 @@ export class ResponseBatch {
 
   #flush(): void {
     if (this.#pending.length > 0) this.#send(encodeAnswers(this.#pending));
+    for (const { response } of this.#pending) freeIfLarge(response, RESPONSE_OVERHEAD_BYTES);
     this.#pending = [];
     this.#responseBytes = 0;
   }

@@ -340,3 +340,19 @@ describe("a batch at the listener", () => {
     expect(opened.counters.late).toBe(2);
   });
 });
+
+test("large answers arrive whole, both those that the socket takes at once and those that wait for it", async () => {
+  const { link, requested } = await clientListener();
+  const client = await newRequester();
+  const read = codec.encodeRequest({ type: "read", consistency: "linearizable", query: Uint8Array.of(1) });
+  const replies = Array.from({ length: 100 }, (_, at) =>
+    client.requester.request(READ, read, WAIT_MS, { isUrgent: at % 2 === 0 }),
+  );
+  await settled(client.link, link);
+  const result = new Uint8Array(200 * 1024).fill(7);
+  // The broker runs in this thread, so nothing is read until the loop ends.
+  for (const { respond } of requested) respond(done(1, result));
+  expect(link.isDrained).toBe(false);
+  for (const response of (await Promise.all(replies)).map(responseOf))
+    expect(response.type === "ok" && Buffer.compare(response.result, result)).toBe(0);
+});
