@@ -54,7 +54,9 @@ export class Session {
   }
 
   forgetBelow(floor: number): void {
-    if (floor > this.#firstKept) this.#resultsBytes -= sizeOf(this.#results.splice(0, floor - this.#firstKept));
+    // `splice` would move up to WINDOW_MAX results for each command. V8 shifts an array of that size without moving them.
+    while (floor > this.#firstKept && this.#results.length > 0)
+      this.#resultsBytes -= this.#results.shift()?.bytes.length ?? 0;
   }
 
   /** Whether `sequence` may be executed now. Call `forgetBelow(floor)` first. */
