@@ -31,7 +31,8 @@ import { NamespaceQueue } from "./namespace-queue.ts";
 import { failureResponse, NOT_LEADER } from "./refusals.ts";
 import type { Uplink } from "./uplink.ts";
 
-export const TURN_MS = 2;
+/** A write takes several turns of the event loop, and waits this long for busy readers in each. */
+export const TURN_MS = 1;
 
 /** Half of a client's retry timeout. The other half is left for the network. */
 export const SERVED_WITHIN_MS = 500;
