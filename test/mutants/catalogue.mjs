@@ -1,9 +1,14 @@
 // Reads the mutants in catalogue/*.txt and applies their edits in memory. docs/internals/verification.md describes the format.
-import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "../../scripts/project.mjs";
 
 export const KINDS = ["unit", "seeds", "scenario", "chaos"];
+
+/** The profile of the seeds that draw their own workloads and faults. */
+export const MIXED = "mixed";
+/** A mutant that needs more seeds than this gets a scenario or a unit test. */
+const BUDGET_MAX = 600;
 
 const FOLDER = join(ROOT, "test/mutants/catalogue");
 const HEADING = /^\[([a-z0-9-]+)\] (.+)$/;
@@ -16,8 +21,9 @@ const readText = (path) => readFileSync(path, "utf8").replaceAll("\r\n", "\n");
 function parseCatcher(kind, target) {
   if (kind === "scenario") return { kind, target, file: `test/scenarios/${target}` };
   if (kind !== "unit") {
-    const [, seed, profile] = (kind === "seeds" ? /^(\d+)(?: ([a-z]+))?$/ : /^(\d+)$/).exec(target) ?? [];
-    return seed === undefined ? null : { kind, target, seed: Number(seed), profile };
+    const [, profile, budget] = /^([a-z]+) ([1-9]\d*)$/.exec(target) ?? [];
+    if (Number(budget) <= BUDGET_MAX) return { kind, target, profile, budget: Number(budget) };
+    throw new Error(`"${kind}: ${target}" must name a profile, and then a budget of 1 to ${BUDGET_MAX} seeds.`);
   }
   const [, file, title] = /^(\S+) > (.+)$/.exec(target) ?? [];
   return file === undefined ? null : { kind, target, file, titles: [title] };
@@ -95,13 +101,3 @@ export const misfits = (mutants) =>
       ...(isNameTaken ? ["Another mutant has the same name."] : []),
     ].map((problem) => `[${mutant.name}] ${problem}`);
   });
-
-/** Replaces the known seed of a mutant's `seeds` or `chaos` line in its catalogue file. */
-export function writeSeed({ name, area }, kind, seed) {
-  const path = join(FOLDER, `${area}.txt`);
-  const line = new RegExp(`^(\\[${name}\\] .*\\n(?:.+\\n)*?${kind}: )\\d+`, "m");
-  writeFileSync(
-    path,
-    readText(path).replace(line, (_, start) => `${start}${seed}`),
-  );
-}

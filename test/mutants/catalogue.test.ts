@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import { transform } from "esbuild";
 import { expect, test } from "vitest";
 import { applyEdits, misfits, parseCatalogue, readCatalogue } from "./catalogue.mjs";
+import { searchOrder } from "./last-hits.mjs";
 
 interface Mutant {
   readonly name: string;
@@ -35,8 +36,8 @@ test("every mutant is valid syntax", async () => {
 test("all mutants that do not fit are listed", () => {
   const mutants = parseCatalogue(
     [
-      "[absent] A text is absent.\npackage.json\n- no such text\nseeds: 1",
-      "[ambiguous] A text is not unique.\npackage.json\n- dist\nseeds: 1",
+      "[absent] A text is absent.\npackage.json\n- no such text\nseeds: mixed 1",
+      "[ambiguous] A text is not unique.\npackage.json\n- dist\nseeds: mixed 1",
       "[moved] Two files have moved.\nsrc/gone.ts\n- text\nunit: test/gone.test.ts > title",
     ].join("\n\n"),
   );
@@ -46,6 +47,21 @@ test("all mutants that do not fit are listed", () => {
     "[moved]",
     "[moved]",
   ]);
+});
+
+test.each(["84", "3 jobs", "mixed", "mixed 0", "mixed 601"])("the catcher `seeds: %s` is refused", (target) => {
+  expect(() => parseCatalogue(`[bug] A bug.\npackage.json\n- text\nseeds: ${target}`)).toThrow(/a budget of 1 to 600/);
+});
+
+test.each([
+  [3, [3, 1, 2, 4]],
+  [4, [4, 1, 2, 3]],
+  [5, [1, 2, 3, 4]],
+  [null, [1, 2, 3, 4]],
+  [Number.NaN, [1, 2, 3, 4]],
+])("the last hit %s changes at most the order of the seeds in a budget", (lastHit, seeds) => {
+  const ranges: number[][] = searchOrder(1, 4, lastHit);
+  expect(ranges.flatMap(([first = 0, length = 0]) => Array.from({ length }, (_, at) => first + at))).toEqual(seeds);
 });
 
 test("every scenario catches a mutant, and test/scenarios/README.md names the same ones", () => {

@@ -7,7 +7,8 @@ import { join } from "node:path";
 import { build } from "esbuild";
 import { bundleClusterWorkers, bundleModules, moduleOptions } from "../../scripts/bundles.mjs";
 import { ROOT } from "../../scripts/project.mjs";
-import { applyEdits } from "./catalogue.mjs";
+import { applyEdits, MIXED } from "./catalogue.mjs";
+import { readLastHit, searchOrder, writeLastHit } from "./last-hits.mjs";
 import { lastJsonLine, runNode } from "./processes.mjs";
 
 /** A mutant can make a test or a scenario loop forever. A run that takes longer than this has failed. */
@@ -16,7 +17,7 @@ const RUN_TIMEOUT_MS = 120_000;
 /** These errors mean that an edit uses a name that no longer exists, so the mutant is not the bug that it describes. */
 const BROKEN_EDIT = /ReferenceError|SyntaxError|is not defined|is not a function/;
 
-const CHAOS_FLAGS = "--size 5 --election-timeout 150-300 --heartbeat 40 --chaos brutal --json --log-level silent";
+const CHAOS_FLAGS = "--size 5 --election-timeout 150-300 --heartbeat 40 --json --log-level silent";
 
 const TIMED_OUT = { outcome: "failed", detail: `The run did not end within ${RUN_TIMEOUT_MS / 1000} s.` };
 
@@ -43,15 +44,12 @@ export class Catchers {
     this.#options = options;
   }
 
-  /** Runs `catcher`. If `search` is true and the known seed finds nothing, further seeds are tried. */
-  async run(mutant, catcher, { search }) {
+  /** Runs `catcher`. If it has a `seed`, only that seed is tried. */
+  async run(mutant, catcher) {
     try {
       if (catcher.kind === "unit") return await this.#runUnitTest(mutant, catcher);
       if (catcher.kind === "scenario") return await this.#runScenario(mutant, catcher);
-      const ranges = this.#seedRanges(catcher, search);
-      return await (catcher.kind === "seeds"
-        ? this.#runSeeds(mutant, ranges, catcher.profile)
-        : this.#runChaos(mutant, ranges));
+      return await this.#search(mutant, catcher);
     } catch (error) {
       return { outcome: "invalid", detail: error.message };
     }
@@ -75,12 +73,18 @@ export class Catchers {
     return mkdtempSync(join(this.#folder, "run-"));
   }
 
-  /** Returns the seeds to try as [first seed, count]. With --seed or --faults, the known seed is not used. */
-  #seedRanges({ kind, seed: knownSeed }, search) {
-    const { seed, seeds, faults } = this.#options;
-    if (!search) return [[knownSeed, 1]];
-    const range = [seed ?? 1, seeds ?? (kind === "chaos" ? 12 : 5000)];
-    return seed === undefined && faults === undefined ? [[knownSeed, 1], range] : [range];
+  async #search(mutant, catcher) {
+    const { seed: first = 1, seeds: count = catcher.budget, faults } = this.#options;
+    const isLive = catcher.kind === "chaos";
+    const profile = isLive ? catcher.profile : (faults ?? catcher.profile);
+    const run = (ranges) =>
+      isLive ? this.#runChaos(mutant, ranges, profile) : this.#runSeeds(mutant, ranges, profile);
+    if (catcher.seed !== undefined) return run([[catcher.seed, 1]]);
+    const key = `${mutant.name}.${catcher.kind}.${profile}`;
+    const lastHit = readLastHit(key);
+    const result = await run(count === 0 ? [[lastHit || first, 1]] : searchOrder(first, count, lastHit));
+    if (result.outcome === "failed") writeLastHit(key, result.seed);
+    return result;
   }
 
   async #runUnitTest(mutant, { file, titles }) {
@@ -106,19 +110,20 @@ export class Catchers {
     return problem === null ? { outcome: "passed", detail: "" } : failure(problem);
   }
 
-  async #runSeeds(mutant, ranges, profile = "") {
-    const args = [await this.simulator(mutant), "seeds", JSON.stringify(ranges), this.#options.faults ?? profile];
+  async #runSeeds(mutant, ranges, profile) {
+    const args = [await this.simulator(mutant), "seeds", JSON.stringify(ranges), profile === MIXED ? "" : profile];
     const { problem, ...fields } = lastJsonLine(await runNode(args, { timeoutMs: null }));
     return problem === null
       ? { outcome: "passed", detail: `${fields.seeds} seeds`, ...fields }
       : failure(problem, fields);
   }
 
-  async #runChaos(mutant, ranges) {
+  async #runChaos(mutant, ranges, level) {
     const outdir = this.#newFolder();
     for (const bundle of [bundleModules, bundleClusterWorkers])
       await bundle("mutant", { outdir, plugins: [mutatingPlugin(mutant)], sourcemap: false });
-    const command = [join(outdir, "cluster.js"), ...CHAOS_FLAGS.split(" "), "--duration", this.#options.duration];
+    const flags = [...CHAOS_FLAGS.split(" "), "--chaos", level, "--duration", this.#options.duration];
+    const command = [join(outdir, "cluster.js"), ...flags];
     const seeds = ranges.flatMap(([first, count]) => Array.from({ length: count }, (_, index) => first + index));
     for (const [index, seed] of seeds.entries()) {
       const summary = lastJsonLine(await runNode([...command, "--seed", String(seed)], { timeoutMs: null }));

@@ -3,11 +3,10 @@
 // - `WORDS`: Selects the mutants whose area, name or sentence contains all the words.
 // - `--only NAME,NAME`: Selects mutants by name.
 // - `--kind KIND,KIND`: Runs only these catchers: `unit`, `seeds`, `scenario`, `chaos`.
-// - `--seeds N`: Searches N seeds after the known one. With 0, only the known seed runs.
-// - `--seed S`, `--faults PROFILE`: Searches from seed S, or with one fault profile, and skips the known seed. Scenarios use S
-//   too.
+// - `--seeds N`: Searches N seeds instead of each mutant's budget. With 0, only the last hit runs, or else the first seed.
+// - `--seed S`, `--faults PROFILE`: Searches from seed S instead of 1, or with another profile. Scenarios use S too.
 // - `--duration TIME`: Sets the length of a chaos run (15s).
-// - `--write-seeds`: Writes each catching seed into the catalogue.
+// - `--write-seeds`, `--write-docs`: Deprecated, because every run remembers its hits.
 // - `--model --only NAME [--depth D]`: Searches with the model check and prints the shortest path to the bug.
 // - `--jobs N`: Runs N catchers at a time (one for each core). Chaos runs always run alone.
 // - `--check`: Only checks that the mutants fit the code.
@@ -22,7 +21,7 @@ const SWITCHES = ["mutants", "scenarios", "model", "check", "json", "write-seeds
 const VALUES = ["only", "kind", "seed", "seeds", "faults", "jobs", "duration", "depth", "lang"];
 
 export const USAGE = `npm run test:mutants -- [WORDS] [--only NAME,NAME] [--kind ${KINDS.join(",")}] [--jobs N] [--json]
-  [--seed S] [--seeds N] [--faults PROFILE] [--duration TIME] [--write-seeds] [--check]
+  [--seed S] [--seeds N] [--faults PROFILE] [--duration TIME] [--check]
 npm run test:mutants -- --model --only NAME [--depth D]
 docs/internals/verification.md (简体中文: docs/zh/internals/verification.md)`;
 
@@ -62,12 +61,8 @@ function kindsOf({ kind, scenarios, mutants, model }) {
 
 export function parseOptions(args) {
   const { values, positionals } = parse(args);
-  // --write-docs is the earlier name of --write-seeds.
-  const writeSeeds = values["write-seeds"] || values["write-docs"];
-  if (writeSeeds && values.faults !== undefined)
-    throw new UsageError(
-      "--write-seeds cannot be combined with --faults, because the known seeds run under the profiles of the catalogue.",
-    );
+  for (const name of ["write-seeds", "write-docs"])
+    if (values[name]) process.stderr.write(`--${name} is deprecated: every run remembers its hits.\n`);
   return {
     ...values,
     words: positionals,
@@ -79,6 +74,5 @@ export function parseOptions(args) {
     duration: values.duration ?? "15s",
     depth: values.depth ?? "13",
     lang: values.lang ?? "en",
-    writeSeeds,
   };
 }

@@ -3,7 +3,7 @@
 import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { withScratchFolder } from "../../scripts/project.mjs";
-import { misfits, readCatalogue, writeSeed } from "./catalogue.mjs";
+import { MIXED, misfits, readCatalogue } from "./catalogue.mjs";
 import { Catchers } from "./catchers.mjs";
 import { parseOptions, requireOneOf, USAGE, UsageError } from "./options.mjs";
 import { killChildren, lastJsonLine, mapConcurrently, runNode } from "./processes.mjs";
@@ -49,7 +49,7 @@ function baselineRunner(catchers, mutants) {
   return (catcher) => {
     const key = `${catcher.kind} ${catcher.file ?? catcher.seed} ${catcher.profile}`;
     const titles = all.filter(({ file }) => file === catcher.file).flatMap((other) => other.titles ?? []);
-    if (!results.has(key)) results.set(key, catchers.run(UNCHANGED, { ...catcher, titles }, { search: false }));
+    if (!results.has(key)) results.set(key, catchers.run(UNCHANGED, { ...catcher, titles }));
     return results.get(key);
   };
 }
@@ -65,7 +65,7 @@ async function runCatchers(mutants, catchers, options) {
   const runBaseline = baselineRunner(catchers, mutants);
   const runOne = async ({ mutant, catcher }) => {
     const startedMs = performance.now();
-    let result = await catchers.run(mutant, catcher, { search: true });
+    let result = await catchers.run(mutant, catcher);
     if (result.outcome === "failed") {
       const { outcome, detail } = await runBaseline({ ...catcher, seed: result.seed });
       if (outcome !== "passed") result = { outcome: "invalid", detail: `It also fails without the mutant: ${detail}` };
@@ -75,7 +75,6 @@ async function runCatchers(mutants, catchers, options) {
     const caught = outcome === "failed";
     const ms = Math.round(performance.now() - startedMs);
     const row = { name: mutant.name, kind, target, caught, outcome, detail, checker, seed, seeds, ms };
-    if (options.writeSeeds && caught && catcher.seed !== undefined) writeSeed(mutant, kind, seed);
     if (!options.json) print(describe(row));
     return row;
   };
@@ -102,14 +101,13 @@ async function runInFolder(folder, mutants, options) {
   });
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => process.exit(130));
   const catchers = new Catchers(folder, options);
-  const named = [options.faults, ...mutants.flatMap((mutant) => mutant.catchers.map(({ profile }) => profile))].filter(
-    Boolean,
-  );
+  const searches = mutants.flatMap((mutant) => mutant.catchers).filter(({ kind }) => kind === "seeds");
+  const named = [options.faults ?? MIXED, ...searches.map(({ profile }) => profile)].filter((name) => name !== MIXED);
   if (named.length > 0) {
     const { profiles } = lastJsonLine(
       await runNode([await catchers.simulator(UNCHANGED), "profiles"], { timeoutMs: null }),
     );
-    for (const profile of named) requireOneOf("faults", profile, profiles);
+    for (const profile of named) requireOneOf("faults", profile, [MIXED, ...profiles]);
   }
   return options.model ? searchModel(mutants, catchers, options) : runCatchers(mutants, catchers, options);
 }
