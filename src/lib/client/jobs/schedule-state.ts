@@ -47,6 +47,8 @@ export interface ScheduleStatus extends ScheduleTimes {
   readonly paused: boolean;
   /** When the latest successful run ended. */
   readonly lastSuccessAt: Date | null;
+  /** The `dueAt` of the last tick that has failed with no retry left. It is null once a rerun of that tick has succeeded. */
+  readonly failedTick: Date | null;
   /** The number of triggered runs that wait or are running. */
   readonly pendingTriggers: number;
 }
@@ -62,6 +64,8 @@ export interface StoredRun extends Pick<ScheduleRun, "runner" | "outcome" | "att
   readonly followingMs?: number;
   /** The id of the trigger that asked for the run. */
   readonly trigger?: string | undefined;
+  /** The trigger has named its `dueMs`. */
+  readonly isRerun?: boolean | undefined;
   /** How many starts of this tick have counted towards `maxStarts`. */
   readonly interruptions?: number | undefined;
   /** Unless such a run is final, its outcome stays "running", so that it uses up no retry. */
@@ -72,7 +76,18 @@ export interface StoredRun extends Pick<ScheduleRun, "runner" | "outcome" | "att
   readonly number?: number;
 }
 
-export interface ScheduleState {
+interface Outcomes {
+  readonly lastSuccessMs: number | null;
+  /** The outcome of the latest final run. */
+  readonly lastOutcome: "succeeded" | "failed" | null;
+  readonly lastError: string | null;
+  /** The number of final failures, and the last failed tick. Replicas before 0.6.0 keep both, but do not update them. */
+  readonly failures: number | undefined;
+  readonly failedMs: number | undefined;
+}
+
+/** The outcomes describe the runs before `lastRun`. */
+export interface ScheduleState extends Partial<Outcomes> {
   readonly times: ScheduleTimes;
   /** The first tick that is neither complete nor skipped. */
   readonly nextMs: number;
@@ -84,10 +99,6 @@ export interface ScheduleState {
   readonly runs?: number;
   readonly jitterMs?: number | undefined;
   readonly timeoutMs?: number | undefined;
-  /** These three describe the runs before `lastRun`. */
-  readonly lastError?: string | null;
-  readonly lastSuccessMs?: number | null;
-  readonly lastOutcome?: ScheduleHealth["lastOutcome"];
 }
 
 export interface Trigger {
@@ -107,12 +118,8 @@ export interface ScheduleControl {
   readonly cancel: number | null;
 }
 
-export interface ScheduleHealth {
+export interface ScheduleHealth extends Outcomes {
   readonly paused: boolean;
-  readonly lastSuccessMs: number | null;
-  /** The outcome of the latest run that has one. */
-  readonly lastOutcome: "succeeded" | "failed" | null;
-  readonly lastError: string | null;
   /** For how long a tick or a trigger has been due without being complete. This includes the time for which it has run. */
   readonly overdueMs: number;
 }
@@ -144,10 +151,15 @@ export function parseScheduleState(text: string): ScheduleState | null {
   const isValid =
     (typeof times?.cron === "string" || typeof times?.everyMs === "number") &&
     [times.cron ?? "", times.timeZone ?? "", state.lastError ?? ""].every((part) => typeof part === "string") &&
-    [state.nextMs, state.decidedMs, state.lastSuccessMs ?? 0].every(isTime) &&
-    [state.skipped, state.runs ?? 0, state.jitterMs ?? 0, state.timeoutMs ?? 0, times.everyMs ?? 0].every(
-      Number.isSafeInteger,
-    ) &&
+    [state.nextMs, state.decidedMs, state.lastSuccessMs ?? 0, state.failedMs ?? 0].every(isTime) &&
+    [
+      state.skipped,
+      state.runs ?? 0,
+      state.failures ?? 0,
+      state.jitterMs ?? 0,
+      state.timeoutMs ?? 0,
+      times.everyMs ?? 0,
+    ].every(Number.isSafeInteger) &&
     ["succeeded", "failed", null].includes(state.lastOutcome ?? null) &&
     (lastRun === null || isStoredRun(Object(lastRun)));
   return isValid ? state : null;
@@ -174,14 +186,27 @@ export function undamaged<Parsed>(key: string, parsed: Parsed | null): Parsed {
 export const scheduleStateOf = (entry: StoredEntry): ScheduleState =>
   undamaged(entry.key, parseScheduleState(entry.string()));
 
-export function outcomesOf(state: ScheduleState): Pick<ScheduleHealth, "lastSuccessMs" | "lastOutcome" | "lastError"> {
-  const { lastRun, lastSuccessMs = null, lastOutcome = null, lastError = null } = state;
-  if (lastRun === null || lastRun.outcome === "running") return { lastSuccessMs, lastOutcome, lastError };
-  return {
-    lastSuccessMs: lastRun.outcome === "succeeded" ? (lastRun.endedMs ?? null) : lastSuccessMs,
-    lastOutcome: lastRun.outcome,
-    lastError: lastRun.error ?? null,
-  };
+/** Adds `lastRun` to the stored outcomes. The result may be stored only by the write that replaces `lastRun`. */
+export function outcomesOf(state: ScheduleState): Outcomes {
+  const { lastRun: run, lastSuccessMs = null, lastOutcome = null, lastError = null, failures, failedMs } = state;
+  const before = { lastSuccessMs, lastOutcome, lastError, failures, failedMs };
+  if (run === null || run.outcome === "running") return before;
+  const isOtherTickFailed = lastOutcome === "failed" && failedMs !== undefined && failedMs !== run.dueMs;
+  if (run.outcome === "succeeded") {
+    const after = { ...before, lastSuccessMs: run.endedMs ?? null };
+    if (run.isRerun && isOtherTickFailed) return after;
+    return {
+      ...after,
+      lastOutcome: "succeeded",
+      lastError: null,
+      failedMs: failedMs === run.dueMs ? undefined : failedMs,
+    };
+  }
+  const after = { ...before, lastError: run.error ?? null };
+  const isFinal = run.isFinal ?? run.dueMs !== state.nextMs;
+  if (!isFinal) return after;
+  const tickMs = run.trigger !== undefined && isOtherTickFailed ? failedMs : run.dueMs;
+  return { ...after, lastOutcome: "failed", failures: (failures ?? 0) + 1, failedMs: tickMs };
 }
 
 export function scheduleHealthOf(state: ScheduleState, control: ScheduleControl, nowMs: number): ScheduleHealth {
@@ -197,7 +222,7 @@ export function scheduleStatusOf(
   control: ScheduleControl = NO_CONTROL,
 ): ScheduleStatus {
   const { times, nextMs, skipped, lastRun } = state;
-  const { lastSuccessMs } = outcomesOf(state);
+  const { lastSuccessMs, failedMs = null } = outcomesOf(state);
   return {
     name,
     ...(typeof times.cron === "string" ? { cron: times.cron, timeZone: times.timeZone } : { everyMs: times.everyMs }),
@@ -206,6 +231,7 @@ export function scheduleStatusOf(
     skipped,
     paused: control.paused,
     lastSuccessAt: lastSuccessMs === null ? null : new Date(lastSuccessMs),
+    failedTick: failedMs === null ? null : new Date(failedMs),
     pendingTriggers: control.triggers.length,
   };
 }

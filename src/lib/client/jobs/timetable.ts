@@ -1,12 +1,12 @@
 /** Computes the ticks of a schedule, as times on the wall clock. It reads no clock itself. */
 
-import { invalidOption, reasonOf } from "../../errors.ts";
+import { invalidOption } from "../../errors.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import { KEY_TTL_MS_MAX } from "../../store/limits.ts";
 import { checkedWhole } from "../calls/arguments.ts";
 import { checkedText } from "../kv/kv-arguments.ts";
-import { intervalMsOf, readCron, splitZone } from "./cron/dialects.ts";
-import { type CronRule, countTicks, tickAfter, tickBefore } from "./cron/ticks.ts";
+import { checkedRule, intervalMsOf, splitZone } from "./cron/dialects.ts";
+import { countTicks, tickAfter, tickBefore } from "./cron/ticks.ts";
 import { zoneWarnings } from "./cron/time-zone.ts";
 
 /** When a schedule is due: either `cron` or `everyMs`. */
@@ -25,6 +25,8 @@ export interface Timetable {
   readonly warnings: readonly string[];
   /** Returns the first tick after `ms`. */
   after(ms: number): number;
+  /** Returns the last tick up to and including `ms`. */
+  latest(ms: number): number;
   /** Counts the ticks after `fromMs` up to and including `untilMs`, and returns the last `keep` of them in order. */
   between(fromMs: number, untilMs: number, keep: number, clock: Clock): Promise<{ count: number; last: number[] }>;
 }
@@ -50,6 +52,7 @@ function intervalTimetable(everyMs: number): Timetable {
     times: { everyMs },
     warnings: [],
     after: (ms) => (numberAt(ms) + 1) * everyMs,
+    latest: (ms) => numberAt(ms) * everyMs,
     async between(fromMs, untilMs, keep) {
       const count = numberAt(untilMs) - numberAt(fromMs);
       const length = Math.min(count, keep);
@@ -72,28 +75,19 @@ function cronTimetable(cron: string, givenZone: string | undefined): Timetable {
   const timeZone = zone === undefined ? "UTC" : zone;
   const ofZone = zoneWarnings(timeZone);
   const { warnings, ...rule } = checkedRule(expression, timeZone);
+  const latest = (ms: number): number => tickBefore(rule, tickAfter(rule, ms));
   return {
     times: { cron: expression, timeZone },
     warnings: [...warnings, ...ofZone],
     after: (ms) => tickAfter(rule, ms),
+    latest,
     async between(fromMs, untilMs, keep, clock) {
       const last: number[] = [];
-      let ms = tickBefore(rule, tickAfter(rule, untilMs));
+      let ms = latest(untilMs);
       for (; ms > fromMs && last.length < keep; ms = tickBefore(rule, ms))
         if (last.unshift(ms) % TICKS_PER_TURN === 0) await new Promise<void>((resolve) => clock.afterInput(resolve));
       // A damaged record may name a time long before 1970.
       return { count: last.length + (ms > fromMs ? countTicks(rule, Math.max(fromMs, 0), ms) : 0), last };
     },
   };
-}
-
-function checkedRule(expression: string, timeZone: string): CronRule & Pick<Timetable, "warnings"> {
-  try {
-    const rule = { ...readCron(expression), timeZone };
-    if (tickAfter(rule, 1) === 0) throw new Error("its day does not exist");
-    return rule;
-  } catch (error) {
-    const reason = reasonOf(error).replace(/^\w+: |\.$/g, "");
-    throw invalidOption("cron", expression, `a cron expression such as "0 3 * * *" (${reason})`);
-  }
 }

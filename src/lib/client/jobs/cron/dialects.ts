@@ -2,8 +2,9 @@
  * Reads the cron expressions of crontab, Kubernetes, Spring, Quartz and AWS. Where two of them give one text different meanings, the
  * meaning of crontab and Spring holds, and a warning names the other.
  */
+import { invalidOption, reasonOf } from "../../../errors.ts";
 import { parseDurationMs } from "../../../platform/duration.ts";
-import { type CronRule, isStrictPattern } from "./ticks.ts";
+import { type CronRule, isStrictPattern, tickAfter } from "./ticks.ts";
 
 export interface CronReading extends Omit<CronRule, "timeZone"> {
   readonly warnings: readonly string[];
@@ -21,8 +22,20 @@ export function intervalMsOf(expression: string): number | null {
   return parseDurationMs(every ?? rate ?? "");
 }
 
+/** @throws GraftError INVALID_OPTION */
+export function checkedRule(expression: string, timeZone: string): CronRule & CronReading {
+  try {
+    const rule = { ...readCron(expression), timeZone };
+    if (tickAfter(rule, 1) === 0) throw new Error("its day does not exist");
+    return rule;
+  } catch (error) {
+    const reason = reasonOf(error).replace(/^\w+: |\.$/g, "");
+    throw invalidOption("cron", expression, `a cron expression such as "0 3 * * *" (${reason})`);
+  }
+}
+
 /** @throws Error if the expression names a year, or if its weekdays have no certain meaning */
-export function readCron(expression: string): CronReading {
+function readCron(expression: string): CronReading {
   const [, wrapped] = /^cron\((.*)\)$/.exec(expression.trim()) ?? [];
   const fields = (wrapped ?? expression).trim().split(/\s+/);
   if (wrapped !== undefined && fields.length !== 6) throw new Error("cron(...) of AWS has six fields");

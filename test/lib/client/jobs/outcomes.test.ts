@@ -1,0 +1,25 @@
+/** What a schedule remembers of its runs. */
+import { expect, test } from "vitest";
+import { outcomesOf, type StoredRun } from "../../../../src/lib/client/jobs/schedule-state.ts";
+import { storedRun, storedState } from "../../operations/jobs/records.ts";
+
+const NEXT_MS = 9;
+const RERUN = { trigger: "id", isRerun: true };
+const failed = (dueMs: number, fields: Partial<StoredRun> = {}) =>
+  storedRun(dueMs, { outcome: "failed", isFinal: true, ...fields });
+
+test.each([
+  ["a failure with a retry to come", [failed(1, { isFinal: false })], null, undefined, undefined],
+  ["the same by a replica of 0.4.0", [storedRun(NEXT_MS, { outcome: "failed" })], null, undefined, undefined],
+  ["a final failure by a replica of 0.4.0", [storedRun(1, { outcome: "failed" })], "failed", 1, 1],
+  ["a failed retry", [failed(1, { isFinal: false }), failed(1)], "failed", 1, 1],
+  ["two failed ticks and a good one", [failed(1), failed(2), storedRun(3)], "succeeded", 2, 2],
+  ["a rerun of the failed tick", [failed(1), storedRun(1, RERUN)], "succeeded", 1, undefined],
+  ["a rerun of another time", [failed(1), storedRun(2, RERUN)], "failed", 1, 1],
+  ["a failed rerun of another time", [failed(1), failed(2, RERUN)], "failed", 2, 1],
+  ["a trigger that names no time", [failed(1), storedRun(2, { trigger: "id" })], "succeeded", 1, 1],
+])("the outcome, the count of failures and the failed tick after %s", (_, runs, lastOutcome, failures, failedMs) => {
+  let state = storedState(NEXT_MS);
+  for (const lastRun of runs) state = { ...state, ...outcomesOf(state), lastRun };
+  expect(outcomesOf(state)).toMatchObject({ lastOutcome, failures, failedMs });
+});
