@@ -1,7 +1,7 @@
 /** The keys that the first version with controls and history stored for a paused schedule and a failing shard. Never regenerate them. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { shardGroupsOf } from "../../src/lib/client/jobs/shard-state.ts";
+import { shardGroupsOf } from "../../src/lib/client/jobs/shards/state.ts";
 import { recordingClient } from "../lib/client/jobs/recording-client.ts";
 import { simulated } from "../lib/client/simulated.ts";
 

@@ -1,5 +1,5 @@
 /** Checks the promises of schedules and shards, from what their work and an observer of the store have seen. */
-import { NO_CONTROL, type ScheduleControl, type StoredRun } from "../../lib/client/jobs/schedule-state.ts";
+import { NO_CONTROL, type ScheduleControl, type StoredRun } from "../../lib/client/jobs/schedules/state.ts";
 import type { ReportViolation } from "./server-view.ts";
 
 export interface TickAttempt {

@@ -1,7 +1,7 @@
 /** The histories of a schedule that its checker must reject. */
 import { expect, test } from "vitest";
 import { ScheduleChecker } from "../../../src/lab/checkers/jobs.ts";
-import { NO_CONTROL, type ScheduleControl } from "../../../src/lib/client/jobs/schedule-state.ts";
+import { NO_CONTROL, type ScheduleControl } from "../../../src/lib/client/jobs/schedules/state.ts";
 
 type Step =
   | readonly [dueMs: number, end: "done" | "failed" | "died" | "abandoned"]

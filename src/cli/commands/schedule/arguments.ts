@@ -6,7 +6,7 @@ import {
   type ScheduleOptions,
   STARTS_MAX,
   TICK_RETRIES_MAX,
-} from "../../../lib/client/jobs/schedule.ts";
+} from "../../../lib/client/jobs/schedules/schedule.ts";
 import { EVERY_MS_MIN, type ScheduleTimes, timetableOf } from "../../../lib/client/jobs/timetable.ts";
 import { toHalfWidth } from "../../../lib/platform/full-width.ts";
 import { KEY_TTL_MS_MAX } from "../../../lib/store/limits.ts";

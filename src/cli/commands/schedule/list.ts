@@ -12,7 +12,7 @@ import {
   scheduleStateOf,
   scheduleStatusOf,
   undamaged,
-} from "../../../lib/client/jobs/schedule-state.ts";
+} from "../../../lib/client/jobs/schedules/state.ts";
 import type { StoredEntry } from "../../../lib/client/kv/kv-entry.ts";
 import { clientFlags, NAMESPACE_FLAG, storeOptions, storeTargetOf } from "../../args/client-flags.ts";
 import { reportFailure } from "../../command.ts";

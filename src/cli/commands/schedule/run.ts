@@ -8,7 +8,7 @@
 
 import { printable } from "../../../i18n/text-width.ts";
 import { logText } from "../../../lib/client/jobs/job.ts";
-import { type TickGrant, TickInterrupted } from "../../../lib/client/jobs/tick-run.ts";
+import { type TickGrant, TickInterrupted } from "../../../lib/client/jobs/schedules/run.ts";
 import { timetableOf } from "../../../lib/client/jobs/timetable.ts";
 import { WAIT_MS_MAX } from "../../../lib/raft/core/types.ts";
 import type { Logger } from "../../../lib/raft/ports/log.ts";

@@ -10,7 +10,7 @@ import {
   type ShardOwner,
   type ShardsStatus,
   shardGroupsOf,
-} from "../../../lib/client/jobs/shard-state.ts";
+} from "../../../lib/client/jobs/shards/state.ts";
 import { clientFlags, NAMESPACE_FLAG, storeOptions, storeTargetOf } from "../../args/client-flags.ts";
 import { switchFlag } from "../../args/flags.ts";
 import type { ExitCode } from "../../command.ts";

@@ -7,7 +7,7 @@ import {
   SCHEDULES_PREFIX,
   scheduleStateOf,
   undamaged,
-} from "../../../lib/client/jobs/schedule-state.ts";
+} from "../../../lib/client/jobs/schedules/state.ts";
 import type { JobsWorkload } from "./replica.ts";
 
 const TRIGGERS_MAX = 16;

@@ -8,7 +8,6 @@
 import { abortablePause } from "../calls/signals.ts";
 import type { ClientClaim } from "../claims/claim.ts";
 import { pauseMsAfter } from "./job.ts";
-import type { RecordChange } from "./schedule-record.ts";
 import {
   begun,
   CANCELLED,
@@ -23,9 +22,10 @@ import {
   SHUT_DOWN,
   unfinishedRun,
   withTimesOf,
-} from "./schedule-rules.ts";
-import type { ScheduleControl, ScheduleState, StoredRun } from "./schedule-state.ts";
-import { type RunDeps, reportInterruption, TickRun } from "./tick-run.ts";
+} from "./schedules/core.ts";
+import type { RecordChange } from "./schedules/record.ts";
+import { type RunDeps, reportInterruption, TickRun } from "./schedules/run.ts";
+import type { ScheduleControl, ScheduleState, StoredRun } from "./schedules/state.ts";
 
 export interface TurnDeps extends RunDeps {
   /** When the replica started. */

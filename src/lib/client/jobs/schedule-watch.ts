@@ -2,12 +2,12 @@
 import { abortablePause, linkSignals, sharedController } from "../calls/signals.ts";
 import type { WatchBatch } from "../watch/watch.ts";
 import { type JobDeps, JobReporter } from "./job.ts";
-import { markStart, probationMsAfter } from "./probation.ts";
 import { JOBS_PREFIX } from "./records.ts";
-import { ABSENT, ScheduleRecord } from "./schedule-record.ts";
-import { CONTROLS_PREFIX, SCHEDULES_PREFIX } from "./schedule-state.ts";
+import { markStart, probationMsAfter } from "./roster.ts";
+import { ABSENT, ScheduleRecord } from "./schedules/record.ts";
+import { CONTROLS_PREFIX, SCHEDULES_PREFIX } from "./schedules/state.ts";
+import { WriteBatcher } from "./schedules/write-batcher.ts";
 import { StepLimit } from "./step-limit.ts";
-import { WriteBatcher } from "./write-batcher.ts";
 
 /** Covers the states, the controls and `JOINED_KEY`. */
 const WATCHED_PREFIX = `${JOBS_PREFIX}schedules`;

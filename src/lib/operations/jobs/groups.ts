@@ -1,5 +1,5 @@
 /** Reads one group of shards from a node's own store. */
-import { groupPrefixOf, parseShardList, shardsStatusOf } from "../../client/jobs/shard-state.ts";
+import { groupPrefixOf, parseShardList, shardsStatusOf } from "../../client/jobs/shards/state.ts";
 import type { Namespace } from "../../store/namespaces.ts";
 import type { StoreState } from "../../store/state.ts";
 import { holderOf, keysUnder, type Reading, readText, shortText } from "./reading.ts";

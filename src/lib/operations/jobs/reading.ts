@@ -2,7 +2,7 @@
  * Reads a namespace in small steps. The store may change between two steps, so no cursor or view of a value outlasts one. Tenants write
  * these keys, so their number and size are not trusted.
  */
-import type { ShardOwner } from "../../client/jobs/shard-state.ts";
+import type { ShardOwner } from "../../client/jobs/shards/state.ts";
 import { byteStringOf, textOf } from "../../store/keys/bytes.ts";
 import type { StoreState } from "../../store/state.ts";
 import { LockKind } from "../../wire/store-codec.ts";

@@ -8,7 +8,7 @@ import {
   runsPrefixOf,
   SCHEDULES_PREFIX,
   scheduleHealthOf,
-} from "../../client/jobs/schedule-state.ts";
+} from "../../client/jobs/schedules/state.ts";
 import type { Namespace } from "../../store/namespaces.ts";
 import type { StoreState } from "../../store/state.ts";
 import { holderOf, type Reading, readText, shortText } from "./reading.ts";

@@ -1,6 +1,6 @@
 /** Counts the jobs of all namespaces, and keeps those that most need attention. Its memory does not grow with the number of jobs. */
-import { SCHEDULES_PREFIX } from "../../client/jobs/schedule-state.ts";
-import { groupPrefixOf, SHARDS_PREFIX } from "../../client/jobs/shard-state.ts";
+import { SCHEDULES_PREFIX } from "../../client/jobs/schedules/state.ts";
+import { groupPrefixOf, SHARDS_PREFIX } from "../../client/jobs/shards/state.ts";
 import type { Namespace, Namespaces } from "../../store/namespaces.ts";
 import { readGroup } from "./groups.ts";
 import { keysUnder, LOOKUP_COST, type Reading, shortText } from "./reading.ts";

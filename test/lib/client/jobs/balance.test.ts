@@ -1,7 +1,7 @@
 /** The division of shards among replicas. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { balance, type Share } from "../../../../src/lib/client/jobs/balance.ts";
+import { balance, type Share } from "../../../../src/lib/client/jobs/shards/balance.ts";
 
 test("after each join or departure the shares are even, and no shard moves between the replicas that stay", () => {
   fc.assert(

@@ -1,6 +1,6 @@
 /** What a schedule remembers of its runs. */
 import { expect, test } from "vitest";
-import { outcomesOf, type StoredRun } from "../../../../src/lib/client/jobs/schedule-state.ts";
+import { outcomesOf, type StoredRun } from "../../../../src/lib/client/jobs/schedules/state.ts";
 import { storedRun, storedState } from "../../operations/jobs/records.ts";
 
 const NEXT_MS = 9;

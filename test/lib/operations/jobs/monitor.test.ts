@@ -1,7 +1,7 @@
 /** A node's survey of the jobs in its store. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { NO_CONTROL } from "../../../../src/lib/client/jobs/schedule-state.ts";
+import { NO_CONTROL } from "../../../../src/lib/client/jobs/schedules/state.ts";
 import { JobMonitor } from "../../../../src/lib/operations/jobs/monitor.ts";
 import { byteStringOf } from "../../../../src/lib/store/keys/bytes.ts";
 import { Store } from "../../../../src/lib/store/store.ts";

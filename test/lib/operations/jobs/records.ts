@@ -1,5 +1,5 @@
 /** Records of schedules as replicas store them. */
-import type { ScheduleState, StoredRun } from "../../../../src/lib/client/jobs/schedule-state.ts";
+import type { ScheduleState, StoredRun } from "../../../../src/lib/client/jobs/schedules/state.ts";
 
 export const storedRun = (dueMs: number, fields: Partial<StoredRun> = {}): StoredRun => ({
   ...{ dueMs, startedMs: dueMs, endedMs: dueMs + 1000, runner: "web-1" },

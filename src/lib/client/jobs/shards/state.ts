@@ -6,7 +6,7 @@
  *   list             the group's shards, which are thus known when every replica is gone
  *   failures/SHARD   ephemeral: why the shard's work fails at its owner
  */
-import { arrayOrEmpty, escapedName, isTime, JOBS_PREFIX, jsonOrNull } from "./records.ts";
+import { arrayOrEmpty, escapedName, isTime, JOBS_PREFIX, jsonOrNull } from "../records.ts";
 
 export const SHARDS_PREFIX = `${JOBS_PREFIX}shards/`;
 

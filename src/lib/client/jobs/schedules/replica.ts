@@ -7,23 +7,16 @@
  * if it died in the queue, it would hold the others up until its lease has ended.
  */
 import { crc32 } from "node:zlib";
-import { abortable, onAbort } from "../calls/signals.ts";
-import type { ClientClaim } from "../claims/claim.ts";
-import type { JobDeps, JobRun } from "./job.ts";
-import type { ScheduleRecord } from "./schedule-record.ts";
-import {
-  hasTimesOf,
-  isCancelled,
-  isRunning,
-  newScheduleState,
-  type ScheduleSettings,
-  withTimesOf,
-} from "./schedule-rules.ts";
-import { type ScheduleState, SKEW_MS_MAX } from "./schedule-state.ts";
-import { ScheduleTurn, type TurnDeps } from "./schedule-turn.ts";
-import type { ScheduleWatch } from "./schedule-watch.ts";
-import type { StepLimit } from "./step-limit.ts";
-import type { TickGrant } from "./tick-run.ts";
+import { abortable, onAbort } from "../../calls/signals.ts";
+import type { ClientClaim } from "../../claims/claim.ts";
+import type { JobDeps, JobRun } from "../job.ts";
+import { ScheduleTurn, type TurnDeps } from "../schedule-turn.ts";
+import type { ScheduleWatch } from "../schedule-watch.ts";
+import type { StepLimit } from "../step-limit.ts";
+import { hasTimesOf, isCancelled, isRunning, newScheduleState, type ScheduleSettings, withTimesOf } from "./core.ts";
+import type { ScheduleRecord } from "./record.ts";
+import type { TickGrant } from "./run.ts";
+import { type ScheduleState, SKEW_MS_MAX } from "./state.ts";
 import type { WriteBatcher } from "./write-batcher.ts";
 
 const FIRST_DRAW = -1;

@@ -1,16 +1,16 @@
 /** Shards: a replica asks for the claim of each shard that the plan gives it, and runs the work of each apart from all others. */
-import { invalidOption } from "../../errors.ts";
-import { VALUE_BYTES_MAX } from "../../store/keys/format.ts";
-import { checkedOptions, checkedWhole } from "../calls/arguments.ts";
-import { bindMethods } from "../calls/bind-methods.ts";
-import { unlessAborted } from "../calls/signals.ts";
-import { type CallOptions, signalIn } from "../session/arguments.ts";
-import { checkedJobName, type JobDeps, type JobOptions, JobRun, textsUnder } from "./job.ts";
-import { markStart, probationMsAfter } from "./probation.ts";
-import { ShardOffer } from "./shard-offer.ts";
-import { ShardPlan } from "./shard-plan.ts";
-import { groupPrefixOf, type ShardOwner, type ShardsStatus, shardsStatusOf } from "./shard-state.ts";
-import { type ShardGrant, ShardWorker } from "./shard-worker.ts";
+import { invalidOption } from "../../../errors.ts";
+import { VALUE_BYTES_MAX } from "../../../store/keys/format.ts";
+import { checkedOptions, checkedWhole } from "../../calls/arguments.ts";
+import { bindMethods } from "../../calls/bind-methods.ts";
+import { unlessAborted } from "../../calls/signals.ts";
+import { type CallOptions, signalIn } from "../../session/arguments.ts";
+import { checkedJobName, type JobDeps, type JobOptions, JobRun, textsUnder } from "../job.ts";
+import { markStart, probationMsAfter } from "../roster.ts";
+import { ShardOffer } from "./offer.ts";
+import { ShardPlan } from "./plan.ts";
+import { groupPrefixOf, type ShardOwner, type ShardsStatus, shardsStatusOf } from "./state.ts";
+import { type ShardGrant, ShardWorker } from "./worker.ts";
 
 const SHARDS_MAX = 4096;
 

@@ -5,12 +5,12 @@
  * Invariant: a batch holds claims of one lease, and has the fence of the one that was granted last. A held claim ends only with its
  * lease, or by a rollback, which takes the later grants too. So that fence proves all of them.
  */
-import { abortable } from "../calls/signals.ts";
-import { isTemporary } from "../calls/store-access.ts";
-import type { ClientClaim } from "../claims/claim.ts";
-import type { Kv } from "../kv/kv.ts";
-import type { KvTransaction, TransactOutcome } from "../kv/transactions.ts";
-import type { JobDeps } from "./job.ts";
+import { abortable } from "../../calls/signals.ts";
+import { isTemporary } from "../../calls/store-access.ts";
+import type { ClientClaim } from "../../claims/claim.ts";
+import type { Kv } from "../../kv/kv.ts";
+import type { KvTransaction, TransactOutcome } from "../../kv/transactions.ts";
+import type { JobDeps } from "../job.ts";
 
 /** With four operations in each transaction, this fits the default limit of 128. */
 const BATCH_SIZE_MAX = 32;

@@ -2,9 +2,9 @@
  * Decides which shards a replica offers to take. It holds back while it is on probation, and for a while after its work has kept
  * failing. It always offers a shard that nobody else does, so holding back never leaves one without an owner.
  */
-import type { Clock } from "../../raft/ports/clock.ts";
-import { abortablePause } from "../calls/signals.ts";
-import { probationMsAfter } from "./probation.ts";
+import type { Clock } from "../../../raft/ports/clock.ts";
+import { abortablePause } from "../../calls/signals.ts";
+import { probationMsAfter } from "../roster.ts";
 
 /** Even the first replica of a crash loop must live this long before healthy work is stopped for it. */
 const WARM_UP_MS = 1000;

@@ -5,16 +5,16 @@
  * The plan only says which claims a replica asks for. Exclusion rests on those claims, so an outdated plan does no harm.
  */
 
-import { abortable } from "../calls/signals.ts";
-import { hasCode } from "../calls/store-access.ts";
-import type { Kv } from "../kv/kv.ts";
-import type { StoredEntry } from "../kv/kv-entry.ts";
-import type { KvWrite } from "../kv/transactions.ts";
+import { abortable } from "../../calls/signals.ts";
+import { hasCode } from "../../calls/store-access.ts";
+import type { Kv } from "../../kv/kv.ts";
+import type { StoredEntry } from "../../kv/kv-entry.ts";
+import type { KvWrite } from "../../kv/transactions.ts";
+import type { JobDeps, JobRun } from "../job.ts";
+import { arrayOrEmpty, jsonOrNull } from "../records.ts";
 import { balance, preferFirst, type Share } from "./balance.ts";
-import type { JobDeps, JobRun } from "./job.ts";
-import { arrayOrEmpty, jsonOrNull } from "./records.ts";
-import type { ShardOffer } from "./shard-offer.ts";
-import { parseShardList } from "./shard-state.ts";
+import type { ShardOffer } from "./offer.ts";
+import { parseShardList } from "./state.ts";
 
 type GroupKeys = ReadonlyMap<string, StoredEntry>;
 type Plan = Readonly<Record<string, unknown>>;

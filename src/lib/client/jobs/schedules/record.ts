@@ -3,11 +3,11 @@
  *
  * Invariant: a write expects the revisions on which it was decided. Knowledge that is out of date therefore costs only another try.
  */
-import { onAbort } from "../calls/signals.ts";
-import { hasCode } from "../calls/store-access.ts";
-import type { Kv } from "../kv/kv.ts";
-import type { KvCondition, KvWrite } from "../kv/transactions.ts";
-import type { JobDeps } from "./job.ts";
+import { onAbort } from "../../calls/signals.ts";
+import { hasCode } from "../../calls/store-access.ts";
+import type { Kv } from "../../kv/kv.ts";
+import type { KvCondition, KvWrite } from "../../kv/transactions.ts";
+import type { JobDeps } from "../job.ts";
 import {
   CONTROLS_PREFIX,
   parseScheduleControl,
@@ -18,7 +18,7 @@ import {
   type ScheduleControl,
   type ScheduleState,
   undamaged,
-} from "./schedule-state.ts";
+} from "./state.ts";
 
 export type Part = "state" | "control";
 

@@ -6,17 +6,17 @@
  * - The end is recorded only while the state is still that of the start. It has no fence, so that it outlasts an outage or a blocked
  *   event loop in which the lease lapses. Otherwise the tick would run again.
  */
-import { GraftError } from "../../errors.ts";
-import type { Timer } from "../../raft/ports/clock.ts";
-import { abortable, unlessAborted } from "../calls/signals.ts";
-import type { ClientClaim } from "../claims/claim.ts";
-import type { Grant, RunningWork } from "../claims/work.ts";
-import type { JobDeps, JobRun } from "./job.ts";
-import { errorText } from "./records.ts";
-import type { RecordChange, ScheduleRecord } from "./schedule-record.ts";
-import { CANCELLED, type Ending, ended, OUTAGE, type ScheduleSettings, SHUT_DOWN } from "./schedule-rules.ts";
-import type { ScheduleState, StoredRun } from "./schedule-state.ts";
-import type { StepLimit } from "./step-limit.ts";
+import { GraftError } from "../../../errors.ts";
+import type { Timer } from "../../../raft/ports/clock.ts";
+import { abortable, unlessAborted } from "../../calls/signals.ts";
+import type { ClientClaim } from "../../claims/claim.ts";
+import type { Grant, RunningWork } from "../../claims/work.ts";
+import type { JobDeps, JobRun } from "../job.ts";
+import { errorText } from "../records.ts";
+import type { StepLimit } from "../step-limit.ts";
+import { CANCELLED, type Ending, ended, OUTAGE, type ScheduleSettings, SHUT_DOWN } from "./core.ts";
+import type { RecordChange, ScheduleRecord } from "./record.ts";
+import type { ScheduleState, StoredRun } from "./state.ts";
 import type { WriteBatcher } from "./write-batcher.ts";
 
 /** What the work of a schedule receives. Its `signal` aborts when the claim is gone, at `timeoutMs` and at `cancel`, but not at a shutdown. */

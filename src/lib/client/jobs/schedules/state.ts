@@ -4,10 +4,10 @@
  * Replicas of 0.4.0 share the state. They keep fields that they do not know, but reject an unknown `outcome`, and they repeat a tick if
  * the state changes while it runs. An operator's requests therefore have a key of their own.
  */
-import { invalidValue } from "../../errors.ts";
-import type { StoredEntry } from "../kv/kv-entry.ts";
-import { escapedName, isTime, JOBS_PREFIX, jsonOrNull } from "./records.ts";
-import type { ScheduleTimes } from "./timetable.ts";
+import { invalidValue } from "../../../errors.ts";
+import type { StoredEntry } from "../../kv/kv-entry.ts";
+import { escapedName, isTime, JOBS_PREFIX, jsonOrNull } from "../records.ts";
+import type { ScheduleTimes } from "../timetable.ts";
 
 export const SCHEDULES_PREFIX = `${JOBS_PREFIX}schedules/`;
 export const CONTROLS_PREFIX = `${JOBS_PREFIX}schedules-control/`;

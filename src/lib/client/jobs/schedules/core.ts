@@ -3,9 +3,10 @@
  *
  * Invariant: `nextMs` lies after every completed tick. A clock decides when a tick runs, but cannot bring one back.
  */
-import type { RecordChange } from "./schedule-record.ts";
-import { outcomesOf, type ScheduleControl, type ScheduleState, type StoredRun } from "./schedule-state.ts";
-import type { Timetable } from "./timetable.ts";
+
+import type { Timetable } from "../timetable.ts";
+import type { RecordChange } from "./record.ts";
+import { outcomesOf, type ScheduleControl, type ScheduleState, type StoredRun } from "./state.ts";
 
 /** Which missed ticks a schedule runs: the latest one, the latest 1000, or none. */
 export type CatchUp = "latest" | "all" | "none";

@@ -1,19 +1,19 @@
 /** Schedules: the replicas take turns at one claim, and its holder runs the next tick. */
 
 import { types } from "node:util";
-import { invalidOption } from "../../errors.ts";
-import { KEY_TTL_MS_MAX } from "../../store/limits.ts";
-import { checkedFlag, checkedOptions, checkedWhole } from "../calls/arguments.ts";
-import { bindMethods } from "../calls/bind-methods.ts";
-import { type CallOptions, signalIn } from "../session/arguments.ts";
-import { checkedJobName, type JobDeps, type JobOptions, JobRun } from "./job.ts";
-import { ScheduleControls } from "./schedule-controls.ts";
-import { ScheduleReplica } from "./schedule-replica.ts";
-import { type CatchUp, MISSED_TICKS_KEPT, type ScheduleSettings } from "./schedule-rules.ts";
-import type { ScheduleRun, ScheduleStatus } from "./schedule-state.ts";
-import { ScheduleWatch } from "./schedule-watch.ts";
-import type { TickGrant } from "./tick-run.ts";
-import { type ScheduleTimes, timetableOf } from "./timetable.ts";
+import { invalidOption } from "../../../errors.ts";
+import { KEY_TTL_MS_MAX } from "../../../store/limits.ts";
+import { checkedFlag, checkedOptions, checkedWhole } from "../../calls/arguments.ts";
+import { bindMethods } from "../../calls/bind-methods.ts";
+import { type CallOptions, signalIn } from "../../session/arguments.ts";
+import { checkedJobName, type JobDeps, type JobOptions, JobRun } from "../job.ts";
+import { ScheduleWatch } from "../schedule-watch.ts";
+import { type ScheduleTimes, timetableOf } from "../timetable.ts";
+import { ScheduleControls } from "./controls.ts";
+import { type CatchUp, MISSED_TICKS_KEPT, type ScheduleSettings } from "./core.ts";
+import { ScheduleReplica } from "./replica.ts";
+import type { TickGrant } from "./run.ts";
+import type { ScheduleRun, ScheduleStatus } from "./state.ts";
 
 /** The options of `Graft.schedule`. */
 export interface ScheduleOptions extends ScheduleTimes {

@@ -1,12 +1,12 @@
 /** Serves one shard on one replica: it takes the shard's claim again and again, repeats the work under it, and reports its failures. */
-import { abortablePause, linkSignals } from "../calls/signals.ts";
-import type { ClientClaim } from "../claims/claim.ts";
-import type { Grant } from "../claims/work.ts";
-import { type JobDeps, type JobRun, pauseMsAfter } from "./job.ts";
-import { errorText } from "./records.ts";
-import type { ShardOffer } from "./shard-offer.ts";
-import type { ShardPlan } from "./shard-plan.ts";
-import { groupPrefixOf } from "./shard-state.ts";
+import { abortablePause, linkSignals } from "../../calls/signals.ts";
+import type { ClientClaim } from "../../claims/claim.ts";
+import type { Grant } from "../../claims/work.ts";
+import { type JobDeps, type JobRun, pauseMsAfter } from "../job.ts";
+import { errorText } from "../records.ts";
+import type { ShardOffer } from "./offer.ts";
+import type { ShardPlan } from "./plan.ts";
+import { groupPrefixOf } from "./state.ts";
 
 /** What the work of a shard receives. Its `signal` also aborts when the shard is to move to another replica. */
 export interface ShardGrant<Shard = string> extends Grant {

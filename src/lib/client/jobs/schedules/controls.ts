@@ -1,10 +1,10 @@
 /** What any client can do with a schedule, whether or not it runs the job: read it, store requests for its replicas, and remove it. */
-import { GraftError, invalidOption, invalidValue } from "../../errors.ts";
-import { UNKNOWN_TOKEN } from "../watch/leaders.ts";
-import { type JobDeps, JobReporter, textsUnder } from "./job.ts";
-import { markedClients } from "./probation.ts";
-import { ScheduleRecord } from "./schedule-record.ts";
-import { newScheduleState, type ScheduleSettings, unfinishedRun } from "./schedule-rules.ts";
+import { GraftError, invalidOption, invalidValue } from "../../../errors.ts";
+import { UNKNOWN_TOKEN } from "../../watch/leaders.ts";
+import { type JobDeps, JobReporter, textsUnder } from "../job.ts";
+import { markedClients } from "../roster.ts";
+import { newScheduleState, type ScheduleSettings, unfinishedRun } from "./core.ts";
+import { ScheduleRecord } from "./record.ts";
 import {
   historyOf,
   RUNS_KEPT,
@@ -19,7 +19,7 @@ import {
   scheduleStateOf,
   scheduleStatusOf,
   storedRunsOf,
-} from "./schedule-state.ts";
+} from "./state.ts";
 
 const TRIGGERS_MAX = 16;
 
