@@ -4,6 +4,7 @@ import { isRecord } from "../errors.ts";
 import { type Listener, listenersFor } from "../platform/listeners.ts";
 import { closedForCaller, type RunningJob } from "../platform/running-jobs.ts";
 import { checkOptionNames } from "../platform/unknown-options.ts";
+import { nextTurn } from "../raft/ports/clock.ts";
 import type { LinkWatcher } from "../raft/ports/nats-link.ts";
 import { DEFAULT_NAMESPACE } from "../raft/ports/store.ts";
 import type { MachineDefinition } from "../store/machine/definition.ts";
@@ -260,7 +261,7 @@ export class Graft {
     const { clock, closeConnection } = this.#deps;
     await Promise.all(Array.from(this.#runner.running, ({ drained }) => drained));
     // What follows the drained work, such as the release of its claim, is submitted in this turn.
-    await new Promise<void>((resolve) => clock.afterInput(resolve));
+    await nextTurn(clock);
     void this.#context.revokeLease();
     const { reason } = this.#context.closed;
     const settled = this.#client.close(reason);

@@ -3,6 +3,7 @@
  * gets the whole timeout however many addresses there are. A server that refuses the login is tried less and less often.
  */
 import { isIP } from "node:net";
+import { type Backoff, backoffMs } from "../raft/ports/backoff.ts";
 import type { Clock } from "../raft/ports/clock.ts";
 import { endpointOf, LoginRefused } from "./diagnosis.ts";
 import type { ServerAddress } from "./socket.ts";
@@ -14,8 +15,7 @@ const STAGGER_SHARE = 0.25;
 /** Each wait is a random time between half of its value and all of it, so that nodes do not retry simultaneously. */
 const RETRY_WAIT_MS = 150;
 const LEAVING_RETRY_WAIT_MS = 1000;
-const REFUSED_WAIT_FIRST_MS = 500;
-const REFUSED_WAIT_MAX_MS = 5000;
+const REFUSED_WAIT: Backoff = { firstMs: 500, maxMs: 5000 };
 const RECONNECT_TIMEOUT_MIN_MS = 250;
 const DISCOVERED_SERVERS_MAX = 256;
 
@@ -196,7 +196,7 @@ export class Dialer<Connection extends Dialed> {
       return connection;
     } catch (error) {
       if (isRefused) {
-        const waitMs = Math.min(REFUSED_WAIT_FIRST_MS * (1 << Math.min(server.refusals, 20)), REFUSED_WAIT_MAX_MS);
+        const waitMs = backoffMs(REFUSED_WAIT, server.refusals);
         server.refusals += 1;
         server.notBeforeMs = clock.nowMs() + jittered(waitMs);
       }

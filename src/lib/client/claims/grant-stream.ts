@@ -7,7 +7,7 @@
  * Invariant: a stream goes on only while it covers each waiting claim, because the claim was listed or was queued after the first
  * result. Otherwise the decision could have fallen between the two, so a new request replaces the stream.
  */
-import type { Clock } from "../../raft/ports/clock.ts";
+import { type Clock, nextTurn } from "../../raft/ports/clock.ts";
 import { AWAITED_CLAIMS_MAX } from "../../store/limits.ts";
 import { rangesOf } from "../../wire/claim-ranges.ts";
 import { ClaimState } from "../../wire/store-messages.ts";
@@ -87,7 +87,7 @@ export class GrantStream {
     this.#isRunning = true;
     for (;;) {
       // Claims that were queued together begin to wait in the same turn.
-      await new Promise<void>((resolve) => this.#clock.afterInput(resolve));
+      await nextTurn(this.#clock);
       if (this.#waiters.size === 0) break;
       const stop = new AbortController();
       const request = { stop, firstVersion: 0, unlistedVersion: Number.POSITIVE_INFINITY, early: new Map() };

@@ -5,6 +5,8 @@
  * Only a key from a plain `put` is written again, and only if it is absent. A key that was written under a condition, under a claim or
  * with a TTL is not, because the reason for writing it may be gone.
  */
+
+import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
 import { ConditionKind, type Transaction } from "../../wire/store-messages.ts";
 import { abortablePause } from "../calls/signals.ts";
 import { hasCode, type Result } from "../calls/store-access.ts";
@@ -20,8 +22,7 @@ interface Intent {
   hasFailed: boolean;
 }
 
-const RESTORE_PAUSE_MS_MIN = 100;
-const RESTORE_PAUSE_MS_MAX = 5000;
+const RESTORE_PAUSE: Backoff = { firstMs: 100, maxMs: 5000 };
 /** How many ended leases are remembered, in case a restore from a backup brings one of them back. */
 const ENDED_LEASES_MAX = 16;
 
@@ -120,8 +121,8 @@ export class EphemeralKeys {
   /** Tries, with growing pauses, until all lost keys are written again, or until the client closes. */
   async #restore(): Promise<void> {
     const { store, clock, closing } = this.#context;
-    for (let pauseMs = RESTORE_PAUSE_MS_MIN; ; pauseMs = Math.min(2 * pauseMs, RESTORE_PAUSE_MS_MAX)) {
-      await abortablePause(clock, pauseMs, closing);
+    for (let failures = 0; ; failures += 1) {
+      await abortablePause(clock, backoffMs(RESTORE_PAUSE, failures), closing);
       if (closing.aborted || this.#intents.size === 0) break;
       // If another lease ends meanwhile, a write that succeeds may be gone again. It then counts only in this outdated set.
       const lostKeys = this.#lostKeys;

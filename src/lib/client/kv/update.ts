@@ -1,5 +1,6 @@
 /** Changes a key by reading it, computing the next value, and writing that if the key is unchanged. A conflict repeats all three. */
 import { GraftError } from "../../errors.ts";
+import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
 import type { Expectation } from "../../store/keys/format.ts";
 import { abortable, abortablePause, linkSignals } from "../calls/signals.ts";
 import type { ClientContext } from "../context.ts";
@@ -8,8 +9,7 @@ import type { CasOutcome } from "./kv-client.ts";
 import { entryOf, type StoredEntry } from "./kv-entry.ts";
 
 export const UPDATE_ATTEMPTS_MAX = 100;
-const PAUSE_MS_MIN = 5;
-const PAUSE_MS_MAX = 1000;
+const CONFLICT_PAUSE: Backoff = { firstMs: 10, maxMs: 1000 };
 
 export interface UpdateSteps {
   readonly read: () => Promise<StoredEntry | null>;
@@ -33,7 +33,7 @@ export async function update(
     if (done) return entryOf(key, revision, value);
     if (attempts === UPDATE_ATTEMPTS_MAX) throw tooManyConflicts(key);
     // The pause is drawn from its whole range, so that callers who have collided do not collide again.
-    const pauseMs = random() * Math.min(PAUSE_MS_MAX, PAUSE_MS_MIN * 2 ** attempts);
+    const pauseMs = random() * backoffMs(CONFLICT_PAUSE, attempts - 1);
     const waiting = linkSignals(signal, context.closed);
     await abortablePause(context.clock, pauseMs, waiting.signal);
     waiting.unlink();

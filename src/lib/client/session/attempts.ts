@@ -8,6 +8,7 @@
 
 import { type ErrorCode, GraftError, reasonOf } from "../../errors.ts";
 import { explainTimeout } from "../../platform/timeouts.ts";
+import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
 import { type ClientResponse, MISSED_REQUEST } from "../../raft/ports/client-listener.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { CallerCodec } from "../../wire/client-codec.ts";
@@ -71,15 +72,12 @@ export interface RetryOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** The first attempt times out after this time. The timeout doubles with each attempt, up to `ATTEMPT_MS_MAX`. */
-const ATTEMPT_MS_MIN = 1_000;
-const ATTEMPT_MS_MAX = 4_000;
-const BACKOFF_MS_MIN = 20;
-const BACKOFF_MS_MAX = 500;
+const ATTEMPT_TIMEOUT: Backoff = { firstMs: 1_000, maxMs: 4_000 };
+const RETRY_PAUSE: Backoff = { firstMs: 20, maxMs: 500 };
 
 /** `delayMs` is how long such requests have recently taken, and `holdMs` how long the leader may hold this one. */
 export const attemptTimeoutMs = ({ count, deadlineMs }: Attempts, nowMs: number, delayMs = 0, holdMs = 0): number =>
-  Math.min(deadlineMs - nowMs, holdMs + 2 * delayMs + doubled(ATTEMPT_MS_MIN, count, ATTEMPT_MS_MAX));
+  Math.min(deadlineMs - nowMs, holdMs + 2 * delayMs + backoffMs(ATTEMPT_TIMEOUT, count));
 
 /** Returns the outcome of an attempt, and notes what it shows about the cluster. */
 export function classify(deps: AttemptDeps, reply: Reply, attempt: SentAttempt): Outcome | Failure {
@@ -151,7 +149,7 @@ export async function backOff(
 ): Promise<void> {
   const { clock, random, transport } = deps;
   if (transport.leaderAnnouncements !== announcements) return;
-  const fullMs = failure.isLost ? BACKOFF_MS_MIN : doubled(BACKOFF_MS_MIN, count - 1, BACKOFF_MS_MAX);
+  const fullMs = backoffMs(RETRY_PAUSE, failure.isLost ? 0 : count - 1);
   const untilMs = Math.min(deadlineMs, clock.nowMs() + fullMs * (0.5 + random() / 2));
   await new Promise<void>((resolve) => {
     const timer = clock.at(untilMs, () => {
@@ -164,8 +162,6 @@ export async function backOff(
     });
   });
 }
-
-const doubled = (first: number, times: number, max: number): number => Math.min(max, first * 2 ** Math.min(times, 20));
 
 const failing = (code: ErrorCode, reason: string, inDoubt: boolean, final = false): Failure => ({
   code,

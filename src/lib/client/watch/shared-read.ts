@@ -9,7 +9,7 @@
  * a time. The leader has therefore checked every cursor that is advanced.
  */
 import { isGraftError } from "../../errors.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
+import { type Clock, nextTurn } from "../../raft/ports/clock.ts";
 import { WATCH_MANY_PREFIXES_MAX } from "../../store/limits.ts";
 import type { Change, Decoded, WatchResult } from "../../wire/store-messages.ts";
 import type { QueryResult, StoreAccess } from "../calls/store-access.ts";
@@ -94,7 +94,7 @@ class SharedRead {
     this.#isRunning = true;
     for (let isHeld = true, mayGrow = true; this.#subscriptions.size > 0; ) {
       // Watches that begin together subscribe in the same turn.
-      if (mayGrow) await new Promise<void>((resolve) => this.#deps.clock.afterInput(resolve));
+      if (mayGrow) await nextTurn(this.#deps.clock);
       for (const subscription of this.#subscriptions) if (subscription.isBehind) subscription.end();
       const stop = new AbortController();
       const inTurn = this.#turns.next(this.#subscriptions);

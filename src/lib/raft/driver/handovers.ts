@@ -18,6 +18,7 @@ import { configurationIn, knownLeader, type ServerState } from "../core/state.ts
 import { transferLeadership, transferTimeoutMs } from "../core/transfer.ts";
 import { beginTurn } from "../core/turn.ts";
 import { type Member, type NodeId, sameMember } from "../core/types.ts";
+import { backoffMs } from "../ports/backoff.ts";
 import type { DepartureHost } from "../ports/departure-host.ts";
 import type { TransferBy } from "../ports/leader-change.ts";
 import type { DriverDeps } from "./driver-deps.ts";
@@ -55,7 +56,7 @@ export class Handovers implements DepartureHost {
   /** The leader's `offerAtMs` at the last offer. It distinguishes a new offer from one that was already handled. */
   #lastOfferAtMs: number | null = null;
   #ignoresOffersUntilMs = Number.NEGATIVE_INFINITY;
-  #offerPause = OFFER_PAUSE_MIN;
+  #failedOffers = 0;
 
   constructor(deps: DriverDeps, hooks: HandoverHooks) {
     const { clock, observer } = deps;
@@ -225,12 +226,14 @@ export class Handovers implements DepartureHost {
     this.#ignoresOffersUntilMs = Number.POSITIVE_INFINITY;
     try {
       await this.transfer(to, "priority");
-      this.#offerPause = OFFER_PAUSE_MIN;
+      this.#failedOffers = 0;
     } catch (err) {
       log.info({ err, to }, OFFER_NOT_TAKEN);
       if (!interruptsWork) return;
-      pauseMs = this.#offerPause * state.timing.electionTimeoutMaxMs;
-      this.#offerPause = Math.min(2 * this.#offerPause, OFFER_PAUSE_MAX);
+      const timeoutMs = state.timing.electionTimeoutMaxMs;
+      const pause = { firstMs: OFFER_PAUSE_MIN * timeoutMs, maxMs: OFFER_PAUSE_MAX * timeoutMs };
+      pauseMs = backoffMs(pause, this.#failedOffers);
+      this.#failedOffers += 1;
     } finally {
       this.#ignoresOffersUntilMs = clock.nowMs() + pauseMs;
     }

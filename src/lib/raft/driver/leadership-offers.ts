@@ -9,6 +9,7 @@
 import { lastPosition } from "../core/log.ts";
 import { configurationIn, type Leader, progressOf, type ServerState } from "../core/state.ts";
 import type { NodeId } from "../core/types.ts";
+import { backoffMs } from "../ports/backoff.ts";
 
 /** The bounds of the pause between two offers, in election timeouts. */
 const PAUSE_MIN = 2;
@@ -20,8 +21,6 @@ export class LeadershipOffers {
   /** The time of the next offer, or null if this node is not the leader or its disk has space. */
   #dueMs: number | null = null;
   #made = 0;
-  /** The pause after the next offer. */
-  #pause = PAUSE_MIN;
 
   constructor(state: ServerState, offer: (to: NodeId) => void) {
     this.#state = state;
@@ -40,16 +39,15 @@ export class LeadershipOffers {
     const successors = caughtUpVoters(this.#state, role, nowMs);
     const successor = successors[this.#made % successors.length];
     if (successor === undefined) return;
+    const timeoutMs = timing.electionTimeoutMaxMs;
+    this.#dueMs = nowMs + backoffMs({ firstMs: PAUSE_MIN * timeoutMs, maxMs: PAUSE_MAX * timeoutMs }, this.#made);
     this.#made += 1;
-    this.#dueMs = nowMs + this.#pause * timing.electionTimeoutMaxMs;
-    this.#pause = Math.min(2 * this.#pause, PAUSE_MAX);
     this.#offer(successor);
   }
 
   reset(): void {
     this.#dueMs = null;
     this.#made = 0;
-    this.#pause = PAUSE_MIN;
   }
 }
 

@@ -16,6 +16,9 @@ export interface Clock {
   afterInput(callback: () => void): void;
 }
 
+/** Resolves in the next turn of the event loop. */
+export const nextTurn = (clock: Clock): Promise<void> => new Promise((resolve) => clock.afterInput(resolve));
+
 export interface WallClock {
   /**
    * Returns the wall-clock time, which may jump. It is used only to detect that the host was suspended while `nowMs`
