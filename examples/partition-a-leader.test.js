@@ -24,11 +24,11 @@ test("a leader that is parted from the others is replaced, and nothing that was 
       [leader],
       cluster.nodeIds.filter((id) => id !== leader),
     );
-    await client.put("parted", Buffer.from("yes")); // This waits until the majority has elected a leader.
-    const next = await cluster.waitForLeader();
-    assert.notEqual(next, leader);
+    await cluster.waitForLeader({ not: leader });
+    await client.put("parted", Buffer.from("yes"));
 
     await cluster.heal();
+    await cluster.waitForSync(); // The old leader has caught up.
     assert.equal(Buffer.from((await client.get("greeting")).value).toString(), "hello");
     await close();
   } finally {

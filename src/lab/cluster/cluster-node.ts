@@ -5,17 +5,27 @@
  * milliseconds, or strings such as "500ms", "3s" and "2m".
  */
 
-import { GraftError, invalidOption, isGraftError, isRecord, optionalOptions } from "../../lib/errors.ts";
+import { GraftError, invalidOption, isGraftError, isRecord } from "../../lib/errors.ts";
 import { NodeHandle, type NodeHooks } from "../../lib/node/worker/node-handle.ts";
 import type { NodeWorkerOptions } from "../../lib/node/worker/node-worker.ts";
 import type { NodeTrace, TraceRequest } from "../../lib/operations/diagnostics/trace/node-tracer.ts";
 import { within } from "../../lib/platform/deadline.ts";
-import type { NodeId } from "../../lib/raft/core/types.ts";
+import type { Index, NodeId } from "../../lib/raft/core/types.ts";
 import type { ClientResponse } from "../../lib/raft/ports/client-listener.ts";
+import { byteStringOf } from "../../lib/store/keys/bytes.ts";
+import { encodeQuery } from "../../lib/store/keys/format.ts";
 import type { NodeFaults } from "../faults/node-faults.ts";
 import type { Fault } from "../scenario/language/syntax.ts";
 import type { InjectOptions } from "./faults/active-fault.ts";
-import { type Duration, durationOf, type FaultOptions, injectOptions, signedDurationOf } from "./faults/fault-api.ts";
+import {
+  type Duration,
+  durationOf,
+  type FaultOptions,
+  injectOptions,
+  lastingIfNull,
+  mergedOptions,
+  signedDurationOf,
+} from "./faults/fault-api.ts";
 import type { FaultyNode } from "./faults/faulty-cluster.ts";
 import { NO_FAULTS } from "./faults/node-plan.ts";
 import { LabWorker } from "./lab-worker.ts";
@@ -83,8 +93,8 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
    * the end of `forMs`. Unlike other faults, a crash may break the quorum unless `force` is false.
    * @example await cluster.node("n1").crash({ forMs: "2s" });
    */
-  override async crash(options?: FaultOptions): Promise<void> {
-    const given = optionalOptions("options", options, "an object with forMs and force");
+  override async crash(forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
+    const given = mergedOptions(forMs, options);
     if (Object.keys(given).length > 0) return this.#do({ type: "crash", nodes: [this.id] }, { force: true, ...given });
     if (this.running) this.#onCrashed(this.id);
     await this.terminate();
@@ -99,8 +109,8 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
    * Freezes the node's thread, including its timers. Its sockets stay open. Default: 60 s.
    * @example await cluster.node("n1").pause("3s");
    */
-  pause(forMs?: Duration, options?: FaultOptions): Promise<void> {
-    return this.#do({ type: "pause", nodes: [this.id], forMs: null }, options, forMs);
+  pause(forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
+    return this.#do({ type: "pause", nodes: [this.id], forMs: null }, lastingIfNull(forMs), options);
   }
 
   /**
@@ -116,11 +126,12 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
    * @example await cluster.node("n1").slow({ busyMs: 80, everyMs: 100, forMs: "10s" });
    */
   async slow(
-    load?: FaultOptions & { readonly busyMs?: Duration; readonly everyMs?: Duration },
+    load?: Duration | (FaultOptions & { readonly busyMs?: Duration; readonly everyMs?: Duration }),
+    forMs?: Duration | FaultOptions,
     options?: FaultOptions,
   ): Promise<void> {
-    const { busyMs = 50, everyMs = 100, ...own } = optionalOptions("load", load, "an object with busyMs and everyMs");
-    const all = { ...own, ...optionalOptions("options", options, "an object with forMs and force") };
+    const { busyMs = 50, everyMs = 100, ...own } = mergedOptions(load);
+    const all = mergedOptions(own, forMs, options);
     const times = { busyMs: durationOf("busyMs", busyMs), everyMs: durationOf("everyMs", everyMs) };
     await this.#do({ type: "slowLoop", nodes: [this.id], ...times, forMs: null }, all);
   }
@@ -134,8 +145,12 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
    * - `well`: ends all disk faults.
    * @example await cluster.node("n1").disk("slow", { ms: 200, forMs: "10s" });
    */
-  async disk(how: DiskFaultKind, options?: FaultOptions & { readonly ms?: Duration }): Promise<void> {
-    const given = optionalOptions("options", options, "an object with forMs and force");
+  async disk(
+    how: DiskFaultKind,
+    forMs?: Duration | (FaultOptions & { readonly ms?: Duration }),
+    options?: FaultOptions & { readonly ms?: Duration },
+  ): Promise<void> {
+    const given = mergedOptions(forMs, options);
     if (how !== "slow") return this.#do({ type: "disk", nodes: [this.id], how: { type: how } }, given);
     const { ms, ...others } = given;
     const slow = { type: how, ms: durationOf("ms", ms ?? SLOW_DISK_MS) };
@@ -147,46 +162,47 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
    * the clock back, and a jump is reversed.
    * @example await cluster.node("n1").clock({ rate: 1.01, jumpMs: "2m" });
    */
-  async clock(fault: ClockFaultOptions): Promise<void> {
+  async clock(fault: ClockFaultOptions, forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
     if (!isRecord(fault)) throw invalidOption("clock", fault, "an object with rate, jumpMs or both");
-    const { rate, jumpMs, ...options }: ClockFaultOptions = fault;
+    const { rate, jumpMs, ...own }: ClockFaultOptions = fault;
+    const all = mergedOptions(own, forMs, options);
     // The jump is checked first, so that a refused call has not changed the rate.
     const ms = jumpMs === undefined ? null : signedDurationOf("jumpMs", jumpMs);
     if (ms !== null && !Number.isFinite(ms)) throw invalidOption("jumpMs", jumpMs, "a number of ms");
-    if (rate !== undefined) await this.#do({ type: "drift", node: this.id, rate }, options);
-    if (ms !== null) await this.#do({ type: "jump", node: this.id, ms }, options);
+    if (rate !== undefined) await this.#do({ type: "drift", node: this.id, rate }, all);
+    if (ms !== null) await this.#do({ type: "jump", node: this.id, ms }, all);
   }
 
   /**
    * Closes the node's NATS connection and prevents reconnects. Default: 60 s.
    * @example await cluster.node("n1").disconnect("5s");
    */
-  disconnect(forMs?: Duration, options?: FaultOptions): Promise<void> {
-    return this.#do({ type: "disconnect", nodes: [this.id], forMs: null }, options, forMs);
+  disconnect(forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
+    return this.#do({ type: "disconnect", nodes: [this.id], forMs: null }, lastingIfNull(forMs), options);
   }
 
   /**
    * Holds back all traffic between the node and NATS, and delivers it at once when the fault ends. Default: 60 s.
    * @example await cluster.node("n1").clog("2s");
    */
-  clog(forMs?: Duration, options?: FaultOptions): Promise<void> {
-    return this.#do({ type: "clog", nodes: [this.id], forMs: null }, options, forMs);
+  clog(forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
+    return this.#do({ type: "clog", nodes: [this.id], forMs: null }, lastingIfNull(forMs), options);
   }
 
   /**
    * Drops all messages between this node and the other nodes. Clients still reach the node. Default: 60 s.
    * @example await cluster.node("n1").isolate("5s");
    */
-  isolate(forMs?: Duration, options?: FaultOptions): Promise<void> {
-    return this.#do({ type: "isolate", nodes: [this.id] }, options, forMs);
+  isolate(forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
+    return this.#do({ type: "isolate", nodes: [this.id] }, lastingIfNull(forMs), options);
   }
 
   /**
    * Crashes the node in the middle of its next log write. The node is restarted when the fault ends.
    * @example await cluster.node("n1").tearNextWrite({ forMs: "5s" });
    */
-  tearNextWrite(options?: FaultOptions): Promise<void> {
-    return this.#do({ type: "tornWrite", nodes: [this.id] }, options);
+  tearNextWrite(forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
+    return this.#do({ type: "tornWrite", nodes: [this.id] }, forMs, options);
   }
 
   /**
@@ -194,8 +210,8 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
    * empty folder.
    * @example await cluster.node("n1").wipe({ forMs: "5s" });
    */
-  wipe(options?: FaultOptions): Promise<void> {
-    return this.#do({ type: "wipe", nodes: [this.id] }, options);
+  wipe(forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
+    return this.#do({ type: "wipe", nodes: [this.id] }, forMs, options);
   }
 
   /**
@@ -222,6 +238,15 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
     return this.worker.call<ClientResponse>(async (api) =>
       api.request({ type: "propose", clientId: 0, sequence: 0, command, pipelining }),
     );
+  }
+
+  /** Returns an index that covers all earlier commits, or null if this node cannot confirm that it leads. @internal */
+  async readIndex(): Promise<Index | null> {
+    const query = encodeQuery({ type: "get", key: byteStringOf("sync") });
+    const response = await this.worker.call<ClientResponse>(async (api) =>
+      api.request({ type: "read", consistency: "linearizable", query, store: { waitMs: 0 } }),
+    );
+    return response.type === "ok" ? response.index : null;
   }
 
   /** For the fault injector. @internal */
@@ -254,7 +279,7 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
     await within(sent, ACKNOWLEDGE_MS);
   }
 
-  async #do(fault: Fault<NodeId>, options?: FaultOptions, forMs?: Duration): Promise<void> {
-    await this.#inject(fault, injectOptions(options, forMs));
+  async #do(fault: Fault<NodeId>, forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
+    await this.#inject(fault, injectOptions(forMs, options));
   }
 }

@@ -38,6 +38,11 @@ export class ClusterNodes {
     return `n${this.#lastNumber + 1}`;
   }
 
+  /** Also true for a node that was removed. */
+  hasEverHad(id: NodeId): boolean {
+    return firstIds(this.#lastNumber).includes(id);
+  }
+
   find(id: NodeId): ClusterNode | undefined {
     return this.#nodes.get(id);
   }

@@ -10,7 +10,7 @@ import { checkFunction } from "../../lib/client/calls/arguments.ts";
 import { checkAbortSignals } from "../../lib/client/calls/signals.ts";
 import { type ConnectOptions, connect } from "../../lib/client/connect.ts";
 import type { Graft } from "../../lib/client/graft.ts";
-import { GraftError, invalidOption, isRecord, optionalOptions } from "../../lib/errors.ts";
+import { GraftError, optionalOptions } from "../../lib/errors.ts";
 import { toStderr } from "../../lib/node/json-log.ts";
 import { preferencesOf } from "../../lib/node/options.ts";
 import type { WorkerExit } from "../../lib/node/worker/node-worker.ts";
@@ -21,7 +21,7 @@ import { within } from "../../lib/platform/deadline.ts";
 import { callIsolated } from "../../lib/platform/isolated-callback.ts";
 import { closedForCaller } from "../../lib/platform/running-jobs.ts";
 import { namingCluster } from "../../lib/platform/timeouts.ts";
-import { checkOptionNames, warnOfIgnored } from "../../lib/platform/unknown-options.ts";
+import { warnOfIgnored } from "../../lib/platform/unknown-options.ts";
 import type { Cause } from "../../lib/raft/core/effect.ts";
 import type { NodeId, Timing } from "../../lib/raft/core/types.ts";
 import type { NatsAccess } from "../../lib/raft/ports/nats.ts";
@@ -34,7 +34,14 @@ import { ClusterNodes, firstIds } from "./cluster-nodes.ts";
 import { type DataFolder, openDataFolder } from "./data-folder.ts";
 import type { ClusterEvent } from "./events.ts";
 import type { ActiveFault, InjectOptions } from "./faults/active-fault.ts";
-import { BrokerFaults, type FaultOptions, injectOptions, LinkFaults } from "./faults/fault-api.ts";
+import {
+  BrokerFaults,
+  type Duration,
+  type FaultOptions,
+  injectOptions,
+  isLifetime,
+  LinkFaults,
+} from "./faults/fault-api.ts";
 import { FaultInjector } from "./faults/fault-injector.ts";
 import { faultyCluster } from "./faults/faulty-cluster.ts";
 import { byNumber } from "./formation.ts";
@@ -42,11 +49,11 @@ import { LeaderWatch } from "./leader-watch.ts";
 import { MembershipManager } from "./membership.ts";
 import { type CheckedOptions, type ClusterOptions, checkOptions, SIZE_DEFAULT } from "./options.ts";
 import { startNodes } from "./start-up.ts";
+import { ClusterWaits } from "./waits.ts";
 import { WorkerMonitor } from "./worker-monitor.ts";
 
 export type { ClusterOptions } from "./options.ts";
 
-const WAIT_FOR_LEADER_MS = 10_000;
 /** A healthy node returns its report within this time. */
 const REPORT_MS = 500;
 
@@ -84,6 +91,7 @@ export class Cluster {
   readonly #lastCauses = new Map<NodeId, Cause>();
   readonly #faults: FaultInjector;
   readonly #membership: MembershipManager;
+  readonly #waits: ClusterWaits;
   #closing: Promise<void> | null = null;
   /** Aborted when the cluster starts to close. No node is started and no leader is awaited after that. */
   readonly #ending = new AbortController();
@@ -106,6 +114,12 @@ export class Cluster {
       faultyCluster(this, data, this.#broker, options, emit, (all) => clients.setFaults(all)),
     );
     this.#faults = faults;
+    this.#waits = new ClusterWaits({
+      nodes,
+      leaders: this.#leaders,
+      faults: () => faults.faults,
+      ending: this.#ending.signal,
+    });
     const { drainMs } = options;
     this.#membership = new MembershipManager({
       nodes,
@@ -174,17 +188,25 @@ export class Cluster {
   }
 
   /**
-   * Resolves to the leader's id, at once if there is a leader. `timeoutMs` defaults to 10,000.
-   * @throws GraftError TIMED_OUT, CLUSTER_STOPPED
-   * @example const leader = await cluster.waitForLeader({ timeoutMs: 5_000 });
+   * Resolves to the leader's id, at once if there is a leader. An isolated or paused leader still counts until it steps down or is
+   * replaced, so name it in `not` to wait for its successor. `timeoutMs` defaults to 10,000.
+   * @throws GraftError TIMED_OUT, CLUSTER_STOPPED, UNKNOWN_NODE
+   * @example const successor = await cluster.waitForLeader({ not: "n1", timeoutMs: 5_000 });
    */
-  async waitForLeader(options: { readonly timeoutMs?: number } = {}): Promise<NodeId> {
-    checkOptionNames("waitForLeader", options, ["timeoutMs"]);
-    // JavaScript callers also pass the time by itself, or as a string from the environment.
-    const given: unknown = isRecord(options) ? options.timeoutMs : options;
-    const timeoutMs = typeof given === "string" ? Number(given) : (given ?? WAIT_FOR_LEADER_MS);
-    if (typeof timeoutMs !== "number" || Number.isNaN(timeoutMs)) throw invalidOption("timeoutMs", given, "ms");
-    return this.#leaders.wait(timeoutMs).catch(namingCluster(this.name));
+  waitForLeader(
+    options: { readonly not?: NodeId | readonly NodeId[] | null; readonly timeoutMs?: Duration } = {},
+  ): Promise<NodeId> {
+    return this.#waits.forLeader(options).catch(namingCluster(this.name));
+  }
+
+  /**
+   * Resolves once all running nodes have applied what was committed at the call. It needs a leader, and also waits for nodes that are
+   * isolated or paused. `timeoutMs` defaults to 10,000.
+   * @throws GraftError TIMED_OUT, CLUSTER_STOPPED
+   * @example await cluster.heal(); await cluster.waitForSync();
+   */
+  waitForSync(options: { readonly timeoutMs?: Duration } = {}): Promise<void> {
+    return this.#waits.forSync(options).catch(namingCluster(this.name));
   }
 
   /** Opens all nodes, forms a new cluster or finds the existing one, and starts its members. @internal */
@@ -243,11 +265,11 @@ export class Cluster {
    * majority would remain and `force` is not set. Nothing was changed in these cases.
    * @example await cluster.inject({ type: "isolate", nodes: ["n1"] }, { forMs: 5_000 });
    */
-  async inject(fault: Fault<NodeId>, options: InjectOptions = {}): Promise<void> {
+  async inject(fault: Fault<NodeId>, forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
     this.#ending.signal.throwIfAborted();
     if (fault?.type === "ofClient")
       this.#namedClients.check(fault.client, fault.how?.type === "pause" ? "session" : "line");
-    await this.#faults.inject(fault, options);
+    await this.#faults.inject(fault, injectOptions(forMs, options));
   }
 
   /**
@@ -274,12 +296,16 @@ export class Cluster {
    * Takes `forMs` and `force` after the sides.
    * @example await cluster.partition(["n1"], ["n2"], ["n3"], { forMs: "2s", force: true });
    */
-  partition(...sidesAndOptions: readonly [...(readonly NodeId[])[], FaultOptions]): Promise<void>;
+  partition(
+    ...sidesAndOptions:
+      | readonly [...(readonly NodeId[])[], Duration | FaultOptions]
+      | readonly [...(readonly NodeId[])[], Duration | FaultOptions, FaultOptions]
+  ): Promise<void>;
   async partition(...given: readonly unknown[]): Promise<void> {
-    const last = given.at(-1);
+    const count = given.findLastIndex((argument) => !isLifetime(argument)) + 1;
     // `inject` checks the shape of the sides.
-    const sides = (isRecord(last) ? given.slice(0, -1) : given) as readonly NodeId[][];
-    await this.inject({ type: "partition", sides }, injectOptions(isRecord(last) ? last : {}));
+    const sides = given.slice(0, count) as readonly NodeId[][];
+    await this.inject({ type: "partition", sides }, injectOptions(...given.slice(count).filter(isLifetime)));
   }
 
   /**

@@ -3,13 +3,10 @@
  * that any running node has announced.
  */
 
-import { GraftError } from "../../lib/errors.ts";
+import type { GraftError } from "../../lib/errors.ts";
 import { DURATION_MS_MAX } from "../../lib/platform/timer-duration.ts";
 import type { RoleStatus } from "../../lib/raft/core/effect.ts";
 import type { NodeId, Term } from "../../lib/raft/core/types.ts";
-
-export const noLeader = (timeoutMs: number, cause: string): GraftError =>
-  new GraftError("TIMED_OUT", `no leader within ${timeoutMs} ms: ${cause}`, { timeoutMs });
 
 export class LeaderWatch {
   readonly #statuses = new Map<NodeId, RoleStatus>();
@@ -24,6 +21,11 @@ export class LeaderWatch {
   forget(node: NodeId): void {
     this.#statuses.delete(node);
     this.#check();
+  }
+
+  /** Returns what the node has last announced. */
+  statusOf(node: NodeId): RoleStatus | undefined {
+    return this.#statuses.get(node);
   }
 
   /** Null if no leader is known. */
@@ -44,38 +46,25 @@ export class LeaderWatch {
   }
 
   /**
-   * Resolves to the leader, at once if there is one.
-   * @throws GraftError TIMED_OUT, or the reason that was given to `close`
+   * Resolves to a leader that is not `excluded`, at once if there is one, or to null after `timeoutMs`.
+   * @throws the reason that was given to `close`
    */
-  wait(timeoutMs: number): Promise<NodeId> {
+  wait(timeoutMs: number, excluded: readonly NodeId[] = []): Promise<NodeId | null> {
     return new Promise((resolve, reject) => {
       const check = (): void => {
-        if (this.#closedFor !== null) return giveUp(this.#closedFor);
         const { leader } = this;
-        if (leader === null) return;
-        settle();
-        resolve(leader);
+        if (this.#closedFor !== null || (leader !== null && !excluded.includes(leader))) settle(leader);
       };
-      const giveUp = (reason: GraftError): void => {
-        settle();
-        reject(reason);
-      };
-      const timer = setTimeout(
-        () => giveUp(noLeader(Math.round(timeoutMs), this.#roles())),
-        Math.min(timeoutMs, DURATION_MS_MAX),
-      );
-      const settle = (): void => {
+      const timer = setTimeout(() => settle(null), Math.min(timeoutMs, DURATION_MS_MAX));
+      const settle = (leader: NodeId | null): void => {
         clearTimeout(timer);
         this.#waits.delete(check);
+        if (this.#closedFor === null) resolve(leader);
+        else reject(this.#closedFor);
       };
       this.#waits.add(check);
       check();
     });
-  }
-
-  #roles(): string {
-    const roles = [...this.#statuses].map(([id, { role, term }]) => `${id} is ${role} in term ${term}`);
-    return roles.join(", ") || "no node is running";
   }
 
   #check(): void {

@@ -13,7 +13,6 @@ import { within } from "../../lib/platform/deadline.ts";
 import type { MemberChange } from "../../lib/raft/core/event.ts";
 import type { NodeId } from "../../lib/raft/core/types.ts";
 import type { Formation } from "../../lib/raft/ports/storage.ts";
-import { noLeader } from "./leader-watch.ts";
 
 /** The part of a cluster that a change needs. */
 export interface Leaders {
@@ -82,7 +81,10 @@ export async function formationByLeader(leaders: Leaders, timeoutMs: number): Pr
       if (isGraftError(error) && error.code === "NODE_STOPPED") return null;
       throw error;
     });
-    if (formation === "late") throw noLeader(timeoutMs, "the last known leader does not answer");
+    if (formation === "late")
+      throw new GraftError("TIMED_OUT", `no leader within ${timeoutMs} ms: the last known leader does not answer`, {
+        timeoutMs,
+      });
     if (formation !== null) return formation;
     await pause(PAUSE_MS);
   }

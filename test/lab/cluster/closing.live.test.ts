@@ -21,14 +21,6 @@ test("a wait for a leader accepts an infinite timeout", async () => {
   expect(await leader).toBe("n1");
 });
 
-test("a wait for a leader that times out reports the timeout in whole milliseconds", async () => {
-  const none = new LeaderWatch().wait(9.9976);
-  await expect(none).rejects.toMatchObject({
-    message: "no leader within 10 ms: no node is running",
-    values: { timeoutMs: 10 },
-  });
-});
-
 test("a pause that is still being injected when the cluster closes leaves no node frozen", async () => {
   const node = { running: true, dismissals: 0, isFrozen: false };
   const nothing = async (): Promise<void> => undefined;

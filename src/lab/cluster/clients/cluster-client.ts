@@ -3,7 +3,7 @@ import { invalidOption, isRecord } from "../../../lib/errors.ts";
 import { checkOptionNames } from "../../../lib/platform/unknown-options.ts";
 import type { LastingClientFault } from "../../scenario/language/syntax.ts";
 import type { Inject } from "../cluster-node.ts";
-import { type Duration, durationOf, type FaultOptions, injectOptions } from "../faults/fault-api.ts";
+import { type Duration, durationOf, type FaultOptions, injectOptions, lastingIfNull } from "../faults/fault-api.ts";
 
 /** @internal */
 export interface ClusterClientDeps {
@@ -32,16 +32,16 @@ export class ClusterClient {
    * Makes the client's line silent. What was sent meanwhile arrives when the fault ends.
    * @example await cluster.client("worker").isolate("5s");
    */
-  isolate(forMs?: Duration | FaultOptions): Promise<void> {
-    return this.#inject({ type: "isolate" }, forMs);
+  isolate(forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
+    return this.#inject({ type: "isolate" }, forMs, options);
   }
 
   /**
    * Delays the client's traffic by `ms` in each direction.
    * @example await cluster.client("worker").delay(200, { forMs: "10s" });
    */
-  async delay(ms: Duration, options?: FaultOptions): Promise<void> {
-    await this.#inject({ type: "delay", ms: durationOf("ms", ms) }, options);
+  async delay(ms: Duration, forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
+    await this.#inject({ type: "delay", ms: durationOf("ms", ms) }, forMs, options);
   }
 
   /**
@@ -57,8 +57,8 @@ export class ClusterClient {
    * fenced writes are refused.
    * @example await cluster.client("worker").pause();
    */
-  pause(forMs?: Duration | FaultOptions): Promise<void> {
-    return this.#inject({ type: "pause" }, forMs);
+  pause(forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
+    return this.#inject({ type: "pause" }, forMs, options);
   }
 
   /**
@@ -72,8 +72,7 @@ export class ClusterClient {
     this.#deps.failNextWrite(executed);
   }
 
-  async #inject(how: LastingClientFault, given: Duration | FaultOptions | undefined): Promise<void> {
-    const options = typeof given === "object" && given !== null ? injectOptions(given) : injectOptions({}, given);
-    await this.#deps.inject({ type: "ofClient", client: this.name, how }, options);
+  async #inject(how: LastingClientFault, forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
+    await this.#deps.inject({ type: "ofClient", client: this.name, how }, injectOptions(lastingIfNull(forMs), options));
   }
 }

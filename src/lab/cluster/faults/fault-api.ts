@@ -1,6 +1,6 @@
 /** Convenience methods for injecting faults. Each one is a shorthand for `Cluster.inject`. */
 
-import { invalidOption } from "../../../lib/errors.ts";
+import { invalidOption, isRecord, optionalOptions } from "../../../lib/errors.ts";
 import { type DurationRange, parseDurationRange } from "../../../lib/platform/duration.ts";
 import { parseDuration } from "../../../lib/platform/timer-duration.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
@@ -11,7 +11,7 @@ import { checkedFaultOptions } from "./check-fault.ts";
 /** A number of ms, or a text such as "500ms", "3s" or "2m". */
 export type Duration = number | string;
 
-/** The options that all faults share. */
+/** The options that all faults share. A fault also takes its duration by itself: `crash("2s")` is `crash({ forMs: "2s" })`. */
 export interface FaultOptions {
   /** Like `InjectOptions.forMs`, but also accepts a text such as "3s". */
   readonly forMs?: Duration | null | undefined;
@@ -37,12 +37,34 @@ function rangeOf(min: Duration, max: Duration | undefined): DurationRange {
   return range ?? { minMs: durationOf("minMs", min), maxMs: durationOf("maxMs", max ?? min) };
 }
 
+const isOptions = (value: Duration | FaultOptions | undefined): value is FaultOptions => isRecord(value);
+
+/** Tells the last arguments of a fault method from a node id or a list of them. */
+export const isLifetime = (value: unknown): value is Duration | FaultOptions =>
+  isRecord(value) || typeof value === "number" || (typeof value === "string" && /^\d/.test(value));
+
 /**
- * Converts the options of a fault method. `lifetime` is the method's own `forMs` argument, which `options.forMs` overrides.
+ * Merges the last arguments of a fault method, each of which is a duration or options. A later value overrides an earlier one.
  * @throws GraftError INVALID_OPTION
  */
-export function injectOptions(options?: FaultOptions, lifetime?: Duration | null): InjectOptions {
-  const { forMs = lifetime, force } = checkedFaultOptions(options);
+export function mergedOptions<Options extends FaultOptions>(
+  ...given: readonly (Duration | Options | undefined)[]
+): Partial<Options> {
+  const entries = given.flatMap((one) =>
+    typeof one === "number" || typeof one === "string"
+      ? [["forMs", one]]
+      : Object.entries(optionalOptions("options", one, "a duration, or an object with forMs and force")),
+  );
+  return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
+}
+
+/** JavaScript callers pass null to `pause`, `isolate` and their like for a fault that lasts until `heal`. */
+export const lastingIfNull = (forMs?: Duration | FaultOptions | null): Duration | FaultOptions | undefined =>
+  forMs === null ? { forMs } : forMs;
+
+/** Merges and checks the last arguments of a fault method. @throws GraftError INVALID_OPTION */
+export function injectOptions(...given: readonly (Duration | FaultOptions | undefined)[]): InjectOptions {
+  const { forMs, force } = checkedFaultOptions(mergedOptions(...given));
   if (forMs === undefined) return { force };
   return { force, forMs: forMs === null ? null : durationOf("forMs", forMs) };
 }
@@ -69,46 +91,59 @@ export class LinkFaults {
   }
 
   /** Drops all messages. */
-  cut(options?: FaultOptions): Promise<void> {
-    return this.#do({ type: "cut", links: this.#links }, options);
+  cut(forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
+    return this.#do({ type: "cut", links: this.#links }, forMs, options);
   }
 
   /** Drops each message with probability `chance`, from 0 to 1. */
-  drop(chance: number, options?: FaultOptions): Promise<void> {
-    return this.#setCondition({ type: "drop", chance }, options);
+  drop(chance: number, forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
+    return this.#setCondition({ type: "drop", chance }, forMs, options);
   }
 
   /** Delivers each message twice with probability `chance`. */
-  duplicate(chance: number, options?: FaultOptions): Promise<void> {
-    return this.#setCondition({ type: "duplicate", chance }, options);
+  duplicate(chance: number, forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
+    return this.#setCondition({ type: "duplicate", chance }, forMs, options);
   }
 
   /** Flips one bit in each message with probability `chance`. */
-  corrupt(chance: number, options?: FaultOptions): Promise<void> {
-    return this.#setCondition({ type: "corrupt", chance }, options);
+  corrupt(chance: number, forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
+    return this.#setCondition({ type: "corrupt", chance }, forMs, options);
   }
 
   /** Delays each message by `minMs` to `maxMs`, and preserves the order of messages. */
-  async delay(minMs: Duration, maxMs?: Duration, options?: FaultOptions): Promise<void> {
-    return this.#setCondition({ type: "delay", ...rangeOf(minMs, maxMs) }, options);
+  async delay(
+    minMs: Duration,
+    maxMs?: Duration | FaultOptions,
+    forMs?: Duration | FaultOptions,
+    options?: FaultOptions,
+  ): Promise<void> {
+    if (isOptions(maxMs)) return this.delay(minMs, undefined, mergedOptions(maxMs, forMs, options));
+    return this.#setCondition({ type: "delay", ...rangeOf(minMs, maxMs) }, forMs, options);
   }
 
   /** Delays each message independently by `minMs` to `maxMs`, so that messages can overtake each other. */
-  async reorder(minMs: Duration, maxMs?: Duration, options?: FaultOptions): Promise<void> {
-    return this.#setCondition(reorderingOf(rangeOf(minMs, maxMs), maxMs === undefined), options);
+  async reorder(
+    minMs: Duration,
+    maxMs?: Duration | FaultOptions,
+    forMs?: Duration | FaultOptions,
+    options?: FaultOptions,
+  ): Promise<void> {
+    if (isOptions(maxMs)) return this.reorder(minMs, undefined, mergedOptions(maxMs, forMs, options));
+    return this.#setCondition(reorderingOf(rangeOf(minMs, maxMs), maxMs === undefined), forMs, options);
   }
 
   /** Drops all messages of one kind, named as in scenarios: `AppendEntries`, `RequestVote` and so on. */
-  async block(kind: string, options?: FaultOptions): Promise<void> {
-    for (const { from, to } of this.#links) await this.#do({ type: "block", filter: { kind, from, to } }, options);
+  async block(kind: string, forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
+    for (const { from, to } of this.#links)
+      await this.#do({ type: "block", filter: { kind, from, to } }, forMs, options);
   }
 
-  #setCondition(condition: LinkCondition, options?: FaultOptions): Promise<void> {
-    return this.#do({ type: "link", links: this.#links, weather: condition }, options);
+  #setCondition(condition: LinkCondition, forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
+    return this.#do({ type: "link", links: this.#links, weather: condition }, forMs, options);
   }
 
-  async #do(fault: Fault<NodeId>, options?: FaultOptions): Promise<void> {
-    await this.#inject(fault, injectOptions(options));
+  async #do(fault: Fault<NodeId>, forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
+    await this.#inject(fault, injectOptions(forMs, options));
   }
 }
 
@@ -130,17 +165,19 @@ export class BrokerFaults {
   }
 
   /** Closes the broker's connections and its port until the fault ends. Default duration: 60 s. */
-  async stop(forMs?: Duration, options?: FaultOptions): Promise<void> {
-    await this.#inject({ type: "brokerStop", forMs: null }, injectOptions(options, forMs));
+  async stop(forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
+    await this.#inject({ type: "brokerStop", forMs: null }, injectOptions(lastingIfNull(forMs), options));
   }
 
   /** Stops the broker and starts it on the same port after `downMs`. Default: 100 ms. */
-  async restart(downMs: Duration = 100): Promise<void> {
-    await this.#inject({ type: "broker", downMs: durationOf("downMs", downMs) }, {});
+  async restart(downMs: Duration | FaultOptions = {}): Promise<void> {
+    const { forMs = 100 } = isOptions(downMs) ? injectOptions(downMs) : { forMs: durationOf("downMs", downMs) };
+    if (forMs === null) throw invalidOption("forMs", forMs, "a duration; stop() keeps the broker down until heal()");
+    await this.#inject({ type: "broker", downMs: forMs }, {});
   }
 
   /** Freezes the broker and leaves its connections open. Default duration: 60 s. */
-  async pause(forMs?: Duration, options?: FaultOptions): Promise<void> {
-    await this.#inject({ type: "brokerPause", forMs: null }, injectOptions(options, forMs));
+  async pause(forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
+    await this.#inject({ type: "brokerPause", forMs: null }, injectOptions(lastingIfNull(forMs), options));
   }
 }

@@ -1,0 +1,123 @@
+/** What a first fault test needs: waits that mean what they say, timeouts that explain, and one way to give a fault's duration. */
+import { expect, onTestFinished, test } from "vitest";
+import { type Cluster, type ClusterOptions, startCluster } from "../../../src/lab/cluster/cluster.ts";
+import type { Duration, FaultOptions } from "../../../src/lab/cluster/faults/fault-api.ts";
+import { STEADY, settledLeader } from "../../support/live-cluster.ts";
+
+const PATIENT = { timeoutMs: "1m" };
+
+async function started(options: ClusterOptions = {}) {
+  const cluster = await startCluster({ size: 3, logLevel: "silent", ...options });
+  onTestFinished(() => cluster.close());
+  const leader = await settledLeader(cluster);
+  const [one = "", other = ""] = cluster.nodeIds.filter((id) => id !== leader);
+  return { cluster, leader, one, other };
+}
+
+const appliedBy = async (cluster: Cluster, id: string): Promise<number> =>
+  (await cluster.node(id).report()).appliedIndex;
+
+test("waitForLeader with not returns the successor of an isolated, a paused and a removed leader", async () => {
+  const { cluster } = await started();
+  const faults = [
+    (id: string) => cluster.node(id).isolate(),
+    (id: string) => cluster.node(id).pause(),
+    (id: string) => cluster.remove(id),
+  ];
+  for (const inject of faults) {
+    const old = await settledLeader(cluster);
+    await inject(old);
+    expect(await cluster.waitForLeader({ not: old, ...PATIENT })).not.toBe(old);
+    await cluster.heal();
+    await cluster.waitForSync(PATIENT);
+  }
+  await expect(cluster.waitForLeader({ not: "n9" })).rejects.toMatchObject({ code: "UNKNOWN_NODE" });
+  await expect(cluster.waitForLeader({ not: 1 as never })).rejects.toMatchObject({ code: "INVALID_OPTION" });
+});
+
+test("waitForSync waits for an isolated follower until it is healed, and writes nothing", async () => {
+  const { cluster, leader, one } = await started({ timing: STEADY });
+  await cluster.node(one).isolate();
+  await (await cluster.connect()).kv.put("k", "v");
+  const index = await appliedBy(cluster, leader);
+  await expect(cluster.waitForSync({ timeoutMs: 1000 })).rejects.toMatchObject({
+    code: "TIMED_OUT",
+    message: expect.stringContaining(`active faults: isolate ${one}`),
+  });
+  await cluster.heal();
+  await cluster.waitForSync(PATIENT);
+  expect(await appliedBy(cluster, one)).toBe(index);
+});
+
+test("waitForSync covers a commit that only the crashed leader knew of, and then a node that is starting", async () => {
+  const { cluster, leader, one, other } = await started({ timing: STEADY });
+  const { kv } = await cluster.connect();
+  await cluster.link(leader, null).delay(200);
+  await kv.put("k", "v");
+  const index = await appliedBy(cluster, leader);
+  await cluster.node(leader).crash();
+  await cluster.waitForSync(PATIENT);
+  for (const id of [one, other]) expect(await appliedBy(cluster, id)).toBeGreaterThanOrEqual(index);
+  await Promise.all([cluster.node(leader).restart(), cluster.waitForSync(PATIENT)]);
+  expect(await appliedBy(cluster, leader)).toBeGreaterThan(index);
+});
+
+test("a wait that times out describes each node and the faults, and closing ends a wait", async () => {
+  const { cluster, leader, one, other } = await started({ timing: STEADY });
+  await cluster.node(leader).pause();
+  await cluster.node(one).crash();
+  const { message, values } = await cluster.waitForLeader({ not: [leader], timeoutMs: 9.9976 }).catch((error) => error);
+  expect(values).toMatchObject({ timeoutMs: 10 });
+  expect(message).toContain(`no leader other than ${leader} within 10 ms: `);
+  expect(message).toContain(`${leader} is paused, and was leader in term `);
+  expect(message).toContain(`${one} is down`);
+  expect(message).toMatch(
+    new RegExp(`${other} is \\w+ in term \\d+ \\(last index \\d+, committed \\d+, applied \\d+\\)`),
+  );
+  expect(message).toContain(`active faults: pause ${leader}`);
+  await expect(cluster.waitForSync({ timeoutMs: 10 })).rejects.toThrow("no leader confirmed the commit index");
+  const waiting = expect(cluster.waitForSync(PATIENT)).rejects.toMatchObject({ code: "CLUSTER_STOPPED" });
+  await cluster.close();
+  await waiting;
+});
+
+test("every fault takes its duration by itself or as forMs", async () => {
+  const { cluster, leader, one, other } = await started({ timing: STEADY });
+  await cluster.connect({ name: "worker" });
+  const [node, link, client] = [cluster.node(one), cluster.link(one, other), cluster.client("worker")];
+  type Fault = (forMs: Duration | FaultOptions, options: FaultOptions) => Promise<void>;
+  const faults: Fault[] = [
+    ...[node.crash, node.pause, node.slow, node.disconnect, node.clog, node.isolate, node.tearNextWrite, node.wipe].map(
+      (method) => method.bind(node),
+    ),
+    ...[link.drop, link.duplicate, link.corrupt].map((method) => method.bind(link, 0.5)),
+    ...[link.delay, link.reorder].map((method) => method.bind(link, 1, 2)),
+    ...[client.isolate, client.pause].map((method) => method.bind(client)),
+    ...[cluster.broker.stop, cluster.broker.pause].map((method) => method.bind(cluster.broker)),
+    link.cut.bind(link),
+    link.block.bind(link, "AppendEntries"),
+    client.delay.bind(client, 5),
+    node.disk.bind(node, "full"),
+    node.disk.bind(node, "slow"),
+    node.clock.bind(node, { rate: 1.01 }),
+    (forMs, options) => cluster.partition([one], [leader, other], forMs, options),
+  ];
+  await cluster.inject({ type: "isolate", nodes: [one] }, "30s");
+  await cluster.inject({ type: "cut", links: [{ from: one, to: leader }] }, { forMs: "30s" });
+  await link.delay("5ms", { forMs: "30s" });
+  await node.crash("30s");
+  expect(cluster.faults.map(({ beganAtMs, endsAtMs }) => Number(endsAtMs) - beganAtMs)).toEqual(Array(4).fill(30_000));
+  await expect(cluster.node(other).crash("1s", { force: false })).rejects.toMatchObject({
+    code: "FAULT_BREAKS_QUORUM",
+  });
+
+  // Each method is a shorthand for `inject`, so the rest need not take effect.
+  const injected: unknown[][] = [];
+  cluster.inject = async (...given) => void injected.push(given);
+  for (const fault of faults) for (const forMs of ["2s", 2000, { forMs: "2s" }]) await fault(forMs, { force: true });
+  expect(injected.map(([, options]) => options)).toEqual(Array(3 * faults.length).fill({ forMs: 2000, force: true }));
+  await cluster.broker.restart({ forMs: "2s" });
+  expect(injected.at(-1)?.[0]).toEqual({ type: "broker", downMs: 2000 });
+  await node.isolate(null as never);
+  expect(injected.at(-1)?.[1]).toMatchObject({ forMs: null });
+});
