@@ -8,7 +8,7 @@
 import { failureMessage } from "../../i18n/error-message.ts";
 import type { Language } from "../../i18n/language.ts";
 import { type Translate, translatorFor } from "../../i18n/messages.ts";
-import { printable, textWidth } from "../../i18n/text-width.ts";
+import { columns, printable, textWidth } from "../../i18n/text-width.ts";
 import type { ClusterEvent } from "../../lab/cluster/events.ts";
 import { noteLine } from "../../lab/console/event-line.ts";
 import { FaultWatch } from "../../lab/console/fault-watch.ts";
@@ -77,6 +77,7 @@ export class Prompt {
       complete: (line) => completionOf(line, { nodeIds: cluster.nodeIds, keys: this.#keys }),
     });
     this.#releases = [environment.onSignal("SIGCONT", () => this.#resume())];
+    this.#offerCommands();
     this.#show();
   }
 
@@ -100,6 +101,22 @@ export class Prompt {
     if (this.#chaos.isRunning) this.#print([this.#translate("prompt.chaosFirst")], "yellow");
     await Promise.all([this.#chaos.close(), this.#executor.close()]);
     this.#isOver = true;
+  }
+
+  #offerCommands(): void {
+    const translate = this.#translate;
+    // With fewer than three nodes, a crash breaks the quorum, and no election follows.
+    const offers: [string, string][] =
+      this.#deps.cluster.nodeIds.length >= 3
+        ? [
+            ["crash leader", translate("offer.crash")],
+            ["why", translate("offer.why")],
+          ]
+        : [
+            ["crash leader force", translate("offer.crashForce")],
+            ["status", translate("offer.status")],
+          ];
+    this.#print([translate("offer.head"), ...columns([...offers, ["heal", translate("offer.heal")]])], "bold");
   }
 
   async #enter(line: string): Promise<void> {

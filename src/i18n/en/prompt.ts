@@ -2,6 +2,12 @@
 export const PROMPT_EN = {
   "help.no-prompt": "do not read commands from this terminal",
   "line.promptHint": "type help to see what can be done to this cluster",
+  "offer.head": "Type these at the prompt below, one after another:",
+  "offer.crash": "crash the leader, and watch the others elect a new one",
+  "offer.crashForce": "crash the leader, which leaves no majority",
+  "offer.why": "explain why the leader has changed",
+  "offer.status": "show which nodes still answer",
+  "offer.heal": "start the crashed node again",
   "table.faults": "faults",
   "table.untilHeal": "until heal",
   "table.left": "{time} left",

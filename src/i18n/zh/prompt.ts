@@ -4,6 +4,12 @@ import type { PROMPT_EN } from "../en/prompt.ts";
 export const PROMPT_ZH: Readonly<Record<keyof typeof PROMPT_EN, string>> = {
   "help.no-prompt": "不在此终端上接受命令",
   "line.promptHint": "输入 help 查看可以对集群做些什么",
+  "offer.head": "在下方的提示符后依次输入这几条命令试试：",
+  "offer.crash": "让领导者崩溃，看其他节点选出新的领导者",
+  "offer.crashForce": "让领导者崩溃，集群将失去多数派",
+  "offer.why": "解释领导者为什么变更",
+  "offer.status": "查看哪些节点还有应答",
+  "offer.heal": "重新启动崩溃的节点",
   "table.faults": "故障",
   "table.untilHeal": "直到 heal",
   "table.left": "还剩 {time}",

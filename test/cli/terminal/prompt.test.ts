@@ -79,6 +79,10 @@ describe("the prompt", () => {
     expect(fake.stdin.raw).toBe(true);
   });
 
+  test("begins by offering three commands, of which the first crashes the leader", () => {
+    expect(above()).toMatch(/one after another:\n +crash leader {2}.+\n +why {2}.+\n +heal {2}/);
+  });
+
   test("keeps the typed text while the table is redrawn and lines scroll above it", async () => {
     await type("crash le");
     fake.cluster.node("n2").report = async () => reportOf("n2", { role: "leader", term: 7 });
