@@ -88,6 +88,6 @@ test("a members client that finds no leader names the cluster", async () => {
 test("waitForLeader names the cluster and says that its nodes are down", async () => {
   await cluster.node("n1").stop();
   await expect(cluster.waitForLeader({ timeoutMs: 1 })).rejects.toThrow(
-    /: (no node is running|n1 is stopped).* \(cluster billing\)/,
+    /: n1 is down; active faults: none \(cluster billing\)/,
   );
 });
