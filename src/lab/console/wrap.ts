@@ -1,6 +1,6 @@
 /** Breaks a styled line between words, so that a terminal does not break it in the middle of one. */
 import { textWidth } from "../../i18n/text-width.ts";
-import { type Span, span, spansWidth } from "./span.ts";
+import { type Span, span, spansText, spansWidth } from "./span.ts";
 
 /**
  * Matches a run of spaces or one word. Each Chinese character is a word, together with the punctuation that may not be
@@ -43,3 +43,14 @@ export function wrapSpans(line: readonly Span[], columns: number): (readonly Spa
     }
   return rows;
 }
+
+/** The width that the reports of `graft timing` and `graft bench` fit. */
+export const REPORT_COLUMNS = 100;
+
+/** Breaks each line of a report that is too long. */
+export const wrapReport = (text: string): string =>
+  text
+    .split("\n")
+    .flatMap((line) => wrapSpans([span(line)], REPORT_COLUMNS))
+    .map((row) => spansText(row, false))
+    .join("\n");

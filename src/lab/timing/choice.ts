@@ -1,4 +1,4 @@
-/** Chooses the election timeouts that are worth trying, and the setting to recommend. */
+/** Chooses the election timeouts that are worth trying, and the settings to recommend. */
 import { isDeepStrictEqual } from "node:util";
 import { defaultLeaseMs } from "../../lib/node/options.ts";
 import type { DurationRange } from "../../lib/platform/duration.ts";
@@ -37,11 +37,55 @@ export function heartbeatsToTry({ minMs }: DurationRange): number[] {
   return shortMs < SHORT_HEARTBEAT_MS_MIN ? [usualMs] : [usualMs, shortMs];
 }
 
-/** Returns the stable setting with the shortest mean timeout. In a tie, the lease that survives the longest delay wins. */
-export function recommendTiming(results: readonly TimingResult[]): TimingResult | null {
-  const timeoutMs = ({ setting }: TimingResult): number =>
-    (setting.electionTimeoutMinMs + setting.electionTimeoutMaxMs) / 2;
-  const marginMs = ({ setting }: TimingResult): number => setting.leaseMs - setting.heartbeatMs;
-  const stable = results.filter(({ isStable }) => isStable);
-  return stable.sort((a, b) => timeoutMs(a) - timeoutMs(b) || marginMs(b) - marginMs(a))[0] ?? null;
+type Preference = (a: TimingSetting, b: TimingSetting) => number;
+
+const byTimeout: Preference = (a, b) =>
+  a.electionTimeoutMinMs + a.electionTimeoutMaxMs - (b.electionTimeoutMinMs + b.electionTimeoutMaxMs);
+
+/** In a tie, the lease that survives the longest delay wins. */
+const forLease: Preference = (a, b) => byTimeout(a, b) || b.leaseMs - b.heartbeatMs - (a.leaseMs - a.heartbeatMs);
+
+/** In a tie, the fewest messages win. */
+const forClients: Preference = (a, b) => byTimeout(a, b) || b.heartbeatMs - a.heartbeatMs || b.leaseMs - a.leaseMs;
+
+const bestOf = (results: readonly TimingResult[], preference: Preference): TimingResult | null =>
+  results.toSorted((a, b) => preference(a.setting, b.setting))[0] ?? null;
+
+/** Returns the stable setting with the shortest mean timeout. It suits every program. */
+export const recommendTiming = (results: readonly TimingResult[]): TimingResult | null =>
+  bestOf(
+    results.filter(({ isStable }) => isStable),
+    forLease,
+  );
+
+/** Returns the setting for a cluster that only serves clients. It gives up the leader's lease only for a shorter timeout. */
+export function recommendForClients(results: readonly TimingResult[]): TimingResult | null {
+  const best = bestOf(
+    results.filter(({ isStableForClients }) => isStableForClients),
+    forClients,
+  );
+  const stable = recommendTiming(results);
+  return best !== null && (stable === null || byTimeout(best.setting, stable.setting) < 0) ? best : stable;
+}
+
+/**
+ * Measures the settings that can be recommended: for each use, the best ones first, until one is good enough. No later one could win.
+ * Those of `always` are measured in any case. No setting is measured twice.
+ */
+export async function searchSettings(
+  settings: readonly TimingSetting[],
+  always: readonly TimingSetting[],
+  measure: (setting: TimingSetting, isForClients: boolean) => Promise<TimingResult>,
+): Promise<void> {
+  const begun: { readonly setting: TimingSetting; readonly result: Promise<TimingResult> }[] = [];
+  const resultOf = (setting: TimingSetting, isForClients: boolean): Promise<TimingResult> => {
+    const result = begun.find((one) => isSameSetting(one.setting, setting))?.result ?? measure(setting, isForClients);
+    begun.push({ setting, result });
+    return result;
+  };
+  const search = async (): Promise<void> => {
+    for (const setting of settings.toSorted(forClients)) if ((await resultOf(setting, true)).isStableForClients) break;
+    for (const setting of settings.toSorted(forLease)) if ((await resultOf(setting, false)).isStable) break;
+  };
+  await Promise.all([...always.map((setting) => resultOf(setting, true)), search()]);
 }

@@ -11,6 +11,8 @@ export interface TimingTask {
   readonly durationMs: number;
   /** The number of failovers of each kind. */
   readonly trials: number;
+  /** Measures in full although the leader's lease lapses, to learn whether the setting suits a cluster that only serves clients. */
+  readonly isForClients?: boolean;
 }
 
 export type LeaderFailure = "crash" | "pause";
@@ -57,6 +59,8 @@ export interface TimingResult extends Record<LeaderFailure, FailoverTimes> {
   /** Why the setting is not stable. */
   readonly flaws: readonly Flaw[];
   readonly isStable: boolean;
+  /** Like `isStable`, but the leader's lease may lapse. Null if such a lapse has cut the measurement short. */
+  readonly isStableForClients: boolean | null;
   /** Only the simulator counts messages. */
   readonly idleMessagesPerSecond: number | null;
 }
@@ -64,7 +68,7 @@ export interface TimingResult extends Record<LeaderFailure, FailoverTimes> {
 const HOUR_MS = 3_600_000;
 const WRITE_EVERY_MS = 5000;
 /** A setting that has proved unstable is watched for only this share of the time. */
-const UNSTABLE_SHARE = 0.25;
+const UNSTABLE_SHARE = 0.05;
 /** More than this shows that a setting is of no use, and watching it longer would only take time. */
 const FALSE_ELECTIONS_MAX = 30;
 const UNLEASED_MS_MAX = 30_000;
@@ -80,10 +84,12 @@ export async function measureTiming(
   task: TimingTask,
   onProgress: (share: number) => void = () => {},
 ): Promise<TimingResult> {
-  const { setting, durationMs, trials } = task;
+  const { setting, trials, isForClients = false } = task;
   const flaws = new Set<Flaw>();
+  const harmsClients = (): boolean => [...flaws].some((flaw) => flaw !== "lease");
+  const isRejected = (): boolean => (isForClients ? harmsClients() : flaws.size > 0);
   await rest(cluster, task);
-  const watched = await watch(cluster, durationMs, (share) => onProgress(share / 3));
+  const watched = await watch(cluster, task, (share) => onProgress(share / 3));
   if (watched.falseElectionsPerHour > 0) flaws.add("elections");
   if (watched.leaseShare < 1) flaws.add("lease");
   if (!outlastsSplitVote(setting, task.conditions)) flaws.add("lock");
@@ -92,7 +98,7 @@ export async function measureTiming(
   const holder = new LockHolder(await cluster.connect());
   const failovers = async (failure: LeaderFailure, phase: number): Promise<FailoverTimes> => {
     const samplesMs: number[] = [];
-    while (samplesMs.length < (flaws.size > 0 ? Math.min(trials, REJECTED_TRIALS) : trials)) {
+    while (samplesMs.length < (isRejected() ? Math.min(trials, REJECTED_TRIALS) : trials)) {
       if (!(await takeLock(cluster, task, holder)) || holder.losses > 0) flaws.add("lock");
       const tookMs = (await rest(cluster, task)) ? await cluster.failOver(failure, patienceMsOf(task)) : null;
       if (tookMs === null) {
@@ -107,7 +113,8 @@ export async function measureTiming(
   const pause = await failovers("pause", 2);
   await rest(cluster, task); // The lock is safe only when the last leader has renewed it.
   if (holder.losses > 0) flaws.add("lock");
-  const verdict = { locksLost: holder.losses, flaws: [...flaws], isStable: flaws.size === 0 };
+  const isStableForClients = isRejected() && !harmsClients() ? null : !harmsClients();
+  const verdict = { locksLost: holder.losses, flaws: [...flaws], isStable: flaws.size === 0, isStableForClients };
   return { setting, ...watched, ...verdict, idleMessagesPerSecond, crash, pause };
 }
 
@@ -138,7 +145,7 @@ async function idleMessageRate(cluster: MeasuredCluster, forMs: number): Promise
 
 async function watch(
   cluster: MeasuredCluster,
-  durationMs: number,
+  { durationMs, isForClients, setting, conditions }: TimingTask,
   onProgress: (share: number) => void,
 ): Promise<Pick<TimingResult, "watchedMs" | "falseElectionsPerHour" | "leaseShare">> {
   const before = { term: cluster.term, unleasedMs: cluster.unleasedMs, nowMs: cluster.nowMs };
@@ -149,8 +156,10 @@ async function watch(
     const unleasedMs = Math.round(cluster.unleasedMs - before.unleasedMs);
     const elections = cluster.term - before.term;
     onProgress(Math.min(1, watchedMs / durationMs));
-    const neededMs = elections + unleasedMs === 0 ? durationMs : durationMs * UNSTABLE_SHARE;
-    if (watchedMs < neededMs && elections < FALSE_ELECTIONS_MAX && unleasedMs < UNLEASED_MS_MAX) continue;
+    const lapsedMs = isForClients ? 0 : unleasedMs;
+    const neededMs =
+      elections + lapsedMs === 0 && outlastsSplitVote(setting, conditions) ? durationMs : durationMs * UNSTABLE_SHARE;
+    if (watchedMs < neededMs && elections < FALSE_ELECTIONS_MAX && lapsedMs < UNLEASED_MS_MAX) continue;
     const leaseShare = Math.max(0, 1 - unleasedMs / watchedMs);
     return { watchedMs, falseElectionsPerHour: (elections * HOUR_MS) / watchedMs, leaseShare };
   }

@@ -4,6 +4,7 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { textWidth } from "../../../src/i18n/text-width.ts";
 import { startCluster } from "../../../src/lab/cluster/cluster.ts";
 import { imposeConditions } from "../../../src/lab/timing/live.ts";
 import { STEADY } from "../../support/live-cluster.ts";
@@ -27,10 +28,13 @@ test(
     const sweep = "--rtt 100ms --election-timeout 150,1s --heartbeat 50 --live-duration 1s --live-trials 1";
     const { code, stdout } = await run(`dist/graft.js timing ${SMALL} ${sweep} --lang en --out`, out);
     expect(stdout).toMatch(/Rule: .* --election-timeout 1000ms-2000ms --heartbeat 50ms\n$/s);
-    const { results, live } = JSON.parse(await readFile(join(out, "timing.json"), "utf8"));
+    const { results, live, liveForClients, recommendedForClients } = JSON.parse(
+      await readFile(join(out, "timing.json"), "utf8"),
+    );
     expect(results).toMatchObject([{ isStable: false }, { isStable: true }]);
     expect(live.crash.p50).toBeGreaterThanOrEqual(100);
     expect(code).toBe(live.isStable ? 0 : 3);
+    expect(liveForClients.setting).toEqual(recommendedForClients.setting);
     expect(live.locksLost).toBe(0);
     expect(stdout).toContain("ttlMs: 10000");
     expect((await readFile(join(out, "timing.svg"), "utf8")).match(/[^>]*--election-timeout[^<]*/g)).toEqual([
@@ -38,6 +42,19 @@ test(
       expect.stringContaining("[default] --election-timeout 500ms-1000ms"),
       "--election-timeout 1000ms-2000ms --heartbeat 50ms (recommended)",
     ]);
+  },
+);
+
+test.each(["en", "zh"])(
+  "a lease that lapses gives two recommendations with their costs, within 100 columns, in %s",
+  SLOW,
+  async (language) => {
+    const { code, stdout } = await run(`dist/graft.js timing ${SMALL} --rtt 400ms --live-trials 0 --lang ${language}`);
+    const [forClients, forLease] = stdout.split("\n\n").slice(-2);
+    expect(code).toBe(0);
+    expect(forClients).toMatch(/7\.5 s.*%.*\n {2}--election-timeout 750ms-1500ms --heartbeat 150ms$/s);
+    expect(forLease).toMatch(/isLeader.*10\.0 s.*\n {2}--election-timeout 1000ms-2000ms --heartbeat 100ms\n$/s);
+    expect(Math.max(...stdout.split("\n").map(textWidth))).toBeLessThanOrEqual(100);
   },
 );
 
@@ -80,10 +97,21 @@ test(
   },
 );
 
-test("--measure names the flags for what a cluster cannot give, and works with them", SLOW, async () => {
-  const { measure } = await measurable(1);
-  expect(await measure()).toMatchObject({ exitCode: 2, message: expect.stringMatching(/Pass --rtt.*Pass --sync/) });
-  expect(await measure("--rtt", "5ms", "--sync", "1ms", "--pause", "0ms")).toMatchObject({ exitCode: 0, nodes: 3 });
+test("--measure assumes the defaults for what a new cluster cannot give, and flags replace them", SLOW, async () => {
+  const { cluster, measure } = await measurable(1);
+  expect(await measure("--pause", "0ms")).toMatchObject({
+    exitCode: 0,
+    assumed: ["rtt", "sync"],
+    conditions: { rttMs: 1, syncMs: 0 },
+  });
+  const { servers } = (await cluster.access()).nats;
+  const { stdout } = await run(`dist/graft.js timing --measure --nats ${servers} ${SMALL} --live-trials 0 --lang en`);
+  expect(stdout).toMatch(/Assumed.*\n {2}--rtt 1ms .*Pass --rtt.*\n {2}--sync 0ms .*Pass --sync/);
+  expect(await measure("--rtt", "5ms", "--sync", "1ms", "--pause", "0ms")).toMatchObject({
+    exitCode: 0,
+    nodes: 3,
+    assumed: [],
+  });
   expect(await measure("--name", "other")).toMatchObject({ exitCode: 1, message: expect.stringContaining("--name") });
 });
 

@@ -1,7 +1,7 @@
 /** The simulated measurement of a timing follows the network that it is given, and the rule picks from the results. */
 import { expect, test } from "vitest";
 import { simulateTiming } from "../../../src/lab/simulator/timing-run.ts";
-import { recommendTiming } from "../../../src/lab/timing/choice.ts";
+import { recommendForClients, recommendTiming, searchSettings } from "../../../src/lab/timing/choice.ts";
 import type { TimingConditions } from "../../../src/lab/timing/conditions.ts";
 
 const setting = { electionTimeoutMinMs: 500, electionTimeoutMaxMs: 1000, heartbeatMs: 100, leaseMs: 300 };
@@ -59,4 +59,43 @@ test("the shortest stable timeout is recommended, with the heartbeat that leaves
   });
   const results = [resultOf(400, 40, false), resultOf(500, 100), resultOf(500, 50), resultOf(750, 20)];
   expect(recommendTiming(results)).toBe(results[2]);
+});
+
+test("a lease that lapses does not shorten the measurement for clients, and a shortened one recommends nothing", async () => {
+  const task = { nodes: 3, setting, conditions: { ...PERFECT, rttMs: 244 }, durationMs: 80_000, trials: 21 };
+  const full = await simulateTiming({ ...task, isForClients: true });
+  expect(full).toMatchObject({ isStable: false, isStableForClients: true, watchedMs: 80_000, pause: { n: 21 } });
+  const short = await simulateTiming({ ...task, trials: 1 });
+  expect(short).toMatchObject({ isStableForClients: null, watchedMs: 5000 });
+  expect([recommendForClients([full]), recommendForClients([short]), recommendTiming([full])]).toEqual([
+    full,
+    null,
+    null,
+  ]);
+  expect(await measure({ pauseMs: 1200 })).toMatchObject({ isStableForClients: false });
+});
+
+test("the search recommends the same as measuring everything, whichever settings are stable, and skips the longer ones", async () => {
+  const base = await measure({});
+  const settings = [300, 500, 750].flatMap((ms) =>
+    [5, 10].map((beats) => ({ ...setting, electionTimeoutMinMs: ms, heartbeatMs: ms / beats })),
+  );
+  for (let outcomes = 0; outcomes < 3 ** settings.length; outcomes += 1) {
+    const all = settings.map((one, at) => {
+      const grade = Math.floor(outcomes / 3 ** at) % 3;
+      return { ...base, setting: one, isStableForClients: grade > 0, isStable: grade > 1 };
+    });
+    const found: (typeof base)[] = [];
+    await searchSettings(settings, [], async (one, isForClients) => {
+      const result = all[settings.indexOf(one)];
+      found.push(isForClients || result.isStable ? result : { ...result, isStableForClients: null });
+      return found[found.length - 1];
+    });
+    const best = recommendTiming(all);
+    expect(recommendTiming(found)).toBe(best);
+    expect(recommendForClients(found)).toBe(recommendForClients(all));
+    expect(new Set(found.map((one) => one.setting)).size).toBe(found.length);
+    const longestMs = Math.max(...found.map((one) => one.setting.electionTimeoutMinMs));
+    expect(longestMs).toBe(best?.setting.electionTimeoutMinMs ?? 750);
+  }
 });

@@ -37,7 +37,8 @@ export function timingChart(
 ): string {
   const rows = results.flatMap((result, row) => {
     const top = ROWS_TOP + row * ROW_HEIGHT;
-    const kind = result === highlights.recommended ? "recommended" : result.isStable ? "stable" : "rejected";
+    const isRecommended = result === highlights.recommended || result === highlights.recommendedForClients;
+    const kind = isRecommended ? "recommended" : result.isStable ? "stable" : "rejected";
     const name = settingTags(translate, result, highlights) + timingFlagsOf(result.setting);
     const bars = FIGURES.flatMap(([, figureOf], column) => {
       const value = figureOf(result);

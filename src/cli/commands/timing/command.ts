@@ -1,4 +1,4 @@
-/** `graft timing`: simulates election timeouts and heartbeats on a measured or described network, recommends one, and checks it on live nodes. */
+/** `graft timing`: simulates election timeouts and heartbeats on a measured or described network, recommends one for each use, and checks them on live nodes. */
 
 import { once } from "node:events";
 import { mkdir, writeFile } from "node:fs/promises";
@@ -6,8 +6,15 @@ import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { formatSpan } from "../../../i18n/format.ts";
 import { printable } from "../../../i18n/text-width.ts";
-import { DEFAULT_SETTING, isSameSetting, recommendTiming } from "../../../lab/timing/choice.ts";
-import type { ClusterDelays } from "../../../lab/timing/cluster-delays.ts";
+import { wrapReport } from "../../../lab/console/wrap.ts";
+import {
+  DEFAULT_SETTING,
+  isSameSetting,
+  recommendForClients,
+  recommendTiming,
+  searchSettings,
+} from "../../../lab/timing/choice.ts";
+import type { ClusterDelays, DelayName } from "../../../lab/timing/cluster-delays.ts";
 import type { TimingSetting } from "../../../lab/timing/conditions.ts";
 import type { TimingResult, TimingTask } from "../../../lab/timing/measure.ts";
 import { invalidOption, reasonOf } from "../../../lib/errors.ts";
@@ -21,7 +28,7 @@ import { ProgressBar } from "../../terminal/progress-bar.ts";
 import { stopSignal, thisProcess } from "../../this-process.ts";
 import { CONDITION_MS_MAX, conditionFlags, settingsToTry, timingConditionsOf, timingFlag } from "./arguments.ts";
 import { timingChart } from "./chart.ts";
-import { MEASURE_FLAGS, measureCluster, measuredConditions, measuredTargetOf } from "./measured.ts";
+import { assumedDelays, MEASURE_FLAGS, measureCluster, measuredConditions, measuredTargetOf } from "./measured.ts";
 import { adviceLines, clientDefaultsOf, type Highlights, liveVerdictOf, timingFlagsOf, timingTable } from "./report.ts";
 import { timingText, timingTranslator } from "./text.ts";
 
@@ -35,6 +42,8 @@ interface Sweep {
   readonly target: ClusterTarget | null;
   readonly given: GivenValues;
   readonly measured: ClusterDelays | null;
+  /** The delays that the cluster could not give, and that have their defaults. */
+  readonly assumed: readonly DelayName[];
 }
 
 interface SweepRun extends CommandRun {
@@ -77,6 +86,7 @@ export const TIMING_COMMAND = defineCommand({
       target,
       given,
       measured: null,
+      assumed: [],
       // Before the measurement, only values that suit no network are refused.
       settings: settingsToTry(given, target === null ? conditions : { ...conditions, rttMs: CONDITION_MS_MAX }),
       simulated: {
@@ -93,7 +103,8 @@ export const TIMING_COMMAND = defineCommand({
       out: optionalFlag(given, "out", fileName),
     };
   },
-  async perform(run, described, environment) {
+  async perform(unwrapped, described, environment) {
+    const run = { ...unwrapped, print: (text: string) => unwrapped.print(wrapReport(text)) };
     const sweep = described.target === null ? described : await measuredSweep(run, described, described.target);
     if (typeof sweep === "number") return sweep;
     const { out } = sweep;
@@ -125,7 +136,13 @@ async function measuredSweep(run: CommandRun, sweep: Sweep, target: ClusterTarge
   const nodes = given.has("nodes") ? simulated.nodes : Math.min(NODES.max, Math.max(NODES.min, measured.voters));
   try {
     const settings = including(settingsToTry(given, conditions), measured.setting);
-    return { ...sweep, measured, settings, simulated: { ...simulated, nodes, conditions } };
+    return {
+      ...sweep,
+      measured,
+      assumed: assumedDelays(run, measured, given, conditions),
+      settings,
+      simulated: { ...simulated, nodes, conditions },
+    };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     if (run.json) run.stdout.write(misuseJson(error.problem, thisProcess.nowMs(), run.program, given));
@@ -143,14 +160,16 @@ async function runSweep(run: SweepRun, sweep: Sweep): Promise<number> {
   const loss = Number((conditions.loss * 100).toFixed(6));
   run.print(translate("conditions", { ...conditions, nodes, loss, every: formatSpan(conditions.pauseEveryMs) }));
   // The default setting is always shown, but competes only if it is among those to try.
-  const all = await simulateAll(run, { ...sweep, settings: including(sweep.settings, DEFAULT_SETTING) });
+  const all = await simulateAll(run, sweep);
   const results = all.filter(({ setting }) => sweep.settings.some((one) => isSameSetting(one, setting)));
   const resultOf = (one: TimingSetting | null): TimingResult | null =>
     all.find(({ setting }) => one !== null && isSameSetting(one, setting)) ?? null;
   const best = run.signal.aborted ? null : recommendTiming(results);
-  const { measured } = sweep;
+  const forClients = run.signal.aborted ? null : recommendForClients(results);
+  const { measured, assumed } = sweep;
   const highlights: Highlights = {
     recommended: best,
+    recommendedForClients: forClients,
     default: resultOf(DEFAULT_SETTING),
     current: resultOf(measured?.setting ?? null),
   };
@@ -159,10 +178,26 @@ async function runSweep(run: SweepRun, sweep: Sweep): Promise<number> {
     `\n${translate("simulated", { duration: formatSpan(durationMs) })}\n${timingTable(translate, rows, highlights)}\n`,
   );
   run.signal.throwIfAborted();
-  const live = best === null || sweep.live.trials === 0 ? null : await checkLive(run, sweep, best);
+  const skipped = sweep.settings.filter((setting) => resultOf(setting) === null);
+  if (skipped.length > 0) run.print(`${translate("skipped", { count: skipped.length })}\n`);
+  const live = await checkLive(run, sweep, best);
+  const liveForClients = forClients === best ? live : await checkLive(run, sweep, forClients);
   const flags = best && timingFlagsOf(best.setting);
+  const flagsForClients = forClients && timingFlagsOf(forClients.setting);
   const clients = best && clientDefaultsOf(best.setting);
-  const report = { ...sweep.simulated, measured, results, ...highlights, live, flags, clients };
+  const report = {
+    ...sweep.simulated,
+    measured,
+    assumed,
+    results,
+    skipped,
+    ...highlights,
+    live,
+    liveForClients,
+    flags,
+    flagsForClients,
+    clients,
+  };
   if (sweep.out !== null) {
     const [json, svg] = [join(sweep.out, "timing.json"), join(sweep.out, "timing.svg")];
     await writeFile(json, `${JSON.stringify({ format: 1, ...report })}\n`);
@@ -178,22 +213,31 @@ async function runSweep(run: SweepRun, sweep: Sweep): Promise<number> {
 /** After an interruption, it returns the results so far. */
 async function simulateAll(
   { language, signal, progress }: SweepRun,
-  { settings, simulated, threads }: Sweep,
+  { settings, simulated, threads, given, measured }: Sweep,
 ): Promise<TimingResult[]> {
+  // Timeouts that the user has listed are there to be compared, so none of them is skipped.
+  const always = including(
+    including(given.has("election-timeout") ? settings : [], DEFAULT_SETTING),
+    measured?.setting ?? null,
+  );
+  const all = including(settings, DEFAULT_SETTING);
   const { simulationPool } = await import("../../../lab/simulator/pool.ts");
-  const pool = simulationPool<TimingTask, TimingResult>(Math.min(threads, settings.length));
-  const results = new Map<TimingSetting, TimingResult>();
+  const pool = simulationPool<TimingTask, TimingResult>(Math.min(threads, always.length + 1));
+  const results: TimingResult[] = [];
   const beganMs = performance.now();
   const show = (): void => {
-    const label = timingText("simulating", { done: results.size, count: settings.length })(language);
+    const label = timingText("simulating", { done: results.length, count: all.length })(language);
     progress.showText(label, formatSpan(performance.now() - beganMs));
   };
   const timer = setInterval(show, 200);
-  const simulate = async (setting: TimingSetting) =>
-    results.set(setting, await pool.run({ ...simulated, setting }, { name: "simulateTiming" }));
+  const simulate = async (setting: TimingSetting, isForClients: boolean): Promise<TimingResult> => {
+    const result = await pool.run({ ...simulated, setting, isForClients }, { name: "simulateTiming" });
+    results.push(result);
+    return result;
+  };
   try {
-    await Promise.race([Promise.all(settings.map(simulate)), signal.aborted || once(signal, "abort")]);
-    return settings.flatMap((setting) => results.get(setting) ?? []);
+    await Promise.race([searchSettings(settings, always, simulate), signal.aborted || once(signal, "abort")]);
+    return all.flatMap((setting) => results.find((one) => isSameSetting(one.setting, setting)) ?? []);
   } finally {
     clearInterval(timer);
     progress.clear();
@@ -204,16 +248,19 @@ async function simulateAll(
 async function checkLive(
   run: SweepRun,
   sweep: Sweep,
-  best: TimingResult,
-): Promise<TimingResult & { readonly verdict: string }> {
+  best: TimingResult | null,
+): Promise<(TimingResult & { readonly verdict: string }) | null> {
+  if (best === null || sweep.live.trials === 0) return null;
   const translate = timingTranslator(run.language);
   const { measureLive } = await import("../../../lab/timing/live.ts");
   const show = (share: number): void => run.progress.showText(translate("checking"), `${Math.floor(share * 100)}%`);
   show(0);
-  const live = await measureLive({ ...sweep.simulated, ...sweep.live, setting: best.setting }, run.signal, show);
+  const isForClients = !best.isStable;
+  const task = { ...sweep.simulated, ...sweep.live, setting: best.setting, isForClients };
+  const live = await measureLive(task, run.signal, show);
   run.progress.clear();
   const verdict = liveVerdictOf(best, live);
-  run.print(translate("live", { duration: formatSpan(live.watchedMs) }));
+  run.print(translate(isForClients ? "live.forClients" : "live", { duration: formatSpan(live.watchedMs) }));
   run.print(`${timingTable(translate, [live])}\n${translate(`live.${verdict}`)}\n`);
   return { ...live, verdict };
 }

@@ -65,15 +65,30 @@ export function measuredConditions(
   given: GivenValues,
 ): Partial<TimingConditions> | null {
   const wanted = DELAYS.filter((name) => !given.has(name));
-  const missing = wanted.filter((name) => delays[name] === null || delays[name].ms > CONDITION_MS_MAX);
-  if (missing.length === 0) return Object.fromEntries(wanted.map((name) => [`${name}Ms`, delays[name]?.ms]));
+  const missing = wanted.filter((name) => delays.setting === null || (delays[name]?.ms ?? 0) > CONDITION_MS_MAX);
+  if (missing.length === 0)
+    return Object.fromEntries(
+      wanted.flatMap((name) => (delays[name] === null ? [] : [[`${name}Ms`, delays[name].ms]])),
+    );
   const options = missing.map((name) => `--${name}`).join(", ");
   const reasons =
     delays.setting === null
       ? [timingText("missing.all", { options })]
-      : missing.map((name) =>
-          delays[name] === null ? timingText(`missing.${name}`) : timingText("missing.tooLong", { option: name }),
-        );
+      : missing.map((name) => timingText("missing.tooLong", { option: name }));
   run.fail("INVALID_OPTION", (language) => reasons.map((reason) => reason(language)).join(" "), { options });
   return null;
+}
+
+/** Prints and returns the delays that neither the cluster nor a flag has given. A new cluster has too few samples of some. */
+export function assumedDelays(
+  run: CommandRun,
+  delays: ClusterDelays,
+  given: GivenValues,
+  conditions: TimingConditions,
+): DelayName[] {
+  const translate = timingTranslator(run.language);
+  const assumed = DELAYS.filter((name) => !given.has(name) && delays[name] === null);
+  const rows = assumed.map((name) => [`  --${name} ${conditions[`${name}Ms`]}ms`, translate(`missing.${name}`)]);
+  if (rows.length > 0) run.print(`${translate("assumed")}\n${tableLines(rows).join("\n")}\n`);
+  return assumed;
 }

@@ -18,19 +18,25 @@ const COLUMNS = [
   "lease",
   "crash",
   "pause",
+  "trials",
   "elections",
   "leased",
   "locks",
   "messages",
-  "verdict",
 ] as const;
 
 /** The results that the report points out. */
-export type Highlights = Readonly<Record<"recommended" | "default" | "current", TimingResult | null>>;
+export type Highlights = Readonly<
+  Record<"recommended" | "recommendedForClients" | "default" | "current", TimingResult | null>
+>;
 
 /** Says that the setting is recommended or stable, or why it is rejected. */
 export function settingVerdict(translate: TimingTranslate, result: TimingResult, highlights?: Highlights): string {
   if (result.isStable) return translate(result === highlights?.recommended ? "verdict.recommended" : "verdict.stable");
+  if (result.isStableForClients)
+    return translate(
+      result === highlights?.recommendedForClients ? "verdict.recommendedForClients" : "verdict.stableForClients",
+    );
   return result.flaws.map((flaw) => translate(`flaw.${flaw}`)).join(translate("comma"));
 }
 
@@ -52,13 +58,15 @@ export function timingFlagsOf({
 
 function timingOptionsOf({ leaseMs, ...timing }: TimingSetting): string {
   const fields = Object.entries(timing).map(([name, ms]) => `${name}: ${ms}`);
-  return `{ timing: { ${fields.join(", ")} }, leaseMs: ${leaseMs} }`;
+  return `{ timing: { ${fields.join(", ")} },\n    leaseMs: ${leaseMs} }`;
 }
 
 const whole = (value: number | null): string => (value === null ? "-" : value.toFixed(0));
-const failoverCell = ({ n, p50, p99 }: FailoverTimes): string => `${whole(p50)}/${whole(p99)} (${n})`;
+/** Most rows have too few trials for a p99. */
+const failoverCell = ({ p50, samplesMs }: FailoverTimes): string => `${whole(p50)}/${whole(samplesMs.at(-1) ?? null)}`;
+const leasePercent = ({ leaseShare }: TimingResult): string => `${Math.floor(leaseShare * 100_000) / 1000}%`;
 
-/** Rounds towards the worse figure, so that only a flawless run shows 0 and 100%. */
+/** Rounds towards the worse figure, so that only a flawless run shows 0 and 100%. Each verdict has a line of its own, below its row. */
 export function timingTable(
   translate: TimingTranslate,
   results: readonly TimingResult[],
@@ -71,13 +79,16 @@ export function timingTable(
     String(result.setting.leaseMs),
     failoverCell(result.crash),
     failoverCell(result.pause),
+    [...new Set([result.crash.n, result.pause.n])].join("/"),
     String(Math.ceil(result.falseElectionsPerHour * 10) / 10),
-    `${Math.floor(result.leaseShare * 100_000) / 1000}%`,
+    leasePercent(result),
     String(result.locksLost),
     whole(result.idleMessagesPerSecond),
-    settingTags(translate, result, highlights) + settingVerdict(translate, result, highlights),
   ]);
-  return tableLines([...[0, 1].map((line) => heads.map((head) => head[line] ?? "")), ...rows]).join("\n");
+  const [top, bottom, ...lines] = tableLines([...[0, 1].map((line) => heads.map((head) => head[line] ?? "")), ...rows]);
+  const verdictOf = (result: TimingResult): string =>
+    settingTags(translate, result, highlights) + settingVerdict(translate, result, highlights);
+  return [top, bottom, ...results.flatMap((result, row) => [lines[row], `  └ ${verdictOf(result)}`])].join("\n");
 }
 
 export const clientDefaultsOf = ({
@@ -87,31 +98,41 @@ export const clientDefaultsOf = ({
   callTimeoutMs: scaledToTimeout(CALL_TIMEOUT_MS, electionTimeoutMaxMs),
 });
 
-/** Returns the paragraphs that end the report. Its last line holds the flags. */
-export function adviceLines(translate: TimingTranslate, { recommended, current }: Highlights): string[] {
-  if (recommended === null) return [translate("none")];
-  const { setting } = recommended;
-  const { ttlMs, callTimeoutMs } = clientDefaultsOf(setting);
-  const clients = translate("clients", { ttl: formatSpan(ttlMs), timeout: formatSpan(callTimeoutMs) });
+/** Returns the paragraphs that end the report. Its last line holds the flags that suit every program. */
+export function adviceLines(translate: TimingTranslate, highlights: Highlights): string[] {
+  const { recommended, recommendedForClients: forClients, current } = highlights;
+  if (forClients === null) return [translate("none")];
+  const now = current === null ? [] : [currentText(translate, current, highlights)];
+  if (forClients === recommended) return [...now, adviceOn(translate, translate("use.all"), forClients)];
   return [
-    ...(current === null ? [] : [comparedWith(translate, current, recommended)]),
-    ttlMs > LEASE_TTL_MS ? `${clients}\n${translate("clients.longer", { ttlMs })}` : clients,
-    translate("recommended", { options: timingOptionsOf(setting), flags: timingFlagsOf(setting) }),
+    ...now,
+    adviceOn(translate, translate("use.clients"), forClients),
+    recommended === null ? translate("none.lease") : adviceOn(translate, translate("use.lease"), recommended),
   ];
 }
 
-function comparedWith(translate: TimingTranslate, current: TimingResult, recommended: TimingResult): string {
-  if (current === recommended) return translate("current.same");
-  return translate("current.other", {
-    flags: timingFlagsOf(current.setting),
-    verdict: settingVerdict(translate, current),
-    currentMs: whole(current.pause.p50),
-    recommendedMs: whole(recommended.pause.p50),
-  });
+function adviceOn(translate: TimingTranslate, heading: string, result: TimingResult): string {
+  const { setting } = result;
+  const { ttlMs, callTimeoutMs } = clientDefaultsOf(setting);
+  const costs = [
+    translate("cost.failover", { ms: whole(result.pause.p50) }),
+    translate("cost.clients", { ttl: formatSpan(ttlMs), timeout: formatSpan(callTimeoutMs) }),
+    ...(result.isStable ? [] : [translate("cost.lease", { share: leasePercent(result) })]),
+    ...(ttlMs > LEASE_TTL_MS ? [translate("clients.longer", { ttlMs })] : []),
+  ];
+  const how = translate("recommended", { options: timingOptionsOf(setting), flags: timingFlagsOf(setting) });
+  return [heading, ...costs.map((cost) => `  ${cost}`), how].join("\n");
+}
+
+function currentText(translate: TimingTranslate, current: TimingResult, highlights: Highlights): string {
+  if (current === highlights.recommended) return translate("current.same");
+  if (current === highlights.recommendedForClients) return translate("current.forClients");
+  const verdict = settingVerdict(translate, current);
+  return translate("current.other", { flags: timingFlagsOf(current.setting), verdict, ms: whole(current.pause.p50) });
 }
 
 export function liveVerdictOf(simulated: TimingResult, live: TimingResult): "agrees" | "differs" | "unstable" {
-  if (!live.isStable) return "unstable";
+  if (!(simulated.isStable ? live.isStable : live.isStableForClients)) return "unstable";
   const agrees = (["crash", "pause"] as const).every((failure) => {
     const predictedMs = simulated[failure].p50 ?? 0;
     return Math.abs((live[failure].p50 ?? 0) - predictedMs) <= Math.max(TOLERANCE.ms, TOLERANCE.share * predictedMs);
