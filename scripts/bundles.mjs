@@ -54,12 +54,17 @@ const lazyStringWidth = {
   },
 };
 
+const NEED_NODE_TIMERS = [
+  join(PLATFORM, "host-time.ts"),
+  join(ROOT, "src/lab/simulator/application/virtual-globals.ts"),
+];
+
 /** Keeps the package on real time under a test's fake timers, together with the option `inject` below. */
 const realTimerPromises = {
   name: "real-timer-promises",
   setup: (bundler) =>
     bundler.onResolve({ filter: /^(node:)?timers\/promises$/ }, ({ importer }) =>
-      importer === join(PLATFORM, "host-time.ts") ? undefined : { path: join(PLATFORM, "bundled-timer-promises.ts") },
+      NEED_NODE_TIMERS.includes(importer) ? undefined : { path: join(PLATFORM, "bundled-timer-promises.ts") },
     ),
 };
 

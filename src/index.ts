@@ -1,8 +1,16 @@
 /**
- * The entry `graft-ts`: every public name of the package. The lab is loaded on the first call of `startCluster` or `runChaos`, so a
+ * The entry `graft-ts`: every public name of the package. The lab is loaded on the first call of one of its functions, so a
  * process that only runs a node never loads it. The functions that read or write data folders and backups are loaded in the same way.
  */
-import type { ChaosOptions, ChaosReport, Cluster, ClusterOptions } from "./lab/index.ts";
+import type {
+  ChaosOptions,
+  ChaosReport,
+  Cluster,
+  ClusterOptions,
+  CreateApplication,
+  SimulateOptions,
+  SimulateReport,
+} from "./lab/index.ts";
 import type { RescueOptions, RescueOutcome } from "./lib/node/restore/rescue.ts";
 import type { RestoreOptions } from "./lib/node/restore/restore.ts";
 import type { RestoredCluster } from "./lib/node/restore/successor-folder.ts";
@@ -30,6 +38,14 @@ export type {
   LastingClientFault,
   LinkCondition,
 } from "./lab/scenario/language/syntax.ts";
+export type {
+  CreateApplication,
+  ReplicaContext,
+  SimulatedApplication,
+  SimulatedFault,
+  SimulateOptions,
+  SimulateReport,
+} from "./lab/simulator/application/options.ts";
 export type { PositionHooks } from "./lib/node/compat/election-driver.ts";
 export type { GraftReport, Guard } from "./lib/node/compat/election-report.ts";
 export type {
@@ -183,3 +199,14 @@ export async function rescue(dataDir: string, options?: RescueOptions): Promise<
   return runRescue(dataDir, options);
 }
 export type { JobTotals } from "./lib/operations/jobs/report.ts";
+
+/**
+ * Runs an application on virtual time, and searches for faults that break it. `create` is called for each run.
+ * @throws GraftError SIMULATION_FAILED, with `values.seed` and the error of the application as `cause`; INVALID_OPTION
+ * @example
+ * await simulate(() => ({ replica: ({ graft }) => graft.once("report", sendReport) }), { seeds: 100 });
+ */
+export async function simulate(create: CreateApplication, options?: SimulateOptions): Promise<SimulateReport> {
+  const lab = await import("./lab/index.ts");
+  return lab.simulate(create, options);
+}

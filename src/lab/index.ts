@@ -1,4 +1,5 @@
-/** The entry `graft-ts/lab`: in-process clusters, fault injection and chaos runs. `graft-ts` exports these names too. */
+/** The entry `graft-ts/lab`: in-process clusters, fault injection, chaos runs and `simulate`. `graft-ts` exports these names too. */
+import type { CreateApplication, SimulateOptions, SimulateReport } from "./simulator/application/options.ts";
 
 export type { ChaosReport, ChaosViolation, TimelineEntry } from "./chaos/report.ts";
 export { type ChaosLevel, type ChaosOptions, runChaos } from "./chaos/run-chaos.ts";
@@ -17,3 +18,22 @@ export type {
   LastingClientFault,
   LinkCondition,
 } from "./scenario/language/syntax.ts";
+export type {
+  CreateApplication,
+  ReplicaContext,
+  SimulatedApplication,
+  SimulatedFault,
+  SimulateOptions,
+  SimulateReport,
+} from "./simulator/application/options.ts";
+
+/**
+ * Runs an application on virtual time, and searches for faults that break it. `create` is called for each run.
+ * @throws GraftError SIMULATION_FAILED, with `values.seed` and the error of the application as `cause`; INVALID_OPTION
+ * @example
+ * await simulate(() => ({ replica: ({ graft }) => graft.once("report", sendReport) }), { seeds: 100 });
+ */
+export async function simulate(create: CreateApplication, options?: SimulateOptions): Promise<SimulateReport> {
+  const { searchSeeds } = await import("./simulator/application/search.ts");
+  return searchSeeds(create, options);
+}

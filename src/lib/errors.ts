@@ -134,6 +134,8 @@ export type ErrorCode =
    * handler that `values.step` names.
    */
   | "NOT_DETERMINISTIC"
+  /** `simulate` has found a failure, whose story is in the message. Pass `values.seed` as the option `seed` to repeat it. */
+  | "SIMULATION_FAILED"
   /**
    * The state machine threw on a committed entry, and the node has stopped rather than diverge. Fix the state machine,
    * then restart.

@@ -141,6 +141,21 @@ const FUNCTIONS: Methods = {
     }),
   ],
   checkDeterminism: [only(defineMachine({ initial: () => ({}), commands: {} })), only([])],
+  simulate: () => [
+    callback(),
+    skipping(
+      strict({
+        seeds: absent(number()),
+        replicas: absent(number()),
+        forMs: absent(number()),
+        faults: absent(flag()),
+        signal: skipping(only(ABORTED), "undefined", "null"),
+      }),
+      "undefined",
+      "null",
+      "boolean",
+    ),
+  ],
   createProbes: [],
   natsConfig: [
     absent(

@@ -5,8 +5,8 @@ import { isGenerated, type Source, sourcesUnder, withoutComments } from "./sourc
 const EXEMPT = [
   // Each language has a catalog of the same name.
   /^src\/i18n\/(en|zh)\//,
-  // The entry wraps some functions, to load them on first use.
-  /^src\/index\.ts$/,
+  // The entries wrap some functions, to load them on first use.
+  /^src\/(lab\/)?index\.ts$/,
   // These stand in for the timers of Node, under their names.
   /^src\/lib\/platform\/bundled-/,
 ];

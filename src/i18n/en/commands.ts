@@ -342,6 +342,7 @@ export const EN = {
   "error.NOT_A_VOTER": "{node} is a learner, which cannot lead: it votes once it has caught up. Nothing was changed.",
   "error.MACHINE_UNUSABLE": "the state machine {file} cannot be used: {reason}.",
   "error.MACHINE_REJECTED": "the state machine rejected {handler} ({reason}); nothing was changed.",
+  "error.SIMULATION_FAILED": "The simulation of the application fails with seed {seed}.",
   "error.NOT_DETERMINISTIC":
     "the state machine is not deterministic: two runs of one log differ in {path} after {step}.",
   "error.LEAD_LOST": "{node} has lost its leader lease.",

@@ -323,6 +323,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "error.NOT_A_VOTER": "{node} 是学习者，追上日志、有了投票权之后才能担任领导者；未作任何改动。",
   "error.MACHINE_UNUSABLE": "状态机 {file} 无法使用：{reason}。",
   "error.MACHINE_REJECTED": "状态机拒绝了 {handler}（{reason}）；未作任何改动。",
+  "error.SIMULATION_FAILED": "应用的模拟在种子 {seed} 上失败。",
   "error.NOT_DETERMINISTIC": "状态机不是确定性的：同一份日志执行两次，{step} 之后 {path} 不一致。",
   "error.LEAD_LOST": "{node} 已失去领导者租约。",
   "error.NODE_RUNNING": "{node} 正在运行，此操作只适用于已停止的节点；未作任何改动。",

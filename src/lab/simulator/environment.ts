@@ -7,13 +7,14 @@ import { type InTransit, SimulatedBroker } from "./broker.ts";
 import { Checkers, type Violation } from "./checkers.ts";
 import { SimulatedCluster } from "./cluster.ts";
 import { EventLoop } from "./event-loop.ts";
-import { Host } from "./host.ts";
 import type { Line } from "./line.ts";
 import { LinkConditions, latencyOf } from "./link-conditions.ts";
 import type { NodeSurroundings } from "./node.ts";
+import { CLUSTER_NAME, SimulatedProcess } from "./process.ts";
 import { Trace } from "./trace.ts";
 
-export const CLUSTER_NAME = "sim";
+export { CLUSTER_NAME };
+
 const FORMING_MS_MAX = 10_000;
 
 export interface Site
@@ -97,10 +98,7 @@ export class SimulatedEnvironment {
 
   /** Starts a client in a process that no fault strikes. Link rules and lines find it by `name`. */
   connect(name: string, options: Partial<GraftOverDeps> = {}): Graft {
-    const host = new Host({ loop: this.loop, clockRate: 1, onTurn: () => undefined });
-    const link = this.broker.connect(name, host);
-    const rng = this.rng.fork(link.connection);
-    const [random, logger] = [() => rng.unit(), this.loggerOf(name)];
-    return graftOver({ cluster: CLUSTER_NAME, name, link, clock: host.clock, random, logger, ...options });
+    const { clientDeps } = new SimulatedProcess(this.broker, name, (connection) => this.rng.fork(connection));
+    return graftOver({ ...clientDeps, name, logger: this.loggerOf(name), ...options });
   }
 }

@@ -36,6 +36,8 @@ export class EventLoop {
   /** Called after each event, once all promises have settled. */
   afterEvent: () => void = () => undefined;
   events = 0;
+  /** False while Node's own event loop has its turn, in which real timers and real I/O call back. */
+  isInBatch = false;
 
   /** The true time, in ms since the simulation began. */
   get nowMs(): number {
@@ -69,6 +71,7 @@ export class EventLoop {
       };
       const turn = (): void => {
         if (!running) return;
+        this.isInBatch = true;
         try {
           this.afterEvent();
           if (isOver() || !this.#next(untilMs)) end();
@@ -78,6 +81,7 @@ export class EventLoop {
         }
       };
       const batch = (): void => {
+        this.isInBatch = false;
         for (let count = 0; count < BATCH; count++) macrotask(turn);
         if (running) macrotask(batch);
       };

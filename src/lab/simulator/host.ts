@@ -36,6 +36,8 @@ export interface HostOptions {
    * input, which is only queued and does not change the server's state.
    */
   readonly onTurn: () => void;
+  /** Calls each callback of the process, for example in an asynchronous context. */
+  readonly enter?: (callback: () => void) => void;
 }
 
 export class Host {
@@ -171,7 +173,8 @@ export class Host {
       this.#waiting[phase].push(callback);
       return;
     }
-    callback();
+    if (this.#options.enter) this.#options.enter(callback);
+    else callback();
     if (phase !== "input") this.#options.onTurn();
   }
 

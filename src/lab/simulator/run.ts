@@ -59,7 +59,9 @@ export async function simulate(options: SimulationOptions, changes: Partial<Setu
     const environment = new SimulatedEnvironment(setup, rng, options.onLine ?? null);
     const { loop, trace, checkers, violations } = environment;
     trace.write(`setup ${JSON.stringify(setup)}`);
-    const counts = await run({ environment, setup, rng, progress: new ProgressChecker(() => loop.nowMs) }, options);
+    const deps = { environment, setup, rng, progress: new ProgressChecker(() => loop.nowMs) };
+    const workloads = setup.workloads.flatMap((name) => WORKLOADS[name]({ ...deps, rng: rng.fork(name) }));
+    const counts = await runWorkloads(deps, workloads, options);
     for (const name of new Set(guard.caught)) checkers.report("real world", `${name} was called`);
     const { nowMs: simulatedMs, events } = loop;
     return { seed: options.seed, violations, simulatedMs, events, ...counts, traceHash: trace.digest() };
@@ -70,10 +72,14 @@ export async function simulate(options: SimulationOptions, changes: Partial<Setu
 
 type Counts = Pick<Verdict, "operations" | "recoveryMs" | "faults">;
 
-async function run(deps: WorkloadDeps, { plan, faultMs, onPlan }: SimulationOptions): Promise<Counts> {
-  const { environment, setup, rng } = deps;
+/** Forms the cluster, and takes the workloads through the three phases. */
+export async function runWorkloads(
+  deps: WorkloadDeps,
+  workloads: readonly Workload[],
+  { plan, faultMs, onPlan }: Partial<SimulationOptions> = {},
+): Promise<Counts> {
+  const { environment, setup } = deps;
   const { cluster, loop, trace } = environment;
-  const workloads = setup.workloads.flatMap((name) => WORKLOADS[name]({ ...deps, rng: rng.fork(name) }));
   const faults = new Faults(deps, workloads, plan);
   const tend = (): void => {
     cluster.tend(faults.isCalm);
@@ -87,7 +93,7 @@ async function run(deps: WorkloadDeps, { plan, faultMs, onPlan }: SimulationOpti
   await environment.awaitFormation(Promise.all(workloads.map((workload) => workload.start())), CALM_MS_MAX);
 
   if (setup.hasFaults) faults.start();
-  await environment.pass(faultMs ?? setup.faultMs);
+  await environment.pass(faultMs ?? setup.faultMs, () => workloads.some(({ isOver }) => isOver));
   trace.write("calm");
   faults.calm();
   onPlan?.(faults.drawn, setup.voters);

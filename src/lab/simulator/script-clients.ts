@@ -1,28 +1,24 @@
 /** Provides the processes of a scenario's named clients in the simulator. Each has its own host and its own connection. */
 import type { ClientHost, ScenarioProcess } from "../scenario/clients/process.ts";
 import { Host } from "./host.ts";
-import { CLUSTER_NAME, type ScriptEnvironment } from "./script-environment.ts";
+import { SimulatedProcess } from "./process.ts";
+import type { ScriptEnvironment } from "./script-environment.ts";
 
 /** The time until one end of a connection notices that the other is gone. */
 const NOTICED_MS = 1;
 
 export function scriptClientHost({ loop, broker, rng, trace }: ScriptEnvironment): ClientHost {
-  const newHost = (): Host => new Host({ loop, clockRate: 1, onTurn: () => undefined });
   const start = async (client: string): Promise<ScenarioProcess> => {
-    const host = newHost();
     // The prefix keeps the name apart from those of nodes and of other clients.
     const name = `client:${client}`;
-    const link = broker.connect(name, host);
-    const random = rng.fork(name);
+    const process = new SimulatedProcess(broker, name, rng.fork(name));
+    const { host, link } = process;
     const traced = (what: string, perform: () => void): void => {
       trace.write(`scenario: ${name} ${what}`);
       perform();
     };
     return {
-      cluster: CLUSTER_NAME,
-      link,
-      clock: host.clock,
-      random: () => random.unit(),
+      ...process.clientDeps,
       input: (callback) => host.input(callback),
       pause: () => traced("is paused", () => host.pause()),
       suspend: () => traced("is suspended", () => host.suspend()),
@@ -30,11 +26,9 @@ export function scriptClientHost({ loop, broker, rng, trace }: ScriptEnvironment
       clog: (forMs) => traced(`is clogged for ${forMs} ms`, () => link.clog(forMs)),
       disconnect: (forMs) => traced(`is disconnected for ${forMs} ms`, () => link.lose(NOTICED_MS, forMs)),
       kill: async () => {
-        if (!host.isAlive) return;
-        traced("is killed", () => host.die());
-        link.abandon(NOTICED_MS, false);
+        if (host.isAlive) traced("is killed", () => process.kill(NOTICED_MS));
       },
     };
   };
-  return { clock: newHost().clock, start };
+  return { clock: new Host({ loop, clockRate: 1, onTurn: () => undefined }).clock, start };
 }

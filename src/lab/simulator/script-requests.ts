@@ -14,9 +14,9 @@ import type { ScenarioAnswer, ScenarioRequest } from "../scenario/backend.ts";
 import { callKv, outcomeOfError, readOutcome } from "../scenario/client-call.ts";
 import { answerOf, writeOutcome } from "../scenario/node-call.ts";
 import { dispatchRequest, type RequestTarget } from "../scenario/requests.ts";
-import { Host } from "./host.ts";
 import type { SimulatedNode } from "./node.ts";
-import { CLUSTER_NAME, type ScriptEnvironment } from "./script-environment.ts";
+import { SimulatedProcess } from "./process.ts";
+import type { ScriptEnvironment } from "./script-environment.ts";
 
 const CALL_TIMEOUT_MS = 9_000;
 const CONNECTIONS_MAX = 8;
@@ -72,17 +72,10 @@ export class ScriptRequests {
   #idleClient(): Client {
     const least = [...this.#clients].sort((a, b) => a.waiting - b.waiting)[0];
     if (least !== undefined && (least.waiting === 0 || this.#clients.length === CONNECTIONS_MAX)) return least;
-    const { loop, broker, rng } = this.#environment;
+    const { broker, rng } = this.#environment;
     const name = `client${this.#clients.length + 1}`;
-    const host = new Host({ loop, clockRate: 1, onTurn: () => undefined });
-    const random = rng.fork(name);
-    const connection = kvOver({
-      cluster: CLUSTER_NAME,
-      link: broker.connect(name, host),
-      clock: host.clock,
-      random: () => random.unit(),
-      callTimeoutMs: CALL_TIMEOUT_MS,
-    });
+    const { clientDeps } = new SimulatedProcess(broker, name, rng.fork(name));
+    const connection = kvOver({ ...clientDeps, callTimeoutMs: CALL_TIMEOUT_MS });
     const client = { connection, waiting: 0 };
     this.#clients.push(client);
     return client;

@@ -89,7 +89,8 @@ class Shrinker {
       return verdict.violations[0]?.checker === checker ? verdict : null;
     };
     let best = drawn.verdict;
-    const faults = await this.#fewerFaults(drawn.plan, async (plan) => {
+    const faults = await fewerFaults(drawn.plan, async (plan) => {
+      if (this.#isOver) return false;
       const verdict = await fails(plan, null);
       best = verdict ?? best;
       return verdict !== null;
@@ -135,37 +136,36 @@ class Shrinker {
     }
     return first;
   }
+}
 
-  /** Tries to omit each chunk of the plan in turn, and halves the chunks when none can be omitted. */
-  async #fewerFaults(
-    plan: readonly RecordedFault[],
-    fails: (plan: readonly RecordedFault[]) => Promise<boolean>,
-  ): Promise<readonly RecordedFault[]> {
-    let left = plan;
-    let chunkCount = 2;
-    while (left.length > 0 && !this.#isOver) {
-      const size = Math.ceil(left.length / chunkCount);
-      const smaller = await this.#withoutOneChunk(left, size, fails);
-      if (smaller !== null) {
-        left = smaller;
-        chunkCount = Math.max(2, chunkCount - 1);
-      } else if (size === 1) return left;
-      else chunkCount = Math.min(left.length, chunkCount * 2);
-    }
-    return left;
-  }
+type Fails<Fault> = (plan: readonly Fault[]) => Promise<boolean>;
 
-  async #withoutOneChunk(
-    plan: readonly RecordedFault[],
-    size: number,
-    fails: (plan: readonly RecordedFault[]) => Promise<boolean>,
-  ): Promise<readonly RecordedFault[] | null> {
-    for (let at = 0; at < plan.length && !this.#isOver; at += size) {
-      const rest = plan.filter((_, index) => index < at || index >= at + size);
-      if (await fails(rest)) return rest;
-    }
-    return null;
+/** Tries to omit each chunk of the plan in turn, and halves the chunks when none can be omitted. */
+export async function fewerFaults<Fault>(plan: readonly Fault[], fails: Fails<Fault>): Promise<readonly Fault[]> {
+  let left = plan;
+  let chunkCount = 2;
+  while (left.length > 0) {
+    const size = Math.ceil(left.length / chunkCount);
+    const smaller = await withoutOneChunk(left, size, fails);
+    if (smaller !== null) {
+      left = smaller;
+      chunkCount = Math.max(2, chunkCount - 1);
+    } else if (size === 1) return left;
+    else chunkCount = Math.min(left.length, chunkCount * 2);
   }
+  return left;
+}
+
+async function withoutOneChunk<Fault>(
+  plan: readonly Fault[],
+  size: number,
+  fails: Fails<Fault>,
+): Promise<Fault[] | null> {
+  for (let at = 0; at < plan.length; at += size) {
+    const rest = plan.filter((_, index) => index < at || index >= at + size);
+    if (await fails(rest)) return rest;
+  }
+  return null;
 }
 
 /** Formats numbers as ranges, such as `1-3,7`. An empty list gives "". */

@@ -20,6 +20,8 @@ export interface Workload {
   readonly delayMs?: number;
   /** Set if its checks do not allow for a restore from a backup. */
   readonly forbidsRollback?: boolean;
+  /** True ends the first phase before its time. */
+  readonly isOver?: boolean;
   /** The faults begin when this has resolved. */
   start(): void | Promise<void>;
   /** The faults that strike its own processes. */

@@ -2,7 +2,7 @@
 
 import { isRecord } from "../errors.ts";
 import { type Listener, listenersFor } from "../platform/listeners.ts";
-import { closedForCaller, type RunningJob } from "../platform/running-jobs.ts";
+import { closedForCaller } from "../platform/running-jobs.ts";
 import { checkOptionNames } from "../platform/unknown-options.ts";
 import { nextTurn } from "../raft/ports/clock.ts";
 import type { LinkWatcher } from "../raft/ports/nats-link.ts";
@@ -14,7 +14,7 @@ import type { LeaseClock } from "./claims/lease.ts";
 import type { TtlSettings } from "./claims/lease-ttl.ts";
 import { Locks } from "./claims/locks.ts";
 import { type OnceOptions, once } from "./claims/once.ts";
-import { checkedDrainMs, type GrantedWork, WorkRunner } from "./claims/work.ts";
+import { checkedDrainMs, type GrantedWork, type RunningWork, WorkRunner } from "./claims/work.ts";
 import { ClientContext, type LeaseSettings } from "./context.ts";
 import type { JobDeps } from "./jobs/job.ts";
 import { Schedule, type ScheduleOptions } from "./jobs/schedules/schedule.ts";
@@ -226,7 +226,7 @@ export class Graft {
   }
 
   /** The work that `close` would wait for. @internal */
-  get jobs(): RunningJob[] {
+  get jobs(): RunningWork<unknown>[] {
     return [...this.#runner.running];
   }
 

@@ -10,14 +10,12 @@ import type { Rng } from "../../scenario/rng.ts";
 import type { ActivityDeps, WorkloadProcess } from "../../workload/activity.ts";
 import type { SimulatedBroker } from "../broker.ts";
 import type { EventLoop } from "../event-loop.ts";
-import { Host } from "../host.ts";
-import type { SimulatedLink } from "../link.ts";
+import { SimulatedProcess } from "../process.ts";
 import type { StoreRecorder } from "./store-record.ts";
 
 export interface ProcessDeps {
   readonly loop: EventLoop;
   readonly broker: SimulatedBroker;
-  readonly clusterName: string;
   readonly namespace: string;
   readonly ttlMs: number;
   readonly callTimeoutMs: number;
@@ -30,16 +28,13 @@ export interface SimulatedActivityDeps extends ActivityDeps {
   readonly store: StoreRecorder;
 }
 
-export class ClientProcess implements WorkloadProcess {
+export class ClientProcess extends SimulatedProcess implements WorkloadProcess {
   /** The name of the host, by which link rules find the process. */
   readonly hostName: string;
   readonly name: string;
-  readonly rng: Rng;
-  readonly link: SimulatedLink;
   readonly graft: Graft;
   readonly releasesOnDisconnect: boolean;
   readonly #deps: ProcessDeps;
-  readonly #host: Host;
   #count = 0;
   #stops = 0;
   #closingMs: number | null = null;
@@ -54,29 +49,20 @@ export class ClientProcess implements WorkloadProcess {
   busyUntilMs = 0;
 
   constructor(hostName: string, number: number, rng: Rng, deps: ProcessDeps) {
-    const { loop, broker, clusterName: cluster, namespace, ttlMs, callTimeoutMs } = deps;
+    const { broker, namespace, ttlMs, callTimeoutMs } = deps;
+    super(broker, hostName, rng, { clockRate: 1 + rng.pick([-DRIFT_MAX, 0, DRIFT_MAX]) });
     this.hostName = hostName;
     this.name = `${hostName}#${number}`;
-    this.rng = rng;
     this.#deps = deps;
-    this.#host = new Host({ loop, clockRate: 1 + rng.pick([-DRIFT_MAX, 0, DRIFT_MAX]), onTurn: () => undefined });
-    this.link = broker.connect(hostName, this.#host);
     this.releasesOnDisconnect = rng.chance(0.2);
     this.graft = graftOver({
-      cluster,
+      ...this.clientDeps,
       ...(namespace === DEFAULT_NAMESPACE ? {} : { namespace }),
-      link: this.link,
-      clock: this.#host.clock,
-      random: () => rng.unit(),
       name: this.name,
       ttlMs,
       callTimeoutMs,
       releaseOnDisconnect: this.releasesOnDisconnect,
     });
-  }
-
-  get isAlive(): boolean {
-    return this.#host.isAlive;
   }
 
   newId(): string {
@@ -85,7 +71,7 @@ export class ClientProcess implements WorkloadProcess {
   }
 
   sleep(forMs: number, signal?: AbortSignal): Promise<void> {
-    const { clock } = this.#host;
+    const { clock } = this.host;
     return new Promise((resolve) => {
       const wake = (): void => {
         timer.cancel();
@@ -100,14 +86,14 @@ export class ClientProcess implements WorkloadProcess {
 
   /** Calls `callback` in the process, as a signal handler would be called. */
   input(callback: () => void): void {
-    this.#host.input(callback);
+    this.host.input(callback);
   }
 
   /** Closes the client, and then exits. */
   close(): void {
     this.isClosing = true;
     this.input(async () => {
-      const { clock } = this.#host;
+      const { clock } = this.host;
       this.#closingMs ??= clock.nowMs();
       await this.graft.close();
       this.onClosed(clock.nowMs() - this.#closingMs);
@@ -118,8 +104,7 @@ export class ClientProcess implements WorkloadProcess {
   /** The broker notices after `noticedMs`. With `isSilent`, the frames in transit are lost. */
   die(noticedMs: number, isSilent: boolean): void {
     this.#record("killed");
-    this.#host.die();
-    this.link.abandon(noticedMs, isSilent);
+    this.kill(noticedMs, isSilent);
   }
 
   /**
@@ -128,9 +113,9 @@ export class ClientProcess implements WorkloadProcess {
    */
   pause(forMs: number, isAsleep: boolean): boolean {
     const { loop, ttlMs } = this.#deps;
-    if (this.#host.isPaused) return false;
-    if (isAsleep) this.#host.suspend();
-    else this.#host.pause();
+    if (this.host.isPaused) return false;
+    if (isAsleep) this.host.suspend();
+    else this.host.pause();
     this.#record("paused");
     this.#stops += 1;
     const resumed = (): void => {
@@ -138,8 +123,8 @@ export class ClientProcess implements WorkloadProcess {
       if (this.#stops === 0) this.#record("resumed");
     };
     loop.after(forMs, () => {
-      this.#host.resume();
-      if (isAsleep) this.#host.clock.at(this.#host.clock.nowMs() + ttlMs, resumed);
+      this.host.resume();
+      if (isAsleep) this.host.clock.at(this.host.clock.nowMs() + ttlMs, resumed);
       else resumed();
     });
     return true;

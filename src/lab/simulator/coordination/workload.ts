@@ -21,7 +21,6 @@ import {
 } from "../../workload/claim-activities.ts";
 import { counting, sweeping } from "../../workload/extended-key-activities.ts";
 import { BANK_PREFIX, burst, expiring, transfer, watching } from "../../workload/key-activities.ts";
-import { CLUSTER_NAME } from "../environment.ts";
 import type { FaultTable, FaultTools } from "../faults/tools.ts";
 import type { Workload, WorkloadDeps } from "../workload.ts";
 import { Evidence } from "./evidence.ts";
@@ -167,7 +166,7 @@ export class CoordinationWorkload implements Workload {
       if (event.type === "finished") this.onOnceFinished(process);
     };
     const { callTimeoutMs } = setup;
-    const shared = { loop, broker, clusterName: CLUSTER_NAME, namespace, callTimeoutMs, ttlMs, record };
+    const shared = { loop, broker, namespace, callTimeoutMs, ttlMs, record };
     const process = new ClientProcess(hostName, this.#started, rng.fork(this.#started), shared);
     trace.write(`${process.name} starts${process.releasesOnDisconnect ? " with releaseOnDisconnect" : ""}`);
     const calm = new AbortController();

@@ -8,10 +8,8 @@ import type { TickGrant } from "../../../lib/client/jobs/schedules/run.ts";
 import type { ShardGrant } from "../../../lib/client/jobs/shards/worker.ts";
 import { DRIFT_MAX } from "../../../lib/raft/core/types.ts";
 import type { JobOwners, ScheduleChecker } from "../../checkers/jobs.ts";
-import type { Rng } from "../../scenario/rng.ts";
-import { CLUSTER_NAME, type SimulatedEnvironment } from "../environment.ts";
-import { Host } from "../host.ts";
-import type { SimulatedLink } from "../link.ts";
+import type { SimulatedEnvironment } from "../environment.ts";
+import { SimulatedProcess } from "../process.ts";
 
 export interface JobsWorkload {
   readonly environment: SimulatedEnvironment;
@@ -30,35 +28,29 @@ export interface JobsWorkload {
 
 const FOREVER_MS = 3_600_000;
 
-export class JobReplica {
+export class JobReplica extends SimulatedProcess {
   readonly name: string;
-  readonly host: Host;
-  readonly link: SimulatedLink;
   /** Some replicas list only a part of the shards, as during a deployment. */
   readonly listed: readonly string[];
   isLeaving = false;
   /** All its work throws, as with a wrong configuration. */
   isBroken = false;
   readonly #workload: JobsWorkload;
-  readonly #rng: Rng;
   readonly #graft: Graft;
   readonly #stop = new AbortController();
   #skewMs = 0;
 
   constructor(name: string, workload: JobsWorkload) {
     const { environment, ttlMs, everyMs, catchUp, retries, shards, isCalm } = workload;
-    const { loop, broker, checkers } = environment;
+    const { broker, checkers } = environment;
     const rng = environment.rng.fork(name);
+    super(broker, name, rng, { clockRate: 1 + rng.pick([-DRIFT_MAX, 0, DRIFT_MAX]) });
     this.name = name;
     this.#workload = workload;
-    this.#rng = rng;
-    this.host = new Host({ loop, clockRate: 1 + rng.pick([-DRIFT_MAX, 0, DRIFT_MAX]), onTurn: () => undefined });
-    this.link = broker.connect(name, this.host);
     this.listed = !isCalm && rng.chance(0.2) ? rng.shuffled(shards).slice(rng.below(shards.length)) : shards;
     if (!isCalm) this.skewClock(everyMs * rng.between(-1, 1));
     const logger = environment.loggerOf(name);
-    const [link, clock, random] = [this.link, this.host.clock, () => rng.unit()];
-    this.#graft = graftOver({ cluster: CLUSTER_NAME, name, link, clock, random, ttlMs, logger, callTimeoutMs: ttlMs });
+    this.#graft = graftOver({ ...this.clientDeps, name, ttlMs, logger, callTimeoutMs: ttlMs });
     const options = { signal: this.#stop.signal, drainMs: rng.pick([0, ttlMs, 10_000]) };
     // Both forms give the same ticks.
     const times = rng.chance(0.5) ? { everyMs } : { cron: `*/${everyMs / 1000} * * * * *` };
@@ -75,17 +67,6 @@ export class JobReplica {
   skewClock(skewMs: number): void {
     this.host.setWall(skewMs - this.#skewMs);
     this.#skewMs = skewMs;
-  }
-
-  block(forMs: number): void {
-    if (this.host.isPaused) return;
-    this.host.pause();
-    this.#workload.environment.loop.after(forMs, () => this.host.resume());
-  }
-
-  kill(): void {
-    this.host.die();
-    this.link.abandon(0.1, false);
   }
 
   close(): void {
@@ -106,9 +87,9 @@ export class JobReplica {
     ticks.attempts.push(attempt);
     if (this.isBroken) throw new Error("the replica is broken");
     const end = this.#begin("the schedule", tick, `the tick ${attempt.dueMs}`);
-    const { signal } = this.#rng.chance(0.3) ? new AbortController() : tick;
+    const { signal } = this.rng.chance(0.3) ? new AbortController() : tick;
     await this.#goWrong(0.05);
-    await abortablePause(this.host.clock, everyMs * this.#rng.between(0, this.#misbehaves(0.3) ? 2 : 0.1), signal);
+    await abortablePause(this.host.clock, everyMs * this.rng.between(0, this.#misbehaves(0.3) ? 2 : 0.1), signal);
     end();
     if (this.#misbehaves(0.15)) throw new Error("the tick has failed");
     attempt.isFinished = !signal.aborted;
@@ -116,7 +97,7 @@ export class JobReplica {
 
   /** Blocks the event loop, crashes the process or hangs, each with this chance. */
   async #goWrong(chance: number): Promise<void> {
-    if (this.#misbehaves(chance)) return this.block(this.#workload.ttlMs * this.#rng.between(0.5, 2));
+    if (this.#misbehaves(chance)) return this.block(this.#workload.ttlMs * this.rng.between(0.5, 2));
     if (this.#misbehaves(chance)) return this.kill();
     if (this.#misbehaves(chance)) await new Promise(() => {});
   }
@@ -127,8 +108,8 @@ export class JobReplica {
     if (this.isBroken) throw new Error("the replica is broken");
     const end = this.#begin(shard, grant, shard);
     await this.#goWrong(0.01);
-    await abortablePause(this.host.clock, this.#misbehaves(0.2) ? ttlMs * this.#rng.unit() : FOREVER_MS, signal);
-    if (this.#misbehaves(0.3)) await abortablePause(this.host.clock, 2 * ttlMs * this.#rng.unit(), lost);
+    await abortablePause(this.host.clock, this.#misbehaves(0.2) ? ttlMs * this.rng.unit() : FOREVER_MS, signal);
+    if (this.#misbehaves(0.3)) await abortablePause(this.host.clock, 2 * ttlMs * this.rng.unit(), lost);
     end();
     if (this.#misbehaves(0.3)) throw new Error("the shard has failed");
   }
@@ -140,6 +121,6 @@ export class JobReplica {
   }
 
   #misbehaves(chance: number): boolean {
-    return !this.#workload.isCalm && this.#rng.chance(chance);
+    return !this.#workload.isCalm && this.rng.chance(chance);
   }
 }

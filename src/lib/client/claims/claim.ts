@@ -89,6 +89,7 @@ export class ClientClaim {
   #released: Promise<void> | null = null;
   #stopWatchingLease: (() => void) | undefined;
   #decide: ((outcome: Outcome) => void) | undefined;
+  #onEnd: ((isLost: boolean) => void) | undefined;
   /** Null unless the claim is held. */
   #heldAs: LockKind | null = null;
 
@@ -135,6 +136,7 @@ export class ClientClaim {
     this.#stopWatchingLease = lease.onChange(() => this.lose(lease.lossReason));
     this.#heldAs = request.kind;
     this.#context.monitor.counts.claims += 1;
+    this.#onEnd = this.#context.monitor.onClaim?.(request, () => this.remainingMs > 0);
     return "held";
   }
 
@@ -264,7 +266,10 @@ export class ClientClaim {
   }
 
   #end(loss?: GraftError): void {
-    if (this.#heldAs !== null) this.#context.monitor.counts.claims -= 1;
+    if (this.#heldAs !== null) {
+      this.#context.monitor.counts.claims -= 1;
+      this.#onEnd?.(loss !== undefined);
+    }
     this.#heldAs = null;
     this.#stopWatchingLease?.();
     if (this.token === 0) this.#decide?.("gone");

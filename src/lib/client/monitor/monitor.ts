@@ -9,6 +9,7 @@ import type { ShortTtl } from "../claims/lease-ttl.ts";
 import type { SessionActivity } from "../session/activity.ts";
 import type { ClusterTiming } from "../session/cluster-timing.ts";
 import type { Reachability } from "../session/reachability.ts";
+import type { ClaimRequest } from "../versions/claim-commands.ts";
 import { ClientLog } from "./client-log.ts";
 
 /** Whether a client can reach its cluster, as far as it knows. */
@@ -53,6 +54,8 @@ export interface MonitorDeps {
   readonly onShortTtl?: ((message: string) => void) | undefined;
   /** Receives the first sign of a wrong cluster name, if no call, listener or logger would show it. */
   readonly onUnnoticed?: ((cause: GraftError) => void) | undefined;
+  /** Lets the simulator follow each claim that is granted. The result is called when the claim ends. */
+  readonly onClaim?: ((request: ClaimRequest, isValid: () => boolean) => (isLost: boolean) => void) | undefined;
 }
 
 const STATE_LINES: Readonly<Record<ClientState, readonly [keyof Logger, string]>> = {
@@ -75,6 +78,7 @@ export class ClientMonitor {
   /** The application has made a call that waits through any outage. */
   hasEndlessCall = false;
   readonly listeners: ListenersOf<GraftEvents>;
+  readonly onClaim: MonitorDeps["onClaim"];
   readonly #activity: SessionActivity;
   readonly #log: ClientLog | null;
   readonly #failures: Partial<Record<ErrorCode, number>> = {};
@@ -84,7 +88,8 @@ export class ClientMonitor {
   #hasWarnedOfListener = false;
   #hasWarnedOfFields = false;
 
-  constructor({ cluster, clock, activity, logger, onUnnoticed, onShortTtl }: MonitorDeps) {
+  constructor({ cluster, clock, activity, logger, onUnnoticed, onShortTtl, onClaim }: MonitorDeps) {
+    this.onClaim = onClaim;
     this.#activity = activity;
     this.timing = activity.timing;
     this.#onShortTtl = onShortTtl;

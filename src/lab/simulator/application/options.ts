@@ -1,0 +1,123 @@
+/** The public types of `simulate`, and the checks of its options. */
+import { types } from "node:util";
+import { checkedFlag, checkedOptions, checkedSignal, checkedWhole } from "../../../lib/client/calls/arguments.ts";
+import type { ConnectOptions } from "../../../lib/client/connect.ts";
+import type { Graft } from "../../../lib/client/graft.ts";
+import { checkedLogger } from "../../../lib/client/monitor/client-log.ts";
+import { invalidOption } from "../../../lib/errors.ts";
+import { WAIT_MS_MAX } from "../../../lib/raft/core/types.ts";
+import { LEASE_TTL_MS_MAX, LEASE_TTL_MS_MIN } from "../../../lib/store/limits.ts";
+import { isMachineDefinition, type MachineDefinition } from "../../../lib/store/machine/definition.ts";
+
+/** What the main function of a simulated process receives. */
+export interface ReplicaContext {
+  readonly graft: Graft;
+  /** Aborts when the process should stop, as at SIGTERM. */
+  readonly signal: AbortSignal;
+  /** Such as `replica-1`. A replica keeps its name when it starts again. */
+  readonly name: string;
+  /** Adds a line to the story of a failure. It takes the arguments of `console.log`. */
+  readonly log: (...values: unknown[]) => void;
+}
+
+/** An application under `simulate`. */
+export interface SimulatedApplication {
+  /** The main function of a process. It is called at each start of each replica. */
+  readonly replica: (context: ReplicaContext) => unknown;
+  /** Runs when all replicas have stopped, with a client that no fault strikes. It throws to fail the seed. */
+  readonly check?: (context: Pick<ReplicaContext, "graft" | "log">) => unknown;
+}
+
+/** Creates the application and its outside world for one run. */
+export type CreateApplication = () => SimulatedApplication | Promise<SimulatedApplication>;
+
+/** A kind of fault that `simulate` injects. */
+export type SimulatedFault = "kill" | "freeze" | "cut" | "deploy" | "nodes" | "nats";
+
+/** The options of `simulate`. */
+export interface SimulateOptions {
+  /** The number of seeds, up to 10,000,000. The default is 50, or 1 if `seed` is given. */
+  readonly seeds?: number;
+  /** The first seed. The default is 1. */
+  readonly seed?: number;
+  /** The number of replicas, from 1 to 20. The default is 3. */
+  readonly replicas?: number;
+  /** The virtual time in which faults begin, up to an hour. The default is 20,000. */
+  readonly forMs?: number;
+  /** The virtual time between the end of the last fault and the stop of the replicas, up to an hour. The default is 30,000. */
+  readonly calmMs?: number;
+  /** The time of day at which the replicas start. The default is 2030-01-01T12:00:00Z. */
+  readonly startAt?: Date | string | number;
+  /** The kinds of fault. The default is true, which means all of them. */
+  readonly faults?: readonly SimulatedFault[] | boolean;
+  /** The options of each replica's client. */
+  readonly client?: Pick<ConnectOptions, "ttlMs" | "callTimeoutMs" | "releaseOnDisconnect" | "logger">;
+  /** The result of `defineMachine`. The nodes' states and results are compared after each command. */
+  readonly stateMachine?: MachineDefinition | undefined;
+  /** Ends the search, which then rejects with the signal's reason. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** What `simulate` has tried, summed over all seeds. */
+export interface SimulateReport {
+  readonly seeds: number;
+  readonly faults: number;
+  /** The claims that were lost, or whose holder was killed. */
+  readonly lostClaims: number;
+  /** The writes that failed with UNCERTAIN. */
+  readonly uncertainWrites: number;
+}
+
+export const SIMULATED_FAULTS: readonly SimulatedFault[] = ["kill", "freeze", "cut", "deploy", "nodes", "nats"];
+export const SEEDS_MAX = 10_000_000;
+export const FIRST_SEED_MAX = Number.MAX_SAFE_INTEGER - SEEDS_MAX;
+
+export interface SimulateSettings extends Required<SimulateOptions> {
+  readonly startAt: number;
+  readonly faults: readonly SimulatedFault[];
+}
+
+const NAMES = ["seeds", "seed", "replicas", "forMs", "calmMs", "startAt", "faults", "client", "stateMachine"] as const;
+
+/** @throws GraftError INVALID_OPTION */
+export function simulateSettings(given: SimulateOptions | undefined): SimulateSettings {
+  const options = checkedOptions("options", given, [...NAMES, "signal"]);
+  const { stateMachine } = options;
+  if (stateMachine !== undefined && !isMachineDefinition(stateMachine))
+    throw invalidOption("stateMachine", stateMachine, "the result of defineMachine");
+  return {
+    seeds: checkedWhole("seeds", options.seeds ?? (options.seed === undefined ? 50 : 1), 1, SEEDS_MAX),
+    seed: checkedWhole("seed", options.seed ?? 1, 0, FIRST_SEED_MAX),
+    replicas: checkedWhole("replicas", options.replicas ?? 3, 1, 20),
+    forMs: checkedWhole("forMs", options.forMs ?? 20_000, 0, WAIT_MS_MAX),
+    calmMs: checkedWhole("calmMs", options.calmMs ?? 30_000, 0, WAIT_MS_MAX),
+    startAt: checkedStart(options.startAt ?? "2030-01-01T12:00:00Z"),
+    faults: checkedFaults(options.faults ?? true),
+    client: checkedClient(options.client),
+    stateMachine,
+    signal: checkedSignal(options.signal),
+  };
+}
+
+function checkedStart(startAt: Date | string | number): number {
+  const isTime = ["string", "number"].includes(typeof startAt) || types.isDate(startAt);
+  const ms = isTime ? new Date(startAt).getTime() : Number.NaN;
+  if (ms >= 0) return ms;
+  throw invalidOption("startAt", startAt, "a date from 1970 on, such as 2030-01-01T02:59:50Z");
+}
+
+function checkedFaults(faults: readonly SimulatedFault[] | boolean): readonly SimulatedFault[] {
+  if (typeof faults === "boolean") return faults ? SIMULATED_FAULTS : [];
+  const wrong = Array.isArray(faults) ? faults.filter((kind) => !SIMULATED_FAULTS.includes(kind)) : [faults];
+  if (wrong.length === 0) return faults;
+  throw invalidOption("faults", wrong[0], `true, false, or an array of ${SIMULATED_FAULTS.join(", ")}`);
+}
+
+function checkedClient(given: SimulateOptions["client"]): SimulateSettings["client"] {
+  const client = checkedOptions("client", given, ["ttlMs", "callTimeoutMs", "releaseOnDisconnect", "logger"]);
+  if (client.ttlMs !== undefined) checkedWhole("client.ttlMs", client.ttlMs, LEASE_TTL_MS_MIN, LEASE_TTL_MS_MAX);
+  if (client.callTimeoutMs !== undefined) checkedWhole("client.callTimeoutMs", client.callTimeoutMs, 1, WAIT_MS_MAX);
+  checkedFlag("client.releaseOnDisconnect", client.releaseOnDisconnect);
+  checkedLogger(client.logger);
+  return client;
+}

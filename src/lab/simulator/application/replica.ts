@@ -1,0 +1,200 @@
+/** One process of a user's application, from its start to its end. It adds its claims, writes and log lines to the story. */
+import type { AsyncResource } from "node:async_hooks";
+import { format } from "node:util";
+import { hasCode } from "../../../lib/client/calls/store-access.ts";
+import { Graft, graftDepsOver } from "../../../lib/client/graft.ts";
+import { JOBS_PREFIX } from "../../../lib/client/jobs/records.ts";
+import type { TracedCall } from "../../../lib/client/monitor/call-tracer.ts";
+import type { ClaimRequest } from "../../../lib/client/versions/claim-commands.ts";
+import { isGraftError } from "../../../lib/errors.ts";
+import type { Logger } from "../../../lib/raft/ports/log.ts";
+import { isExplainedByFaults } from "../../workload/activity.ts";
+import { SimulatedProcess } from "../process.ts";
+import type { ReplicaContext, SimulatedApplication, SimulateSettings } from "./options.ts";
+import type { RunRecord } from "./record.ts";
+import { type CodeOwner, scopeOf } from "./sandbox.ts";
+import { claimLabel, type StoryEvent } from "./story.ts";
+
+/** What a fault can aim at: a grant, a wait under a claim, the start of a write, and the answer to a call. */
+export type ReplicaMoment = "claim" | "wait" | "write" | "answer";
+
+export interface ReplicaSupervisor {
+  onMoment(moment: ReplicaMoment, replica: ReplicaProcess): void;
+  /** Called when the process has ended itself, and was not asked to stop. */
+  onExit(replica: ReplicaProcess): void;
+}
+
+const WRITE = /^(machine\.command|kv\.(json\.)?(put|delete|compareAnd|transact|increment|update))/;
+const READ = /^(machine\.query|kv\.(json\.)?(get|list|count))/;
+
+/** After its signal has aborted, a main function has this long to return before its client is closed. */
+const CLOSE_AFTER_MS = 5000;
+
+export class ReplicaProcess extends SimulatedProcess implements CodeOwner {
+  readonly name: string;
+  readonly context: ReplicaContext;
+  readonly scope: AsyncResource = scopeOf(this);
+  isStopping = false;
+  readonly #record: RunRecord;
+  readonly #supervisor: ReplicaSupervisor | null;
+  readonly #stop = new AbortController();
+  readonly #claims = new Set<ClaimRequest>();
+  /** The work under claims that a stop waits for, with the names of those claims. */
+  readonly #draining = new Map<Promise<unknown>, string>();
+  #main: Promise<unknown> = Promise.resolve();
+
+  /** A process without a supervisor belongs to the test. No fault strikes it, so none explains its errors. */
+  constructor(
+    name: string,
+    record: RunRecord,
+    supervisor: ReplicaSupervisor | null,
+    client: SimulateSettings["client"] = {},
+  ) {
+    const { broker } = record.environment;
+    super(broker, name, record.rngFor(name), { enter: (callback) => this.#enter(callback) });
+    this.name = name;
+    this.#record = record;
+    this.#supervisor = supervisor;
+    this.host.setWall(record.wallMs - this.host.clock.wallMs());
+    const deps = graftDepsOver({ ...client, ...this.clientDeps, name, logger: this.#logger(client.logger) });
+    const graft = new Graft({ ...deps, onClaim: (request, isValid) => this.#onClaim(request, isValid) });
+    const log = (...values: unknown[]): void => this.tell("log", { text: format(...values) });
+    this.context = { graft, signal: this.#stop.signal, name, log };
+    if (!broker.isUp) this.link.lose(0, 0);
+  }
+
+  get holding(): string[] {
+    return [...new Set([...Array.from(this.#claims, claimLabel), ...this.#draining.values()])];
+  }
+
+  tell(type: StoryEvent["type"], details: Partial<StoryEvent> = {}): void {
+    if (this.isAlive) this.#record.tell(this.name, type, details);
+  }
+
+  /** Calls `work` in this process, in an event of its own. */
+  call<T>(work: () => T | Promise<T>): Promise<T> {
+    return new Promise((resolve) => this.host.inputAfter(0, () => resolve((async () => await work())())));
+  }
+
+  start(main: SimulatedApplication["replica"]): void {
+    this.tell("starts");
+    this.#main = this.call(() => main(this.context)).catch((error: unknown) => this.onError(error));
+  }
+
+  /** Aborts the signal and closes the client. The process ends when its main function and all work under claims have returned. */
+  stop(): void {
+    if (this.isStopping) return;
+    this.isStopping = true;
+    void this.call(async () => {
+      this.#noteRunningWork();
+      this.#stop.abort();
+      await Promise.race([this.#main, new Promise<void>((resolve) => this.host.inputAfter(CLOSE_AFTER_MS, resolve))]);
+      this.#noteRunningWork();
+      await Promise.allSettled([this.context.graft.shutDown(), this.#main, ...this.#draining.keys()]);
+      this.end("stopped");
+    });
+  }
+
+  /** With `isSilent`, what the process has just sent is lost too. */
+  end(type: "stopped" | "killed" | "exits" | "crashes", text = "", isSilent = false): void {
+    if (!this.isAlive) return;
+    this.tell(type, { text, holding: this.holding });
+    this.#record.counts.lostClaims += this.#claims.size;
+    this.kill(0.1, isSilent);
+    // The rest of the current event still runs, and must send nothing.
+    void this.link.close();
+    if (type !== "killed" && !this.isStopping) this.#supervisor?.onExit(this);
+  }
+
+  exit(): never {
+    if (this.#supervisor !== null) this.end("exits");
+    throw new Error(`${this.name} has called process.exit`);
+  }
+
+  onError(error: unknown): void {
+    if (!this.isAlive) return;
+    if (!this.#isExplained(error)) this.#record.fail("error", this.name, { cause: error });
+    else if (!this.isStopping) this.end("crashes", nameOf(error));
+  }
+
+  onRealIo(): void {
+    this.#record.fail("realIo", this.name, { cause: new Error("the real I/O was noticed here") });
+  }
+
+  onEndlessLoop(): void {
+    this.#record.fail("endlessLoop", this.name, { cause: new Error("the loop was noticed here") });
+    this.#stop.abort();
+    this.context.graft.beginDrain();
+  }
+
+  onTimer(): void {
+    if (this.#claims.size > 0) this.#supervisor?.onMoment("wait", this);
+  }
+
+  onCall({ operation, target = "", error }: TracedCall, hasEnded: boolean): void {
+    const isWrite = WRITE.test(operation);
+    if (!(isWrite || (hasEnded && READ.test(operation))) || String(target).startsWith(JOBS_PREFIX)) return;
+    const text = `${operation} ${target}`.trim();
+    if (!hasEnded) this.tell("calls", { text });
+    else if (error !== undefined) this.tell("callFails", { text: `${text}: ${nameOf(error)}` });
+    if (hasCode(error, "UNCERTAIN")) this.#record.counts.uncertainWrites += 1;
+    this.#supervisor?.onMoment(hasEnded ? "answer" : "write", this);
+  }
+
+  #onClaim(request: ClaimRequest, isValid: () => boolean): (isLost: boolean) => void {
+    const text = claimLabel(request);
+    this.#claims.add(request);
+    this.tell("gets", { text });
+    this.#record.checkExclusion(request, () => this.isAlive && isValid());
+    this.#supervisor?.onMoment("claim", this);
+    return (isLost) => {
+      this.#claims.delete(request);
+      this.tell(isLost ? "loses" : "releases", { text });
+      if (isLost && this.isAlive) this.#record.counts.lostClaims += 1;
+    };
+  }
+
+  #noteRunningWork(): void {
+    for (const { result, claim } of this.context.graft.jobs) {
+      const forget = (): boolean => this.#draining.delete(result);
+      this.#draining.set(result, claimLabel(claim));
+      result.then(forget, forget);
+    }
+  }
+
+  #enter(callback: () => void): void {
+    try {
+      this.scope.runInAsyncScope(callback);
+    } catch (error) {
+      this.onError(error);
+    }
+  }
+
+  #isExplained(error: unknown): boolean {
+    return this.#supervisor !== null && (this.isStopping || this.#record.counts.faults > 0) && isInterruption(error);
+  }
+
+  /** The client only logs what a job or a listener has thrown, so a failed assertion in there would otherwise pass. */
+  #logger(given: Logger | undefined): Logger {
+    const at =
+      (level: keyof Logger) =>
+      (values: { readonly err?: unknown }, message: string): void => {
+        if (!this.isAlive) return;
+        if (level === "error" && "err" in values && !this.#isExplained(values.err))
+          this.#record.fail("unhandled", this.name, { cause: values.err });
+        scopeOf(undefined).runInAsyncScope(() => given?.[level](values, message));
+      };
+    return { debug: at("debug"), info: at("info"), warn: at("warn"), error: at("error") };
+  }
+}
+
+const nameOf = (error: unknown): string => (isGraftError(error) ? error.code : String(Object(error).name));
+
+/** Whether the error, or the one that it wraps, says that a call was cut short. */
+function isInterruption(error: unknown, depth = 0): boolean {
+  if (depth > 8 || hasCode(error, "FEATURE_NOT_ENABLED")) return false;
+  const { name, cause, errors } = Object(error);
+  if (isExplainedByFaults(error) || name === "AbortError" || name === "TimeoutError") return true;
+  const wrapped: unknown[] = Array.isArray(errors) && errors.length > 0 ? errors : [cause];
+  return wrapped.every((one) => isInterruption(one, depth + 1));
+}

@@ -1,0 +1,73 @@
+/** Starts, restarts and stops the replicas of an application, as a supervisor of processes does. */
+import type { SimulatedApplication } from "./options.ts";
+import type { RunRecord } from "./record.ts";
+import { ReplicaProcess, type ReplicaSupervisor } from "./replica.ts";
+
+const RESTART_MS = 1000;
+/** The default of Kubernetes. */
+const GRACE_MS = 30_000;
+/** At the end of a run, work gets at least this long to return. */
+const LAST_STOP_MS = 120_000;
+const POLL_MS = 20;
+
+type Main = SimulatedApplication["replica"];
+
+export class Replicas implements ReplicaSupervisor {
+  onMoment: ReplicaSupervisor["onMoment"] = () => undefined;
+  readonly #record: RunRecord;
+  readonly #main: Main;
+  /** The latest process of each name. */
+  readonly #latest = new Map<string, { readonly replica: ReplicaProcess; readonly main: Main }>();
+
+  constructor(record: RunRecord, main: Main) {
+    this.#record = record;
+    this.#main = main;
+  }
+
+  /** The latest process of each name, including those that wait for their restart. */
+  get all(): ReplicaProcess[] {
+    return Array.from(this.#latest.values(), ({ replica }) => replica);
+  }
+
+  get alive(): ReplicaProcess[] {
+    return this.all.filter(({ isAlive }) => isAlive);
+  }
+
+  start(main = this.#main, name = `replica-${this.#latest.size + 1}`): ReplicaProcess {
+    const replica = new ReplicaProcess(name, this.#record, this, this.#record.settings.client);
+    this.#latest.set(name, { replica, main });
+    replica.start(main);
+    return replica;
+  }
+
+  /** Replaces a process that has ended, unless that has been done. */
+  restart(ended: ReplicaProcess): void {
+    const latest = this.#latest.get(ended.name);
+    if (latest?.replica === ended) this.start(latest.main, ended.name);
+  }
+
+  onExit(replica: ReplicaProcess): void {
+    this.#record.environment.loop.after(RESTART_MS, () => replica.isStopping || this.restart(replica));
+  }
+
+  /** Asks the process to stop, and kills it after `graceMs`. It does not start again by itself. */
+  async stop(replica: ReplicaProcess, graceMs = GRACE_MS): Promise<void> {
+    if (graceMs > 0) replica.tell("deployed", { holding: replica.holding });
+    await this.#stopWithin([replica], graceMs);
+    replica.end("killed");
+  }
+
+  async stopAll(): Promise<void> {
+    this.#record.tell("test", "allStop");
+    await this.#stopWithin(this.all, Math.max(LAST_STOP_MS, this.#record.settings.calmMs));
+    // A replica without a claim may only be waiting for one that has.
+    const stuck = this.alive.find(({ holding }) => holding.length > 0) ?? this.alive[0];
+    if (stuck !== undefined) this.#record.fail("neverEnds", stuck.name, { holding: stuck.holding });
+  }
+
+  async #stopWithin(replicas: readonly ReplicaProcess[], limitMs: number): Promise<void> {
+    for (const replica of replicas) replica.stop();
+    for (let ms = 0; ms < limitMs && replicas.some(({ isAlive }) => isAlive); ms += POLL_MS)
+      await this.#record.environment.sleep(POLL_MS);
+  }
+}

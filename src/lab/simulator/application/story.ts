@@ -1,0 +1,110 @@
+/** Tells a failed run in a few lines: the faults, and what the replicas did around them. */
+import { APPLICATION_EN } from "../../../i18n/en/application.ts";
+import type { Language } from "../../../i18n/language.ts";
+import { printable } from "../../../i18n/text-width.ts";
+import { createTranslator } from "../../../i18n/translator.ts";
+import { APPLICATION_ZH } from "../../../i18n/zh/application.ts";
+import { JOBS_PREFIX } from "../../../lib/client/jobs/records.ts";
+import type { ClaimRequest } from "../../../lib/client/versions/claim-commands.ts";
+
+export const applicationTranslator = createTranslator({ en: APPLICATION_EN, zh: APPLICATION_ZH });
+
+type KeysAfter<Prefix extends string, Key = keyof typeof APPLICATION_EN> = Key extends `${Prefix}${infer Rest}`
+  ? Rest
+  : never;
+
+export type FailureReason = KeysAfter<"reason.">;
+
+export interface StoryEvent {
+  readonly atMs: number;
+  readonly who: string;
+  readonly type: KeysAfter<"event.">;
+  /** The claim, the call or the line of the log. */
+  readonly text: string;
+  /** The duration of a fault. */
+  readonly forMs?: number;
+  readonly holding?: readonly string[];
+}
+
+/** A plain value, which can leave a worker thread. */
+export interface FailedSeed {
+  readonly seed: number;
+  readonly reason: FailureReason;
+  readonly who: string;
+  /** The message of the application's error. */
+  readonly error: string;
+  readonly events: readonly StoryEvent[];
+}
+
+/** The headline, the heading and the advice make 25 lines of these. */
+const EVENTS_MAX = 22;
+/** How many events of a replica are told on each side of a turning point, if there is room. */
+const REACH = 4;
+
+export const claimLabel = ({ name, otherNames = [] }: Pick<ClaimRequest, "name" | "otherNames">): string =>
+  [name.startsWith(JOBS_PREFIX) ? name.slice(JOBS_PREFIX.length) : name, ...otherNames].join(" + ");
+
+export const isFaultEvent = ({ type, forMs }: StoryEvent): boolean =>
+  forMs !== undefined || ["killed", "deployed", "exits", "crashes"].includes(type);
+
+export function eventSentence({ who, type, text, forMs = 0, holding = [] }: StoryEvent, language: Language): string {
+  const translate = applicationTranslator(language);
+  const event = translate(`event.${type}`, { who, text, seconds: Number((forMs / 1000).toFixed(1)) });
+  const claims = [...holding.slice(0, 3), ...(holding.length > 3 ? ["…"] : [])].join(", ");
+  return printable((claims === "" ? event : translate("holding", { event, claims })).replace(/\s*\n\s*/g, " "));
+}
+
+export function failureHeadline({ seed, reason, who, error }: FailedSeed, language: Language): string {
+  const translate = applicationTranslator(language);
+  return printable(translate("failed", { seed, reason: translate(`reason.${reason}`, { who, error }) }));
+}
+
+export const storyLine = (event: StoryEvent, language: Language): string =>
+  `${(event.atMs / 1000).toFixed(2).padStart(7)} s ${eventSentence(event, language)}`;
+
+/** `repeat` is what the user passes to run the seed again. */
+export function failureStory(failed: FailedSeed, language: Language, repeat: string): string {
+  const translate = applicationTranslator(language);
+  const lines = toldEvents(failed.events).map((event) => storyLine(event, language));
+  const heading = lines.length === 0 ? [] : [translate("story", { told: lines.length, all: failed.events.length })];
+  return [failureHeadline(failed, language), ...heading, ...lines, translate("repeat", { repeat })].join("\n");
+}
+
+/** Chooses the turning points, and then the events of the same replica that are nearest to each. */
+export function toldEvents(events: readonly StoryEvent[]): StoryEvent[] {
+  if (events.length <= EVENTS_MAX) return [...events];
+  const distances = new Map<StoryEvent, number>();
+  const offer = (event: StoryEvent, distance: number): void =>
+    void distances.set(event, Math.min(distance, distances.get(event) ?? distance));
+  for (const point of turningPoints(events)) {
+    const lane = events.filter(({ who }) => who === point.who);
+    // The lines of `log` count separately, so that many calls do not crowd them out.
+    for (const thread of [lane, lane.filter((event) => event.type === "log" || event === point)]) {
+      const at = thread.indexOf(point);
+      for (let step = -REACH; step <= REACH; step++) {
+        const event = thread[at + step];
+        if (event) offer(event, Math.abs(step) + Math.min(REACH, Math.abs(event.atMs - point.atMs) / 1000));
+      }
+    }
+    if (isFaultEvent(point) || point.type === "fails") offer(point, point.type === "fails" ? -2 : -1);
+  }
+  const nearest = [...distances].sort(([, a], [, b]) => a - b).slice(0, EVENTS_MAX);
+  return events.filter((event) => nearest.some(([chosen]) => chosen === event));
+}
+
+/** The faults, the first sign of each kind that follows one of them, and the end. */
+function turningPoints(events: readonly StoryEvent[]): StoryEvent[] {
+  const faults = events.filter(isFaultEvent).slice(-EVENTS_MAX);
+  const effects = faults.flatMap((fault) => {
+    const later = events.slice(events.indexOf(fault) + 1);
+    return [
+      later.find(({ type, text }) => type === "gets" && fault.holding?.includes(text)),
+      later.find(({ type, who }) => (type === "wakes" || type === "starts") && who === fault.who),
+      later.find(({ type }) => type === "loses"),
+      later.find(({ type }) => type === "callFails"),
+    ];
+  });
+  // Without a fault, the replicas have got in each other's way.
+  const beginnings = faults.length === 0 ? events.filter(({ type }) => type === "starts") : [];
+  return [...faults, ...effects, ...beginnings, events.at(-1)].filter((event) => event !== undefined);
+}

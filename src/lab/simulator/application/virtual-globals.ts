@@ -1,0 +1,109 @@
+/** Replaces the clocks and the sources of randomness. Each replacement calls the original unless a simulated process is the caller. */
+import type { AsyncResource } from "node:async_hooks";
+import crypto from "node:crypto";
+import { syncBuiltinESMExports } from "node:module";
+import { Socket } from "node:net";
+import { performance } from "node:perf_hooks";
+import timerPromises from "node:timers/promises";
+import * as realGlobals from "../../../lib/platform/bundled-globals.ts";
+import { "AbortSignal.timeout" as timeoutSignal } from "../../../lib/platform/bundled-globals.ts";
+import * as realPromises from "../../../lib/platform/bundled-timer-promises.ts";
+import type { Rng } from "../../scenario/rng.ts";
+import type { Host } from "../host.ts";
+
+export interface VirtualProcess {
+  readonly host: Host;
+  readonly rng: Rng;
+  exit(): never;
+  onRealIo(): void;
+}
+
+interface Call {
+  readonly self: unknown;
+  readonly args: unknown[];
+  readonly isNew: boolean;
+  /** Calls the original, by default with the same arguments. */
+  readonly original: (args?: unknown[]) => unknown;
+}
+
+type Replacement = readonly [object: object, name: string, virtual: (caller: VirtualProcess, call: Call) => unknown];
+
+const uuid = ({ rng }: VirtualProcess): string => rng.hex().replace(/(.{8})(.{4}).(.{3}).(.{3})/, "$1-$2-4$3-8$4-");
+const nowMs = ({ host }: VirtualProcess): number => host.clock.nowMs();
+const wallMs = ({ host }: VirtualProcess): number => host.clock.wallMs();
+
+function date(caller: VirtualProcess, { args, isNew, original }: Call): unknown {
+  return isNew ? original(args.length === 0 ? [wallMs(caller)] : args) : new Date().toString();
+}
+
+/** A write to a connection that was opened before the simulation creates no asynchronous resource. */
+function socketWrite(caller: VirtualProcess, { self, original }: Call): unknown {
+  if (self !== process.stdout && self !== process.stderr) caller.onRealIo();
+  return original();
+}
+
+function clearTimer(_: VirtualProcess, { args: [timer], original }: Call): unknown {
+  return "close" in Object(timer) ? void (timer as NodeJS.Timeout).close() : original();
+}
+
+const redirect = (object: object, name: string, to: (...args: never[]) => unknown): Replacement => [
+  object,
+  name,
+  (_, { args }) => to(...(args as never[])),
+];
+
+const replacements = (outside: AsyncResource): Replacement[] => [
+  [Date, "now", wallMs],
+  [globalThis, "Date", date],
+  [performance, "now", nowMs],
+  [globalThis.performance, "now", nowMs],
+  [process.hrtime, "bigint", (caller) => BigInt(Math.round(nowMs(caller) * 1e6))],
+  [Math, "random", ({ rng }) => rng.unit()],
+  [crypto, "randomUUID", uuid],
+  [crypto.webcrypto, "randomUUID", uuid],
+  [process, "exit", (caller) => caller.exit()],
+  [Socket.prototype, "write", socketWrite],
+  // Whether the original fires depends on the garbage collector.
+  redirect(AbortSignal, "timeout", timeoutSignal),
+  // A test may have installed fake timers, and `timers.ts` takes over only real ones.
+  redirect(globalThis, "setTimeout", realGlobals.setTimeout),
+  redirect(globalThis, "setInterval", realGlobals.setInterval),
+  redirect(globalThis, "setImmediate", realGlobals.setImmediate),
+  redirect(timerPromises, "setTimeout", realPromises.setTimeout),
+  [globalThis, "clearTimeout", clearTimer],
+  [globalThis, "clearInterval", clearTimer],
+  // The console of a test runner uses timers and sockets.
+  ...["log", "info", "warn", "error", "debug", "trace", "dir", "table"].map(
+    (name): Replacement => [console, name, (_, { original }) => outside.runInAsyncScope(original)],
+  ),
+];
+
+/** Returns the function that restores the originals. */
+export function replaceGlobals(callerOf: () => VirtualProcess | undefined, outside: AsyncResource): () => void {
+  const restorers = replacements(outside).map((replacement) => replace(replacement, callerOf));
+  syncBuiltinESMExports();
+  return () => {
+    for (const restore of restorers.reverse()) restore();
+    syncBuiltinESMExports();
+  };
+}
+
+function replace([object, name, virtual]: Replacement, callerOf: () => VirtualProcess | undefined): () => void {
+  const real = Reflect.get(object, name);
+  if (typeof real !== "function") return () => undefined;
+  const descriptor = Object.getOwnPropertyDescriptor(object, name);
+  function replaced(this: unknown, ...args: unknown[]): unknown {
+    const original = (given = args): unknown =>
+      new.target ? Reflect.construct(real, given, new.target) : Reflect.apply(real, this, given);
+    const caller = callerOf();
+    return caller === undefined ? original() : virtual(caller, { self: this, args, isNew: !!new.target, original });
+  }
+  // This keeps `Date.parse`, `instanceof Date` and `promisify(setTimeout)` working.
+  Object.setPrototypeOf(replaced, real).prototype = real.prototype;
+  Object.defineProperty(object, name, { value: replaced, configurable: true, writable: true });
+  return () => {
+    if (Reflect.get(object, name) !== replaced) return;
+    if (descriptor === undefined) Reflect.deleteProperty(object, name);
+    else Object.defineProperty(object, name, descriptor);
+  };
+}
