@@ -1,7 +1,9 @@
 # An image with the `graft` command. Put the file that `npm pack` makes into this folder first.
 FROM node:22-slim
-COPY graft-ts-*.tgz /tmp/graft-ts.tgz
-RUN npm install --prefix /opt/graft --omit=dev --no-audit --no-fund /tmp/graft-ts.tgz \
+COPY graft-ts-*.tgz /tmp/graft/
+RUN set -- /tmp/graft/*.tgz \
+ && if [ $# -ne 1 ]; then echo "Keep only one tarball beside the Dockerfile. Found: $*" >&2; exit 1; fi \
+ && npm install --prefix /opt/graft --omit=dev --no-audit --no-fund "$1" \
  && npm cache clean --force \
  && install -d -o 1000 -g 1000 /data
 ENV PATH=/opt/graft/node_modules/.bin:$PATH

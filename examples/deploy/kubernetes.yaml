@@ -21,6 +21,8 @@ metadata:
   name: graft
 spec:
   maxUnavailable: 1
+  # Otherwise no pod could be replaced while none is ready, as after a wrong setting. This needs Kubernetes 1.27.
+  unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels:
       app.kubernetes.io/name: graft

@@ -1,10 +1,11 @@
 /** The files of examples/deploy pass the checks of their own tools, and use only variables that `graft node` reads. */
 import { spawnSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { variableOf } from "../../src/cli/args/given-values.ts";
 import { NODE_FLAGS } from "../../src/cli/args/node-arguments.ts";
+import { testFolder } from "../support/live-cluster.ts";
 import { missingTools, skipNoteFor } from "../support/tools.ts";
 
 const example = (name: string): string => join(import.meta.dirname, "../../examples/deploy", name);
@@ -37,6 +38,33 @@ test.each([...UNITS, "graft.env", "Dockerfile", "compose.yaml", "kubernetes.yaml
     expect(NODE_FLAGS.map(variableOf)).toEqual(expect.arrayContaining(used));
   },
 );
+
+const noShell = missingTools("sh");
+
+test.skipIf(noShell !== null)(
+  `the Dockerfile installs its one tarball, and refuses two${skipNoteFor(noShell)}`,
+  async () => {
+    const cwd = await testFolder();
+    const [, folder = "", step = ""] =
+      /^COPY \S+ (\S+)\nRUN (.*?[^\\])$/ms.exec(readFileSync(example("Dockerfile"), "utf8")) ?? [];
+    const buildWith = (tarball: string) => {
+      writeFileSync(join(cwd, tarball), "");
+      const script = `npm() { echo "$@"; }; install() { :; }; ${step.replaceAll(folder, "./")}`;
+      return spawnSync("sh", ["-c", script], { cwd, encoding: "utf8" });
+    };
+    expect(buildWith("a.tgz")).toMatchObject({ status: 0, stdout: expect.stringContaining("./a.tgz") });
+    expect(buildWith("b.tgz")).toMatchObject({
+      status: 1,
+      stdout: "",
+      stderr: expect.stringContaining("./a.tgz ./b.tgz"),
+    });
+  },
+);
+
+test("the hosted workflow uses only actions that are known to run on Node.js 24", () => {
+  const used = readFileSync(example("../../.github/workflows/ci.yml"), "utf8").match(/(?<=uses: )\S+/g);
+  expect(new Set(used)).toEqual(new Set(["actions/checkout@v6", "actions/setup-go@v6", "actions/setup-node@v6"]));
+});
 
 test("every alert rule has a case in which it fires, and a row in the manual", () => {
   const alerts = readFileSync(example("alerts.yml"), "utf8").match(/(?<=- alert: )\w+/g) ?? [];

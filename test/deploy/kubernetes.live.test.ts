@@ -47,6 +47,10 @@ test("the StatefulSet restarts no pod by itself, and its budget allows one pod t
   expect(MANIFEST).toMatch(/kind: PodDisruptionBudget\nmetadata:\n {2}name: graft\nspec:\n {2}maxUnavailable: 1\n/);
 });
 
+test("the budget lets a pod that is not ready be replaced, even if no pod is ready", () => {
+  expect(MANIFEST).toMatch(/^ {2}unhealthyPodEvictionPolicy: AlwaysAllow$/m);
+});
+
 test("the temporary folder of a pod is a volume, because its root file system is read-only", () => {
   const folder = /name: TMPDIR\s+value: (\S+)/.exec(MANIFEST)?.[1] ?? "/tmp";
   expect(MANIFEST).toContain(`mountPath: ${folder} }`);

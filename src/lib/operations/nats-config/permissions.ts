@@ -22,6 +22,8 @@ export function nodePermissions(cluster: string, id: string): NatsPermissions {
       "_INBOX.>",
       `graft-operator.${cluster}.>`,
       `graft-ns.${cluster}.>`,
+      // The server gives a request from another account a reply subject with this prefix.
+      "_R_.>",
     ],
     subscribe: [
       `${root}.from.*.all`,

@@ -1,17 +1,20 @@
 /** Clients that reach the cluster from another NATS account, through service exports of both response types. */
 
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { startNode } from "../../../../src/index.ts";
+import { natsConfig, startNode } from "../../../../src/index.ts";
 import { startNatsServer } from "../../../../src/lab/broker/nats-server.ts";
 import { StoreAccess } from "../../../../src/lib/client/calls/store-access.ts";
 import { type ConnectOptions, connect } from "../../../../src/lib/client/connect.ts";
 import { REAL_SERVERS } from "../../../conformance/servers.ts";
 import { testFolder } from "../../../support/live-cluster.ts";
 
+const { publish, subscribe } = natsConfig({ cluster: "app" }).users[0] ?? expect.unreachable();
+
+/** The node has the permissions that `graft nats-config` prints. */
 const accounts = (responseType: string): string => `
   accounts {
     NODES {
-      users: [{ user: near, password: near }]
+      users: [{ user: near, password: near }, { user: n1, password: n1, permissions: ${JSON.stringify({ publish, subscribe })} }]
       exports: [{ service: "graft.app.>", response_type: ${responseType} }]
     }
     OTHER {
@@ -33,7 +36,13 @@ describe.for(REAL_SERVERS)("$name", ({ executable, missing }) => {
     };
     const start = async () => {
       const cluster = { name: "app", size: 1 };
-      const node = await startNode({ cluster, dataDir: await testFolder(), thread: "same", nats: login("near") });
+      const node = await startNode({
+        cluster,
+        dataDir: await testFolder(),
+        thread: "same",
+        id: "n1",
+        nats: login("n1"),
+      });
       onTestFinished(() => node.close());
       const near = await client("near");
       await near.limits.get();
