@@ -1,4 +1,4 @@
-# Alert rules for Prometheus. They expect one job for each cluster, with a name that begins with "graft".
+# Alert rules for Prometheus 2.42 or later. They expect one job for each cluster, with a name that begins with "graft".
 groups:
   - name: graft
     rules:
@@ -128,12 +128,15 @@ groups:
         annotations:
           summary: "The Raft thread of {{ $labels.instance }} is often more than 100 ms late."
 
-      # A node that is not ready may have old records. The second line of each rule covers the jobs that have no series of their own.
+      # A node that is not ready may have old records. The lines with `max by (job)` cover the jobs that have no series of their own.
+      # A range [15m:1m] has one sample for each minute, so one burst of failures raises no alert.
       - alert: GraftScheduleFailed
         expr: >-
           max by (job, ns, schedule) (graft_schedule_failed == 1 and on (job, instance) graft_ready == 1)
           or max by (job) (graft_schedules_failed > on (job, instance) sum by (job, instance) (graft_schedule_failed) and on (job, instance) graft_ready == 1)
+          or max by (job, ns, schedule) (changes((graft_schedule_failures_total and on (job, instance) graft_ready == 1)[15m:1m])) >= 3
         for: 1m
+        keep_firing_for: 5m
         labels: { severity: warning }
         annotations:
           summary: "{{ if $labels.ns }}The schedule {{ $labels.schedule }} in {{ $labels.ns }} has failed{{ else }}Further schedules have failed{{ end }}. graft schedules shows more."
@@ -143,24 +146,39 @@ groups:
           max by (job, ns, schedule) (graft_schedule_overdue_seconds > 60 and on (job, instance) graft_ready == 1)
           or max by (job) (graft_schedules_overdue > on (job, instance) sum by (job, instance) (graft_schedule_overdue_seconds > bool 60) and on (job, instance) graft_ready == 1)
         for: 2m
+        keep_firing_for: 5m
         labels: { severity: warning }
         annotations:
           summary: "{{ if $labels.ns }}The schedule {{ $labels.schedule }} in {{ $labels.ns }} is overdue{{ else }}Further schedules are overdue{{ end }}. graft schedules shows more."
 
       - alert: GraftShardsUnserved
         expr: >-
-          max by (job, ns, group) (graft_shard_group_unserved > 0 and on (job, instance) graft_ready == 1)
+          max by (job, ns, group, shard_group) (graft_shard_group_unserved > 0 and on (job, instance) graft_ready == 1)
           or max by (job) (graft_shards_unserved > on (job, instance) sum by (job, instance) (graft_shard_group_unserved) and on (job, instance) graft_ready == 1)
         for: 2m
+        keep_firing_for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ if $labels.ns }}Shards of {{ $labels.group }} in {{ $labels.ns }} have no owner{{ else }}Further shards have no owner{{ end }}. graft shards shows more."
+          summary: "{{ if $labels.ns }}Shards of {{ or $labels.shard_group $labels.group }} in {{ $labels.ns }} have no owner{{ else }}Further shards have no owner{{ end }}. graft shards shows more."
 
+      # The gauges cover nodes of version 0.5, which have no counter.
       - alert: GraftShardsFailing
         expr: >-
-          max by (job, ns, group) (graft_shard_group_failing > 0 and on (job, instance) graft_ready == 1)
-          or max by (job) (graft_shards_failing > on (job, instance) sum by (job, instance) (graft_shard_group_failing) and on (job, instance) graft_ready == 1)
-        for: 2m
+          max by (job, ns, group, shard_group) (changes((graft_shard_group_failures_total and on (job, instance) graft_ready == 1)[15m:1m])) >= 3
+          or max by (job, ns, group, shard_group) (count_over_time((graft_shard_group_failing > 0 and on (job, instance) graft_ready == 1)[15m:1m])) >= 3
+          or max by (job) (count_over_time((graft_shards_failing > on (job, instance) sum by (job, instance) (graft_shard_group_failing) and on (job, instance) graft_ready == 1)[15m:1m])) >= 3
         labels: { severity: warning }
         annotations:
-          summary: "{{ if $labels.ns }}Shards of {{ $labels.group }} in {{ $labels.ns }} keep failing{{ else }}Further shards keep failing{{ end }}. graft shards shows more."
+          summary: "{{ if $labels.ns }}Shards of {{ or $labels.shard_group $labels.group }} in {{ $labels.ns }} keep failing{{ else }}Further shards keep failing{{ end }}. graft shards shows more."
+
+      # A deployment that kills its processes loses each replica once. `increase` would count again what a restarted node replays from its log.
+      - alert: GraftShardOwnersDying
+        expr: >-
+          max by (job, ns, group, shard_group) (
+            graft_shard_group_replicas_lost_total - min_over_time((graft_shard_group_replicas_lost_total and on (job, instance) graft_ready == 1)[30m:15s])
+            > 2 * clamp_min(round(avg_over_time(graft_shard_group_replicas[30m])), 1) and on (job, instance) graft_ready == 1
+          )
+        keep_firing_for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The replicas that own the shards of {{ $labels.shard_group }} in {{ $labels.ns }} keep dying or losing their leases."

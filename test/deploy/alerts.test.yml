@@ -181,23 +181,23 @@ tests:
     promql_expr_test:
       - { expr: "count_over_time(ALERTS[15m])", eval_time: 15m, exp_samples: [] }
 
-  - name: the alerts of jobs name them, and end although a node that is cut off keeps its old records
+  - name: the alerts of jobs name them with the metrics of 0.5.0, and end although a node that is cut off keeps its old records
     interval: 30s
     input_series:
-      - { series: 'graft_ready{job="graft",instance="a"}', values: 1x20 }
-      - { series: 'graft_ready{job="graft",instance="b"}', values: 0x20 }
-      - { series: 'graft_schedules_failed{job="graft",instance="a"}', values: 1x10 0x10 }
-      - { series: 'graft_schedules_overdue{job="graft",instance="a"}', values: 1x10 0x10 }
-      - { series: 'graft_shards_unserved{job="graft",instance="a"}', values: 1x10 0x10 }
-      - { series: 'graft_shards_failing{job="graft",instance="a"}', values: 1x10 0x10 }
-      - { series: 'graft_schedule_failed{job="graft",instance="a",ns="shop",schedule="report"}', values: 1x10 0x10 }
-      - { series: 'graft_schedule_failed{job="graft",instance="b",ns="shop",schedule="report"}', values: 1x20 }
-      - { series: 'graft_schedule_overdue_seconds{job="graft",instance="a",ns="shop",schedule="report"}', values: 90x10 0x10 }
-      - { series: 'graft_schedule_overdue_seconds{job="graft",instance="b",ns="shop",schedule="report"}', values: 90x20 }
-      - { series: 'graft_shard_group_unserved{job="graft",instance="a",ns="shop",group="mail"}', values: 1x10 0x10 }
-      - { series: 'graft_shard_group_unserved{job="graft",instance="b",ns="shop",group="mail"}', values: 1x20 }
-      - { series: 'graft_shard_group_failing{job="graft",instance="a",ns="shop",group="mail"}', values: 1x10 0x10 }
-      - { series: 'graft_shard_group_failing{job="graft",instance="b",ns="shop",group="mail"}', values: 1x20 }
+      - { series: 'graft_ready{job="graft",instance="a"}', values: 1x50 }
+      - { series: 'graft_ready{job="graft",instance="b"}', values: 0x50 }
+      - { series: 'graft_schedules_failed{job="graft",instance="a"}', values: 1x10 0x40 }
+      - { series: 'graft_schedules_overdue{job="graft",instance="a"}', values: 1x10 0x40 }
+      - { series: 'graft_shards_unserved{job="graft",instance="a"}', values: 1x10 0x40 }
+      - { series: 'graft_shards_failing{job="graft",instance="a"}', values: 1x10 0x40 }
+      - { series: 'graft_schedule_failed{job="graft",instance="a",ns="shop",schedule="report"}', values: 1x10 0x40 }
+      - { series: 'graft_schedule_failed{job="graft",instance="b",ns="shop",schedule="report"}', values: 1x50 }
+      - { series: 'graft_schedule_overdue_seconds{job="graft",instance="a",ns="shop",schedule="report"}', values: 90x10 0x40 }
+      - { series: 'graft_schedule_overdue_seconds{job="graft",instance="b",ns="shop",schedule="report"}', values: 90x50 }
+      - { series: 'graft_shard_group_unserved{job="graft",instance="a",ns="shop",group="mail"}', values: 1x10 0x40 }
+      - { series: 'graft_shard_group_unserved{job="graft",instance="b",ns="shop",group="mail"}', values: 1x50 }
+      - { series: 'graft_shard_group_failing{job="graft",instance="a",ns="shop",group="mail"}', values: 1x10 0x40 }
+      - { series: 'graft_shard_group_failing{job="graft",instance="b",ns="shop",group="mail"}', values: 1x50 }
     alert_rule_test:
       - alertname: GraftScheduleFailed
         eval_time: 4m
@@ -220,7 +220,7 @@ tests:
           - exp_labels: { job: graft, ns: shop, group: mail, severity: warning }
             exp_annotations: { summary: Shards of mail in shop keep failing. graft shards shows more. }
     promql_expr_test:
-      - { expr: 'ALERTS{alertname=~"GraftS.*"}', eval_time: 7m, exp_samples: [] }
+      - { expr: 'ALERTS{alertname=~"GraftS.*"}', eval_time: 19m, exp_samples: [] }
 
   - name: jobs without a series of their own raise their alerts through the totals
     interval: 30s
@@ -248,3 +248,15 @@ tests:
           - { value: 1, labels: '{alertname="GraftScheduleOverdue"}' }
           - { value: 1, labels: '{alertname="GraftShardsUnserved"}' }
           - { value: 1, labels: '{alertname="GraftShardsFailing"}' }
+
+  - name: lost replicas raise an alert, but not those that a restarted node counts again from its log
+    interval: 30s
+    input_series:
+      - { series: 'graft_ready{job="graft",instance="a"}', values: 1x4 0 1x10 }
+      - { series: 'graft_shard_group_replicas{job="graft",instance="a",ns="shop",shard_group="mail"}', values: 1x16 }
+      - { series: 'graft_shard_group_replicas_lost_total{job="graft",instance="a",ns="shop",shard_group="mail"}', values: 9x4 0 7x4 8+1x5 }
+    promql_expr_test:
+      - { expr: ALERTS, eval_time: 6m, exp_samples: [] }
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 7m
+        exp_samples: [{ value: 1, labels: '{alertname="GraftShardOwnersDying"}' }]

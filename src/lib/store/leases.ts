@@ -92,6 +92,10 @@ export class Leases {
     this.#byClient.delete(leaseOrderKey(lease));
   }
 
+  hasKey(key: ByteString): boolean {
+    return this.#byKey.has(key);
+  }
+
   /** Makes a key ephemeral, or permanent if `lease` is null. */
   attach(key: ByteString, lease: StoredLease | null): void {
     this.#byKey.get(key)?.keys.delete(key);

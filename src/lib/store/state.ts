@@ -22,6 +22,7 @@ import {
 import type { Claim } from "./lock.ts";
 import { LockQueues } from "./lock-queues.ts";
 import { limitRefusal } from "./refusal.ts";
+import { ShardCounts } from "./shard-counts.ts";
 
 /** Lets the leader react to changes. The methods are called in the middle of a command, so they must not read the state. */
 export interface StoreObserver {
@@ -64,6 +65,7 @@ export class StoreState {
   readonly #backlog: Backlog;
   readonly leases = new Leases();
   readonly queues = new LockQueues((claim) => this.observer?.claimChanged(claim));
+  readonly shardCounts = new ShardCounts();
   readonly keyExpiries = new Expiries();
   /** The names for which a `once` has completed. */
   readonly completions = new Expiries();
@@ -129,6 +131,12 @@ export class StoreState {
     const bytes = this.bytes + growth;
     if (quota > 0 && bytes > quota) return { limit: "storeBytes", bytes, allowed: quota };
     return this.#alarm.node === null ? null : { limit: "memory", bytes: growth, allowed: 0 };
+  }
+
+  /** Returns no field for a lasting key. `unloggedMs` has passed since the leader last advanced the clock. */
+  lifetimeOf(key: ByteString, unloggedMs: number): { ttlMs?: number; ephemeral?: boolean } {
+    const ttlMs = this.keyExpiries.remainingMs(key, this.clockMs + unloggedMs);
+    return { ...(ttlMs !== null && { ttlMs }), ...(this.leases.hasKey(key) && { ephemeral: true }) };
   }
 
   /** Makes the writes of one transaction. */
@@ -198,6 +206,7 @@ export class StoreState {
   #written(writes: readonly KeyWrite[], revision: number): void {
     for (const { key, ttlMs, lease } of writes) {
       this.leases.attach(key, lease);
+      if (lease !== null) this.shardCounts.keyWritten(key);
       if (ttlMs === 0) this.keyExpiries.delete(key);
       else this.keyExpiries.set(key, { ttlMs, expiresAtMs: 0 });
     }
@@ -207,6 +216,7 @@ export class StoreState {
   *#remove(key: ByteString, kind: ChangeKind, revision: number): Steps {
     this.keys.set(key, null, revision);
     this.leases.attach(key, null);
+    if (kind === ChangeKind.EXPIRED) this.shardCounts.keyExpired(key);
     this.keyExpiries.delete(key);
     this.history?.add(revision, [{ kind, key, value: NOTHING }]);
     yield;

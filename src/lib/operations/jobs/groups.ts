@@ -1,5 +1,6 @@
 /** Reads one group of shards from a node's own store. */
 import { groupPrefixOf, parseShardList, shardsStatusOf } from "../../client/jobs/shards/state.ts";
+import { byteStringOf } from "../../store/keys/bytes.ts";
 import type { Namespace } from "../../store/namespaces.ts";
 import type { StoreState } from "../../store/state.ts";
 import { holderOf, keysUnder, type Reading, readText, shortText } from "./reading.ts";
@@ -10,6 +11,7 @@ const SHARDS_MAX = 8192;
 const SHARES_MAX = 24;
 const NAMES_MAX = 40;
 const FAILURES_MAX = 3;
+const OFFERS = ["replicas/", "newcomers/"];
 
 /** Returns null if no record lists a shard. */
 export function* readGroup({ name: namespace, state }: Namespace, name: string): Reading<GroupReport | null> {
@@ -35,7 +37,9 @@ export function* readGroup({ name: namespace, state }: Namespace, name: string):
     .filter(([, shards]) => shards.length > 0)
     .slice(0, SHARES_MAX)
     .map(shareOf);
-  return { namespace, name, shards: listed.size, unserved: unserved.length, failing, shares, failures };
+  const replicas = OFFERS.reduce((sum, offers) => sum + state.keys.count(byteStringOf(prefix + offers)), 0);
+  const counts = { replicas, ...state.shardCounts.of(byteStringOf(prefix)) };
+  return { namespace, name, shards: listed.size, unserved: unserved.length, failing, shares, failures, ...counts };
 }
 
 const shareOf = ([client, shards]: readonly [string | null, readonly string[]]): OwnedShards => ({
@@ -48,7 +52,7 @@ const shareOf = ([client, shards]: readonly [string | null, readonly string[]]):
 function* readShardNames(state: StoreState, prefix: string): Reading<Set<string>> {
   const names = new Set<string>();
   let previous: string | undefined;
-  for (const keys of [[`${prefix}list`], keysUnder(state, `${prefix}replicas/`)])
+  for (const keys of [[`${prefix}list`], ...OFFERS.map((offers) => keysUnder(state, prefix + offers))])
     for (const key of keys) {
       const text = yield* readText(state, key);
       if (text === undefined || text === previous) continue;

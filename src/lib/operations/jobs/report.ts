@@ -1,9 +1,12 @@
-/** What a node reports about the schedules and shards in its store. The dashboard's page imports these types too. */
+/**
+ * What a node reports about the schedules and shards in its store. The dashboard's page imports these types too. A node of 0.5.0 sends
+ * none of the optional fields.
+ */
 
 /** The schedules and shards of all namespaces. */
 export interface JobTotals {
   readonly schedules: number;
-  /** The schedules whose latest ended run has failed, or whose record is damaged. */
+  /** The schedules that have failed with no retry left, or whose record is damaged. */
   readonly failed: number;
   /** The schedules with a tick that has waited for more than a minute. */
   readonly overdue: number;
@@ -26,9 +29,12 @@ export interface ScheduleReport extends JobName {
   readonly isPaused: boolean;
   readonly overdueMs: number;
   readonly lastSuccessMs: number | null;
+  readonly failures?: number | undefined;
+  readonly failedMs?: number | undefined;
 }
 
 export interface RunReport {
+  readonly dueMs?: number | undefined;
   readonly startedMs: number;
   readonly endedMs: number | null;
   readonly outcome: "running" | "succeeded" | "failed";
@@ -39,6 +45,7 @@ export interface RunReport {
 export interface ScheduleDetail {
   /** An expression with its zone, or an interval in ms. */
   readonly times: string | number;
+  readonly timeZone?: string | undefined;
   readonly nextMs: number;
   /** Newest first. */
   readonly runs: readonly RunReport[];
@@ -55,6 +62,9 @@ export interface OwnedShards {
 }
 
 export interface GroupReport extends JobName, Pick<JobTotals, "shards" | "unserved" | "failing"> {
+  readonly replicas?: number | undefined;
+  readonly failuresSeen?: number | undefined;
+  readonly replicasLost?: number | undefined;
   readonly shares: readonly OwnedShards[];
   readonly failures: readonly { readonly shard: string; readonly error: string }[];
 }

@@ -30,12 +30,23 @@ export function* readSchedule(
   const control = parseScheduleControl(yield* readText(store, CONTROLS_PREFIX + name));
   if (state === null || control === null)
     return { namespace, name, hasFailed: true, isPaused: false, overdueMs: 0, lastSuccessMs: null };
-  const { paused: isPaused, lastOutcome, lastSuccessMs, overdueMs: dueForMs } = scheduleHealthOf(state, control, nowMs);
+  const health = scheduleHealthOf(state, control, nowMs);
+  const { paused: isPaused, lastOutcome, lastSuccessMs, overdueMs: dueForMs } = health;
   // A long run of a live replica is in order until it holds up the following tick.
   const { outcome, followingMs } = state.lastRun ?? {};
   const excusedUntilMs = isHeld && outcome === "running" ? (followingMs ?? 0) : 0;
   const overdueMs = Math.max(0, Math.min(dueForMs, nowMs - excusedUntilMs));
-  return { namespace, name, hasFailed: lastOutcome === "failed", isPaused, overdueMs, lastSuccessMs };
+  const [failures, failedMs] = [health.failures ?? 0, health.failedMs ?? undefined];
+  return {
+    namespace,
+    name,
+    hasFailed: lastOutcome === "failed",
+    isPaused,
+    overdueMs,
+    lastSuccessMs,
+    failures,
+    failedMs,
+  };
 }
 
 /** Returns null if a record is damaged. */
@@ -52,9 +63,11 @@ export function* readScheduleDetail(store: StoreState, name: string, nowMs: numb
   const error = history.find(({ outcome }) => outcome === "failed")?.error ?? null;
   return {
     times: everyMs ?? shortText(`${cron} ${timeZone}`, 100),
+    timeZone: shortText(timeZone || "UTC", 64),
     nextMs: state.nextMs,
     error: error && shortText(error, 500),
-    runs: history.map(({ startedAt, endedAt, outcome, runner, error }) => ({
+    runs: history.map(({ dueAt, startedAt, endedAt, outcome, runner, error }) => ({
+      dueMs: dueAt.getTime(),
       startedMs: startedAt.getTime(),
       endedMs: endedAt?.getTime() ?? null,
       outcome,

@@ -16,6 +16,8 @@ import { readSchedule, readScheduleDetail } from "./schedules.ts";
 
 /** Bounds the number of series in the metrics, for schedules and for groups. */
 const REPORTED_MAX = 100;
+/** A schedule keeps its series between two failures, so that an alert can count them. */
+const LATELY_MS = 3_600_000;
 /** These keep a view within one NATS message. */
 const VIEWED_SCHEDULES_MAX = 40;
 const VIEWED_GROUPS_MAX = 12;
@@ -50,7 +52,11 @@ class Survey {
       this.totals.failed += Number(schedule.hasFailed);
       this.totals.overdue += Number(isOverdue);
       this.totals.paused += Number(schedule.isPaused);
-      this.schedules.add(schedule, [schedule.hasFailed, isOverdue, schedule.isPaused, true].indexOf(true));
+      const hasFailedLately = atMs - (schedule.failedMs ?? 0) < LATELY_MS;
+      this.schedules.add(
+        schedule,
+        [schedule.hasFailed, isOverdue, hasFailedLately, schedule.isPaused, true].indexOf(true),
+      );
     }
   }
 
@@ -67,7 +73,8 @@ class Survey {
       const group = yield* readGroup(namespace, name);
       if (group === null) continue;
       for (const field of ["shards", "unserved", "failing"] as const) this.totals[field] += group[field];
-      this.groups.add(group, group.unserved + group.failing > 0 ? 0 : 1);
+      const hadTrouble = Boolean(group.failuresSeen || group.replicasLost);
+      this.groups.add(group, [group.unserved + group.failing > 0, hadTrouble, true].indexOf(true));
     }
   }
 }

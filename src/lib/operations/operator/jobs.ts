@@ -3,7 +3,7 @@ import { isTime } from "../../client/jobs/records.ts";
 import { GraftError } from "../../errors.ts";
 import { isCount } from "../../wire/counts.ts";
 import { objectIn } from "../../wire/json.ts";
-import { isFlag, isNumber, isText, listOf, oneOf, orNull, shaped } from "../../wire/json-checks.ts";
+import { isFlag, isNumber, isText, listOf, oneOf, optional, orNull, shaped } from "../../wire/json-checks.ts";
 import type {
   DetailedSchedule,
   GroupReport,
@@ -34,6 +34,7 @@ const NAME = { namespace: isText, name: isText };
 const SHARD_COUNTS = { shards: isCount, unserved: isCount, failing: isCount };
 
 const isRun = shaped<RunReport>({
+  dueMs: optional(isWallMs),
   startedMs: isWallMs,
   endedMs: orNull(isWallMs),
   outcome: oneOf("running", "succeeded", "failed"),
@@ -43,6 +44,7 @@ const isRun = shaped<RunReport>({
 
 const isDetail = shaped<ScheduleDetail>({
   times: (value) => isText(value) || isNumber(value),
+  timeZone: optional(isText),
   nextMs: isWallMs,
   runs: listOf(isRun),
   error: orNull(isText),
@@ -54,12 +56,17 @@ const isSchedule = shaped<DetailedSchedule>({
   isPaused: isFlag,
   overdueMs: isNumber,
   lastSuccessMs: orNull(isWallMs),
+  failures: optional(isNumber),
+  failedMs: optional(isWallMs),
   detail: orNull(isDetail),
 });
 
 const isGroup = shaped<GroupReport>({
   ...NAME,
   ...SHARD_COUNTS,
+  replicas: optional(isCount),
+  failuresSeen: optional(isCount),
+  replicasLost: optional(isCount),
   shares: listOf(shaped<OwnedShards>({ client: orNull(isText), count: isCount, shards: isText })),
   failures: listOf(shaped<GroupReport["failures"][number]>({ shard: isText, error: isText })),
 });

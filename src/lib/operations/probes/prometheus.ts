@@ -141,17 +141,23 @@ function namespaceMetrics({ count, fullest }: NamespacesStatus): Metric[] {
 function jobMetrics({ totals, schedules, groups }: JobsReport): Metric[] {
   const ofSchedules = (read: (schedule: ScheduleReport) => number | boolean): Series[] =>
     schedules.map((one) => ({ labels: { ns: one.namespace, schedule: one.name }, value: Number(read(one)) }));
-  const ofGroups = (field: "unserved" | "failing"): Series[] =>
-    groups.map((one) => ({ labels: { ns: one.namespace, group: one.name }, value: one[field] }));
+  // Many targets have a label `group` of their own, which hides this one.
+  const ofGroups = (field: "unserved" | "failing" | "replicas" | "failuresSeen" | "replicasLost"): Series[] =>
+    groups.map((one) => ({
+      labels: { ns: one.namespace, group: one.name, shard_group: one.name },
+      value: one[field] ?? 0,
+    }));
+  const failures = ofSchedules((one) => one.failures ?? 0);
   const failed = ofSchedules(({ hasFailed }) => hasFailed);
   const overdue = ofSchedules(({ overdueMs }) => overdueMs / 1000);
   const succeeded = ofSchedules(({ lastSuccessMs }) => (lastSuccessMs ?? 0) / 1000);
   return [
     gauge("schedules", "Schedules in all namespaces.", totals.schedules),
-    gauge("schedules_failed", "Schedules whose latest ended run has failed, or that are damaged.", totals.failed),
+    gauge("schedules_failed", "Schedules that have failed with no retry left, or are damaged.", totals.failed),
     gauge("schedules_overdue", "Schedules that are overdue by more than a minute.", totals.overdue),
     gauge("schedules_paused", "Schedules that are paused.", totals.paused),
-    gauge("schedule_failed", "Whether the latest ended run has failed, or the record is damaged.", failed),
+    gauge("schedule_failed", "Whether the schedule has failed with no retry left, or is damaged.", failed),
+    counter("schedule_failures_total", "Ticks and triggers that have failed with no retry left.", failures),
     gauge("schedule_overdue_seconds", "For how long a tick or a trigger has waited.", overdue),
     gauge("schedule_last_success_timestamp_seconds", "When the latest successful run ended, or 0.", succeeded),
     gauge("shards", "Shards in all namespaces.", totals.shards),
@@ -159,6 +165,9 @@ function jobMetrics({ totals, schedules, groups }: JobsReport): Metric[] {
     gauge("shards_failing", "Shards whose work fails.", totals.failing),
     gauge("shard_group_unserved", "Shards of the group that have no owner.", ofGroups("unserved")),
     gauge("shard_group_failing", "Shards of the group whose work fails.", ofGroups("failing")),
+    gauge("shard_group_replicas", "Replicas that offer to own shards of the group.", ofGroups("replicas")),
+    counter("shard_group_failures_total", "Failures of the group's work.", ofGroups("failuresSeen")),
+    counter("shard_group_replicas_lost_total", "Replicas of the group whose lease expired.", ofGroups("replicasLost")),
   ];
 }
 
