@@ -16,6 +16,8 @@ export async function keyChecks({ kv }: Graft, old: Graft): Promise<UpgradeCheck
   await eventually(() => kv.put("n", "0", { ttlMs: 3_600_000 }));
   await Promise.all(["n1", "n2"].map((key) => kv.put(key, new Uint8Array(200_000))));
   expect((await kv.getWithTtl("n", "linearizable"))?.ttlMs).toBe(0);
+  const [listed] = (await kv.listWithTtl({ prefix: "n", after: "", consistency: "linearizable" })).items;
+  expect([listed?.key, listed?.ttlMs]).toEqual(["n", undefined]);
   const numbers = kv.json("", NUMBER);
   const mirror = await numbers.mirror({ key: "n" });
   let updates = 0;

@@ -9,8 +9,9 @@ export interface KvStoreItem {
   readonly key: string;
   readonly revision: number;
   readonly value: Uint8Array;
-  /** What is left of the TTL. It is 0 or absent if there is none, or if it is not known. */
+  /** What is left of the TTL. It is 0 if there is none, and absent if it is not known. */
   readonly ttlMs?: number;
+  readonly ephemeral?: boolean;
 }
 
 type Expectation = { readonly type: "absent" } | { readonly type: "revision"; readonly revision: number };
@@ -40,7 +41,7 @@ export interface KvStore {
   getWithTtl(key: string, consistency: KvConsistency): Promise<KvStoreItem | null>;
   increment(key: string, by: number, options?: { readonly ttlMs: number }): Promise<number>;
   deletePrefix(prefix: string, options: { readonly onProgress: (deleted: number) => void }): Promise<number>;
-  list(options: KvPageOptions): Promise<Page<KvStoreItem>>;
+  listWithTtl(options: KvPageOptions): Promise<Page<KvStoreItem>>;
   listKeys(options: KvPageOptions): Promise<Page<Omit<KvStoreItem, "value">>>;
   watch(options: WatchOptions): AsyncIterable<WatchBatch>;
 }

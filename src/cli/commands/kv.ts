@@ -20,7 +20,7 @@ import { thisProcess } from "../this-process.ts";
 import type { KvCommandEnvironment, KvConnection, KvPageOptions, KvStore } from "./kv-environment.ts";
 import { readValue } from "./kv-file/read.ts";
 import { KvImport } from "./kv-import.ts";
-import { jsonItem } from "./kv-items.ts";
+import { jsonItem, listedItem } from "./kv-items.ts";
 import { watchKeys } from "./kv-watch.ts";
 
 export const KV_COMMAND = defineCommand<KvSettings, KvCommandEnvironment>({
@@ -171,8 +171,8 @@ class KvTask {
   /** Fetches one page. Values are requested only with `--json`. */
   async #page(store: KvStore, page: KvPageOptions): Promise<{ lines: (() => void)[]; next: string | null }> {
     if (this.#run.json) {
-      const { items, next } = await store.list(page);
-      return { lines: items.map((item) => () => this.#run.emitJson("item", jsonItem(item))), next };
+      const { items, next } = await store.listWithTtl(page);
+      return { lines: items.map((item) => () => this.#run.emitJson("item", listedItem(item))), next };
     }
     const { items, next } = await store.listKeys(page);
     return {

@@ -9,7 +9,7 @@ export const KV_EN = {
   "help.after": "make watch resume from a cursor that watch --json printed",
   "help.duration": "stop watch after this time (default: on Ctrl-C)",
   "help.partial": "make import accept a list from which lines were removed",
-  "help.leased": "make import leave out the keys that have a lease in etcd, or keep them for ever",
+  "help.leased": "make import leave out ephemeral keys and those with a lease in etcd, or keep them for ever",
   "allowed.leased": "skip or keep",
   "allowed.ttl": "a time from 1ms to 87600h, as in 30s or 24h",
   "allowed.after": "a cursor that watch --json printed",
@@ -28,6 +28,10 @@ export const KV_EN = {
   measuring: "checking the space",
   progress: "importing",
   imported: "keys imported: {count}",
+  ephemeralSkipped: "ephemeral keys left out: {count}; --leased keep would keep them for ever",
+  replicasSkipped: "keys under _graft/ left out because they stand for running replicas: {count}",
+  noLifetimes:
+    "keys that will stay for ever, although the export does not say whether they were ephemeral or had a TTL: {count}",
   leasedSkipped: "keys left out because they have a lease in etcd: {count}",
   flagsDropped:
     "warning: the store has no place for Consul's flags, so {count} {count|key loses its|keys lose their} flags.",
@@ -57,6 +61,7 @@ export const KV_EN = {
   unknownField: 'the field "{field}" is unknown; this kind of object may have {known}',
   repeatedField: "this object has the same field twice",
   keysOnly: "no key from etcd has a value, as after --keys-only; add --partial to write empty values",
+  badEphemeral: '"ephemeral" of the key {key} is {value}, but must be true or false',
   leased:
     "the key {key} has a lease in etcd, and the file does not say when it ends; add --leased skip to leave such keys out, or --leased keep to keep them for ever",
   badEtcdKey: 'the field "key" of etcd must be the base64 of 1 to {bytesMax} bytes in UTF-8',

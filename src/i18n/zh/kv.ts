@@ -9,7 +9,7 @@ export const KV_ZH = {
   "help.after": "让 watch 从 watch --json 输出的游标处继续",
   "help.duration": "在这段时间后结束 watch（默认：按 Ctrl-C 时）",
   "help.partial": "让 import 接受删减过的列表",
-  "help.leased": "让 import 跳过在 etcd 中带租约的键（skip），或将它们永久保留（keep）",
+  "help.leased": "让 import 跳过临时键和在 etcd 中带租约的键（skip），或将它们永久保留（keep）",
   "allowed.leased": "skip 或 keep",
   "allowed.ttl": "1ms 到 87600h 的时间，如 30s 或 24h",
   "allowed.after": "watch --json 输出的游标",
@@ -28,6 +28,9 @@ export const KV_ZH = {
   measuring: "正在核对空间",
   progress: "正在导入",
   imported: "已导入 {count} 个键",
+  ephemeralSkipped: "已跳过 {count} 个临时键；加上 --leased keep 可将它们永久保留",
+  replicasSkipped: "已跳过 _graft/ 下 {count} 个代表运行中副本的键",
+  noLifetimes: "有 {count} 个键将被永久保留，但导出文件没有记录它们原本是否为临时键或带有 TTL",
   leasedSkipped: "已跳过 {count} 个在 etcd 中带租约的键",
   flagsDropped: "警告：存储不支持 Consul 的 flags，{count} 个键的 flags 将被丢弃。",
   valuesLookEncoded:
@@ -53,6 +56,7 @@ export const KV_ZH = {
   unknownField: "无法识别字段“{field}”；这种对象可以有的字段是 {known}",
   repeatedField: "这个对象中有重复的字段",
   keysOnly: "来自 etcd 的键都没有值，导出时可能用了 --keys-only；如果确实要写入空值，请加上 --partial",
+  badEphemeral: '键 {key} 的 "ephemeral" 是 {value}，但只能是 true 或 false',
   leased:
     "键 {key} 在 etcd 中带有租约，而文件没有记录它何时到期；加上 --leased skip 可跳过这类键，加上 --leased keep 则永久保留",
   badEtcdKey: "etcd 的字段“key”必须是 1 到 {bytesMax} 字节 UTF-8 文本的 base64 编码",

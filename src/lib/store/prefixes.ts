@@ -14,15 +14,16 @@ import { checkFence } from "./transactions.ts";
 const STEP_KEYS_MAX = 1000;
 const STEP_BYTES_MAX = 128 * 1024;
 
-export function listKeys({ keys }: StoreState, query: Decoded<ListKeys>): StoreResult {
+export function listKeys(state: StoreState, query: Decoded<ListKeys>, unloggedMs: number): StoreResult {
   checkRange("limit", query.limit, 0, PAGE_KEYS_MAX);
-  const { items, more } = keys.list({
+  const { items, more } = state.keys.list({
     prefix: checkedNameBytes("prefix", query.prefix, 0),
     after: checkedNameBytes("after", query.after, 0),
     limit: query.limit || PAGE_KEYS_MAX,
     withValues: !query.keysOnly,
   });
-  return { keys: { entries: items.map((item) => ({ ...item, key: textOf(item.key) })), more } };
+  const entries = items.map((item) => ({ ...item, key: textOf(item.key), ...state.lifetimeOf(item.key, unloggedMs) }));
+  return { keys: { entries, more, hasLifetimes: true } };
 }
 
 export const countKeys = ({ keys }: StoreState, { prefix }: Decoded<CountKeys>): StoreResult => ({

@@ -226,14 +226,13 @@ const limitsOf = ({ limits, bytes }: StoreState): StoreResult => ({
 function answer(state: StoreState, query: Decoded<StoreQuery> | null, unloggedMs: number): StoreResult {
   if (query?.listLocks) return listLocks(state, query.listLocks);
   if (query?.getLimits) return limitsOf(state);
-  if (query?.listKeys) return listKeys(state, query.listKeys);
+  if (query?.listKeys) return listKeys(state, query.listKeys, unloggedMs);
   if (query?.countKeys) return countKeys(state, query.countKeys);
   if (!query?.get) throw invalid("query", "unknown", "a StoreQuery");
   const key = checkedNameBytes("key", query.get.key);
   const stored = state.keys.get(key);
   if (stored === null) return {};
-  const ttlMs = state.keyExpiries.remainingMs(key, state.clockMs + unloggedMs);
   return {
-    entry: { key: textOf(key), revision: stored.revision, value: stored.value, ...(ttlMs !== null && { ttlMs }) },
+    entry: { key: textOf(key), revision: stored.revision, value: stored.value, ...state.lifetimeOf(key, unloggedMs) },
   };
 }

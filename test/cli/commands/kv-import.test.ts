@@ -5,7 +5,7 @@ import { Readable } from "node:stream";
 import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import type { KvStore } from "../../../src/cli/commands/kv-environment.ts";
-import { jsonItem } from "../../../src/cli/commands/kv-items.ts";
+import { listedItem } from "../../../src/cli/commands/kv-items.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
 import { NamedStream } from "../../../src/lib/platform/named-stream.ts";
 import { testFolder } from "../../support/live-cluster.ts";
@@ -17,7 +17,10 @@ const ENTRIES = new Map([
   ["binary", Buffer.of(0, 255, 10)],
   ["empty", Buffer.of()],
 ]);
-const ITEMS = [...ENTRIES].map(([key, value]) => ({ type: "item", ...jsonItem({ key, revision: 1, value }) }));
+const ITEMS = [...ENTRIES].map(([key, value]) => ({
+  type: "item",
+  ...listedItem({ key, revision: 1, value, ttlMs: 0 }),
+}));
 const OBJECTS = [...ITEMS, { type: "list", prefix: "", count: 3 }];
 const lines = (objects: readonly object[]): string => objects.map((object) => `${JSON.stringify(object)}\n`).join("");
 const LIST = lines(OBJECTS);
@@ -135,6 +138,34 @@ describe("the export of another system", () => {
     expect([skipped.stored, jsonLines(skipped.out)]).toMatchObject([EXPORTED, [{ count: 4, total: 4, skipped: 1 }]]);
     expect((await runImport(file, { args: ["--leased", "keep"] })).stored.get("a")).toEqual(Buffer.from("x"));
     expect((await runImport(file.replace('"lease"', '"ttlMs":60000,"lease"'))).ttls).toEqual({ a: 60_000 });
+  });
+
+  test("with an ephemeral key keeps it only with --leased keep or ttlMs", async () => {
+    const key = { key: "a", value: "x", ephemeral: true };
+    expect(await runImport(lines([key]))).toMatchObject({
+      code: 0,
+      stored: new Map(),
+      errors: expect.stringContaining("left out: 1"),
+    });
+    expect((await runImport(lines([key]), { args: ["--leased", "keep"] })).stored.size).toBe(1);
+    expect((await runImport(lines([{ ...key, ttlMs: 5 }]))).ttls).toEqual({ a: 5 });
+    expect((await runImport(lines([{ ...key, ephemeral: "no" }]))).code).toBe(2);
+  });
+
+  test("of 0.5.0 never brings the keys of replicas back, and warns that it has no lifetimes", async () => {
+    const lasting = ["a", "_graft/schedules/replicas/x", "_graft/shards/replicas/list"];
+    const gone = ["shards/m/replicas/x", "shards/m/failures/0", "starts/schedules/alive/x", "starts/shards/m/young/x"];
+    const items = [...lasting, ...gone.map((key) => `_graft/${key}`)].map((key) => ({
+      type: "item",
+      key,
+      revision: 1,
+      value: "",
+    }));
+    const { stored, errors } = await runImport(lines([...items, { type: "list", count: 7 }]), {
+      args: ["--leased", "keep"],
+    });
+    expect([...stored.keys()]).toEqual(lasting);
+    expect(errors).toMatch(/had a TTL: 3.*running replicas: 4/s);
   });
 
   test("that has lost the fields of etcd is imported as written, with a warning", async () => {

@@ -46,7 +46,7 @@ function storeWith(value: Uint8Array, calls: unknown[]): KvStore {
       onProgress(1000);
       return calls.push(["deletePrefix", prefix]) && 1200;
     },
-    list: async ({ after }) => pages(after),
+    listWithTtl: async ({ after }) => pages(after),
     listKeys: async ({ after }) => pages(after),
     watch: () => expect.unreachable(),
   };

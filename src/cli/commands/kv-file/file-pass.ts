@@ -20,6 +20,11 @@ import { SeenKeys } from "./seen-keys.ts";
 /** This bounds the memory of `SeenKeys`, at 320 MiB. */
 const KEYS_MAX = 12_000_000;
 
+/** The keys that stand for a live replica of a job. They are recognized by name, because older exports do not mark them. */
+const REPLICA_KEY = /^_graft\/(?:starts|shards\/[^/]+\/(?:replicas|newcomers|failures))\//;
+
+type CountedWarning = "leasedSkipped" | "ephemeralSkipped" | "replicasSkipped" | "noLifetimes" | "flagsDropped";
+
 const LIST_FIELDS = ["type", "prefix", "count", "at"];
 const ETCD_ANSWER_FIELDS = ["header", "kvs", "more", "count"];
 
@@ -27,15 +32,16 @@ const ETCD_ANSWER_FIELDS = ["header", "kvs", "more", "count"];
 const isSet = (number: unknown): boolean => String(number ?? 0) !== "0";
 
 export class FilePass {
-  /** The keys that were left out because they have a lease in etcd. */
+  /** The keys that were left out because they were to vanish. */
   skipped = 0;
+  /** The number of keys that each warning is about. */
+  readonly #counts = new Map<CountedWarning, number>();
   readonly #request: ImportRequest;
   readonly #seen = new SeenKeys();
   /** The items since the last list, and the elements of the current `kvs`. */
   readonly #uncounted = { items: 0, kvs: 0 };
   readonly #etcd = { keys: 0, values: 0 };
   #lastLine = 0;
-  #flagged = 0;
   #isAllEncoded = true;
   /** What the values of the objects that name no format look like. */
   readonly #likelihoods = new Set<ReturnType<typeof base64Likelihood>>();
@@ -67,11 +73,7 @@ export class FilePass {
 
   /** What the user should know about a file that has passed. */
   get warnings(): FileMessage[] {
-    return [
-      ...(this.skipped > 0 ? [kvText("leasedSkipped", { count: this.skipped })] : []),
-      ...(this.#flagged > 0 ? [kvText("flagsDropped", { count: this.#flagged })] : []),
-      ...this.#encodingWarnings(),
-    ];
+    return [...[...this.#counts].map(([warning, count]) => kvText(warning, { count })), ...this.#encodingWarnings()];
   }
 
   #encodingWarnings(): FileMessage[] {
@@ -108,8 +110,27 @@ export class FilePass {
     this.#isAllEncoded &&= format === "graft" && looksEncoded(object);
     if (format === "graft" && !("type" in fields)) this.#likelihoods.add(base64Likelihood(fields.value));
     if (!this.#isNew(entry, line)) return null;
-    if (isSet(fields.flags)) this.#flagged += 1;
-    return isSet(fields.lease) && entry.ttlMs === null ? this.#leased(entry, line) : entry;
+    if (isSet(fields.flags)) this.#count("flagsDropped");
+    return this.#unlessTemporary(entry, object);
+  }
+
+  /** A key that was to vanish must not become a lasting one unnoticed. */
+  #unlessTemporary(entry: ImportEntry, { fields, line }: JsonObject): ImportEntry | null {
+    if (REPLICA_KEY.test(entry.key)) return this.#skip("replicasSkipped");
+    if (entry.ttlMs !== null) return entry;
+    if (fields.ephemeral) return this.#request.leased === "keep" ? entry : this.#skip("ephemeralSkipped");
+    if (fields.type === "item" && !("ttlMs" in fields)) this.#count("noLifetimes");
+    return isSet(fields.lease) ? this.#leased(entry, line) : entry;
+  }
+
+  #count(warning: CountedWarning): void {
+    this.#counts.set(warning, (this.#counts.get(warning) ?? 0) + 1);
+  }
+
+  #skip(reason: CountedWarning): null {
+    this.skipped += 1;
+    this.#count(reason);
+    return null;
   }
 
   #isNew(entry: ImportEntry, line: number): boolean {
@@ -124,8 +145,6 @@ export class FilePass {
   #leased(entry: ImportEntry, line: number): ImportEntry | null {
     const { leased } = this.#request;
     if (leased === null) throw new ImportFileError(line, kvText("leased", { key: shown(entry.key) }));
-    if (leased === "keep") return entry;
-    this.skipped += 1;
-    return null;
+    return leased === "keep" ? entry : this.#skip("leasedSkipped");
   }
 }

@@ -5,6 +5,7 @@
  *     etcd       {"key": "YQ==", "mod_revision": 2, "value": "MQ==", ...}             etcdctl get -w json
  *     Consul     {"key": "a", "flags": 0, "value": "MQ=="}                            consul kv export
  *
+ * - A key with `"ephemeral": true` is left out, unless it has a `ttlMs` or `--leased keep` is given.
  * - Revisions, versions and Consul's flags, namespaces and partitions are not imported.
  * - A file for Consul without `flags` looks like one of graft-ts, so its values are imported as text, with a warning if they look
  *   like base64. `jq 'map(.flags //= 0)'` adds the field.
@@ -29,7 +30,7 @@ export interface ImportEntry {
 }
 
 const FIELDS: Readonly<Record<Format, readonly string[]>> = {
-  graft: ["key", "value", "valueBase64", "ttlMs", "type", "revision", "at"],
+  graft: ["key", "value", "valueBase64", "ttlMs", "ephemeral", "type", "revision", "at"],
   etcd: ["key", "value", "ttlMs", "create_revision", "mod_revision", "version", "lease"],
   consul: ["key", "value", "ttlMs", "flags", "namespace", "partition"],
 };
@@ -59,7 +60,12 @@ export function importEntryOf(object: JsonObject, format: Format): ImportEntry {
       line,
       kvText("largeValue", { key: shown(key), bytes: value.length, bytesMax: VALUE_BYTES_MAX }),
     );
-  const { ttlMs = null } = fields;
+  const { ttlMs = null, ephemeral } = fields;
+  if (typeof (ephemeral ?? false) !== "boolean")
+    throw new ImportFileError(
+      line,
+      kvText("badEphemeral", { key: shown(key), value: shown(JSON.stringify(ephemeral)) }),
+    );
   if (ttlMs === null || isTtl(ttlMs)) return { key, value, ttlMs };
   throw new ImportFileError(
     line,

@@ -25,6 +25,13 @@ export interface KvEntry {
  */
 export interface StoredEntry extends KvEntry, ValueText {}
 
+/** An entry with what ends it. An old leader does not report that. @internal */
+export interface EntryWithTtl extends KvEntry {
+  /** What is left of the TTL, or 0 if there is none. */
+  readonly ttlMs?: number;
+  readonly ephemeral?: boolean;
+}
+
 export function withValueText<Data extends { readonly value: Uint8Array }>(data: Data): Data & ValueText {
   const { buffer, byteOffset, length } = data.value;
   const string = (): string => Buffer.from(buffer, byteOffset, length).toString();

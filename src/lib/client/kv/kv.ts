@@ -23,7 +23,7 @@ import {
   type ListOptions,
   type ListPage,
 } from "./kv-client.ts";
-import type { StoredEntry } from "./kv-entry.ts";
+import type { EntryWithTtl, StoredEntry } from "./kv-entry.ts";
 import type { KvTransaction, PutOptions, TransactOutcome } from "./transactions.ts";
 
 export type { IncrementOptions };
@@ -210,9 +210,19 @@ export class Kv extends KvClient {
   }
 
   /** Works like `get`, and adds what is left of the TTL. That is 0 or absent without one, or from an old leader. @internal */
-  async getWithTtl(key: string, consistency: Consistency): Promise<(StoredEntry & { readonly ttlMs?: number }) | null> {
+  async getWithTtl(key: string, consistency: Consistency): Promise<EntryWithTtl | null> {
     checkedKey(key);
     return await this.#context.versions.getWithTtl(key, consistency);
+  }
+
+  /** Works like `list`, and adds what ends each key. @internal */
+  async listWithTtl(page: {
+    prefix: string;
+    after: string;
+    consistency: Consistency;
+  }): Promise<ListPage<EntryWithTtl>> {
+    checkedText("prefix", page.prefix);
+    return await this.#context.versions.listWithTtl(page.prefix, page.after, page.consistency);
   }
 
   /**

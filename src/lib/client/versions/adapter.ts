@@ -8,8 +8,8 @@ import type { Consistency } from "../../raft/ports/client-listener.ts";
 import { encodeQuery } from "../../store/keys/format.ts";
 import { hasCode, type Result } from "../calls/store-access.ts";
 import { checkedKey } from "../kv/kv-arguments.ts";
-import type { KvClient } from "../kv/kv-client.ts";
-import { entryOf, type StoredEntry } from "../kv/kv-entry.ts";
+import type { KvClient, ListPage } from "../kv/kv-client.ts";
+import { type EntryWithTtl, entryOf } from "../kv/kv-entry.ts";
 import type { ProposalClient, StoreQueryOptions } from "../session/session-client.ts";
 import type { SharedReadDeps } from "../watch/shared-read.ts";
 import { type ClaimCommand, ClaimCommands, type ClaimRequest } from "./claim-commands.ts";
@@ -19,7 +19,7 @@ import { WatchReads } from "./watch-reads.ts";
 
 interface AdapterDeps extends SharedReadDeps {
   readonly client: ProposalClient;
-  readonly reader: Pick<KvClient, "get">;
+  readonly reader: Pick<KvClient, "get" | "list">;
 }
 
 /** A read that every release understands. */
@@ -43,14 +43,30 @@ export class VersionAdapter {
     return this.#claims.request(request, send);
   }
 
-  async getWithTtl(key: string, consistency: Consistency): Promise<(StoredEntry & { readonly ttlMs?: number }) | null> {
+  async getWithTtl(key: string, consistency: Consistency): Promise<EntryWithTtl | null> {
     try {
       const { entry } = await this.#deps.store.query({ get: { key } }, { consistency });
-      return entry && Object.assign(entryOf(key, entry.revision, entry.value), { ttlMs: entry.ttlMs });
+      return (
+        entry &&
+        Object.assign(entryOf(key, entry.revision, entry.value), { ttlMs: entry.ttlMs, ephemeral: entry.ephemeral })
+      );
     } catch (error) {
       if (!hasCode(error, "FEATURE_NOT_ENABLED")) throw error;
       return await this.#deps.reader.get(key, consistency);
     }
+  }
+
+  async listWithTtl(prefix: string, after: string, consistency: Consistency): Promise<ListPage<EntryWithTtl>> {
+    const { store, reader } = this.#deps;
+    try {
+      const page = store.query({ listKeys: { prefix, after } }, { consistency });
+      const { keys, revision } = await extendedCall("kv.list", page);
+      if (keys?.hasLifetimes)
+        return { items: keys.entries, next: keys.more ? (keys.entries.at(-1)?.key ?? null) : null, revision };
+    } catch (error) {
+      if (!hasCode(error, "FEATURE_NOT_ENABLED")) throw error;
+    }
+    return await reader.list({ prefix, after, consistency });
   }
 
   /** Resolves when a leader has answered. Returns false if the leader has no store, and has therefore not asked a majority. */

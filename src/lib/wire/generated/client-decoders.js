@@ -785,6 +785,7 @@ export const graft = $root.graft = (() => {
                 Entry.prototype.revision = 0;
                 Entry.prototype.value = $util.newBuffer([]);
                 Entry.prototype.ttlMs = 0;
+                Entry.prototype.ephemeral = false;
 
                 Entry.decode = function (reader, length, _end, _depth, _target) {
                     if (!(reader instanceof $Reader))
@@ -849,6 +850,15 @@ export const graft = $root.graft = (() => {
                                     delete message.ttlMs;
                                 continue;
                             }
+                        case 5: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.ephemeral = value;
+                                else
+                                    delete message.ephemeral;
+                                continue;
+                            }
                         }
                         reader.skipType(wireType, _depth, tag);
                         if (!reader.discardUnknown) {
@@ -877,6 +887,7 @@ export const graft = $root.graft = (() => {
 
                 KeyList.prototype.entries = $util.emptyArray;
                 KeyList.prototype.more = false;
+                KeyList.prototype.hasLifetimes = false;
 
                 KeyList.decode = function (reader, length, _end, _depth, _target) {
                     if (!(reader instanceof $Reader))
@@ -920,6 +931,15 @@ export const graft = $root.graft = (() => {
                                     message.more = value;
                                 else
                                     delete message.more;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.hasLifetimes = value;
+                                else
+                                    delete message.hasLifetimes;
                                 continue;
                             }
                         }

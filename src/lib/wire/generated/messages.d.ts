@@ -4031,6 +4031,9 @@ export namespace graft {
                 /** Entry ttlMs. */
                 ttlMs: number;
 
+                /** Entry ephemeral. */
+                ephemeral: boolean;
+
                 /**
                  * Encodes the specified Entry message. Does not implicitly {@link graft.store.v1.Entry.verify|verify} messages.
                  * @param message Entry message or plain object to encode
@@ -4066,6 +4069,9 @@ export namespace graft {
 
                     /** Entry ttlMs */
                     ttlMs?: (number|null);
+
+                    /** Entry ephemeral */
+                    ephemeral?: (boolean|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -4175,6 +4181,9 @@ export namespace graft {
                 /** KeyList more. */
                 more: boolean;
 
+                /** KeyList hasLifetimes. */
+                hasLifetimes: boolean;
+
                 /**
                  * Encodes the specified KeyList message. Does not implicitly {@link graft.store.v1.KeyList.verify|verify} messages.
                  * @param message KeyList message or plain object to encode
@@ -4204,6 +4213,9 @@ export namespace graft {
 
                     /** KeyList more */
                     more?: (boolean|null);
+
+                    /** KeyList hasLifetimes */
+                    hasLifetimes?: (boolean|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

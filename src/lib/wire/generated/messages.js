@@ -10080,6 +10080,7 @@ export const graft = $root.graft = (() => {
                  * @property {number|null} [revision] Entry revision
                  * @property {Uint8Array|null} [value] Entry value
                  * @property {number|null} [ttlMs] Entry ttlMs
+                 * @property {boolean|null} [ephemeral] Entry ephemeral
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -10144,6 +10145,14 @@ export const graft = $root.graft = (() => {
                 Entry.prototype.ttlMs = 0;
 
                 /**
+                 * Entry ephemeral.
+                 * @member {boolean} ephemeral
+                 * @memberof graft.store.v1.Entry
+                 * @instance
+                 */
+                Entry.prototype.ephemeral = false;
+
+                /**
                  * Encodes the specified Entry message. Does not implicitly {@link graft.store.v1.Entry.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.Entry
@@ -10167,6 +10176,8 @@ export const graft = $root.graft = (() => {
                         writer.uint32(/* id 3, wireType 2 =*/26).bytes(message.value);
                     if (message.ttlMs != null && $Object.hasOwnProperty.call(message, "ttlMs") && (typeof message.ttlMs === "object" ? message.ttlMs.low || message.ttlMs.high : message.ttlMs !== 0))
                         writer.uint32(/* id 4, wireType 0 =*/32).uint64(message.ttlMs);
+                    if (message.ephemeral != null && $Object.hasOwnProperty.call(message, "ephemeral") && message.ephemeral !== false)
+                        writer.uint32(/* id 5, wireType 0 =*/40).bool(message.ephemeral);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -10245,6 +10256,15 @@ export const graft = $root.graft = (() => {
                                     message.ttlMs = value;
                                 else
                                     delete message.ttlMs;
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.ephemeral = value;
+                                else
+                                    delete message.ephemeral;
                                 continue;
                             }
                         }
@@ -10470,6 +10490,7 @@ export const graft = $root.graft = (() => {
                  * @typedef {Object} graft.store.v1.KeyList.$Properties
                  * @property {Array.<graft.store.v1.Entry.$Properties>|null} [entries] KeyList entries
                  * @property {boolean|null} [more] KeyList more
+                 * @property {boolean|null} [hasLifetimes] KeyList hasLifetimes
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -10519,6 +10540,14 @@ export const graft = $root.graft = (() => {
                 KeyList.prototype.more = false;
 
                 /**
+                 * KeyList hasLifetimes.
+                 * @member {boolean} hasLifetimes
+                 * @memberof graft.store.v1.KeyList
+                 * @instance
+                 */
+                KeyList.prototype.hasLifetimes = false;
+
+                /**
                  * Encodes the specified KeyList message. Does not implicitly {@link graft.store.v1.KeyList.verify|verify} messages.
                  * @function encode
                  * @memberof graft.store.v1.KeyList
@@ -10539,6 +10568,8 @@ export const graft = $root.graft = (() => {
                             $root.graft.store.v1.Entry.encode(message.entries[i], writer.uint32(/* id 1, wireType 2 =*/10).fork(), _depth + 1).ldelim();
                     if (message.more != null && $Object.hasOwnProperty.call(message, "more") && message.more !== false)
                         writer.uint32(/* id 2, wireType 0 =*/16).bool(message.more);
+                    if (message.hasLifetimes != null && $Object.hasOwnProperty.call(message, "hasLifetimes") && message.hasLifetimes !== false)
+                        writer.uint32(/* id 3, wireType 0 =*/24).bool(message.hasLifetimes);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -10598,6 +10629,15 @@ export const graft = $root.graft = (() => {
                                     message.more = value;
                                 else
                                     delete message.more;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.hasLifetimes = value;
+                                else
+                                    delete message.hasLifetimes;
                                 continue;
                             }
                         }
