@@ -10,6 +10,23 @@ export function formatSpan(spanMs: number): string {
   return `${Math.floor(minutes / 60)} h ${twoDigits(minutes % 60)} m`;
 }
 
+/** Formats a time in ISO 8601 with the offset of a zone, such as `2027-01-31T03:00:00.000+08:00`. An unknown zone counts as UTC. */
+export function formatInZone(time: Date | number, timeZone = "UTC"): string {
+  const inUtc = new Date(time).toISOString();
+  try {
+    if (lastZone?.name !== timeZone)
+      lastZone = { name: timeZone, offsets: new Intl.DateTimeFormat("en", { timeZone, timeZoneName: "longOffset" }) };
+    const [offset = "Z"] = /[+-]\d\d:\d\d$/.exec(lastZone.offsets.format(time)) ?? [];
+    const aheadMs = -Date.parse(`1970-01-01T00:00${offset}`);
+    return aheadMs === 0 ? inUtc : new Date(Number(time) + aheadMs).toISOString().replace("Z", offset);
+  } catch {
+    return inUtc;
+  }
+}
+
+/** A formatter is slow to create. */
+let lastZone: { readonly name: string; readonly offsets: Intl.DateTimeFormat } | undefined;
+
 const twoDigits = (value: number): string => String(value).padStart(2, "0");
 
 /** Formats a size in at most five columns, such as `512`, `3.4K`, `256K` or `17G`. K means 1024. */

@@ -37,6 +37,8 @@ export const LOCK_EN = {
   waiting: "waiting for {name}; graft locks shows who holds it.",
   busy: "the lock {name} was not granted in time; the program was not run.",
   notStarted: "the program {program} cannot be started ({reason}).",
+  leftProcesses:
+    '{program} left processes in the background, which were stopped. Let it wait for them, as the shell\'s "wait" does.',
   watchdogDied: "the watchdog process ended ({reason}), so the program was killed.",
 
   "locks.summary": "show who holds and who waits for each lock and election",

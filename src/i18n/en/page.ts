@@ -186,6 +186,8 @@ export const PAGE_EN = {
   "jobs.damaged": "damaged record",
   "jobs.overdue": "overdue by {span}",
   "jobs.every": "every {span}",
+  "jobs.tick": "tick {time}",
+  "jobs.started": "started {time}",
   "jobs.next": "next tick {time}",
   "jobs.due": "due since {time}",
   "jobs.noRuns": "no run yet",

@@ -1,4 +1,6 @@
 /** English messages of the commands for schedules and shards. */
+import { CRON_PROBLEMS } from "../../lib/client/jobs/cron/problems.ts";
+
 export const SCHEDULE_EN = {
   "run.summary": "run a program on a schedule, on one host at a time",
   "run.intro":
@@ -18,22 +20,29 @@ export const SCHEDULE_EN = {
   "help.jitter": "delay each start by up to this time",
   "help.max-starts": "fail a tick once its host has died or lost the claim this often",
   "help.due-at": "run the tick of this time again",
+  "help.failed": "run the last failed tick again",
+  "help.onlyFailed": "show only the schedules that have failed",
   "help.wait": "wait for the end of the run, and show it",
   "help.remove": "remove the group NAME, which no replica runs any more",
   "allowed.time-limit": "a time from 1ms to 3650d, as in 30min",
   "allowed.jitter": "a time from 0s to 1d, as in 30s",
   "allowed.max-starts": "a whole number from 1 to 100",
-  "allowed.due-at": "a time in ISO 8601 with its zone, as in 2027-01-31T03:00:00Z",
-  "allowed.cron":
-    'a cron expression whose day exists, as in "0 3 * * *"; a year must be *, and then a weekday needs its name or ? as the day of the month',
+  "allowed.due-at": "a time in ISO 8601 with its zone, as in 2027-01-31T03:00+08:00",
+  "allowed.cron": 'a cron expression of up to 512 bytes, as in "0 3 * * *", or @every with a time from 10ms to 87600h',
   "allowed.time-zone": "an IANA time zone, as in Asia/Shanghai, unless --cron names another zone or an interval",
   "allowed.every": "a time from 10ms to 87600h, as in 30s or 5m",
   "allowed.catch-up": "latest, all or none",
   "allowed.retries": "a whole number from 0 to 100",
 
+  ...CRON_PROBLEMS,
+  "cron.zone": "its prefix needs an IANA time zone, such as Asia/Shanghai, and an interval takes no zone",
+  badCron: '--cron cannot be "{cron}": {reason}.',
   cronOrEvery: "give either --cron or --every.",
+  failedOrDueAt: "give either --failed or --due-at.",
   zoneWithoutCron: "--time-zone needs --cron.",
   longName: "the name has {bytes} {bytes|byte|bytes}, but at most {max} are allowed.",
+  noProgram:
+    "the program {program} cannot be started ({reason}). Unless that changes, this command will end at its first run.",
   waiting: "the next ticks of {name}, in {timeZone}:",
   lost: "the claim could not be renewed, so the program was stopped; the tick {dueAt} will run again.",
   stopped: "the run of the tick {dueAt} reached its time limit or was cancelled, so the program was stopped.",
@@ -46,6 +55,7 @@ export const SCHEDULE_EN = {
   "list.example": "the schedules of reports",
   "list.exit": "Exit codes: 0 success, 1 failure, 2 wrong usage.",
   "list.none": "no schedule was found in the namespace {namespace}.",
+  "list.noneFailed": "no failed schedule was found in the namespace {namespace}.",
   "list.cron": "schedule {name}, {cron} in {timeZone}",
   "list.every": "schedule {name}, every {every}",
   "list.last": "last run",
@@ -59,6 +69,7 @@ export const SCHEDULE_EN = {
   "list.failed": "{dueAt}, failed on {runner}, attempt {attempt}",
   "list.future": "the last run lies in the future; correct the clocks, and then delete the key {key}",
   "list.earlier": "previous error",
+  "list.failedTick": "last failed tick",
   "list.success": "last success",
   "list.triggers": "open triggers",
   "list.paused": "none while it is paused",
@@ -72,13 +83,18 @@ export const SCHEDULE_EN = {
   "job.cancel": "end the current run as a failure",
   "job.remove": "delete the schedule with its history",
   "job.example": "run the report now, and show how it ends",
+  "job.exampleFailed": "make up for the report that has failed",
   "job.exit":
-    "Exit codes: 0 success, 1 failure, 2 wrong usage or an unknown name,\n3 the run has failed, nothing was running, or a replica ignores the pause.",
+    "Exit codes: 0 success, 1 failure, 2 wrong usage or an unknown name,\n3 the run has failed, there was nothing to cancel or rerun, or a replica ignores the pause.",
   "job.noRuns": "the schedule has not run yet.",
+  "job.noTick":
+    "{time} is no tick of the schedule, but will be run. The nearest ticks are {ticks}. --failed reruns the last failed tick.",
   "job.waiting": "waiting for a replica to run it. Ctrl-C ends the wait, but not the run.",
   "job.ignored": "these replicas have version 0.4.0, and ignore the pause: {names}",
   "job.byTrigger": "{attempt}, triggered",
   "done.triggered": "One extra run of {name} is requested.",
+  "done.rerun": "One extra run of {name} is requested for {time}.",
+  "done.notFailed": "{name} has no failed tick on record. graft job history shows its runs.",
   "done.paused": "{name} is paused.",
   "done.resumed": "{name} is resumed.",
   "done.cancelled": "The current run of {name} is cancelled.",

@@ -183,6 +183,8 @@ export const PAGE_ZH = {
   "jobs.damaged": "记录已损坏",
   "jobs.overdue": "已逾期 {span}",
   "jobs.every": "每 {span} 一次",
+  "jobs.tick": "触发点 {time}",
+  "jobs.started": "开始于 {time}",
   "jobs.next": "下次触发 {time}",
   "jobs.due": "应于 {time} 触发",
   "jobs.noRuns": "尚未运行",

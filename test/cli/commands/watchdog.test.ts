@@ -94,7 +94,12 @@ test("the end is reported only after the processes that the program left behind 
   expect(reports).toEqual([STARTED]);
   advanceTo(200);
   expect(signals).toEqual(["SIGTERM at 0", "SIGKILL at 200"]);
-  expect(reports.at(-1)).toEqual({ type: "ended", end: { type: "exited", code: 7 }, wasLost: false });
+  expect(reports.at(-1)).toEqual({
+    type: "ended",
+    end: { type: "exited", code: 7 },
+    wasLost: false,
+    leftProcesses: true,
+  });
 });
 
 test("the end of a program that leaves nothing behind is reported at once", () => {

@@ -387,6 +387,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
         await shows("#jobs h3", on).toContain("3000 in all, 2 failed, 1 overdue");
         await shows("#schedules code", on).toMatch(/^<b>report\|broken\|unattended\|tenant-0\|/);
         await shows("#schedules .job-error.red", on).toContain(`web-1 · ${MARKUP}`);
+        await shows("#schedules .job-error.red", on).toMatch(/^tick \S+Z · /);
       }
       await count("#schedules .job:first-child rect.succeeded").toBe(17);
       await count("#schedules rect.failed").toBe(3);

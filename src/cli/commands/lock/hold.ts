@@ -168,6 +168,7 @@ export async function reportOutcome(
     run.fail("PROGRAM_NOT_STARTED", text("notStarted", { program: printable(program), reason }), { program, reason });
     return reason === "ENOENT" ? 127 : 126;
   }
+  if (outcome.leftProcesses) run.printError(text("leftProcesses", { program: printable(program) })(run.language));
   const status = end.type === "exited" ? { exitCode: end.code, signal: null } : statusOfSignal(end.signal);
   run.emitJson("exited", { name, ...status });
   return status.exitCode;

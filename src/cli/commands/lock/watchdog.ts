@@ -54,7 +54,13 @@ export type ProgramEnd =
 export type WatchdogReport =
   | { readonly type: "started"; readonly pid: number }
   /** `end` is null if the program was never started. `wasLost` means that the watchdog cut the program short. */
-  | { readonly type: "ended"; readonly end: ProgramEnd | null; readonly wasLost: boolean };
+  | {
+      readonly type: "ended";
+      readonly end: ProgramEnd | null;
+      readonly wasLost: boolean;
+      /** The program has exited by itself before other processes of its group, which were then stopped. */
+      readonly leftProcesses: boolean;
+    };
 
 export interface WatchdogDeps {
   now(): ClockReading;
@@ -94,6 +100,7 @@ export class Watchdog {
   /** When the grace period ends. It is set together with SIGTERM. */
   #graceEnd: ClockReading | null = null;
   #wasLost = false;
+  #leftProcesses = false;
   #wasAskedToTerminate = false;
 
   constructor(deps: WatchdogDeps) {
@@ -142,7 +149,8 @@ export class Watchdog {
     this.#phase = "running";
     this.#pid = this.#deps.spawn(program, (end) => {
       this.#end = end;
-      // The program may have left processes behind in its group.
+      const wasStopped = this.#phase !== "running" || this.#wasAskedToTerminate || end.type !== "exited";
+      this.#leftProcesses = !wasStopped && this.#signal(0);
       this.#terminate();
       this.check();
     });
@@ -178,7 +186,7 @@ export class Watchdog {
 
   #finish(): void {
     this.#phase = "done";
-    this.#deps.report({ type: "ended", end: this.#end, wasLost: this.#wasLost });
+    this.#deps.report({ type: "ended", end: this.#end, wasLost: this.#wasLost, leftProcesses: this.#leftProcesses });
   }
 
   #signal(signal: NodeJS.Signals | 0): boolean {

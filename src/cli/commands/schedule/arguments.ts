@@ -1,4 +1,7 @@
 /** The flags of `graft schedule`, and the settings that they are parsed to. */
+
+import { printable } from "../../../i18n/text-width.ts";
+import type { CRON_PROBLEMS } from "../../../lib/client/jobs/cron/problems.ts";
 import { JOB_NAME_BYTES_MAX } from "../../../lib/client/jobs/job.ts";
 import {
   isCatchUp,
@@ -8,6 +11,7 @@ import {
   TICK_RETRIES_MAX,
 } from "../../../lib/client/jobs/schedules/schedule.ts";
 import { EVERY_MS_MIN, type ScheduleTimes, timetableOf } from "../../../lib/client/jobs/timetable.ts";
+import { isGraftError } from "../../../lib/errors.ts";
 import { toHalfWidth } from "../../../lib/platform/full-width.ts";
 import { KEY_TTL_MS_MAX } from "../../../lib/store/limits.ts";
 import { optionalFlag, required, wholeNumber } from "../../args/arguments.ts";
@@ -50,11 +54,28 @@ function validTimes(times: ScheduleTimes): ScheduleTimes | null {
   }
 }
 
+/** @throws UsageError if the library can name the problem */
+function cronTimes(cron: string): ScheduleTimes | null {
+  try {
+    timetableOf({ cron });
+    return { cron };
+  } catch (error) {
+    if (!isGraftError(error)) throw error;
+    const { option, problem, part = "", instead = "" } = error.values;
+    if (problem === undefined && option === "cron") return null;
+    const key = (problem as keyof typeof CRON_PROBLEMS | undefined) ?? "cron.zone";
+    const reason = scheduleText(key, { part: printable(String(part)), instead });
+    throw usageError((language) =>
+      scheduleText("badCron", { cron: printable(cron), reason: reason(language) })(language),
+    );
+  }
+}
+
 function timesOf({ given: all }: TypedCommand): ScheduleTimes {
   const given = all.exclusive("cron", "every");
   if (given.has("cron") === given.has("every")) throw usageError(scheduleText("cronOrEvery"));
   if (given.has("cron")) {
-    const alone = required(given, "cron", (cron) => validTimes({ cron: toHalfWidth(cron) }));
+    const alone = required(given, "cron", (cron) => cronTimes(toHalfWidth(cron)));
     return optionalFlag(given, "time-zone", (timeZone) => validTimes({ ...alone, timeZone })) ?? alone;
   }
   if (given.typed.has("time-zone")) throw usageError(scheduleText("zoneWithoutCron"));

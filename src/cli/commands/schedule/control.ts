@@ -2,15 +2,17 @@
  * `graft job`: reruns, pauses and removes one schedule, and shows its history. These are not subcommands of `graft schedules`, where
  * every word is a prefix.
  */
-import { formatSpan } from "../../../i18n/format.ts";
+import { formatInZone, formatSpan } from "../../../i18n/format.ts";
 import { printable, tableLines } from "../../../i18n/text-width.ts";
 import { connect } from "../../../lib/client/connect.ts";
 import { textsUnder } from "../../../lib/client/jobs/job.ts";
 import type { Schedule } from "../../../lib/client/jobs/schedules/schedule.ts";
 import { SCHEDULES_PREFIX, type ScheduleRun } from "../../../lib/client/jobs/schedules/state.ts";
+import { type ScheduleTimes, timetableOf } from "../../../lib/client/jobs/timetable.ts";
 import { optionalFlag } from "../../args/arguments.ts";
 import { clientFlags, NAMESPACE_FLAG, storeOptions, storeTargetOf } from "../../args/client-flags.ts";
 import { switchFlag, valueFlag } from "../../args/flags.ts";
+import { usageError } from "../../args/usage.ts";
 import type { ExitCode } from "../../command.ts";
 import { type CommandRun, defineCommand } from "../../define-command.ts";
 import { thisProcess } from "../../this-process.ts";
@@ -27,6 +29,23 @@ function parseInstant(text: string): Date | null {
   return new Date(day).toISOString().startsWith(day) ? new Date(text) : null;
 }
 
+/** Returns the ticks on both sides of a time that is no tick. Returns null for a tick, and for times that this host cannot read. */
+function ticksAround(time: Date, times: ScheduleTimes): number[] | null {
+  try {
+    const { latest, after } = timetableOf(times);
+    const ms = time.getTime();
+    return after(ms - 1) === ms ? null : [latest(ms), after(ms)].filter(Number.isFinite);
+  } catch {
+    return null;
+  }
+}
+
+interface TriggerRequest {
+  readonly dueAt: Date | undefined;
+  readonly failed: boolean;
+  readonly wait: boolean;
+}
+
 export const JOB_COMMAND = defineCommand({
   name: "graft job",
   summary: scheduleText("job.summary"),
@@ -41,18 +60,24 @@ export const JOB_COMMAND = defineCommand({
       allowed: scheduleText("allowed.due-at"),
       variable: null,
     }),
+    switchFlag("failed", { help: scheduleText("help.failed"), variable: null }),
     switchFlag("wait", { help: scheduleText("help.wait"), variable: null }),
   ),
   flagHelp: { timeout: scheduleText("help.timeout") },
-  takenBy: { "due-at": ["trigger"], wait: ["trigger"] },
-  examples: [["trigger report --wait", scheduleText("job.example")]],
+  takenBy: { "due-at": ["trigger"], failed: ["trigger"], wait: ["trigger"] },
+  examples: [
+    ["trigger report --wait", scheduleText("job.example")],
+    ["trigger report --failed", scheduleText("job.exampleFailed")],
+  ],
   exit: scheduleText("job.exit"),
   settingsOf(typed) {
     const [job, ...others] = typed.operands;
     const verb = VERBS.find((each) => each === typed.command);
     if (verb === undefined || !job || others.length > 0) throw typed.badArguments();
     const dueAt = optionalFlag(typed.given, "due-at", parseInstant) ?? undefined;
-    return { ...storeTargetOf(typed), verb, job, dueAt, wait: typed.given.has("wait") };
+    const failed = typed.given.has("failed");
+    if (failed && dueAt !== undefined) throw usageError(scheduleText("failedOrDueAt"));
+    return { ...storeTargetOf(typed), verb, job, dueAt, failed, wait: typed.given.has("wait") };
   },
   async perform(run, settings) {
     const { verb, job, namespace } = settings;
@@ -88,20 +113,30 @@ class JobControls {
 
   async history(): Promise<ExitCode> {
     const runs = await this.#schedule.history();
-    if (runs.length > 0) this.#show(runs);
+    if (runs.length > 0) this.#show(runs, await this.#schedule.status());
     else if (!this.#run.json) this.#run.printError(this.#translate("job.noRuns"));
     this.#run.emitJson("history", { name: this.#schedule.name, count: runs.length });
     return 0;
   }
 
-  async trigger({ dueAt, wait }: { readonly dueAt: Date | undefined; readonly wait: boolean }): Promise<ExitCode> {
+  async trigger({ dueAt: given, failed, wait }: TriggerRequest): Promise<ExitCode> {
+    const status = await this.#schedule.status();
+    const dueAt = failed ? status.failedTick : given;
+    if (dueAt === null) return this.#report("notFailed", 3);
+    const shown = (time: Date | number): string => formatInZone(time, status.timeZone);
+    const nearest = given && given.getTime() !== status.failedTick?.getTime() && ticksAround(given, status);
+    if (nearest)
+      this.#run.printError(this.#translate("job.noTick", { time: shown(given), ticks: nearest.map(shown).join(", ") }));
     if (!wait) {
       await this.#schedule.trigger({ dueAt });
-      return this.#report("triggered", 0);
+      if (dueAt === undefined) return this.#report("triggered", 0);
+      this.#run.emitJson("triggered", { name: status.name, dueAt });
+      this.#run.print(this.#translate("done.rerun", { name: printable(status.name), time: shown(dueAt) }));
+      return 0;
     }
     if (!this.#run.json) this.#run.printError(this.#translate("job.waiting"));
     const ended = await this.#schedule.trigger({ dueAt, wait });
-    this.#show([ended]);
+    this.#show([ended], status);
     return ended.outcome === "succeeded" ? 0 : 3;
   }
 
@@ -127,7 +162,7 @@ class JobControls {
   }
 
   #report(
-    type: "triggered" | "paused" | "resumed" | "cancelled" | "idle" | "removed",
+    type: "triggered" | "paused" | "resumed" | "cancelled" | "idle" | "notFailed" | "removed",
     exitCode: ExitCode,
     fields: object = {},
   ): ExitCode {
@@ -137,12 +172,12 @@ class JobControls {
     return exitCode;
   }
 
-  #show(runs: readonly ScheduleRun[]): void {
+  #show(runs: readonly ScheduleRun[], { timeZone }: ScheduleTimes): void {
     const translate = this.#translate;
     for (const each of runs) this.#run.emitJson("run", { name: this.#schedule.name, ...each });
     const rows = runs.map(({ dueAt, startedAt, endedAt, runner, attempt, outcome, error, triggered, interrupted }) => [
-      dueAt.toISOString(),
-      startedAt.toISOString(),
+      formatInZone(dueAt, timeZone),
+      formatInZone(startedAt, timeZone),
       endedAt === null ? "-" : formatSpan(endedAt.getTime() - startedAt.getTime()),
       printable(runner),
       triggered ? translate("job.byTrigger", { attempt }) : String(attempt),

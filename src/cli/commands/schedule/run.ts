@@ -6,6 +6,7 @@
  * or 127.
  */
 
+import { formatInZone } from "../../../i18n/format.ts";
 import { printable } from "../../../i18n/text-width.ts";
 import { logText } from "../../../lib/client/jobs/job.ts";
 import { type TickGrant, TickInterrupted } from "../../../lib/client/jobs/schedules/run.ts";
@@ -18,6 +19,7 @@ import { thisProcess } from "../../this-process.ts";
 import { runGuarded } from "../lock/guarded-program.ts";
 import { connectForProgram, reportOutcome } from "../lock/hold.ts";
 import { SCHEDULE_FLAGS, type ScheduledProgram, scheduledProgramOf } from "./arguments.ts";
+import { whyNotExecutable } from "./find-program.ts";
 import { scheduleText, scheduleTranslator } from "./text.ts";
 
 export const SCHEDULE_COMMAND = defineCommand({
@@ -44,6 +46,7 @@ const TICKS_SHOWN = 3;
 class ProgramSchedule {
   readonly #run: CommandRun;
   readonly #settings: ScheduledProgram;
+  readonly #program: string;
   readonly #stop = new AbortController();
   /** Null until the command is to end. */
   #exitCode: ExitCode | null = null;
@@ -52,11 +55,16 @@ class ProgramSchedule {
   constructor(run: CommandRun, settings: ScheduledProgram) {
     this.#run = run;
     this.#settings = settings;
+    this.#program = settings.argv[0] ?? "";
   }
 
   async perform(): Promise<ExitCode> {
     const run = this.#run;
     const { claim: name, schedule, graceMs } = this.#settings;
+    // The program may still be installed before its first tick, so this is only a warning.
+    const reason = whyNotExecutable(this.#program);
+    if (reason !== null)
+      run.printError(scheduleTranslator(run.language)("noProgram", { program: printable(this.#program), reason }));
     const graft = await connectForProgram(run, this.#settings, this.#logger());
     const cancels = (["SIGINT", "SIGTERM", "SIGHUP"] as const).map((signal) =>
       thisProcess.onSignal(signal, () => {
@@ -111,6 +119,7 @@ class ProgramSchedule {
     const translate = scheduleTranslator(run.language);
     const { name, fencingToken, attempt } = tick;
     const dueAt = tick.dueAt.toISOString();
+    const shown = formatInZone(tick.dueAt, timetableOf(this.#settings.schedule).times.timeZone);
     const settings = {
       ...this.#settings,
       variables: { GRAFT_DUE_AT: dueAt, GRAFT_TRIGGERED: tick.triggered ? "1" : "0" },
@@ -123,7 +132,7 @@ class ProgramSchedule {
     if (outcome?.wasLost) {
       const type = tick.signal.aborted && !tick.lost.aborted ? "stopped" : "lost";
       run.emitJson(type, { name, dueAt });
-      run.printError(translate(type, { dueAt }));
+      run.printError(translate(type, { dueAt: shown }));
       throw new TickInterrupted();
     }
     const exitCode = await reportOutcome(run, settings, running).catch((error: unknown) =>
@@ -132,8 +141,11 @@ class ProgramSchedule {
     if (exitCode === 0) return;
     // A host that cannot run the program leaves the schedule to the others.
     if (outcome === null || outcome.end?.type === "notStarted") this.#exitCode = exitCode;
+    if (outcome === null) throw new TickInterrupted("the watchdog of the program has died");
+    if (outcome.end?.type === "notStarted")
+      throw new TickInterrupted(`the program ${this.#program} cannot be started (${outcome.end.reason})`);
     if (this.#exitCode !== null) throw new TickInterrupted();
-    run.printError(translate("failed", { dueAt, exitCode }));
+    run.printError(translate("failed", { dueAt: shown, exitCode }));
     throw new Error(`exit code ${exitCode}`);
   }
 

@@ -1,6 +1,6 @@
 /** Draws the runs of one schedule on a time axis of its own, from the oldest run to the next tick. */
 
-import { formatSpan } from "../../../i18n/format.ts";
+import { formatInZone, formatSpan } from "../../../i18n/format.ts";
 import type { RunReport, ScheduleDetail } from "../../../lib/operations/jobs/report.ts";
 import { html, svg } from "./dom.ts";
 import { t } from "./text.ts";
@@ -9,17 +9,22 @@ import { t } from "./text.ts";
 const MARK_WIDTH = 1.2;
 const HEIGHT = 18;
 
-/** Swedish writes dates as ISO 8601 does. */
-const DATE_AND_TIME = new Intl.DateTimeFormat("sv", { dateStyle: "short", timeStyle: "medium" });
+/** Times are in the schedule's zone, and `graft job trigger --due-at` reads them. */
+const dateAndTime = (wallMs: number, timeZone: string | undefined): string =>
+  formatInZone(wallMs, timeZone).replace(".000", "");
 
-export const dateAndTime = (wallMs: number): string => DATE_AND_TIME.format(wallMs);
+/** A node of 0.5.0 does not report the tick. */
+export const tickText = ({ dueMs, startedMs }: RunReport, timeZone: string | undefined): string =>
+  t(dueMs === undefined ? "jobs.started" : "jobs.tick", { time: dateAndTime(dueMs ?? startedMs, timeZone) });
 
-function runText({ startedMs, endedMs, outcome, runner, error }: RunReport, nowMs: number): string {
+function runText(run: RunReport, nowMs: number, timeZone: string | undefined): string {
+  const { dueMs, startedMs, endedMs, outcome, runner, error } = run;
   const span = formatSpan(Math.max(0, (endedMs ?? nowMs) - startedMs));
-  return [dateAndTime(startedMs), t(`jobs.${outcome}`), runner, span, error].filter(Boolean).join(" · ");
+  const started = dueMs !== undefined && t("jobs.started", { time: dateAndTime(startedMs, timeZone) });
+  return [tickText(run, timeZone), started, t(`jobs.${outcome}`), runner, span, error].filter(Boolean).join(" · ");
 }
 
-export function runsAxis({ runs, nextMs }: ScheduleDetail, nowMs: number, isPaused: boolean): HTMLElement {
+export function runsAxis({ runs, nextMs, timeZone }: ScheduleDetail, nowMs: number, isPaused: boolean): HTMLElement {
   const times = [nowMs, ...(isPaused ? [] : [nextMs]), ...runs.map(({ startedMs }) => startedMs)];
   const [fromMs, untilMs] = [Math.min(...times), Math.max(...times)];
   const percentAt = (ms: number): number => ((100 - MARK_WIDTH) * (ms - fromMs)) / Math.max(1, untilMs - fromMs);
@@ -32,7 +37,7 @@ export function runsAxis({ runs, nextMs }: ScheduleDetail, nowMs: number, isPaus
   };
   const next = isPaused
     ? t("jobs.noTick")
-    : t(nextMs < nowMs ? "jobs.due" : "jobs.next", { time: dateAndTime(nextMs) });
+    : t(nextMs < nowMs ? "jobs.due" : "jobs.next", { time: dateAndTime(nextMs, timeZone) });
   const failed = runs.filter(({ outcome }) => outcome === "failed").length;
   const now = `${percentAt(nowMs) + MARK_WIDTH / 2}%`;
   const axis = svg(
@@ -40,9 +45,11 @@ export function runsAxis({ runs, nextMs }: ScheduleDetail, nowMs: number, isPaus
     { height: HEIGHT, role: "img", "aria-label": t("jobs.runs", { count: runs.length, failed }) },
     svg("line", { x1: now, x2: now, y1: 0, y2: HEIGHT }),
     !isPaused && mark("upcoming", nextMs, nextMs, next),
-    ...runs.toReversed().map((run) => mark(run.outcome, run.startedMs, run.endedMs ?? nowMs, runText(run, nowMs))),
+    ...runs
+      .toReversed()
+      .map((run) => mark(run.outcome, run.startedMs, run.endedMs ?? nowMs, runText(run, nowMs, timeZone))),
   );
-  const first = runs.length === 0 ? t("jobs.noRuns") : dateAndTime(fromMs);
+  const first = runs.length === 0 ? t("jobs.noRuns") : dateAndTime(fromMs - (fromMs % 1000), timeZone);
   const ends = html("p", { class: "card-head note" }, html("span", {}, first), html("span", {}, next));
   return html("div", { class: "runs" }, runs.length > 0 && axis, ends);
 }

@@ -11,7 +11,7 @@ import {
 import { PREFIX_LENGTH_MAX } from "../protocol.ts";
 import type { Context, View } from "./context.ts";
 import { type Child, html, KeyedChildren, label, named, rebuild, set, setText } from "./dom.ts";
-import { dateAndTime, runsAxis } from "./job-runs.ts";
+import { runsAxis, tickText } from "./job-runs.ts";
 import { t } from "./text.ts";
 
 const MARKS = ["succeeded", "failed", "running", "upcoming", "now"] as const;
@@ -49,7 +49,10 @@ function scheduleRow() {
       rebuild(axis, [schedule, nowMs], () => [detail && runsAxis(detail, nowMs, isPaused)]);
       const failure = detail?.runs.find(({ outcome }) => outcome === "failed");
       set(error, { class: hasFailed ? "job-error red" : "job-error dim", hidden: failure === undefined });
-      setText(error, failure ? `${dateAndTime(failure.startedMs)} · ${failure.runner} · ${detail?.error ?? ""}` : "");
+      setText(
+        error,
+        failure ? `${tickText(failure, detail?.timeZone)} · ${failure.runner} · ${detail?.error ?? ""}` : "",
+      );
     },
   };
 }

@@ -85,6 +85,7 @@ test.each([
   ["0/10 * * * ? *", "*/10 * * * *"],
   ["0 0 9 ? * 6#3 *", "0 9 * * FRI#3"],
   ["0 0 9 ? * MON#2", "0 9 * * 1#2"],
+  ["0 9 * * FRIL", "0 9 * * 5L"],
   ["0 0 9 * * 2", "0 9 * * TUE"],
   ["0 9 1-7 * +MON", "0 9 * * MON#1"],
 ])("%s means %s without a warning, and so do its stored times", (cron, plain) => {
@@ -107,9 +108,28 @@ test.each([
 test.each([
   [{ cron: "0 3 * * ? 2030" }, "the year"],
   [{ cron: "0 0 9 * * 2 *" }, "Sunday is 0"],
+  [{ cron: "cron(0 0 ? * L *)" }, "write SAT"],
+  [{ cron: "@reboot" }, "write @hourly"],
+  [{ cron: "@every day" }, "@every 90s"],
+  [{ cron: "H/15 * * * *" }, "random"],
+  [{ cron: "*/90 * * * *" }, "an interval"],
+  [{ cron: "0 24 * * *" }, "0-23"],
+  [{ cron: "0 0 L-3 * *" }, "counts back"],
+  [{ cron: "0 0 1, 15 * *" }, "without spaces"],
+  [{ cron: "0 3 * * * root /bin/report" }, "a command"],
   [{ cron: "cron(0 3 * * *)" }, "six fields"],
   [{ cron: "CRON_TZ=Asia/Tokyo @daily", timeZone: "UTC" }, "Asia/Tokyo"],
   [{ cron: "@every 1d", timeZone: "Asia/Tokyo" }, "an interval"],
 ])("%o is refused with its cause", (times, cause) => {
   expect(() => timetableOf(times)).toThrow(cause);
+});
+
+test.each([
+  ["cron(0 20-2 ? * * *)", "0 0,1,2,20,21,22,23 * * *"],
+  ["0 21-06/2 * * *", "0 1,3,5,21,23 * * *"],
+  ["0 5 1 JUN,NOV-FEB *", "0 5 1 1,2,6,11,12 *"],
+  ["0 0 1 ? * FRI-MON", "0 1 * * 0,1,5,6"],
+])("the refusal of %s offers a form that means %s", async (cron, plain) => {
+  const { values } = await (async () => timetableOf({ cron }))().catch((error) => error);
+  expect(firstTicks({ cron: cron.replace(values.part, values.instead) })).toEqual(firstTicks({ cron: plain }));
 });

@@ -4,7 +4,8 @@
  */
 import { invalidOption, reasonOf } from "../../../errors.ts";
 import { parseDurationMs } from "../../../platform/duration.ts";
-import { type CronRule, isStrictPattern, tickAfter } from "./ticks.ts";
+import { CronProblem, cronProblemOf } from "./problems.ts";
+import { type CronRule, isStrictPattern, isValidRule, tickAfter } from "./ticks.ts";
 
 export interface CronReading extends Omit<CronRule, "timeZone"> {
   readonly warnings: readonly string[];
@@ -26,23 +27,29 @@ export function intervalMsOf(expression: string): number | null {
 export function checkedRule(expression: string, timeZone: string): CronRule & CronReading {
   try {
     const rule = { ...readCron(expression), timeZone };
-    if (tickAfter(rule, 1) === 0) throw new Error("its day does not exist");
+    const problem = isValidRule(rule) ? null : cronProblemOf(rule);
+    if (problem !== null) throw problem;
+    if (tickAfter(rule, 1) === 0) throw new CronProblem("cron.day");
     return rule;
   } catch (error) {
     const reason = reasonOf(error).replace(/^\w+: |\.$/g, "");
-    throw invalidOption("cron", expression, `a cron expression such as "0 3 * * *" (${reason})`);
+    const details = error instanceof CronProblem ? error.values : {};
+    throw invalidOption("cron", expression, `a cron expression such as "0 3 * * *" (${reason})`, details);
   }
 }
 
-/** @throws Error if the expression names a year, or if its weekdays have no certain meaning */
+/** @throws CronProblem */
 function readCron(expression: string): CronReading {
   const [, wrapped] = /^cron\((.*)\)$/.exec(expression.trim()) ?? [];
   const fields = (wrapped ?? expression).trim().split(/\s+/);
-  if (wrapped !== undefined && fields.length !== 6) throw new Error("cron(...) of AWS has six fields");
+  if (/^\s*(?:@every|rate\()/.test(expression)) throw new CronProblem("cron.interval");
+  const command = fields.slice(1).find((field) => /^[.~]*\/\D/.test(field));
+  if (command !== undefined) throw new CronProblem("cron.command", command);
+  if (wrapped !== undefined && fields.length !== 6) throw new CronProblem("cron.aws");
   if (wrapped !== undefined || (resemblesAws(fields) && !isStrictPattern(expression))) return readWithYear(fields);
   if (fields.length === 7) return readWithYear(fields);
   if (fields.length > 7 || (fields.length < 5 && !fields[0]?.startsWith("@")))
-    throw new Error(`it needs 5 to 7 fields, and has ${fields.length}`);
+    throw new CronProblem("cron.fields", String(fields.length));
   return { pattern: expression, isSundayOne: false, warnings: [...dialectWarnings(fields), ...dayWarnings(fields)] };
 }
 
@@ -56,9 +63,8 @@ const hasWeekdayNumber = (fields: readonly string[]): boolean => /(?:^|[-,+])\d/
 /** Quartz and AWS end with the year, and require a `?` in one day field. */
 function readWithYear(all: readonly string[]): CronReading {
   const fields = all.slice(0, -1);
-  if (all.at(-1) !== "*") throw new Error("the last field is the year, which must be *");
-  if (hasWeekdayNumber(fields) && !fields.includes("?"))
-    throw new Error("Sunday is 0 in crontab and 1 in Quartz and AWS, so write the weekday as a name, such as MON");
+  if (all.at(-1) !== "*") throw new CronProblem("cron.year");
+  if (hasWeekdayNumber(fields) && !fields.includes("?")) throw new CronProblem("cron.sunday");
   return { pattern: fields.join(" "), isSundayOne: true, warnings: dayWarnings(fields) };
 }
 

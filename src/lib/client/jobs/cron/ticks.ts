@@ -42,6 +42,15 @@ function parsed(rule: CronRule): Parsed {
   return added;
 }
 
+export function isValidRule(rule: CronRule): boolean {
+  try {
+    parsed(rule);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
 /** Whether the pattern is valid with the seconds first, and without steps such as `0/5`. */
 export function isStrictPattern(pattern: string): boolean {
   try {
