@@ -1,24 +1,16 @@
 /**
- * Converts the bodies of election and heartbeat messages between the core's types and protobuf. `log-bodies.ts` has the
- * others.
+ * Converts the bodies of Raft's messages between the core's types and protobuf.
  *
  * Encoding throws if a number is not a safe integer, because that is a bug. Decoding rejects the whole body in that
- * case. An absent field has the zero value of its type, as in proto3.
+ * case. An absent field has the zero value of its type, as in proto3. A chunk must lie within its snapshot, and no entry
+ * or snapshot may have a later term than the leader that sends it.
  */
-import type {
-  Body,
-  Heartbeat,
-  HeartbeatAck,
-  PreVoteRequest,
-  PreVoteResponse,
-  TimeoutNow,
-  VoteRequest,
-  VoteResponse,
-} from "../raft/core/message.ts";
-import type { Index, NodeId, Term } from "../raft/core/types.ts";
+import type { AppendEntries, Body, Heartbeat, HeartbeatAck, InstallSnapshot } from "../raft/core/message.ts";
+import type { Term } from "../raft/core/types.ts";
 import type { DecodeProblem } from "../raft/ports/codec.ts";
-import { checkedCount, isCount, positionFrom } from "./counts.ts";
-import { logBodyFromWire, putLogBody } from "./log-bodies.ts";
+import { configurationFrom, wireConfiguration } from "./configurations.ts";
+import { checkedCount, isCount } from "./counts.ts";
+import { entriesFrom, wireEntries } from "./entries.ts";
 import { checkedConnection, checkedName, isConnection, isName } from "./names.ts";
 import type { WireEnvelope } from "./schema.ts";
 
@@ -73,66 +65,107 @@ export function putBody(wire: WireEnvelope, body: Body): void {
     case "timeoutNow":
       wire.timeoutNow = {};
       return;
-    default:
-      putLogBody(wire, body);
+    case "appendEntries":
+      wire.appendEntries = {
+        prevIndex: checkedCount(body.prev.index, "prev.index"),
+        prevTerm: checkedCount(body.prev.term, "prev.term"),
+        commitIndex: checkedCount(body.commitIndex, "commitIndex"),
+        entries: wireEntries(body.entries, body.prev),
+      };
+      return;
+    case "appendAck":
+      wire.appendAck = { matchIndex: checkedCount(body.matchIndex, "matchIndex") };
+      return;
+    case "appendRefusal":
+      wire.appendRefusal = {
+        prevIndex: checkedCount(body.prevIndex, "prevIndex"),
+        hintIndex: checkedCount(body.hint.index, "hint.index"),
+        hintTerm: checkedCount(body.hint.term, "hint.term"),
+      };
+      return;
+    case "installSnapshot":
+      wire.installSnapshot = {
+        lastIndex: checkedCount(body.last.index, "last.index"),
+        lastTerm: checkedCount(body.last.term, "last.term"),
+        configuration: wireConfiguration(body.configuration),
+        totalBytes: checkedCount(body.totalBytes, "totalBytes"),
+        offset: checkedCount(body.offset, "offset"),
+        data: body.data,
+      };
+      return;
+    case "snapshotAck":
+      wire.snapshotAck = {
+        lastIndex: checkedCount(body.lastIndex, "lastIndex"),
+        offset: checkedCount(body.offset, "offset"),
+        installed: body.installed,
+      };
+      return;
+    case "readIndexRequest":
+      wire.readIndexRequest = { requestId: checkedCount(body.requestId, "requestId") };
+      return;
+    case "readIndexResponse":
+      wire.readIndexResponse = {
+        requestId: checkedCount(body.requestId, "requestId"),
+        index: checkedCount(body.index, "index"),
+      };
+      return;
   }
 }
+
+/** The fields of a decoded body. protobufjs fills in every scalar and list that the sender has left out. */
+type Fields<Name extends Body["type"], Wire = NonNullable<WireEnvelope[Name]>> = {
+  readonly [Field in keyof Wire]-?: NonNullable<Wire[Field]>;
+};
+
+type WireBody = { [Name in Body["type"]]: { readonly type: Name; readonly fields: Fields<Name> } }[Body["type"]];
 
 /**
- * Returns the body in the field `name`, or its problem. `term` is the envelope's term, which the caller has validated.
+ * Returns the body in the field `type`, or its problem. `term` is the envelope's term, which the caller has validated.
  */
-export function bodyFromWire(wire: WireEnvelope, name: WireEnvelope["body"], term: Term): Body | DecodeProblem {
-  switch (name) {
-    case "preVoteRequest":
-      return preVoteRequest(wire.preVoteRequest) ?? "outOfRange";
+export function bodyFromWire(wire: WireEnvelope, type: Body["type"], term: Term): Body | DecodeProblem {
+  const body = { type, fields: wire[type] } as WireBody;
+  const isInRange = Object.values(body.fields).every((value) => typeof value !== "number" || isCount(value));
+  return isInRange ? bodyFrom(body, term) : "outOfRange";
+}
+
+function bodyFrom({ type, fields }: WireBody, term: Term): Body | DecodeProblem {
+  switch (type) {
+    case "preVoteRequest": {
+      const last = { index: fields.lastLogIndex, term: fields.lastLogTerm };
+      return { type, nextTerm: fields.nextTerm, last, isHinted: fields.hinted, tiebreaker: fields.tiebreaker };
+    }
     case "preVoteResponse":
-      return preVoteResponse(wire.preVoteResponse) ?? "outOfRange";
+      return { type, nextTerm: fields.nextTerm, granted: fields.granted };
     case "voteRequest":
-      return voteRequest(wire.voteRequest) ?? "outOfRange";
+      return { type, last: { index: fields.lastLogIndex, term: fields.lastLogTerm }, transfer: fields.transfer };
     case "voteResponse":
-      return voteResponse(wire.voteResponse);
+      return { type, granted: fields.granted, early: !fields.onTime, ...(fields.waivesLease && { waivesLease: true }) };
     case "heartbeat":
-      return heartbeat(wire.heartbeat) ?? "outOfRange";
+      return heartbeat(fields);
     case "heartbeatAck":
-      return heartbeatAck(wire.heartbeatAck) ?? "outOfRange";
+      return heartbeatAck(fields);
     case "timeoutNow":
-      return TIMEOUT_NOW;
-    default:
-      return logBodyFromWire(wire, name, term);
+      return { type };
+    case "appendEntries":
+      return appendEntries(fields, term);
+    case "appendAck":
+      return { type, matchIndex: fields.matchIndex };
+    case "appendRefusal":
+      return { type, prevIndex: fields.prevIndex, hint: { index: fields.hintIndex, term: fields.hintTerm } };
+    case "installSnapshot":
+      return installSnapshot(fields, term);
+    case "snapshotAck":
+      return { type, lastIndex: fields.lastIndex, offset: fields.offset, installed: fields.installed };
+    case "readIndexRequest":
+      return { type, requestId: fields.requestId };
+    case "readIndexResponse":
+      return { type, requestId: fields.requestId, index: fields.index };
   }
 }
 
-type Wire<Name extends keyof WireEnvelope> = WireEnvelope[Name];
-
-const TIMEOUT_NOW: TimeoutNow = { type: "timeoutNow" };
-
-function preVoteRequest(wire: Wire<"preVoteRequest">): PreVoteRequest | null {
-  const nextTerm = wire?.nextTerm ?? 0;
-  const last = positionFrom(wire?.lastLogIndex, wire?.lastLogTerm);
-  const tiebreaker = wire?.tiebreaker ?? 0;
-  if (!isCount(nextTerm) || last === null || !isCount(tiebreaker)) return null;
-  return { type: "preVoteRequest", nextTerm, last, isHinted: wire?.hinted === true, tiebreaker };
-}
-
-function preVoteResponse(wire: Wire<"preVoteResponse">): PreVoteResponse | null {
-  const nextTerm = wire?.nextTerm ?? 0;
-  return isCount(nextTerm) ? { type: "preVoteResponse", nextTerm, granted: wire?.granted === true } : null;
-}
-
-function voteRequest(wire: Wire<"voteRequest">): VoteRequest | null {
-  const last = positionFrom(wire?.lastLogIndex, wire?.lastLogTerm);
-  return last === null ? null : { type: "voteRequest", last, transfer: wire?.transfer === true };
-}
-
-const voteResponse = (wire: Wire<"voteResponse">): VoteResponse => ({
-  type: "voteResponse",
-  granted: wire?.granted === true,
-  early: wire?.onTime !== true,
-  ...(wire?.waivesLease === true ? { waivesLease: true } : {}),
-});
-
 /** An empty string stands for an absent field. */
-export function heartbeatOf(round: number, commitIndex: Index, successor: NodeId, connection: string): Heartbeat {
+function heartbeat({ round, commitIndex, successor, connection }: Fields<"heartbeat">): Heartbeat | DecodeProblem {
+  if ((successor !== "" && !isName(successor)) || (connection !== "" && !isConnection(connection))) return "outOfRange";
   return {
     type: "heartbeat",
     round,
@@ -142,41 +175,37 @@ export function heartbeatOf(round: number, commitIndex: Index, successor: NodeId
   };
 }
 
-function heartbeat(wire: Wire<"heartbeat">): Heartbeat | null {
-  const round = wire?.round ?? 0;
-  const commitIndex = wire?.commitIndex ?? 0;
-  const successor = wire?.successor ?? "";
-  const connection = wire?.connection ?? "";
-  if (!isCount(round) || !isCount(commitIndex)) return null;
-  if ((successor !== "" && !isName(successor)) || (connection !== "" && !isConnection(connection))) return null;
-  return heartbeatOf(round, commitIndex, successor, connection);
-}
-
-function heartbeatAck(wire: Wire<"heartbeatAck">): HeartbeatAck | null {
-  const round = wire?.round ?? 0;
-  const verifiedIndex = wire?.verifiedIndex ?? 0;
-  const matchIndex = wire?.matchIndex ?? 0;
-  const priority = wire?.priority ?? 0;
-  if (!isCount(round) || !isCount(verifiedIndex) || !isCount(matchIndex) || !isCount(priority)) return null;
+function heartbeatAck(fields: Fields<"heartbeatAck">): HeartbeatAck {
+  const { round, verifiedIndex, matchIndex, priority } = fields;
   const ack: HeartbeatAck = { type: "heartbeatAck", round, verifiedIndex, matchIndex, priority };
-  const featureLevel = wire?.featureLevel ?? 0;
+  const { featureLevel, leaseMs, appliedIndex, syncMs, commands, memoryPercent } = fields;
   if (featureLevel === 0) return ack;
-  const leaseMs = wire?.leaseMs ?? 0;
-  const appliedIndex = wire?.appliedIndex ?? 0;
-  const memoryPercent = wire?.memoryPercent ?? 0;
-  if (!isCount(featureLevel) || !isCount(leaseMs) || !isCount(appliedIndex) || !isCount(memoryPercent)) return null;
-  const syncMs = wire?.syncMs ?? 0;
-  if (!isCount(syncMs)) return null;
   const status = {
     featureLevel,
     leaseMs,
     appliedIndex,
-    isReplaying: wire?.replaying === true,
+    isReplaying: fields.replaying,
     ...(syncMs > 0 && { syncMs }),
+    ...(commands !== "" && { commands }),
+    ...(memoryPercent > 0 && { memoryPercent }),
   };
-  const commands = wire?.commands ?? "";
-  return {
-    ...ack,
-    status: { ...status, ...(commands !== "" && { commands }), ...(memoryPercent > 0 && { memoryPercent }) },
-  };
+  return { ...ack, status };
+}
+
+function appendEntries(fields: Fields<"appendEntries">, term: Term): AppendEntries | DecodeProblem {
+  const prev = { index: fields.prevIndex, term: fields.prevTerm };
+  const entries = entriesFrom(fields.entries, prev, term);
+  if (typeof entries === "string") return entries;
+  return { type: "appendEntries", prev, entries, commitIndex: fields.commitIndex };
+}
+
+/** The data is copied, because it outlives the socket's buffer. */
+function installSnapshot(fields: Fields<"installSnapshot">, term: Term): InstallSnapshot | DecodeProblem {
+  const { totalBytes, offset, data } = fields;
+  const last = { index: fields.lastIndex, term: fields.lastTerm };
+  if (last.term > term || offset > totalBytes || data.length > totalBytes - offset) return "outOfRange";
+  if (data.length === 0 && totalBytes > 0) return "outOfRange";
+  const configuration = configurationFrom(fields.configuration);
+  if (typeof configuration === "string") return configuration;
+  return { type: "installSnapshot", last, configuration, totalBytes, offset, data: new Uint8Array(data) };
 }

@@ -28,25 +28,11 @@ const FIXED32 = 5;
 /** A 64-bit varint has at most nine bytes of 7 bits and one byte of 1 bit. */
 const VARINT_BYTES_MAX = 10;
 
-/** What a scan finds out about an envelope before it is decoded. */
-export interface EnvelopeSigns {
-  /** The first problem, or null. An unknown version takes precedence over every other problem. */
-  readonly problem: DecodeProblem | null;
-  /** The envelope names its sender. */
-  readonly hasHead: boolean;
-  /** The envelope holds commands or snapshot data, which the receiver keeps. */
-  readonly holdsBytes: boolean;
-}
-
-export function signsOf(envelope: Uint8Array): EnvelopeSigns {
+/** Returns the first problem of an envelope, or null. An unknown version takes precedence over every other problem. */
+export function envelopeProblem(envelope: Uint8Array): DecodeProblem | null {
   const scan = new Scan(envelope);
   const problem = scan.message(ENVELOPE, envelope.length);
-  const { version, hasHead, holdsBytes } = scan;
-  return {
-    problem: version === null || isKnownVersion(version) ? problem : "unknownVersion",
-    hasHead,
-    holdsBytes,
-  };
+  return scan.version === null || isKnownVersion(scan.version) ? problem : "unknownVersion";
 }
 
 /** Scans a message that has no version field. Returns the first problem, or null. */
@@ -60,8 +46,6 @@ class Scan {
   #position = 0;
   /** The last version field wins, as in protobuf. The value is null if there is none, and -1 if it is not a uint32. */
   version: number | null = null;
-  hasHead = false;
-  holdsBytes = false;
 
   constructor(bytes: Uint8Array) {
     this.#bytes = bytes;
@@ -85,14 +69,9 @@ class Scan {
     const length = this.#uint32(end);
     if (length < 0 || length > end - this.#position) return "malformed";
     const fieldEnd = this.#position + length;
-    if (bound.kind === "message") {
-      this.holdsBytes ||= bound.holdsBytes;
+    if (bound.kind === "message")
       return this.#counted(bound.counter, bound.countMax) ?? this.message(bound.shape, fieldEnd);
-    }
-    if (bound.kind === "text") {
-      this.hasHead ||= bound.ofHead;
-      if (length > bound.bytesMax) return "malformed";
-    }
+    if (bound.kind === "text" && length > bound.bytesMax) return "malformed";
     this.#position = fieldEnd;
     return bound.kind === "bytesList" ? this.#counted(bound.counter, bound.countMax) : null;
   }
@@ -113,10 +92,7 @@ class Scan {
     const start = this.#position;
     const value = this.#uint32(end);
     this.#position = start;
-    if (bound.kind === "version") {
-      this.version = value;
-      this.hasHead = true;
-    }
+    if (bound.kind === "version") this.version = value;
     const problem = this.#varint(end);
     return problem === null && bound.kind === "short" && value < 0 ? "outOfRange" : problem;
   }

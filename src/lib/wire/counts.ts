@@ -12,9 +12,3 @@ export function checkedCount(value: number, what: string): number {
   if (!isCount(value)) throw new RangeError(`${what} is not an integer in [0, 2^53 - 1]: ${String(value)}`);
   return value;
 }
-
-/** Builds a log position from two fields, which are 0 if absent. Returns null if either is out of range. */
-export function positionFrom(index: number | null | undefined, term: number | null | undefined) {
-  const position = { index: index ?? 0, term: term ?? 0 };
-  return isCount(position.index) && isCount(position.term) ? position : null;
-}

@@ -1,8 +1,7 @@
 /** Exports the generated protobuf messages. Only this file and `client-schema.ts` import `generated/`. */
 import { graft } from "./generated/messages.js";
 
-export const { Envelope, AppendEntries, Configuration, ClientRequest, ClientResponse, FormationMessage } =
-  graft.raft.v1;
+export const { Envelope, ClientRequest, ClientResponse, FormationMessage } = graft.raft.v1;
 /** The messages of nats-io/graft, for protocol `graft`. */
 export const { VoteRequest: GoVoteRequest, VoteResponse: GoVoteResponse, Heartbeat: GoHeartbeat } = graft.compat.v1;
 /** The messages of the built-in store. */

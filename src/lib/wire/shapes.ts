@@ -21,8 +21,7 @@ export type Bound =
   | { readonly kind: "version" }
   /** A varint that a decoder would truncate to 32 bits. */
   | { readonly kind: "short" }
-  /** `ofHead` is true for a field that names the sender. */
-  | { readonly kind: "text"; readonly bytesMax: number; readonly ofHead: boolean }
+  | { readonly kind: "text"; readonly bytesMax: number }
   /** A repeated bytes field, whose items are counted but not examined. */
   | { readonly kind: "bytesList"; readonly counter: number; readonly countMax: number }
   | MessageBound;
@@ -32,8 +31,6 @@ interface MessageBound {
   readonly shape: Shape;
   readonly counter: number;
   readonly countMax: number;
-  /** The message holds commands or snapshot data, which the receiver keeps. */
-  readonly holdsBytes: boolean;
 }
 
 /** The bounds by field number. A field without a bound is skipped. */
@@ -47,23 +44,15 @@ const shapeOf = (fields: Readonly<Record<number, Bound>>): Shape => {
   return shape;
 };
 
-const message = (shape: Shape, holdsBytes = false): Bound => ({
-  kind: "message",
-  shape,
-  counter: NO_COUNTER,
-  countMax: 0,
-  holdsBytes,
-});
 const repeated = (shape: Shape, counter: number, countMax: number): Bound => ({
   kind: "message",
   shape,
   counter,
   countMax,
-  holdsBytes: false,
 });
-const text = (bytesMax: number): Bound => ({ kind: "text", bytesMax, ofHead: false });
+const message = (shape: Shape): Bound => repeated(shape, NO_COUNTER, 0);
+const text = (bytesMax: number): Bound => ({ kind: "text", bytesMax });
 const NAME = text(ID_BYTES_MAX);
-const HEAD_NAME: Bound = { kind: "text", bytesMax: ID_BYTES_MAX, ofHead: true };
 
 /** A message that has only numbers, flags and bytes. */
 const PLAIN = message(shapeOf({}));
@@ -82,10 +71,10 @@ const ENTRY = shapeOf({ 2: PLAIN, 4: CONFIGURATION });
 
 export const ENVELOPE: Shape = shapeOf({
   1: { kind: "version" },
-  2: HEAD_NAME,
-  3: HEAD_NAME,
-  4: HEAD_NAME,
-  5: HEAD_NAME,
+  2: NAME,
+  3: NAME,
+  4: NAME,
+  5: NAME,
   6: NAME,
   16: message(shapeOf({ 1: NAME })),
   17: PLAIN,
@@ -95,10 +84,10 @@ export const ENVELOPE: Shape = shapeOf({
   21: message(shapeOf({ 3: NAME, 4: text(CONNECTION_BYTES_MAX) })),
   22: message(shapeOf({ 9: text(COMMANDS_BYTES_MAX) })),
   23: PLAIN,
-  32: message(shapeOf({ 4: repeated(ENTRY, ENTRIES, ENTRIES_MAX) }), true),
+  32: message(shapeOf({ 4: repeated(ENTRY, ENTRIES, ENTRIES_MAX) })),
   33: PLAIN,
   34: PLAIN,
-  35: message(shapeOf({ 3: CONFIGURATION }), true),
+  35: message(shapeOf({ 3: CONFIGURATION })),
   36: PLAIN,
   37: PLAIN,
   38: PLAIN,

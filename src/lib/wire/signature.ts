@@ -6,26 +6,24 @@
  */
 import { createHmac, timingSafeEqual } from "node:crypto";
 import type { DecodeProblem } from "../raft/ports/codec.ts";
-import { frameOf, TAG_BYTES } from "./frame.ts";
+import { TAG_BYTES } from "./frame.ts";
 
 /** Called for each frame, so that the keys can change at run time. With an empty list, frames are not signed. */
 export type KeySource = () => readonly Uint8Array[];
 
 export const noKeys: KeySource = () => [];
 
+const ZERO_TAG = new Uint8Array(TAG_BYTES);
+
 const tagOf = (frame: Uint8Array, key: Uint8Array): Uint8Array =>
   createHmac("sha256", key).update(frame.subarray(TAG_BYTES)).digest();
 
-/** Writes the tag into `frame`, or does nothing if there is no key. */
-export function sign(frame: Uint8Array, keys: readonly Uint8Array[]): void {
-  const [key] = keys;
-  if (key !== undefined) frame.set(tagOf(frame, key));
-}
-
-/** Returns the tag followed by `content`. */
-export function signed(content: Uint8Array, keys: readonly Uint8Array[]): Uint8Array {
-  const frame = frameOf(new Uint8Array(TAG_BYTES), content);
-  sign(frame, keys);
+/** Returns the tag followed by a copy of `content`. The tag is zero if there is no key. */
+export function signed(content: Uint8Array, [key]: readonly Uint8Array[]): Uint8Array {
+  // Small frames come from Node's buffer pool, which is much cheaper than an allocation. A frame is short-lived.
+  const frame = Buffer.allocUnsafe(TAG_BYTES + content.length);
+  frame.set(content, TAG_BYTES);
+  frame.set(key === undefined ? ZERO_TAG : tagOf(frame, key));
   return frame;
 }
 

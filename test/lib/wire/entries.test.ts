@@ -84,7 +84,7 @@ describe("encode", () => {
     );
   });
 
-  test("does not reuse cached bytes for different entries at the same indexes", () => {
+  test("keeps different entries at the same indexes apart", () => {
     const before = [command(6, 3, [1]), command(7, 3, [2])];
     const after = [command(6, 3, [1]), command(7, 3, [9])];
     const prev = { index: 5, term: 2 };
@@ -97,6 +97,18 @@ describe("encode", () => {
       const sent = appending({ prev: { index: index - 1, term: 2 }, entries: [command(index)], commitIndex: 0 });
       expect(codec.decode(codec.encode(sent))).toEqual({ ok: true, frame: sent });
     }
+  });
+
+  test("gives frames that do not change when the next one is encoded", () => {
+    const sent = [5000, 1, 300].map((length) =>
+      appending({
+        prev: { index: 5, term: 2 },
+        entries: [command(6, 3, Array(length).fill(length % 251))],
+        commitIndex: 1,
+      }),
+    );
+    const frames = sent.map((one) => codec.encode(one));
+    expect(frames.map((bytes) => codec.decode(bytes))).toEqual(sent.map((one) => ({ ok: true, frame: one })));
   });
 
   test("throws on a gap, a term that falls, too many entries, and a number that is unsafe", () => {
@@ -220,6 +232,18 @@ describe("decode", () => {
       bytes.fill(0xff);
       expect(decoded).toEqual({ ok: true, frame: sent });
     }
+  });
+
+  test("gives no view of the input in any kind of frame", () => {
+    fc.assert(
+      fc.property(frame, (sent) => {
+        const bytes = codec.encode(sent);
+        const decoded = codec.decode(bytes);
+        bytes.fill(0xff);
+        expect(decoded).toEqual({ ok: true, frame: sent });
+      }),
+      { numRuns: 500 },
+    );
   });
 
   test("refuses a snapshot chunk that is out of range, empty, or of a term after the leader's", () => {

@@ -1,4 +1,4 @@
-/** Compares the code that reads requests by hand with the generated decoders. `hot-frames.test.ts` and `heads.test.ts` do so for frames. */
+/** Compares the code that reads requests by hand with the generated decoders. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { decodeEnvelope, encodeEnvelope } from "../../../src/lib/raft/driver/apply/envelope.ts";

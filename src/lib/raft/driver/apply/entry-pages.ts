@@ -36,11 +36,9 @@ export function allocateEntry(bytes: number): Uint8Array {
   return new Uint8Array(smallPage, smallPageUsed - bytes, bytes);
 }
 
-/** Copies the entries of a frame, of which the first has `firstBytes`. A frame of small entries is a page by itself. */
-export function copyEntries(entries: Uint8Array, firstBytes: number): Uint8Array {
-  if (firstBytes <= SMALL_ENTRY_BYTES_MAX) return new Uint8Array(entries);
-  const copy = allocateLarge(entries.length);
-  copy.set(entries);
+export function copyEntry(bytes: Uint8Array): Uint8Array {
+  const copy = allocateEntry(bytes.length);
+  copy.set(bytes);
   return copy;
 }
 
