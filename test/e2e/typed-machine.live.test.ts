@@ -63,6 +63,25 @@ async function brokerUrl(): Promise<string> {
 }
 
 describe("a cluster with a typed state machine", () => {
+  test("refuses an input whose list of issues overflows the stack in a handler, and goes on", async () => {
+    const order = "order: (_, lines) => [].push(...lines.flatMap(() => Array(10).fill('a field is missing')))";
+    const cluster = await started({ size: 3, stateMachine: await counterFile(ADD, order) });
+    const { commands } = await counterAt(await serversOf(cluster));
+    const calls = [commands.add(1), commands.order(Array(80_000).fill({})), commands.add(2)];
+    expect(await Promise.allSettled(calls)).toMatchObject([
+      { value: 1 },
+      { reason: { code: "INVALID_REQUEST" } },
+      { value: 3 },
+    ]);
+  });
+
+  test("executes a command that would never end without the one that was sent just before it", async () => {
+    const pages = "pages: ({ sum }, items) => { let n = 0; while (n * sum < items) n += 1; return n; }";
+    const cluster = await started({ size: 3, stateMachine: await counterFile(ADD, pages) });
+    const { commands } = await counterAt(await serversOf(cluster));
+    expect(await Promise.all([commands.add(10), commands.pages(50)])).toEqual([10, 5]);
+  });
+
   test("is stopped neither by graft-kv put nor by foreign bytes", async () => {
     const cluster = await started({ size: 1, stateMachine: await counterFile(ADD) });
     const servers = await serversOf(cluster);

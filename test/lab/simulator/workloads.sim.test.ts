@@ -6,6 +6,7 @@ import { EventLoop } from "../../../src/lab/simulator/event-loop.ts";
 import { COST_MS, Host } from "../../../src/lab/simulator/host.ts";
 import { simulate } from "../../../src/lab/simulator/run.ts";
 import { drawSetup } from "../../../src/lab/simulator/setup.ts";
+import { isPossible } from "../../../src/lab/simulator/workloads/machine.ts";
 
 test("every two workloads meet in 2,000 mixed seeds, and each seed has the bystander", () => {
   const drawn = Array.from(
@@ -16,6 +17,17 @@ test("every two workloads meet in 2,000 mixed seeds, and each seed has the bysta
   expect(names.size).toBeGreaterThanOrEqual(11);
   expect(new Set(drawn.flatMap((all) => all.flatMap((a) => all.map((b) => a + b)))).size).toBe(names.size ** 2);
   expect(drawn.filter((all) => !all.includes("bystander"))).toEqual([]);
+});
+
+test.each([
+  [[4, null, 5], 5, true],
+  [[3, null, 5], 5, true],
+  [[3, null, 4], 5, false],
+  [[3, null], 3, false],
+  [[4, 3], 4, false],
+  [[2], 4, false],
+])("the typed results %j between the counts 2 and %i are possible: %s", (results, after, expected) => {
+  expect(isPossible(2, results, after)).toBe(expected);
 });
 
 test("work moves the clock of its process, whose input then waits and keeps its order", async () => {

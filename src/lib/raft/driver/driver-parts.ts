@@ -18,7 +18,7 @@ import { Persister } from "./persist.ts";
 import { Admission } from "./requests/admission.ts";
 import { ClientIds } from "./requests/client-ids.ts";
 import { CommandGate } from "./requests/command-gate.ts";
-import { InputChecks } from "./requests/input-checks.ts";
+import { CommandTrials } from "./requests/command-trials.ts";
 import { PendingProposals } from "./requests/pending-proposals.ts";
 import { SlowVotes } from "./slow-votes.ts";
 import { SnapshotManager } from "./snapshots/snapshot-manager.ts";
@@ -59,7 +59,7 @@ export interface DriverParts extends DiskParts {
 }
 
 export function createDriverParts(deps: DriverDeps, hooks: DriverHooks): DriverParts {
-  const { state, clock, log } = deps;
+  const { state, clock, log, commandNames: names, stateMachine: sessions } = deps;
   // Request ids start at a different value in each run. Otherwise the leader's late answer to a read from before a
   // restart could confirm a new read.
   let lastRequestId = (state.random.seed >>> 0) * 2 ** 20;
@@ -72,7 +72,7 @@ export function createDriverParts(deps: DriverDeps, hooks: DriverHooks): DriverP
 
   const requests = new PendingProposals(state.appliedIndex, nextRequestId);
   const blocks = deps.onBlock === undefined ? null : new AppliedBlocks(state.appliedIndex, deps.onBlock);
-  const host = new StateMachineHost(deps.stateMachine, requests, state.appliedIndex, clock, blocks, deps.applyObserver);
+  const host = new StateMachineHost(sessions, requests, state.appliedIndex, clock, blocks, deps.applyObserver);
   const { persister, snapshots, diskSpace, slowVotes } = createDiskParts(deps, hooks, host);
   const memory: MemoryGuard | null =
     deps.memory === undefined
@@ -89,8 +89,8 @@ export function createDriverParts(deps: DriverDeps, hooks: DriverHooks): DriverP
     ...parts,
     state,
     clock,
-    gate: deps.commandNames === undefined ? null : new CommandGate(state, deps.commandNames),
-    inputChecks: deps.commandNames === undefined ? null : new InputChecks(deps.commandNames, requests, clock),
+    gate: names === undefined ? null : new CommandGate(state, names),
+    trials: names === undefined ? null : new CommandTrials({ state, clock, names, requests, host, sessions }),
     clientIds: new ClientIds(deps.identity.clusterId, deps.randomHex),
     leader: hooks.announcedLeader,
     onWaiting: hooks.requestDrain,

@@ -149,6 +149,7 @@ export class Driver {
       handovers.poll();
       this.#settings.logChanges();
       requests.expire(nowMs);
+      admission.afterDrain();
       this.#inbox.wakeAt(Math.min(state.wakeAtMs, requests.expiresAtMs, coordinator.wakeAtMs), nowMs);
       diskSpace.watch();
       this.#deps.afterDrain?.(nowMs, diskSpace.full);

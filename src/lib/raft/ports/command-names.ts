@@ -4,6 +4,9 @@
  */
 import type { StateMachine } from "./state-machine.ts";
 
+/** Runs a command on the state that the earlier calls have left. `problem` says why the command would stop a node. */
+export type CommandTrial = (command: Uint8Array) => { readonly result: Uint8Array } | { readonly problem: string };
+
 export interface CommandNames {
   /** The names that this node knows, in the short form that its heartbeat acknowledgements carry. */
   readonly announcement: string;
@@ -11,8 +14,8 @@ export interface CommandNames {
   readonly unused: readonly string[];
   /** Returns the name of a client's command, or the reason why the bytes are not a command. */
   nameOf(command: Uint8Array): { readonly name: string } | { readonly problem: string };
-  /** Runs the validator of a command, but not its handler. Returns the reason why the input would stop a node, or null. */
-  checkInput(command: Uint8Array): string | null;
+  /** Begins a trial at the applied state, which the trial never changes. */
+  beginTrial(): CommandTrial;
   /** Returns a function that reports whether an announcement contains `name`. */
   matcher(name: string): (announcement: string) => boolean;
   /** Whether the replicated state records that all members once knew `name`. */

@@ -55,19 +55,6 @@ export function runMachineCommand(
   }
 }
 
-/**
- * Runs a validator alone. Its verdict is dropped, because applying the command gives the same one.
- * @throws the error that depends on the host, if the validator fails with one
- */
-export function runValidator(schema: InputSchema, input: unknown): void {
-  try {
-    validated(schema, input);
-  } catch (error) {
-    const hostError = hostErrorIn(error);
-    if (hostError !== null) throw hostError;
-  }
-}
-
 /** Returns the encoded result. The state is frozen, so the handler cannot change it. */
 export function runQuery(handler: Handler, state: Json, input: unknown): Uint8Array {
   try {

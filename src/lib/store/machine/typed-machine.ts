@@ -5,15 +5,15 @@
  * fails for a reason that depends on the host. Other nodes may execute that command, so skipping it would make the states differ.
  */
 import { invalidOption, reasonOf } from "../../errors.ts";
-import type { CommandNames, NamedStateMachine } from "../../raft/ports/command-names.ts";
+import type { CommandNames, CommandTrial, NamedStateMachine } from "../../raft/ports/command-names.ts";
 import { announcementOf, hashOfName } from "./announcement.ts";
-import { type Handler, runMachineCommand, runQuery, runValidator } from "./calls.ts";
+import { type Handler, runMachineCommand, runQuery } from "./calls.ts";
 import type { InputSchema, MachineDefinition } from "./definition.ts";
 import { decodeCall, decodeInUse, encodeInUse, encodeMachineResult } from "./format.ts";
 import { canonicalJson, type Json } from "./json.ts";
 import { readSnapshot, writeSnapshot } from "./snapshot.ts";
 
-/** Unused arguments that take 128 KiB of the stack during a check, so that an input which passes has room to spare when it is applied. */
+/** Unused arguments that take 128 KiB of the stack during a trial, so that a command which passes has room to spare when it is applied. */
 const STACK_RESERVE: readonly number[] = Array.from({ length: 16 * 1024 }, () => 0);
 
 const WAY_BACK =
@@ -77,18 +77,25 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
     }
   }
 
-  checkInput(command: Uint8Array): string | null {
-    const call = decodeCall("command", command);
-    if ("problem" in call) return null;
-    const { name, input } = call;
-    const schema = this.#schemas.get(name);
-    if (schema === undefined) return null;
-    try {
-      Reflect.apply(() => runValidator(schema, input), null, STACK_RESERVE);
-      return null;
-    } catch (cause) {
-      return hostFailure(name, cause);
-    }
+  beginTrial(): CommandTrial {
+    let state = this.#state;
+    return (command) => {
+      const call = decodeCall("command", command);
+      if ("problem" in call) return call;
+      const { name, input } = call;
+      const handler = this.#commands.get(name);
+      if (handler === undefined) return { problem: `the state machine has no command ${JSON.stringify(name)}` };
+      const run = (): ReturnType<CommandTrial> => {
+        const next = runMachineCommand(handler, this.#schemas.get(name), state, input);
+        state = next.state;
+        return next;
+      };
+      try {
+        return Reflect.apply(run, null, STACK_RESERVE);
+      } catch (cause) {
+        return { problem: hostFailure(name, cause) };
+      }
+    };
   }
 
   query(query: Uint8Array): Uint8Array {

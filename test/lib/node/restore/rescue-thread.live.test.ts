@@ -57,27 +57,40 @@ test("a rescue keeps an acknowledged command that needs the stack of a worker", 
 test.each([
   ["same", FITS_A_WORKER],
   ["worker", FITS_NO_THREAD],
-] as const)('a node with thread: "%s" stops at a handler that overflows its stack', async (thread, count) => {
-  const { commands, failed } = await (await cluster()).start(thread);
-  await commands.spread(1);
-  void Promise.allSettled([commands.pad(count), commands.spread(1)]);
-  expect(await failed).toMatchObject(OVERFLOW);
-});
+] as const)(
+  'a node with thread: "%s" refuses a command whose input or state overflows its stack',
+  async (thread, count) => {
+    const { commands, queries } = await (await cluster()).start(thread);
+    const calls = [
+      commands.spread(count),
+      commands.pad(count),
+      commands.spread(1),
+      commands.pad(0),
+      commands.spread(1),
+    ];
+    const [refused, done] = [{ reason: { ...OVERFLOW, code: "INVALID_REQUEST" } }, { status: "fulfilled" }];
+    expect(await Promise.allSettled(calls)).toMatchObject([refused, done, refused, done, done]);
+    expect(await queries.done()).toBe(1);
+  },
+);
 
 test("a node that has stopped at a command names it, and starts with all its data once the handler is corrected", async () => {
   const { start } = await cluster();
-  const { node, commands, failed } = await start("worker");
-  await commands.spread(1);
-  void Promise.allSettled([commands.pad(FITS_NO_THREAD), commands.spread(1)]);
-  expect((await failed).message).toMatch(/command "spread".*Correct its handler.*start the node with the new module/);
+  const { node, commands } = await start("worker");
+  await Promise.all([commands.spread(1), commands.pad(FITS_A_WORKER), commands.spread(1)]);
   await node.close();
+  // The log is replayed during the start or just after it.
+  const replay = start("same").then(async (smaller) => {
+    throw await smaller.failed.finally(() => smaller.node.close());
+  });
+  await expect(replay).rejects.toThrow(/command "spread".*Correct its handler.*start the node with the new module/);
 
   const corrected = join(await testFolder(), "corrected.mjs");
   const text = readFileSync(MODULE, "utf8")
     .replace("../../../../", new URL("../../../../", import.meta.url).href)
     .replace("state.done +=", 'if (state.padding > 1000) throw new Error("too many"); state.done +=');
   writeFileSync(corrected, text);
-  const again = await start("worker", corrected);
+  const again = await start("same", corrected);
   expect(await again.queries.done()).toBe(1);
   await expect(again.commands.spread(1)).rejects.toMatchObject({ code: "MACHINE_REJECTED" });
 });

@@ -66,6 +66,17 @@ export class Sessions {
     return this.#store.sessionLimits(name) !== null;
   }
 
+  /** How many sessions the namespace `default` has, and how many it may have. */
+  get occupancy(): { readonly count: number; readonly limit: number } {
+    const count = this.#tables.get(DEFAULT_NAMESPACE)?.size ?? 0;
+    return { count, limit: this.#store.sessionLimits(DEFAULT_NAMESPACE)?.sessions ?? 0 };
+  }
+
+  /** Returns a session of the namespace `default`. */
+  sessionOf(clientId: number): Readonly<Pick<Session, "sequence" | "results" | "usedAt">> | undefined {
+    return this.#tables.get(DEFAULT_NAMESPACE)?.get(clientId);
+  }
+
   /** Returns the response to a command that was already executed or superseded, or null if the command is unknown. */
   outcomeOf(clientId: number, sequence: number, namespace = DEFAULT_NAMESPACE): ClientResponse | null {
     const session = this.#tables.get(namespace)?.get(clientId);
@@ -165,7 +176,7 @@ export class Sessions {
     const isNext = session.isNext(sequence, floor);
     if (isNext) session.executed(sequence, { index, bytes: new Uint8Array(this.#execute(command, index)) });
     table?.resized(session.bytes - bytesBefore, limits);
-    return isNext ? outcomeIn(session, sequence) : OUT_OF_ORDER;
+    return isNext ? outcomeIn(session, sequence) : NOT_NEXT;
   }
 
   #execute({ command, pipelining, namespace }: Command, index: number): Uint8Array {
@@ -212,7 +223,7 @@ const OVERTAKEN: ClientResponse = {
 };
 
 /** The command is not buffered. Its client sends it again after the earlier ones. */
-const OUT_OF_ORDER: ClientResponse = {
+export const NOT_NEXT: ClientResponse = {
   type: "error",
   code: "OUT_OF_ORDER",
   message: "an earlier command of the session is not done yet: send this one again after it",

@@ -30,8 +30,8 @@ import type { MemoryGuard } from "../memory/memory-guard.ts";
 import type { SnapshotManager } from "../snapshots/snapshot-manager.ts";
 import { type ClientIds, RANDOM_IDS_LEVEL } from "./client-ids.ts";
 import type { CommandGate } from "./command-gate.ts";
+import type { CommandTrials } from "./command-trials.ts";
 import { FairBudget } from "./fair-budget.ts";
-import type { InputChecks } from "./input-checks.ts";
 import { levelRefusal, levelUnsettled } from "./level-refusal.ts";
 import { failure, type PendingProposals, refused, type WriteRequest } from "./pending-proposals.ts";
 
@@ -88,7 +88,7 @@ export interface AdmissionDeps {
   readonly clientIds: ClientIds;
   /** These two are null unless the user's state machine is a typed one. */
   readonly gate: CommandGate | null;
-  readonly inputChecks: InputChecks | null;
+  readonly trials: CommandTrials | null;
   readonly host: StateMachineHost;
   readonly coordinator: Coordinator;
   readonly diskSpace: DiskSpace;
@@ -286,13 +286,18 @@ export class Admission {
     return events;
   }
 
-  /** Only a leader checks inputs, because the core of any other node refuses them. */
+  /** Only a leader tries commands, because the core of any other node refuses them. */
   #takeProposals(): Proposal[] {
-    const { inputChecks, state, onWaiting } = this.#deps;
-    if (inputChecks === null || state.role.name !== "leader") return this.#proposals.splice(0);
-    const passed = inputChecks.take(this.#proposals);
-    if (this.#proposals.length > 0) onWaiting();
-    return passed;
+    const { trials, state } = this.#deps;
+    return trials === null || state.role.name !== "leader" ? this.#proposals.splice(0) : trials.take(this.#proposals);
+  }
+
+  /** Requests another drain if commands that have waited for their trial can go on. */
+  afterDrain(): void {
+    const { trials, state, onWaiting } = this.#deps;
+    if (trials === null) return;
+    trials.afterDrain();
+    if (this.#proposals.length > 0 && state.role.name !== "candidate" && !trials.isWaiting) onWaiting();
   }
 
   /** The alarm goes before the clients' commands, which would otherwise take all the space for uncommitted entries. */

@@ -23,8 +23,8 @@ export class NumberedQueue<T> {
     return this.#size === 0 ? undefined : this.#slots[this.#head];
   }
 
-  has(number: number): boolean {
-    return this.#slots[number - this.#base] !== undefined;
+  get(number: number): T | undefined {
+    return this.#slots[number - this.#base];
   }
 
   /** Stores `value` under `number`, replacing any previous value. */

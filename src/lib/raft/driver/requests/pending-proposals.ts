@@ -28,7 +28,7 @@ interface WaitingRead {
  */
 interface Pending {
   readonly openedMs: number;
-  readonly respond: Respond;
+  respond: Respond;
   /** Serves the request if it is a read. Null for a command. */
   readonly serve: (() => void) | null;
   /** The term of the command's entry, once the core has accepted the command. */
@@ -116,7 +116,18 @@ export class PendingProposals {
 
   /** Whether the request has neither been answered nor been accepted by the core. */
   isOpen(requestId: number): boolean {
-    return this.#pending.has(requestId);
+    return this.#pending.get(requestId) !== undefined;
+  }
+
+  /** Lets `observer` see the answer to an open command, before its client does. */
+  observe(requestId: number, observer: Respond): void {
+    const pending = this.#pending.get(requestId);
+    if (pending === undefined) return;
+    const { respond } = pending;
+    pending.respond = (response) => {
+      observer(response);
+      respond(response);
+    };
   }
 
   /** Answers a command that will never be given to the core. */
@@ -201,7 +212,7 @@ export class PendingProposals {
         );
     if (nowMs - (this.#pending.first?.openedMs ?? nowMs) < PENDING_MS_MAX) return;
     for (const pending of this.#pending.takeAll(({ openedMs }) => nowMs - openedMs >= PENDING_MS_MAX))
-      this.#settle(pending, failure("NOT_LEADER", "no leader has confirmed the read in time", false, null));
+      this.#settle(pending, failure("NOT_LEADER", "no leader has confirmed the request in time", false, null));
   }
 
   /**

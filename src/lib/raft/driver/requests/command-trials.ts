@@ -1,0 +1,176 @@
+/**
+ * Tries each command of a typed state machine on the leader, just before it is appended. A logged command that overflows the stack
+ * would stop every node, and again after each restart.
+ *
+ * A trial runs on the state at the end of the log (`log-forecast.ts`). Whenever the log may go another way, that state is discarded,
+ * and typed commands wait until the last typed entry is applied. The applied state is then the right one.
+ *
+ * Invariants:
+ * - A client's typed command is logged only after it has passed its trial.
+ * - A trial never changes the replicated state.
+ * - The commands of one session keep their order. Other sessions' commands for the store never wait here.
+ */
+import type { Proposal } from "../../core/event.ts";
+import { lastPosition, slice } from "../../core/log.ts";
+import type { ServerState } from "../../core/state.ts";
+import type { Index } from "../../core/types.ts";
+import type { ClientResponse, Respond } from "../../ports/client-listener.ts";
+import type { Clock } from "../../ports/clock.ts";
+import type { CommandNames } from "../../ports/command-names.ts";
+import { type CommandEnvelope, decodeEnvelope, encodeEnvelope } from "../apply/envelope.ts";
+import { NOT_NEXT, SESSION_EXPIRED, type Sessions } from "../apply/sessions.ts";
+import type { StateMachineHost } from "../apply/state-machine-host.ts";
+import { commandIn, LogForecast, type ProposeRequest } from "./log-forecast.ts";
+import { failure, type PendingProposals } from "./pending-proposals.ts";
+
+/** Trials run for about this long in one turn of the event loop. */
+const TURN_MS = 10;
+
+const FAILURES_KEPT = 256;
+
+const UNCONFIRMED = failure("NOT_LEADER", "the log has changed since the command was checked: try again", false, null);
+
+const isTyped = ({ pipelining }: ProposeRequest): boolean => (pipelining?.target ?? "machine") === "machine";
+
+const keyOf = ({ clientId, sequence }: ProposeRequest): string => `${clientId} ${sequence}`;
+
+interface TrialDeps {
+  readonly state: ServerState;
+  readonly clock: Pick<Clock, "nowMs">;
+  readonly names: CommandNames;
+  readonly requests: PendingProposals;
+  readonly host: StateMachineHost;
+  readonly sessions: Sessions;
+}
+
+export class CommandTrials {
+  readonly #deps: TrialDeps;
+  /** By client id and sequence. A failing trial can outlast its client's patience, and each retry would block the leader again. */
+  readonly #failures = new Map<string, ClientResponse>();
+  #forecast: LogForecast | null = null;
+  /** The proposals that the current call of `take` will return. */
+  readonly #passed: Proposal[] = [];
+  /** No entry after this index changes the typed state. */
+  #typedIndex: Index = 0;
+  /** The index of the last memory alarm or command of the operator, who may lower the limits of the sessions. */
+  #operatorIndex: Index = 0;
+
+  constructor(deps: TrialDeps) {
+    this.#deps = deps;
+  }
+
+  /** Whether typed commands must wait for entries to be applied. A new leader has tried none of the entries before its no-op. */
+  get isWaiting(): boolean {
+    const { state, host } = this.#deps;
+    if (state.role.name !== "leader") return false;
+    return host.appliedIndex < state.role.firstIndex || (this.#forecast?.isUsable !== true && !this.#isCaughtUp);
+  }
+
+  /** Call this at the end of each drain. The log may be shorter than expected, because the core can refuse proposals. */
+  afterDrain(): void {
+    const { log, role } = this.#deps.state;
+    this.#typedIndex = Math.min(this.#typedIndex, lastPosition(log).index);
+    if (role.name !== "leader" || this.#isCaughtUp) this.#forecast = null;
+  }
+
+  /** Returns the proposals that the leader must append at once. Those that cannot be decided yet stay in `waiting`. */
+  take(waiting: Proposal[]): Proposal[] {
+    const { clock, requests } = this.#deps;
+    const endsMs = clock.nowMs() + TURN_MS;
+    const heldClients = new Set<number>();
+    let isTurnOver = false;
+    for (const proposal of waiting.splice(0)) {
+      // A request that has expired meanwhile was answered as not executed.
+      if (!requests.isOpen(proposal.requestId)) continue;
+      const envelope = decodeEnvelope(proposal.command);
+      const command = commandIn(envelope);
+      if (command === null || !(isTyped(command) || heldClients.has(command.clientId))) this.#pass(proposal, envelope);
+      else if (isTurnOver || this.isWaiting) {
+        waiting.push(proposal);
+        if (command.clientId !== 0) heldClients.add(command.clientId);
+      } else {
+        this.#decide(proposal, command);
+        isTurnOver = clock.nowMs() >= endsMs;
+      }
+    }
+    return this.#passed.splice(0);
+  }
+
+  get #isCaughtUp(): boolean {
+    return this.#deps.host.appliedIndex >= this.#typedIndex;
+  }
+
+  /** The index of the last entry, once the proposals that have passed are appended. */
+  get #lastIndex(): Index {
+    return lastPosition(this.#deps.state.log).index + this.#passed.length;
+  }
+
+  #decide(proposal: Proposal, command: ProposeRequest): void {
+    const { host, requests, sessions } = this.#deps;
+    const known = host.outcomeOf(command) ?? this.#failures.get(keyOf(command));
+    if (known !== undefined) return requests.refuse(proposal.requestId, known);
+    if (this.#forecast === null || this.#isCaughtUp) this.#forecast = this.#newForecast();
+    if (this.#forecast.isNext(command)) return this.#try(proposal, command, this.#forecast);
+    this.#refuseOnceConfirmed(proposal, this.#forecast, () =>
+      sessions.sessionOf(command.clientId) === undefined ? SESSION_EXPIRED : (host.outcomeOf(command) ?? NOT_NEXT),
+    );
+  }
+
+  #try(proposal: Proposal, command: ProposeRequest, forecast: LogForecast): void {
+    const { clock, host, requests, state } = this.#deps;
+    const startMs = clock.nowMs();
+    const outcome = forecast.run(command.command);
+    if ("problem" in outcome) {
+      const refusal = (): ClientResponse => this.#rememberFailure(command, outcome.problem);
+      // A slow trial may cost this node its leadership, and each successor too, so a confirmation might never come.
+      if (clock.nowMs() - startMs > state.timing.heartbeatMs) return requests.refuse(proposal.requestId, refusal());
+      return this.#refuseOnceConfirmed(proposal, forecast, refusal);
+    }
+    this.#pass(proposal, command, outcome.result);
+    this.#typedIndex = this.#lastIndex;
+    if (host.appliedIndex < this.#operatorIndex) this.#forecast = null;
+    if (forecast.mayExpire(command, this.#lastIndex, host.appliedIndex)) this.#forecast = null;
+  }
+
+  #pass(proposal: Proposal, envelope: CommandEnvelope | null, result?: Uint8Array): void {
+    const forecast = this.#forecast;
+    this.#passed.push(proposal);
+    if (envelope?.type === "logged") this.#operatorIndex = this.#lastIndex;
+    if (forecast?.add(envelope, this.#lastIndex, result) !== true) return;
+    this.#deps.requests.observe(proposal.requestId, ({ type }) => {
+      if (type === "error") forecast.isWrong = true;
+    });
+  }
+
+  /**
+   * A refusal rests on entries that may never commit, and this node may be deposed already. So an entry without effect takes the
+   * command's place, and the client is refused when that entry is applied.
+   */
+  #refuseOnceConfirmed({ requestId }: Proposal, forecast: LogForecast, refusal: () => ClientResponse): void {
+    const { clock, names, requests } = this.#deps;
+    const respond: Respond = ({ type }) => {
+      forecast.isWrong ||= type === "error";
+      requests.refuse(requestId, forecast.isWrong ? UNCONFIRMED : refusal());
+    };
+    const command = encodeEnvelope({ type: "propose", clientId: 0, sequence: 0, command: names.encodeInUse([]) });
+    this.#passed.push({ requestId: requests.openCommand(clock.nowMs(), respond, null), command });
+    this.#typedIndex = this.#lastIndex;
+  }
+
+  #rememberFailure(command: ProposeRequest, problem: string): ClientResponse {
+    const refusal = failure("INVALID_REQUEST", `${problem}. The leader has not logged it`, false, null);
+    if (this.#failures.size >= FAILURES_KEPT) this.#failures.clear();
+    if (command.clientId !== 0) this.#failures.set(keyOf(command), refusal);
+    return refusal;
+  }
+
+  /** All typed entries must be applied. The entries after them can still advance sessions. */
+  #newForecast(): LogForecast {
+    const { host, names, sessions, state } = this.#deps;
+    const forecast = new LogForecast(names.beginTrial(), sessions);
+    const firstIndex = host.appliedIndex + 1;
+    for (const [offset, entry] of [...slice(state.log, firstIndex), ...this.#passed].entries())
+      if ("command" in entry) forecast.add(decodeEnvelope(entry.command), firstIndex + offset);
+    return forecast;
+  }
+}

@@ -1,0 +1,330 @@
+/** The leader tries a typed command on the state at the end of its log before it logs the command. */
+import { describe, expect, test } from "vitest";
+import { lastPosition } from "../../../../../src/lib/raft/core/log.ts";
+import { UNCOMMITTED_ENTRIES_MAX } from "../../../../../src/lib/raft/core/propose.ts";
+import { encodeEnvelope } from "../../../../../src/lib/raft/driver/apply/envelope.ts";
+import type { SessionLimits } from "../../../../../src/lib/raft/ports/store.ts";
+import { defineMachine } from "../../../../../src/lib/store/machine/definition.ts";
+import { encodeCall } from "../../../../../src/lib/store/machine/format.ts";
+import { TypedMachine } from "../../../../../src/lib/store/machine/typed-machine.ts";
+import { readyLeader, TIMING } from "../rig.ts";
+
+const TOO_MANY = 1_000_000;
+const OK = { type: "ok" };
+const INVALID = { code: "INVALID_REQUEST", mayHaveExecuted: false };
+const OUT_OF_ORDER = { code: "OUT_OF_ORDER", mayHaveExecuted: false };
+const NOT_LEADER = { code: "NOT_LEADER", mayHaveExecuted: false };
+const EXPIRED = { code: "SESSION_EXPIRED" };
+
+const spread = (count: number): number => Math.max(0, ...Array(count).fill(0));
+const pages = (items: number, size: number): number => (items <= 0 ? 0 : 1 + pages(items - size, size));
+
+type InSession = [clientId?: number, sequence?: number, floor?: number];
+
+/** `split` overflows the stack while the size is 0, as it is at first. */
+async function leaderWith({ commandMs = 0, size = 3 } = {}) {
+  const runs: string[] = [];
+  const note = (run: string): void => {
+    runs.push(run);
+    rig.clock.freeze(commandMs);
+  };
+  const typedMachine = new TypedMachine(
+    defineMachine({
+      initial: () => ({ size: 0 }),
+      schemas: { validated: { "~standard": { validate: (count) => ({ value: spread(Number(count)) }) } } },
+      commands: {
+        validated() {},
+        spread: (_, count: number) => spread(count),
+        text: (_, length: number) => "x".repeat(length),
+        setSize(state, next: number) {
+          note(`${state.size} to ${next}`);
+          state.size = next;
+        },
+        split(state, items: number) {
+          note(`split by ${state.size}`);
+          return pages(items, state.size);
+        },
+      },
+    }),
+  );
+  typedMachine.apply(typedMachine.encodeInUse(typedMachine.unused));
+  const rig = await readyLeader({ size, typedMachine, featureLevel: 3 });
+  const send = (
+    target: "machine" | "store",
+    command: Uint8Array,
+    ...[clientId = 0, sequence = 0, floor]: InSession
+  ) => {
+    const pipelining = { floor: floor ?? Math.sign(sequence), target };
+    return rig.request({ type: "propose", clientId, sequence, command, pipelining }).answers;
+  };
+  const call = (name: string, input: number, ...session: InSession) =>
+    send("machine", encodeCall("command", name, input), ...session);
+  const write = (...session: InSession) => send("store", new Uint8Array(), ...session);
+  /** Lets the leader append what it can, and returns its last index. */
+  const append = (): number => {
+    do rig.clock.settle();
+    while (rig.storage.sync());
+    return lastPosition(rig.state.log).index;
+  };
+  const commitTo = (index: number): void => rig.acknowledge("n2", rig.state.term, index);
+  const commit = (): void => {
+    for (let round = 0; round < 100 && append() > rig.state.commitIndex; round += 1) commitTo(append());
+  };
+  const register = (): number => {
+    const { answers } = rig.request({ type: "register" });
+    commit();
+    return answers[0]?.type === "ok" ? answers[0].index : 0;
+  };
+  const limit = (limits: Partial<SessionLimits>): void => {
+    const { state } = rig.store;
+    state.setLimits({ ...state.limits, ...state.operatorLimits, ...limits });
+  };
+  const depose = (): void => {
+    rig.receiveHeartbeat("n2", rig.state.term + 1);
+    append();
+  };
+  const elect = (): void => {
+    rig.clock.pass(TIMING.electionTimeoutMaxMs);
+    rig.receive("n2", rig.state.term, { type: "preVoteResponse", nextTerm: rig.state.term + 1, granted: true });
+    append();
+    rig.grant("n2", rig.state.term);
+    expect(rig.role).toBe("leader");
+  };
+  return { rig, typedMachine, runs, call, write, append, commitTo, commit, register, limit, depose, elect };
+}
+
+describe("a trial", () => {
+  test("runs on the state that the uncommitted commands leave, and does not change the applied state", async () => {
+    const { typedMachine, runs, call, append, commit } = await leaderWith();
+    call("setSize", 10);
+    append();
+    const answers = call("split", 100);
+    append();
+    expect([runs.splice(0), typedMachine.state]).toEqual([["0 to 10", "split by 10"], { size: 0 }]);
+    commit();
+    expect([runs, answers]).toMatchObject([["0 to 10", "split by 10"], [OK]]);
+  });
+
+  test.each(["spread", "validated"])(
+    "that overflows is refused by name (%s), and its neighbours go on",
+    async (name) => {
+      const { rig, call, commit } = await leaderWith();
+      const answers = [call("setSize", 1), call(name, TOO_MANY), call("split", 2)];
+      commit();
+      const message = expect.stringMatching(`"${name}".*Maximum call stack`);
+      expect([answers.flat(), rig.stopped]).toMatchObject([[OK, { ...INVALID, message }, OK], []]);
+    },
+  );
+
+  test("has less stack than applying has", async () => {
+    const { typedMachine } = await leaderWith();
+    let [passes, fails] = [0, TOO_MANY];
+    while (fails - passes > 1000) {
+      const count = (passes + fails) >>> 1;
+      if ("result" in typedMachine.beginTrial()(encodeCall("command", "spread", count))) passes = count;
+      else fails = count;
+    }
+    expect(() => typedMachine.apply(encodeCall("command", "spread", fails + 10_000))).not.toThrow();
+  });
+
+  test("is not repeated for the retry of a pending or refused command", async () => {
+    const { runs, call, append, commit, register } = await leaderWith();
+    const client = register();
+    const answers = [append, commit, commit].map((step) => {
+      const answer = call("split", 1, client, 1);
+      step();
+      return answer;
+    });
+    expect([answers.flat(), runs]).toMatchObject([[INVALID, INVALID, INVALID], ["split by 0"]]);
+  });
+
+  test("that fails on a leader that is then deposed does not refuse the command for good", async () => {
+    const { call, append, commit, register, depose, elect } = await leaderWith();
+    const client = register();
+    const first = call("split", 1, client, 1);
+    append();
+    depose();
+    elect();
+    call("setSize", 1);
+    const second = call("split", 1, client, 1);
+    commit();
+    expect([...first, ...second]).toMatchObject([NOT_LEADER, OK]);
+  });
+
+  test("that fails slowly refuses the command without waiting for a majority", async () => {
+    const { call, append } = await leaderWith({ commandMs: TIMING.heartbeatMs + 1 });
+    const answers = call("split", 1);
+    append();
+    expect(answers).toMatchObject([INVALID]);
+  });
+
+  test("that is slow ends the turn, and the commands keep their order", async () => {
+    const { rig, runs, call, append } = await leaderWith({ commandMs: 6 });
+    for (const size of [1, 2, 3, 4]) call("setSize", size);
+    let inFirstTurn = 0;
+    rig.clock.afterInput(() => {
+      inFirstTurn = runs.length;
+    });
+    append();
+    expect([inFirstTurn, runs]).toEqual([2, ["0 to 1", "1 to 2", "2 to 3", "3 to 4"]]);
+  });
+
+  test("is left out for a command that expires while it waits", async () => {
+    const { runs, call, commit } = await leaderWith({ commandMs: 11_000, size: 1 });
+    const [, , late] = [1, 2, 3].map((size) => call("setSize", size));
+    commit();
+    expect(late).toMatchObject([{ mayHaveExecuted: false }]);
+    expect(runs).not.toContain("2 to 3");
+  });
+});
+
+describe("the state at the end of the log", () => {
+  test("leaves out a command that follows a refused one, until its client sends it again", async () => {
+    const { call, commit, register } = await leaderWith();
+    const client = register();
+    const answers = [call("split", 1, client, 1), call("setSize", 5, client, 2), call("split", 1)];
+    commit();
+    answers.push(call("setSize", 5, client, 2, 2), call("split", 1));
+    commit();
+    expect(answers.flat()).toMatchObject([INVALID, OUT_OF_ORDER, INVALID, OK, OK]);
+  });
+
+  test("leaves out a command that was overtaken, and one of an unknown session", async () => {
+    const { call, write, commit, register } = await leaderWith();
+    const client = register();
+    write(client, 2, 2);
+    const answers = [call("setSize", 5, client, 1), call("setSize", 5, client + 1, 1), call("split", 1)];
+    commit();
+    expect(answers.flat()).toMatchObject([{ ...INVALID, mayHaveExecuted: true }, EXPIRED, INVALID]);
+  });
+
+  test("leaves out a command whose session keeps too many results", async () => {
+    const { call, commit, register } = await leaderWith();
+    const client = register();
+    for (let sequence = 1; sequence <= 34; sequence += 1) call("text", 250_000, client, sequence);
+    const answers = [call("setSize", 5, client, 35), call("split", 1)];
+    commit();
+    expect(answers.flat()).toMatchObject([OUT_OF_ORDER, INVALID]);
+  });
+
+  test("includes commands that follow their session's writes to the store", async () => {
+    const { call, write, append, commitTo, register } = await leaderWith();
+    const client = register();
+    write(client, 1);
+    append();
+    const answers = [write(client, 2), call("setSize", 5, client, 3), write(client, 4), call("split", 1, client, 5)];
+    commitTo(append());
+    expect(answers.flat()).toMatchObject([OK, OK, OK, OK]);
+  });
+
+  test("ignores the same client id in another namespace", async () => {
+    const { rig, call, commit, register } = await leaderWith();
+    const clientId = register();
+    rig.store.sessionLimits = () => rig.store.state.operatorLimits;
+    const pipelining = { floor: 1, target: "extended" } as const;
+    rig.request({ type: "propose", namespace: "other", clientId, sequence: 1, command: new Uint8Array(), pipelining });
+    const answers = [call("setSize", 5, clientId, 2), call("split", 1)];
+    commit();
+    expect(answers.flat()).toMatchObject([OUT_OF_ORDER, INVALID]);
+  });
+
+  test("is discarded when the core refuses a command", async () => {
+    const { call, write, append, commitTo, commit } = await leaderWith();
+    const firstIndex = append() + 1;
+    for (let count = 1; count < UNCOMMITTED_ENTRIES_MAX; count += 1) write();
+    const answers = [call("setSize", 0), call("setSize", 5)];
+    append();
+    commitTo(firstIndex);
+    answers.push(call("split", 1));
+    commit();
+    expect(answers.flat()).toMatchObject([OK, { code: "OVERLOADED" }, INVALID]);
+  });
+
+  test("is discarded when a registration may displace a command's session", async () => {
+    const { rig, call, commit, register, limit } = await leaderWith();
+    limit({ sessions: 2 });
+    const [oldest] = [register(), register()];
+    rig.request({ type: "register" });
+    const answers = [call("setSize", 5, oldest, 1), call("split", 1)];
+    commit();
+    expect(answers.flat()).toMatchObject([EXPIRED, INVALID]);
+  });
+
+  test("is discarded, with the refusals that rest on it, when a session expires unexpectedly", async () => {
+    const { call, commit, register, limit } = await leaderWith();
+    call("setSize", 5);
+    limit({ resultBytes: 1000 });
+    const [oldest, other] = [register(), register()];
+    const answers = [call("text", 2000, other, 1), call("setSize", 0, oldest, 1), call("split", 1, other, 2)];
+    commit();
+    answers.push(call("split", 1, other, 2));
+    commit();
+    expect(answers.flat()).toMatchObject([OK, EXPIRED, NOT_LEADER, OK]);
+  });
+
+  test("is not kept while a memory alarm is on its way", async () => {
+    const { rig, runs, call, append, commit } = await leaderWith();
+    rig.driver.operatorHost.logCommand(rig.store.memoryAlarmCommand("n2"), () => {});
+    const answers = [call("setSize", 5), call("split", 1)];
+    append();
+    expect(runs).toEqual(["0 to 5"]);
+    commit();
+    expect(answers.flat()).toMatchObject([OK, OK]);
+  });
+
+  test("is renewed after 16 MiB of commands and results", async () => {
+    const { runs, call, append, commit } = await leaderWith();
+    for (let count = 0; count < 68; count += 1) call("text", 250_000);
+    const answers = call("setSize", 5);
+    append();
+    expect(runs).toEqual([]);
+    commit();
+    expect(answers).toMatchObject([OK]);
+  });
+});
+
+describe("a new leader with an unapplied typed entry", () => {
+  async function newLeader() {
+    const leader = await leaderWith();
+    const [client, other] = [leader.register(), leader.register()];
+    const previous = lastPosition(leader.rig.state.log);
+    const command = encodeEnvelope({
+      type: "propose",
+      clientId: client,
+      sequence: 1,
+      command: encodeCall("command", "setSize", 5),
+    });
+    const entries = [{ type: "command", index: previous.index + 1, term: 2, command } as const];
+    leader.depose();
+    leader.rig.receive("n2", 2, { type: "appendEntries", prev: previous, entries, commitIndex: previous.index });
+    leader.append();
+    leader.elect();
+    return { ...leader, client, other };
+  }
+
+  test("applies it before any trial, and does not try its repetition", async () => {
+    const { runs, call, commit, client } = await newLeader();
+    const answers = [call("split", 1), call("setSize", 5, client, 1)];
+    commit();
+    expect([answers.flat(), runs]).toMatchObject([
+      [OK, OK],
+      ["0 to 5", "split by 5", "split by 5"],
+    ]);
+  });
+
+  test("lets only the writes of other clients pass a waiting command", async () => {
+    const { call, write, append, commitTo, commit, client, other } = await newLeader();
+    const answers = [call("split", 1, client, 2), write(client, 3), write(other, 1)];
+    commitTo(append());
+    expect(answers).toMatchObject([[], [], [OK]]);
+    commit();
+    expect(answers).toMatchObject([[OK], [OK], [OK]]);
+  });
+
+  test("refuses a waiting command as soon as it steps down", async () => {
+    const { rig, call } = await newLeader();
+    const answers = call("split", 1);
+    while (rig.role === "leader") rig.clock.pass(1);
+    expect(answers).toMatchObject([NOT_LEADER]);
+  });
+});
