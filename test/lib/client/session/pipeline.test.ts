@@ -260,3 +260,12 @@ test("the result of a command is noted before the command that waited for it is 
   await Promise.all([submit("release"), submit("put")]);
   expect(steps).toEqual(["encode release", "note release", "encode put", "note put"]);
 });
+
+test("a command does not time out while the invalid commands before it are refused one after another", async () => {
+  const { clock, outcomes, execute } = rig((line) => {
+    if (!/^1\/(\d+) from \1$/.test(line)) return refusal("OUT_OF_ORDER");
+    clock.freeze(500);
+    return line === "1/21 from 21" ? ok() : refusal("INVALID_REQUEST");
+  });
+  expect(await outcomes(execute(21))).toEqual([...Array(20).fill("INVALID_REQUEST"), "ok"]);
+});
