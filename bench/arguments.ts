@@ -11,6 +11,7 @@ import type { Language } from "../src/i18n/language.ts";
 import { parseLanguageTag } from "../src/i18n/language-tag.ts";
 import { translatorFor } from "../src/i18n/messages.ts";
 import { suggest } from "../src/i18n/suggest.ts";
+import { toHalfWidth } from "../src/lib/platform/full-width.ts";
 import { type BenchTranslate, benchTranslatorFor } from "./messages.ts";
 import { type BenchSetting, benchSettingOf, SETTING_FLAGS } from "./setting.ts";
 
@@ -92,8 +93,8 @@ export class BenchUsageError extends Error {
   /** Returns the message in the language of `translate`. */
   readonly describe: (translate: BenchTranslate) => string;
 
-  constructor(describe: (translate: BenchTranslate) => string) {
-    super(describe(benchTranslatorFor("en")));
+  constructor(describe: (translate: BenchTranslate) => string, options?: ErrorOptions) {
+    super(describe(benchTranslatorFor("en")), options);
     this.name = "BenchUsageError";
     this.describe = describe;
   }
@@ -115,12 +116,14 @@ const FLAGS: readonly Flag[] = [
   ...sharedFlags("json", "help"),
 ];
 
+const ON_ANY_BROKER = ["election", "failover", "transfer", "heartbeat", "quick", "commit", "coordination"];
+
 /** The benchmarks that accept each option. An option that is not listed applies to all. */
 export const OWNERS: Readonly<Partial<Record<FlagName, readonly string[]>>> = {
-  trials: ["election", "failover", "transfer", "heartbeat", "commit", "coordination", "figure16", "scale", "deployed"],
-  nodes: ["election", "failover", "transfer", "heartbeat", "commit", "coordination", "figure16", "scale", "endurance"],
-  broker: ["election", "failover", "transfer", "heartbeat", "commit", "coordination"],
-  ...Object.fromEntries(SETTING_FLAGS.map(({ name }) => [name, ["election", "failover", "heartbeat"]])),
+  trials: [...ON_ANY_BROKER, "figure16", "scale", "deployed"],
+  nodes: [...ON_ANY_BROKER, "figure16", "scale", "endurance"],
+  broker: [...ON_ANY_BROKER],
+  ...Object.fromEntries(SETTING_FLAGS.map(({ name }) => [name, ["election", "failover", "heartbeat", "quick"]])),
   outstanding: ["commit"],
   connections: ["commit"],
   "value-bytes": ["commit"],
@@ -167,6 +170,16 @@ export function parse(
     throw new BenchUsageError((translate) => translate("usage.extra", { value: JSON.stringify(more[0]) }));
   const bench = Object.hasOwn(benches, name) ? benches[name] : undefined;
   if (bench === undefined) throw unknown("Bench", name, [...Object.keys(benches), "timing"]);
+  return { help: false, ...benchRequestOf(name, bench, values), json: given.includes("json"), language };
+}
+
+/** Checks the options that were typed for one benchmark. @throws BenchUsageError */
+export function benchRequestOf(
+  name: string,
+  bench: BenchDefaults,
+  values: Values,
+): Omit<BenchRequest, "json" | "language"> {
+  const given = Object.keys(values) as FlagName[];
   for (const flag of given) refuseForeign(flag, name);
   const nodes = list("nodes", values.nodes, bench.nodes, bench.nodesMin, 99);
   if (nodes.length > 1 && !bench.acceptsManySizes)
@@ -196,7 +209,7 @@ export function parse(
   const { out = null, against = null, "cpu-prof": cpuProf = null } = values;
   for (const [option, path] of [["out", out] as const, ["against", against] as const, ["cpu-prof", cpuProf] as const])
     if (path === "") throw new BenchUsageError((translate) => translate("usage.badPath", { option: `--${option}` }));
-  return { help: false, name, options, out, against, json: given.includes("json"), cpuProf, language };
+  return { name, options, out, against, cpuProf };
 }
 
 /** Returns the cluster size for a benchmark that accepts only one. */
@@ -263,8 +276,10 @@ function casesAndSetting(values: Values, bench: BenchDefaults): Pick<BenchOption
     throw new BenchUsageError((translate) => translate("usage.notBesidePeers", { option: setting.flags }));
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    throw new BenchUsageError(({ language }) =>
-      usageMessage(translatorFor(language), error.problem, "npm run bench --", { flags: SETTING_FLAGS }),
+    throw new BenchUsageError(
+      ({ language }) =>
+        usageMessage(translatorFor(language), error.problem, "npm run bench --", { flags: SETTING_FLAGS }),
+      { cause: error },
     );
   }
 }
@@ -318,6 +333,10 @@ function choices<T extends string>(
   allowed: readonly T[],
 ): readonly T[] | null {
   if (text === undefined) return null;
-  const chosen = new Set(text.split(",").map((each) => among(option, each, allowed)));
+  const chosen = new Set(
+    toHalfWidth(text)
+      .split(",")
+      .map((each) => among(option, each, allowed)),
+  );
   return allowed.filter((each) => chosen.has(each));
 }

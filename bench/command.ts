@@ -5,13 +5,13 @@
 import { loadavg } from "node:os";
 import type { Language } from "../src/i18n/language.ts";
 import { type BenchRequest, BenchUsageError, type Parsed, parse } from "./arguments.ts";
-import type { Bench } from "./bench.ts";
+import type { Bench, BenchRun } from "./bench.ts";
 import { benchTranslatorFor } from "./messages.ts";
 import { ProgressLine, type ProgressStream } from "./progress.ts";
 import { BenchRecorder } from "./record.ts";
 import { type BenchOutput, benchSummaryOf, print, printComparison, readEarlier, writeFiles } from "./report.ts";
 import { FORMAT, type ResultFile } from "./result-file.ts";
-import { machineInfo } from "./summary.ts";
+import { type BenchSummary, machineInfo } from "./summary.ts";
 
 export interface BenchEnvironment {
   readonly args: readonly string[];
@@ -37,17 +37,32 @@ export async function runBenchCommand(environment: BenchEnvironment): Promise<nu
   }
   const bench = environment.benches[parsed.name];
   if (bench === undefined) throw new Error(`no benchmark ${parsed.name}`);
+  if (parsed.cpuProf !== null) return environment.profile(parsed);
+  environment.prepare(parsed);
+  return measureAndReport(environment, parsed, bench, (summary) =>
+    environment.stdout.write(`${JSON.stringify(summary)}\n`),
+  );
+}
+
+type RunEnvironment = Pick<BenchEnvironment, "stdout" | "stderr" | "signal">;
+
+/** Runs one benchmark, for `graft bench` too, and returns the exit code. With `--json`, the results go to `emit`. */
+export async function measureAndReport(
+  environment: RunEnvironment,
+  parsed: BenchRequest,
+  bench: Bench,
+  emit: (summary: BenchSummary) => void,
+): Promise<number> {
+  const translate = benchTranslatorFor(parsed.language);
   const output: BenchOutput = { out: environment.stdout, err: environment.stderr, translate };
   const earlier = parsed.against === null ? null : readEarlier(output, parsed.against, parsed.name);
   if (parsed.against !== null && earlier === null) return 2;
-  if (parsed.cpuProf !== null) return environment.profile(parsed);
-  environment.prepare(parsed);
   const { result, error } = await measure(environment, parsed, bench);
-  if (parsed.json) environment.stdout.write(`${JSON.stringify(benchSummaryOf(result))}\n`);
+  if (parsed.json) emit(benchSummaryOf(result));
   else print(output, result, bench);
   // With `--json`, stdout holds only the JSON line, so the comparison goes to stderr.
   const comparing = parsed.json ? { ...output, out: environment.stderr } : output;
-  if (parsed.against !== null && earlier !== null) printComparison(comparing, parsed.against, result, earlier);
+  if (parsed.against !== null && earlier !== null) printComparison(comparing, parsed.against, result, earlier, bench);
   // An empty result must not overwrite the files of an earlier run.
   const isWritten =
     parsed.out === null || result.cases.length === 0 || (await writeFiles(output, parsed.out, result, bench));
@@ -73,17 +88,18 @@ function requestedLanguage(args: readonly string[], language: Language): Languag
 
 /** An error ends the run, but the results measured before it are kept. */
 async function measure(
-  { signal, stderr }: BenchEnvironment,
-  { name, options }: BenchRequest,
+  { signal, stderr }: RunEnvironment,
+  { name, options, language }: BenchRequest,
   bench: Bench,
 ): Promise<{ result: ResultFile; error: unknown }> {
   const record = new BenchRecorder();
-  const progress = new ProgressLine(stderr);
+  const progress = new ProgressLine(stderr, benchTranslatorFor(language)("measuring"));
+  progress.begin();
   const loadBefore = loadavg()[0] ?? 0;
   let error: unknown = null;
-  const note = (line: string): void => {
+  const note: BenchRun["note"] = (line) => {
     progress.clear();
-    stderr.write(`${line}\n`);
+    stderr.write(`${typeof line === "string" ? line : line(language)}\n`);
   };
   try {
     await bench.run({ options, record, signal, note, progress: (done, of) => progress.show(done, of) });

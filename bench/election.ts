@@ -11,6 +11,8 @@ import { fileURLToPath } from "node:url";
 import { type BenchBroker, sizeOf } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
 import { withDeadline } from "./harness.ts";
+import { rowsUnder } from "./label.ts";
+import { benchText } from "./messages.ts";
 import { distributions } from "./picture.ts";
 import type { BenchSetting } from "./setting.ts";
 import { WorkerCluster } from "./worker-cluster.ts";
@@ -38,8 +40,9 @@ async function benchElection({ options, record, signal, progress }: BenchRun): P
   const { broker } = options;
   const nodes = sizeOf(options);
   const which = `${nodes} nodes, ${broker}`;
-  const start = record.spread(`process start to leader, ${which}`, "ms");
-  const ready = record.spread(`workers ready to leader, ${which}`, "ms");
+  const row = rowsUnder(benchText("title.coldStart"), options);
+  const start = record.spread(`process start to leader, ${which}`, "ms", row("row.fromStart"));
+  const ready = record.spread(`workers ready to leader, ${which}`, "ms", row("row.fromReady"));
   for (let trial = 1; trial <= options.trials && !signal.aborted; trial += 1) {
     const { leaderMs, readyMs } = await coldStart(nodes, broker);
     start.add(leaderMs);
@@ -54,7 +57,11 @@ async function benchRestart({ options, record, signal, progress }: BenchRun, set
   const workers = await WorkerCluster.open({ nodes: sizeOf(options), broker, ...setting.cluster });
   const { cluster } = workers;
   const nodes = cluster.nodeIds.map((id) => cluster.node(id));
-  const ready = record.spread(`workers ready to leader, ${nodes.length} nodes, ${broker}, ${setting.flags}`, "ms");
+  const ready = record.spread(
+    `workers ready to leader, ${nodes.length} nodes, ${broker}, ${setting.flags}`,
+    "ms",
+    rowsUnder(benchText("title.restart"), options)("row.fromReady"),
+  );
   try {
     for (let trial = 1; trial <= trials && !signal.aborted; trial += 1) {
       await Promise.all(nodes.map((node) => node.crash()));

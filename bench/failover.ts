@@ -1,6 +1,6 @@
 /**
  * Measures the time from a fault until another node leads, until it holds its lease, and until a writing client gets
- * its next response.
+ * its next response. The last is split into noticing the fault, voting, and the first commit.
  *
  * `harness.ts` defines a trial. Each case has its own cluster and one uncounted warm-up trial. A failed trial ends the
  * benchmark, because skipping it would hide the worst result.
@@ -8,7 +8,9 @@
 import { findNatsServer } from "../src/lab/broker/nats-server.ts";
 import { type BenchBroker, sizeOf } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
-import { pause, runTrial, type TrialCluster, type TrialFault } from "./harness.ts";
+import { pause, runTrial, type Trial, type TrialCluster, type TrialFault } from "./harness.ts";
+import { type CaseTitle, rowsUnder } from "./label.ts";
+import { benchText } from "./messages.ts";
 import { contestElections } from "./peers/election-contest.ts";
 import { distributionOf } from "./picture.ts";
 import { ProcessCluster } from "./process-cluster.ts";
@@ -29,7 +31,7 @@ interface Setup {
 }
 
 interface FailoverCase {
-  readonly title: string;
+  readonly title: CaseTitle;
   setUp(nodes: number, broker: BenchBroker, setting?: BenchSetting): Promise<Setup>;
 }
 
@@ -72,7 +74,7 @@ const disconnected = healed(({ cluster }, leader) => cluster.node(leader).discon
 const brokerRestarted = healed(({ cluster }) => cluster.broker.restart(BROKER_DOWN_MS));
 
 const workers = (
-  title: string,
+  title: CaseTitle,
   faultOf: FaultOf,
   own: Omit<Partial<WorkerClusterOptions>, "nodes"> = {},
 ): FailoverCase => ({
@@ -84,16 +86,16 @@ const workers = (
 });
 
 const byTimeout = (min: number, max: number, heartbeatMs: number): FailoverCase =>
-  workers(`crash, no hints, timeouts ${min}-${max}, heartbeat ${heartbeatMs}`, crashAtOnce, {
+  workers(benchText("failover.timeout", { min, max, heartbeatMs }), crashAtOnce, {
     timing: timing(min, max, heartbeatMs),
     hints: NO_HINTS,
   });
 
 /** A case uses the default timeouts unless its title names others. */
 const CASES: Readonly<Record<string, FailoverCase>> = {
-  crash: workers("crash of the leader's worker", crash),
+  crash: workers(benchText("failover.crash"), crash),
   kill: {
-    title: "kill -9 of the leader's process",
+    title: benchText("failover.kill"),
     async setUp(nodes, broker) {
       const trialCluster = await ProcessCluster.open(nodes, broker);
       return {
@@ -105,13 +107,13 @@ const CASES: Readonly<Record<string, FailoverCase>> = {
       };
     },
   },
-  pause: workers("pause of the leader's thread", paused),
-  "cut-out": workers("one-way cut: the leader is not heard", cutOut),
-  "cut-in": workers("one-way cut: the leader does not hear", cutIn),
-  "nats-lost": workers("the leader loses its connection to NATS", disconnected),
-  "nats-restart": workers(`NATS restarts, down for ${BROKER_DOWN_MS} ms`, brokerRestarted),
-  "crash-503": workers("crash, plain nats-server, 503 alone", crash, { broker: "plain" }),
-  "crash-503-idle": workers("crash while nobody writes, plain nats-server, 503 alone", crashIdle, { broker: "plain" }),
+  pause: workers(benchText("failover.pause"), paused),
+  "cut-out": workers(benchText("failover.cut-out"), cutOut),
+  "cut-in": workers(benchText("failover.cut-in"), cutIn),
+  "nats-lost": workers(benchText("failover.nats-lost"), disconnected),
+  "nats-restart": workers(benchText("failover.nats-restart", { ms: BROKER_DOWN_MS }), brokerRestarted),
+  "crash-503": workers(benchText("failover.crash-503"), crash, { broker: "plain" }),
+  "crash-503-idle": workers(benchText("failover.crash-503-idle"), crashIdle, { broker: "plain" }),
   "timeout-500": byTimeout(500, 1000, 100),
   "timeout-150": byTimeout(150, 300, 30),
   "timeout-50": byTimeout(50, 100, 10),
@@ -127,6 +129,8 @@ export const failover: Bench = {
   // Processes take no faults, and the other cases that are left out have timeouts of their own.
   casesWithSetting: Object.keys(CASES).filter((name) => name !== "kill" && !name.startsWith("timeout-")),
   sync: "fdatasync of each batch on every node",
+  hasTable: true,
+  hasHistogram: ({ name }) => name.endsWith(TO_LEADER),
   run: benchFailover,
   picture: (recorded) => ({
     type: "distribution",
@@ -145,36 +149,66 @@ const TO_LEADER = ": to a new leader";
 async function benchFailover(run: BenchRun): Promise<void> {
   const { options, signal } = run;
   if (options.peers.length > 0) return contestElections(run);
-  let done = 0;
-  for (const name of options.cases) {
-    const one = CASES[name];
-    if (one === undefined || signal.aborted) return;
-    if (name.startsWith("crash-503") && (await findNatsServer()) === null)
-      run.note(`${name}: skipped, there is no nats-server on PATH`);
-    else await runCase(run, one, () => run.progress(++done, options.cases.length * options.trials));
+  const finished: [FailoverCase, Trial][] = [];
+  try {
+    for (const name of options.cases) {
+      const one = CASES[name];
+      if (one === undefined || signal.aborted) return;
+      if (name.startsWith("crash-503") && (await findNatsServer()) === null)
+        run.note(benchText("noNatsServer", { name }));
+      else
+        await runCase(run, one, (trial) =>
+          run.progress(finished.push([one, trial]), options.cases.length * options.trials),
+        );
+    }
+  } finally {
+    // The phases come last, because programs find the other results in the JSON by their position.
+    for (const [one, trial] of finished) recordPhases(run, one, trial);
   }
 }
 
-async function runCase({ options, record, signal }: BenchRun, one: FailoverCase, onTrial: () => void): Promise<void> {
+function namesOf({ options }: BenchRun, one: FailoverCase): { title: string; row: ReturnType<typeof rowsUnder> } {
+  const english = one.title("en");
+  const hasOwnBroker = english.includes("nats-server");
+  return {
+    title: `${english}, ${sizeOf(options)} nodes${hasOwnBroker ? "" : `, ${options.broker}`}${settingSuffix(options.setting)}`,
+    row: rowsUnder(one.title, hasOwnBroker ? { ...options, broker: "nats-server" } : options),
+  };
+}
+
+function recordPhases(run: BenchRun, one: FailoverCase, { noticedMs, ledMs, writes }: Trial): void {
+  const { title, row } = namesOf(run, one);
+  run.record.spread(`${title}: noticing`, "ms", row("row.noticing")).add(noticedMs);
+  run.record.spread(`${title}: voting`, "ms", row("row.voting")).add(ledMs - noticedMs);
+  // The client's response may reach this thread before the leader's announcement does.
+  if (writes !== null)
+    run.record.spread(`${title}: first commit`, "ms", row("row.commit")).add(Math.max(0, writes.wroteMs - ledMs));
+}
+
+async function runCase(run: BenchRun, one: FailoverCase, onTrial: (trial: Trial) => void): Promise<void> {
+  const { options, record, signal } = run;
   const { broker, trials, setting } = options;
-  const nodes = sizeOf(options);
-  const title = `${one.title}, ${nodes} nodes${one.title.includes("nats-server") ? "" : `, ${broker}`}${settingSuffix(setting)}`;
-  const { trialCluster, fault } = await one.setUp(nodes, broker, setting);
+  const { title, row } = namesOf(run, one);
+  const { trialCluster, fault } = await one.setUp(sizeOf(options), broker, setting);
   const writer = await WritingClient.open(trialCluster.servers);
-  const led = record.spread(`${title}${TO_LEADER}`, "ms");
-  const leased = record.spread(`${title}: to its lease`, "ms");
-  const wrote = record.spread(`${title}: to the first acknowledged write`, "ms");
+  const led = record.spread(`${title}${TO_LEADER}`, "ms", row("row.leader"));
+  const leased = record.spread(`${title}: to its lease`, "ms", row("row.lease"));
+  const wrote = record.spread(`${title}: to the first acknowledged write`, "ms", row("row.write"));
   let split = 0;
   try {
     await runTrial(trialCluster, writer, fault, signal);
     for (let trial = 1; trial <= trials && !signal.aborted; trial += 1) {
-      const { ledMs, leasedMs, writes, lostTerms } = await runTrial(trialCluster, writer, fault, signal);
+      const result = await runTrial(trialCluster, writer, fault, signal);
+      const { ledMs, leasedMs, writes, lostTerms } = result;
       led.add(ledMs);
       leased.add(leasedMs);
       if (writes !== null) wrote.add(writes.wroteMs);
       if (lostTerms > 0) split += 1;
-      record.rate(`${title}: terms without a leader`, "% of trials", (100 * split) / trial, { better: "less" });
-      onTrial();
+      record.rate(`${title}: terms without a leader`, "% of trials", (100 * split) / trial, {
+        better: "less",
+        ...row("row.lostTerms"),
+      });
+      onTrial(result);
     }
   } finally {
     await writer.close();

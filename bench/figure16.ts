@@ -24,6 +24,8 @@ import { connectKv } from "../src/lib/client/session/connect.ts";
 import { sizeOf } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
 import { type KnownLeader, pause, withDeadline } from "./harness.ts";
+import { rowsUnder } from "./label.ts";
+import { benchText } from "./messages.ts";
 import { distributionOf, type Mark } from "./picture.ts";
 import { CLUSTER } from "./program.ts";
 import type { Samples } from "./samples.ts";
@@ -72,6 +74,7 @@ export const figure16: Bench = {
   acceptsManySizes: false,
   cases: Object.keys(CURVES),
   sync: "fdatasync of each batch on every node",
+  hasTable: true,
   run: benchFigure16,
   picture: (recorded) => ({
     type: "distribution",
@@ -91,11 +94,15 @@ async function benchFigure16(run: BenchRun): Promise<void> {
     const curve = CURVES[name];
     if (curve === undefined || signal.aborted) return;
     const title = `timeouts ${name} ms`;
+    const row = rowsUnder(benchText("title.timeouts", { range: name }), options);
     let split = 0;
-    await runCurve(run, curve, record.spread(title, "ms"), (lostTerms) => {
+    await runCurve(run, curve, record.spread(title, "ms", row("row.leader")), (lostTerms) => {
       if (lostTerms > 0) split += 1;
       const share = (100 * split) / record.spread(title, "ms").count;
-      record.rate(`${title}: terms without a leader`, "% of trials", share, { better: "less" });
+      record.rate(`${title}: terms without a leader`, "% of trials", share, {
+        better: "less",
+        ...row("row.lostTerms"),
+      });
       run.progress(++done, options.cases.length * options.trials);
     });
   }

@@ -18,6 +18,8 @@ export interface LeaderMoment extends KnownLeader {
 }
 
 export interface NextLeader {
+  /** When each node first asked for pre-votes or votes. The map grows until `close`. */
+  readonly campaignsAtMs: ReadonlyMap<string, number>;
   readonly led: Promise<LeaderMoment>;
   /** Resolves when the new leader holds its lease. Rejects if leases are off. */
   readonly leased: Promise<LeaderMoment>;
@@ -41,6 +43,8 @@ export interface TrialCluster {
 
 /** All times are in ms since just before the fault. */
 export interface Trial {
+  /** The first follower has begun to campaign. */
+  readonly noticedMs: number;
   readonly ledMs: number;
   readonly leasedMs: number;
   /** Null if no client was writing. */
@@ -92,7 +96,10 @@ export async function runTrial(
         : await withDeadline("a write under the new leader", writer.gapAfter(startedMs, led.atMs), signal);
     await done;
     await fault.heal(leader.node);
+    // A leader that is cut off may campaign too, but that counts only if it wins.
+    const campaigns = [...next.campaignsAtMs].filter(([node]) => node !== leader.node || node === led.node);
     return {
+      noticedMs: Math.max(0, Math.min(led.atMs, ...campaigns.map(([, atMs]) => atMs)) - startedMs),
       ledMs: led.atMs - startedMs,
       leasedMs: leased.atMs - startedMs,
       writes:
@@ -127,6 +134,8 @@ async function healthyAtRandomMoment(
     writer.resume();
   }
 }
+
+export const isCampaignRole = (role: string): boolean => role === "preCandidate" || role === "candidate";
 
 export const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 

@@ -15,6 +15,8 @@ import { decodeRecording, type RecordedStep } from "../src/lib/operations/diagno
 import { sizeOf } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
 import { pause } from "./harness.ts";
+import { rowsUnder } from "./label.ts";
+import { benchText } from "./messages.ts";
 import { distributions } from "./picture.ts";
 import { settingSuffix } from "./setting.ts";
 import { WorkerCluster } from "./worker-cluster.ts";
@@ -56,14 +58,19 @@ async function benchHeartbeat(run: BenchRun): Promise<void> {
   const second = (): void => run.progress(++done, cases.length * trials + settling);
   for (const name of CASES) {
     if (!cases.includes(name) || run.signal.aborted) continue;
-    if (name === "cpu") await cpu(run, "right after its start", SETTLE_SECONDS, second);
-    else if (name === "rest") await cpu(run, "a minute later", COMPILING_SECONDS, second);
+    if (name === "cpu") await cpu(run, "row.afterStart", SETTLE_SECONDS, second);
+    else if (name === "rest") await cpu(run, "row.later", COMPILING_SECONDS, second);
     else await gaps(run, name, second);
   }
 }
 
 /** Measures from `settleSeconds` after the first election. `when` describes that moment in the name of the case. */
-async function cpu(run: BenchRun, when: string, settleSeconds: number, second: () => void): Promise<void> {
+async function cpu(
+  run: BenchRun,
+  when: "row.afterStart" | "row.later",
+  settleSeconds: number,
+  second: () => void,
+): Promise<void> {
   const { options, record, signal } = run;
   const cluster = await WorkerCluster.open({
     nodes: sizeOf(options),
@@ -71,7 +78,11 @@ async function cpu(run: BenchRun, when: string, settleSeconds: number, second: (
     ...options.setting?.cluster,
   });
   const which = `${sizeOf(options)} nodes, ${options.broker}${settingSuffix(options.setting)}`;
-  const used = record.spread(`CPU of an idle cluster ${when}, by the second, ${which}`, "% of a core");
+  const used = record.spread(
+    `CPU of an idle cluster ${benchText(when)("en")}, by the second, ${which}`,
+    "% of a core",
+    rowsUnder(benchText("title.cpu"), options)(when),
+  );
   try {
     for (let left = settleSeconds; left > 0 && !signal.aborted; left -= 1) {
       await pause(SECOND_MS);
@@ -112,11 +123,12 @@ async function gaps(run: BenchRun, name: Extract<CaseName, "idle" | "busy">, sec
     }
     const after = await recordings(cluster, followers, join(folder, "after"));
     const which = `${busy.length === 0 ? "idle machine" : `${busy.length} cores busy`}, ${sizeOf(options)} nodes, ${options.broker}${settingSuffix(options.setting)}`;
+    const row = rowsUnder(benchText(`title.${name}`), options);
     const found = after.flatMap((steps, place) => gapsOf(steps, before[place]?.at(-1)?.nowMs ?? 0));
-    record.spread(`gap between heartbeats, ${which}`, "ms").addAll(found);
+    record.spread(`gap between heartbeats, ${which}`, "ms", row("row.gap")).addAll(found);
     const late = found.map((gapMs) => Math.abs(gapMs - intervalMs));
-    record.spread(`off the interval by, ${which}`, "ms").addAll(late);
-    record.rate(`leader changes, ${which}`, "changes", changes, { better: "less" });
+    record.spread(`off the interval by, ${which}`, "ms", row("row.off")).addAll(late);
+    record.rate(`leader changes, ${which}`, "changes", changes, { better: "less", ...row("row.changes") });
   } finally {
     for (const child of busy) child.kill("SIGKILL");
     await cluster.close();

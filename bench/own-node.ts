@@ -4,6 +4,7 @@
  */
 import { once } from "node:events";
 import { startNode } from "../src/lib/node/start-node.ts";
+import { isCampaignRole } from "./harness.ts";
 import { CLUSTER } from "./program.ts";
 
 export interface OwnNodeOptions {
@@ -25,7 +26,7 @@ export interface OwnNodeReport {
 
 export type OwnNodeMessage =
   | { readonly type: "started" }
-  | { readonly type: "leads" | "leased" | "workEnded"; readonly term: number; readonly sharedMs: number }
+  | { readonly type: "campaigns" | "leads" | "leased" | "workEnded"; readonly term: number; readonly sharedMs: number }
   | { readonly type: "report"; readonly report: OwnNodeReport };
 
 /** Reads the host's monotonic clock. */
@@ -39,6 +40,7 @@ export async function runOwnNode({ id, dataDir, servers, nodes }: OwnNodeOptions
   const node = await startNode({ cluster, nats: { servers }, dataDir, id, logLevel: "silent" });
   const leads = (term: number): void => send({ type: "leads", term, sharedMs: sharedMs() });
   node.on("stateChange", ({ to, term }) => {
+    if (isCampaignRole(to)) send({ type: "campaigns", term, sharedMs: sharedMs() });
     if (to === "leader") leads(term);
   });
   node.on("error", () => process.exit(1));

@@ -19,6 +19,8 @@ const SLACK_ENTRIES = 50;
 
 type NodeMessage = { readonly node: string; readonly message: OwnNodeMessage };
 
+const localMs = (atSharedMs: number): number => performance.now() - (sharedMs() - atSharedMs);
+
 export class ProcessCluster implements TrialCluster {
   readonly servers: readonly string[];
   readonly heartbeatMs = DEFAULT_TIMING.heartbeatMs;
@@ -110,10 +112,17 @@ export class ProcessCluster implements TrialCluster {
 
   next({ term }: KnownLeader): NextLeader {
     const [led, leased] = [this.#next("leads", term), this.#next("leased", term)];
+    const campaignsAtMs = new Map<string, number>();
+    const listener = ({ node, message }: NodeMessage): void => {
+      if (message.type === "campaigns" && !campaignsAtMs.has(node)) campaignsAtMs.set(node, localMs(message.sharedMs));
+    };
+    this.#listeners.add(listener);
     return {
+      campaignsAtMs,
       led: led.moment,
       leased: leased.moment,
       close: () => {
+        this.#listeners.delete(listener);
         led.close();
         leased.close();
       },
@@ -145,7 +154,7 @@ export class ProcessCluster implements TrialCluster {
     const moment = new Promise<LeaderMoment>((resolve) => {
       listener = ({ node, message }) => {
         if (message.type === type && message.term > after)
-          resolve({ node, term: message.term, atMs: performance.now() - (sharedMs() - message.sharedMs) });
+          resolve({ node, term: message.term, atMs: localMs(message.sharedMs) });
       };
     });
     this.#listeners.add(listener);

@@ -5,5 +5,5 @@ export const CLUSTER = "bench";
 
 /** Tests run the sources, but must start the built program. */
 export const BENCH_PROGRAM = fileURLToPath(
-  import.meta.url.endsWith(".ts") ? new URL("../dist/bench.js", import.meta.url) : import.meta.url,
+  new URL(import.meta.url.endsWith(".ts") ? "../dist/bench.js" : "./bench.js", import.meta.url),
 );

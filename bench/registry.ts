@@ -20,6 +20,7 @@ import { GREEDY_PROCESS, serveGreedy } from "./neighbours/greedy-process.ts";
 import { NEIGHBOURS_TURN, serveNeighboursTurn } from "./neighbours/turn.ts";
 import { neighbours } from "./neighbours.ts";
 import { runOwnNode } from "./own-node.ts";
+import { quickBench } from "./quick.ts";
 import { scale } from "./scale.ts";
 import { SCALE_CLUSTER, serveScale } from "./scale-cluster.ts";
 import { transferBench } from "./transfer.ts";
@@ -37,6 +38,7 @@ export const BENCHES: Readonly<Record<string, Bench>> = {
   deployed,
   neighbours,
   degraded,
+  quick: quickBench,
 };
 
 /** The subprocesses that benchmarks start with `bench.js NAME JSON`. */

@@ -4,16 +4,17 @@
 
 import { mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { tableLines } from "../src/i18n/text-width.ts";
+import { wrapReport } from "../src/lab/console/wrap.ts";
 import { codeOf, reasonOf } from "../src/lib/errors.ts";
 import { RESULT_FILE_BYTES_MAX, readTextFile, unreadableReason } from "../src/lib/platform/text-file.ts";
 import type { Bench } from "./bench.ts";
 import { draw } from "./chart.ts";
 import { type Comparison, compare, type FigureChange } from "./compare.ts";
-import type { BenchTranslate } from "./messages.ts";
-import { plainCase } from "./record.ts";
+import { type BenchTranslate, translateTerm } from "./messages.ts";
+import { plainCase, type Recorded } from "./record.ts";
 import { type EarlierResult, parseResult, type ResultFile, resultText } from "./result-file.ts";
-import { type BenchSummary, type Case, lineOf } from "./summary.ts";
+import { type BenchSummary, lineOf } from "./summary.ts";
+import { groupedTable, histogramLines, resultTable, supportsPercentile } from "./table.ts";
 
 export interface BenchOutput {
   readonly out: { write(text: string): unknown };
@@ -31,26 +32,36 @@ export const benchSummaryOf = ({
   cases: result.cases.map(plainCase),
 });
 
-export function print({ out, translate }: BenchOutput, result: ResultFile, { hasTable }: Bench): void {
+export function print({ out, translate }: BenchOutput, result: ResultFile, { hasTable, hasHistogram }: Bench): void {
   if (result.interrupted) out.write(`${translate("interrupted")}\n`);
   if (result.cases.length === 0) out.write(`${translate("nothing")}\n`);
-  const cases = result.cases.map(plainCase);
-  for (const line of hasTable ? tableOf(translate, cases) : cases.map(lineOf)) out.write(`${line}\n`);
-  const { loadBefore, load, cores, cpu, node, sync } = result;
-  const values = { loadBefore: loadBefore.toFixed(2), load: load.toFixed(2), cores, cpu, node, sync };
-  out.write(`${translate("circumstances", values)}\n`);
+  const { cases, loadBefore, load, cores, cpu, node } = result;
+  const sync = translateTerm(translate, result.sync);
+  const circumstances = translate("circumstances", {
+    loadBefore: loadBefore.toFixed(2),
+    load: load.toFixed(2),
+    cores,
+    cpu,
+    node,
+    sync,
+  });
+  if (!hasTable || cases.length === 0) {
+    out.write(`${[...cases.map(lineOf), circumstances].join("\n")}\n`);
+    return;
+  }
+  const hasFewSamples = cases.some((one) => "n" in one && !supportsPercentile(one.n, "p99"));
+  const paragraphs = [
+    ...cases.filter((one) => hasHistogram?.(one)).map((one) => histogramOf(translate, one)),
+    [circumstances, ...(hasFewSamples ? [translate("fewSamples")] : [])],
+    resultTable(translate, cases),
+  ];
+  out.write(`${wrapReport(paragraphs.map((lines) => lines.join("\n")).join("\n\n"))}\n`);
 }
 
-const STATISTICS = ["n", "p50", "p90", "p99", "max", "mean"] as const;
-
-/** Single figures have no statistics, so they precede the table. */
-function tableOf(translate: BenchTranslate, cases: readonly Case[]): string[] {
-  const head = [...STATISTICS, translate("column.unit"), translate("column.case")];
-  const rows = cases.flatMap((one) =>
-    "rate" in one ? [] : [[...STATISTICS.map((name) => String(one[name])), one.unit, one.name]],
-  );
-  return [...cases.filter((one) => "rate" in one).map(lineOf), ...(rows.length > 0 ? tableLines([head, ...rows]) : [])];
-}
+const histogramOf = (translate: BenchTranslate, { name, label, samples = [], unit }: Recorded): string[] => [
+  label === undefined ? name : translate("histogram", label(translate)),
+  ...histogramLines(samples, unit),
+];
 
 /**
  * Reads the file of `--against` before the run, so that a typo wastes no run. If the file is unreadable or belongs to
@@ -67,7 +78,13 @@ export function readEarlier({ err, translate }: BenchOutput, file: string, bench
   return null;
 }
 
-export function printComparison(output: BenchOutput, file: string, result: ResultFile, earlier: EarlierResult): void {
+export function printComparison(
+  output: BenchOutput,
+  file: string,
+  result: ResultFile,
+  earlier: EarlierResult,
+  { hasTable }: Bench,
+): void {
   const { out, translate } = output;
   out.write(`${translate("against.head", { file, date: earlier.date })}\n`);
   const [before, now] = [machine(earlier), machine(result)];
@@ -77,7 +94,25 @@ export function printComparison(output: BenchOutput, file: string, result: Resul
   );
   const of = ({ options }: EarlierResult): string => others.map((name) => `${name} ${options[name]}`).join(", ");
   if (others.length > 0) out.write(`${translate("against.otherOptions", { before: of(earlier), now: of(result) })}\n`);
-  for (const one of compare(result.cases, earlier.cases)) out.write(`${comparisonLine(translate, one)}\n`);
+  if (hasTable) {
+    const lines = groupedTable(translate, result.cases, ["p50", "p99"], (one) =>
+      comparisonCells(translate, one, earlier),
+    );
+    out.write(`${wrapReport(lines.join("\n"))}\n`);
+  } else for (const one of compare(result.cases, earlier.cases)) out.write(`${comparisonLine(translate, one)}\n`);
+}
+
+/** A percentile is compared only if both runs support it. */
+function comparisonCells(translate: BenchTranslate, now: Recorded, earlier: EarlierResult): string[] {
+  const [one] = compare([now], earlier.cases);
+  const cell = ({ ratio, verdict }: FigureChange): string =>
+    translate("against.cell", { ratio: ratio.toFixed(2), verdict: translate(`verdict.${verdict}`) });
+  if (one === undefined || one.type === "missing") return [translate("against.new")];
+  if (one.type === "rate") return [cell(one.rate)];
+  const both = [now, ...earlier.cases.filter(({ name }) => name === now.name)];
+  return (["p50", "p99"] as const).map((name) =>
+    both.every((run) => "n" in run && supportsPercentile(run.n, name)) ? cell(one[name]) : "-",
+  );
 }
 
 /** These options affect the figures, but do not appear in the name of every case. */
@@ -137,7 +172,7 @@ async function drawnOrReason<T>(translate: BenchTranslate, make: () => Promise<T
     return await make();
   } catch (error) {
     if (!isMissing(error)) throw error;
-    return translate("noPicture.packages", { reason: reasonOf(error).split("\n")[0] ?? "" });
+    return translate("noPicture.packages");
   }
 }
 

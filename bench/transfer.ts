@@ -6,6 +6,8 @@ import { isGraftError } from "../src/lib/errors.ts";
 import { sizeOf } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
 import { runTrial } from "./harness.ts";
+import { rowsUnder } from "./label.ts";
+import { benchText } from "./messages.ts";
 import { distributions } from "./picture.ts";
 import { WorkerCluster } from "./worker-cluster.ts";
 import { WritingClient } from "./writing-client.ts";
@@ -17,6 +19,7 @@ export const transferBench: Bench = {
   acceptsManySizes: false,
   cases: [],
   sync: "fdatasync of each batch on every node",
+  hasTable: true,
   run: benchTransfer,
   picture: (recorded) => ({
     type: "distribution",
@@ -36,10 +39,11 @@ async function benchTransfer({ options, record, signal, progress }: BenchRun): P
     heal: async () => undefined,
   };
   const which = `${nodes} nodes, ${options.broker}`;
-  const led = record.spread(`hand-over to the new leader, ${which}`, "ms");
-  const gap = record.spread(`longest wait of a client for an answer meanwhile, ${which}`, "ms");
-  const usual = record.spread("its usual wait", "ms");
-  const added = record.spread("the longest less the usual", "ms");
+  const row = rowsUnder(benchText("title.transfer"), options);
+  const led = record.spread(`hand-over to the new leader, ${which}`, "ms", row("row.leader"));
+  const gap = record.spread(`longest wait of a client for an answer meanwhile, ${which}`, "ms", row("row.longestWait"));
+  const usual = record.spread("its usual wait", "ms", row("row.usualWait"));
+  const added = record.spread("the longest less the usual", "ms", row("row.addedWait"));
   try {
     await runTrial(trialCluster, writer, handOver, signal);
     for (let trial = 1; trial <= options.trials && !signal.aborted; trial += 1) {

@@ -7,6 +7,7 @@ import type { TimingConditions } from "../src/lab/timing/conditions.ts";
 import { imposeConditions, keepPausing } from "../src/lab/timing/live.ts";
 import type { HintSources } from "../src/lib/raft/ports/transport.ts";
 import {
+  isCampaignRole,
   type KnownLeader,
   type LeaderMoment,
   type NextLeader,
@@ -156,14 +157,18 @@ export class WorkerCluster implements TrialCluster {
   next({ term }: KnownLeader): NextLeader {
     const led = newMoment();
     const leased = newMoment();
+    const campaignsAtMs = new Map<string, number>();
     const controller = new AbortController();
     // The first new leader may be replaced before it holds its lease.
     const stop = this.cluster.observe((event: ClusterEvent) => {
+      if (event.type === "stateChange" && isCampaignRole(event.to) && !campaignsAtMs.has(event.node))
+        campaignsAtMs.set(event.node, performance.now());
       if (event.type !== "leaderChange" || event.term <= term) return;
       led.settle({ node: event.node, term: event.term, atMs: performance.now() });
       this.#lease(event.node, controller.signal).then(leased.settle, () => undefined);
     });
     return {
+      campaignsAtMs,
       led: led.promise,
       leased: leased.promise,
       close: () => {

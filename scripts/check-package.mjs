@@ -75,6 +75,8 @@ function runGraft(project) {
   const help = npm(project, "exec", "--no", "--", "graft", "--help");
   assert.match(help, /^ {2}lock /m);
   node(project, "run-graft.mjs");
+  const failover = "graft bench failover --case kill --trials 1 --lang en".split(" ");
+  assert.match(npm(project, "exec", "--no", "--", ...failover), /phase 2: voting/);
 }
 
 function runCronExample(project) {

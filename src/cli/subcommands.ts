@@ -62,6 +62,7 @@ const SUBCOMMANDS = {
     },
     normalize: plainSimulateArguments,
   },
+  bench: { load: async () => (await import("../../bench/subcommand.ts")).BENCH_COMMAND },
   timing: { load: async () => (await import("./commands/timing/command.ts")).TIMING_COMMAND },
   completion: { load: async () => (await import("./commands/completion.ts")).completionCommand(loadSubcommands) },
 } satisfies Record<string, Subcommand>;

@@ -58,9 +58,12 @@ describe("the benchmark command", () => {
     expect(out).toMatch(/load [\d.]+ before, [\d.]+ after; \d+ cores, .*; node v\d+.*; sync: none\n$/);
   });
 
-  test("prints a table for a benchmark that has one", async () => {
-    const { out } = await command(["transfer"], { ...counting(), hasTable: true });
-    expect(out).toMatch(/n +p50 +p90 +p99 +max +mean +unit +measurement\n4 +2 +4 +4 +4 +2.5 +ms +wait\n/);
+  test("ends with a table for a benchmark that has one, and compares only the percentiles that both runs support", async () => {
+    const bench = { ...counting(), hasTable: true };
+    const { out } = await command(["transfer", "--out", folder], bench);
+    expect(out).toMatch(/measurement +n +p50 +max +mean +unit\nwait\n +4 +2.00 +4.00 +2.50 +ms\n$/);
+    const later = await command(["transfer", "--trials", "100", "--against", join(folder, "transfer.json")], bench);
+    expect(later.out).toMatch(/p50 +p99\nwait\n +25.00 times \(.*\) +-\n$/);
   });
 
   test("shows its progress on a terminal, and erases it at the end", async () => {

@@ -53,12 +53,32 @@ describe("a trial", () => {
     const leader = { node: "n1", term: 1 };
     const trialCluster: TrialCluster = {
       ...{ servers: [], heartbeatMs: 0, healthy: async () => leader, isStillLeader: () => true },
-      next: () => ({ led: never, leased: never, close: () => undefined }),
+      next: () => ({ campaignsAtMs: new Map(), led: never, leased: never, close: () => undefined }),
       close: async () => undefined,
     };
     const writer = { next: async () => undefined, resume: () => undefined } as unknown as WritingClient;
     const fault = { do: () => Promise.reject(new Error("refused")), heal: async () => undefined };
     await expect(runTrial(trialCluster, writer, fault, new AbortController().signal)).rejects.toThrow("refused");
+  });
+
+  test("counts the fault as noticed when the first follower campaigns, and not when the old leader does", async () => {
+    const atMs = performance.now() + 1e6;
+    const led = Promise.resolve({ node: "n3", term: 2, atMs });
+    const campaignsAtMs = new Map(Object.entries({ n1: atMs - 90, n2: atMs - 30, n3: atMs - 10 }));
+    const trialCluster: TrialCluster = {
+      ...{ servers: [], heartbeatMs: 0, healthy: async () => ({ node: "n1", term: 1 }), isStillLeader: () => true },
+      next: () => ({ campaignsAtMs, led, leased: led, close: () => undefined }),
+      close: async () => undefined,
+    };
+    const nothing = async (): Promise<void> => undefined;
+    const writer = { next: nothing, rest: nothing, resume: nothing } as unknown as WritingClient;
+    const trial = await runTrial(
+      trialCluster,
+      writer,
+      { isIdle: true, do: nothing, heal: nothing },
+      new AbortController().signal,
+    );
+    expect(trial.ledMs - trial.noticedMs).toBeCloseTo(30);
   });
 });
 

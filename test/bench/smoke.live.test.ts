@@ -3,6 +3,7 @@ import { execFile } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { describe, expect, test } from "vitest";
+import { textWidth } from "../../src/i18n/text-width.ts";
 
 const PROGRAM = fileURLToPath(new URL("../../dist/bench.js", import.meta.url));
 
@@ -33,7 +34,7 @@ describe("npm run bench", () => {
     timeout: 100_000,
   }, async () => {
     const { cases } = await bench("failover", "--case", "crash,kill", "--trials", "1");
-    expect(cases.map(({ name }) => name.split(": ")[1])).toEqual(
+    expect(cases.slice(0, 8).map(({ name }) => name.split(": ")[1])).toEqual(
       ["crash", "kill"].flatMap(() => [
         "to a new leader",
         "to its lease",
@@ -46,6 +47,12 @@ describe("npm run bench", () => {
       expect(led).toBeGreaterThan(0);
       expect(leased).toBeGreaterThan(led);
       expect(wrote).toBeGreaterThan(0);
+      const [noticing = 0, voting = 0, commit = 0] = ["noticing", "voting", "first commit"].map(
+        (phase) => cases.find(({ name }) => name === cases[start]?.name.replace("to a new leader", phase))?.p50,
+      );
+      expect(Math.min(noticing, voting)).toBeGreaterThan(0);
+      expect(noticing + voting).toBeCloseTo(led, 2);
+      expect(led + commit).toBeCloseTo(Math.max(led, wrote), 2);
     }
   });
 
@@ -64,5 +71,33 @@ describe("npm run bench", () => {
     const { cases } = await bench("heartbeat", "--trials", "1", "--case", "idle,cpu");
     expect(cases[0]?.n).toBeGreaterThan(5);
     expect(cases.at(-1)?.p50).toBeGreaterThan(0);
+  });
+});
+
+describe("graft bench", { timeout: 100_000 }, () => {
+  const graftBench = async (line: string): Promise<string> =>
+    (await promisify(execFile)(process.execPath, ["dist/graft.js", "bench", ...line.split(" ")])).stdout;
+
+  test.each([
+    [
+      "--lang en",
+      /crash.*\|#+ 1\n.*pause.*\|#+ 1\n.*noticing.*voting.*first commit.*gap between heartbeats.* changes\n$/s,
+    ],
+    [
+      "figure16 --case 150-300 --lang zh",
+      /测量项 +n +最大 +平均 +单位\n.*150-300.*\n {2}到选出新领导者 +1 .*\n.*占比）\n$/,
+    ],
+  ])("%s ends with a table within 100 columns", async (line, expected) => {
+    const text = await graftBench(`${line} --trials 1`);
+    expect(text).toMatch(expected);
+    expect(Math.max(...text.split("\n").map(textWidth))).toBeLessThanOrEqual(100);
+  });
+
+  test("--json names its cases in English in any language", async () => {
+    const { type, cases } = JSON.parse(await graftBench("failover --case kill --trials 1 --json --lang zh"));
+    expect([type, cases[0].name]).toEqual([
+      "bench",
+      "kill -9 of the leader's process, 3 nodes, embedded: to a new leader",
+    ]);
   });
 });

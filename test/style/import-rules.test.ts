@@ -39,7 +39,10 @@ const FILE_RULES: Record<string, (from: string, to: string) => boolean> = {
     within(from, "src/lib/", "workers/raft-node.ts") && !within(to, "src/lib/"),
   "the lab does not import the commands": (from, to) =>
     within(from, "src/lab/", "workers/", "src/index.ts") && within(to, "src/cli/"),
-  "only benchmarks import benchmarks": (from, to) => !within(from, "bench/") && within(to, "bench/"),
+  "only benchmarks import benchmarks, apart from the row of graft bench": (from, to) =>
+    !within(from, "bench/") &&
+    within(to, "bench/") &&
+    !(from === "src/cli/subcommands.ts" && to === "bench/subcommand.ts"),
   "messages import neither the lab nor the commands": (from, to) =>
     within(from, "src/i18n/") && !within(to, "src/i18n/", "src/lib/"),
   "a folder of the library imports only the folders below it": (from, to) =>
