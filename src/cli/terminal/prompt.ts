@@ -47,6 +47,8 @@ export class Prompt {
   readonly #executor: PromptExecutor;
   readonly #editor: PromptEditor;
   readonly #releases: (() => void)[];
+  /** Repeats the offered commands, because the first election may scroll them away. */
+  readonly #hint: string;
   #keys: string[] = [];
   #lines = 0;
   #isOver = false;
@@ -77,7 +79,9 @@ export class Prompt {
       complete: (line) => completionOf(line, { nodeIds: cluster.nodeIds, keys: this.#keys }),
     });
     this.#releases = [environment.onSignal("SIGCONT", () => this.#resume())];
-    this.#offerCommands();
+    const offers = firstCommands(this.#translate, cluster.nodeIds.length);
+    this.#print([this.#translate("offer.head"), ...columns(offers)], "bold");
+    this.#hint = this.#translate("line.promptHint", { commands: offers.map(([command]) => command).join(" → ") });
     this.#show();
   }
 
@@ -101,22 +105,6 @@ export class Prompt {
     if (this.#chaos.isRunning) this.#print([this.#translate("prompt.chaosFirst")], "yellow");
     await Promise.all([this.#chaos.close(), this.#executor.close()]);
     this.#isOver = true;
-  }
-
-  #offerCommands(): void {
-    const translate = this.#translate;
-    // With fewer than three nodes, a crash breaks the quorum, and no election follows.
-    const offers: [string, string][] =
-      this.#deps.cluster.nodeIds.length >= 3
-        ? [
-            ["crash leader", translate("offer.crash")],
-            ["why", translate("offer.why")],
-          ]
-        : [
-            ["crash leader force", translate("offer.crashForce")],
-            ["status", translate("offer.status")],
-          ];
-    this.#print([translate("offer.head"), ...columns([...offers, ["heal", translate("offer.heal")]])], "bold");
   }
 
   async #enter(line: string): Promise<void> {
@@ -159,7 +147,7 @@ export class Prompt {
   #show(): void {
     const { line, offers } = this.#editor;
     const isUntouched = this.#lines === 0 && line.text === "";
-    this.#deps.area.show(line, isUntouched ? this.#translate("line.promptHint") : offers.join("  "));
+    this.#deps.area.show(line, isUntouched ? this.#hint : offers.join("  "));
   }
 
   #suspend(): void {
@@ -172,5 +160,12 @@ export class Prompt {
     this.#show();
   }
 }
+
+/** With fewer than three nodes, a crash breaks the quorum, and no election follows. */
+const firstCommands = (translate: Translate, size: number): [command: string, description: string][] => [
+  size >= 3 ? ["crash leader", translate("offer.crash")] : ["crash leader force", translate("offer.crashForce")],
+  size >= 3 ? ["why", translate("offer.why")] : ["status", translate("offer.status")],
+  ["heal", translate("offer.heal")],
+];
 
 const ECHO_INDENT = " ".repeat(10 + textWidth(PROMPT_SIGN));

@@ -1,7 +1,7 @@
 /** English messages of the prompt. */
 export const PROMPT_EN = {
   "help.no-prompt": "do not read commands from this terminal",
-  "line.promptHint": "type help to see what can be done to this cluster",
+  "line.promptHint": "try {commands}, or type help",
   "offer.head": "Type these at the prompt below, one after another:",
   "offer.crash": "crash the leader, and watch the others elect a new one",
   "offer.crashForce": "crash the leader, which leaves no majority",

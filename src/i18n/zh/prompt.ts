@@ -3,7 +3,7 @@ import type { PROMPT_EN } from "../en/prompt.ts";
 
 export const PROMPT_ZH: Readonly<Record<keyof typeof PROMPT_EN, string>> = {
   "help.no-prompt": "不在此终端上接受命令",
-  "line.promptHint": "输入 help 查看可以对集群做些什么",
+  "line.promptHint": "试试 {commands}，或输入 help 查看全部命令",
   "offer.head": "在下方的提示符后依次输入这几条命令试试：",
   "offer.crash": "让领导者崩溃，看其他节点选出新的领导者",
   "offer.crashForce": "让领导者崩溃，集群将失去多数派",

@@ -71,7 +71,7 @@ describe("the prompt", () => {
     await fake.advance(POLL_PERIOD_MS);
     expect(lines().slice(-3)).toEqual([
       expect.stringMatching(/^n3 /),
-      "type help to see what can be done to this cluster",
+      "try crash leader → why → heal, or type help",
       ">",
     ]);
     expect(terminal().cursorVisible).toBe(true);
