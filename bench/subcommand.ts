@@ -44,6 +44,7 @@ export const BENCH_COMMAND = defineCommand({
   flagHelp: {
     "election-timeout": benchText("help.election-timeout"),
     heartbeat: benchText("help.heartbeat"),
+    lang: benchText("help.lang"),
     lease: benchText("help.lease"),
     pause: benchText("help.pause"),
     rtt: benchText("help.rtt"),
@@ -61,7 +62,12 @@ export const BENCH_COMMAND = defineCommand({
       return { bench, request: benchRequestOf(command, bench, Object.fromEntries(given.typed)) };
     } catch (error) {
       if (!(error instanceof BenchUsageError)) throw error;
-      throw error.cause ?? usageError((language) => error.describe(benchTranslatorFor(language)));
+      throw (
+        error.cause ??
+        usageError((language) =>
+          benchText("usage.sentence", { problem: error.describe(benchTranslatorFor(language)) })(language),
+        )
+      );
     }
   },
   async perform(run, { bench, request }) {
