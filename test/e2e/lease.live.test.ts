@@ -51,6 +51,13 @@ describe("the lease", () => {
     expect([...seen]).toEqual([id]);
   });
 
+  test("aborts the signal of work that has thrown, and not of work that has returned", async () => {
+    const node = (await cluster({ size: 1 })).node("n1");
+    const signals = [await node.lead(({ signal }) => signal)];
+    await expect(node.run(({ signal }) => signals.push(signal) && Promise.reject("bad"))).rejects.toBe("bad");
+    expect(signals.map(({ aborted }) => aborted)).toEqual([false, true]);
+  });
+
   test("passes to exactly one other node after a crash, with a larger token", async () => {
     const running = await cluster();
     const { id, fencingToken, lost } = await anyLead(running);

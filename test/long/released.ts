@@ -31,6 +31,11 @@ const RELEASES = {
     script: "scripts/build.mjs",
     bundledWith: ["esbuild", "@jridgewell/sourcemap-codec", "string-width", "uplot"],
   },
+  "0.5.0": {
+    commit: "849bcbbb16ae4098c826ae0d5c97d2897f28a321",
+    script: "scripts/build.mjs",
+    bundledWith: ["esbuild", "@jridgewell/sourcemap-codec", "string-width", "uplot"],
+  },
 } as const;
 
 export type Release = keyof typeof RELEASES;

@@ -1,9 +1,13 @@
 /** Schedules and shards of the current client, on a cluster and beside replicas of a released version. */
-import { expect, onTestFinished, test } from "vitest";
+import { beforeAll, expect, onTestFinished, test } from "vitest";
 import { connect, type Graft, startCluster } from "../../src/index.ts";
 import { aborted, deferred } from "../lib/client/simulated.ts";
 import { Program } from "../support/program.ts";
 import { releasedLibrary, releasedMissing, releasedSkipNote } from "./released.ts";
+
+beforeAll(async () => {
+  if (!releasedMissing) await Promise.all(["0.3.0", "0.4.0", "0.5.0"].map(releasedLibrary));
+});
 
 test.skipIf(releasedMissing)(`schedules and shards work on a cluster of version 0.3.0${releasedSkipNote}`, async () => {
   const cluster = await (await releasedLibrary("0.3.0")).startCluster({ size: 1, logLevel: "silent" });
@@ -15,7 +19,7 @@ test.skipIf(releasedMissing)(`schedules and shards work on a cluster of version 
   await expect.poll(() => replicas.map(({ lines }) => lines.at(-1)?.split(" ").at(-1))).toEqual(["15", "15"]);
 });
 
-async function oldAndNew() {
+async function oldAndNew(release = "0.4.0") {
   const cluster = await startCluster({ size: 1, logLevel: "silent" });
   onTestFinished(() => cluster.close());
   const logger = { debug() {}, info() {}, warn() {}, error() {} };
@@ -25,7 +29,7 @@ async function oldAndNew() {
     logger,
     ttlMs: 60_000,
   };
-  const old = await (await releasedLibrary("0.4.0")).connect({ ...options, name: "old" });
+  const old = await (await releasedLibrary(release)).connect({ ...options, name: "old" });
   const current = await connect({ ...options, name: "new" });
   for (const client of [old, current]) onTestFinished(() => client.close());
   return { old, current };
@@ -53,9 +57,9 @@ test.skipIf(releasedMissing)(
     await schedule.trigger();
     secondRun.resolve();
     expect(await schedule.trigger({ wait: true })).toMatchObject({ runner: "new", outcome: "failed" });
+    // The old replica queues early, so it may win every tick until it leaves.
     const before = ticks.length;
-    for (const client of [old, current])
-      await expect.poll(() => ticks.slice(before).filter((tick) => tick.client === client).length).toBeGreaterThan(2);
+    await expect.poll(() => ticks.slice(before).filter(({ client }) => client === old).length).toBeGreaterThan(2);
     expect(ticks.map(({ dueMs }) => dueMs - (ticks[0]?.dueMs ?? 0))).toEqual(ticks.map((_, at) => at * 200));
     expect(await old.schedule("job", times).status()).toMatchObject({ everyMs: 200, skipped: 0 });
 
@@ -64,13 +68,51 @@ test.skipIf(releasedMissing)(
     for (const each of [schedule, nightly]) await expect.poll(() => each.pause()).toEqual({ ignoredBy: ["old"] });
     await Promise.all([old.close(), oldEnded]);
     expect(await nightly.pause()).toEqual({ ignoredBy: [] });
+    const atResume = ticks.length;
+    await schedule.resume();
+    await expect.poll(() => ticks.length).toBeGreaterThan(atResume + 2);
   },
 );
 
 test.skipIf(releasedMissing)(
-  `a replica of version 0.4.0 shares its shards with a new one, and takes one that fails there${releasedSkipNote}`,
+  `replicas of version 0.5.0 and new ones hand a schedule back and forth, and obey each other's requests${releasedSkipNote}`,
   async () => {
-    const { old, current } = await oldAndNew();
+    const { old, current } = await oldAndNew("0.5.0");
+    const ticks = [];
+    const start = (client, stop = new AbortController()) => {
+      const work = ({ dueAt, triggered }) => triggered || ticks.push(dueAt.getTime());
+      const ended = client.schedule("job", { everyMs: 200, catchUp: "all" }).run(work, { signal: stop.signal });
+      return () => Promise.all([stop.abort(), ended]);
+    };
+    const moreTicks = (before = ticks.length) => expect.poll(() => ticks.length).toBeGreaterThan(before + 2);
+    let stopPrevious = start(old);
+    await moreTicks();
+    for (const [runner, next, operator] of [
+      ["new", current, old],
+      ["old", old, current],
+    ]) {
+      const stopNext = start(next);
+      await moreTicks();
+      await stopPrevious();
+      stopPrevious = stopNext;
+      const schedule = operator.schedule("job");
+      expect(await schedule.pause()).toEqual({ ignoredBy: [] });
+      expect(await schedule.trigger({ wait: true })).toMatchObject({ runner, outcome: "succeeded" });
+      await schedule.resume();
+      await moreTicks();
+    }
+    await stopPrevious();
+    const { skipped } = await current.schedule("job").status();
+    expect(new Set(ticks).size).toBe(ticks.length);
+    expect(ticks.length + skipped).toBe((ticks.at(-1) - ticks[0]) / 200 + 1);
+    expect(await old.schedule("job").history()).toEqual(await current.schedule("job").history());
+  },
+);
+
+test.skipIf(releasedMissing).each(["0.4.0", "0.5.0"])(
+  `a replica of version %s shares its shards with a new one, and takes one that fails there${releasedSkipNote}`,
+  async (release) => {
+    const { old, current } = await oldAndNew(release);
     const shards = current.shards("group", 6);
     const owners = async () => (await shards.status()).shards.map(({ owner }) => owner?.client);
     void old.shards("group", 6).run(({ signal }) => aborted(signal));

@@ -48,6 +48,8 @@ export interface ConnectOptions extends Omit<NatsOptions, "servers" | "name"> {
    * A command that exceeds it may fail with UNCERTAIN.
    */
   readonly callTimeoutMs?: number;
+  /** The most runs of schedules that this client has under way at once, from 1. Further ones wait, or go to other replicas. By default there is no limit. */
+  readonly maxRuns?: number | undefined;
   /** Receives a line in English for each change of `state` and each lost claim, and never a value. By default nothing is logged. */
   readonly logger?: Logger | undefined;
   /** Makes `connect` wait until NATS and the cluster are up, or until the signal aborts. */
@@ -61,6 +63,7 @@ const KNOWN = {
   namespace: true,
   ttlMs: true,
   releaseOnDisconnect: true,
+  maxRuns: true,
   logger: true,
   signal: true,
 } as const;
@@ -89,8 +92,18 @@ export function connect(options: ConnectOptions): Promise<Graft> {
 export async function connectWith(options: ConnectOptions, assemble: typeof graftOver): Promise<Graft> {
   checkAbortSignals();
   checkClientOptions(options, KNOWN);
-  const { cluster, namespace, connection, ttlMs, releaseOnDisconnect, callTimeoutMs, logger, signal, ...nats } =
-    options;
+  const {
+    cluster,
+    namespace,
+    connection,
+    ttlMs,
+    releaseOnDisconnect,
+    callTimeoutMs,
+    maxRuns,
+    logger,
+    signal,
+    ...nats
+  } = options;
   const { name = `${hostname()}:${process.pid}` } = nats;
   checkedText("name", name, 0, CLIENT_NAME_BYTES_MAX);
   checkedSignal(signal);
@@ -102,6 +115,7 @@ export async function connectWith(options: ConnectOptions, assemble: typeof graf
     name,
     ttlMs: ttlMs === undefined ? undefined : checkedWhole("ttlMs", ttlMs, LEASE_TTL_MS_MIN, LEASE_TTL_MS_MAX),
     releaseOnDisconnect: checkedFlag("releaseOnDisconnect", releaseOnDisconnect),
+    maxRuns: maxRuns === undefined ? undefined : checkedWhole("maxRuns", maxRuns, 1, Number.MAX_SAFE_INTEGER),
     logger: checkedLogger(logger),
     onShortTtl: warnOfShortTtl,
     onUnnoticed: ({ message, code }: GraftError) => process.emitWarning(message, { type: "GraftWarning", code }),

@@ -78,6 +78,10 @@ export class ClientContext {
     return this.#closed.signal;
   }
 
+  get ttlMs(): number {
+    return this.#ttl.ms;
+  }
+
   /** Returns the client's lease, and requests one if it has none. */
   lease(): ClientLease {
     this.closed.throwIfAborted();

@@ -42,6 +42,7 @@ export interface GraftDeps extends LeaseSettings, MonitorDeps {
   readonly clock: LeaseClock;
   /** Returns a number in [0, 1). Lease ids are drawn from it. */
   readonly random: () => number;
+  readonly maxRuns?: number | undefined;
   readonly watchConnection?: (watcher: LinkWatcher) => void;
   readonly closeConnection: () => Promise<void>;
 }
@@ -92,6 +93,7 @@ export class Graft {
       locks: this.locks,
       clientName: deps.name,
       wallMs: () => clock.wallMs?.() ?? Date.now(),
+      maxRuns: deps.maxRuns,
       logger: deps.logger,
     };
     deps.watchConnection?.({
@@ -277,6 +279,7 @@ export interface GraftOverDeps
     TtlSettings {
   readonly name?: string;
   readonly releaseOnDisconnect?: boolean;
+  readonly maxRuns?: number | undefined;
 }
 
 /** Creates the client over an existing link, which is closed with it. */

@@ -48,7 +48,7 @@ export class Limits {
   }
 }
 
-const limitsOf = ({ limits }: Result): StoreLimits & { readonly usedBytes: number } => ({
+export const limitsOf = ({ limits }: Result): StoreLimits & { readonly usedBytes: number } => ({
   ...withLimits(DEFAULT_LIMITS, limits?.limits ?? []),
   usedBytes: limits?.usedBytes ?? 0,
 });

@@ -10,7 +10,7 @@ import { checkFunction } from "../client/calls/arguments.ts";
 import { GraftError } from "../errors.ts";
 import { awaitersAmong, callInFrame } from "../platform/call-chain.ts";
 import { within } from "../platform/deadline.ts";
-import { newRunningJob, type RunningJob } from "../platform/running-jobs.ts";
+import { newRunningJob, type RunningJob, workFailure } from "../platform/running-jobs.ts";
 import type { MemberChange } from "../raft/core/event.ts";
 import { signalOf } from "./arguments.ts";
 import type { LeaseCell, LeaseReading } from "./lease-cell.ts";
@@ -208,6 +208,9 @@ export class LeaseGuard {
     this.poll();
     try {
       return await callInFrame(job.frame, work.bind(undefined, job));
+    } catch (error) {
+      job.stop.abort(workFailure(error));
+      throw error;
     } finally {
       this.#unregister(job);
       this.poll();

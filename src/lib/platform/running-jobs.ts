@@ -30,3 +30,7 @@ export async function closedForCaller(closed: Promise<void>, jobs: readonly Runn
     process.emitWarning(`close has failed after the work that called it returned: ${reasonOf(error)}`, "GraftWarning"),
   );
 }
+
+/** The reason with which the signal of work aborts when the work has thrown, so that the parts which it has left running stop too. */
+export const workFailure = (cause: unknown): Error =>
+  Object.assign(new DOMException("the work has failed", "AbortError"), { cause });

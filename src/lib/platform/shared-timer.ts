@@ -22,7 +22,7 @@ interface Waiting extends Timer {
 }
 
 /** Jest's `--detectOpenHandles` reports every resource as open unless its `hasRef` says otherwise. */
-class TimerScope extends AsyncResource {
+export class CallbackScope extends AsyncResource {
   hasRef(): boolean {
     return false;
   }
@@ -30,7 +30,7 @@ class TimerScope extends AsyncResource {
 
 export class SharedTimer {
   /** Callbacks must not run in the asynchronous context of whichever caller happened to arm the timer last. */
-  readonly #scope = new TimerScope("graft-ts timer");
+  readonly #scope = new CallbackScope("graft-ts timer");
   /** The timers that are due before `#horizonMs`, and the rest. Thousands of long timers thus add nothing to the cost of a short one. */
   readonly #near = new Set<Waiting>();
   readonly #far = new Set<Waiting>();

@@ -5,10 +5,9 @@ import type { CRON_PROBLEMS } from "../../../lib/client/jobs/cron/problems.ts";
 import { JOB_NAME_BYTES_MAX } from "../../../lib/client/jobs/job.ts";
 import {
   isCatchUp,
-  JITTER_MS_MAX,
+  REPEATS_MAX,
   type ScheduleOptions,
-  STARTS_MAX,
-  TICK_RETRIES_MAX,
+  TICK_DELAY_MS_MAX,
 } from "../../../lib/client/jobs/schedules/schedule.ts";
 import { EVERY_MS_MIN, type ScheduleTimes, timetableOf } from "../../../lib/client/jobs/timetable.ts";
 import { isGraftError } from "../../../lib/errors.ts";
@@ -27,7 +26,16 @@ export interface ScheduledProgram extends HoldSettings {
   readonly schedule: ScheduleOptions;
 }
 
-type FlagName = "cron" | "time-zone" | "every" | "catch-up" | "retries" | "time-limit" | "jitter" | "max-starts";
+type FlagName =
+  | "cron"
+  | "time-zone"
+  | "every"
+  | "catch-up"
+  | "retries"
+  | "retry-delay"
+  | "time-limit"
+  | "jitter"
+  | "max-starts";
 
 const flag = (name: FlagName, value: string, byDefault: string | null = null): Flag =>
   valueFlag(name, value, byDefault, { help: scheduleText(`help.${name}`), allowed: scheduleText(`allowed.${name}`) });
@@ -40,9 +48,10 @@ export const SCHEDULE_FLAGS = clientFlags(
   flag("every", "TIME"),
   flag("catch-up", "latest|all|none", "latest"),
   flag("retries", "N", "0"),
+  flag("retry-delay", "TIME", "1s"),
   flag("time-limit", "TIME"),
   flag("jitter", "TIME"),
-  flag("max-starts", "N", "3"),
+  flag("max-starts", "N"),
 );
 
 function validTimes(times: ScheduleTimes): ScheduleTimes | null {
@@ -87,9 +96,13 @@ export function scheduledProgramOf(typed: TypedCommand): ScheduledProgram {
   const bytes = Buffer.byteLength(settings.claim);
   if (bytes > JOB_NAME_BYTES_MAX) throw usageError(scheduleText("longName", { bytes, max: JOB_NAME_BYTES_MAX }));
   const catchUp = required(typed.given, "catch-up", (value) => (isCatchUp(value) ? value : null));
-  const retries = required(typed.given, "retries", wholeNumber(0, TICK_RETRIES_MAX));
+  const retries = required(typed.given, "retries", wholeNumber(0, REPEATS_MAX));
   const timeoutMs = optionalFlag(typed.given, "time-limit", durationWithin(1, KEY_TTL_MS_MAX)) ?? undefined;
-  const jitterMs = optionalFlag(typed.given, "jitter", durationWithin(0, JITTER_MS_MAX)) ?? undefined;
-  const maxStarts = required(typed.given, "max-starts", wholeNumber(1, STARTS_MAX));
-  return { ...settings, schedule: { ...timesOf(typed), catchUp, retries, timeoutMs, jitterMs, maxStarts } };
+  const jitterMs = optionalFlag(typed.given, "jitter", durationWithin(0, TICK_DELAY_MS_MAX)) ?? undefined;
+  const maxStarts = optionalFlag(typed.given, "max-starts", wholeNumber(1, REPEATS_MAX)) ?? undefined;
+  const retryDelayMs = required(typed.given, "retry-delay", durationWithin(0, TICK_DELAY_MS_MAX));
+  return {
+    ...settings,
+    schedule: { ...timesOf(typed), catchUp, retries, retryDelayMs, timeoutMs, jitterMs, maxStarts },
+  };
 }

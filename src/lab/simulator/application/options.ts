@@ -51,7 +51,7 @@ export interface SimulateOptions {
   /** The kinds of fault. The default is true, which means all of them. */
   readonly faults?: readonly SimulatedFault[] | boolean;
   /** The options of each replica's client. */
-  readonly client?: Pick<ConnectOptions, "ttlMs" | "callTimeoutMs" | "releaseOnDisconnect" | "logger">;
+  readonly client?: Pick<ConnectOptions, "ttlMs" | "callTimeoutMs" | "releaseOnDisconnect" | "maxRuns" | "logger">;
   /** The result of `defineMachine`. The nodes' states and results are compared after each command. */
   readonly stateMachine?: MachineDefinition | undefined;
   /** Ends the search, which then rejects with the signal's reason. */
@@ -114,10 +114,17 @@ function checkedFaults(faults: readonly SimulatedFault[] | boolean): readonly Si
 }
 
 function checkedClient(given: SimulateOptions["client"]): SimulateSettings["client"] {
-  const client = checkedOptions("client", given, ["ttlMs", "callTimeoutMs", "releaseOnDisconnect", "logger"]);
+  const client = checkedOptions("client", given, [
+    "ttlMs",
+    "callTimeoutMs",
+    "releaseOnDisconnect",
+    "maxRuns",
+    "logger",
+  ]);
   if (client.ttlMs !== undefined) checkedWhole("client.ttlMs", client.ttlMs, LEASE_TTL_MS_MIN, LEASE_TTL_MS_MAX);
   if (client.callTimeoutMs !== undefined) checkedWhole("client.callTimeoutMs", client.callTimeoutMs, 1, WAIT_MS_MAX);
   checkedFlag("client.releaseOnDisconnect", client.releaseOnDisconnect);
+  if (client.maxRuns !== undefined) checkedWhole("client.maxRuns", client.maxRuns, 1, Number.MAX_SAFE_INTEGER);
   checkedLogger(client.logger);
   return client;
 }

@@ -121,11 +121,12 @@ export class Election {
 
   /** After a loss the client does not campaign before the work has returned, so it never runs the work twice at once. */
   async #lead(claim: ClientClaim, work: GrantedWork<unknown>, options: WorkOptions): Promise<void> {
-    const { signal, result, drained } = this.#runner.start(claim, work, options);
+    const running = this.#runner.start(claim, work, options);
     // Work that passes its signal on ends with an error when that aborts, which is no failure.
-    const failure = result.catch((error: unknown) => (signal.aborted ? undefined : Promise.reject(error)));
+    running.result.catch(() => undefined);
     try {
-      await Promise.race([failure, drained.then(() => (signal.aborted ? undefined : failure))]);
+      await running.drained;
+      if (running.hasFailed) await running.result;
     } catch (error) {
       // The work may have run into the loss of its claim before the client has noticed it.
       await claim.release();

@@ -76,6 +76,7 @@ export class ClientLease {
   /** Renewals that were sent before this time do not count. */
   #disconnectedMs = Number.NEGATIVE_INFINITY;
   #wasValid = false;
+  #validSinceMs = 0;
   #endedBy: LossReason | null = null;
   #renewalTimer: Timer | null = null;
   #validityTimer: Timer | null = null;
@@ -99,6 +100,11 @@ export class ClientLease {
   /** For how long the lease stays valid if no further renewal is acknowledged. */
   get remainingMs(): number {
     return this.#remainingMsAfter(this.#renewed);
+  }
+
+  /** For how long the lease has been valid without a break. */
+  get validForMs(): number {
+    return this.isValid ? this.#clock.nowMs() - this.#validSinceMs : 0;
   }
 
   /** True if the lease has lapsed although a renewal was sent in time, which is not the case after a long pause of the process. */
@@ -286,6 +292,7 @@ export class ClientLease {
     this.#postponed = null;
     if (this.#wasValid === this.isValid) return;
     this.#wasValid = this.isValid;
+    this.#validSinceMs = this.#clock.nowMs();
     this.#notify();
   }
 

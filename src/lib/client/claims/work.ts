@@ -5,7 +5,7 @@
 
 import { callInFrame, newFrameName } from "../../platform/call-chain.ts";
 import { Latch } from "../../platform/latch.ts";
-import type { RunningJob } from "../../platform/running-jobs.ts";
+import { type RunningJob, workFailure } from "../../platform/running-jobs.ts";
 import { WAIT_MS_MAX } from "../../raft/core/types.ts";
 import type { Clock, Timer } from "../../raft/ports/clock.ts";
 import { checkedWhole } from "../calls/arguments.ts";
@@ -25,8 +25,8 @@ import { LazyAbort } from "./lazy-abort.ts";
 export interface Grant {
   readonly name: string;
   /**
-   * Aborts when the work should stop: the claim is lost, the client is closing, or the election's own signal has aborted. The work of a
-   * `once` is left to finish while the client closes.
+   * Aborts when the work should stop: the claim is lost, the work has thrown, the client is closing, or the election's own signal has
+   * aborted. The work of a `once` is left to finish while the client closes.
    */
   readonly signal: AbortSignal;
   /** Aborts, with LOCK_LOST, only when the claim is really gone. That happens before another client is granted it. */
@@ -80,6 +80,10 @@ const LAZY_PARTS = { kv: lazyPart("kv"), signal: lazyPart("signal"), lost: lazyP
 export const remainingMsOf = (grant: Grant & { readonly [SOURCE]?: RunningWork<unknown> }): number =>
   grant[SOURCE]?.claim.remainingMs ?? 0;
 
+/** Copies a grant without reading its lazy parts, and gives the copy another signal. */
+export const withSignal = <Given extends Grant>(grant: Given, signal: AbortSignal): Given =>
+  Object.assign(Object.create(Object.prototype, Object.getOwnPropertyDescriptors(grant)), { signal });
+
 export class WorkRunner {
   readonly clock: Clock;
   readonly fencedKv: (claim: ClientClaim) => Kv;
@@ -106,6 +110,8 @@ export class RunningWork<T> implements RunningJob {
   readonly result: Promise<T>;
   /** True once the work has read a part of its grant through which it would learn of a loss. */
   mayKnowOfLoss = false;
+  /** True if the work has thrown before it was asked to stop. */
+  hasFailed = false;
   readonly #runner: WorkRunner;
   readonly #drained = new Latch();
   readonly #yielded = new Latch();
@@ -160,6 +166,10 @@ export class RunningWork<T> implements RunningJob {
       unlinkLost();
       if (complete !== undefined) await complete();
       return value;
+    } catch (error) {
+      this.hasFailed = !this.signal.aborted;
+      this.signal.abort(() => workFailure(error));
+      throw error;
     } finally {
       unlinkLost();
       unlinkStop();

@@ -1,5 +1,6 @@
 /** What schedules and shards share: their names, the options of `run`, their reports, and how they take a claim. */
 
+import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
 import type { Logger } from "../../raft/ports/log.ts";
 import { LockKind } from "../../wire/store-messages.ts";
 import { checkedOptions, checkedSignal, checkFunction } from "../calls/arguments.ts";
@@ -14,14 +15,15 @@ import { checkedText } from "../kv/kv-arguments.ts";
 import { ClientLog } from "../monitor/client-log.ts";
 import { CAUSES_MAX, errorText } from "./records.ts";
 
-/** Tells the claims of this version from those of 0.4.0, which have no value. */
+/** Tells the claims from those of 0.4.0, which have no value. */
 const CLAIM_VALUE = new TextEncoder().encode("2");
 
 export const JOB_NAME_BYTES_MAX = 200;
-const PAUSE_MS_MIN = 1000;
-const PAUSE_MS_MAX = 30_000;
-/** This many calls in a row that time out while reads are answered cause a warning. */
-const SLOW_CALLS_MAX = 3;
+const RETRY_PAUSE: Backoff = { firstMs: 1000, maxMs: 30_000 };
+/** This many failures in a row are no accident, whether of calls, of a shard's work or of the starts of a tick. */
+export const FAILURES_MAX = 3;
+/** A replica or a shard's work that has lasted this long is not in a crash loop. */
+export const HEALTHY_MS = 60_000;
 
 export interface JobDeps {
   readonly context: ClientContext;
@@ -33,6 +35,7 @@ export interface JobDeps {
   readonly locks: Locks;
   readonly clientName: string;
   readonly wallMs: () => number;
+  readonly maxRuns: number | undefined;
   readonly logger: Logger | undefined;
 }
 
@@ -51,9 +54,9 @@ export function checkedJobName(option: string, name: string): string {
   return name;
 }
 
-/** The pause after `failures` failures in a row. */
-export const pauseMsAfter = (failures: number): number =>
-  Math.min(PAUSE_MS_MIN * 2 ** Math.max(0, failures - 1), PAUSE_MS_MAX);
+/** Returns the pause after `failures` failures in a row. Another `firstMs` scales all pauses. */
+export const pauseMsAfter = (failures: number, firstMs = RETRY_PAUSE.firstMs): number =>
+  (backoffMs(RETRY_PAUSE, Math.max(0, failures - 1)) / RETRY_PAUSE.firstMs) * firstMs;
 
 /** Makes one line of the arguments of a logger. */
 export const logText = ({ err, ...values }: { readonly err?: unknown }, message: string): string =>
@@ -90,13 +93,6 @@ export class JobReporter {
     this.#log.write(level, { ...this.#labels, ...values }, message);
   }
 
-  /** A single death is no crash loop. */
-  beganProbation(deaths: number, probationMs: number): void {
-    const message =
-      "replicas have died soon after their start, so this one at first takes only work that no other does";
-    this.log(deaths > 1 ? "warn" : "info", { deaths, probationMs }, message);
-  }
-
   /** Repeats `call` through any outage, and while a limit is in the way. Rejects with the reason of `signal` after that has aborted. */
   async persist<T>(call: () => Promise<T>, signal: AbortSignal): Promise<T> {
     const { store, clock } = this.deps.context;
@@ -106,7 +102,7 @@ export class JobReporter {
         return await call();
       } catch (error) {
         const isSlow = store.outage === null && (hasCode(error, "TIMED_OUT") || hasCode(error, "UNCERTAIN"));
-        if (isSlow && ++timeouts === SLOW_CALLS_MAX)
+        if (isSlow && ++timeouts === FAILURES_MAX)
           this.log(
             "warn",
             { reason: errorText(error) },
@@ -193,7 +189,7 @@ export class JobRun<Given> extends JobReporter {
 
 /** Reads all keys of a prefix, with their values as text. */
 export async function textsUnder(
-  kv: Kv,
+  kv: ClientContext["reader"],
   prefix: string,
   signal: AbortSignal | undefined,
 ): Promise<Map<string, string>> {

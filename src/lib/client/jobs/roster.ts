@@ -1,56 +1,116 @@
 /**
- * Keeps a replica in a crash loop away from work that others can do. Each new process has another name, so the replicas leave marks:
+ * The live replicas of a group of shards, or of all schedules, and whether this one is *proven*: too old to be in a crash loop. Each new
+ * process has another name, so the replicas leave marks:
  *
  *   alive/ID   ephemeral, with the name of the client
  *   young/ID   has a TTL, and is deleted when the replica stops in good order or has lived for a minute
  *
- * A young mark without a live one shows an early death. A new replica is on probation for a time that doubles with each of them, and so
+ * A young mark without a live one shows an early death. The age at which a new replica is proven doubles with each of them, and so
  * soon exceeds the life of a replica that keeps dying. No safety rule rests on the marks.
  */
+import { crc32 } from "node:zlib";
+import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
 import { abortablePause, onAbort } from "../calls/signals.ts";
-import { type JobDeps, textsUnder } from "./job.ts";
+import { HEALTHY_MS, type JobDeps, type JobReporter, textsUnder } from "./job.ts";
 import { JOBS_PREFIX } from "./records.ts";
 
-const YOUNG_MS = 60_000;
+/** For how long an early death counts. */
 const REMEMBERED_MS = 300_000;
-const PROBATION_MS_MIN = 5000;
-const PROBATION_MS_MAX = 40_000;
+const PROVEN_MS = 1000;
+const PROVEN_AFTER_DEATHS: Backoff = { firstMs: 5000, maxMs: 40_000 };
 
 const marksOf = (jobPrefix: string): string => `${JOBS_PREFIX}starts/${jobPrefix.slice(JOBS_PREFIX.length)}`;
 
-export const probationMsAfter = (deaths: number): number =>
-  deaths === 0 ? 0 : Math.min(PROBATION_MS_MIN * 2 ** (deaths - 1), PROBATION_MS_MAX);
-
-/** Leaves the marks of this replica until `stop` aborts, and returns how many replicas have died young of late. */
-export async function markStart(deps: JobDeps, jobPrefix: string, stop: AbortSignal): Promise<number> {
-  const { context, kv, clientName } = deps;
-  const [prefix, id] = [marksOf(jobPrefix), context.randomId()];
-  const [alive, young] = [`${prefix}alive/${id}`, `${prefix}young/${id}`];
-  const marks = await context.store.persist(() => textsUnder(kv, prefix, stop), stop);
-  const persist = (call: () => Promise<unknown>, until: AbortSignal): Promise<unknown> =>
-    context.store.persist(call, until);
-  const mark = async (): Promise<void> => {
-    await persist(() => kv.put(alive, clientName, { ephemeral: true }), stop);
-    await persist(() => kv.put(young, "", { ttlMs: REMEMBERED_MS }), stop);
-    await abortablePause(context.clock, YOUNG_MS, stop);
-    await persist(() => kv.delete(young), stop);
-  };
-  // A full store refuses the marks, and the job goes on without them.
-  mark().catch(() => undefined);
-  onAbort(stop, () =>
-    persist(() => kv.transact({ write: [{ delete: young }, { delete: alive }] }), context.closed).catch(
-      () => undefined,
-    ),
-  );
-  return [...marks.keys()].filter((key) => !marks.has(prefix + key.slice(prefix.length).replace("young/", "alive/")))
-    .length;
+/** Returns the client name of each live replica that has left marks. Those of 0.4.0 leave none. */
+export async function markedClients({ kv }: JobDeps, jobPrefix: string, signal?: AbortSignal): Promise<string[]> {
+  return [...(await textsUnder(kv, `${marksOf(jobPrefix)}alive/`, signal)).values()];
 }
 
-/** Returns the client name of each live replica that has left marks. Those of 0.4.0 leave none. */
-export async function markedClients(
-  { kv }: JobDeps,
-  jobPrefix: string,
-  signal: AbortSignal | undefined,
-): Promise<string[]> {
-  return [...(await textsUnder(kv, `${marksOf(jobPrefix)}alive/`, signal)).values()];
+export class ReplicaRoster {
+  readonly id: string;
+  isProven = false;
+  /** Is called when this replica has become proven. */
+  onChange: () => void = () => {};
+  readonly #deps: JobDeps;
+  readonly #reporter: JobReporter;
+  readonly #prefix: string;
+  readonly #stop: AbortSignal;
+  /** The live marks of the other replicas, once `follow` was called. */
+  #others: readonly string[] = [];
+
+  constructor(deps: JobDeps, reporter: JobReporter, jobPrefix: string, stop: AbortSignal) {
+    this.id = deps.context.randomId();
+    this.#deps = deps;
+    this.#reporter = reporter;
+    this.#prefix = marksOf(jobPrefix);
+    this.#stop = stop;
+  }
+
+  get isAlone(): boolean {
+    return this.#others.length === 0;
+  }
+
+  /** Leaves the marks of this replica until it stops. */
+  async join(): Promise<void> {
+    const [{ context, kv, clientName }, stop] = [this.#deps, this.#stop];
+    const { store, clock, closed } = context;
+    const [alive, young] = [this.#keyOf("alive"), this.#keyOf("young")];
+    const marks = await store.persist(() => textsUnder(kv, this.#prefix, stop), stop);
+    const mark = async (): Promise<void> => {
+      await store.persist(() => kv.put(alive, clientName, { ephemeral: true }), stop);
+      await store.persist(() => kv.put(young, "", { ttlMs: REMEMBERED_MS }), stop);
+      await abortablePause(clock, HEALTHY_MS, stop);
+      await store.persist(() => kv.delete(young), stop);
+    };
+    const unmark = (): Promise<unknown> => kv.transact({ write: [{ delete: young }, { delete: alive }] });
+    // A full store refuses the marks, and the job goes on without them.
+    mark().catch(() => undefined);
+    onAbort(stop, () => store.persist(unmark, closed).catch(() => undefined));
+    this.beginProof([...marks.keys()].filter((key) => !marks.has(this.#keyOf("alive", key.split("/").at(-1)))).length);
+  }
+
+  /** Makes this replica unproven, for a time that grows with the number of early `deaths`. */
+  beginProof(deaths: number): void {
+    const probationMs = deaths === 0 ? PROVEN_MS : backoffMs(PROVEN_AFTER_DEATHS, deaths - 1);
+    const message = "replicas have died soon after their start, so this one at first takes no work from older ones";
+    // A single death is no crash loop.
+    if (deaths > 0) this.#reporter.log(deaths > 1 ? "warn" : "info", { deaths, probationMs }, message);
+    this.isProven = false;
+    void abortablePause(this.#deps.context.clock, probationMs, this.#stop).then(() => {
+      this.isProven = true;
+      this.onChange();
+    });
+  }
+
+  /** Resolves when the other replicas are known, and keeps them up to date. */
+  async follow(onDeparture: () => void): Promise<void> {
+    const options = { prefix: this.#keyOf("alive", ""), signal: this.#stop };
+    const alive = await this.#reporter.persist(() => this.#deps.kv.mirror(options), this.#stop);
+    const update = (): void => {
+      const before = this.#others;
+      this.#others = [...alive.keys()].filter((key) => key !== this.#keyOf("alive"));
+      if (before.some((key) => !alive.has(key))) onDeparture();
+    };
+    update();
+    // What ends this mirror also ends the caller's own watch, which reports it.
+    alive.on("change", update).on("error", () => {});
+    onAbort(this.#stop, () => alive.close());
+  }
+
+  /** Returns the part of the replicas, in [0, 1), that come before this one in an order that all draw from `subject`. */
+  positionFor(subject: string): number {
+    // A CRC alone is linear, so some replicas would always stay neighbours in the order. Its decimal digits are not.
+    const hashOf = (key: string): number => crc32(String(crc32(key + subject)));
+    const own = hashOf(this.#keyOf("alive"));
+    return this.#others.filter((key) => hashOf(key) < own).length / (this.#others.length + 1);
+  }
+
+  /** Whether a replica that is gone has left its young mark behind. */
+  async hasDiedYoung(id: string): Promise<boolean> {
+    return (await this.#deps.kv.get(this.#keyOf("young", id), { signal: this.#stop })) !== null;
+  }
+
+  #keyOf(mark: "alive" | "young", id = this.id): string {
+    return `${this.#prefix}${mark}/${id}`;
+  }
 }

@@ -1,7 +1,6 @@
 /** Computes the ticks of a schedule, as times on the wall clock. It reads no clock itself. */
 
 import { invalidOption } from "../../errors.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
 import { KEY_TTL_MS_MAX } from "../../store/limits.ts";
 import { checkedWhole } from "../calls/arguments.ts";
 import { checkedText } from "../kv/kv-arguments.ts";
@@ -27,14 +26,12 @@ export interface Timetable {
   after(ms: number): number;
   /** Returns the last tick up to and including `ms`. */
   latest(ms: number): number;
-  /** Counts the ticks after `fromMs` up to and including `untilMs`, and returns the last `keep` of them in order. */
-  between(fromMs: number, untilMs: number, keep: number, clock: Clock): Promise<{ count: number; last: number[] }>;
+  /** Counts the ticks after `fromMs` up to and including `untilMs`. */
+  count(fromMs: number, untilMs: number): number;
 }
 
 export const EVERY_MS_MIN = 10;
 const CRON_BYTES_MAX = 512;
-/** The search lets the event loop run after this many ticks, so that the lease is renewed. */
-const TICKS_PER_TURN = 50;
 
 /** @throws GraftError INVALID_OPTION */
 export function timetableOf({ cron, timeZone, everyMs }: ScheduleTimes): Timetable {
@@ -53,11 +50,7 @@ function intervalTimetable(everyMs: number): Timetable {
     warnings: [],
     after: (ms) => (numberAt(ms) + 1) * everyMs,
     latest: (ms) => numberAt(ms) * everyMs,
-    async between(fromMs, untilMs, keep) {
-      const count = numberAt(untilMs) - numberAt(fromMs);
-      const length = Math.min(count, keep);
-      return { count, last: Array.from({ length }, (_, at) => (numberAt(untilMs) - length + 1 + at) * everyMs) };
-    },
+    count: (fromMs, untilMs) => numberAt(untilMs) - numberAt(fromMs),
   };
 }
 
@@ -75,19 +68,13 @@ function cronTimetable(cron: string, givenZone: string | undefined): Timetable {
   const timeZone = zone === undefined ? "UTC" : zone;
   const ofZone = zoneWarnings(timeZone);
   const { warnings, ...rule } = checkedRule(expression, timeZone);
-  const latest = (ms: number): number => tickBefore(rule, tickAfter(rule, ms));
   return {
     times: { cron: expression, timeZone },
     warnings: [...warnings, ...ofZone],
     after: (ms) => tickAfter(rule, ms),
-    latest,
-    async between(fromMs, untilMs, keep, clock) {
-      const last: number[] = [];
-      let ms = latest(untilMs);
-      for (; ms > fromMs && last.length < keep; ms = tickBefore(rule, ms))
-        if (last.unshift(ms) % TICKS_PER_TURN === 0) await new Promise<void>((resolve) => clock.afterInput(resolve));
-      // A damaged record may name a time long before 1970.
-      return { count: last.length + (ms > fromMs ? countTicks(rule, Math.max(fromMs, 0), ms) : 0), last };
-    },
+    latest: (ms) => tickBefore(rule, tickAfter(rule, ms)),
+    // A damaged record may name a time long before 1970.
+    count: (fromMs, untilMs) =>
+      tickAfter(rule, Math.max(fromMs, 0)) > untilMs ? 0 : countTicks(rule, Math.max(fromMs, 0), untilMs),
   };
 }

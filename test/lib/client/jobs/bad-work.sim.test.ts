@@ -67,8 +67,8 @@ for (const dies of [false, true])
       await sim.sleep(8000);
       if (dies) a.client.kill();
       start();
-      await sim.until(() => b.ticks.length > 0);
-      expect(b.ticks[0]).toBe(2);
+      await sim.until(() => a.ticks.length + b.ticks.length > 1);
+      expect([...a.ticks, ...b.ticks].slice(0, 2)).toEqual([2, 2]);
       expect(messagesOf(a, b)).not.toContain("blocked");
     }),
   );
@@ -138,23 +138,23 @@ test(
     const cause = new AggregateError([new Error("refused")]);
     const [a, b] = await pair(sim, EVERY_2_S, () => Promise.reject(new Error("x".repeat(999), { cause })));
     await untilSecond(sim, 41);
-    expect([a.ticks.length, b.ticks.length]).toEqual([2, 18]);
+    expect([a.ticks.length, b.ticks.length]).toEqual([1, 19]);
     expect((await a.schedule.history()).at(-1)?.error).toMatch(/^x+: refused$/);
   }),
 );
 
 test(
-  "a replica that has failed once competes again, although its peer numbers no runs, as in version 0.4.0",
+  "a replica that has failed once competes again after 64 intervals, although its peer numbers no runs, as in version 0.4.0",
   onOneNode(async (sim) => {
     let runs = 0;
-    const [a] = await pair(sim, EVERY_2_S, () => (++runs === 1 ? Promise.reject(new Error("once")) : null));
+    const [a] = await pair(sim, { everyMs: 1000 }, () => (++runs === 3 ? Promise.reject(new Error("once")) : null));
     const { kv } = sim.client();
-    for (let second = 3; second < 31; second += 2) {
+    for (let second = 3.6; second < 99; second += 1) {
       await untilSecond(sim, second);
       await kv.put(KEY, JSON.stringify({ ...(await kv.get(KEY)).json(), runs: undefined }));
     }
-    expect(a.ticks[1]).toBeGreaterThan(10);
-    expect(a.ticks.length).toBeGreaterThan(3);
+    expect(a.ticks[3] - a.ticks[2]).toBeGreaterThan(64);
+    expect(a.ticks.length).toBeGreaterThan(5);
   }),
 );
 
@@ -174,10 +174,10 @@ test(
 );
 
 test(
-  "a replica on probation does not queue behind a dead holder, so its own death holds nobody up",
+  "a replica does not queue behind a dead holder, so its own death holds nobody up",
   onOneNode(async (sim) => {
     const options = { everyMs: 1000 };
-    const holder = replica(sim, options);
+    const holder = replica(sim, options, hang);
     await untilSecond(sim, 2);
     await sim.sleep(300).then(replica(sim, options).client.kill);
     await untilSecond(sim, 7.9);

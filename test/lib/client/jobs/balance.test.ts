@@ -7,10 +7,10 @@ test("after each join or departure the shares are even, and no shard moves betwe
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 100 }), fc.array(fc.nat(8), { minLength: 10 }), (count, steps) => {
       const listed = new Set(Array.from({ length: count }, (_, at) => String(at)));
-      const shares: Share[] = [{ listed, assigned: new Set(listed) }];
+      const shares: Share[] = [{ listed, isProven: true, assigned: new Set(listed) }];
       for (const step of steps) {
         const [left] = shares.length > 1 ? shares.splice(step, 1) : [];
-        if (left === undefined) shares.push({ listed, assigned: new Set() });
+        if (left === undefined) shares.push({ listed, isProven: true, assigned: new Set() });
         const before = shares.map(({ assigned }) => new Set(assigned));
         balance(shares);
         const moved = shares.flatMap(({ assigned }, at) => [...assigned].filter((shard) => !before[at]?.has(shard)));
@@ -24,8 +24,12 @@ test("after each join or departure the shares are even, and no shard moves betwe
 
 test("with different lists each shard goes to one replica that lists it, and a second pass changes nothing", () => {
   fc.assert(
-    fc.property(fc.array(fc.tuple(fc.subarray([..."abcdefghij"]), fc.nat(10))), (replicas) => {
-      const shares = replicas.map(([list, had]) => ({ listed: new Set(list), assigned: new Set(list.slice(0, had)) }));
+    fc.property(fc.array(fc.tuple(fc.subarray([..."abcdefghij"]), fc.nat(10), fc.boolean())), (replicas) => {
+      const shares = replicas.map(([list, had, isProven]) => ({
+        isProven,
+        listed: new Set(list),
+        assigned: new Set(list.slice(0, had)),
+      }));
       balance(shares);
       const all = new Set(replicas.flatMap(([list]) => list));
       expect(shares.flatMap(({ assigned }) => [...assigned]).sort()).toEqual([...all].sort());
@@ -35,4 +39,18 @@ test("with different lists each shard goes to one replica that lists it, and a s
       expect(shares).toEqual(settled);
     }),
   );
+});
+
+test.each([
+  ["a join", false, "abcdef", [6, 0, 0]],
+  ["a departure", false, "ab", [2, 2, 2]],
+  ["an early death", true, "ab", [6, 0, 0]],
+])("after %s, a proven replica and two unproven ones have the shares of the rule", (_, afterEarlyDeath, had, sizes) => {
+  const shares = [had, "", ""].map((own) => ({
+    listed: new Set("abcdef"),
+    isProven: own !== "",
+    assigned: new Set(own),
+  }));
+  balance(shares, afterEarlyDeath);
+  expect(shares.map(({ assigned }) => assigned.size)).toEqual(sizes);
 });

@@ -85,7 +85,7 @@ test(
   onOneNode(async (sim) => {
     const a = replica(sim, EVERY_2_S);
     await untilSecond(sim, 3.7);
-    void sim.sleep(500).then(sim.cut(null, "c1"));
+    void sim.sleep(200).then(sim.cut(null, "c1"));
     await sim.client().schedule("job").pause();
     await untilSecond(sim, 10);
     expect(a.ticks).toEqual([2]);
@@ -146,6 +146,76 @@ test(
     await operator.remove();
     for (const call of [operator.status, operator.history, operator.pause, operator.resume, operator.cancel])
       await expect(call()).rejects.toThrow("Invalid name:");
-    expect((await client.kv.list()).items.map(({ key }) => key)).toEqual(["_graft/schedules-joined"]);
+    expect((await client.kv.list()).items.map(({ key }) => key)).toEqual([]);
   }),
 );
+
+test(
+  "two pauses keep the ticks that were due before and between them",
+  onOneNode(async (sim) => {
+    const operator = sim.client().schedule("job", EVERY_2_S);
+    await operator.trigger({ dueAt: new Date(BEGAN_MS) });
+    for (const second of [5, 9]) {
+      await untilSecond(sim, second).then(() => operator.pause());
+      await sim.sleep(2000).then(() => operator.resume());
+    }
+    const a = replica(sim, { ...EVERY_2_S, catchUp: "all" });
+    await untilSecond(sim, 13);
+    expect([a.ticks, (await operator.status()).skipped]).toEqual([[0, 2, 4, 8, 12], 2]);
+  }),
+);
+
+test(
+  "a retry waits for retryDelayMs without a claim, and a cancellation in that wait lists no run twice",
+  onOneNode(async (sim) => {
+    const a = replica(sim, { ...NIGHTLY, retries: 5, retryDelayMs: 5000 }, () => Promise.reject("bad"));
+    const final = a.schedule.trigger({ wait: true });
+    await sim.sleep(14_000);
+    expect([a.ticks.length, a.client.stats().claims, await a.schedule.cancel()]).toEqual([2, 0, true]);
+    expect(await final).toMatchObject({ attempt: 2, error: "bad" });
+    await sim.sleep(5000);
+    expect(await a.schedule.history()).toMatchObject([{ attempt: 2 }, { attempt: 1 }]);
+  }),
+);
+
+for (const [how, remove, withinMs] of [
+  ["remove", (client) => client.schedule("job").remove(), 100],
+  ["a deletion of its key", (client) => client.kv.delete(KEY), 2100],
+])
+  test(
+    `${how} aborts the run of a schedule, which begins again without a history`,
+    onOneNode(async (sim) => {
+      let hasStopped = false;
+      const a = replica(sim, { everyMs: 5000 }, async ({ signal }) => {
+        if (a.ticks.length === 3) hasStopped = await aborted(signal).then(() => true);
+      });
+      await untilSecond(sim, 15.5);
+      await remove(sim.client());
+      await sim.until(() => hasStopped, withinMs);
+      await untilSecond(sim, 21);
+      expect([a.ticks, (await a.schedule.history()).length]).toEqual([[5, 10, 15, 20], 1]);
+      expect((await a.client.kv.list({ prefix: "_graft/runs/" })).items).toHaveLength(1);
+    }),
+  );
+
+test(
+  "a client knows the schedule that it has just started",
+  onOneNode(async (sim) => {
+    expect(await replica(sim, NIGHTLY).client.schedule("job").status()).toMatchObject(NIGHTLY);
+  }),
+);
+
+for (const transactionOperations of [2, 3])
+  test(
+    `a schedule runs, and obeys its operator, with ${transactionOperations} operations in a transaction`,
+    onOneNode(async (sim) => {
+      await sim.client().limits.set({ transactionOperations });
+      const { client, schedule, ticks } = replica(sim, EVERY_2_S);
+      await untilSecond(sim, 3).then(() => schedule.pause());
+      await schedule.trigger({ wait: true, dueAt: new Date(BEGAN_MS) });
+      await untilSecond(sim, 5).then(() => schedule.resume());
+      await untilSecond(sim, 7);
+      expect([ticks, (await schedule.history()).length, client.logged]).toEqual([[2, 0, 6], 3, []]);
+      expect([await schedule.remove(), await schedule.history()]).toEqual([true, []]);
+    }),
+  );

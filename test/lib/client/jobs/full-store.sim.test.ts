@@ -1,7 +1,7 @@
 /** Schedules in a store that is beyond its quota. */
 import { expect, test } from "vitest";
 import { simulated } from "../simulated.ts";
-import { EVERY_2_S, KEY, replica, untilSecond } from "./schedule-replicas.ts";
+import { BEGAN_MS, EVERY_2_S, KEY, replica, untilSecond } from "./schedule-replicas.ts";
 
 test(
   "an existing schedule runs and records its failures in a full store, which still refuses to grow under _graft/",
@@ -24,4 +24,32 @@ test(
     for (const key of [KEY, `${KEY}-2`])
       await expect(kv.put(key, "x".repeat(2000))).rejects.toMatchObject({ code: "LIMIT_EXCEEDED" });
   }),
+);
+
+test(
+  "beyond half of the quota a history overwrites its oldest run, and it grows again when there is room",
+  simulated(async (sim) => {
+    const { client, schedule } = replica(sim, { everyMs: 1000 });
+    const seconds = async () => (await schedule.history()).map(({ dueAt }) => (dueAt.getTime() - BEGAN_MS) / 1000);
+    await untilSecond(sim, 4.5);
+    const before = await seconds();
+    await client.limits.set({ storeBytes: 2 * (await client.limits.get()).usedBytes - 100 });
+    await untilSecond(sim, 9.5);
+    expect(await seconds()).toEqual(before.map((second) => second + 5));
+    await client.limits.set({ storeBytes: 0 });
+    await untilSecond(sim, 11.5);
+    expect(await seconds()).toHaveLength(before.length + 2);
+  }),
+);
+
+test(
+  "300 new schedules that a full store refuses do not hold an existing one up",
+  simulated(async (sim) => {
+    const { client, ticks } = replica(sim, EVERY_2_S);
+    await untilSecond(sim, 3);
+    await client.limits.set({ storeBytes: 10 });
+    for (let at = 0; at < 300; at++) void client.schedule(`${at}`, EVERY_2_S).run(() => {});
+    await untilSecond(sim, 5);
+    expect(ticks).toEqual([2, 4]);
+  }, "cluster of 1"),
 );

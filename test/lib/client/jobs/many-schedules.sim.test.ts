@@ -1,22 +1,25 @@
+import { AsyncLocalStorage } from "node:async_hooks";
 import { expect, test } from "vitest";
 import { simulated } from "../simulated.ts";
 import { recordingClient } from "./recording-client.ts";
 import { messagesOf, onOneNode, untilSecond } from "./schedule-replicas.ts";
 
 test(
-  "500 runs that are due together share log entries, and a paused schedule among them stays out",
+  "500 runs that are due together share log entries, begin one in a millisecond, and a paused schedule among them stays out",
   onOneNode(async (sim) => {
     const client = sim.client();
     const begun = new Map();
     const schedules = Array.from({ length: 501 }, (_, at) => client.schedule(`${at}`, { everyMs: 20_000 }));
-    for (const schedule of schedules) void schedule.run(({ name }) => void begun.set(name, sim.committed));
+    for (const schedule of schedules) void schedule.run(({ name }) => void begun.set(name, sim.now));
     await untilSecond(sim, 18);
     await schedules[7].pause();
     await untilSecond(sim, 19.9);
     const before = sim.committed;
     await untilSecond(sim, 25);
     expect([begun.size, begun.has("7")]).toEqual([500, false]);
-    expect(Math.max(...begun.values()) - before).toBeLessThan(200);
+    // Each run takes a claim and releases it. The rest are the starts and the ends.
+    expect(sim.committed - before - 2 * 500).toBeLessThan(200);
+    expect((Math.max(...begun.values()) - Math.min(...begun.values())) / 500).toBeCloseTo(1, 0);
     for (const schedule of schedules.slice(480)) expect((await schedule.status()).lastRun.outcome).toBe("succeeded");
   }),
 );
@@ -63,5 +66,50 @@ test(
     expect(statuses.map(({ lastRun }) => lastRun.outcome)).toEqual(
       names.map((name) => (name === "15" ? "failed" : "succeeded")),
     );
+  }),
+);
+
+test(
+  "maxRuns limits the runs under way, and a tick that waits for it is not missed, even by the next replica",
+  onOneNode(async (sim) => {
+    const [done, counts] = [[], []];
+    const start = (client = sim.client({ maxRuns: 2 })) => {
+      const work = ({ name }) => counts.push(client.stats().claims) && sim.sleep(1000).then(() => done.push(name));
+      for (let at = 0; at < 10; at++) void client.schedule(`${at}`, { everyMs: 10_000, catchUp: "none" }).run(work);
+      return client;
+    };
+    const first = start();
+    await untilSecond(sim, 11.5).then(() => first.close());
+    start();
+    await untilSecond(sim, 16);
+    expect([done.sort().join(""), Math.max(...counts)]).toEqual(["0123456789", 2]);
+  }),
+);
+
+test(
+  "six replicas need less than four log entries for a run, and an idle schedule of another client hears nothing of them",
+  onOneNode(async (sim) => {
+    const idle = sim.client();
+    let runs = 0;
+    void idle.schedule("yearly", { cron: "@yearly" }).run(() => {});
+    for (const client of Array.from({ length: 6 }, () => sim.client()))
+      for (let at = 0; at < 60; at++) void client.schedule(`${at}`, { everyMs: 5000 }).run(() => runs++);
+    await untilSecond(sim, 4.9);
+    const [entries, bytes] = [sim.committed, idle.traffic.received];
+    await untilSecond(sim, 7);
+    expect(runs).toBe(60);
+    expect(sim.committed - entries).toBeLessThan(4 * runs);
+    expect(idle.traffic.received - bytes).toBeLessThan(2000);
+  }),
+);
+
+test(
+  "the work of each schedule runs in the asynchronous context of its call of run",
+  onOneNode(async (sim) => {
+    const [client, tenant, seen] = [sim.client(), new AsyncLocalStorage(), {}];
+    for (const name of ["a", "b"])
+      void tenant.run(name, () => client.schedule(name, { everyMs: 1000 }).run(() => (seen[name] = tenant.getStore())));
+    await sim.sleep(3000);
+    expect(seen).toEqual({ a: "a", b: "b" });
   }),
 );

@@ -14,26 +14,37 @@ export function replica(
   options: ScheduleOptions,
   work: (tick: TickGrant) => unknown = () => {},
   runOptions?: JobOptions<TickGrant>,
+  mayStart?: Promise<void>,
 ) {
   const client = recordingClient(sim);
   const schedule = client.schedule("job", options);
   const ticks: number[] = [];
-  const ended = schedule.run((tick) => {
-    ticks.push((tick.dueAt.getTime() - BEGAN_MS) / 1000);
-    return work(tick);
-  }, runOptions);
-  return { client, schedule, ticks, ended };
+  const run = () =>
+    schedule.run((tick) => {
+      ticks.push((tick.dueAt.getTime() - BEGAN_MS) / 1000);
+      return work(tick);
+    }, runOptions);
+  return { client, schedule, ticks, ended: mayStart?.then(run) ?? run() };
 }
 
-/** Starts two replicas, of which the first has the first turn. */
+/** Starts two replicas, of which the second joins when the first has begun a tick. */
 export async function pair(
   sim: Simulation,
   options: ScheduleOptions,
   ...first: [((tick: TickGrant) => unknown)?, JobOptions<TickGrant>?]
 ) {
   const a = replica(sim, options, ...first);
-  await sim.until(() => a.client.stats().claims > 0);
-  return [a, replica(sim, options)] as const;
+  await sim.sleep(50);
+  return [
+    a,
+    replica(
+      sim,
+      options,
+      undefined,
+      undefined,
+      sim.until(() => a.ticks.length > 0),
+    ),
+  ] as const;
 }
 
 export const onOneNode = (body: (sim: Simulation) => Promise<void>) => simulated(body, "cluster of 1");

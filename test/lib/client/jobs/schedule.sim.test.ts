@@ -5,21 +5,24 @@ import { recordingClient } from "./recording-client.ts";
 import { BEGAN_MS, EVERY_2_S, KEY, messagesOf, onOneNode, pair, replica, untilSecond } from "./schedule-replicas.ts";
 
 test(
-  "replicas take turns, and a new schedule has no past",
+  "replicas share the ticks, and a new schedule has no past",
   simulated(async (sim) => {
     await untilSecond(sim, 5);
     const [a, b] = await pair(sim, { ...EVERY_2_S, catchUp: "all" });
-    await untilSecond(sim, 13);
-    expect([a.ticks, b.ticks]).toEqual([
-      [6, 10],
-      [8, 12],
-    ]);
+    await untilSecond(sim, 33);
+    expect([...a.ticks, ...b.ticks].sort((x, y) => x - y)).toEqual(Array.from({ length: 14 }, (_, at) => 6 + 2 * at));
+    expect(Math.min(a.ticks.length, b.ticks.length)).toBeGreaterThan(2);
     expect(await a.schedule.status()).toMatchObject({
       name: "job",
       everyMs: 2000,
       skipped: 0,
-      nextAt: new Date(BEGAN_MS + 14_000),
-      lastRun: { dueAt: new Date(BEGAN_MS + 12_000), runner: "c2", outcome: "succeeded", isInFuture: false },
+      nextAt: new Date(BEGAN_MS + 34_000),
+      lastRun: {
+        dueAt: new Date(BEGAN_MS + 32_000),
+        runner: a.ticks.includes(32) ? "c1" : "c2",
+        outcome: "succeeded",
+        isInFuture: false,
+      },
     });
   }),
 );
@@ -71,7 +74,7 @@ test(
     const [a, b] = await pair(sim, { everyMs: 1000, catchUp: "all" }, () => sim.now < 20_000 && untilSecond(sim, 20));
     for (const { client } of [a, b]) sim.environment.conditions.extraHopMs.set(client.name, 130);
     await untilSecond(sim, 150);
-    expect(a.ticks.at(-1)).toBeGreaterThan(145);
+    expect(Math.max(...a.ticks, ...b.ticks)).toBeGreaterThan(145);
   }),
 );
 
@@ -252,13 +255,13 @@ test(
 );
 
 test(
-  "new times are stored at once, have no past, and do not change back while no tick is near",
+  "new times are stored at once, run their nearest tick, and do not change back while no tick is near",
   onOneNode(async (sim) => {
     const a = replica(sim, { cron: "@daily" });
     await untilSecond(sim, 7);
     const b = replica(sim, dailyAt(5));
     await untilSecond(sim, 15);
-    expect([b.ticks, a.client.logged, await a.schedule.status()]).toMatchObject([[], [], dailyAt(5)]);
+    expect([b.ticks, a.client.logged, await a.schedule.status()]).toMatchObject([[5], [], dailyAt(5)]);
   }),
 );
 
@@ -397,6 +400,7 @@ test(
       everyMs: [{ everyMs: 0 }, { everyMs: "1000" }, { everyMs: 1000, cron: "@daily" }],
       catchUp: [{ ...EVERY_2_S, catchUp: "toString" }],
       retries: [{ ...EVERY_2_S, retries: -1 }],
+      retryDelayMs: [{ ...EVERY_2_S, retryDelayMs: -1 }],
       maxStarts: [{ ...EVERY_2_S, maxStarts: 0 }],
       timeoutMs: [{ ...EVERY_2_S, timeoutMs: 0 }],
       jitterMs: [{ ...EVERY_2_S, jitterMs: "1s" }],

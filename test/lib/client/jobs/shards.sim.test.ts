@@ -162,6 +162,7 @@ for (const lifeMs of [500, 3000])
     onOneNode(async (sim) => {
       const a = replica(sim, 6);
       const starts: number[] = [];
+      await sim.sleep(1000);
       for (let life = 0; life < 8; life++) {
         await sim.sleep(500);
         const bad = replica(sim, 6);
@@ -295,5 +296,24 @@ test(
       expect(() => client.shards("group", bad as never)).toThrow(expect.objectContaining({ code: "INVALID_OPTION" }));
     await sim.sleep(100);
     expect(client.traffic.sent).toBe(0);
+  }),
+);
+
+test(
+  "after early deaths, unproven replicas take the shards of one that leaves, and share them evenly",
+  onOneNode(async (sim) => {
+    const old = [replica(sim, 12), replica(sim, 12)];
+    await sim.sleep(2000);
+    for (let life = 0; life < 4; life++) await sim.sleep(300).then(replica(sim, 12).client.kill);
+    await sim.sleep(3000);
+    const young = [replica(sim, 12)];
+    const shares = () => sim.sleep(2000).then(() => [...old, ...young].map(({ owned }) => owned.size));
+    expect(await shares()).toEqual([6, 6, 0]);
+    old[0].stop();
+    expect(await shares()).toEqual([0, 6, 6]);
+    young.push(replica(sim, 12));
+    expect(await shares()).toEqual([0, 6, 3, 3]);
+    young[0].client.kill();
+    expect((await sim.sleep(1000).then(shares))[1]).toBe(9);
   }),
 );

@@ -1,7 +1,6 @@
 /** The ticks of cron expressions and intervals. */
 import { expect, test } from "vitest";
 import { type ScheduleTimes, timetableOf } from "../../../../src/lib/client/jobs/timetable.ts";
-import { realClock } from "../../../../src/lib/platform/real-clock.ts";
 
 test.each([
   ["in UTC by default", "0 3 * * *", undefined, "01-01T00:00", ["01-01T03:00", "01-02T03:00"]],
@@ -28,40 +27,40 @@ test.each([
     "11-07T04:30",
     ["11-07T05:00", "11-07T06:00", "11-07T07:00"],
   ],
-])("ticks come %s, also when they are caught up", async (_, cron, timeZone, from, expected) => {
+])("ticks come %s, also when they are caught up", (_, cron, timeZone, from, expected) => {
   const timeOf = (text: string) => Date.parse(`2027-${text}Z`);
-  const { after, between } = timetableOf({ cron, timeZone });
+  const { after, latest, count } = timetableOf({ cron, timeZone });
   const ticks = expected.map(timeOf);
   expect([timeOf(from), ...ticks.slice(0, -1)].map(after)).toEqual(ticks);
-  expect(await between(timeOf(from), Math.max(...ticks), 10, realClock)).toEqual({ count: ticks.length, last: ticks });
+  expect(count(timeOf(from), Math.max(...ticks))).toBe(ticks.length);
+  expect(ticks.slice(1).map((ms) => latest(ms - 1))).toEqual(ticks.slice(0, -1));
 });
 
 test.each([{ everyMs: 2000 }, { cron: "*/2 * * * * *" }])(
   "a range of %o includes its end but not its start",
-  async (times) => {
-    const { between } = timetableOf(times);
-    expect(await between(2000, 8000, 2, realClock)).toEqual({ count: 3, last: [6000, 8000] });
-    expect(await between(2000, 7999, 0, realClock)).toEqual({ count: 2, last: [] });
-    expect(await between(2000, 2000, 1, realClock)).toEqual({ count: 0, last: [] });
+  (times) => {
+    const { latest, count } = timetableOf(times);
+    expect([8000, 7999, 2000].map((untilMs) => count(2000, untilMs))).toEqual([3, 2, 0]);
+    expect([8000, 7999].map(latest)).toEqual([8000, 6000]);
   },
 );
 
-test("a gap of years gives the latest tick, and is counted without visiting its ticks", async () => {
-  const found = await timetableOf({ cron: "* * * * * *" }).between(1000, 1e12, 1, realClock);
-  expect(found).toEqual({ count: 1e9 - 1, last: [1e12] });
+test("a gap of years gives the latest tick, and is counted without visiting its ticks", () => {
+  const { latest, count } = timetableOf({ cron: "* * * * * *" });
+  expect([count(1000, 1e12), latest(1e12)]).toEqual([1e9 - 1, 1e12]);
 });
 
 test.each(["*/30 * * * *", "30 2 * * *", "30 1 * * *", "10,40 5 */6 * * SAT,SUN", "0 9 L * *"])(
   "the count of %s equals the ticks found one by one, across changes of daylight saving time",
-  async (cron) => {
+  (cron) => {
     for (const timeZone of ["UTC", "America/New_York", "Europe/Berlin"])
       for (const day of ["03-12", "03-27", "10-29", "11-05"]) {
-        const { after, between } = timetableOf({ cron, timeZone });
+        const { after, count: between } = timetableOf({ cron, timeZone });
         const fromMs = Date.parse(`2027-${day}T12:05:20.5Z`);
         const untilMs = fromMs + 3 * 86_400_000;
         let count = 0;
         for (let ms = after(fromMs); ms <= untilMs; ms = after(ms)) count += 1;
-        expect(await between(fromMs, untilMs, 0, realClock), `${timeZone} ${day}`).toEqual({ count, last: [] });
+        expect(between(fromMs, untilMs), `${timeZone} ${day}`).toBe(count);
       }
   },
 );

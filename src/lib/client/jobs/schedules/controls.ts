@@ -1,15 +1,13 @@
 /** What any client can do with a schedule, whether or not it runs the job: read it, store requests for its replicas, and remove it. */
 import { GraftError, invalidOption, invalidValue } from "../../../errors.ts";
-import { UNKNOWN_TOKEN } from "../../watch/leaders.ts";
-import { type JobDeps, JobReporter, textsUnder } from "../job.ts";
+import { type JobDeps, JobReporter } from "../job.ts";
 import { markedClients } from "../roster.ts";
 import { newScheduleState, type ScheduleSettings, unfinishedRun } from "./core.ts";
 import { ScheduleRecord } from "./record.ts";
 import {
   historyOf,
-  RUNS_KEPT,
+  pausesOf,
   runOf,
-  runsPrefixOf,
   SCHEDULES_PREFIX,
   type ScheduleControl,
   type ScheduleRun,
@@ -21,7 +19,8 @@ import {
   storedRunsOf,
 } from "./state.ts";
 
-const TRIGGERS_MAX = 16;
+/** Limits the open triggers, and the pauses that a schedule has yet to reach. */
+const REQUESTS_MAX = 16;
 
 /** Serves one call. */
 export class ScheduleControls {
@@ -50,8 +49,8 @@ export class ScheduleControls {
     const askedMs = Math.floor(this.#deps.wallMs());
     const trigger = { id: this.#deps.context.randomId(), dueMs: dueAt?.getTime() ?? askedMs, askedMs };
     await this.#change(({ triggers }) => {
-      if (triggers.length < TRIGGERS_MAX) return { triggers: [...triggers, trigger] };
-      throw invalidOption("trigger", triggers.length + 1, `at most ${TRIGGERS_MAX} triggered runs that have not ended`);
+      if (triggers.length < REQUESTS_MAX) return { triggers: [...triggers, trigger] };
+      throw invalidOption("trigger", triggers.length + 1, `at most ${REQUESTS_MAX} triggered runs that have not ended`);
     });
     return trigger.id;
   }
@@ -80,7 +79,11 @@ export class ScheduleControls {
   /** Returns the names of the replicas that ignore the pause. */
   async pause(): Promise<string[]> {
     const ignoredBy = await this.#oldReplicas();
-    await this.#change(({ paused }) => (paused ? null : { paused: true }));
+    await this.#change((control, { nextMs }) => {
+      if (control.paused) return null;
+      const pauses = pausesOf(control).filter(({ untilMs }) => untilMs >= nextMs);
+      return { paused: true, pausedMs: this.#deps.wallMs(), resumedMs: null, pauses: pauses.slice(-REQUESTS_MAX) };
+    });
     if (ignoredBy.length > 0)
       new JobReporter(this.#deps, { schedule: this.#record.name }).log(
         "warn",
@@ -96,7 +99,7 @@ export class ScheduleControls {
 
   cancel(): Promise<boolean> {
     return this.#change((control, state) => {
-      const run = unfinishedRun(state, control);
+      const run = unfinishedRun({ state, control });
       if (run === null) return null;
       if (run.token !== undefined) return { cancel: run.token };
       const reason = `the runner ${run.runner} has version 0.4.0, which cannot cancel a run`;
@@ -105,17 +108,15 @@ export class ScheduleControls {
   }
 
   async remove(): Promise<boolean> {
-    const [record, signal, { kv }] = [this.#record, this.#signal, this.#deps];
-    const slots = Array.from({ length: RUNS_KEPT }, (_, slot) => runsPrefixOf(record.name) + slot);
-    await record.read(signal);
-    await kv.transact(
-      { write: [record.keyOf("state"), record.keyOf("control"), ...slots].map((key) => ({ delete: key })) },
-      { signal },
-    );
-    return record.revisionOf("state") !== 0;
+    const record = this.#record;
+    await record.read(this.#signal);
+    const existed = record.revisionOf("state") !== 0;
+    await record.remove(this.#signal);
+    if (existed) await record.announce();
+    return existed;
   }
 
-  /** A schedule that is not stored counts as new if the caller has given its times. */
+  /** A schedule that is not stored counts as new if the client knows its times. */
   async #read(): Promise<ScheduleState> {
     await this.#record.read(this.#signal);
     const { state, name } = this.#record;
@@ -125,7 +126,7 @@ export class ScheduleControls {
   }
 
   async #slots(): Promise<string[]> {
-    return [...(await textsUnder(this.#deps.kv, runsPrefixOf(this.#record.name), this.#signal)).values()];
+    return [...(await this.#record.readHistory(this.#signal)).values()];
   }
 
   /** Returns false if `decide` finds nothing to change. */
@@ -139,19 +140,18 @@ export class ScheduleControls {
       const changed = decide(record.control, state);
       if (changed === null) return false;
       const isNew = record.state === null;
-      const change = { state: isNew ? state : undefined, control: { ...record.control, ...changed } };
+      const change = { ...(isNew && { state }), control: { ...record.control, ...changed } };
       const expect = isNew || dependsOnState ? record.unchanged("state", "control") : record.unchanged("control");
-      if ((await record.write(change, expect, this.#deps.kv, this.#signal)) !== "conflict") return true;
+      if ((await record.write(change, expect, { signal: this.#signal })) !== "conflict") return true;
     }
   }
 
   /** A replica of 0.4.0 is always in the queue. It has no mark, and its claim has no value, which can be seen only of the holder. */
   async #oldReplicas(): Promise<string[]> {
-    const { locks, context } = this.#deps;
     const [key, signal] = [this.#record.keyOf("state"), this.#signal];
-    const [queues, { leader: holder }, marked] = await Promise.all([
-      locks.queues("election", key, signal),
-      context.store.query({ observeElection: { name: key, knownToken: UNKNOWN_TOKEN } }, { signal }),
+    const [queues, holder, marked] = await Promise.all([
+      this.#deps.locks.queues("election", key, signal),
+      this.#record.readHolder(signal),
       markedClients(this.#deps, SCHEDULES_PREFIX, signal),
     ]);
     const old = new Set(holder === null || holder.value.length > 0 ? [] : [holder.client]);

@@ -1,212 +1,189 @@
 /**
- * One replica of a schedule: it decides when to be in the queue for the schedule's claim. Only the spread of the work rests on this.
+ * One schedule in one client: it decides when to check the records. Only the spread and the punctuality of the runs rest on this.
  *
- * About a minute before a tick, each replica joins the queue after a random delay, so each is equally likely to be first. While the ticks
- * are closer together than that, the replicas stay in the queue and take turns. They draw their places again when another one has joined.
- * A replica whose run has failed joins after the others. One on probation takes the claim only if it is free when the tick is due:
- * if it died in the queue, it would hold the others up until its lease has ended.
+ * Whenever something falls due, all replicas draw the same order from the roster. The first one checks at once, and the others a
+ * little later, when they usually find the run begun. A replica that is unproven, or that has failed at this schedule, checks last.
  */
-import { crc32 } from "node:zlib";
-import { abortable, onAbort } from "../../calls/signals.ts";
-import type { ClientClaim } from "../../claims/claim.ts";
-import type { JobDeps, JobRun } from "../job.ts";
-import { ScheduleTurn, type TurnDeps } from "../schedule-turn.ts";
-import type { ScheduleWatch } from "../schedule-watch.ts";
-import type { StepLimit } from "../step-limit.ts";
-import { hasTimesOf, isCancelled, isRunning, newScheduleState, type ScheduleSettings, withTimesOf } from "./core.ts";
-import type { ScheduleRecord } from "./record.ts";
+import { CallbackScope } from "../../../platform/shared-timer.ts";
+import type { Timer } from "../../../raft/ports/clock.ts";
+import { onAbort } from "../../calls/signals.ts";
+import type { JobRun } from "../job.ts";
+import { type CheckDeps, type CheckResult, ScheduleCheck, type SharedParts } from "./check.ts";
+import { jitterOf, type ScheduleSettings } from "./core.ts";
+import { type KeyVersion, ScheduleRecord } from "./record.ts";
 import type { TickGrant } from "./run.ts";
-import { type ScheduleState, SKEW_MS_MAX } from "./state.ts";
-import type { WriteBatcher } from "./write-batcher.ts";
 
-const FIRST_DRAW = -1;
-const LEAD_MS = 70_000;
-const DRAW_MS = 5000;
-/** A draw for thousands of schedules takes longer. Otherwise their requests would pile up, and the fastest replica would win most. */
-const DRAW_MS_PER_SCHEDULE = 3;
-/** If a run is due already, a replica that stands back gives the others this long to begin it. */
-const STAND_BACK_MS = 250;
-/** A replica on probation that finds the claim taken tries again after this time. */
-const TAKEN_PAUSE_MS = 1000;
-const STAND_BACK_TICKS_MAX = 64;
+export interface Dispatch extends SharedParts {
+  /** Calls `beginCheck` when the limit of starts allows it. */
+  enqueue(replica: ScheduleReplica): void;
+}
 
-export class ScheduleReplica implements TurnDeps {
-  readonly deps: JobDeps;
+type Phase =
+  /** Waits for the first controls, for the end of a pause, or for a place. */
+  | { readonly name: "waiting" }
+  | { readonly name: "sleeping"; readonly timer: Timer; readonly untilMs: number }
+  /** Another replica has the claim. */
+  | { readonly name: "following"; readonly timer: Timer }
+  /** Lets the replicas go first that are before it in the order. */
+  | { readonly name: "yielding"; readonly timer: Timer }
+  | { readonly name: "queued"; mustRead: boolean }
+  | { readonly name: "checking"; readonly check: ScheduleCheck; mustRepeat: boolean }
+  | { readonly name: "stopped" };
+
+/** The first replica has this long to store its start, or a tenth of the interval if that is less. */
+const HEAD_START_MS_MAX = 200;
+/** A replica that has failed goes last for this many intervals, unless it succeeds. */
+const INTERVALS_AS_LAST = 64;
+
+export class ScheduleReplica implements CheckDeps {
+  readonly shared: Dispatch;
   readonly settings: ScheduleSettings;
   readonly job: JobRun<TickGrant>;
   readonly record: ScheduleRecord;
-  readonly sinceMs: number;
-  readonly #watch: ScheduleWatch;
-  /** This schedule's part of `jitterMs`, which is the same on every replica. */
-  readonly #delayMs: number;
-  /** The `joinedRevision` at which this replica drew its place, or null if it has none. */
-  #drawnAt: number | null = null;
-  #hasSetTimes = false;
-  #lastToken = 0;
-  #failures = 0;
-  /** The first tick for which this replica competes again. Runs cannot be counted instead, because replicas of 0.4.0 number none. */
-  #standsBackUntilMs = 0;
+  readonly ended: Promise<void>;
+  readonly startedMs: number;
+  wokenMs: number;
+  hasStoredTimes = false;
+  /** The work runs in the asynchronous context of the call of `run`. */
+  readonly #scope = new CallbackScope("graft-ts schedule");
+  readonly #intervalMs: number;
+  #phase: Phase = { name: "waiting" };
+  #goesLastUntilMs = 0;
+  #failure: { readonly error: unknown } | undefined;
+  #settle: (() => void) | undefined;
 
-  constructor(deps: JobDeps, settings: ScheduleSettings, job: JobRun<TickGrant>, watch: ScheduleWatch) {
-    this.deps = deps;
+  constructor(shared: Dispatch, settings: ScheduleSettings, job: JobRun<TickGrant>) {
+    this.shared = shared;
     this.settings = settings;
     this.job = job;
-    this.record = watch.open(settings.name);
-    this.#watch = watch;
-    this.#delayMs = Math.floor((crc32(settings.name) / 2 ** 32) * (settings.jitterMs ?? 0));
-    this.sinceMs = deps.wallMs();
+    this.record = new ScheduleRecord(settings.name, shared.deps);
+    this.startedMs = shared.deps.wallMs();
+    this.wokenMs = this.startedMs;
+    const firstMs = settings.timetable.after(this.startedMs);
+    this.#intervalMs = settings.timetable.after(firstMs) - firstMs;
+    this.ended = new Promise((resolve, reject) => {
+      this.#settle = () => (this.#failure === undefined ? resolve() : reject(this.#failure.error));
+    });
+    onAbort(job.stop, () => this.#phase.name === "checking" || this.#stop());
   }
 
-  get steps(): StepLimit {
-    return this.#watch.steps;
+  /** Ends the call of `run` with `error`, once the work is drained. */
+  fail(error: unknown): void {
+    this.#failure ??= { error };
+    this.job.end();
   }
 
-  get batcher(): WriteBatcher {
-    return this.#watch.batcher;
+  setControl(version: KeyVersion): void {
+    this.record.set("control", version);
+    this.wake(version.revision);
   }
 
-  get scheduleCount(): number {
-    return this.#watch.size;
+  onDeparture(): void {
+    if (this.#phase.name === "following") this.wake(this.record.revisionOf("state"));
   }
 
-  nowMs(): number {
-    return this.deps.wallMs() - this.#delayMs;
+  onClockJump(): void {
+    if (this.#phase.name === "sleeping") this.#sleep(this.#phase.untilMs);
   }
 
-  async run(): Promise<void> {
-    const { job, record } = this;
-    const cancel = onAbort(this.#watch.ended, () => job.end());
-    try {
-      await abortable(this.#watch.ready, job.stop);
-      for (;;) {
-        const { joinedRevision } = this.#watch;
-        await this.#untilTimeToQueue();
-        // If a newcomer kept its first place while the others draw again, it would be first everywhere.
-        this.#drawnAt = this.#drawnAt === null ? FIRST_DRAW : joinedRevision;
-        await this.#takeTurn();
-      }
-    } catch (error) {
-      this.#watch.ended.throwIfAborted();
-      if (!job.stop.aborted) throw error;
-    } finally {
-      cancel();
-      this.#watch.close(record);
-    }
+  /** Checks the records after this replica's delay. `event` is a number that all replicas have for the cause. */
+  wake(event: number, atMs = this.shared.deps.wallMs()): void {
+    const { name } = this.#phase;
+    if (name === "yielding" || name === "stopped") return;
+    if (name === "queued" || name === "checking") return this.checkSoon();
+    this.wokenMs = atMs;
+    const delayMs = this.#delayMs(event);
+    if (delayMs === 0) this.checkSoon();
+    else this.#enter({ name: "yielding", timer: this.#after(delayMs, () => this.checkSoon()) });
   }
 
-  async #untilTimeToQueue(): Promise<void> {
-    const { deps, job, record } = this;
-    const { clock } = deps.context;
-    const lot = deps.random();
-    for (let queueAtMs = Number.POSITIVE_INFINITY; ; ) {
-      job.stop.throwIfAborted();
-      const { state } = record;
-      if (state === null) {
-        await job.persist(() => this.steps.run("other", job.stop, () => this.#create()), job.stop);
-        continue;
-      }
-      const [nowMs, farMs, aheadMs] = [clock.nowMs(), this.#farMs(state), state.decidedMs - deps.wallMs()];
-      if (aheadMs > SKEW_MS_MAX) job.log("warn", { aheadMs }, "a schedule is ahead of this replica's clock");
-      if (farMs > 0) this.#drawnAt = null;
-      const isDrawing = farMs <= 0 && !this.#isLastResort(state);
-      queueAtMs = isDrawing ? Math.min(queueAtMs, nowMs + this.#drawnDelayMs(state, lot)) : Number.POSITIVE_INFINITY;
-      const waitMs = isDrawing ? queueAtMs - nowMs : farMs > 0 ? farMs : this.#lastResortInMs(state);
-      if (waitMs <= 0) return;
-      await record.changed(waitMs, job.stop);
-    }
+  checkSoon(): void {
+    const phase = this.#phase;
+    if (phase.name === "checking") {
+      phase.mustRepeat = true;
+      phase.check.run?.onNews();
+    } else if (phase.name === "queued") phase.mustRead = true;
+    else this.#enqueue(true);
   }
 
-  async #create(): Promise<void> {
-    const { deps, job, record, settings } = this;
-    if (record.state !== null) return;
-    const state = newScheduleState(settings, deps.wallMs());
-    if (
-      (await record.write({ state }, record.unchanged("state"), this.batcher.writerOf(null), job.stop)) === "conflict"
-    )
-      await record.read(job.stop);
+  /** Returns false if the schedule has stopped in the queue. */
+  beginCheck(): boolean {
+    if (this.#phase.name !== "queued") return false;
+    const { mustRead } = this.#phase;
+    const phase = { name: "checking" as const, check: new ScheduleCheck(this), mustRepeat: false };
+    this.#enter(phase);
+    void this.#scope.runInAsyncScope(async () => {
+      const result = await phase.check.perform(mustRead).catch((error: unknown) => this.fail(error));
+      this.shared.endStart(this);
+      if (!result || this.job.stop.aborted) return this.#stop();
+      this.#enter({ name: "waiting" });
+      if (result.type !== "noPlace") this.shared.places.leave(this);
+      this.#goOn(result);
+      if (phase.mustRepeat) this.wake(this.record.revisionOf("control"));
+    });
+    return true;
   }
 
-  async #acquire(mustLeave: () => boolean, ifAvailable: boolean): Promise<ClientClaim | null> {
-    const { job, record } = this;
-    const leave = new AbortController();
-    const cancelLeave = record.when(mustLeave, () => leave.abort(null));
-    const cancelStop = onAbort(job.stop, (reason) => leave.abort(reason));
-    try {
-      const claim = await job.acquire(record.keyOf("state"), leave.signal, ifAvailable);
-      if (claim === null) await record.changed(TAKEN_PAUSE_MS, leave.signal);
-      return claim;
-    } finally {
-      cancelLeave();
-      cancelStop();
-    }
+  #goOn(result: CheckResult): void {
+    if (result.type === "sleep") return this.#sleep(result.untilMs);
+    if (result.type === "taken") return this.#follow();
+    if (result.type === "outdated") return this.#enqueue(true);
+    if (result.type !== "ran") return;
+    const { context, wallMs } = this.shared.deps;
+    const { ending, isHandedOver } = result;
+    if (ending.type === "succeeded") this.#goesLastUntilMs = 0;
+    else if (ending.type !== "cancelled")
+      this.#goesLastUntilMs = context.clock.nowMs() + INTERVALS_AS_LAST * this.#intervalMs;
+    this.wokenMs = wallMs();
+    if (isHandedOver) this.wake(this.record.revisionOf("state"));
+    else this.#enqueue(false);
   }
 
-  async #takeTurn(): Promise<void> {
-    const { record } = this;
-    const first = record.state;
-    if (first === null) return;
-    // A tick that this replica has left to the others on purpose is not missed.
-    const graceMs = this.#isLastResort(first) ? STAND_BACK_MS + SKEW_MS_MAX : 0;
-    const { nextMs } = first;
-    const mustLeave = (): boolean => {
-      const { state } = record;
-      return state === null || this.#farMs(state) > 0 || (state.nextMs !== nextMs && !this.#keepsPlace(state));
-    };
-    const claim = await this.#acquire(mustLeave, this.#isLastResort(first));
-    if (claim === null) return;
-    this.#lastToken = claim.token;
-    const turn = new ScheduleTurn(this, claim, this.nowMs() - graceMs);
-    const ending = await turn.take(mustLeave);
-    if (ending?.type === "succeeded") [this.#failures, this.#standsBackUntilMs] = [0, 0];
-    if (ending?.type === "failed" || ending?.type === "interrupted") this.#standBack(record.state?.nextMs ?? nextMs);
+  /** The others follow after one to two head starts, and the last ones after three to four. */
+  #delayMs(event: number): number {
+    const { roster, deps } = this.shared;
+    if (roster.isAlone) return 0;
+    const headStartMs = Math.min(HEAD_START_MS_MAX, this.#intervalMs / 10);
+    const position = roster.positionFor(`${this.settings.name} ${event}`);
+    if (!roster.isProven || deps.context.clock.nowMs() < this.#goesLastUntilMs) return (3 + position) * headStartMs;
+    return position === 0 ? 0 : (1 + position) * headStartMs;
   }
 
-  #standBack(fromMs: number): void {
-    this.#standsBackUntilMs = fromMs;
-    for (let ticks = Math.min(4 ** ++this.#failures, STAND_BACK_TICKS_MAX); ticks > 0; ticks--)
-      this.#standsBackUntilMs = this.settings.timetable.after(this.#standsBackUntilMs);
+  #sleep(untilMs: number): void {
+    const leftMs = untilMs - this.shared.deps.wallMs();
+    if (leftMs <= 0) this.wake(untilMs, untilMs);
+    else this.#enter({ name: "sleeping", untilMs, timer: this.#after(Math.ceil(leftMs), () => this.#sleep(untilMs)) });
   }
 
-  dueInMs(state: ScheduleState): number {
-    const { control } = this.record;
-    const { timetable } = this.settings;
-    this.#hasSetTimes ||= hasTimesOf(state, timetable);
-    if (isRunning(state) || control.triggers.length > 0 || isCancelled(state, control)) return Number.NEGATIVE_INFINITY;
-    if (control.paused) return Number.POSITIVE_INFINITY;
-    // A replica that starts with other times stores them at once, so that the status shows them.
-    if (!this.#hasSetTimes || control.resumedMs !== null || state.nextMs <= state.decidedMs)
-      return Number.NEGATIVE_INFINITY;
-    return Math.min(state.nextMs, withTimesOf(state, timetable, this.sinceMs).nextMs) - this.nowMs();
+  /** The run usually ends before the next tick. If it does not, it is checked as often as its runner's lease may end. */
+  #follow(): void {
+    const { context, wallMs } = this.shared.deps;
+    const [nowMs, jitterMs] = [wallMs(), jitterOf(this.settings)];
+    const seenMs = nowMs - (context.clock.nowMs() - this.record.changedAtMs);
+    const begunMs = Math.min(this.record.state?.nextMs ?? 0, nowMs - jitterMs);
+    const tickMs = this.settings.timetable.after(Math.max(begunMs, seenMs - jitterMs)) + jitterMs;
+    const untilMs = tickMs > nowMs ? Math.min(tickMs, nowMs + context.ttlMs) : nowMs + context.ttlMs;
+    this.#enter({ name: "following", timer: this.#after(untilMs - nowMs, () => this.wake(untilMs, untilMs)) });
   }
 
-  /** Returns for how long this replica has no reason to be in the queue. With a clock that is behind, it would only hold the others up. */
-  #farMs(state: ScheduleState): number {
-    const dueInMs = this.dueInMs(state);
-    return dueInMs <= 0 ? 0 : Math.max(dueInMs - LEAD_MS, state.decidedMs - SKEW_MS_MAX - this.deps.wallMs());
+  #enqueue(mustRead: boolean): void {
+    this.#enter({ name: "queued", mustRead });
+    this.shared.enqueue(this);
   }
 
-  #drawnDelayMs(state: ScheduleState, lot: number): number {
-    if (this.#keepsPlace(state)) return 0;
-    const drawMs = Math.min(this.dueInMs(state) / 2, Math.max(DRAW_MS, DRAW_MS_PER_SCHEDULE * this.scheduleCount));
-    if (!this.#standsBack(state)) return Math.max(drawMs, 0) * lot;
-    return drawMs > 0 ? drawMs * (1 + lot / 2) : STAND_BACK_MS;
+  #stop(): void {
+    this.#enter({ name: "stopped" });
+    this.shared.places.leave(this);
+    this.#settle?.();
   }
 
-  #lastResortInMs(state: ScheduleState): number {
-    const quietMs = this.deps.context.clock.nowMs() - this.record.changedAtMs;
-    return isRunning(state) ? DRAW_MS - quietMs : Math.max(this.dueInMs(state), -quietMs) + STAND_BACK_MS;
+  #enter(phase: Phase): void {
+    if ("timer" in this.#phase) this.#phase.timer.cancel();
+    this.#phase = phase;
   }
 
-  #keepsPlace(state: ScheduleState): boolean {
-    return this.#drawnAt === this.#watch.joinedRevision && !this.#standsBack(state) && !this.#isLastResort(state);
-  }
-
-  #standsBack({ nextMs }: ScheduleState): boolean {
-    return nextMs < this.#standsBackUntilMs;
-  }
-
-  /** If the last run was left to this replica, there is no other to wait for. */
-  #isLastResort({ lastRun }: ScheduleState): boolean {
-    return this.#watch.isOnProbation && lastRun?.token !== this.#lastToken;
+  #after(waitMs: number, callback: () => void): Timer {
+    const { clock } = this.shared.deps.context;
+    return clock.at(clock.nowMs() + waitMs, callback);
   }
 }

@@ -7,19 +7,23 @@
  *   event loop in which the lease lapses. Otherwise the tick would run again.
  */
 import { GraftError } from "../../../errors.ts";
+import { workFailure } from "../../../platform/running-jobs.ts";
 import type { Timer } from "../../../raft/ports/clock.ts";
 import { abortable, unlessAborted } from "../../calls/signals.ts";
 import type { ClientClaim } from "../../claims/claim.ts";
 import type { Grant, RunningWork } from "../../claims/work.ts";
 import type { JobDeps, JobRun } from "../job.ts";
 import { errorText } from "../records.ts";
-import type { StepLimit } from "../step-limit.ts";
-import { CANCELLED, type Ending, ended, OUTAGE, type ScheduleSettings, SHUT_DOWN } from "./core.ts";
-import type { RecordChange, ScheduleRecord } from "./record.ts";
-import type { ScheduleState, StoredRun } from "./state.ts";
+import { CANCELLED, type Ending, ended, jitterOf, OUTAGE, type ScheduleSettings, SHUT_DOWN } from "./core.ts";
+import type { ScheduleRecord } from "./record.ts";
+import { reportChange } from "./reports.ts";
+import { type ScheduleState, SKEW_MS_MAX, type StoredRun } from "./state.ts";
 import type { WriteBatcher } from "./write-batcher.ts";
 
-/** What the work of a schedule receives. Its `signal` aborts when the claim is gone, at `timeoutMs` and at `cancel`, but not at a shutdown. */
+/**
+ * What the work of a schedule receives. Its `signal` aborts when the claim is gone, when the work throws, and at `timeoutMs`, `cancel`
+ * and `remove`, but not at a shutdown.
+ */
 export interface TickGrant extends Grant {
   /** The time of the tick. It is the same in every attempt, so it can serve as an idempotency key. */
   readonly dueAt: Date;
@@ -29,69 +33,68 @@ export interface TickGrant extends Grant {
   readonly triggered: boolean;
 }
 
-/** Work throws this to leave its tick to the next turn, as a shutdown does. */
+/** Work throws this to leave its tick to the next run, as a shutdown does. A message is recorded as the cause. */
 export class TickInterrupted extends Error {}
 
-export interface RunDeps {
+export interface RunParts {
   readonly deps: JobDeps;
+  readonly batcher: WriteBatcher;
+  /** True if the store is under half of its quota. */
+  readonly hasRoom: boolean;
+}
+
+export interface RunDeps {
+  readonly shared: RunParts;
   readonly settings: ScheduleSettings;
   readonly job: JobRun<TickGrant>;
   readonly record: ScheduleRecord;
-  readonly steps: StepLimit;
-  readonly batcher: WriteBatcher;
-  /** Returns the time by which ticks are due: the wall clock, less the jitter. */
-  nowMs(): number;
-}
-
-/** A shorter run causes no warning, even if it outlasts a tick. */
-const LONG_RUN_MS_MIN = 1000;
-
-export function reportInterruption(job: JobRun<TickGrant>, { state }: RecordChange): void {
-  if (!state?.lastRun?.isInterrupted) return;
-  const { dueMs, runner, interruptions, error: reason, isFinal } = state.lastRun;
-  const values = { dueAt: new Date(dueMs), runner, interruptions, reason };
-  if (isFinal) job.log("error", values, "a tick has failed, because it was interrupted as often as maxStarts allows");
-  else job.log("warn", values, "a run was interrupted, and its tick will run again");
 }
 
 export class TickRun {
   readonly #replica: RunDeps;
+  readonly #deps: JobDeps;
   readonly #claim: ClientClaim;
   readonly #state: ScheduleState;
   readonly #run: StoredRun;
   readonly #revision: number;
   readonly #startedMs: number;
+  readonly #timers = new Set<Timer>();
   #work: RunningWork<unknown> | undefined;
   #tick: TickGrant | undefined;
-  #warningTimer: Timer | undefined;
   /** The first cause of the end counts. */
   #ending: Ending | undefined;
   #recorded: Promise<void> | undefined;
 
   constructor(replica: RunDeps, claim: ClientClaim, state: ScheduleState, run: StoredRun) {
     this.#replica = replica;
+    this.#deps = replica.shared.deps;
     this.#claim = claim;
     this.#state = state;
     this.#run = run;
     this.#revision = replica.record.revisionOf("state");
-    this.#startedMs = replica.deps.context.clock.nowMs();
+    this.#startedMs = this.#deps.context.clock.nowMs();
   }
 
   async perform(): Promise<Ending> {
-    const { deps, job } = this.#replica;
+    const { job } = this.#replica;
     const { stop, drainMs } = job;
-    const work = deps.runner.start(this.#claim, (grant) => this.#workAndRecord(grant), {
-      stop,
-      drainMs,
-      letFinish: true,
+    const options = { stop, drainMs, letFinish: true };
+    this.#work = this.#deps.runner.start(this.#claim, (grant) => this.#workAndRecord(grant), options);
+    this.#watchOver();
+    await Promise.race([this.#work.result, this.#work.drained]).finally(() => {
+      for (const timer of this.#timers) timer.cancel();
     });
-    this.#work = work;
-    await Promise.race([work.result, work.drained]).finally(this.#watchOver());
     if (this.#recorded === undefined) job.gaveUpWork(this.#values);
     this.#ending ??= SHUT_DOWN;
     this.#recorded ??= this.#record(this.#ending);
     await unlessAborted(abortable(this.#recorded, stop), stop);
     return this.#ending;
+  }
+
+  /** Reads the state, and begins a drain if the run is no longer wanted. */
+  onNews(): void {
+    const halt = (): void => this.#haltIfUnwanted();
+    if (this.#ending === undefined) this.#replica.record.readPart("state").then(halt, halt);
   }
 
   get #values(): Pick<TickGrant, "dueAt" | "attempt"> {
@@ -106,17 +109,26 @@ export class TickRun {
       triggered: this.#run.trigger !== undefined,
     });
     this.#tick = tick;
+    // Work that throws at once is handled only when `#work` is set.
+    const call = async (): Promise<unknown> => await work(tick);
     try {
-      await work(tick);
+      await call();
       const mayBeIncomplete = this.#claim.lost.aborted && this.#work?.mayKnowOfLoss !== false;
       this.#ending ??= mayBeIncomplete ? this.#interruption() : { type: "succeeded", error: null };
     } catch (error) {
-      if (this.#claim.lost.aborted) this.#ending ??= this.#interruption();
-      else this.#ending ??= error instanceof TickInterrupted ? SHUT_DOWN : this.#failure(error);
+      this.#ending ??= this.#endingBy(error);
+      this.#work?.signal.abort(() => workFailure(error));
     }
     job.warnIfBlocked(this.#claim, this.#startedMs, this.#values);
     this.#recorded ??= this.#record(this.#ending);
     await this.#recorded;
+  }
+
+  #endingBy(error: unknown): Ending {
+    if (error instanceof TickInterrupted && error.message !== "") return { ...SHUT_DOWN, error: errorText(error) };
+    if (this.#claim.lost.aborted) return this.#interruption();
+    if (!this.#replica.job.stop.aborted && !(error instanceof TickInterrupted)) return this.#failure(error);
+    return { ...SHUT_DOWN, error: errorText(new Error(SHUT_DOWN.error, { cause: error })) };
   }
 
   #failure(error: unknown): Ending {
@@ -125,42 +137,49 @@ export class TickRun {
   }
 
   #interruption(): Ending {
-    if (this.#replica.deps.context.outageAtMs > this.#startedMs) return OUTAGE;
+    if (this.#replica.job.stop.aborted) return SHUT_DOWN;
+    if (this.#deps.context.outageAtMs > this.#startedMs) return OUTAGE;
     return { type: "interrupted", error: errorText(new Error("the run was interrupted", { cause: this.#claim.loss })) };
   }
 
-  /** Begins a drain at the time limit or a cancellation, or when another replica has gone on. Returns what stops this. */
-  #watchOver(): () => void {
-    const { deps, record, settings } = this.#replica;
+  #watchOver(): void {
+    const { settings } = this.#replica;
     const { timeoutMs, timetable } = settings;
-    const { token, lost } = this.#claim;
-    const isTakenOver = (): boolean => lost.aborted && record.state?.lastRun?.token !== token;
-    const timer =
-      timeoutMs === undefined
-        ? null
-        : deps.context.clock.at(this.#startedMs + timeoutMs, () => this.#timeOut(timeoutMs));
-    const cancels = [
-      record.when(
-        () => record.control.cancel === token,
-        () => this.#halt(CANCELLED, new DOMException(CANCELLED.error, "AbortError")),
-      ),
-      record.when(isTakenOver, () => this.#halt(this.#interruption(), this.#claim.loss)),
-    ];
-    // The cancellation may have arrived before the answer to the start.
-    record.notify();
-    const nowMs = this.#replica.nowMs();
-    this.#warnAfter(Math.max(timetable.after(nowMs) - nowMs, LONG_RUN_MS_MIN));
-    return () => {
-      for (const cancel of cancels) cancel();
-      timer?.cancel();
-      this.#warningTimer?.cancel();
-    };
+    const nowMs = this.#deps.wallMs() - jitterOf(settings);
+    if (timeoutMs !== undefined) this.#at(this.#startedMs + timeoutMs, () => this.#timeOut(timeoutMs));
+    this.#warnAfter(Math.max(timetable.after(nowMs) - nowMs, SKEW_MS_MAX));
+    this.#poll();
+    // A cancellation may have arrived before the answer to the start.
+    this.#haltIfUnwanted();
+  }
+
+  /** Nobody announces that a run was taken over, or that its key was deleted by other means than `remove`. */
+  #poll(): void {
+    const { clock, ttlMs } = this.#deps.context;
+    this.#at(clock.nowMs() + ttlMs, () => {
+      this.onNews();
+      this.#poll();
+    });
+  }
+
+  #haltIfUnwanted(): void {
+    const { record } = this.#replica;
+    const { token, lost, loss } = this.#claim;
+    const cancel = (reason: string): void => this.#halt(CANCELLED, new DOMException(reason, "AbortError"));
+    try {
+      if (record.control.cancel === token) cancel(CANCELLED.error);
+      else if (lost.aborted && record.revisionOf("state") !== this.#revision) this.#halt(this.#interruption(), loss);
+      else if (record.state?.lastRun?.token !== token) cancel("the schedule was removed, or the run was taken over");
+    } catch (error) {
+      // A key is damaged, which ends the schedule when this run is over.
+      this.#halt(CANCELLED, error);
+    }
   }
 
   #timeOut(timeoutMs: number): void {
     const reason = `the run has exceeded its time limit of ${timeoutMs} ms`;
     const error = new GraftError("TIMED_OUT", reason, { reason, timeoutMs });
-    if (this.#ending === undefined) this.#halt(this.#failure(error), error);
+    this.#halt(this.#failure(error), error);
   }
 
   #halt(ending: Ending, reason: unknown): void {
@@ -172,32 +191,42 @@ export class TickRun {
   }
 
   #warnAfter(runningMs: number): void {
-    const { deps, job } = this.#replica;
-    this.#warningTimer = deps.context.clock.at(this.#startedMs + runningMs, () => {
-      if (this.#ending !== undefined) return;
+    this.#at(this.#startedMs + runningMs, () => {
       const values = { ...this.#values, runningMs: Math.round(runningMs) };
-      job.log("warn", values, "a run is holding up later ticks of its schedule; timeoutMs would end it");
+      this.#replica.job.log("warn", values, "a run is holding up later ticks of its schedule; timeoutMs would end it");
       this.#warnAfter(2 * runningMs);
     });
   }
 
+  /** Calls `action` at a time on the monotonic clock, unless the run has ended by then. */
+  #at(atMs: number, action: () => void): void {
+    const timer = this.#deps.context.clock.at(atMs, () => {
+      this.#timers.delete(timer);
+      if (this.#ending === undefined) action();
+    });
+    this.#timers.add(timer);
+  }
+
   /** At a shutdown the first try is sent in this turn of the event loop, so that it precedes the release of the claim. */
   #record(ending: Ending): Promise<void> {
-    const { deps, job, record, settings, steps, batcher } = this.#replica;
-    const endedMs = deps.wallMs();
+    const { shared, job, record, settings } = this.#replica;
+    const { deps, batcher, hasRoom } = shared;
+    const moment = { endedMs: deps.wallMs(), random: deps.random() };
     const asAtStart = { key: record.keyOf("state"), revision: this.#revision };
     const write = async (): Promise<void> => {
       for (;;) {
-        const change = ended(this.#state, record.control, settings, ending, endedMs);
+        const change = ended({ state: this.#state, control: record.control }, settings, ending, moment);
         const expect = [asAtStart, ...(change.control ? record.unchanged("control") : [])];
-        const outcome = await record.write(change, expect, job.stop.aborted ? deps.kv : batcher.writerOf(null));
+        const kv = job.stop.aborted ? deps.kv : batcher.writerOf(null);
+        const outcome = await record.write(change, expect, { kv, hasRoom });
         if (outcome === "shortened") job.log("warn", {}, "the store is full, so a run is left out of the history");
-        if (outcome !== "conflict") return reportInterruption(job, change);
+        if (outcome !== "conflict")
+          return reportChange(job, settings.timetable, this.#state, change.state ?? this.#state);
         await record.read();
         // An operator's request has come between only if the state is still the same.
         if (record.revisionOf("state") !== this.#revision) return;
       }
     };
-    return job.persist(() => steps.run("other", job.stop, write), deps.context.closed);
+    return job.persist(write, deps.context.closed);
   }
 }

@@ -1,4 +1,4 @@
-/** Schedules: the replicas take turns at one claim, and its holder runs the next tick. */
+/** Schedules: their options and their public calls. */
 
 import { types } from "node:util";
 import { invalidOption } from "../../../errors.ts";
@@ -7,13 +7,13 @@ import { checkedFlag, checkedOptions, checkedWhole } from "../../calls/arguments
 import { bindMethods } from "../../calls/bind-methods.ts";
 import { type CallOptions, signalIn } from "../../session/arguments.ts";
 import { checkedJobName, type JobDeps, type JobOptions, JobRun } from "../job.ts";
-import { ScheduleWatch } from "../schedule-watch.ts";
 import { type ScheduleTimes, timetableOf } from "../timetable.ts";
 import { ScheduleControls } from "./controls.ts";
-import { type CatchUp, MISSED_TICKS_KEPT, type ScheduleSettings } from "./core.ts";
-import { ScheduleReplica } from "./replica.ts";
+import type { ScheduleSettings } from "./core.ts";
+import { runSchedule, startedSettings } from "./dispatcher.ts";
 import type { TickGrant } from "./run.ts";
 import type { ScheduleRun, ScheduleStatus } from "./state.ts";
+import { type CatchUp, MISSED_TICKS_KEPT } from "./ticks.ts";
 
 /** The options of `Graft.schedule`. */
 export interface ScheduleOptions extends ScheduleTimes {
@@ -21,7 +21,12 @@ export interface ScheduleOptions extends ScheduleTimes {
   readonly catchUp?: CatchUp | undefined;
   /** How often a tick is repeated if its work throws, from 0 to 100. The default is 0. */
   readonly retries?: number | undefined;
-  /** A tick fails when this many of its runs were interrupted by a crash or a lost claim, from 1 to 100. The default is 3. */
+  /** The pause before the first retry, in ms from 0 to a day. It doubles with each retry, up to 30 times this. The default is 1000. */
+  readonly retryDelayMs?: number | undefined;
+  /**
+   * A tick fails when this many of its runs were interrupted by a crash or a lost claim, from 1 to 100. The default is 10, or 3 if a
+   * later tick is due and `catchUp` is not "all".
+   */
   readonly maxStarts?: number | undefined;
   /** After this time a run fails: its `signal` aborts, and it keeps its claim for at most `drainMs`. By default there is no limit. */
   readonly timeoutMs?: number | undefined;
@@ -43,9 +48,8 @@ export interface PauseOutcome {
   readonly ignoredBy: readonly string[];
 }
 
-export const TICK_RETRIES_MAX = 100;
-export const STARTS_MAX = 100;
-export const JITTER_MS_MAX = 86_400_000;
+export const REPEATS_MAX = 100;
+export const TICK_DELAY_MS_MAX = 86_400_000;
 
 export const isCatchUp = (value: unknown): value is CatchUp =>
   typeof value === "string" && Object.hasOwn(MISSED_TICKS_KEPT, value);
@@ -57,17 +61,19 @@ function settingsOf(name: string, options: ScheduleOptions): ScheduleSettings {
     "everyMs",
     "catchUp",
     "retries",
+    "retryDelayMs",
     "maxStarts",
     "timeoutMs",
     "jitterMs",
   ]);
-  const { catchUp = "latest", retries = 0, maxStarts = 3, timeoutMs, jitterMs } = given;
+  const { catchUp = "latest", retries = 0, retryDelayMs, maxStarts, timeoutMs, jitterMs } = given;
   if (!isCatchUp(catchUp)) throw invalidOption("catchUp", catchUp, Object.keys(MISSED_TICKS_KEPT).join(", "));
-  checkedWhole("retries", retries, 0, TICK_RETRIES_MAX);
-  checkedWhole("maxStarts", maxStarts, 1, STARTS_MAX);
+  checkedWhole("retries", retries, 0, REPEATS_MAX);
+  if (retryDelayMs !== undefined) checkedWhole("retryDelayMs", retryDelayMs, 0, TICK_DELAY_MS_MAX);
+  if (maxStarts !== undefined) checkedWhole("maxStarts", maxStarts, 1, REPEATS_MAX);
   if (timeoutMs !== undefined) checkedWhole("timeoutMs", timeoutMs, 1, KEY_TTL_MS_MAX);
-  if (jitterMs !== undefined) checkedWhole("jitterMs", jitterMs, 0, JITTER_MS_MAX);
-  return { name, timetable: timetableOf(given), catchUp, retries, maxStarts, timeoutMs, jitterMs };
+  if (jitterMs !== undefined) checkedWhole("jitterMs", jitterMs, 0, TICK_DELAY_MS_MAX);
+  return { name, timetable: timetableOf(given), catchUp, retries, retryDelayMs, maxStarts, timeoutMs, jitterMs };
 }
 
 /**
@@ -89,7 +95,7 @@ export class Schedule {
   }
 
   /**
-   * Takes turns with the other replicas at calling `work`, once for each tick and in order. It goes on through any outage and after
+   * Shares the ticks with the other replicas, so that `work` is called once for each and in order. It goes on through any outage and after
    * work that throws, and resolves when `options.signal` has aborted or the client is closed.
    * @throws GraftError INVALID_OPTION, FEATURE_NOT_ENABLED, CLIENT_CLOSED; INVALID_VALUE if the schedule's key holds something else
    * @example
@@ -100,7 +106,7 @@ export class Schedule {
       const [deps, settings] = [this.#deps, this.#settings ?? settingsOf(this.name, {})];
       const job = new JobRun(deps, { schedule: this.name }, work, options);
       for (const warning of settings.timetable.warnings) job.log("warn", {}, warning);
-      await new ScheduleReplica(deps, settings, job, ScheduleWatch.of(deps)).run().finally(() => job.end());
+      await runSchedule(deps, settings, job).finally(() => job.end());
     });
   }
 
@@ -142,7 +148,7 @@ export class Schedule {
   }
 
   /**
-   * Skips all ticks until `resume`, across deployments. A run whose start is already stored goes on.
+   * Skips the ticks that fall due until `resume`, across deployments. Earlier ticks wait, and a run whose start is stored goes on.
    * @example
    * const { ignoredBy } = await graft.schedule("report").pause();
    */
@@ -170,7 +176,8 @@ export class Schedule {
   }
 
   /**
-   * Deletes the schedule with its history, its pause and its triggers, and returns whether it existed. Running replicas begin a new one.
+   * Deletes the schedule with its history, its pause and its triggers, aborts its run, and returns whether it existed. Replicas that
+   * still run it bring it back as a new schedule, so stop those first to remove it for good.
    * @example
    * await graft.schedule("report").remove();
    */
@@ -187,10 +194,11 @@ export class Schedule {
   }
 
   #controls(options: CallOptions | undefined): ScheduleControls {
+    const settings = this.#settings ?? startedSettings(this.#deps, this.name) ?? null;
     return new ScheduleControls(
       this.#deps,
       this.name,
-      this.#settings,
+      settings,
       signalIn(checkedOptions("options", options, ["signal"])),
     );
   }

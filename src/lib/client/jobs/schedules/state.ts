@@ -11,6 +11,8 @@ import type { ScheduleTimes } from "../timetable.ts";
 
 export const SCHEDULES_PREFIX = `${JOBS_PREFIX}schedules/`;
 export const CONTROLS_PREFIX = `${JOBS_PREFIX}schedules-control/`;
+/** Replicas watch no states, so the name of a schedule is put here for a moment when they should read its state. */
+export const CHANGED_KEY = `${JOBS_PREFIX}schedules-changed`;
 
 /** The ended runs form a ring of this many keys, so that a run writes only one. */
 export const RUNS_KEPT = 20;
@@ -74,7 +76,12 @@ export interface StoredRun extends Pick<ScheduleRun, "runner" | "outcome" | "att
   readonly isFinal?: boolean;
   /** The position of an ended run in the history, from 1. */
   readonly number?: number;
+  /** The earliest time of the next attempt. */
+  readonly notBeforeMs?: number | undefined;
 }
+
+/** What the next run of a tick takes over from its earlier ones. */
+export type TickProgress = Pick<StoredRun, "dueMs" | "attempt" | "interruptions">;
 
 interface Outcomes {
   readonly lastSuccessMs: number | null;
@@ -97,6 +104,10 @@ export interface ScheduleState extends Partial<Outcomes> {
   readonly lastRun: StoredRun | null;
   /** The number of runs that have entered the history. */
   readonly runs?: number;
+  /** How many of the latest of those have a key. By default all do. */
+  readonly kept?: number;
+  /** An unfinished tick that triggered runs have passed. */
+  readonly heldTick?: TickProgress | undefined;
   readonly jitterMs?: number | undefined;
   readonly timeoutMs?: number | undefined;
 }
@@ -107,11 +118,19 @@ export interface Trigger {
   readonly askedMs: number;
 }
 
+export interface Pause {
+  readonly fromMs: number;
+  readonly untilMs: number;
+}
+
 /** What operators have asked for. */
 export interface ScheduleControl {
   readonly paused: boolean;
-  /** The end of a pause whose ticks no replica has skipped yet. */
+  /** The beginning and the end of the latest pause. Version 0.5.0 stores no beginning, and clears the end when it has skipped the ticks. */
+  readonly pausedMs?: number | undefined;
   readonly resumedMs: number | null;
+  /** The earlier pauses that the schedule had not yet reached when the latest one began. */
+  readonly pauses?: readonly Pause[];
   /** A trigger stays until the transaction that records its final run. */
   readonly triggers: readonly Trigger[];
   /** The token of the run that was cancelled last. */
@@ -126,14 +145,16 @@ export interface ScheduleHealth extends Outcomes {
 
 export const NO_CONTROL: ScheduleControl = { paused: false, resumedMs: null, triggers: [], cancel: null };
 
-/** Clocks that differ by less are not worth a warning. */
+/** Times on the wall clock that differ by less are not worth a warning. */
 export const SKEW_MS_MAX = 1000;
 
 const isStoredRun = (run: StoredRun): boolean =>
-  [run.dueMs, run.startedMs, run.endedMs ?? 0, run.followingMs ?? 0].every(isTime) &&
+  [run.dueMs, run.startedMs, run.endedMs ?? 0, run.followingMs ?? 0, run.notBeforeMs ?? 0].every(isTime) &&
   [run.runner, run.error ?? "", run.trigger ?? ""].every((text) => typeof text === "string") &&
   ["running", "succeeded", "failed"].includes(run.outcome) &&
   [run.attempt, run.token ?? 0, run.interruptions ?? 0, run.number ?? 0].every(Number.isSafeInteger);
+
+const isPause = (pause: Pause | null): boolean => isTime(pause?.fromMs) && isTime(pause?.untilMs);
 
 const isTrigger = (trigger: Trigger | null): boolean =>
   typeof trigger?.id === "string" && isTime(trigger.dueMs) && isTime(trigger.askedMs);
@@ -147,19 +168,15 @@ function parseRun(text: string): StoredRun | null {
 /** Returns null for a damaged record. */
 export function parseScheduleState(text: string): ScheduleState | null {
   const state: ScheduleState = Object(jsonOrNull(text));
-  const { times, lastRun } = state;
+  const { times, lastRun, runs, kept, failures, jitterMs, timeoutMs, heldTick } = state;
+  const counts = [runs, kept, failures, jitterMs, timeoutMs, times?.everyMs, heldTick?.interruptions];
   const isValid =
     (typeof times?.cron === "string" || typeof times?.everyMs === "number") &&
     [times.cron ?? "", times.timeZone ?? "", state.lastError ?? ""].every((part) => typeof part === "string") &&
     [state.nextMs, state.decidedMs, state.lastSuccessMs ?? 0, state.failedMs ?? 0].every(isTime) &&
-    [
-      state.skipped,
-      state.runs ?? 0,
-      state.failures ?? 0,
-      state.jitterMs ?? 0,
-      state.timeoutMs ?? 0,
-      times.everyMs ?? 0,
-    ].every(Number.isSafeInteger) &&
+    [state.skipped, heldTick ? heldTick.attempt : 1, ...counts.map((count) => count ?? 0)].every(
+      Number.isSafeInteger,
+    ) &&
     ["succeeded", "failed", null].includes(state.lastOutcome ?? null) &&
     (lastRun === null || isStoredRun(Object(lastRun)));
   return isValid ? state : null;
@@ -169,12 +186,15 @@ export function parseScheduleState(text: string): ScheduleState | null {
 export function parseScheduleControl(text: string | undefined): ScheduleControl | null {
   if (text === undefined) return NO_CONTROL;
   const control: ScheduleControl = Object(jsonOrNull(text));
-  const { paused, resumedMs, triggers, cancel } = control;
+  const { paused, pausedMs = 0, resumedMs, pauses = [], triggers, cancel } = control;
   const hasNumbers = (resumedMs === null || isTime(resumedMs)) && (cancel === null || Number.isSafeInteger(cancel));
-  return typeof paused === "boolean" && hasNumbers && Array.isArray(triggers) && triggers.every(isTrigger)
-    ? control
-    : null;
+  const hasPauses = typeof paused === "boolean" && isTime(pausedMs) && Array.isArray(pauses) && pauses.every(isPause);
+  return hasNumbers && hasPauses && Array.isArray(triggers) && triggers.every(isTrigger) ? control : null;
 }
+
+/** Returns the pauses that have ended, in order. */
+export const pausesOf = ({ pauses = [], pausedMs = 0, resumedMs }: ScheduleControl): readonly Pause[] =>
+  resumedMs === null ? pauses : [...pauses, { fromMs: pausedMs, untilMs: resumedMs }];
 
 /** @throws GraftError INVALID_VALUE if `parsed` is null */
 export function undamaged<Parsed>(key: string, parsed: Parsed | null): Parsed {
@@ -212,7 +232,8 @@ export function outcomesOf(state: ScheduleState): Outcomes {
 export function scheduleHealthOf(state: ScheduleState, control: ScheduleControl, nowMs: number): ScheduleHealth {
   const { paused, resumedMs, triggers } = control;
   const tickMs = paused ? nowMs : Math.max(state.nextMs + (state.jitterMs ?? 0), resumedMs ?? 0);
-  return { paused, ...outcomesOf(state), overdueMs: nowMs - Math.min(nowMs, tickMs, triggers[0]?.askedMs ?? nowMs) };
+  const dueMs = Math.max(Math.min(tickMs, triggers[0]?.askedMs ?? nowMs), state.lastRun?.notBeforeMs ?? 0);
+  return { paused, ...outcomesOf(state), overdueMs: Math.max(0, nowMs - dueMs) };
 }
 
 export function scheduleStatusOf(

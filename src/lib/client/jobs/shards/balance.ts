@@ -1,14 +1,18 @@
-/** Divides shards evenly among replicas, and moves as few as it can. */
+/** Divides shards evenly among replicas, and moves as few as it can. An unproven replica takes no shard from a proven one. */
 
 export interface Share {
   /** The shards that the replica can take. */
   readonly listed: ReadonlySet<string>;
   /** The shards that it has. All of them are listed. */
   readonly assigned: Set<string>;
+  readonly isProven: boolean;
 }
 
-/** Changes the shares until each listed shard is in exactly one, and no replica could give a shard to one that has two fewer. */
-export function balance(shares: readonly Share[]): void {
+/**
+ * Changes the shares until each listed shard is in exactly one, and no replica could give a shard to one that has two fewer. Free
+ * shards go to the smallest shares, and `afterEarlyDeath` to those of proven replicas.
+ */
+export function balance(shares: readonly Share[], afterEarlyDeath = false): void {
   const taken = new Set<string>();
   for (const { assigned } of shares)
     for (const shard of assigned) {
@@ -17,7 +21,9 @@ export function balance(shares: readonly Share[]): void {
     }
   for (const list of new Set(shares.map(({ listed }) => listed)))
     for (const shard of list) {
-      if (!taken.has(shard)) smallestFirst(shares.filter(({ listed }) => listed.has(shard)))[0]?.assigned.add(shard);
+      if (taken.has(shard)) continue;
+      const takers = smallestFirst(shares.filter(({ listed }) => listed.has(shard)));
+      (takers.find(({ isProven }) => isProven || !afterEarlyDeath) ?? takers[0])?.assigned.add(shard);
       taken.add(shard);
     }
   for (let hasMoved = true; hasMoved; ) {
@@ -34,7 +40,7 @@ export function balance(shares: readonly Share[]): void {
  */
 export function preferFirst(shares: readonly Share[]): void {
   for (const [at, taker] of shares.entries())
-    if (taker.assigned.size === 0) shares.slice(at + 1).findLast((giver) => moveOne(giver, taker));
+    if (taker.isProven && taker.assigned.size === 0) shares.slice(at + 1).findLast((giver) => moveOne(giver, taker));
 }
 
 const smallestFirst = (shares: Share[]): Share[] => shares.sort((a, b) => a.assigned.size - b.assigned.size);
@@ -45,6 +51,7 @@ const giveOne = (giver: Share, shares: readonly Share[]): boolean =>
   );
 
 function moveOne(giver: Share, taker: Share): boolean {
+  if (giver.isProven && !taker.isProven) return false;
   for (const shard of giver.assigned)
     if (taker.listed.has(shard)) {
       giver.assigned.delete(shard);

@@ -1,6 +1,7 @@
 /**
  * Lets the replicas of a group agree on who should own which shard. Each replica offers shards in an ephemeral key, and mirrors the
- * keys of the group. The replica with the smallest id writes the plan, which gives each replica positions in its own offer.
+ * keys of the group. The plan gives each replica positions in its own offer. It is written by the proven replica with the smallest
+ * id, or else by the oldest newcomer, so that a crash loop does not hold it up.
  *
  * The plan only says which claims a replica asks for. Exclusion rests on those claims, so an outdated plan does no harm.
  */
@@ -25,6 +26,8 @@ const shardsAt = <Shard>(positions: unknown, list: readonly Shard[]): Set<Shard>
 const positionsOf = <Shard>(shards: ReadonlySet<Shard>, list: readonly Shard[]): number[] =>
   list.flatMap((shard, at) => (shards.has(shard) ? at : []));
 
+const idOf = ({ key }: StoredEntry): string => key.slice(key.lastIndexOf("/") + 1);
+
 export class ShardPlan<Shard> {
   readonly #deps: JobDeps;
   readonly #job: Pick<JobRun<unknown>, "stop" | "persist">;
@@ -33,7 +36,8 @@ export class ShardPlan<Shard> {
   readonly #id: string;
   readonly #prefix: string;
   readonly #planKey: string;
-  readonly #replicasPrefix: string;
+  readonly #provenKey: string;
+  readonly #newcomerKey: string;
   #keys: GroupKeys = new Map();
   /** What `#shares` has returned since the last change. */
   #knownShares: ReadonlyMap<string, Share> | undefined;
@@ -44,10 +48,11 @@ export class ShardPlan<Shard> {
     this.#job = job;
     this.#kv = deps.kv;
     this.#offer = offer;
-    this.#id = deps.context.randomId();
+    this.#id = offer.roster.id;
     this.#prefix = prefix;
     this.#planKey = `${prefix}plan`;
-    this.#replicasPrefix = `${prefix}replicas/`;
+    this.#provenKey = `${prefix}replicas/${this.#id}`;
+    this.#newcomerKey = `${prefix}newcomers/${this.#id}`;
   }
 
   /** Joins the group, and calls `onShare` with this replica's shards after each change. Rejects when the job stops. */
@@ -80,7 +85,8 @@ export class ShardPlan<Shard> {
   /** Waits for the first try. Further tries follow in the background, because the others would keep a share for this replica. */
   async leave(): Promise<void> {
     if (!this.#hasJoined) return;
-    const remove = (): Promise<unknown> => this.#kv.delete(this.#replicasPrefix + this.#id);
+    const write = [{ delete: this.#provenKey }, { delete: this.#newcomerKey }];
+    const remove = (): Promise<unknown> => this.#kv.transact({ write });
     await remove().catch(() => void this.#job.persist(remove, this.#deps.context.closed).catch(() => undefined));
   }
 
@@ -104,17 +110,27 @@ export class ShardPlan<Shard> {
   }
 
   async #writeWhatIsDue(): Promise<void> {
-    const ownKey = this.#replicasPrefix + this.#id;
+    const stored = this.#storedOffer;
+    const ownKey = this.#offer.roster.isProven ? this.#provenKey : this.#newcomerKey;
     const ofOthers = (): Set<string> => {
-      const texts = new Set(this.#replicas.filter(({ key }) => key !== ownKey).map((entry) => entry.string()));
+      const texts = new Set(this.#replicas.filter((entry) => entry !== stored).map((entry) => entry.string()));
       return new Set([...texts].flatMap(parseShardList));
     };
-    const offer = this.#offer.shards(this.#offered, ofOthers);
-    if (JSON.stringify(offer) !== (this.#keys.get(ownKey)?.string() ?? "[]"))
-      return await this.#writeOffer(ownKey, offer);
-    if (this.#replicas[0]?.key !== ownKey) return;
+    if (stored !== undefined && stored.key !== ownKey) {
+      const write = [{ delete: stored.key }, { put: ownKey, value: stored.string(), ephemeral: true }];
+      return void (await this.#kv.transact({ write }, { signal: this.#job.stop }));
+    }
+    const offer = this.#offer.shards(ofOthers);
+    if (JSON.stringify(offer) !== (stored?.string() ?? "[]")) return await this.#writeOffer(ownKey, offer);
+    if (this.#replicas[0]?.key === ownKey) await this.#rebalance();
+  }
+
+  async #rebalance(): Promise<void> {
+    const present = new Set(this.#replicas.map(idOf));
+    const gone = Object.keys(this.#plan).filter((id) => !present.has(id));
+    const earlyDeaths = await Promise.all(gone.map((id) => this.#offer.roster.hasDiedYoung(id)));
     const shares = this.#shares();
-    balance([...shares.values()]);
+    balance([...shares.values()], earlyDeaths.includes(true));
     preferFirst([...shares.values()]);
     const plan = Object.fromEntries(
       [...shares].map(([id, { listed, assigned }]) => [id, positionsOf(assigned, [...listed])]),
@@ -138,7 +154,7 @@ export class ShardPlan<Shard> {
     if (!this.#keys.has(key)) await writeAlone();
     else
       await this.#writePlan({ ...this.#plan, [this.#id]: positions }, write).catch((error: unknown) =>
-        hasCode(error, "TOO_LARGE") ? writeAlone() : Promise.reject(error),
+        hasCode(error, "TOO_LARGE") || hasCode(error, "LIMIT_EXCEEDED") ? writeAlone() : Promise.reject(error),
       );
   }
 
@@ -156,29 +172,34 @@ export class ShardPlan<Shard> {
     return Object(jsonOrNull(this.#keys.get(this.#planKey)?.string() ?? "{}"));
   }
 
-  /** The offer of this replica as it is stored. */
+  get #storedOffer(): StoredEntry | undefined {
+    return this.#keys.get(this.#provenKey) ?? this.#keys.get(this.#newcomerKey);
+  }
+
   get #offered(): Shard[] {
-    const stored = new Set(parseShardList(this.#keys.get(this.#replicasPrefix + this.#id)?.string() ?? "[]"));
+    const stored = new Set(parseShardList(this.#storedOffer?.string() ?? "[]"));
     return this.#offer.list.filter((shard) => stored.has(String(shard)));
   }
 
+  /** The offers of the proven replicas by id, and then those of the newcomers by age. */
   get #replicas(): StoredEntry[] {
-    return [...this.#keys.values()]
-      .filter(({ key }) => key.startsWith(this.#replicasPrefix))
-      .sort((a, b) => (a.key < b.key ? -1 : 1));
+    const under = (folder: string): StoredEntry[] =>
+      [...this.#keys.values()].filter(({ key }) => key.startsWith(this.#prefix + folder));
+    const proven = under("replicas/").sort((a, b) => (a.key < b.key ? -1 : 1));
+    return [...proven, ...under("newcomers/").sort((a, b) => a.revision - b.revision)];
   }
 
-  /** Returns the share of each replica, in the order of their ids. */
   #shares(): Map<string, Share> {
     const plan = this.#plan;
     // Most replicas have the same offer, which is parsed once.
     const lists = new Map<string, ReadonlySet<string>>();
     return new Map(
       this.#replicas.map((entry) => {
-        const [id, text] = [entry.key.slice(this.#replicasPrefix.length), entry.string()];
+        const [id, text] = [idOf(entry), entry.string()];
         const listed = lists.get(text) ?? new Set(parseShardList(text));
         lists.set(text, listed);
-        return [id, { listed, assigned: shardsAt(plan[id], [...listed]) }];
+        const isProven = entry.key.startsWith(`${this.#prefix}replicas/`);
+        return [id, { listed, isProven, assigned: shardsAt(plan[id], [...listed]) }];
       }),
     );
   }

@@ -6,7 +6,7 @@ import { bindMethods } from "../../calls/bind-methods.ts";
 import { unlessAborted } from "../../calls/signals.ts";
 import { type CallOptions, signalIn } from "../../session/arguments.ts";
 import { checkedJobName, type JobDeps, type JobOptions, JobRun, textsUnder } from "../job.ts";
-import { markStart, probationMsAfter } from "../roster.ts";
+import { ReplicaRoster } from "../roster.ts";
 import { ShardOffer } from "./offer.ts";
 import { ShardPlan } from "./plan.ts";
 import { groupPrefixOf, type ShardOwner, type ShardsStatus, shardsStatusOf } from "./state.ts";
@@ -104,7 +104,8 @@ export class Shards<Shard extends string | number = string> {
 
   async #run(job: JobRun<ShardGrant<Shard>>): Promise<void> {
     const deps = this.#deps;
-    const offer = new ShardOffer(this.#list, deps.context.clock, job.stop);
+    const roster = new ReplicaRoster(deps, job, this.#prefix, job.stop);
+    const offer = new ShardOffer(this.#list, roster, deps.context.clock, job.stop);
     const plan = new ShardPlan(deps, job, this.#prefix, offer);
     const group = { name: this.name, deps, job, offer, plan };
     const workers = new Map<Shard, { readonly moved: AbortController; readonly ended: Promise<void> }>();
@@ -125,9 +126,7 @@ export class Shards<Shard extends string | number = string> {
       }
     };
     const follow = async (): Promise<void> => {
-      const deaths = await markStart(deps, this.#prefix, job.stop);
-      if (deaths > 0) job.beganProbation(deaths, probationMsAfter(deaths));
-      offer.beginProbation(deaths);
+      await roster.join();
       await job.persist(() => plan.follow(onShare), job.stop);
     };
     await unlessAborted(follow(), job.stop).catch(fail);

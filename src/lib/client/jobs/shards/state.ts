@@ -2,6 +2,7 @@
  * The JSON records of a group of shards, and what users see of them. Nothing here reads a clock or the store.
  *
  *   replicas/ID      ephemeral: the shards that a replica offers to take
+ *   newcomers/ID     the same for a replica that is not proven yet, which versions before 0.6.0 do not read
  *   plan             for each replica, the positions in its offer that it should own
  *   list             the group's shards, which are thus known when every replica is gone
  *   failures/SHARD   ephemeral: why the shard's work fails at its owner
@@ -86,8 +87,8 @@ export function shardGroupsOf(
   const texts = new Map(entries);
   const groups = new Map<string, Set<string>>();
   for (const [key, text] of texts) {
-    const [escaped = "", kind] = key.slice(SHARDS_PREFIX.length).split("/");
-    if (!key.startsWith(SHARDS_PREFIX) || (kind !== "list" && kind !== "replicas")) continue;
+    const [escaped = "", kind = ""] = key.slice(SHARDS_PREFIX.length).split("/");
+    if (!key.startsWith(SHARDS_PREFIX) || !["list", "replicas", "newcomers"].includes(kind)) continue;
     const name = escaped.replace(/%25|%2F/g, decodeURIComponent);
     const shards = groups.get(name) ?? new Set();
     for (const shard of parseShardList(text)) shards.add(shard);

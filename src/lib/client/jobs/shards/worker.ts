@@ -1,8 +1,10 @@
 /** Serves one shard on one replica: it takes the shard's claim again and again, repeats the work under it, and reports its failures. */
-import { abortablePause, linkSignals } from "../../calls/signals.ts";
+
+import { workFailure } from "../../../platform/running-jobs.ts";
+import { abortablePause, linkSignals, onAbort, sharedController } from "../../calls/signals.ts";
 import type { ClientClaim } from "../../claims/claim.ts";
-import type { Grant } from "../../claims/work.ts";
-import { type JobDeps, type JobRun, pauseMsAfter } from "../job.ts";
+import { type Grant, withSignal } from "../../claims/work.ts";
+import { FAILURES_MAX, HEALTHY_MS, type JobDeps, type JobRun, pauseMsAfter } from "../job.ts";
 import { errorText } from "../records.ts";
 import type { ShardOffer } from "./offer.ts";
 import type { ShardPlan } from "./plan.ts";
@@ -24,10 +26,6 @@ interface Group<Shard> {
 
 /** Work that has run for this long is no longer shown as failing. */
 const RECOVERED_MS = 10_000;
-/** Work that has run for this long gets the shortest pause again. */
-const HEALTHY_MS = 60_000;
-/** After this many failures in a row, another replica gets its chance. */
-const FAILURES_MAX = 3;
 
 export class ShardWorker<Shard> {
   readonly #group: Group<Shard>;
@@ -70,10 +68,14 @@ export class ShardWorker<Shard> {
     if (claim.lost.aborted) plan.passOn(shard);
   }
 
-  async #repeat(grant: ShardGrant<Shard>, over: AbortSignal): Promise<void> {
+  /** A call that has returned may have left its signal in use, so only a call that throws aborts and replaces it. */
+  async #repeat(ofClaim: ShardGrant<Shard>, over: AbortSignal): Promise<void> {
     const { clock } = this.#group.deps.context;
     const { work } = this.#group.job;
+    let calls = sharedController();
+    onAbort(ofClaim.signal, (reason) => calls.abort(reason));
     for (let failures = 0; !over.aborted; ) {
+      const grant = withSignal(ofClaim, calls.signal);
       const startedMs = clock.nowMs();
       const recovery = failures === 0 ? null : clock.at(startedMs + RECOVERED_MS, () => this.#clearFailure());
       try {
@@ -84,6 +86,8 @@ export class ShardWorker<Shard> {
         failures = clock.nowMs() - startedMs < HEALTHY_MS ? failures + 1 : 1;
         // Work that passes its signal on ends with an error when that aborts, which is no failure.
         if (!over.aborted) this.#fail(error, grant, failures);
+        calls.abort(workFailure(error));
+        calls = sharedController();
       }
       recovery?.cancel();
       await abortablePause(clock, pauseMsAfter(failures), over);
