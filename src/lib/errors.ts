@@ -440,5 +440,17 @@ export function reasonOf(error: unknown): string {
 /** Returns the code that the system or a library gave the error, such as ENOENT, or "" if there is none. */
 export const codeOf = (error: unknown): string => (isError(error) && "code" in error ? String(error.code) : "");
 
+/** Returns an error whose whole message is `values.reason`. */
+export const reasonError = (code: ErrorCode, reason: string, options?: ErrorOptions): GraftError =>
+  new GraftError(code, reason, { reason }, options);
+
+/** Wraps `cause`, whose message becomes `values.reason` and follows `what`. */
+export function causedError(code: ErrorCode, what: string, cause: unknown, values: ErrorValues = {}): GraftError {
+  const reason = reasonOf(cause);
+  return new GraftError(code, `${what}: ${reason}`, { ...values, reason }, { cause });
+}
+
+export const clientClosed = (): GraftError => reasonError("CLIENT_CLOSED", "the client was closed");
+
 export const tooLarge = (bytes: number, allowedBytes: number): GraftError =>
   new GraftError("TOO_LARGE", `${bytes} bytes, but at most ${allowedBytes} are allowed`, { bytes, allowedBytes });

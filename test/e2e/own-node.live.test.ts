@@ -132,7 +132,7 @@ test("a closing node serves calls until it has stopped, and repeated close() cal
     closes += 1;
     return ended;
   };
-  const engine = { shutDown: close, jobs: [], drain: async () => undefined } as Partial<NodeEngine> as NodeEngine;
+  const engine = { shutDown: close, guard: { jobs: [], drain: async () => undefined } } as unknown as NodeEngine;
   const connection = await connect({ servers: url });
   onTestFinished(() => connection.close());
   const client = new NodeClient({ id: "n2", clusterName: "zy", nats: { connection } });

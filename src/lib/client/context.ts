@@ -1,6 +1,6 @@
 /** What the features of one client share: its access to the store, its lease, and the signals of its closing. */
 
-import { GraftError } from "../errors.ts";
+import { clientClosed } from "../errors.ts";
 import type { Latch } from "../platform/latch.ts";
 import type { Clock } from "../raft/ports/clock.ts";
 import { onAbort, sharedController } from "./calls/signals.ts";
@@ -115,7 +115,7 @@ export class ClientContext {
   }
 
   beginClosing(): void {
-    this.#closing.abort(new GraftError("CLIENT_CLOSED", "the client was closed", { reason: "the client was closed" }));
+    this.#closing.abort(clientClosed());
   }
 
   /** Gives up all claims and ephemeral keys at once. If that fails, they end with the lease's TTL. */

@@ -7,6 +7,7 @@
 
 import { randomBytes } from "node:crypto";
 import { within } from "../platform/deadline.ts";
+import { throwUncaught } from "../platform/isolated-callback.ts";
 import type { NatsClientConnection, NatsMessage, NatsSubscription } from "../raft/ports/nats-connection.ts";
 import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../raft/ports/nats-link.ts";
 import { connectionName } from "../raft/ports/nats-link.ts";
@@ -181,9 +182,7 @@ export abstract class ClientLink implements NatsLink {
       } catch (thrown) {
         // The NATS client would print the error and stop reading permanently. A broken invariant must stop the node
         // instead.
-        queueMicrotask(() => {
-          throw thrown;
-        });
+        throwUncaught(thrown);
       }
     };
     interest.subscription = this.#client.subscribe(subject, queue === undefined ? { callback } : { callback, queue });

@@ -21,7 +21,7 @@
  * names that pass `isName` become part of a subject.
  */
 import { DEFAULT_NAMESPACE } from "../raft/ports/store.ts";
-import { isName } from "../wire/names.ts";
+import { checkedName, isName } from "../wire/names.ts";
 
 /** The sender and the receiver that a subject names. */
 export interface Addresses {
@@ -209,8 +209,3 @@ function senderOf(subject: string, token: string): string | null {
 }
 
 const fromOf = (cluster: string, id: string): string => `graft.${checkedName(cluster)}.from.${checkedName(id)}`;
-
-function checkedName(name: string): string {
-  if (!isName(name)) throw new TypeError(`not a name: ${JSON.stringify(name)}`);
-  return name;
-}

@@ -31,7 +31,7 @@ import { isRejection } from "../store/machine/format.ts";
 import type { NodeEnvironment, NodeOptions, NodeSizes } from "./environment.ts";
 import type { NodeInspector } from "./inspector.ts";
 import { type NodeResources, warningsOf } from "./resources.ts";
-import { createNatsClientListener } from "./server/client-listener.ts";
+import { NatsClientListener } from "./server/client-listener.ts";
 import { StoreCoordinator } from "./server/coordinator/coordinator.ts";
 import { MembersListener } from "./server/members-listener.ts";
 import { LinkTransport } from "./transport/link-transport.ts";
@@ -217,7 +217,7 @@ function openService(node: NodeParts): ClientListener {
   const { clock, serviceVersion: version } = node.environment;
   const log = warningsOf(node.options);
   const { electionTimeoutMaxMs } = node.options.timing;
-  const listener = createNatsClientListener({ link: node.link, clusterName, nodeId, electionTimeoutMaxMs, log, clock });
+  const listener = new NatsClientListener({ link: node.link, clusterName, nodeId, electionTimeoutMaxMs, log, clock });
   node.inspector.listener = listener;
   if (version === undefined) return listener;
   const metered = new MeteredListener(listener, clock, node.inspector.metrics);

@@ -35,7 +35,7 @@ import type { KeySource } from "../wire/signature.ts";
 import { assembleDriver, type NodeParts } from "./assemble-driver.ts";
 import { AbortableFormation } from "./bootstrap/abortable-formation.ts";
 import { type FormationDeps, type FormationDriver, refuseSecondCluster } from "./bootstrap/formation-driver.ts";
-import { createFormationTransport } from "./bootstrap/formation-transport.ts";
+import { LinkFormationTransport } from "./bootstrap/formation-transport.ts";
 import { type SuccessionDeps, SuccessionGuard } from "./bootstrap/succession-guard.ts";
 import { type NodeEnvironment, type NodeOptions, realEnvironment } from "./environment.ts";
 import { NodeInspector } from "./inspector.ts";
@@ -213,7 +213,7 @@ export class OpenNode {
 
   #formationTransport(): FormationTransport {
     const { clusterName, nodeId } = this.#options;
-    return createFormationTransport({
+    return new LinkFormationTransport({
       link: this.#link,
       keys: this.#keys,
       clusterName,

@@ -15,8 +15,8 @@ import type { Why } from "../operations/diagnostics/leader-change/explain.ts";
 import type { WhyUpdate } from "../operations/diagnostics/leader-change/history.ts";
 import { nodeHealth, nodeMetrics, ProbedNode } from "../operations/probes/probes.ts";
 import type { Health, NodeSample } from "../operations/probes/sample.ts";
-import { type Listener, Listeners, type ListenersOf } from "../platform/listeners.ts";
-import { closedForCaller, type RunningJob } from "../platform/running-jobs.ts";
+import { type Listener, Listeners, type ListenersOf, listenersFor } from "../platform/listeners.ts";
+import { closedForCaller } from "../platform/running-jobs.ts";
 import { explainTimeout, namingCluster } from "../platform/timeouts.ts";
 import { checkOptionNames } from "../platform/unknown-options.ts";
 import type { Cause, RoleName, RoleStatus } from "../raft/core/effect.ts";
@@ -29,7 +29,7 @@ import type { FormationRequest } from "../raft/ports/formation.ts";
 import type { Formation } from "../raft/ports/storage.ts";
 import { signalOf } from "./arguments.ts";
 import type { GraftNodeEvents } from "./compat/graft-node.ts";
-import type { LeadOptions, RunOptions, Work } from "./lease-guard.ts";
+import type { LeadOptions, LeaseGuard, RunOptions, Work } from "./lease-guard.ts";
 import type { NodeClient } from "./node-client.ts";
 
 /** Controls the node's runtime, in a worker (`NodeHandle`) or in the caller's thread (`SameThreadEngine`). */
@@ -44,12 +44,8 @@ export interface NodeEngine {
   }>;
   formAmongOthers(request: FormationRequest): Promise<Formation>;
   start(): Promise<void>;
-  isLeader(): boolean;
-  lead<T>(work: Work<T>, options?: LeadOptions): Promise<T>;
-  run(work: Work<unknown>, options?: RunOptions): Promise<void>;
-  /** Aborts the work and starts no more. */
-  drain(): Promise<void>;
-  readonly jobs: readonly RunningJob[];
+  /** Runs the work that only the leader may do. */
+  readonly guard: LeaseGuard;
   report(): Promise<NodeReport>;
   sample(): Promise<NodeSample | null>;
   transferLeadership(to: NodeId | null): Promise<void>;
@@ -145,7 +141,7 @@ export class RaftNode {
    * @example if (node.isLeader()) showLeaderBadge();
    */
   isLeader(): boolean {
-    return this.#deps.engine.isLeader();
+    return this.#deps.engine.guard.isLeader();
   }
 
   /**
@@ -181,7 +177,7 @@ export class RaftNode {
     const signal = signalOf("lead", options);
     let hasStarted = false;
     try {
-      return await this.#deps.engine.lead((lead) => {
+      return await this.#deps.engine.guard.lead((lead) => {
         hasStarted = true;
         return work(lead);
       }, signal && { signal });
@@ -206,7 +202,7 @@ export class RaftNode {
    * });
    */
   run(work: Work<unknown>, options?: RunOptions): Promise<void> {
-    return this.#deps.engine.run(work, options);
+    return this.#deps.engine.guard.run(work, options);
   }
 
   /**
@@ -305,9 +301,7 @@ export class RaftNode {
    * @example node.on("leaderChange", ({ leader, term }) => console.log(`${leader} leads in term ${term}`));
    */
   on<Type extends keyof RaftNodeEvents>(type: Type, listener: Listener<RaftNodeEvents[Type]>): this {
-    const listeners = this.#listenersOf(type);
-    if (typeof listener !== "function") throw invalidOption("listener", listener, "a function");
-    listeners.add(listener);
+    listenersFor(this.#listeners, type).add(listener);
     return this;
   }
 
@@ -317,7 +311,7 @@ export class RaftNode {
    * node.off("stateChange", listener);
    */
   off<Type extends keyof RaftNodeEvents>(type: Type, listener: Listener<RaftNodeEvents[Type]>): this {
-    this.#listenersOf(type).remove(listener);
+    listenersFor(this.#listeners, type).remove(listener);
     return this;
   }
 
@@ -334,14 +328,14 @@ export class RaftNode {
    */
   close(options?: CloseOptions): Promise<void> {
     const { engine, client } = this.#deps;
-    return closedForCaller(this.#shutDown(options), [...engine.jobs, ...(client?.usedGraft?.jobs ?? [])]);
+    return closedForCaller(this.#shutDown(options), [...engine.guard.jobs, ...(client?.usedGraft?.jobs ?? [])]);
   }
 
   async #shutDown(options: CloseOptions | undefined): Promise<void> {
     const { leave, timeoutMs } = checkedClose(options);
     const { engine } = this.#deps;
     this.probed.isStopping = true;
-    const drained = engine.drain();
+    const drained = engine.guard.drain();
     this.#deps.client?.usedGraft?.beginDrain();
     if (leave && this.#closing === null) this.#leaving = engine.leave(timeoutMs);
     this.#closing ??= this.#close(drained);
@@ -383,12 +377,6 @@ export class RaftNode {
     this.#listeners.stopped.emit({ error });
     // The client's open connection would keep the process alive after the node has stopped by itself.
     this.#clientClosed = this.#deps.client?.close();
-  }
-
-  #listenersOf<Type extends keyof RaftNodeEvents>(type: Type): ListenersOf<RaftNodeEvents>[Type] {
-    if (typeof type !== "string" || !Object.hasOwn(this.#listeners, type))
-      throw invalidOption("event", type, Object.keys(this.#listeners).join(", "));
-    return this.#listeners[type];
   }
 
   /** The client is closed last, because `lead()` work may use it for as long as the node leads. */

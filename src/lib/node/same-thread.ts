@@ -5,7 +5,6 @@
 
 import type { NodeSample } from "../operations/probes/sample.ts";
 import { within } from "../platform/deadline.ts";
-import type { RunningJob } from "../platform/running-jobs.ts";
 import type { MemberChange } from "../raft/core/event.ts";
 import type { StateHash } from "../raft/driver/apply/state-hash.ts";
 import type { NodeReport } from "../raft/driver/report.ts";
@@ -13,7 +12,7 @@ import type { FormationRequest } from "../raft/ports/formation.ts";
 import type { Formation } from "../raft/ports/storage.ts";
 import { checkedChange, checkFile, checkTarget } from "./arguments.ts";
 import { LeaseCell, newLeaseBuffer } from "./lease-cell.ts";
-import { type LeadOptions, LeaseGuard, type RunOptions, type Work } from "./lease-guard.ts";
+import { LeaseGuard } from "./lease-guard.ts";
 import type { NodeEngine } from "./raft-node.ts";
 import { NodeRuntime, type RuntimeDeps, type RuntimeObserver, type RuntimeSettings } from "./runtime.ts";
 import type { OpenedNode } from "./worker/protocol.ts";
@@ -31,7 +30,7 @@ const HAND_OVER_MS = 5_000;
 
 export class SameThreadEngine implements NodeEngine {
   readonly #natsServers: readonly string[];
-  readonly #guard: LeaseGuard;
+  readonly guard: LeaseGuard;
   readonly #runtime: NodeRuntime;
 
   constructor(settings: RuntimeSettings, { environment, log, natsServers, hooks }: SameThreadDeps) {
@@ -48,7 +47,7 @@ export class SameThreadEngine implements NodeEngine {
       },
     };
     this.#natsServers = natsServers;
-    this.#guard = guard;
+    this.guard = guard;
     this.#runtime = new NodeRuntime(settings, { environment, lease, log, observer });
   }
 
@@ -64,26 +63,6 @@ export class SameThreadEngine implements NodeEngine {
     return this.#runtime.start();
   }
 
-  isLeader(): boolean {
-    return this.#guard.isLeader();
-  }
-
-  lead<T>(work: Work<T>, options?: LeadOptions): Promise<T> {
-    return this.#guard.lead(work, options);
-  }
-
-  run(work: Work<unknown>, options?: RunOptions): Promise<void> {
-    return this.#guard.run(work, options);
-  }
-
-  get jobs(): RunningJob[] {
-    return this.#guard.jobs;
-  }
-
-  drain(): Promise<void> {
-    return this.#guard.drain();
-  }
-
   async report(): Promise<NodeReport> {
     return this.#runtime.report();
   }
@@ -94,12 +73,12 @@ export class SameThreadEngine implements NodeEngine {
 
   async transferLeadership(to: string | null): Promise<void> {
     checkTarget(to);
-    return this.#guard.exemptingCaller(() => this.#runtime.transferLeadership(to, "request"));
+    return this.guard.exemptingCaller(() => this.#runtime.transferLeadership(to, "request"));
   }
 
   async changeMembers(change: MemberChange, timeoutMs = 60_000): Promise<void> {
     const checked = checkedChange(change, timeoutMs);
-    return this.#guard.changingMembers(checked, () => this.#runtime.changeMembers(checked, timeoutMs));
+    return this.guard.changingMembers(checked, () => this.#runtime.changeMembers(checked, timeoutMs));
   }
 
   stateHash(): Promise<StateHash> {
@@ -116,7 +95,7 @@ export class SameThreadEngine implements NodeEngine {
   }
 
   async shutDown(): Promise<void> {
-    const drained = this.#guard.drain();
+    const drained = this.guard.drain();
     const handedOver = this.#runtime.transferLeadership(null, "shutdown").catch(() => undefined);
     await drained;
     await within(handedOver, HAND_OVER_MS);

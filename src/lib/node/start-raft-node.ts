@@ -9,6 +9,7 @@
 import { type GraftError, invalidOption } from "../errors.ts";
 import { callIsolated } from "../platform/isolated-callback.ts";
 import { explainTimeout } from "../platform/timeouts.ts";
+import { withResolvers } from "../platform/with-resolvers.ts";
 import { type Configuration, type NodeId, sameMember } from "../raft/core/types.ts";
 import type { FormationWait } from "../raft/ports/formation.ts";
 import type { Logger } from "../raft/ports/log.ts";
@@ -70,13 +71,11 @@ export async function startRaftNode(options: RaftNodeOptions, caller: CallerSett
   const giveUp = (): void => void engine.stop();
   options.signal?.addEventListener("abort", giveUp);
   let failure: GraftError | null = null;
-  let fail: (error: GraftError) => void = () => undefined;
-  const failed = new Promise<never>((_, reject) => {
-    fail = (error) => {
-      failure = error;
-      reject(error);
-    };
-  });
+  const { promise: failed, reject } = withResolvers<never>();
+  const fail = (error: GraftError): void => {
+    failure = error;
+    reject(error);
+  };
   failed.catch(() => undefined);
   node.on("error", fail);
   try {

@@ -8,6 +8,7 @@
  * - Each listener's queue is bounded. On overflow the oldest events are dropped and counted.
  */
 import { invalidOption } from "../errors.ts";
+import { throwUncaught } from "./isolated-callback.ts";
 
 export type Listener<E> = (event: E) => unknown;
 
@@ -33,12 +34,6 @@ export function listenersFor<Events, Type extends keyof Events>(
   const names = Object.keys(all);
   if (names.some((name) => name === type)) return all[type];
   throw invalidOption("event", type, names.join(", "));
-}
-
-function throwUncaught(error: unknown): void {
-  queueMicrotask(() => {
-    throw error;
-  });
 }
 
 export class Listeners<E> {

@@ -14,9 +14,12 @@
  */
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
+import { isRecord } from "../errors.ts";
 import type { Member } from "../raft/core/types.ts";
 import type { FileSystem } from "../raft/ports/file-system.ts";
 import type { FormationProposal, FormationRecord } from "../raft/ports/formation.ts";
+import { objectIn } from "../wire/json.ts";
+import { isNumber, isText, listOf, shaped } from "../wire/json-checks.ts";
 import { readWhole, writeDurably } from "./segment-file.ts";
 import { logDamaged, onDisk, otherVersion, storageFailed } from "./storage-errors.ts";
 
@@ -54,7 +57,7 @@ export async function readFormationFile({
   const path = join(folder, FORMATION_FILE);
   const file = await fileSystem.open(path, "read");
   try {
-    return parsed((await readWhole(file)).toString("utf8"), folder, path, incarnation);
+    return parsed(await readWhole(file), folder, path, incarnation);
   } finally {
     await file.close();
   }
@@ -98,45 +101,23 @@ function textOf(record: FormationRecord, incarnation: string): string {
   return `${JSON.stringify({ version: VERSION, checksum: crc32(JSON.stringify(body)), record: body })}\n`;
 }
 
-function parsed(text: string, folder: string, path: string, incarnation: string): FormationRecord {
-  const whole = jsonOf(text);
-  const version = field(whole, "version");
+function parsed(bytes: Uint8Array, folder: string, path: string, incarnation: string): FormationRecord {
+  const { version, checksum, record } = objectIn(bytes) ?? {};
   if (typeof version === "number" && version > VERSION)
     throw otherVersion(folder, FORMATION_FILE, `version ${version}`);
-  const body = field(whole, "record");
-  if (body === undefined || crc32(JSON.stringify(body)) !== field(whole, "checksum")) throw logDamaged(path, 0);
-  if (field(body, "incarnation") !== incarnation) throw logDamaged(path, 0);
-  const stance = field(body, "stance");
+  if (!isRecord(record) || crc32(JSON.stringify(record)) !== checksum) throw logDamaged(path, 0);
+  if (record.incarnation !== incarnation) throw logDamaged(path, 0);
+  const { stance, proposal } = record;
   if (stance === "free") return { type: "free" };
-  const proposal = proposalFrom(field(body, "proposal"));
-  if (proposal === null || (stance !== "bound" && stance !== "proposing")) throw logDamaged(path, 0);
+  if (!isProposal(proposal) || (stance !== "bound" && stance !== "proposing")) throw logDamaged(path, 0);
   return { type: stance, proposal };
 }
 
-function jsonOf(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
-}
+const isMember = shaped<Member>({ id: isText, incarnation: isText });
 
-const field = (value: unknown, name: string): unknown =>
-  typeof value === "object" && value !== null ? Reflect.get(value, name) : undefined;
-
-function proposalFrom(value: unknown): FormationProposal | null {
-  const clusterId = field(value, "clusterId");
-  const leaseMs = field(value, "leaseMs");
-  const proposer = memberFrom(field(value, "proposer"));
-  const list = field(value, "members");
-  if (typeof clusterId !== "string" || typeof leaseMs !== "number" || proposer === null || !Array.isArray(list))
-    return null;
-  const members = list.map(memberFrom).filter((member) => member !== null);
-  return members.length === list.length ? { clusterId, proposer, members, leaseMs } : null;
-}
-
-function memberFrom(value: unknown): Member | null {
-  const id = field(value, "id");
-  const incarnation = field(value, "incarnation");
-  return typeof id === "string" && typeof incarnation === "string" ? { id, incarnation } : null;
-}
+const isProposal = shaped<FormationProposal>({
+  clusterId: isText,
+  proposer: isMember,
+  members: listOf(isMember),
+  leaseMs: isNumber,
+});

@@ -1,5 +1,5 @@
 /** Builds the storage's errors. Each has a code and the values that a translation of its message needs. */
-import { codeOf, GraftError, isGraftError, reasonOf } from "../errors.ts";
+import { causedError, codeOf, GraftError, isGraftError } from "../errors.ts";
 import type { Identity } from "../raft/ports/storage.ts";
 
 /**
@@ -10,15 +10,10 @@ const FULL_CODES = new Set(["ENOSPC", "EDQUOT", "EMFILE", "ENFILE"]);
 
 export const isFull = (error: unknown): boolean => FULL_CODES.has(codeOf(error));
 
-export function storageFailed(cause: unknown): GraftError {
-  const reason = reasonOf(cause);
-  return new GraftError("STORAGE_FAILED", `a write to the data folder failed: ${reason}`, { reason }, { cause });
-}
+export const storageFailed = (cause: unknown): GraftError =>
+  causedError("STORAGE_FAILED", "a write to the data folder failed", cause);
 
-export function diskFull(cause: unknown): GraftError {
-  const reason = reasonOf(cause);
-  return new GraftError("DISK_FULL", `the disk is full: ${reason}`, { reason }, { cause });
-}
+export const diskFull = (cause: unknown): GraftError => causedError("DISK_FULL", "the disk is full", cause);
 
 /** Awaits an operation that allocates disk space. Rejects with DISK_FULL if the disk is full rather than failing. */
 export async function needingSpace<T>(work: Promise<T>): Promise<T> {
@@ -49,10 +44,8 @@ export function otherVersion(folder: string, file: string, what: string): GraftE
   return new GraftError("DATA_FOLDER_UNREADABLE", `${folder}: ${reason}`, { folder, reason });
 }
 
-export function folderUnreadable(folder: string, cause: unknown): GraftError {
-  const reason = reasonOf(cause);
-  return new GraftError("DATA_FOLDER_UNREADABLE", `${folder}: ${reason}`, { folder, reason }, { cause });
-}
+export const folderUnreadable = (folder: string, cause: unknown): GraftError =>
+  causedError("DATA_FOLDER_UNREADABLE", folder, cause, { folder });
 
 /** `file` is the path that no longer leads to what the node opened: the folder itself, or a file in it. */
 export function folderLost(folder: string, file: string): GraftError {

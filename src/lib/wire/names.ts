@@ -48,7 +48,7 @@ export function checkedConnection(text: string): string {
   return text;
 }
 
-export function checkedName(name: string, what: string): string {
+export function checkedName(name: string, what = "a token of a subject"): string {
   if (!isName(name)) throw new TypeError(`${what} is not a name: ${JSON.stringify(name)}`);
   return name;
 }

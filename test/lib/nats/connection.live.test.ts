@@ -154,7 +154,6 @@ describe("messages", () => {
     connection.publish("graft.zy.from.n2.all", codec.encode(frame));
     await n1.reported.until(() => n1.reported.messages.length === 1);
     expect(n1.transport.counters).toMatchObject({ misaddressed: 2, malformed: 2, otherCluster: 1 });
-    expect(n1.transport.problems).toMatchObject({ malformed: 2, tooLarge: 0 });
   });
 });
 

@@ -8,6 +8,7 @@ import {
   isGraftError,
   limitExceeded,
   numberIfNumeric,
+  reasonError,
 } from "../../errors.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import { hasExtendedBody } from "../../raft/ports/store.ts";
@@ -189,8 +190,7 @@ export class StoreAccess {
 }
 
 function checkedResult(result: Result | null, ifGarbled: ErrorCode, name: string): Result {
-  const reason = "the answer is not a result of the built-in store";
-  if (result === null) throw new GraftError(ifGarbled, reason, { reason });
+  if (result === null) throw reasonError(ifGarbled, "the answer is not a result of the built-in store");
   if (result.refusal !== null) throw errorOf(result.refusal, name);
   return result;
 }

@@ -25,7 +25,6 @@ import {
   type DeleteOptions,
   deleteCommand,
   deletedRevision,
-  invalidRequest,
   putCommand,
   unexpected,
   writtenRevision,
@@ -125,7 +124,7 @@ export class KvClient {
   async get(key: string, consistency: Consistency | QueryOptions = "linearizable"): Promise<StoredEntry | null> {
     const { result } = await this.#query({ type: "get", key: checkedKey(key) }, consistency);
     if (result.type === "absent") return null;
-    if (result.type !== "found") return unexpected(result, invalidRequest);
+    if (result.type !== "found") return unexpected(result, "INVALID_REQUEST");
     return entryOf(key, result.revision, result.value);
   }
 
@@ -160,7 +159,7 @@ export class KvClient {
     const range = { prefix: checkedText("prefix", prefix), after: checkedText("after", after) };
     const query = { type: "list", ...range, limit, withValues } as const;
     const { result, revision } = await this.#query(query, { ...checkedQueryOptions(consistency), signal });
-    if (result.type !== "page") return unexpected(result, invalidRequest);
+    if (result.type !== "page") return unexpected(result, "INVALID_REQUEST");
     const items = result.items.map((item) => entryOf(textOf(item.key), item.revision, item.value));
     return { items, next: result.more ? (items.at(-1)?.key ?? null) : null, revision };
   }
@@ -172,7 +171,7 @@ export class KvClient {
   async #query(query: KvQuery, options: Consistency | QueryOptions): Promise<{ result: KvResult; revision: number }> {
     const { consistency, signal } = checkedQueryOptions(options);
     const outcome = await this.#client.query(encodeQuery(query), consistency, { signal });
-    return { result: checkedResult(outcome, invalidRequest), revision: outcome.index };
+    return { result: checkedResult(outcome, "INVALID_REQUEST"), revision: outcome.index };
   }
 }
 

@@ -1,5 +1,5 @@
 /** Builds the commands of the key-value format from a caller's arguments, and reads their results. */
-import { GraftError, invalidOption, limitExceeded } from "../../errors.ts";
+import { invalidOption, limitExceeded, reasonError } from "../../errors.ts";
 import { checkedStoreOptions } from "../../platform/unknown-options.ts";
 import { decodeResult, type Expectation, type KvCommand, type KvResult } from "../../store/keys/format.ts";
 import type { CallOptions } from "../session/arguments.ts";
@@ -52,26 +52,20 @@ export const casOutcomeOf = (result: KvResult): CasOutcome =>
     : { done: true, revision: writtenRevision(result) };
 
 /**
- * Builds the error for a result in another format, which means that the cluster runs another state machine. A command
+ * The code of the error for a result in another format, which means that the cluster runs another state machine. A command
  * then fails with UNCERTAIN, and a read never does.
  */
-type ErrorFactory = (reason: string) => GraftError;
+type GarbledCode = "UNCERTAIN" | "INVALID_REQUEST";
 
-export function checkedResult(
-  { result }: { readonly result: Uint8Array },
-  toError: ErrorFactory = uncertain,
-): KvResult {
+export function checkedResult({ result }: { readonly result: Uint8Array }, code: GarbledCode = "UNCERTAIN"): KvResult {
   const decoded = decodeResult(result);
-  if (decoded === null) throw toError("the answer is not of the key-value format");
-  if (decoded.type === "invalid") throw invalidRequest("the state machine does not know this command");
+  if (decoded === null) throw reasonError(code, "the answer is not of the key-value format");
+  if (decoded.type === "invalid") throw reasonError("INVALID_REQUEST", "the state machine does not know this command");
   if (decoded.type === "full")
     throw limitExceeded(decoded.allowed === 0 ? "memory" : "storeBytes", decoded.bytes, decoded.allowed);
   return decoded;
 }
 
-export function unexpected(result: KvResult, toError: ErrorFactory = uncertain): never {
-  throw toError(`the answer "${result.type}" does not fit the request`);
+export function unexpected(result: KvResult, code: GarbledCode = "UNCERTAIN"): never {
+  throw reasonError(code, `the answer "${result.type}" does not fit the request`);
 }
-
-const uncertain: ErrorFactory = (reason) => new GraftError("UNCERTAIN", reason, { reason });
-export const invalidRequest: ErrorFactory = (reason) => new GraftError("INVALID_REQUEST", reason, { reason });

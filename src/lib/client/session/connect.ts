@@ -99,11 +99,13 @@ export const connectKv = async (options: ClientConnectionOptions): Promise<Clien
  * await close();
  */
 export const connectClient = async (options: ClientConnectionOptions): Promise<ClientConnection<CommandClient>> =>
-  clientOver(await openLink(options), (commands) => commands);
+  commandsOver(await openLink(options));
 
 /** Creates a key-value client over an existing link. */
-export const kvOver = (deps: ClientDeps): ClientConnection<KvClient> =>
-  clientOver(deps, (commands) => new KvClient(storeClientOf(commands)));
+export function kvOver(deps: ClientDeps): ClientConnection<KvClient> {
+  const { client, close } = commandsOver(deps);
+  return { client: new KvClient(storeClientOf(client)), close };
+}
 
 /** A membership change takes two commits, and may have to wait for an election. */
 const MEMBERS_TIMEOUT_MS = 10_000;
@@ -173,23 +175,17 @@ export function checkClientOptions(
 }
 
 /** Creates a client for any state machine over an existing link. */
-export const commandsOver = (deps: ClientDeps): ClientConnection<ProposalClient> =>
-  clientOver(deps, (commands) => commands);
-
-function clientOver<Client>(
-  {
-    cluster,
-    namespace = DEFAULT_NAMESPACE,
-    inbox,
-    link,
-    clock,
-    random,
-    callTimeoutMs,
-    concurrency,
-    activity,
-  }: ClientDeps,
-  make: (commands: ProposalClient) => Client,
-): ClientConnection<Client> {
+export function commandsOver({
+  cluster,
+  namespace = DEFAULT_NAMESPACE,
+  inbox,
+  link,
+  clock,
+  random,
+  callTimeoutMs,
+  concurrency,
+  activity,
+}: ClientDeps): ClientConnection<ProposalClient> {
   const subjects = { propose: proposals(cluster, namespace), read: reads(cluster, namespace) };
   const timing = activity?.timing ?? new ClusterTiming();
   const requester = createRequester({
@@ -225,9 +221,8 @@ function clientOver<Client>(
     timing,
     ...(callTimeoutMs === undefined ? {} : { timeoutMs: callTimeoutMs }),
   };
-  const client = make(
-    concurrency === undefined ? new SessionClient(deps) : new SessionPool({ ...deps, window: 1 }, concurrency),
-  );
+  const client =
+    concurrency === undefined ? new SessionClient(deps) : new SessionPool({ ...deps, window: 1 }, concurrency);
   return {
     client,
     async close() {

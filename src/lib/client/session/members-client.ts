@@ -6,11 +6,12 @@
  * again, and may still commit. An error says that nothing was changed only if that is certain.
  */
 
-import { GraftError, invalidOption } from "../../errors.ts";
+import { clientClosed, GraftError, invalidOption } from "../../errors.ts";
 import { natsRefused } from "../../nats/errors.ts";
 import { members } from "../../nats/subjects.ts";
 import { within } from "../../platform/deadline.ts";
 import { namingCluster } from "../../platform/timeouts.ts";
+import { withResolvers } from "../../platform/with-resolvers.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import type { MembersReport, MembersRequest } from "../../raft/ports/members.ts";
 import type { LinkFrame, NatsLink } from "../../raft/ports/nats-link.ts";
@@ -102,15 +103,15 @@ export class MembersClient {
   close(): void {
     this.#isClosed = true;
     this.#inbox.close();
-    for (const call of this.#calls) call.fail(call.mayBeDone ? uncertain(CLOSED) : closed());
+    for (const call of this.#calls) call.fail(call.mayBeDone ? uncertain(clientClosed().message) : clientClosed());
   }
 
   async #request(request: MembersRequest): Promise<Done> {
-    if (this.#isClosed) throw closed();
+    if (this.#isClosed) throw clientClosed();
     const { link, cluster, timeoutMs } = this.#options;
     const call = new Call(performance.now() + timeoutMs);
     const newInbox = await this.#inbox.choose(Math.min(LIST_WAIT_MS, timeoutMs / 4));
-    if (this.#isClosed) throw closed();
+    if (this.#isClosed) throw clientClosed();
     const inbox = newInbox();
     const answers = link.subscribe(
       inbox,
@@ -178,20 +179,15 @@ class Call {
   isExtended = false;
   #endsAtMs: number;
   #retry: () => void = () => undefined;
-  #settle: (done: Done) => void = () => undefined;
-  #fail: (error: GraftError) => void = () => undefined;
+  readonly #answer = withResolvers<Done>();
   /** Resolves with the answer, or rejects with the leader's GraftError. */
-  readonly answered = new Promise<Done>((resolve, reject) => {
-    this.#settle = resolve;
-    this.#fail = reject;
-  });
+  readonly answered = this.#answer.promise;
+  readonly fail: (error: GraftError) => void = this.#answer.reject;
 
   constructor(endsAtMs: number) {
     this.#endsAtMs = endsAtMs;
     this.answered.catch(() => undefined); // The promise may be rejected after the caller has stopped waiting.
   }
-
-  readonly fail = (error: GraftError): void => this.#fail(error);
 
   get leftMs(): number {
     return this.#endsAtMs - performance.now();
@@ -215,10 +211,10 @@ class Call {
     const answer = frame.isNoResponders ? null : answerFrom(frame.bytes);
     if (frame.isNoResponders) this.#retry();
     else if (answer === null) return;
-    else if (answer.type !== "error") this.#settle(answer);
+    else if (answer.type !== "error") this.#answer.resolve(answer);
     else if (answer.code === "NOT_LEADER") setTimeout(() => this.#retryInDoubt(), RETRY_MS);
     else if (answer.code === "CHANGE_UNDER_WAY" && this.isInDoubt) this.#retry();
-    else this.#fail(membersErrorOf(answer));
+    else this.fail(membersErrorOf(answer));
   }
 
   /** Another node may be the leader and may still answer, but the wait for that answer is over. */
@@ -246,7 +242,3 @@ const noLeader = (cluster: string, attempt: keyof typeof LAST_ATTEMPT): GraftErr
 
 const uncertain = (reason: string): GraftError =>
   new GraftError("UNCERTAIN", `the change may still be committed: ${reason}`, { reason });
-
-const CLOSED = "the client was closed";
-
-const closed = (): GraftError => new GraftError("CLIENT_CLOSED", CLOSED, { reason: CLOSED });

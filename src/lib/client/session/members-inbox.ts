@@ -4,6 +4,7 @@
  */
 import { operatorInbox, operatorRequest } from "../../nats/subjects.ts";
 import { within } from "../../platform/deadline.ts";
+import { withResolvers } from "../../platform/with-resolvers.ts";
 import type { NatsLink } from "../../raft/ports/nats-link.ts";
 
 export class MembersInbox {
@@ -37,10 +38,7 @@ export class MembersInbox {
   }
 
   async #try(inbox: string, waitMs: number): Promise<"answered" | "unavailable" | "late"> {
-    let settle: (outcome: "answered" | "unavailable") => void = () => undefined;
-    const outcome = new Promise<"answered" | "unavailable">((resolve) => {
-      settle = resolve;
-    });
+    const { promise: outcome, resolve: settle } = withResolvers<"answered" | "unavailable">();
     const refuse = (): void => settle("unavailable");
     const replies = this.#link.subscribe(
       inbox,

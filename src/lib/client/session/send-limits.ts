@@ -1,5 +1,5 @@
 /** The limits of what a client has in flight, and of what waits in its own queues. They apply to commands and to reads separately. */
-import { GraftError } from "../../errors.ts";
+import { type GraftError, reasonError } from "../../errors.ts";
 
 /** What a request costs on the line, besides its own bytes and those of its result. */
 export const REQUEST_OVERHEAD_BYTES = 64;
@@ -28,7 +28,7 @@ export class QueueBudget {
       return null;
     }
     const reason = `the client's waiting calls would take more than ${QUEUE_BYTES_MAX} bytes: wait for some of them first`;
-    return new GraftError("OVERLOADED", reason, { reason });
+    return reasonError("OVERLOADED", reason);
   }
 
   release(callBytes: number): void {

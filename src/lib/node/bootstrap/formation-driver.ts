@@ -7,6 +7,7 @@
  */
 
 import { GraftError } from "../../errors.ts";
+import { type Resolvers, withResolvers } from "../../platform/with-resolvers.ts";
 import type { Member } from "../../raft/core/types.ts";
 import { supervised } from "../../raft/driver/driver-errors.ts";
 import type { Clock, Timer } from "../../raft/ports/clock.ts";
@@ -71,7 +72,7 @@ export class FormationDriver {
   #timer: Timer | null = null;
   #isClosed = false;
   #hasWarnedOfVoters = false;
-  #settle: { resolve(formation: Formation): void; reject(error: unknown): void } | null = null;
+  #settle: Resolvers<Formation> | null = null;
 
   constructor(deps: FormationDeps) {
     this.#deps = deps;
@@ -99,9 +100,8 @@ export class FormationDriver {
   async run(): Promise<Formation> {
     if (this.#isClosed) throw this.#stopped();
     // A message can decide the outcome before the server has confirmed the subscription.
-    const formed = new Promise<Formation>((resolve, reject) => {
-      this.#settle = { resolve, reject };
-    });
+    this.#settle = withResolvers();
+    const formed = this.#settle.promise;
     formed.catch(() => undefined);
     await this.#deps.transport.start(
       (message) => this.#receive(message),
@@ -236,12 +236,7 @@ export async function refuseSecondCluster(
   deps: Pick<FormationDeps, "clusterName" | "self" | "transport" | "clock" | "leaseMs"> & { readonly size: number },
 ): Promise<void> {
   const { clusterName, self, transport, clock, leaseMs, size } = deps;
-  let finish: (members: readonly Member[] | null) => void = () => undefined;
-  let fail: (error: Error) => void = () => undefined;
-  const answered = new Promise<readonly Member[] | null>((resolve, reject) => {
-    finish = resolve;
-    fail = reject;
-  });
+  const { promise: answered, resolve: finish, reject: fail } = withResolvers<readonly Member[] | null>();
   answered.catch(() => undefined); // A refusal may arrive before the promise is awaited.
   let timer: Timer | null = null;
   try {

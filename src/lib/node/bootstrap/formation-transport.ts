@@ -32,10 +32,7 @@ export interface FormationTransportOptions {
 
 const START_TIMEOUT_MS = 2500;
 
-export const createFormationTransport = (options: FormationTransportOptions): FormationTransport =>
-  new LinkFormationTransport(options);
-
-class LinkFormationTransport implements FormationTransport {
+export class LinkFormationTransport implements FormationTransport {
   readonly #options: FormationTransportOptions;
   readonly #codec: FormationCodec;
   readonly #logOnce: OnceLog;

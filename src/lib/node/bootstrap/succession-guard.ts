@@ -27,7 +27,7 @@ import { createFormationCodec } from "../../wire/formation-codec.ts";
 import type { KeySource } from "../../wire/signature.ts";
 import { clusterExists } from "./formation-driver.ts";
 import { ANNOUNCE_PERIOD_MS } from "./formation-peers.ts";
-import { createFormationTransport } from "./formation-transport.ts";
+import { LinkFormationTransport } from "./formation-transport.ts";
 import { hasNeverRun, isRestored, supersedes } from "./lineage.ts";
 
 /** A restored cluster asks this many times, and any other once, unless a member of its own answers sooner. */
@@ -74,7 +74,7 @@ export class SuccessionGuard {
   constructor(deps: SuccessionDeps) {
     this.#deps = deps;
     this.#isFirstStart = hasNeverRun(deps.clusterId, deps.term);
-    this.#transport = createFormationTransport({ ...deps, nodeId: deps.self.id, log: noLog });
+    this.#transport = new LinkFormationTransport({ ...deps, nodeId: deps.self.id, log: noLog });
   }
 
   /**

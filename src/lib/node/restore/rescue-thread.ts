@@ -5,7 +5,7 @@
 import { Worker } from "node:worker_threads";
 import { proxy, wrap } from "comlink";
 import nodeEndpoint from "comlink/dist/umd/node-adapter.js";
-import { GraftError, reasonOf } from "../../errors.ts";
+import { causedError, type GraftError } from "../../errors.ts";
 import type { BackupProgress } from "../../operations/backup/arguments.ts";
 import { isMachineDefinition } from "../../store/machine/definition.ts";
 import { machineUrl } from "../state-machine-module.ts";
@@ -71,10 +71,8 @@ async function rescueInWorker(job: RescueJob, options: RescueOptions): Promise<R
 }
 
 /** The worker ran out of memory, or the module ended it. */
-function workerDied({ stateMachine: file }: RescueJob, cause: unknown): GraftError {
-  const reason = reasonOf(cause);
-  return new GraftError("MACHINE_UNUSABLE", `the rescue with ${file} stopped: ${reason}`, { file, reason }, { cause });
-}
+const workerDied = ({ stateMachine: file }: RescueJob, cause: unknown): GraftError =>
+  causedError("MACHINE_UNUSABLE", `the rescue with ${file} stopped`, cause, { file });
 
 /** Runs in the worker. It returns after the caller has seen the last progress. */
 export async function performRescue({ dataDir, ...options }: RescueJob, caller: Caller): Promise<RescueOutcome> {

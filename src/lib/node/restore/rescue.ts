@@ -9,7 +9,7 @@
  */
 
 import { join, resolve } from "node:path";
-import { GraftError, isGraftError, optionalOptions, reasonOf } from "../../errors.ts";
+import { causedError, GraftError, isGraftError, optionalOptions } from "../../errors.ts";
 import {
   checkPath,
   checkProgressOptions,
@@ -183,8 +183,7 @@ async function replay(
     try {
       if (entry.type === "command" && index > snapshotIndex) sessions.apply(entry.command, index);
     } catch (cause) {
-      const reason = reasonOf(cause);
-      throw new GraftError("APPLY_FAILED", `entry ${index}: ${reason}`, { index, reason }, { cause });
+      throw causedError("APPLY_FAILED", `entry ${index}`, cause, { index });
     }
   }
 }

@@ -97,20 +97,6 @@ export interface ClientListenerCounters {
   droppedDisconnected: number;
 }
 
-export interface NatsClientListener extends ClientListener {
-  readonly counters: Readonly<ClientListenerCounters>;
-  /** How long the oldest command in the queue has waited, or 0 if there is none. */
-  readonly commandWaitMs: number;
-  /** The same for reads. */
-  readonly readWaitMs: number;
-  load(): ClientLoad;
-  /** Returns the recent use of the client that renews this lease, or null if that is not known. */
-  useOfLease(namespace: string, leaseId: string): ClientUse | null;
-}
-
-export const createNatsClientListener = (options: NatsClientListenerOptions): NatsClientListener =>
-  new LinkClientListener(options);
-
 /** The way back to the sender of one message. */
 interface Sender {
   readonly client: ClientAccount;
@@ -134,7 +120,7 @@ const DEAD_MEMBER =
 
 const UNPROTECTED = "NATS does not let this node watch for requests that go to a dead subscriber";
 
-class LinkClientListener implements NatsClientListener {
+export class NatsClientListener implements ClientListener {
   readonly #link: NatsLink;
   readonly #clusterName: string;
   readonly #nodeId: string;
@@ -222,14 +208,17 @@ class LinkClientListener implements NatsClientListener {
     for (const subscription of this.#whoListens.splice(0)) subscription.drain();
   }
 
+  /** Returns the recent use of the client that renews this lease, or null if that is not known. */
   useOfLease(namespace: string, leaseId: string): ClientUse | null {
     return this.#accounts.useOfLease(namespace, leaseId, this.#clock.nowMs());
   }
 
+  /** How long the oldest command in the queue has waited, or 0 if there is none. */
   get commandWaitMs(): number {
     return this.#commands.waitMs;
   }
 
+  /** The same for reads. */
   get readWaitMs(): number {
     return this.#reads.waitMs;
   }

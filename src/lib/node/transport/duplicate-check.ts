@@ -12,11 +12,12 @@ import { noLog } from "../../nats/log.ts";
 import { hasNoResponders } from "../../nats/no-responders.ts";
 import { liveness, subscriptionToOwnName } from "../../nats/subjects.ts";
 import { within } from "../../platform/deadline.ts";
+import { withResolvers } from "../../platform/with-resolvers.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { Codec } from "../../raft/ports/codec.ts";
 import type { NatsLink } from "../../raft/ports/nats-link.ts";
 import type { TransportIdentity } from "../../raft/ports/transport.ts";
-import { Endpoint, newEndpointStats } from "./endpoint.ts";
+import { Endpoint, newCounters } from "./endpoint.ts";
 
 /** A duplicate node answers within about 50 ms. */
 const ANSWER_MS = 250;
@@ -35,12 +36,9 @@ export interface DuplicateCheckDeps {
 export async function hasDuplicate(deps: DuplicateCheckDeps, identity: TransportIdentity): Promise<boolean> {
   const { link, clock } = deps;
   if ((await within(isNotRunning(link, identity), ANSWER_MS, clock)) === true) return false;
-  let answer: (isDuplicate: boolean) => void = () => undefined;
-  const answered = new Promise<boolean>((resolve) => {
-    answer = resolve;
-  });
+  const { promise: answered, resolve: answer } = withResolvers<boolean>();
   const endpoint = new Endpoint(
-    { ...deps, stats: newEndpointStats(), log: noLog, publish: link.publish.bind(link) },
+    { ...deps, counters: newCounters(), log: noLog, publish: link.publish.bind(link) },
     identity,
     { onMessage: ignore, onConnected: ignore, onDisconnected: ignore, onDuplicateId: () => answer(true) },
   );

@@ -20,30 +20,21 @@ import type { TransportCounters, TransportHandlers, TransportIdentity } from "..
 import { DuplicateWatch } from "./duplicate-watch.ts";
 
 /** The counters are separate from the endpoint, because they can be read before a transport is started. */
-export interface EndpointStats {
-  readonly counters: TransportCounters;
-  /** Breaks down `counters.malformed` and `counters.unauthenticated` by cause. */
-  readonly problems: Record<DecodeProblem, number>;
-}
-
-export const newEndpointStats = (): EndpointStats => ({
-  counters: {
-    framesSent: 0,
-    framesReceived: 0,
-    bytesSent: 0,
-    bytesReceived: 0,
-    droppedDisconnected: 0,
-    malformed: 0,
-    unauthenticated: 0,
-    misaddressed: 0,
-    otherCluster: 0,
-    reconnects: 0,
-  },
-  problems: { tooLarge: 0, malformed: 0, unknownVersion: 0, unknownBody: 0, outOfRange: 0, unauthenticated: 0 },
+export const newCounters = (): TransportCounters => ({
+  framesSent: 0,
+  framesReceived: 0,
+  bytesSent: 0,
+  bytesReceived: 0,
+  droppedDisconnected: 0,
+  malformed: 0,
+  unauthenticated: 0,
+  misaddressed: 0,
+  otherCluster: 0,
+  reconnects: 0,
 });
 
 export interface EndpointOptions {
-  readonly stats: EndpointStats;
+  readonly counters: TransportCounters;
   readonly codec: Codec;
   /** A random id for each run of the process. */
   readonly boot: string;
@@ -78,7 +69,7 @@ export class Endpoint {
 
   constructor(options: EndpointOptions, identity: TransportIdentity, handlers: EndpointHandlers) {
     this.#options = options;
-    this.#counters = options.stats.counters;
+    this.#counters = options.counters;
     this.#identity = identity;
     this.#subjects = new KnownSubjects(identity.clusterName, identity.nodeId);
     this.#handlers = handlers;
@@ -167,7 +158,6 @@ export class Endpoint {
   #malformed(problem: DecodeProblem, subject: string): void {
     if (problem === "unauthenticated") this.#counters.unauthenticated += 1;
     else this.#counters.malformed += 1;
-    this.#options.stats.problems[problem] += 1;
     this.#logOnce("a frame was not understood", problem, { problem, subject });
   }
 

@@ -15,6 +15,7 @@ import { natsRefused } from "../../nats/errors.ts";
 import { type OnceLog, onceLog, type TransportLog } from "../../nats/log.ts";
 import { appliedBy, subscriptionToAll, subscriptionToOne, subscriptionToOwnName } from "../../nats/subjects.ts";
 import { freeIfLarge } from "../../platform/large-buffers.ts";
+import { type Resolvers, withResolvers } from "../../platform/with-resolvers.ts";
 import type { Message } from "../../raft/core/message.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import type { Clock, Timer } from "../../raft/ports/clock.ts";
@@ -26,11 +27,10 @@ import {
   type DetectorReport,
   type HintSources,
   type Transport,
-  type TransportCounters,
   type TransportHandlers,
   type TransportIdentity,
 } from "../../raft/ports/transport.ts";
-import { Endpoint, type EndpointStats, newEndpointStats } from "./endpoint.ts";
+import { Endpoint, newCounters } from "./endpoint.ts";
 import { FailureDetector } from "./failure-detector.ts";
 
 export interface LinkTransportOptions {
@@ -46,17 +46,12 @@ export interface LinkTransportOptions {
   readonly hints?: HintSources;
 }
 
-interface Started {
-  resolve(): void;
-  reject(error: GraftError): void;
-}
-
 export class LinkTransport implements Transport {
   readonly #options: LinkTransportOptions;
-  readonly #stats: EndpointStats = newEndpointStats();
+  readonly counters = newCounters();
   #endpoint: Endpoint | null = null;
   #detector: FailureDetector | null = null;
-  #started: Started | null = null;
+  #started: Resolvers<void> | null = null;
   /** For each refused subject, a function that subscribes again. */
   readonly #refused = new Map<string, () => void>();
   #retry: Timer | null = null;
@@ -70,15 +65,6 @@ export class LinkTransport implements Transport {
     this.#logOnce = onceLog(options.log);
   }
 
-  get counters(): Readonly<TransportCounters> {
-    return this.#stats.counters;
-  }
-
-  /** Breaks down `counters.malformed` by cause. */
-  get problems(): Readonly<EndpointStats["problems"]> {
-    return this.#stats.problems;
-  }
-
   start(identity: TransportIdentity, handlers: TransportHandlers): Promise<void> {
     if (this.#endpoint !== null || this.#closed !== null) throw new Error("a transport is started once");
     const { link } = this.#options;
@@ -87,7 +73,7 @@ export class LinkTransport implements Transport {
       if (link.isDrained === true) freeIfLarge(frame);
       return isSent;
     }
-    const endpoint = new Endpoint({ ...this.#options, stats: this.#stats, publish }, identity, {
+    const endpoint = new Endpoint({ ...this.#options, counters: this.counters, publish }, identity, {
       onMessage: (message) => this.#receive(message, handlers),
       onConnected: (connection) => handlers.onConnected(connection),
       onDisconnected: (reason) => handlers.onDisconnected(reason),
@@ -112,9 +98,8 @@ export class LinkTransport implements Transport {
         this.#logOnce("NATS refused the connection", reason, { servers, reason });
       },
     });
-    const started = new Promise<void>((resolve, reject) => {
-      this.#started = { resolve, reject };
-    });
+    this.#started = withResolvers();
+    const started = this.#started.promise;
     if (link.isUp) void this.#establish(endpoint);
     return started;
   }
@@ -214,7 +199,7 @@ export class LinkTransport implements Transport {
 
   #up(): void {
     if (this.#endpoint === null || this.#closed !== null) return;
-    this.#stats.counters.reconnects += 1;
+    this.counters.reconnects += 1;
     this.#detector?.reset();
     void this.#establish(this.#endpoint);
   }

@@ -19,7 +19,7 @@ import type { ClientRequest, ClientResponse } from "../../raft/ports/client-list
 import type { FormationRequest } from "../../raft/ports/formation.ts";
 import type { Formation } from "../../raft/ports/storage.ts";
 import { checkedChange, checkedRequest, checkFile, checkTarget, checkTransferable } from "../arguments.ts";
-import type { LeadOptions, RunOptions, Work } from "../lease-guard.ts";
+import type { LeadOptions, LeaseGuard, RunOptions, Work } from "../lease-guard.ts";
 import { requireLog } from "../require-log.ts";
 import type { NodeWorker, NodeWorkerOptions, WorkerExit } from "./node-worker.ts";
 import type { NodeEvent, OpenedNode, PlainError } from "./protocol.ts";
@@ -314,7 +314,12 @@ export class NodeHandle<Worker extends NodeWorker = NodeWorker> {
 
   /** The first step of a stop. See `LeaseGuard.drain`. @internal */
   drain(): Promise<void> {
-    return this.#worker.guard.drain();
+    return this.guard.drain();
+  }
+
+  /** The guard of the running worker, or of the last one. @internal */
+  get guard(): LeaseGuard {
+    return this.#worker.guard;
   }
 
   /** Makes every further attempt to spawn a worker throw `reason`. @internal */

@@ -9,7 +9,7 @@ import type { WhyUpdate } from "../../operations/diagnostics/leader-change/histo
 import type { Observation, TransferBy } from "../../operations/diagnostics/leader-change/observation.ts";
 import type { NodeSample } from "../../operations/probes/sample.ts";
 import type { MemberChange } from "../../raft/core/event.ts";
-import type { Configuration, LogPosition, Preferences, Timing } from "../../raft/core/types.ts";
+import type { Configuration, LogPosition } from "../../raft/core/types.ts";
 import type { StateHash } from "../../raft/driver/apply/state-hash.ts";
 import type { Announcement } from "../../raft/driver/driver-deps.ts";
 import type { NodeReport } from "../../raft/driver/report.ts";
@@ -17,8 +17,7 @@ import type { ClientRequest, ClientResponse } from "../../raft/ports/client-list
 import type { FormationRequest, FormationWait } from "../../raft/ports/formation.ts";
 import type { NatsSecurity } from "../../raft/ports/nats.ts";
 import type { Formation } from "../../raft/ports/storage.ts";
-import type { HintSources } from "../../raft/ports/transport.ts";
-import type { NodeSizes, RecordingSettings } from "../environment.ts";
+import type { NodeOptions, RecordingSettings } from "../environment.ts";
 
 export type { FormationWait } from "../../raft/ports/formation.ts";
 
@@ -26,22 +25,13 @@ export const LOG_LEVELS = ["trace", "debug", "info", "warn", "error", "fatal", "
 /** The lowest level that a node logs. */
 export type LogLevel = (typeof LOG_LEVELS)[number];
 
+/** The options that the node's own thread supplies. */
+type ThreadOptions = "natsServers" | "createStateMachine" | "log" | "observer";
+
 /** What a node needs to know in either thread mode. These are plain values, which can be copied to a worker. */
-export interface NodeSettings {
-  readonly nodeId: string;
-  readonly clusterName: string;
-  readonly folder: string;
-  readonly timing: Timing;
-  readonly snapshotEvery: number;
-  /** Default: the limit of the process's cgroup, or else the memory of the host. */
-  readonly memoryLimitBytes?: number | undefined;
-  readonly sizes?: NodeSizes;
-  /** Default: all sources. */
-  readonly hints?: HintSources;
+export interface NodeSettings extends Omit<NodeOptions, ThreadOptions | "clusterKeyFile"> {
   /** The URL of the state machine module, or null for the key-value store. */
   readonly stateMachine: string | null;
-  readonly priority: number;
-  readonly preferences?: Preferences;
   /** How long a planned hand-over waits for `lead()` work. */
   readonly drainMs: number;
   readonly recording: RecordingSettings | null;

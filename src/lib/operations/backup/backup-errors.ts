@@ -1,5 +1,5 @@
 /** Builds the errors of backups. Each has the values that a translation of its message needs. */
-import { GraftError, isGraftError, reasonOf } from "../../errors.ts";
+import { causedError, GraftError, isGraftError } from "../../errors.ts";
 
 const DEFECTS = {
   truncated: "it is truncated",
@@ -16,15 +16,13 @@ export const backupRefused = (file: string, reason: BackupDefect): GraftError =>
 /** Wraps an error of the system. A GraftError is returned as it is. */
 export function backupUnreadable(file: string, cause: unknown): GraftError {
   if (isGraftError(cause)) return cause;
-  const reason = reasonOf(cause);
-  return new GraftError("BACKUP_UNREADABLE", `${file} cannot be read: ${reason}`, { file, reason }, { cause });
+  return causedError("BACKUP_UNREADABLE", `${file} cannot be read`, cause, { file });
 }
 
 /** Wraps an error of the system. A GraftError is returned as it is. */
 export function backupNotWritten(file: string, cause: unknown): GraftError {
   if (isGraftError(cause)) return cause;
-  const reason = reasonOf(cause);
-  return new GraftError("BACKUP_NOT_WRITTEN", `${file} was not written: ${reason}`, { file, reason }, { cause });
+  return causedError("BACKUP_NOT_WRITTEN", `${file} was not written`, cause, { file });
 }
 
 export const notReplaced = (file: string): GraftError =>

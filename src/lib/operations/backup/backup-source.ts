@@ -5,7 +5,7 @@
  * Invariant: every pin is released, when the client closes the transfer or has been silent for IDLE_MS.
  */
 
-import { GraftError, reasonOf } from "../../errors.ts";
+import { causedError, reasonError } from "../../errors.ts";
 import { within } from "../../platform/deadline.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import type { WallClock } from "../../raft/ports/clock.ts";
@@ -78,7 +78,8 @@ export class BackupSource {
 
   #begin(name: string, snapshots: SnapshotSupplier): Transfer {
     const { nodeId, clock, log } = this.#deps;
-    if (this.#transfers.size >= TRANSFERS_MAX) throw overloaded(`${nodeId} already serves ${TRANSFERS_MAX} backups`);
+    if (this.#transfers.size >= TRANSFERS_MAX)
+      throw reasonError("OVERLOADED", `${nodeId} already serves ${TRANSFERS_MAX} backups`);
     log.info({ transfer: name }, "preparing a backup");
     const onIdle = (): void => {
       log.warn({ transfer: name }, "the client of a backup has gone silent, so its transfer was ended");
@@ -96,16 +97,15 @@ export class BackupSource {
     const transfer = this.#transfers.get(name);
     if (transfer === undefined) {
       const reason = `${node} has restarted, or has ended the transfer after ${IDLE_MS} ms without a request`;
-      throw new GraftError("INVALID_REQUEST", reason, { reason });
+      throw reasonError("INVALID_REQUEST", reason);
     }
     if (transfer.reads >= BACKUP_READS_MAX)
-      throw overloaded(`a transfer may have ${BACKUP_READS_MAX} reads in progress`);
+      throw reasonError("OVERLOADED", `a transfer may have ${BACKUP_READS_MAX} reads in progress`);
     transfer.reads += 1;
     try {
       return { type: "data", data: await (await transfer.pinned).read(offset, length) };
     } catch (cause) {
-      const reason = reasonOf(cause);
-      throw new GraftError("SNAPSHOT_UNREADABLE", `the snapshot cannot be read: ${reason}`, { reason }, { cause });
+      throw causedError("SNAPSHOT_UNREADABLE", "the snapshot cannot be read", cause);
     } finally {
       transfer.reads -= 1;
     }
@@ -118,5 +118,3 @@ export class BackupSource {
     transfer?.pinned.then((snapshot) => snapshot.release()).catch(() => undefined);
   }
 }
-
-const overloaded = (reason: string): GraftError => new GraftError("OVERLOADED", reason, { reason });

@@ -7,7 +7,7 @@
 import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { crc32 } from "node:zlib";
-import { type ErrorCode, GraftError, isGraftError } from "../../errors.ts";
+import { type ErrorCode, GraftError, isGraftError, reasonError } from "../../errors.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import type { OperatorChannel } from "../operator/channel.ts";
 import type { ProgressOptions } from "./arguments.ts";
@@ -137,4 +137,4 @@ export class Download {
   }
 }
 
-const unusable = (reason: string): GraftError => new GraftError("SNAPSHOT_UNREADABLE", reason, { reason });
+const unusable = (reason: string): GraftError => reasonError("SNAPSHOT_UNREADABLE", reason);

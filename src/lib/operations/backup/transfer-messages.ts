@@ -9,8 +9,9 @@
  *              2 | crc32 of the data u32 | largest length u32 | head (see backup-header.ts)    to `open`, from then on
  *              {"type":"error",...}
  */
-import { GraftError } from "../../errors.ts";
+import { reasonError } from "../../errors.ts";
 import { ByteReader, ByteWriter, MalformedBytes } from "../../platform/bytes.ts";
+import { isCount } from "../../wire/counts.ts";
 import { objectIn } from "../../wire/json.ts";
 import { isName } from "../../wire/names.ts";
 import { type BackupHeader, decodeHead, encodeHead } from "./backup-header.ts";
@@ -45,8 +46,6 @@ const TAGS = { data: 0, preparing: 1, ready: 2 } as const;
 
 export const encodeRequest = (request: TransferRequest): Uint8Array => Buffer.from(JSON.stringify(request));
 
-const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && Number(value) >= 0;
-
 /** @throws GraftError INVALID_REQUEST */
 export function decodeRequest(bytes: Uint8Array): TransferRequest {
   const { type, clusterId, transfer, offset, length } = objectIn(bytes) ?? {};
@@ -56,7 +55,7 @@ export function decodeRequest(bytes: Uint8Array): TransferRequest {
       return { type, clusterId, transfer, offset, length };
   }
   const reason = `a backup request is open, close, or a read of at most ${CHUNK_BYTES_MAX} bytes`;
-  throw new GraftError("INVALID_REQUEST", reason, { reason });
+  throw reasonError("INVALID_REQUEST", reason);
 }
 
 export function encodeReply(reply: TransferReply): Uint8Array {

@@ -5,7 +5,7 @@
  * - A list holds every change that was acknowledged before it was requested, because it follows a linearizable read.
  * - The node encodes each command itself, so a request can log nothing but the four commands of the operator.
  */
-import { GraftError, invalidOption, limitExceeded } from "../../errors.ts";
+import { GraftError, invalidOption, limitExceeded, reasonError } from "../../errors.ts";
 import type { ClientResponse, Respond } from "../../raft/ports/client-listener.ts";
 import type { ClientUse } from "../../raft/ports/client-load.ts";
 import type { OperatorHost } from "../../raft/ports/store.ts";
@@ -60,10 +60,8 @@ export const manageHandler =
   (running: () => ManagedNode | null): OperatorHandler =>
   async (bytes, reply) => {
     const request = manageRequestFrom(bytes);
-    if (request === null) {
-      const reason = "not a request to list or change namespaces, limits or clients";
-      throw new GraftError("INVALID_REQUEST", reason, { reason });
-    }
+    if (request === null)
+      throw reasonError("INVALID_REQUEST", "not a request to list or change namespaces, limits or clients");
     const node = running();
     if (node === null) throw new GraftError("NOT_LEADER", "the node has not started");
     reply(encodeManageMessage(isChange(request) ? await change(node, request) : await list(node, request)));

@@ -6,7 +6,7 @@
  */
 
 import { abortablePause } from "../../client/calls/signals.ts";
-import { GraftError, isGraftError } from "../../errors.ts";
+import { clientClosed, GraftError, isGraftError } from "../../errors.ts";
 import { within } from "../../platform/deadline.ts";
 import { realClock } from "../../platform/real-clock.ts";
 import type { NodeId } from "../../raft/core/types.ts";
@@ -49,9 +49,9 @@ export class LeaderRequests {
     for (let attemptMs = FIRST_ATTEMPT_MS; ; ) {
       let isSent = false;
       try {
-        this.#checkOpen();
+        this.#closing.signal.throwIfAborted();
         const leader = this.#leader ?? (await this.#findLeader(leftMs));
-        this.#checkOpen();
+        this.#closing.signal.throwIfAborted();
         this.#leader = leader;
         isSent = true;
         return await this.#channel
@@ -76,13 +76,8 @@ export class LeaderRequests {
   }
 
   async close(): Promise<void> {
-    this.#closing.abort();
+    this.#closing.abort(clientClosed());
     await this.#channel.close();
-  }
-
-  #checkOpen(): void {
-    const reason = "the client was closed";
-    if (this.#closing.signal.aborted) throw new GraftError("CLIENT_CLOSED", reason, { reason });
   }
 
   /** The first node that says that it leads is taken at its word. A deposed leader then refuses the request. */
@@ -102,7 +97,7 @@ export class LeaderRequests {
     ).finally(end);
     if (first !== "late" && first.id !== null) return first.id;
     // The whole status also finds a leader that does not receive the operator's requests.
-    this.#checkOpen();
+    this.#closing.signal.throwIfAborted();
     const { state, leader, nodes } = await requestStatus(this.#channel, Math.min(2 * SEARCH_MS, leftMs()));
     if (leader === null) throw noLeader(this.#channel.cluster, state === "noCluster" ? NO_CLUSTER : state);
     if (nodes.some(({ id, detail }) => id === leader && detail !== null)) return leader;

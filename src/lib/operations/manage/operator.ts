@@ -11,7 +11,7 @@ import { hasCode } from "../../client/calls/store-access.ts";
 import { type LockMode, modeOfLimit } from "../../client/claims/lock-arguments.ts";
 import type { LockState } from "../../client/claims/locks.ts";
 import { checkedNamespace } from "../../client/session/namespace.ts";
-import { GraftError, invalidOption, isRecord, reasonOf } from "../../errors.ts";
+import { type GraftError, invalidOption, isRecord, reasonError, reasonOf } from "../../errors.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import {
   CLIENT_NAME_BYTES_MAX,
@@ -267,11 +267,7 @@ function nullIfUnknown(error: unknown): null {
 const failAs =
   (situation: string) =>
   (cause: unknown): never => {
-    const reason = `${situation}: ${reasonOf(cause)}`;
-    throw new GraftError("UNCERTAIN", reason, { reason }, { cause });
+    throw reasonError("UNCERTAIN", `${situation}: ${reasonOf(cause)}`, { cause });
   };
 
-function notUnderstood(): GraftError {
-  const reason = "the leader's answer was not understood";
-  return new GraftError("INVALID_REQUEST", reason, { reason });
-}
+const notUnderstood = (): GraftError => reasonError("INVALID_REQUEST", "the leader's answer was not understood");

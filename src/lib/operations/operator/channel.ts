@@ -1,7 +1,7 @@
 /** The operator's side of the operator's channel: a connection that sends requests to one node or to all, and receives the replies. */
 import { randomBytes } from "node:crypto";
 import { checkClientOptions, OPTIONS } from "../../client/session/connect.ts";
-import { GraftError, invalidOption } from "../../errors.ts";
+import { clientClosed, GraftError, invalidOption } from "../../errors.ts";
 import { adoptNats, connectNats, type NatsOptions } from "../../nats/connection.ts";
 import { natsRefused, natsUnreachable } from "../../nats/errors.ts";
 import { operatorInbox, operatorRequest } from "../../nats/subjects.ts";
@@ -129,8 +129,7 @@ export class OperatorChannel {
 
   /** Fails the open requests with CLIENT_CLOSED, and closes the link. */
   async close(): Promise<void> {
-    const reason = "the client was closed";
-    for (const { handlers } of this.#open) handlers.onError(new GraftError("CLIENT_CLOSED", reason, { reason }));
+    for (const { handlers } of this.#open) handlers.onError(clientClosed());
     await this.link.close();
   }
 }

@@ -7,7 +7,7 @@
  *
  * To add a verb, write an `OperatorHandler` in a file of its own and add it to the table in `node/open-node.ts`.
  */
-import { GraftError } from "../../errors.ts";
+import { type GraftError, reasonError } from "../../errors.ts";
 import { onceLog, type TransportLog } from "../../nats/log.ts";
 import { isOperatorInbox, operatorVerb, subscriptionsToOperator } from "../../nats/subjects.ts";
 import type { LinkFrame, NatsLink } from "../../raft/ports/nats-link.ts";
@@ -57,4 +57,4 @@ export function listenToOperator(
     );
 }
 
-const invalidRequest = (reason: string): GraftError => new GraftError("INVALID_REQUEST", reason, { reason });
+const invalidRequest = (reason: string): GraftError => reasonError("INVALID_REQUEST", reason);

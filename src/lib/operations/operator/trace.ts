@@ -3,7 +3,7 @@
  * replies are JSON. A node traces only for as long as the requests keep coming.
  */
 
-import { GraftError } from "../../errors.ts";
+import { reasonError } from "../../errors.ts";
 import { configurationIn } from "../../raft/core/state.ts";
 import type { NodeId, Timing } from "../../raft/core/types.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
@@ -48,7 +48,7 @@ export const traceHandler =
     const { observer, sentAtMs, storeOf, prefix, namespace } = objectIn(request) ?? {};
     if (!isName(observer) || typeof sentAtMs !== "number" || typeof prefix !== "string") {
       const reason = "a trace request is a JSON object with observer, sentAtMs, storeOf and prefix";
-      throw new GraftError("INVALID_REQUEST", reason, { reason });
+      throw reasonError("INVALID_REQUEST", reason);
     }
     const running = tracing();
     if (running === null) return;

@@ -1,6 +1,6 @@
 /** Builds the errors with which the driver stops or refuses a request. */
 
-import { GraftError, isGraftError, reasonOf } from "../../errors.ts";
+import { GraftError, isGraftError, reasonError, reasonOf } from "../../errors.ts";
 import type { NodeId } from "../core/types.ts";
 
 /** Returns a GraftError unchanged, and wraps any other error as the cause of a GraftError with `code`. */
@@ -9,8 +9,7 @@ export function withErrorCode(
   code: "STORAGE_FAILED" | "INVARIANT_BROKEN" | "HOOK_FAILED" | "STATE_NOT_SAVED",
 ): GraftError {
   if (isGraftError(error)) return error;
-  const reason = reasonOf(error);
-  return new GraftError(code, reason, { reason }, { cause: error });
+  return reasonError(code, reasonOf(error), { cause: error });
 }
 
 export const duplicateId = (node: NodeId): GraftError =>

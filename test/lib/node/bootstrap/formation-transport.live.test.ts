@@ -4,7 +4,7 @@ import { startBroker } from "../../../../src/lab/broker/server.ts";
 import { connectNats } from "../../../../src/lib/nats/connection.ts";
 import { formationSender, formationSubject, subscriptionToFormation } from "../../../../src/lib/nats/subjects.ts";
 import { FormationDriver } from "../../../../src/lib/node/bootstrap/formation-driver.ts";
-import { createFormationTransport } from "../../../../src/lib/node/bootstrap/formation-transport.ts";
+import { LinkFormationTransport } from "../../../../src/lib/node/bootstrap/formation-transport.ts";
 import { realClock } from "../../../../src/lib/platform/real-clock.ts";
 import type { FormationMessage } from "../../../../src/lib/raft/ports/formation.ts";
 import type { LinkWatcher } from "../../../../src/lib/raft/ports/nats-link.ts";
@@ -25,7 +25,14 @@ async function node(url: string, nodeId: string) {
   onTestFinished(() => link.close());
   const logged: string[] = [];
   const log = (_: string, values: object): void => void logged.push(JSON.stringify(values));
-  const transport = createFormationTransport({ link, keys: noKeys, clusterName: "zy", nodeId, clock: realClock, log });
+  const transport = new LinkFormationTransport({
+    link,
+    keys: noKeys,
+    clusterName: "zy",
+    nodeId,
+    clock: realClock,
+    log,
+  });
   const messages: FormationMessage[] = [];
   await transport.start(
     (message) => messages.push(message),
@@ -86,7 +93,14 @@ test("formation fails with NATS_REFUSED when the server refuses the node's messa
     ...{ clusterName: "zy", self: messageOf("n1").from, size: 3, leaseMs: 300, formation: null, clock },
     ...{ aim: "form", participant: () => null, onRemoved: () => undefined },
     store: { record: { type: "free" }, save: async () => {}, form: async () => {} },
-    transport: createFormationTransport({ link, keys: noKeys, clusterName: "zy", nodeId: "n1", clock, log: () => {} }),
+    transport: new LinkFormationTransport({
+      link,
+      keys: noKeys,
+      clusterName: "zy",
+      nodeId: "n1",
+      clock,
+      log: () => {},
+    }),
     makeId: () => "0",
     onWait: () => emit(),
   });

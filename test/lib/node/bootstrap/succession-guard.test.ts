@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import type { GraftError } from "../../../../src/lib/errors.ts";
 import { FormationDriver } from "../../../../src/lib/node/bootstrap/formation-driver.ts";
-import { createFormationTransport } from "../../../../src/lib/node/bootstrap/formation-transport.ts";
+import { LinkFormationTransport } from "../../../../src/lib/node/bootstrap/formation-transport.ts";
 import { successorId } from "../../../../src/lib/node/bootstrap/lineage.ts";
 import { STARTING_MS, SuccessionGuard } from "../../../../src/lib/node/bootstrap/succession-guard.ts";
 import { configurationOfVoters, DEFAULT_TIMING } from "../../../../src/lib/raft/core/types.ts";
@@ -44,7 +44,7 @@ function network() {
       leaseMs: 300,
       formation: { clusterId, configuration: configurationOfVoters([self]) },
       store: { record: { type: "free" }, save: async () => {}, form: async () => {} },
-      transport: createFormationTransport({ ...shared, nodeId: id, log: ignore }),
+      transport: new LinkFormationTransport({ ...shared, nodeId: id, log: ignore }),
       makeId: () => "",
       participant: () => null,
       onWait: ignore,

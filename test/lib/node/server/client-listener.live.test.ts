@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { type Broker, startBroker } from "../../../../src/lab/broker/server.ts";
 import { createRequester, type RequestOutcome } from "../../../../src/lib/client/session/requester.ts";
 import { connectNats, type NatsLink } from "../../../../src/lib/nats/connection.ts";
-import { createNatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
+import { NatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
 import type { ClientRequest, ClientResponse, Respond } from "../../../../src/lib/raft/ports/client-listener.ts";
 import { encodeBatch } from "../../../../src/lib/wire/client-batches.ts";
 import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";
@@ -30,7 +30,7 @@ async function linkTo(name: string, url = broker.url): Promise<NatsLink> {
 
 async function node(name: string) {
   const link = await linkTo(name);
-  const clientListener = createNatsClientListener({ link, clusterName: "zy", nodeId: name });
+  const clientListener = new NatsClientListener({ link, clusterName: "zy", nodeId: name });
   const requests: ClientRequest[] = [];
   const serve = (request: ClientRequest, respond: Respond): void => {
     requests.push(request.type === "propose" ? { ...request, command: new Uint8Array(request.command) } : request);
@@ -229,7 +229,7 @@ describe("the listener", () => {
     const link = await linkTo("n1");
     const watching = vi.spyOn(link, "watch");
     const logged: unknown[] = [];
-    createNatsClientListener({ link, clusterName: "zy", nodeId: "n1", log: (...line) => logged.push(line) });
+    new NatsClientListener({ link, clusterName: "zy", nodeId: "n1", log: (...line) => logged.push(line) });
     const refuse = watching.mock.calls[0]?.[0].onPublicationRefused;
     for (const subject of ["graft.zy.events.n1", "replies.a.1", "_INBOX.a.2"]) refuse?.(subject, "not permitted");
     const values = { subject: "replies.a.1", reason: "not permitted" };
@@ -240,7 +240,7 @@ describe("the listener", () => {
     const line = await WeakLine.start(broker.port);
     cleanups.push(() => line.close());
     const link = await linkTo("n1", line.url);
-    const clientListener = createNatsClientListener({ link, clusterName: "zy", nodeId: "n1" });
+    const clientListener = new NatsClientListener({ link, clusterName: "zy", nodeId: "n1" });
     const requested = new Promise<Respond>((resolve) => clientListener.open((_, respond) => resolve(respond)));
     await settled(link);
     const { requester } = await client();

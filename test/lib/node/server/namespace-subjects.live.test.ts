@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test } from "vitest";
 import { startBroker } from "../../../../src/lab/broker/server.ts";
 import { connectNats } from "../../../../src/lib/nats/connection.ts";
-import { createNatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
+import { NatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
 import { MembersListener } from "../../../../src/lib/node/server/members-listener.ts";
 import { MeteredListener } from "../../../../src/lib/operations/diagnostics/metrics/metered-listener.ts";
 import { atOnce, type ClientRequest, type OnRequest } from "../../../../src/lib/raft/ports/client-listener.ts";
@@ -64,7 +64,7 @@ async function connected(): Promise<[NatsLink, NatsLink]> {
 
 async function rig() {
   const [link, client] = await connected();
-  const listener = createNatsClientListener({ link, clusterName: "zy", nodeId: "n1" });
+  const listener = new NatsClientListener({ link, clusterName: "zy", nodeId: "n1" });
   const host = { list: async () => ({ members: [] }) } as never;
   const served: string[] = [];
   const queries: Uint8Array[] = [];
@@ -154,7 +154,7 @@ test("a listener that may not subscribe to the subjects of namespaces says so, u
   };
   const [clock, lines] = [new VirtualClock(), [] as string[]];
   const log = (message: string) => void lines.push(message);
-  const listener = createNatsClientListener({ link, clusterName: "zy", nodeId: "n1", clock, log });
+  const listener = new NatsClientListener({ link, clusterName: "zy", nodeId: "n1", clock, log });
   listener.open(() => {});
   expect(listener.load()).not.toHaveProperty("namespacesRefused");
   for (let round = 0; round < 2; round += 1) {

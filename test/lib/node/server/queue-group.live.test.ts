@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
 import { type Broker, startBroker } from "../../../../src/lab/broker/server.ts";
 import { connectNats } from "../../../../src/lib/nats/connection.ts";
 import { LEADERS } from "../../../../src/lib/nats/subjects.ts";
-import { createNatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
+import { NatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
 import { CLEAN_REQUESTS, EXTRA_MEMBERS, ROLL_CALL_MS } from "../../../../src/lib/node/server/queue-group.ts";
 import type { NatsLink } from "../../../../src/lib/raft/ports/nats-link.ts";
 import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";
@@ -46,7 +46,7 @@ async function settle(): Promise<void> {
 }
 
 async function leader(nodeId: string, link?: NatsLink) {
-  const clientListener = createNatsClientListener({
+  const clientListener = new NatsClientListener({
     link: link ?? (await connect()),
     clusterName: "zy",
     nodeId,
@@ -118,7 +118,7 @@ test.each([
 
 test("a leader that takes a request and then stops listening is not taken for a dead member", async () => {
   const link = await connect();
-  const older = createNatsClientListener({ link, clusterName: "zy", nodeId: "n1", clock });
+  const older = new NatsClientListener({ link, clusterName: "zy", nodeId: "n1", clock });
   older.open((_, respond) => {
     respond(done(1));
     older.close();

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { type Broker, startBroker } from "../../../../src/lab/broker/server.ts";
 import { createRequester, type RequestOutcome } from "../../../../src/lib/client/session/requester.ts";
 import { connectNats, type NatsLink } from "../../../../src/lib/nats/connection.ts";
-import { createNatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
+import { NatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
 import type { ClientRequest, ClientResponse, Respond } from "../../../../src/lib/raft/ports/client-listener.ts";
 import { answersFrom, encodeBatch } from "../../../../src/lib/wire/client-batches.ts";
 import { batchFrom, createClientCodec, encodeAnswers } from "../../../../src/lib/wire/listener-codec.ts";
@@ -46,7 +46,7 @@ function responseOf(outcome: RequestOutcome): ClientResponse {
 /** A node that leaves the answers to the test. */
 async function clientListener() {
   const link = await linkTo();
-  const clientListener = createNatsClientListener({ link, clusterName: "zy", nodeId: "n1" });
+  const clientListener = new NatsClientListener({ link, clusterName: "zy", nodeId: "n1" });
   const requested: { request: ClientRequest; respond: Respond }[] = [];
   clientListener.open((request, respond) => requested.push({ request, respond }));
   await link.flush();
@@ -242,7 +242,7 @@ describe("a new leader", () => {
     });
     await other.flush();
     const { link: requesting, requester, outcomes, sendRequest } = await newRequester();
-    createNatsClientListener({ link, clusterName: "zy", nodeId: "n1" }).open((_, respond) => respond(done(7)));
+    new NatsClientListener({ link, clusterName: "zy", nodeId: "n1" }).open((_, respond) => respond(done(7)));
     await received;
     await requesting.flush();
     sendRequest(proposal(1));

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { createRequester, type RequestOutcome } from "../../../../src/lib/client/session/requester.ts";
 import { directSubject, events, LEADERS, whoListens } from "../../../../src/lib/nats/subjects.ts";
-import { createNatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
+import { NatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
 import type { LinkWatcher } from "../../../../src/lib/raft/ports/nats-link.ts";
 import { RETRY_WAIT_MS } from "../../../../src/lib/raft/ports/nats-link.ts";
 import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";
@@ -183,7 +183,7 @@ describe("a client that knows no leader", () => {
         () => undefined,
         queue,
       );
-    const clientListener = createNatsClientListener({ link: nats.connect(), clusterName: "zy", nodeId: "n2" });
+    const clientListener = new NatsClientListener({ link: nats.connect(), clusterName: "zy", nodeId: "n2" });
     let isSlow = false;
     const open = (): void => {
       clientListener.open((_, respond) => {

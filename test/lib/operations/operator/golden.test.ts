@@ -3,8 +3,8 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { decodeReply, decodeRequest } from "../../../../src/lib/operations/backup/transfer-messages.ts";
 import { explain } from "../../../../src/lib/operations/diagnostics/leader-change/explain.ts";
-import { HEALTHY } from "../../../../src/lib/operations/diagnostics/leader-change/observation.ts";
 import { encodeStatus, statusFrom } from "../../../../src/lib/operations/operator/node-status.ts";
+import { HEALTHY } from "../diagnostics/leader-change/healthy.ts";
 import { judged, statusOf } from "./statuses.ts";
 
 const fixture = (path: string): Buffer => readFileSync(new URL(path, import.meta.url));

@@ -122,13 +122,3 @@ export type Observation =
       readonly how: "crashed" | "closed";
       readonly code: string | null;
     });
-
-export const HEALTHY: NodeHealth = {
-  stops: [],
-  diskOwesMs: null,
-  syncMaxMs: 0,
-  natsLostAtMs: null,
-  reconnects: 0,
-  connected: true,
-  diskFull: false,
-};

@@ -3,6 +3,7 @@ import type { Term } from "../../../raft/core/types.ts";
 import type { ClientErrorCode, ClientResponse } from "../../../raft/ports/client-listener.ts";
 import type { Clock } from "../../../raft/ports/clock.ts";
 import type { Storage } from "../../../raft/ports/storage.ts";
+import { CLIENT_ERROR_CODES } from "../../../wire/client-codec.ts";
 import { WHY_CAUSES, type WhyCause } from "../leader-change/explain.ts";
 import type { WhyUpdate } from "../leader-change/history.ts";
 import { Histogram, type HistogramCounts } from "./histogram.ts";
@@ -24,27 +25,19 @@ export interface MetricValues {
  */
 const CAUSE_WAIT_MS = 15_000;
 
+/** Every series starts at 0, because Prometheus sees no increase in the first value of a series. */
+const zeroCounts = <Label extends string>(labels: readonly Label[]): Record<Label, number> =>
+  Object.fromEntries(labels.map((label) => [label, 0])) as Record<Label, number>;
+
 export class NodeMetrics {
   readonly eventLoopDelay = new Histogram();
   readonly #clock: Pick<Clock, "nowMs">;
   readonly #commitTime = new Histogram();
   readonly #syncTime = new Histogram();
   #proposalsPending = 0;
-  /** Every series starts at 0, because Prometheus sees no increase in the first value of a series. */
-  readonly #proposalsFailed: Record<ClientErrorCode, number> = {
-    NOT_LEADER: 0,
-    OVERLOADED: 0,
-    TOO_LARGE: 0,
-    SESSION_EXPIRED: 0,
-    UNCERTAIN: 0,
-    INVALID_REQUEST: 0,
-    NODE_STOPPED: 0,
-    FEATURE_NOT_ENABLED: 0,
-    OUT_OF_ORDER: 0,
-    UNKNOWN_NAMESPACE: 0,
-  };
+  readonly #proposalsFailed = zeroCounts(CLIENT_ERROR_CODES);
   #leaderChangesSeen = 0;
-  readonly #leaderChanges: Record<string, number> = Object.fromEntries(WHY_CAUSES.map((cause) => [cause, 0]));
+  readonly #leaderChanges = zeroCounts<string>(WHY_CAUSES);
   /** The leader changes that are not counted by their cause yet. */
   readonly #unsettled = new Map<Term, { cause: WhyCause; dueMs: number }>();
 

@@ -18,7 +18,7 @@
  */
 import { createHash } from "node:crypto";
 import { crc32 } from "node:zlib";
-import { GraftError } from "../../../errors.ts";
+import { GraftError, isRecord } from "../../../errors.ts";
 import { MalformedBytes } from "../../../platform/bytes.ts";
 import type { Event } from "../../../raft/core/event.ts";
 import { markIfVersion01 } from "../../../raft/core/extensions/old-recordings.ts";
@@ -167,16 +167,11 @@ function readStep(reader: ValueReader): RecordedStep {
   return { nowMs, event, effects: outcome === 0 ? null : reader.u32() };
 }
 
-type Fields = Readonly<Record<string, unknown>>;
-
-const isFields = (value: unknown): value is Fields =>
-  typeof value === "object" && value !== null && !Array.isArray(value);
-
 const isFault = (value: unknown): boolean =>
-  value === null || (isFields(value) && typeof value.code === "string" && typeof value.message === "string");
+  value === null || (isRecord(value) && typeof value.code === "string" && typeof value.message === "string");
 
 const isHeader = (value: unknown): value is RecordingHeader =>
-  isFields(value) &&
+  isRecord(value) &&
   ["cluster", "node", "stateHash"].every((key) => typeof value[key] === "string") &&
   ["writtenAtMs", "firstStep", "steps", "chunks"].every((key) => Number.isSafeInteger(value[key])) &&
   isFault(value.fault);
@@ -186,11 +181,11 @@ const isHeader = (value: unknown): value is RecordingHeader =>
  * core reads first.
  */
 const isState = (value: unknown): value is ServerState =>
-  isFields(value) &&
-  ["self", "timing", "log", "role", "random"].every((key) => isFields(value[key])) &&
+  isRecord(value) &&
+  ["self", "timing", "log", "role", "random"].every((key) => isRecord(value[key])) &&
   ["term", "commitIndex", "appliedIndex", "writeId"].every((key) => Number.isSafeInteger(value[key])) &&
-  isFields(value.log) &&
+  isRecord(value.log) &&
   Array.isArray(value.log.entries) &&
   Array.isArray(value.log.configurations);
 
-const isEvent = (value: unknown): value is Event => isFields(value) && typeof value.type === "string";
+const isEvent = (value: unknown): value is Event => isRecord(value) && typeof value.type === "string";

@@ -11,7 +11,7 @@
  * - An error in `restore` becomes SNAPSHOT_UNREADABLE, so that it is not mistaken for a disk failure.
  */
 import { types } from "node:util";
-import { GraftError, isGraftError, reasonOf } from "../../../errors.ts";
+import { causedError, type GraftError, isGraftError } from "../../../errors.ts";
 import type { StateMachine } from "../../ports/state-machine.ts";
 
 /**
@@ -60,13 +60,7 @@ export class CheckedStateMachine implements StateMachine {
       await this.#stateMachine.restore(chunks);
     } catch (cause) {
       if (isGraftError(cause)) throw cause;
-      const reason = reasonOf(cause);
-      throw new GraftError(
-        "SNAPSHOT_UNREADABLE",
-        `the state machine could not restore the snapshot: ${reason}`,
-        { reason },
-        { cause },
-      );
+      throw causedError("SNAPSHOT_UNREADABLE", "the state machine could not restore the snapshot", cause);
     }
   }
 }
@@ -87,12 +81,5 @@ function bytesOf(method: "apply" | "query" | "snapshot", value: unknown): Uint8A
   throw new TypeError(`${method}() gave ${kind} where a Uint8Array was due`);
 }
 
-function snapshotFailed(cause: unknown): GraftError {
-  const reason = reasonOf(cause);
-  return new GraftError(
-    "SNAPSHOT_FAILED",
-    `the state machine could not produce a snapshot: ${reason}`,
-    { reason },
-    { cause },
-  );
-}
+const snapshotFailed = (cause: unknown): GraftError =>
+  causedError("SNAPSHOT_FAILED", "the state machine could not produce a snapshot", cause);

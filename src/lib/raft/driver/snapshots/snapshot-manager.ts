@@ -16,7 +16,7 @@
  *   and would be unreadable without it.
  */
 
-import { GraftError, isGraftError } from "../../../errors.ts";
+import { type GraftError, isGraftError, reasonError } from "../../../errors.ts";
 import type { Event } from "../../core/event.ts";
 import { messageBytes, windowBytes } from "../../core/extensions/send-window.ts";
 import { configurationAt } from "../../core/log.ts";
@@ -155,7 +155,7 @@ export class SnapshotManager {
     }
     if (isCovered()) return this.#store.pin();
     const reason = "the node cannot take a snapshot now";
-    throw this.#missedBy ?? new GraftError("OVERLOADED", reason, { reason });
+    throw this.#missedBy ?? reasonError("OVERLOADED", reason);
   }
 
   /** The applied entries after the latest snapshot, which the log keeps in memory. */

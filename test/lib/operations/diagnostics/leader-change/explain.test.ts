@@ -9,16 +9,16 @@ import {
   type WhyCause,
 } from "../../../../../src/lib/operations/diagnostics/leader-change/explain.ts";
 import { WhyHistory } from "../../../../../src/lib/operations/diagnostics/leader-change/history.ts";
-import {
-  HEALTHY,
-  type NodeHealth,
-  type Observation,
-  type Stall,
-  type StallKind,
-  type ThreadLoad,
+import type {
+  NodeHealth,
+  Observation,
+  Stall,
+  StallKind,
+  ThreadLoad,
 } from "../../../../../src/lib/operations/diagnostics/leader-change/observation.ts";
 import { parseObservation } from "../../../../../src/lib/operations/diagnostics/leader-change/parse.ts";
 import type { TransferBy } from "../../../../../src/lib/raft/ports/leader-change.ts";
+import { HEALTHY } from "./healthy.ts";
 
 type Leads = Extract<Observation, { type: "leads" }>;
 type Lost = Extract<Observation, { type: "lost" }>;
