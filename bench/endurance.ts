@@ -7,7 +7,7 @@ import { once } from "node:events";
 import { mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { createRequester, type Requester } from "../src/lib/client/session/requester.ts";
+import { Requester } from "../src/lib/client/session/requester.ts";
 import { connectNats } from "../src/lib/nats/connection.ts";
 import { proposals } from "../src/lib/nats/subjects.ts";
 import { TRAILING_ENTRIES } from "../src/lib/raft/core/state.ts";
@@ -84,7 +84,7 @@ async function benchEndurance(bench: BenchRun): Promise<void> {
 async function run(bench: BenchRun, child: ChildProcess, dataDir: string): Promise<void> {
   const { servers } = await nextMessage(child, "started", bench.signal);
   const link = await connectNats({ servers: [...servers], name: "bench" });
-  const requester = createRequester({ link, clusterName: "bench" });
+  const requester = new Requester({ link, clusterName: "bench" });
   try {
     const disk = new Disk(dataDir);
     await commitAll(requester, bench, new Memory(child.pid ?? 0, sizeOf(bench.options)), disk);

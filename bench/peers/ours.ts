@@ -3,7 +3,7 @@
  *
  * Puts use no session, so one client can have many outstanding. A retried put may be applied twice.
  */
-import { createRequester, type Requester } from "../../src/lib/client/session/requester.ts";
+import { Requester } from "../../src/lib/client/session/requester.ts";
 import { connectNats } from "../../src/lib/nats/connection.ts";
 import { proposals, reads } from "../../src/lib/nats/subjects.ts";
 import type { Consistency } from "../../src/lib/raft/ports/client-listener.ts";
@@ -81,7 +81,7 @@ export class Ours implements Peer {
       const query = encodeQuery({ type: "get", key: keyName(key) });
       return codec.encodeRequest({ type: "read", consistency, query });
     });
-    this.#requesters = deps.links.map((link) => createRequester({ link, clusterName: CLUSTER }));
+    this.#requesters = deps.links.map((link) => new Requester({ link, clusterName: CLUSTER }));
     this.connections = this.#requesters.map((requester) => {
       const send = senderFor(requester);
       return {

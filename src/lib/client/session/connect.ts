@@ -19,7 +19,7 @@ import { KvClient } from "../kv/kv-client.ts";
 import type { SessionActivity } from "./activity.ts";
 import { ClusterTiming } from "./cluster-timing.ts";
 import { MembersClient } from "./members-client.ts";
-import { createRequester } from "./requester.ts";
+import { Requester } from "./requester.ts";
 import {
   type CommandClient,
   type ProposalClient,
@@ -188,7 +188,7 @@ export function commandsOver({
 }: ClientDeps): ClientConnection<ProposalClient> {
   const subjects = { propose: proposals(cluster, namespace), read: reads(cluster, namespace) };
   const timing = activity?.timing ?? new ClusterTiming();
-  const requester = createRequester({
+  const requester = new Requester({
     link,
     clusterName: cluster,
     namespace,

@@ -38,36 +38,6 @@ import type { RequestOptions, RequestOutcome } from "./transport.ts";
 
 export type { RequestOutcome };
 
-export interface Requester {
-  /**
-   * Sends one encoded ClientRequest, which must not be a batch. `bytes` must not change until the promise settles. The
-   * caller may keep the bytes of the reply. Rejects with NATS_REFUSED if the server forbids the subject or the inbox,
-   * with TOO_LARGE if `bytes` exceed the server's limit, and with NATS_CLOSED if the connection will never return. In
-   * these cases nothing was sent.
-   */
-  request(subject: string, bytes: Uint8Array, timeoutMs: number, options?: RequestOptions): Promise<RequestOutcome>;
-  /**
-   * The callback form of `request`. It throws where `request` rejects. The bytes of a reply are valid only until
-   * `settle` returns.
-   */
-  submit(subject: string, bytes: Uint8Array, timeoutMs: number, settle: Settle, options?: RequestOptions): void;
-  /**
-   * Calls `callback` once, when a node next announces that it listens or when the requester closes. Returns a cancel
-   * function.
-   */
-  onLeader(callback: () => void): () => void;
-  /** Works as `ClientTransport` describes. */
-  pingLeader(): Promise<number | null>;
-  /** How many such announcements have arrived. */
-  readonly leaderAnnouncements: number;
-  /** The node that last announced that it listens, or null. */
-  readonly listener: string | null;
-  /** The number of unsettled requests. */
-  readonly waiting: number;
-  /** Settles pending and later requests as "closed". The link stays open. */
-  close(): void;
-}
-
 /** Called exactly once, possibly before `submit` returns. */
 export type Settle = (outcome: RequestOutcome) => void;
 
@@ -128,9 +98,7 @@ export interface RequesterOptions {
   readonly isAnswer?: (bytes: Uint8Array) => boolean;
 }
 
-export const createRequester = (options: RequesterOptions): Requester => new LinkRequester(options);
-
-class LinkRequester implements Requester {
+export class Requester {
   readonly #link: NatsLink;
   readonly #namespace: string;
   readonly #readSubject: string;
@@ -220,24 +188,37 @@ class LinkRequester implements Requester {
     );
   }
 
+  /** The number of unsettled requests. */
   get waiting(): number {
     return this.#held === null ? this.#waiting : this.#waiting - 1;
   }
 
+  /** The node that last announced that it listens, or null. */
   get listener(): string | null {
     return this.#listener;
   }
 
+  /** How many times a node has announced that it listens. */
   get leaderAnnouncements(): number {
     return this.#leaderAnnouncements;
   }
 
+  /**
+   * Sends one encoded ClientRequest, which must not be a batch. `bytes` must not change until the promise settles. The
+   * caller may keep the bytes of the reply. Rejects with NATS_REFUSED if the server forbids the subject or the inbox,
+   * with TOO_LARGE if `bytes` exceed the server's limit, and with NATS_CLOSED if the connection will never return. In
+   * these cases nothing was sent.
+   */
   request(subject: string, bytes: Uint8Array, timeoutMs: number, options?: RequestOptions): Promise<RequestOutcome> {
     return new Promise((resolve) => {
       this.submit(subject, bytes, timeoutMs, (outcome) => resolve(withCopiedBytes(outcome)), options);
     });
   }
 
+  /**
+   * The callback form of `request`. It throws where `request` rejects. The bytes of a reply are valid only until
+   * `settle` returns.
+   */
   submit(subject: string, bytes: Uint8Array, timeoutMs: number, settle: Settle, options?: RequestOptions): void {
     if (this.#isClosed) return settle(CLOSED);
     if (this.#endedBy !== null) throw this.#endedBy;
@@ -254,12 +235,17 @@ class LinkRequester implements Requester {
     else this.#addToBatch(subject, request);
   }
 
+  /**
+   * Calls `callback` once, when a node next announces that it listens or when the requester closes. Returns a cancel
+   * function.
+   */
   onLeader(callback: () => void): () => void {
     if (this.#isClosed) callback();
     else this.#leaderWaiters.add(callback);
     return () => this.#leaderWaiters.delete(callback);
   }
 
+  /** Works as `ClientTransport` describes. */
   pingLeader(): Promise<number | null> {
     return new Promise((resolve) => {
       if (this.#isClosed || !this.#link.isUp || !this.#mayRequestDirectly) return resolve(null);
@@ -269,6 +255,7 @@ class LinkRequester implements Requester {
     });
   }
 
+  /** Settles pending and later requests as "closed". The link stays open. */
   close(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;

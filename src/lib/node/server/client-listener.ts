@@ -42,8 +42,10 @@ import {
   type ClientListener,
   type ClientRequest,
   type ClientResponse,
+  failureResponse,
   isLastResponse,
   MISSED_REQUEST,
+  NOT_LEADER,
   type OnRequest,
   type Respond,
 } from "../../raft/ports/client-listener.ts";
@@ -65,7 +67,6 @@ import { encodeImportedReplies, encodeListensEvent } from "../../wire/listener-e
 import { type ClientAccount, ClientAccounts } from "./flow/client-accounts.ts";
 import { CommandScheduler } from "./flow/command-scheduler.ts";
 import { ReadScheduler } from "./flow/read-scheduler.ts";
-import { failureResponse, NOT_LEADER } from "./flow/refusals.ts";
 import { Uplink } from "./flow/uplink.ts";
 import { QueueGroup } from "./queue-group.ts";
 import { ResponseBatch, type SendAnswers } from "./response-batch.ts";

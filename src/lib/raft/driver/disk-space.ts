@@ -17,13 +17,12 @@ import type { Message } from "../core/message.ts";
 import { positionAt } from "../core/snapshot.ts";
 import type { ServerState } from "../core/state.ts";
 import type { Index, LogPosition } from "../core/types.ts";
-import type { ClientResponse } from "../ports/client-listener.ts";
+import { type ClientResponse, failureResponse } from "../ports/client-listener.ts";
 import type { Clock, Timer } from "../ports/clock.ts";
 import type { Logger } from "../ports/log.ts";
 import type { Storage } from "../ports/storage.ts";
 import type { LeadershipOffers } from "./leadership-offers.ts";
 import type { Persister } from "./persist.ts";
-import { failure } from "./requests/pending-proposals.ts";
 import type { SnapshotManager } from "./snapshots/snapshot-manager.ts";
 
 const DISK_FULL =
@@ -66,7 +65,7 @@ export class DiskSpace {
   }
 
   refusal(leader: string | null): ClientResponse {
-    return failure(
+    return failureResponse(
       "OVERLOADED",
       "the leader's disk is full, so the command was not executed: try again later",
       false,

@@ -103,6 +103,15 @@ export type ClientResponse =
       readonly resultBytes?: number;
     };
 
+export const failureResponse = (
+  code: ClientErrorCode,
+  message: string,
+  mayHaveExecuted = false,
+  leader: string | null = null,
+): Extract<ClientResponse, { type: "error" }> => ({ type: "error", code, message, mayHaveExecuted, leader });
+
+export const NOT_LEADER: ClientResponse = failureResponse("NOT_LEADER", "this node does not lead");
+
 export const isLastResponse = (response: ClientResponse): boolean => response.type === "error" || !response.more;
 
 export type Respond = (response: ClientResponse) => void;

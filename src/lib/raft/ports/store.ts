@@ -2,7 +2,7 @@
  * The ports of the built-in store: its replicated state, and the coordinator that does the leader's work for it. The driver passes
  * commands and queries on as bytes (proto/store.proto).
  */
-import type { ClientResponse, InTurn, Respond } from "./client-listener.ts";
+import { type ClientResponse, failureResponse, type InTurn, type Respond } from "./client-listener.ts";
 import type { StateMachine } from "./state-machine.ts";
 
 /** The feature level that pipelined sessions, leases, locks and watches need. */
@@ -21,13 +21,8 @@ export const isKvFormat = (bytes: Uint8Array): boolean => bytes[0] === 1;
 export const DEFAULT_NAMESPACE = "default";
 
 /** The response to a request for a namespace that does not exist or is being deleted. */
-export const unknownNamespace = (name: string): ClientResponse => ({
-  type: "error",
-  code: "UNKNOWN_NAMESPACE",
-  message: `the namespace ${name} does not exist, or is being deleted`,
-  mayHaveExecuted: false,
-  leader: null,
-});
+export const unknownNamespace = (name: string): ClientResponse =>
+  failureResponse("UNKNOWN_NAMESPACE", `the namespace ${name} does not exist, or is being deleted`);
 
 /** The limits for the sessions of one namespace. */
 export interface SessionLimits {

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { type Broker, startBroker } from "../../../../src/lab/broker/server.ts";
-import { createRequester, type RequestOutcome } from "../../../../src/lib/client/session/requester.ts";
+import { Requester, type RequestOutcome } from "../../../../src/lib/client/session/requester.ts";
 import { connectNats, type NatsLink } from "../../../../src/lib/nats/connection.ts";
 import { NatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
 import type { ClientRequest, ClientResponse, Respond } from "../../../../src/lib/raft/ports/client-listener.ts";
@@ -46,7 +46,7 @@ async function settled(...links: NatsLink[]): Promise<void> {
 
 async function client() {
   const link = await linkTo("client");
-  const requester = createRequester({ link, clusterName: "zy" });
+  const requester = new Requester({ link, clusterName: "zy" });
   // It has asked who listens.
   await link.flush();
   return { link, requester };
@@ -288,7 +288,7 @@ describe("a requester", () => {
     await link.flush();
     const clock = new VirtualClock();
     const other = await linkTo("client");
-    const requester = createRequester({ link: other, clusterName: "zy", ...(clock === undefined ? {} : { clock }) });
+    const requester = new Requester({ link: other, clusterName: "zy", ...(clock === undefined ? {} : { clock }) });
     const settled: RequestOutcome[] = [];
     const requested = requester.request(PROPOSE, new Uint8Array([1]), 100).then((outcome) => settled.push(outcome));
     clock.advance(99);
@@ -314,7 +314,7 @@ describe("a requester", () => {
     const line = await WeakLine.start(broker.port);
     cleanups.push(() => line.close());
     const other = await linkTo("client", line.url);
-    const requester = createRequester({ link: other, clusterName: "zy" });
+    const requester = new Requester({ link: other, clusterName: "zy" });
     await other.flush();
     const requested = requester.request(PROPOSE, new Uint8Array([1]), WAIT_MS);
     line.hold();

@@ -1,8 +1,7 @@
 /** The leader's side of streams. */
 import { expect, test } from "vitest";
 import { DECISIONS_MAX } from "../../../../src/lib/node/server/coordinator/grant-streams.ts";
-import { NOT_LEADER } from "../../../../src/lib/node/server/flow/refusals.ts";
-import { atOnce, type InTurn, isLastResponse } from "../../../../src/lib/raft/ports/client-listener.ts";
+import { atOnce, type InTurn, isLastResponse, NOT_LEADER } from "../../../../src/lib/raft/ports/client-listener.ts";
 import { claimsIn, countOfClaims, rangesOf } from "../../../../src/lib/wire/claim-ranges.ts";
 import { type StoreQuery, storeQueries, storeResults } from "../../../../src/lib/wire/store-codec.ts";
 import { leaseId, StoreLeader } from "./store-leader.ts";

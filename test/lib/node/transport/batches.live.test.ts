@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { type Broker, startBroker } from "../../../../src/lab/broker/server.ts";
-import { createRequester, type RequestOutcome } from "../../../../src/lib/client/session/requester.ts";
+import { Requester, type RequestOutcome } from "../../../../src/lib/client/session/requester.ts";
 import { connectNats, type NatsLink } from "../../../../src/lib/nats/connection.ts";
 import { NatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
 import type { ClientRequest, ClientResponse, Respond } from "../../../../src/lib/raft/ports/client-listener.ts";
@@ -68,7 +68,7 @@ async function leader() {
 
 async function newRequester(clock?: VirtualClock, url?: string) {
   const link = await linkTo(url);
-  const requester = createRequester({ link, clusterName: "zy", ...(clock === undefined ? {} : { clock }) });
+  const requester = new Requester({ link, clusterName: "zy", ...(clock === undefined ? {} : { clock }) });
   // It has asked who listens.
   await link.flush();
   const outcomes: RequestOutcome[] = [];

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { createRequester, type RequestOutcome } from "../../../../src/lib/client/session/requester.ts";
+import { Requester, type RequestOutcome } from "../../../../src/lib/client/session/requester.ts";
 import { directSubject, events, LEADERS, whoListens } from "../../../../src/lib/nats/subjects.ts";
 import { NatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
 import type { LinkWatcher } from "../../../../src/lib/raft/ports/nats-link.ts";
@@ -58,7 +58,7 @@ test.each<[string, string, RequestOutcome]>([
     const clock = new VirtualClock();
     const link = new GuardedLink(new MemoryNats(clock));
     link.refused = refused;
-    const requester = createRequester({ link, clusterName: "zy", clock });
+    const requester = new Requester({ link, clusterName: "zy", clock });
     const request = (subject: string): Promise<RequestOutcome> => {
       const outcome = requester.request(subject, new Uint8Array([1]), 60_000);
       clock.settle();
@@ -88,7 +88,7 @@ test("the requests of one turn are batched only up to the server's max_payload",
   }
   const clock = new VirtualClock();
   const link = new NarrowLink(new MemoryNats(clock));
-  const requester = createRequester({ link, clusterName: "zy", clock });
+  const requester = new Requester({ link, clusterName: "zy", clock });
   const outcomes: string[] = [];
   for (const size of [1500, 1500, 1500, 4096, 1500])
     requester.submit(PROPOSE, new Uint8Array(size), 1000, ({ kind }) => outcomes.push(kind));
@@ -119,7 +119,7 @@ describe("a leader that has announced itself", () => {
     listen(nats.connect(), "n1", PROPOSE, LEADERS);
     const [leader, link] = [nats.connect(), new GuardedLink(nats)];
     const clientListener = listen(leader, "n2", directSubject("n2", PROPOSE));
-    const requester = createRequester({ link, clusterName: "zy", clock });
+    const requester = new Requester({ link, clusterName: "zy", clock });
     const request = async (): Promise<string> => {
       const outcome = requester.request(PROPOSE, new Uint8Array([1]), 100);
       clock.settle();
@@ -197,7 +197,7 @@ describe("a client that knows no leader", () => {
     };
     const connect = () => {
       const link = nats.connect();
-      const requester = createRequester({ link, clusterName: "zy", clock });
+      const requester = new Requester({ link, clusterName: "zy", clock });
       const outcomes: string[] = [];
       const request = (bytes = REGISTER, timeoutMs = 1000): void => {
         requester.submit(PROPOSE, bytes, timeoutMs, ({ kind }) => outcomes.push(kind));

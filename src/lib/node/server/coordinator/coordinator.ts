@@ -3,7 +3,7 @@
  * queries that wait go to the duties of the current term (`namespace-duties.ts`), which exist only while this node leads.
  */
 import { reasonOf } from "../../../errors.ts";
-import type { ClientResponse, Respond } from "../../../raft/ports/client-listener.ts";
+import { type ClientResponse, failureResponse, NOT_LEADER, type Respond } from "../../../raft/ports/client-listener.ts";
 import type { Logger } from "../../../raft/ports/log.ts";
 import {
   type Coordinator,
@@ -21,7 +21,6 @@ import type { Namespace, Namespaces } from "../../../store/namespaces.ts";
 import { invalid, Refused } from "../../../store/refusal.ts";
 import type { Store } from "../../../store/store.ts";
 import { type Decoded, type StoreQuery, storeQueries } from "../../../wire/store-codec.ts";
-import { failureResponse, NOT_LEADER } from "../flow/refusals.ts";
 import { DeferredReads } from "./deferred-reads.ts";
 import { EntryAges } from "./entry-ages.ts";
 import { NamespaceDuties } from "./namespace-duties.ts";

@@ -6,9 +6,8 @@
  * turn, or after `READS_FIRST_MS`, so neither keeps the other waiting.
  */
 import { FairBudget } from "../../../raft/driver/requests/fair-budget.ts";
-import type { InTurn, Respond } from "../../../raft/ports/client-listener.ts";
+import { failureResponse, type InTurn, NOT_LEADER, type Respond } from "../../../raft/ports/client-listener.ts";
 import type { Namespace } from "../../../store/namespaces.ts";
-import { failureResponse, NOT_LEADER } from "../flow/refusals.ts";
 
 /** The namespaces share this limit. */
 export const DEFERRED_READS_MAX = 32_768;

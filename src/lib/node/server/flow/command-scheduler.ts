@@ -13,14 +13,20 @@
 import { BATCHED_PATH, type Flight, FlowWindow } from "../../../platform/flow-window.ts";
 import { freeIfLarge } from "../../../platform/large-buffers.ts";
 import { FairBudget } from "../../../raft/driver/requests/fair-budget.ts";
-import { atOnce, type ClientRequest, type OnRequest, type Respond } from "../../../raft/ports/client-listener.ts";
+import {
+  atOnce,
+  type ClientRequest,
+  failureResponse,
+  NOT_LEADER,
+  type OnRequest,
+  type Respond,
+} from "../../../raft/ports/client-listener.ts";
 import type { Clock, Timer } from "../../../raft/ports/clock.ts";
 import { copyOf } from "../../../wire/protobuf.ts";
 import type { ClientAccount } from "./client-accounts.ts";
 import { CommandCopies } from "./command-copies.ts";
 import type { Job } from "./fair-queue.ts";
 import { NamespaceQueue } from "./namespace-queue.ts";
-import { failureResponse, NOT_LEADER } from "./refusals.ts";
 
 const WINDOW = { ...BATCHED_PATH, targetMs: 10, bytesMin: 8 * 1024, bytesMax: 8 * 1024 * 1024 };
 

@@ -18,7 +18,9 @@ import {
   atOnce,
   type ClientRequest,
   type ClientResponse,
+  failureResponse,
   type InTurn,
+  NOT_LEADER,
   type OnRequest,
   type Respond,
 } from "../../../raft/ports/client-listener.ts";
@@ -28,7 +30,6 @@ import { storeQueries } from "../../../wire/store-codec.ts";
 import { type ClientAccount, COST_PER_MS, REQUEST_COST } from "./client-accounts.ts";
 import type { Job } from "./fair-queue.ts";
 import { NamespaceQueue } from "./namespace-queue.ts";
-import { failureResponse, NOT_LEADER } from "./refusals.ts";
 import type { Uplink } from "./uplink.ts";
 
 /** A write takes several turns of the event loop, and waits this long for busy readers in each. */

@@ -14,7 +14,7 @@
  * `session.ts` holds the rules of one session, and `session-table.ts` those of their expiry.
  */
 import { GraftError } from "../../../errors.ts";
-import type { ClientRequest, ClientResponse } from "../../ports/client-listener.ts";
+import { type ClientRequest, type ClientResponse, failureResponse } from "../../ports/client-listener.ts";
 import type { StateMachine } from "../../ports/state-machine.ts";
 import {
   DEFAULT_NAMESPACE,
@@ -187,49 +187,30 @@ export class Sessions {
 
 const done = (index: number, result: Uint8Array): ClientResponse => ({ type: "ok", index, result });
 
-const NOT_UNDERSTOOD: ClientResponse = {
-  type: "error",
-  code: "INVALID_REQUEST",
-  message: "the log entry has an unknown format",
-  mayHaveExecuted: false,
-  leader: null,
-};
+const NOT_UNDERSTOOD = failureResponse("INVALID_REQUEST", "the log entry has an unknown format");
 
 /** Two random ids were equal. OVERLOADED makes the client register again, and another id is drawn. */
-const ID_TAKEN: ClientResponse = {
-  type: "error",
-  code: "OVERLOADED",
-  message: "the new client id is already in use: register again",
-  mayHaveExecuted: false,
-  leader: null,
-};
+const ID_TAKEN = failureResponse("OVERLOADED", "the new client id is already in use: register again");
 
 /** This copy of the command was not executed, but an earlier copy may have been while the session existed. */
-export const SESSION_EXPIRED: ClientResponse = {
-  type: "error",
-  code: "SESSION_EXPIRED",
-  message: "the session does not exist or has expired: register again",
-  mayHaveExecuted: true,
-  leader: null,
-};
+export const SESSION_EXPIRED = failureResponse(
+  "SESSION_EXPIRED",
+  "the session does not exist or has expired: register again",
+  true,
+);
 
 /** The client has moved on to a higher sequence. The command will not be executed now, but may have been earlier. */
-const OVERTAKEN: ClientResponse = {
-  type: "error",
-  code: "INVALID_REQUEST",
-  message: "the session has moved on to a higher sequence, and the result of this command is no longer stored",
-  mayHaveExecuted: true,
-  leader: null,
-};
+const OVERTAKEN = failureResponse(
+  "INVALID_REQUEST",
+  "the session has moved on to a higher sequence, and the result of this command is no longer stored",
+  true,
+);
 
 /** The command is not buffered. Its client sends it again after the earlier ones. */
-export const NOT_NEXT: ClientResponse = {
-  type: "error",
-  code: "OUT_OF_ORDER",
-  message: "an earlier command of the session is not done yet: send this one again after it",
-  mayHaveExecuted: false,
-  leader: null,
-};
+export const NOT_NEXT = failureResponse(
+  "OUT_OF_ORDER",
+  "an earlier command of the session is not done yet: send this one again after it",
+);
 
 /** Returns the response for a `sequence` that is not above the session's highest. */
 function outcomeIn(session: Session, sequence: number): ClientResponse {

@@ -16,11 +16,11 @@
 import { GraftError, isGraftError, reasonOf } from "../../../errors.ts";
 import { type Entry, entryBytes } from "../../core/entry.ts";
 import type { Index } from "../../core/types.ts";
-import type { ClientResponse } from "../../ports/client-listener.ts";
+import { type ClientResponse, failureResponse } from "../../ports/client-listener.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { ApplyObserver } from "../../ports/divergence.ts";
 import { DEFAULT_NAMESPACE, type StoreBacklog } from "../../ports/store.ts";
-import { failure, type PendingProposals, type WriteRequest } from "../requests/pending-proposals.ts";
+import type { PendingProposals, WriteRequest } from "../requests/pending-proposals.ts";
 import type { Applied } from "../snapshots/snapshot-pace.ts";
 import type { AppliedBlocks } from "./applied-blocks.ts";
 import type { SnapshotStream } from "./checked-state-machine.ts";
@@ -135,7 +135,7 @@ export class StateMachineHost {
       return { type: "ok", index: this.#appliedIndex, result: this.#stateMachine.query(query) };
     } catch (error) {
       const message = reasonOf(error);
-      return failure("INVALID_REQUEST", message, false, null);
+      return failureResponse("INVALID_REQUEST", message);
     }
   }
 

@@ -10,7 +10,13 @@ import type { Event, Proposal } from "../../core/event.ts";
 import { enabledFeatureLevel, isFeatureLevelImminent } from "../../core/extensions/feature-level.ts";
 import { UNCOMMITTED_BYTES_MAX, UNCOMMITTED_ENTRIES_MAX } from "../../core/propose.ts";
 import type { ServerState } from "../../core/state.ts";
-import { type ClientRequest, type InTurn, isLastResponse, type Respond } from "../../ports/client-listener.ts";
+import {
+  type ClientRequest,
+  failureResponse,
+  type InTurn,
+  isLastResponse,
+  type Respond,
+} from "../../ports/client-listener.ts";
 import type { Clock } from "../../ports/clock.ts";
 import {
   type Coordinator,
@@ -33,7 +39,7 @@ import type { CommandGate } from "./command-gate.ts";
 import type { CommandTrials } from "./command-trials.ts";
 import { FairBudget } from "./fair-budget.ts";
 import { levelRefusal, levelUnsettled } from "./level-refusal.ts";
-import { failure, type PendingProposals, refused, type WriteRequest } from "./pending-proposals.ts";
+import { type PendingProposals, refused, type WriteRequest } from "./pending-proposals.ts";
 
 /** The maximum size of a command together with its session header. */
 export const ENVELOPE_BYTES_MAX = 257 * 1024;
@@ -56,12 +62,12 @@ const SLOW_STATE_MACHINE = "the state machine is behind, so the command was not 
 const LOG_TOO_LONG =
   "the memory alarm is raised and the log waits for a snapshot, so the command was not executed: try again later";
 
-const RESTORING = failure("OVERLOADED", "the node is loading a snapshot: try again later", false, null);
+const RESTORING = failureResponse("OVERLOADED", "the node is loading a snapshot: try again later");
 
 /** The core limits the reads of all namespaces together, and requests for unknown ones must leave room there. */
 const NAMESPACE_REFUSALS_MAX = 1024;
 
-const NAMESPACE_IS_NEW = failure(
+const NAMESPACE_IS_NEW = failureResponse(
   "OVERLOADED",
   "this node has only now learned of the namespace: try again",
   false,
@@ -175,17 +181,17 @@ export class Admission {
     if (refusal !== null) return respond(refusal);
     if (diskSpace.full) return respond(diskSpace.refusal(leader()));
     if (this.#isStateMachineSlow && host.isBehind)
-      return respond(failure("OVERLOADED", SLOW_STATE_MACHINE, false, leader()));
+      return respond(failureResponse("OVERLOADED", SLOW_STATE_MACHINE, false, leader()));
     if (snapshots.isOverdue) {
       snapshots.takeOverdue(clock.nowMs());
-      return respond(failure("OVERLOADED", NO_SNAPSHOT, false, leader()));
+      return respond(failureResponse("OVERLOADED", NO_SNAPSHOT, false, leader()));
     }
     if (request.type === "propose" && this.#deps.memory?.defers(request.command.length) === true)
-      return respond(failure("OVERLOADED", LOG_TOO_LONG, false, leader()));
+      return respond(failureResponse("OVERLOADED", LOG_TOO_LONG, false, leader()));
     const command = encode(request);
     if (command.length > ENVELOPE_BYTES_MAX) {
       const message = `the command has ${command.length} bytes, but the limit is ${ENVELOPE_BYTES_MAX}`;
-      return respond(failure("TOO_LARGE", message, false, null));
+      return respond(failureResponse("TOO_LARGE", message));
     }
     this.#proposals.push({ requestId: requests.openCommand(clock.nowMs(), respond, request), command });
     this.#deps.onWaiting();

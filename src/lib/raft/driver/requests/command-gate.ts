@@ -8,10 +8,10 @@
  */
 import type { Progress } from "../../core/progress.ts";
 import type { Leader, ServerState } from "../../core/state.ts";
-import type { ClientResponse } from "../../ports/client-listener.ts";
+import { type ClientResponse, failureResponse } from "../../ports/client-listener.ts";
 import type { CommandNames } from "../../ports/command-names.ts";
 import { encodeEnvelope } from "../apply/envelope.ts";
-import { failure, type WriteRequest } from "./pending-proposals.ts";
+import type { WriteRequest } from "./pending-proposals.ts";
 
 const NOT_READY = "the leader does not know the members' commands yet, so the command was not executed: try again";
 
@@ -29,13 +29,13 @@ export class CommandGate {
   refusal(request: WriteRequest, nowMs: number, leaderId: string | null): ClientResponse | null {
     if (request.type !== "propose" || (request.pipelining?.target ?? "machine") !== "machine") return null;
     const call = this.#names.nameOf(request.command);
-    if ("problem" in call) return failure("INVALID_REQUEST", call.problem, false, null);
+    if ("problem" in call) return failureResponse("INVALID_REQUEST", call.problem);
     const { role, self, appliedIndex } = this.#state;
     const isIn = this.#names.matcher(call.name);
     const isKnownHere = isIn(this.#names.announcement);
     const isInUse = this.#names.isInUse(call.name);
     if (role.name !== "leader")
-      return isKnownHere && isInUse ? null : failure("NOT_LEADER", NOT_READY, false, leaderId);
+      return isKnownHere && isInUse ? null : failureResponse("NOT_LEADER", NOT_READY, false, leaderId);
 
     const unannounced = membersWithout(role, isIn);
     const isRecent = ({ answeredMs }: Progress): boolean =>
@@ -46,7 +46,7 @@ export class CommandGate {
     if (isInUse || unannounced.length === 0) return null;
     // A new leader may yet hear from a member, or apply the entry that says that the name is in use.
     if (unannounced.some(isRecent) || appliedIndex < role.firstIndex)
-      return failure("NOT_LEADER", NOT_READY, false, leaderId);
+      return failureResponse("NOT_LEADER", NOT_READY, false, leaderId);
     return notEnabled(call.name, idsOf(unannounced), IS_SILENT);
   }
 

@@ -14,21 +14,21 @@ import type { Proposal } from "../../core/event.ts";
 import { lastPosition, slice } from "../../core/log.ts";
 import type { ServerState } from "../../core/state.ts";
 import type { Index } from "../../core/types.ts";
-import type { ClientResponse, Respond } from "../../ports/client-listener.ts";
+import { type ClientResponse, failureResponse, type Respond } from "../../ports/client-listener.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { CommandNames } from "../../ports/command-names.ts";
 import { type CommandEnvelope, decodeEnvelope, encodeEnvelope } from "../apply/envelope.ts";
 import { NOT_NEXT, SESSION_EXPIRED, type Sessions } from "../apply/sessions.ts";
 import type { StateMachineHost } from "../apply/state-machine-host.ts";
 import { commandIn, LogForecast, type ProposeRequest } from "./log-forecast.ts";
-import { failure, type PendingProposals } from "./pending-proposals.ts";
+import type { PendingProposals } from "./pending-proposals.ts";
 
 /** Trials run for about this long in one turn of the event loop. */
-const TURN_MS = 10;
+const SLICE_MS = 10;
 
 const FAILURES_KEPT = 256;
 
-const UNCONFIRMED = failure("NOT_LEADER", "the log has changed since the command was checked: try again", false, null);
+const UNCONFIRMED = failureResponse("NOT_LEADER", "the log has changed since the command was checked: try again");
 
 const isTyped = ({ pipelining }: ProposeRequest): boolean => (pipelining?.target ?? "machine") === "machine";
 
@@ -76,7 +76,7 @@ export class CommandTrials {
   /** Returns the proposals that the leader must append at once. Those that cannot be decided yet stay in `waiting`. */
   take(waiting: Proposal[]): Proposal[] {
     const { clock, requests } = this.#deps;
-    const endsMs = clock.nowMs() + TURN_MS;
+    const endsMs = clock.nowMs() + SLICE_MS;
     const heldClients = new Set<number>();
     let isTurnOver = false;
     for (const proposal of waiting.splice(0)) {
@@ -158,7 +158,7 @@ export class CommandTrials {
   }
 
   #rememberFailure(command: ProposeRequest, problem: string): ClientResponse {
-    const refusal = failure("INVALID_REQUEST", `${problem}. The leader has not logged it`, false, null);
+    const refusal = failureResponse("INVALID_REQUEST", `${problem}. The leader has not logged it`);
     if (this.#failures.size >= FAILURES_KEPT) this.#failures.clear();
     if (command.clientId !== 0) this.#failures.set(keyOf(command), refusal);
     return refusal;

@@ -5,8 +5,8 @@ import {
   isFeatureLevelImminent,
 } from "../../core/extensions/feature-level.ts";
 import type { ServerState } from "../../core/state.ts";
-import type { ClientResponse } from "../../ports/client-listener.ts";
-import { failure, refused } from "./pending-proposals.ts";
+import { type ClientResponse, failureResponse } from "../../ports/client-listener.ts";
+import { refused } from "./pending-proposals.ts";
 
 /** Returns null if the cluster has `level`. */
 export function levelRefusal(state: ServerState, level: number, nowMs: number): ClientResponse | null {
@@ -27,4 +27,4 @@ export function levelRefusal(state: ServerState, level: number, nowMs: number): 
 const NOT_READY = "the new leader has not settled the feature level yet, so the request was not executed: try again";
 
 export const levelUnsettled = (leader: string | null): ClientResponse =>
-  failure("NOT_LEADER", NOT_READY, false, leader);
+  failureResponse("NOT_LEADER", NOT_READY, false, leader);

@@ -11,7 +11,7 @@
  */
 import type { Answer, Refusal } from "../../core/effect.ts";
 import type { Index, Term } from "../../core/types.ts";
-import type { ClientErrorCode, ClientRequest, ClientResponse, Respond } from "../../ports/client-listener.ts";
+import { type ClientRequest, type ClientResponse, failureResponse, type Respond } from "../../ports/client-listener.ts";
 import { NumberedQueue } from "./numbered-queue.ts";
 
 export type WriteRequest = Exclude<ClientRequest, { type: "read" }>;
@@ -109,7 +109,7 @@ export class PendingProposals {
     if (waiting.duplicates.length < DUPLICATES_MAX) waiting.duplicates.push(respond);
     else
       respond(
-        failure("UNCERTAIN", "the command is still pending after too many retries: it may yet commit", true, null),
+        failureResponse("UNCERTAIN", "the command is still pending after too many retries: it may yet commit", true),
       );
     return true;
   }
@@ -207,12 +207,10 @@ export class PendingProposals {
     while (nowMs - (this.#reads[0]?.openedMs ?? nowMs) >= PENDING_MS_MAX)
       this.#reads
         .shift()
-        ?.respond(
-          failure("NOT_LEADER", "this node did not apply enough of the log in time to serve the read", false, null),
-        );
+        ?.respond(failureResponse("NOT_LEADER", "this node did not apply enough of the log in time to serve the read"));
     if (nowMs - (this.#pending.first?.openedMs ?? nowMs) < PENDING_MS_MAX) return;
     for (const pending of this.#pending.takeAll(({ openedMs }) => nowMs - openedMs >= PENDING_MS_MAX))
-      this.#settle(pending, failure("NOT_LEADER", "no leader has confirmed the request in time", false, null));
+      this.#settle(pending, failureResponse("NOT_LEADER", "no leader has confirmed the request in time"));
   }
 
   /**
@@ -221,7 +219,7 @@ export class PendingProposals {
    */
   leadershipLost(leader: string | null, unsubmitted: ReadonlySet<number> = NONE): void {
     for (const { respond } of this.#pending.takeAll(({ serve }, id) => serve !== null && !unsubmitted.has(id)))
-      respond(failure("NOT_LEADER", "leadership was lost before the read was confirmed", false, leader));
+      respond(failureResponse("NOT_LEADER", "leadership was lost before the read was confirmed", false, leader));
     for (const pending of this.#accepted.takeAll()) this.#settle(pending, uncertain(leader));
   }
 
@@ -237,27 +235,20 @@ export class PendingProposals {
   }
 }
 
-export const failure = (
-  code: ClientErrorCode,
-  message: string,
-  mayHaveExecuted: boolean,
-  leader: string | null,
-): ClientResponse => ({ type: "error", code, message, mayHaveExecuted, leader });
+export const STOPPED = failureResponse("NODE_STOPPED", "the node has stopped");
 
-export const STOPPED = failure("NODE_STOPPED", "the node has stopped", false, null);
-
-const OVERRULED = failure("NOT_LEADER", "another leader's entry was committed in place of this command", false, null);
+const OVERRULED = failureResponse("NOT_LEADER", "another leader's entry was committed in place of this command");
 
 const uncertain = (leader: string | null): ClientResponse =>
-  failure("UNCERTAIN", "leadership was lost before the outcome was known: it may yet commit", true, leader);
+  failureResponse("UNCERTAIN", "leadership was lost before the outcome was known: it may yet commit", true, leader);
 
 export function refused(refusal: Refusal, leader: string | null): ClientResponse {
   switch (refusal) {
     case "overloaded":
-      return failure("OVERLOADED", "too many requests are pending: try again later", false, leader);
+      return failureResponse("OVERLOADED", "too many requests are pending: try again later", false, leader);
     case "transferring":
-      return failure("OVERLOADED", "leadership is being transferred: try again", false, leader);
+      return failureResponse("OVERLOADED", "leadership is being transferred: try again", false, leader);
     default:
-      return failure("NOT_LEADER", "this node is not the leader", false, leader);
+      return failureResponse("NOT_LEADER", "this node is not the leader", false, leader);
   }
 }
