@@ -118,14 +118,14 @@ export class ClientClaim {
     if (this.lost.aborted) return "gone";
     this.isQueued = queued.claim?.state === ClaimState.WAITING;
     if (this.isQueued) lease.grants.noteWaiting(this.#ticket);
-    // Wait for the claim's turn.
+    // Wait for the grant.
     let latest: ClaimNews = queued;
     while (latest.claim?.state === ClaimState.WAITING && !lease.hasEnded)
       latest = await versions.claimWaits.next(lease, this.#id, latest, this.lost.signal);
     const { claim: status } = latest;
     if (status?.state !== ClaimState.HELD) lease.grants.leave(this.#ticket);
     // A refusal takes this step too, so that its callback does not start before that of an earlier grant.
-    await lease.grants.turn(this.#ticket, status?.token ?? 0);
+    await lease.grants.untilDue(this.#ticket, status?.token ?? 0);
     if (status?.state === ClaimState.BUSY || status?.state === ClaimState.COMPLETE) return this.#refused();
     if (request.kind === LockKind.ONCE && wasSentAway(queued, latest) && !lease.hasEnded) return this.#refused();
     if (status?.state !== ClaimState.HELD) return "gone";

@@ -59,17 +59,17 @@ export class GrantOrder {
   }
 
   /** Resolves when the granted claim may start, or has left. */
-  turn(ticket: Ticket, token: number): Promise<void> {
+  untilDue(ticket: Ticket, token: number): Promise<void> {
     if (ticket.hasLeft) return Promise.resolve().then();
     // The promise needs a handler before it resolves, or the claims that waited for this one would resume first.
-    const turn = new Promise<void>((start) => (ticket.start = start)).then();
+    const due = new Promise<void>((start) => (ticket.start = start)).then();
     ticket.token = token;
     this.noteIndex(token);
     this.#unanswered.delete(ticket);
     const before = this.#granted.findLastIndex((other) => (other.token - token || other.number - ticket.number) < 0);
     this.#granted.splice(before + 1, 0, ticket);
     this.#startDue();
-    return turn;
+    return due;
   }
 
   /** Forgets a request that has failed, was refused or is given up. */

@@ -13,8 +13,8 @@ import { type Clock, nextTurn } from "../../raft/ports/clock.ts";
 import { WATCH_MANY_PREFIXES_MAX } from "../../store/limits.ts";
 import type { Change, Decoded, WatchResult } from "../../wire/store-messages.ts";
 import type { QueryResult, StoreAccess } from "../calls/store-access.ts";
+import { WatchRounds } from "./watch-rounds.ts";
 import { type SubscriptionStart, WatchSubscription } from "./watch-subscription.ts";
-import { WatchTurns } from "./watch-turns.ts";
 
 /** Every request repeats the prefixes, so more than this many characters of them get a further read. */
 const PREFIXES_LENGTH_MAX = 32 * 1024;
@@ -54,7 +54,7 @@ class SharedRead {
   readonly #id: string;
   /** The oldest first. */
   readonly #subscriptions = new Set<WatchSubscription>();
-  readonly #turns = new WatchTurns<WatchSubscription>();
+  readonly #rounds = new WatchRounds<WatchSubscription>();
   #prefixesLength = 0;
   /** The request that is under way. */
   #request: { readonly stop: AbortController; readonly isHeld: boolean } | null = null;
@@ -97,10 +97,10 @@ class SharedRead {
       if (mayGrow) await nextTurn(this.#deps.clock);
       for (const subscription of this.#subscriptions) if (subscription.isBehind) subscription.end();
       const stop = new AbortController();
-      const inTurn = this.#turns.next(this.#subscriptions);
-      isHeld &&= inTurn === null;
+      const inRound = this.#rounds.next(this.#subscriptions);
+      isHeld &&= inRound === null;
       this.#request = { stop, isHeld };
-      await this.#read(inTurn ?? [...this.#subscriptions], isHeld, stop.signal);
+      await this.#read(inRound ?? [...this.#subscriptions], isHeld, stop.signal);
       this.#request = null;
       mayGrow = stop.signal.aborted;
       isHeld = !stop.signal.aborted;
@@ -119,7 +119,7 @@ class SharedRead {
       if (watch?.reset) for (const subscription of subscriptions) subscription.end();
       else if (watch !== null) {
         const bytes = distribute(watch, subscriptions, isHeld, sentAtMs);
-        this.#turns.received(subscriptions, watch.moreChanges ? bytes : null, clock.nowMs());
+        this.#rounds.received(subscriptions, watch.moreChanges ? bytes : null, clock.nowMs());
       }
     };
     try {

@@ -20,7 +20,7 @@
  * The namespace of a request is the one in its subject, and its answer goes only to an inbox of that namespace.
  *
  * The requests of a batch are served individually. The responses that are ready at the end of a turn are sent together.
- * Clients are served in turns (`flow/`).
+ * Clients are served by fair queuing (`flow/`).
  */
 
 import { noLog, type OnceLog, onceLog, type TransportLog } from "../../nats/log.ts";
@@ -106,7 +106,7 @@ interface Sender {
   readonly answers: { add(position: number, response: Uint8Array): void };
 }
 
-/** The result of a command waits for its turn like the answer to a read if it is larger than this. */
+/** The result of a command waits in the fair queue like the answer to a read if it is larger than this. */
 const PROMPT_RESULT_BYTES_MAX = 4 * 1024;
 
 /** A link repeats a refused subscription every five seconds, and reports only refusals. Silence for this long means success. */
@@ -164,8 +164,8 @@ export class NatsClientListener implements ClientListener {
     this.#clock = clock;
     this.#accounts = new ClientAccounts(clock.nowMs());
     this.#uplink = new Uplink(link, clock, () => this.#reads.requestTurn());
-    const admit: OnRequest = (request, respond, inTurn) =>
-      this.#onRequest === null ? respond(NOT_LEADER) : this.#onRequest(request, respond, inTurn);
+    const admit: OnRequest = (request, respond, enqueue) =>
+      this.#onRequest === null ? respond(NOT_LEADER) : this.#onRequest(request, respond, enqueue);
     this.#commands = new CommandScheduler(clock, admit, () => this.#commitLatencyMs?.() ?? 0);
     this.#reads = new ReadScheduler({ clock, admit, uplink: this.#uplink });
     this.#group = new QueueGroup({
@@ -342,7 +342,7 @@ export class NatsClientListener implements ClientListener {
       return this.#answer(sender, position, response, true);
     const send = (): void => this.#answer(sender, position, response, true);
     const giveUp = (): void => this.#answer(sender, position, RESULT_NOT_SENT, true);
-    this.#reads.sendInTurn(sender.client, send, giveUp, response.result.length);
+    this.#reads.enqueueResult(sender.client, send, giveUp, response.result.length);
   }
 
   #refuse(sender: Sender, position: number, response: ClientResponse): void {

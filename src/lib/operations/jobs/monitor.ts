@@ -3,7 +3,7 @@
  * between them, and the result of a long survey is used again for a while.
  */
 import { GraftError } from "../../errors.ts";
-import type { Clock, WallClock } from "../../raft/ports/clock.ts";
+import { type Clock, nextTurn, type WallClock } from "../../raft/ports/clock.ts";
 import type { Store } from "../../store/store.ts";
 import type { Reading } from "./reading.ts";
 import type { JobsReport, JobsView } from "./report.ts";
@@ -50,7 +50,7 @@ class RepeatedReading<Result> {
         if (cost < SLICE_COST) continue;
         cost = 0;
         pauses += 1;
-        await new Promise<void>((resolve) => this.#clock.afterInput(resolve));
+        await nextTurn(this.#clock);
       }
       this.latest = step.value;
       return step.value;

@@ -27,7 +27,7 @@ import { configurationIn, roleStatus } from "../core/state.ts";
 import { step } from "../core/step.ts";
 import { hasSentTimeoutNow } from "../core/transfer.ts";
 import { awaitedLeaseMs, type Configuration, type Index, type Member, type NodeId } from "../core/types.ts";
-import { atOnce, type ClientRequest, type InTurn, type Respond } from "../ports/client-listener.ts";
+import { atOnce, type ClientRequest, type Enqueue, type Respond } from "../ports/client-listener.ts";
 import type { DepartureHost } from "../ports/departure-host.ts";
 import type { TransferBy } from "../ports/leader-change.ts";
 import type { MemoryUsage } from "../ports/memory.ts";
@@ -122,9 +122,9 @@ export class Driver {
   }
 
   /** Handles a request from a local or remote client. `respond` is called exactly once, possibly synchronously. */
-  request(request: ClientRequest, respond: Respond, inTurn: InTurn = atOnce): void {
+  request(request: ClientRequest, respond: Respond, enqueue: Enqueue = atOnce): void {
     if (this.#stopping !== null) return respond(STOPPED);
-    const timed: InTurn = (serve, refuse, bytes) => inTurn(() => this.#runGuarded(serve), refuse, bytes);
+    const timed: Enqueue = (serve, refuse, bytes) => enqueue(() => this.#runGuarded(serve), refuse, bytes);
     this.#runGuarded(() => this.#parts.admission.request(request, respond, timed));
   }
 
@@ -231,7 +231,7 @@ export class Driver {
 
   #apply(entries: readonly Entry[]): void {
     const { host, snapshots, leaderChanges } = this.#parts;
-    // Entries are applied in short turns, so a long one is a slow command of the state machine, and no overload.
+    // Entries are applied in short slices, so a long one is a slow command of the state machine, and no overload.
     leaderChanges?.endWork();
     host.apply(entries);
     leaderChanges?.beginWork();
@@ -290,7 +290,7 @@ export class Driver {
     if (isOpen === this.#isListening) return;
     this.#isListening = isOpen;
     const latencyMs = (): number => commitLatencyMs(state, clock.nowMs());
-    if (isOpen) listener.open((request, respond, inTurn) => this.request(request, respond, inTurn), latencyMs);
+    if (isOpen) listener.open((request, respond, enqueue) => this.request(request, respond, enqueue), latencyMs);
     else listener.close();
   }
 

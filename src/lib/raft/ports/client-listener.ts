@@ -117,15 +117,15 @@ export const isLastResponse = (response: ClientResponse): boolean => response.ty
 export type Respond = (response: ClientResponse) => void;
 
 /**
- * Calls `serve` when it is the turn of a read's client and an answer can be sent, possibly at once. If the read waits too long,
+ * Calls `serve` when a read is first in the fair queue and an answer can be sent, possibly at once. If the read waits too long,
  * `respond` gets a refusal instead. `expectedBytes` is the size of the answer, as far as it is known.
  */
-export type InTurn = (serve: () => void, respond: Respond, expectedBytes?: number) => void;
+export type Enqueue = (serve: () => void, respond: Respond, expectedBytes?: number) => void;
 
-/** The `InTurn` of a request that does not compete with others. */
-export const atOnce: InTurn = (serve) => serve();
+/** The `Enqueue` of a request that does not compete with others. */
+export const atOnce: Enqueue = (serve) => serve();
 
-export type OnRequest = (request: ClientRequest, respond: Respond, inTurn: InTurn) => void;
+export type OnRequest = (request: ClientRequest, respond: Respond, enqueue: Enqueue) => void;
 
 /**
  * Receives client requests. While the listener is closed it has no subscriptions, so NATS answers clients with a 503.

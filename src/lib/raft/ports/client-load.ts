@@ -12,7 +12,7 @@ export interface ClientUse {
 }
 
 export interface ClientLoad {
-  /** The requests that wait for their turn. */
+  /** The requests that wait in the fair queue. */
   readonly queued: { readonly commands: number; readonly reads: number; readonly claims: number };
   /** The total of requests that were refused because too many were waiting, or because they had waited too long. */
   readonly refused: number;

@@ -17,7 +17,8 @@ export interface Clock {
 }
 
 /** Resolves in the next turn of the event loop. */
-export const nextTurn = (clock: Clock): Promise<void> => new Promise((resolve) => clock.afterInput(resolve));
+export const nextTurn = (clock: Pick<Clock, "afterInput">): Promise<void> =>
+  new Promise((resolve) => clock.afterInput(resolve));
 
 export interface WallClock {
   /**

@@ -2,7 +2,7 @@
  * The ports of the built-in store: its replicated state, and the coordinator that does the leader's work for it. The driver passes
  * commands and queries on as bytes (proto/store.proto).
  */
-import { type ClientResponse, failureResponse, type InTurn, type Respond } from "./client-listener.ts";
+import { type ClientResponse, type Enqueue, failureResponse, type Respond } from "./client-listener.ts";
 import type { StateMachine } from "./state-machine.ts";
 
 /** The feature level that pipelined sessions, leases, locks and watches need. */
@@ -68,7 +68,7 @@ export interface StoreReadOptions {
   readonly creditBytes?: number;
   readonly isLinearizable: boolean;
   /** A query that was held is answered through this. */
-  readonly inTurn: InTurn;
+  readonly enqueue: Enqueue;
 }
 
 export interface StoreRead {

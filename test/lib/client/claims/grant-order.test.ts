@@ -17,7 +17,7 @@ function rig() {
   };
   /** Resolves with the numbers of all requests that have started. */
   const grant = async (ticket: Ticket, token: number) => {
-    void order.turn(ticket, token).then(() => started.push(ticket.number));
+    void order.untilDue(ticket, token).then(() => started.push(ticket.number));
     await new Promise(setImmediate);
     return started;
   };

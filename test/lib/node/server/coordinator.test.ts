@@ -21,7 +21,7 @@ function needsQuorum(query: StoreQuery, leadingTerm: number | null = 1): boolean
     clock: { nowMs: () => 0 },
     randomHex: () => LEASE,
   });
-  return coordinator.open(storeQueries.encode(query), { waitMs: 0, isLinearizable: true, inTurn: atOnce }, () => {})
+  return coordinator.open(storeQueries.encode(query), { waitMs: 0, isLinearizable: true, enqueue: atOnce }, () => {})
     .needsQuorum;
 }
 

@@ -12,10 +12,10 @@ import {
   CLAIMS_WITHOUT_ROOM_MAX,
   ReadScheduler,
   SERVED_WITHIN_MS,
-  TURN_MS,
+  SLICE_MS,
   WAITING_READS_MAX,
 } from "../../../../src/lib/node/server/flow/read-scheduler.ts";
-import type { ClientResponse, InTurn, OnRequest, Respond } from "../../../../src/lib/raft/ports/client-listener.ts";
+import type { ClientResponse, Enqueue, OnRequest, Respond } from "../../../../src/lib/raft/ports/client-listener.ts";
 import { storeQueries } from "../../../../src/lib/wire/store-codec.ts";
 import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
 
@@ -189,13 +189,13 @@ describe("reads", () => {
     const uplink = { hasRoom: true, sent() {} };
     const counts = { built: 0 };
     const answers: string[] = [];
-    const serveInTurn = (respond: Respond, inTurn: InTurn) =>
-      inTurn(() => {
+    const enqueueRead = (respond: Respond, enqueue: Enqueue) =>
+      enqueue(() => {
         counts.built += 1;
         clock.freeze(eachMs);
         respond(ok(resultBytes));
       }, respond);
-    const admit: OnRequest = (_, respond, inTurn) => serveInTurn(respond, inTurn);
+    const admit: OnRequest = (_, respond, enqueue) => enqueueRead(respond, enqueue);
     const scheduler = new ReadScheduler({ clock, admit, uplink });
     scheduler.open();
     const read = (client: ClientAccount, kind: keyof typeof QUERIES = "get") =>
@@ -271,7 +271,7 @@ describe("reads", () => {
         client.bytes += bytes;
         clock.freeze(pauseMs);
       };
-      scheduler.sendInTurn(client, serve, () => {}, bytes);
+      scheduler.enqueueResult(client, serve, () => {}, bytes);
     };
     uplink.hasRoom = false;
     for (let at = 0; at < 3; at++) queue(a, 200_000);
@@ -292,7 +292,7 @@ describe("reads", () => {
     };
     measure();
     clock.settle();
-    expect(longestMs).toBeLessThanOrEqual(TURN_MS + 3);
+    expect(longestMs).toBeLessThanOrEqual(SLICE_MS + 3);
     const served = Math.ceil(SERVED_WITHIN_MS / 3) + 1;
     expect(answers).toEqual(answers.map((_, at) => (at < served ? "a get ok" : "a get OVERLOADED")));
   });
@@ -332,7 +332,7 @@ describe("reads", () => {
   test("a node that stops while it serves a read refuses the other reads, also those of the same client", () => {
     const { uplink, answers, scheduler, read, makeRoom, a, b } = rig();
     uplink.hasRoom = false;
-    scheduler.sendInTurn(
+    scheduler.enqueueResult(
       a,
       () => scheduler.close(),
       () => {},

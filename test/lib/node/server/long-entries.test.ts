@@ -101,7 +101,7 @@ test("during a backlog, renewals and other namespaces are served, and no read se
   revoke(store);
   const read = (namespace: string, query: StoreQuery) => {
     const answers: ClientResponse[] = [];
-    const options = { namespace, waitMs: 0, isLinearizable: true, inTurn: atOnce };
+    const options = { namespace, waitMs: 0, isLinearizable: true, enqueue: atOnce };
     leader.coordinator.open(storeQueries.encode(query), options, (answer) => answers.push(answer)).serve();
     const [answer] = answers;
     if (answer?.type !== "ok") return answer;
@@ -119,9 +119,9 @@ test("during a backlog, renewals and other namespaces are served, and no read se
   expect(storeResults.decode(deferred[1][0].result).watch.entries).toEqual([]);
 });
 
-function open(leader, query, inTurn = atOnce) {
+function open(leader, query, enqueue = atOnce) {
   const answers = [];
-  const options = { namespace: "shop", waitMs: 0, isLinearizable: true, inTurn };
+  const options = { namespace: "shop", waitMs: 0, isLinearizable: true, enqueue };
   leader.coordinator.open(storeQueries.encode(query), options, (answer) => answers.push(answer)).serve();
   return answers;
 }

@@ -114,8 +114,8 @@ test("reads and renewals under ever new reply subjects leave the core room for t
 });
 
 test("a flood of queries about claims does not hold back the reads of another namespace", () => {
-  const { clock, uplink, scheduler, answers, read } = readRig((_, respond, inTurn) =>
-    inTurn(() => respond({ type: "ok", index: 1, result: new Uint8Array() }), respond),
+  const { clock, uplink, scheduler, answers, read } = readRig((_, respond, enqueue) =>
+    enqueue(() => respond({ type: "ok", index: 1, result: new Uint8Array() }), respond),
   );
   read("flood", CLAIM, 1000);
   read("shop", GET);

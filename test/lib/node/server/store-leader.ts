@@ -116,7 +116,7 @@ export class StoreLeader {
   read(namespace: string, query: StoreQuery | Uint8Array, waitMs = 0): Read {
     const read: Read = { response: null, result: null };
     const bytes = query instanceof Uint8Array ? query : storeQueries.encode(query);
-    const options = { namespace, waitMs, isLinearizable: true, inTurn: atOnce };
+    const options = { namespace, waitMs, isLinearizable: true, enqueue: atOnce };
     this.coordinator
       .open(bytes, options, (response) => {
         read.response = response;

@@ -1,14 +1,14 @@
 /** The leader's side of streams. */
 import { expect, test } from "vitest";
 import { DECISIONS_MAX } from "../../../../src/lib/node/server/coordinator/grant-streams.ts";
-import { atOnce, type InTurn, isLastResponse, NOT_LEADER } from "../../../../src/lib/raft/ports/client-listener.ts";
+import { atOnce, type Enqueue, isLastResponse, NOT_LEADER } from "../../../../src/lib/raft/ports/client-listener.ts";
 import { claimsIn, countOfClaims, rangesOf } from "../../../../src/lib/wire/claim-ranges.ts";
 import { type StoreQuery, storeQueries, storeResults } from "../../../../src/lib/wire/store-codec.ts";
 import { leaseId, StoreLeader } from "./store-leader.ts";
 
-function open(leader: StoreLeader, query: StoreQuery, { creditBytes = 1_000_000, inTurn = atOnce } = {}) {
+function open(leader: StoreLeader, query: StoreQuery, { creditBytes = 1_000_000, enqueue = atOnce } = {}) {
   const stream = { bytes: [] as Uint8Array[], ends: 0, results: () => stream.bytes.map(storeResults.decode) };
-  const options = { waitMs: 500, isLinearizable: true, creditBytes, inTurn };
+  const options = { waitMs: 500, isLinearizable: true, creditBytes, enqueue };
   const read = leader.coordinator.open(storeQueries.encode(query), options, (response) => {
     if (response.type === "ok") stream.bytes.push(response.result);
     if (isLastResponse(response)) stream.ends += 1;
@@ -49,7 +49,7 @@ test("clients that get the same changes share their bytes, and a client with oth
 test("a push waits for its turn, and then holds all changes up to then", () => {
   const leader = new StoreLeader();
   const turns: (() => void)[] = [];
-  const stream = open(leader, watchOf(leader, ""), { inTurn: (serve) => turns.push(serve) });
+  const stream = open(leader, watchOf(leader, ""), { enqueue: (serve) => turns.push(serve) });
   for (const keys of ["ab", "c"]) {
     for (const key of keys) leader.put("default", key);
     expect(turns).toHaveLength(1);
@@ -98,8 +98,8 @@ test("taking and releasing a free lock pushes nothing", () => {
 
 test("a stream of grants ends once, whether it is refused in its turn, is replaced, or loses its leader", () => {
   const { leader, release } = queued(1);
-  const refuse: InTurn = (_, respond) => respond(NOT_LEADER);
-  const streams = [open(leader, awaiting([0, 1]), { inTurn: refuse })];
+  const refuse: Enqueue = (_, respond) => respond(NOT_LEADER);
+  const streams = [open(leader, awaiting([0, 1]), { enqueue: refuse })];
   release();
   streams.push(open(leader, awaiting([0, 1])), open(leader, awaiting([0, 1])));
   expect(streams.map(({ ends }) => ends)).toEqual([1, 1, 0]);

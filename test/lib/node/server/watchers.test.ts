@@ -19,7 +19,7 @@ function rig() {
     untilMs: 3000,
     send: (result: StoreResult) => results.push(result),
     push: (result: StoreResult) => void results.push(result),
-    inTurn: (serve: () => void) => turns.push(serve),
+    enqueue: (serve: () => void) => turns.push(serve),
     retry: () => {},
   };
   const cursor = () => state.history?.cursorAt(state.history.position) as Decoded<Cursor>;

@@ -57,7 +57,7 @@ export class ClaimWaiters {
     });
   }
 
-  /** An observer with credit is held again after each push, unless its place was taken while it waited for its turn. */
+  /** An observer with credit is held again after each push, unless its place was taken while it waited in the fair queue. */
   observe(name: string, knownToken: number, reply: StoreReply): void {
     const { placesTaken, requestPoll } = this.#deps;
     const result = (): StoreResult => {
@@ -71,7 +71,7 @@ export class ClaimWaiters {
       if (!reply.push(result())) return;
       const { wakeAtMs } = this;
       this.#observers.hold(observer);
-      // The turn may come between two polls.
+      // The fair queue may call this between two polls.
       if (this.wakeAtMs < wakeAtMs) requestPoll();
     };
     const observer = { topics: [name], untilMs: reply.untilMs, reply, answer };
@@ -96,6 +96,6 @@ export class ClaimWaiters {
   }
 
   #answer(waiters: readonly Waiter[]): void {
-    for (const { reply, answer } of waiters) reply.inTurn(answer);
+    for (const { reply, answer } of waiters) reply.enqueue(answer);
   }
 }

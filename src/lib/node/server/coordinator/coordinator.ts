@@ -111,7 +111,7 @@ export class StoreCoordinator implements Coordinator {
   }
 
   #afterBacklog(
-    { namespace: name = DEFAULT_NAMESPACE, inTurn }: StoreReadOptions,
+    { namespace: name = DEFAULT_NAMESPACE, enqueue }: StoreReadOptions,
     refuse: Respond,
     answer: () => void,
   ): void {
@@ -123,7 +123,7 @@ export class StoreCoordinator implements Coordinator {
       // The query may be held now, or may have been the last one that kept a command of the leader waiting.
       this.#deps.host.requestPoll();
     };
-    this.#deferredReads.serveOrDefer(namespace, { serve, refuse, inTurn });
+    this.#deferredReads.serveOrDefer(namespace, { serve, refuse, enqueue });
   }
 
   poll(): readonly LeaderCommand[] {
@@ -151,10 +151,10 @@ export class StoreCoordinator implements Coordinator {
       appliedIndex: () => host.appliedIndex(),
       encode: this.#encode,
       refusal: () => (namespace.isDeleting ? unknownNamespace(namespace.name) : NOT_LEADER),
-      inTurn: (serve, refuse, expectedBytes) => {
+      enqueue: (serve, refuse, expectedBytes) => {
         const send = (): void => (host.leadingTerm() === term && !namespace.isDeleting ? serve() : reply.retry());
-        const read = { serve: send, refuse, inTurn: options.inTurn, expectedBytes };
-        options.inTurn(() => this.#deferredReads.serveOrDefer(namespace, read), refuse, expectedBytes);
+        const read = { serve: send, refuse, enqueue: options.enqueue, expectedBytes };
+        options.enqueue(() => this.#deferredReads.serveOrDefer(namespace, read), refuse, expectedBytes);
       },
     });
     return reply;

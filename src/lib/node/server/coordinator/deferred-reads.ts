@@ -1,12 +1,12 @@
 /**
- * Holds the reads whose turn has come while their namespace has a backlog (`store/backlog.ts`). When the backlog is done, they ask
- * for another turn in the order in which they came.
+ * Holds the reads that leave the fair queue while their namespace has a backlog (`store/backlog.ts`). When the backlog is done, they are
+ * queued again in the order in which they came.
  *
- * A mass expiry is a series of entries that each leave a backlog. The leader logs the next one only when these reads have had their
- * turn, or after `READS_FIRST_MS`, so neither keeps the other waiting.
+ * A mass expiry is a series of entries that each leave a backlog. The leader logs the next one only when these reads have been
+ * served, or after `READS_FIRST_MS`, so neither keeps the other waiting.
  */
 import { FairBudget } from "../../../raft/driver/requests/fair-budget.ts";
-import { failureResponse, type InTurn, NOT_LEADER, type Respond } from "../../../raft/ports/client-listener.ts";
+import { type Enqueue, failureResponse, NOT_LEADER, type Respond } from "../../../raft/ports/client-listener.ts";
 import type { Namespace } from "../../../store/namespaces.ts";
 
 /** The namespaces share this limit. */
@@ -19,7 +19,7 @@ const TOO_MANY = failureResponse("OVERLOADED", "too many reads wait for a large 
 export interface DeferrableRead {
   readonly serve: () => void;
   readonly refuse: Respond;
-  readonly inTurn: InTurn;
+  readonly enqueue: Enqueue;
   readonly expectedBytes?: number | undefined;
 }
 
@@ -32,7 +32,7 @@ export class DeferredReads {
   readonly #nowMs: () => number;
   readonly #deferred = new Map<Namespace, Deferred[]>();
   readonly #budget = new FairBudget(DEFERRED_READS_MAX);
-  /** The reads that were resumed last, and still wait for their turn. */
+  /** The reads that were resumed last, and still wait in the fair queue. */
   readonly #resumed = new WeakMap<Namespace, { count: number; readonly untilMs: number }>();
 
   constructor(nowMs: () => number) {
@@ -45,7 +45,7 @@ export class DeferredReads {
     return Math.max(0, ...Array.from(this.#deferred.values(), ([first]) => nowMs - (first?.sinceMs ?? nowMs)));
   }
 
-  /** Call this in the read's turn. */
+  /** Call this when the read leaves the fair queue. */
   serveOrDefer(namespace: Namespace, read: DeferrableRead, sinceMs?: number): void {
     if (!namespace.state.isBusy) return read.serve();
     if (this.#budget.isUsedUp(namespace.name)) return read.refuse(TOO_MANY);
@@ -80,7 +80,7 @@ export class DeferredReads {
         resumed.count -= 1;
         this.serveOrDefer(namespace, read, sinceMs);
       };
-      read.inTurn(serve, read.refuse, read.expectedBytes);
+      read.enqueue(serve, read.refuse, read.expectedBytes);
     }
   }
 }

@@ -25,7 +25,7 @@ interface Stream extends HeldQuery {
 
 export class GrantStreams {
   readonly #state: StoreState;
-  /** By the id of the lease. A stream stays here while it waits for its turn, so it misses no decision. */
+  /** By the id of the lease. A stream stays here while it waits in the fair queue, so it misses no decision. */
   readonly #open = new HeldQueries<Stream>();
   readonly #woken: Stream[] = [];
 
@@ -56,9 +56,9 @@ export class GrantStreams {
 
   /** Pushes the new decisions, and ends the streams whose time is over. */
   poll(nowMs: number): void {
-    for (const stream of this.#open.takeOverdue(nowMs)) stream.reply.inTurn(() => this.#report(stream));
+    for (const stream of this.#open.takeOverdue(nowMs)) stream.reply.enqueue(() => this.#report(stream));
     for (const stream of this.#woken.splice(0))
-      stream.reply.inTurn(() => {
+      stream.reply.enqueue(() => {
         if (this.#open.first(stream.leaseId) === stream && !this.#report(stream)) this.#open.take(stream.leaseId);
       });
   }

@@ -6,7 +6,12 @@
  * - Each message names the index of the one before it, so the client notices a gap.
  * - The results of a stream together fit its credit. Only the first may exceed it, and then ends the stream.
  */
-import { type ClientResponse, type InTurn, isLastResponse, type Respond } from "../../../raft/ports/client-listener.ts";
+import {
+  type ClientResponse,
+  type Enqueue,
+  isLastResponse,
+  type Respond,
+} from "../../../raft/ports/client-listener.ts";
 import type { StoreResult } from "../../../wire/store-codec.ts";
 
 /** What a message costs besides its result. This also limits the number of small messages on a client's line. */
@@ -22,7 +27,7 @@ export interface StoreReplyDeps {
   readonly nowMs: () => number;
   readonly appliedIndex: () => number;
   readonly encode: (result: StoreResult) => Uint8Array;
-  readonly inTurn: InTurn;
+  readonly enqueue: Enqueue;
   /** Returns the response that makes the client ask again. */
   readonly refusal: () => ClientResponse;
 }
@@ -43,11 +48,11 @@ export class StoreReply {
   }
 
   /**
-   * Continues a query that was held. One change can wake thousands, so `serve` is called only when it is the client's turn, and only
+   * Continues a query that was held. One change can wake thousands, so `serve` is called through the fair queue, and only
    * if the term's duties still run then. Otherwise the query is refused.
    */
-  inTurn(serve: () => void, expectedBytes?: number): void {
-    this.#deps.inTurn(serve, (refusal) => this.#respond(refusal), expectedBytes);
+  enqueue(serve: () => void, expectedBytes?: number): void {
+    this.#deps.enqueue(serve, (refusal) => this.#respond(refusal), expectedBytes);
   }
 
   /** Sends the last result. */
@@ -78,7 +83,7 @@ export class StoreReply {
     return !this.#hasEnded;
   }
 
-  /** A stream can be refused in its turn while it is still held. */
+  /** A stream can be refused by the fair queue while it is still held. */
   #respond(response: ClientResponse): void {
     if (this.#hasEnded) return;
     this.#hasEnded = isLastResponse(response);

@@ -144,11 +144,11 @@ export class Watchers {
         this.#early.shift()?.reply.retry();
       return;
     }
-    for (const { reset, reply } of this.#early.splice(0)) reply.inTurn(() => reply.send({ watch: reset(history) }));
+    for (const { reset, reply } of this.#early.splice(0)) reply.enqueue(() => reply.send({ watch: reset(history) }));
     this.#wakeHeld(history, nowMs);
     for (const watcher of this.#released(this.#searching.splice(0, 1))) {
       const watch = watcher.resultFrom(watcher.position);
-      if (isAnswer(watch, watcher, nowMs)) this.#answerInTurn(history, watcher);
+      if (isAnswer(watch, watcher, nowMs)) this.#enqueueAnswer(history, watcher);
       else this.#hold(history, watcher, watch);
     }
   }
@@ -176,9 +176,9 @@ export class Watchers {
 
   #wakeHeld(history: History, nowMs: number): void {
     if (this.#hasUnscanned)
-      for (const [watcher, bytes] of this.#takeAffected(history)) this.#answerInTurn(history, watcher, bytes);
+      for (const [watcher, bytes] of this.#takeAffected(history)) this.#enqueueAnswer(history, watcher, bytes);
     if (this.#hasUnscanned) return;
-    for (const watcher of this.#caughtUp(this.#held.takeOverdue(nowMs))) this.#answerInTurn(history, watcher);
+    for (const watcher of this.#caughtUp(this.#held.takeOverdue(nowMs))) this.#enqueueAnswer(history, watcher);
   }
 
   /** Takes the watchers that the next steps concern. Each comes with the size of the value that has woken it. */
@@ -207,14 +207,14 @@ export class Watchers {
     return this.#released(watchers);
   }
 
-  #answerInTurn(history: History, watcher: Watcher, expectedBytes = 0): void {
-    watcher.reply.inTurn(() => {
+  #enqueueAnswer(history: History, watcher: Watcher, expectedBytes = 0): void {
+    watcher.reply.enqueue(() => {
       const { wakeAtMs } = this;
       let watch = watcher.resultFrom(watcher.position);
-      // Further searches cover only what has changed while the answer waited for its turn.
+      // Further searches cover only what has changed while the answer waited in the fair queue.
       while (isUnfinished(watch)) watch = watcher.resultFrom(positionOf(watch));
       this.#answer(history, watcher, watch);
-      // The turn may come between two polls.
+      // The fair queue may call this between two polls.
       if (this.wakeAtMs < wakeAtMs) this.#deps.requestPoll();
     }, expectedBytes);
   }

@@ -20,7 +20,7 @@ export class ClientAccount {
   readonly namespace: string;
   /** The reads that have been neither served nor refused. A read that is held until a change no longer counts. */
   waitingReads = 0;
-  /** The cost of the commands that wait for their turn. */
+  /** The cost of the commands that wait in the fair queue. */
   queuedCommandCost = 0;
   /** The cost of the commands that were admitted and not answered. */
   admittedCommandCost = 0;

@@ -1,5 +1,5 @@
 /**
- * Lets the retries of a queued command share its answer. A retry would otherwise need a turn of its own, and the answer to the first
+ * Lets the retries of a queued command share its answer. A retry would otherwise be queued by itself, and the answer to the first
  * copy would go to an attempt that the client has given up.
  */
 import type { ClientRequest, Respond } from "../../../raft/ports/client-listener.ts";

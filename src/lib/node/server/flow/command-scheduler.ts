@@ -1,5 +1,5 @@
 /**
- * Admits the commands of many clients to the log in turns: among namespaces first, and then among their clients.
+ * Admits the commands of many clients to the log by fair queuing: among namespaces first, and then among their clients.
  *
  * The log is first in, first out, and its entries travel on the same connection as the heartbeats. So only as many commands are
  * admitted as the cluster executes in a short time, whether the line, the disk or the state machine limits that. The others wait
@@ -30,7 +30,7 @@ import { NamespaceQueue } from "./namespace-queue.ts";
 
 const WINDOW = { ...BATCHED_PATH, targetMs: 10, bytesMin: 8 * 1024, bytesMax: 8 * 1024 * 1024 };
 
-/** A client may always have this much in the log, so the small commands of a modest client never wait for a turn. */
+/** A client may always have this much in the log, so the small commands of a modest client never wait in the fair queue. */
 const ALLOWANCE_COST = 2 * 1024;
 
 /** What all clients together may have in the log by their allowances. Anybody can pose as many clients. */
@@ -49,14 +49,14 @@ export const QUEUED_COST_MAX = { client: 4 * 1024 * 1024, all: 64 * 1024 * 1024 
  * Where each entry is slow, as with a slow disk or state machine, small commands take far longer than their bytes say. Without this
  * limit the largest command would wait for a thousand of them from each other client, and time out.
  */
-const TURN_COST_MAX = 16 * 1024;
+const CHARGED_COST_MAX = 16 * 1024;
 
 /** A client has given an attempt up after this time and twice the usual delay. The queue is searched for such commands at intervals. */
 export const ADMITTED_WITHIN_MS = 4000;
 const EXPIRY_INTERVAL_MS = 500;
 
 /** The most commands that are admitted from the queue in one turn of the event loop. */
-const TURN_COMMANDS_MAX = 2048;
+const SLICE_COMMANDS_MAX = 2048;
 
 const TOO_MANY = failureResponse("OVERLOADED", "too many commands are waiting for the log: try again later");
 const TOO_LATE = failureResponse("OVERLOADED", "the command has waited too long for the log: try again later");
@@ -77,14 +77,14 @@ export class CommandScheduler {
   readonly #clock: Clock;
   readonly #admit: OnRequest;
   readonly #window: FlowWindow;
-  readonly #queue = new NamespaceQueue<Waiting>(TURN_COST_MAX);
+  readonly #queue = new NamespaceQueue<Waiting>(CHARGED_COST_MAX);
   readonly #copies = new CommandCopies();
   readonly #queuedCost = new FairBudget(QUEUED_COST_MAX.all);
   readonly #allowances = new FairBudget(ALLOWANCES_COST_MAX);
   /** A command that is larger than the window. The next one may follow it, so that the line is busy while the disks sync. */
   #oversized: Flight | null = null;
   /** The commands in the log that were not admitted on an allowance. */
-  #admittedInTurn = 0;
+  #admittedByWindow = 0;
   #isTurnRequested = false;
   #expiryTimer: Timer | null = null;
   /** The total of commands that were refused because too many were waiting, or because they had waited too long. */
@@ -138,7 +138,7 @@ export class CommandScheduler {
 
   get #hasRoom(): boolean {
     const excusedBytes = this.#window.delayMs < SECOND_COMMAND_DELAY_MS_MAX ? (this.#oversized?.bytes ?? 0) : 0;
-    return this.#window.admits(-excusedBytes) || this.#admittedInTurn === 0;
+    return this.#window.admits(-excusedBytes) || this.#admittedByWindow === 0;
   }
 
   #takeNext(handle: (waiting: Waiting) => void): boolean {
@@ -175,7 +175,7 @@ export class CommandScheduler {
 
   #run({ client, command, respond, expectedCost: cost }: Submitted, isOnAllowance = false): void {
     if (isOnAllowance) this.#allowances.add(client.namespace, cost);
-    else this.#admittedInTurn += 1;
+    else this.#admittedByWindow += 1;
     const flight = this.#window.send(cost, this.#clock.nowMs());
     if (cost >= this.#window.limitBytes) this.#oversized ??= flight;
     client.admittedCommandCost += cost;
@@ -185,7 +185,7 @@ export class CommandScheduler {
     let isInLog = false;
     const answer: Respond = (response) => {
       if (isOnAllowance) this.#allowances.add(client.namespace, -cost);
-      else this.#admittedInTurn -= 1;
+      else this.#admittedByWindow -= 1;
       client.admittedCommandCost -= cost;
       if (client.admittedSequences.get(clientId) === sequence) client.admittedSequences.delete(clientId);
       this.#finish(flight, isInLog && !isRetry && response.type === "ok");
@@ -208,7 +208,7 @@ export class CommandScheduler {
     if (this.#isTurnRequested || this.#queue.size === 0 || !this.#hasRoom) return;
     this.#isTurnRequested = true;
     this.#clock.afterInput(() => {
-      for (let count = 0; count < TURN_COMMANDS_MAX && this.#queue.size > 0 && this.#hasRoom; count += 1)
+      for (let count = 0; count < SLICE_COMMANDS_MAX && this.#queue.size > 0 && this.#hasRoom; count += 1)
         this.#takeNext((waiting) => this.#run(waiting));
       this.#isTurnRequested = false;
       this.#requestTurn();

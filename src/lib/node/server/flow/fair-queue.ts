@@ -33,15 +33,15 @@ export class FairQueue<Queued extends Job> {
   readonly #flows = new Map<string, Flow<Queued>>();
   /** A binary heap of the flows that have jobs, or had some until `remove` took them. */
   readonly #heap: Flow<Queued>[] = [];
-  readonly #turnCostMax: number;
+  readonly #chargedCostMax: number;
   #now = 0;
   #arrivals = 0;
   #size = 0;
   #sweepAtFlows = SWEEP_FLOWS_MIN;
 
-  /** No job counts for more than `turnCostMax`. That limits the jobs of others for which a large one waits. */
-  constructor(turnCostMax = Number.POSITIVE_INFINITY) {
-    this.#turnCostMax = turnCostMax;
+  /** No job counts for more than `chargedCostMax`. That limits the jobs of others for which a large one waits. */
+  constructor(chargedCostMax = Number.POSITIVE_INFINITY) {
+    this.#chargedCostMax = chargedCostMax;
   }
 
   /** The number of jobs. */
@@ -67,7 +67,7 @@ export class FairQueue<Queued extends Job> {
     if (flow === undefined || job === undefined) return false;
     this.#now = Math.max(this.#now, flow.start);
     try {
-      flow.start += Math.min(run(job), this.#turnCostMax);
+      flow.start += Math.min(run(job), this.#chargedCostMax);
     } finally {
       flow.jobs.shift();
       this.#size -= 1;
@@ -91,7 +91,7 @@ export class FairQueue<Queued extends Job> {
       flow?.jobs.shift();
     }
     this.#size -= removed.length;
-    // The empty flow stays in the heap until its turn, and the client's next job begins a new one.
+    // The empty flow stays in the heap until it is first, and the client's next job begins a new one.
     if (flow?.jobs.size === 0) this.#flows.delete(client);
     return removed;
   }
@@ -110,7 +110,7 @@ export class FairQueue<Queued extends Job> {
 
   #enter(flow: Flow<Queued>): void {
     flow.start = Math.max(flow.start, this.#now);
-    flow.finish = flow.start + Math.min(flow.jobs.first?.expectedCost ?? 0, this.#turnCostMax);
+    flow.finish = flow.start + Math.min(flow.jobs.first?.expectedCost ?? 0, this.#chargedCostMax);
     flow.arrival = this.#arrivals++;
     const heap = this.#heap;
     let at = heap.length;

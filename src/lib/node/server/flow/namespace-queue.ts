@@ -15,12 +15,12 @@ export class NamespaceQueue<Queued extends Job & { readonly client: ClientAccoun
   readonly #tickets: FairQueue<Ticket>;
   /** Holds only the namespaces that have jobs. */
   readonly #jobs = new Map<string, FairQueue<Queued>>();
-  readonly #turnCostMax: number;
+  readonly #chargedCostMax: number;
 
-  /** No job counts for more than `turnCostMax`, among namespaces and among clients. */
-  constructor(turnCostMax = Number.POSITIVE_INFINITY) {
-    this.#turnCostMax = turnCostMax;
-    this.#tickets = new FairQueue(turnCostMax);
+  /** No job counts for more than `chargedCostMax`, among namespaces and among clients. */
+  constructor(chargedCostMax = Number.POSITIVE_INFINITY) {
+    this.#chargedCostMax = chargedCostMax;
+    this.#tickets = new FairQueue(chargedCostMax);
   }
 
   /** The number of jobs. */
@@ -34,7 +34,7 @@ export class NamespaceQueue<Queued extends Job & { readonly client: ClientAccoun
 
   push(job: Queued): void {
     const { id, namespace } = job.client;
-    const jobs = this.#jobs.get(namespace) ?? new FairQueue<Queued>(this.#turnCostMax);
+    const jobs = this.#jobs.get(namespace) ?? new FairQueue<Queued>(this.#chargedCostMax);
     this.#jobs.set(namespace, jobs);
     jobs.push(id, job);
     this.#tickets.push(namespace, { namespace, expectedCost: job.expectedCost });

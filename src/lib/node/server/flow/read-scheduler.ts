@@ -1,16 +1,16 @@
 /**
- * Serves the reads of many clients in turns, by the bytes and the CPU time that they cost: among namespaces first, and then
+ * Serves the reads of many clients by fair queuing, according to the bytes and the CPU time that they cost: among namespaces first, and then
  * among their clients.
  *
- * A read first waits for a majority to confirm the leader, and then here for its turn. Its answer is built only then, so a waiting
+ * A read first waits for a majority to confirm the leader, and then in the fair queue. Its answer is built only then, so a waiting
  * read holds no value. A read that has waited so long that its client is about to retry is refused, which leaves the line to reads
  * that clients still wait for.
  *
  * Invariants:
  * - Renewals never wait. Answers about claims go before the other reads of their namespace, up to `CLAIMS_IN_A_ROW_MAX` at a time,
- *   and take turns with those of other namespaces. A few of them do not wait for the uplink either.
+ *   and alternate with those of other namespaces. A few of them do not wait for the uplink either.
  * - Otherwise reads are served only while the uplink has room, so a heartbeat waits behind few answers.
- * - After `TURN_MS` of serving, the event loop gets a turn.
+ * - After `SLICE_MS` of serving, the event loop gets a turn.
  */
 
 import { FairBudget } from "../../../raft/driver/requests/fair-budget.ts";
@@ -18,8 +18,8 @@ import {
   atOnce,
   type ClientRequest,
   type ClientResponse,
+  type Enqueue,
   failureResponse,
-  type InTurn,
   NOT_LEADER,
   type OnRequest,
   type Respond,
@@ -33,7 +33,7 @@ import { NamespaceQueue } from "./namespace-queue.ts";
 import type { Uplink } from "./uplink.ts";
 
 /** A write takes several turns of the event loop, and waits this long for busy readers in each. */
-export const TURN_MS = 1;
+export const SLICE_MS = 1;
 
 /** Half of a client's retry timeout. The other half is left for the network. */
 export const SERVED_WITHIN_MS = 500;
@@ -116,7 +116,7 @@ export class ReadScheduler {
     this.#isOpen = true;
   }
 
-  /** Refuses the reads that wait, and those that ask for a turn later. */
+  /** Refuses the reads that wait, and those that are queued later. */
   close(): void {
     this.#isOpen = false;
     for (const queue of [this.#claims, this.#bulk]) while (queue.runNext(({ respond }) => refuse(respond, NOT_LEADER)));
@@ -130,18 +130,18 @@ export class ReadScheduler {
     // A client's other reads cannot take all the places of its queries about claims.
     if (this.#isFull(client, priority === "claim" ? 2 : 1)) return this.#refuseAsFull(respond);
     const queue = priority === "claim" ? this.#claims : this.#bulk;
-    let hadTurn = false;
+    let wasDequeued = false;
     const heldUntilMs = clock.nowMs() + (read.store?.waitMs ?? 0);
     const stopCounting = this.#count(client);
-    const inTurn: InTurn = (serve, refusal, expectedBytes = 0) => {
+    const enqueue: Enqueue = (serve, refusal, expectedBytes = 0) => {
       const run = (): void => {
-        hadTurn = true;
+        wasDequeued = true;
         stopCounting();
         serve();
       };
       const queuedAtMs = clock.nowMs();
-      // A read that needs another turn has waited for the store, and not for this queue.
-      const deadlineMs = (hadTurn ? Math.max(heldUntilMs, queuedAtMs) : heldUntilMs) + SERVED_WITHIN_MS;
+      // A read that is queued again has waited for the store, and not for this queue.
+      const deadlineMs = (wasDequeued ? Math.max(heldUntilMs, queuedAtMs) : heldUntilMs) + SERVED_WITHIN_MS;
       this.#schedule(queue, {
         client,
         serve: run,
@@ -155,11 +155,11 @@ export class ReadScheduler {
       stopCounting();
       respond(fitted(response, read));
     };
-    admit(read, answer, inTurn);
+    admit(read, answer, enqueue);
   }
 
-  /** Sends the large result of a command in turn with the answers to reads. `respond` may get a refusal instead. */
-  sendInTurn(client: ClientAccount, send: () => void, respond: Respond, expectedCost: number): void {
+  /** Sends the large result of a command through the same queue as the answers to reads. `respond` may get a refusal instead. */
+  enqueueResult(client: ClientAccount, send: () => void, respond: Respond, expectedCost: number): void {
     const queuedAtMs = this.#deps.clock.nowMs();
     const deadlineMs = queuedAtMs + RESULT_SENT_WITHIN_MS;
     this.#schedule(this.#bulk, { client, serve: send, respond, queuedAtMs, deadlineMs, expectedCost });
@@ -171,7 +171,7 @@ export class ReadScheduler {
     this.#isTurnRequested = true;
     this.#deps.clock.afterInput(() => {
       this.#spentMs = 0;
-      for (let queue = this.#nextQueue; queue !== null && this.#spentMs < TURN_MS; queue = this.#nextQueue)
+      for (let queue = this.#nextQueue; queue !== null && this.#spentMs < SLICE_MS; queue = this.#nextQueue)
         queue.runNext((waiting) => {
           this.#lastClaimant = queue === this.#claims ? waiting.client.namespace : null;
           this.#claimsInARow = queue === this.#claims ? this.#claimsInARow + 1 : 0;
@@ -216,11 +216,11 @@ export class ReadScheduler {
   }
 
   get #nextQueue(): NamespaceQueue<Waiting> | null {
-    const isTurnOfOthers =
+    const isBulkDue =
       this.#claimsInARow >= CLAIMS_IN_A_ROW_MAX
         ? this.#bulk.size > 0
         : this.#lastClaimant !== null && this.#bulk.hasJobsOutside(this.#lastClaimant);
-    const queue = this.#claims.size === 0 || (isTurnOfOthers && this.#deps.uplink.hasRoom) ? this.#bulk : this.#claims;
+    const queue = this.#claims.size === 0 || (isBulkDue && this.#deps.uplink.hasRoom) ? this.#bulk : this.#claims;
     return queue.size > 0 && this.#hasRoomFor(queue) ? queue : null;
   }
 
@@ -230,7 +230,7 @@ export class ReadScheduler {
 
   #schedule(queue: NamespaceQueue<Waiting>, waiting: Waiting): void {
     if (!this.#isOpen) return waiting.respond(NOT_LEADER);
-    if (this.#hasRoomFor(queue) && queue.size === 0 && this.#spentMs < TURN_MS) return void this.#run(waiting);
+    if (this.#hasRoomFor(queue) && queue.size === 0 && this.#spentMs < SLICE_MS) return void this.#run(waiting);
     queue.push(waiting);
     this.requestTurn();
   }
@@ -252,8 +252,8 @@ export class ReadScheduler {
     uplink.sent(client.bytes - bytesBefore);
     this.#spentMs += tookMs;
     client.cpuMs += tookMs;
-    // A garbage collection or a descheduled thread must not cost the client that happened to be served its next turns.
-    return REQUEST_COST + (client.bytes - bytesBefore) + Math.min(tookMs, TURN_MS) * COST_PER_MS;
+    // A garbage collection or a descheduled thread must not cost the client that happened to be served its share.
+    return REQUEST_COST + (client.bytes - bytesBefore) + Math.min(tookMs, SLICE_MS) * COST_PER_MS;
   }
 }
 

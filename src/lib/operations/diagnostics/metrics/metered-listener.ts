@@ -36,11 +36,11 @@ export class MeteredListener implements ClientListener {
 
   open(onRequest: OnRequest, commitLatencyMs?: () => number): void {
     this.isOpen = true;
-    this.#listener.open((request, respond, inTurn) => {
+    this.#listener.open((request, respond, enqueue) => {
       const tally = request.type === "read" ? this.reads : this.proposals;
       // A query that waits for a change would only distort the latency.
       const mayBeHeld = request.type === "read" && (request.store?.waitMs ?? 0) > 0;
-      onRequest(request, mayBeHeld ? respond : this.#metered(tally, respond, request.namespace === undefined), inTurn);
+      onRequest(request, mayBeHeld ? respond : this.#metered(tally, respond, request.namespace === undefined), enqueue);
     }, commitLatencyMs);
   }
 

@@ -5,7 +5,7 @@
  * entries that the snapshot covers are skipped. An exception leaves the state machine in an unknown state, so the node
  * stops with an error that names the entry.
  *
- * The state machine runs for about TURN_MS per turn of the event loop, and the remaining entries wait for the next
+ * The state machine runs for about SLICE_MS per turn of the event loop, and the remaining entries wait for the next
  * turn. A leader that blocked for much longer would lose leadership, and so would each of its successors.
  *
  * An entry for the store may leave a backlog, which gets BACKLOG_MS of each turn. Meanwhile the commands of other namespaces are
@@ -29,7 +29,7 @@ import type { Sessions } from "./sessions.ts";
 
 const NOTHING = new Uint8Array();
 
-const TURN_MS = 10;
+const SLICE_MS = 10;
 const BACKLOG_MS = 5;
 /** At most this many entries pass a backlog. It is therefore empty now and then, which a snapshot waits for. */
 const PASSING_ENTRIES_MAX = 4096;
@@ -54,7 +54,7 @@ export class StateMachineHost {
   /** Committed entries that wait for a restore or for a later turn. */
   #waiting: Entry[] = [];
   /** The end of this turn's time budget, or null if nothing has been applied in this turn. */
-  #turnEndsMs: number | null = null;
+  #sliceEndsMs: number | null = null;
 
   /** If `blocks` is null, no digests of applied entries are computed. */
   constructor(
@@ -98,7 +98,7 @@ export class StateMachineHost {
   }
 
   beginTurn(): void {
-    this.#turnEndsMs = null;
+    this.#sliceEndsMs = null;
     this.#backlogMs = 0;
   }
 
@@ -110,8 +110,8 @@ export class StateMachineHost {
     this.#waiting.push(...entries);
     if (this.#restores > 0) return;
     const nowMs = this.#clock.nowMs();
-    this.#turnEndsMs ??= nowMs + TURN_MS;
-    if (nowMs < this.#turnEndsMs) this.#applyUntil(this.#turnEndsMs);
+    this.#sliceEndsMs ??= nowMs + SLICE_MS;
+    if (nowMs < this.#sliceEndsMs) this.#applyUntil(this.#sliceEndsMs);
   }
 
   /** Returns the stored response to a retried command, or null if there is none. */
@@ -165,7 +165,7 @@ export class StateMachineHost {
     const hadBacklog = this.hasBacklog;
     this.#runBacklog();
     if (hadBacklog && !this.hasBacklog) {
-      this.#turnEndsMs = Number.NEGATIVE_INFINITY;
+      this.#sliceEndsMs = Number.NEGATIVE_INFINITY;
       return;
     }
     for (const entry of this.#waiting) {

@@ -3,11 +3,11 @@
  * hashed, so a large snapshot could otherwise occupy a single turn of the event loop for longer than an election
  * timeout.
  */
-import type { Clock } from "../../ports/clock.ts";
+import { type Clock, nextTurn } from "../../ports/clock.ts";
 
-const TURN_BYTES = 64 * 1024;
-/** A turn goes on for up to this long while its reader is behind. */
-const TURN_MS_MAX = 10;
+const SLICE_BYTES = 64 * 1024;
+/** A slice goes on for up to this long while its reader is behind. */
+const SLICE_MS_MAX = 10;
 
 export async function* inTimeSlices(
   chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
@@ -19,8 +19,8 @@ export async function* inTimeSlices(
   for await (const chunk of chunks) {
     yield chunk;
     bytes += chunk.length;
-    if (bytes < TURN_BYTES || (isBehind() && clock.nowMs() - beganMs < TURN_MS_MAX)) continue;
-    await new Promise<void>((resolve) => clock.afterInput(resolve));
+    if (bytes < SLICE_BYTES || (isBehind() && clock.nowMs() - beganMs < SLICE_MS_MAX)) continue;
+    await nextTurn(clock);
     bytes = 0;
     beganMs = clock.nowMs();
   }

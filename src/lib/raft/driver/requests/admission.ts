@@ -12,8 +12,8 @@ import { UNCOMMITTED_BYTES_MAX, UNCOMMITTED_ENTRIES_MAX } from "../../core/propo
 import type { ServerState } from "../../core/state.ts";
 import {
   type ClientRequest,
+  type Enqueue,
   failureResponse,
-  type InTurn,
   isLastResponse,
   type Respond,
 } from "../../ports/client-listener.ts";
@@ -128,14 +128,14 @@ export class Admission {
   }
 
   /** Handles a client request. `respond` gets exactly one last response, possibly synchronously. */
-  request(request: ClientRequest, respond: Respond, inTurn: InTurn): void {
+  request(request: ClientRequest, respond: Respond, enqueue: Enqueue): void {
     const { clientIds, state, clock } = this.#deps;
     const level = levelOf(request);
     const refusal = level > 1 ? levelRefusal(state, level, clock.nowMs()) : null;
     if (refusal !== null) return respond(refusal);
     if (request.namespace !== undefined && !this.#deps.host.hasNamespace(request.namespace))
       return this.#refuseNamespace(request.namespace, respond);
-    if (request.type === "read") return this.#admitRead(request, respond, inTurn);
+    if (request.type === "read") return this.#admitRead(request, respond, enqueue);
     if (request.type === "register") return this.#register(request, respond);
     if (request.clientId === 0) return this.#admitCommand(request, respond);
     const clientId = clientIds.sessionIdOf(request.clientId);
@@ -197,18 +197,18 @@ export class Admission {
     this.#deps.onWaiting();
   }
 
-  #admitRead(request: ReadRequest, respond: Respond, inTurn: InTurn): void {
+  #admitRead(request: ReadRequest, respond: Respond, enqueue: Enqueue): void {
     const { consistency, query, namespace = DEFAULT_NAMESPACE } = request;
     const { requests, clock, leader } = this.#deps;
-    if (consistency === "stale") return this.#serve(this.#openRead(request, respond, inTurn), respond, inTurn);
+    if (consistency === "stale") return this.#serve(this.#openRead(request, respond, enqueue), respond, enqueue);
     if (this.#queryBytes.isUsedUp(namespace)) return respond(refused("overloaded", leader()));
     this.#queryBytes.add(namespace, query.length);
     const answer: Respond = (response) => {
       if (isLastResponse(response)) this.#queryBytes.add(namespace, -query.length);
       respond(response);
     };
-    const read = this.#openRead(request, answer, inTurn);
-    const serve = (): void => this.#serve(read, answer, inTurn);
+    const read = this.#openRead(request, answer, enqueue);
+    const serve = (): void => this.#serve(read, answer, enqueue);
     if (read.needsQuorum) this.#reads.push(requests.openRead(clock.nowMs(), answer, serve));
     else serve();
     this.#deps.onWaiting();
@@ -232,11 +232,11 @@ export class Admission {
     this.#deps.onWaiting();
   }
 
-  #openRead(request: ReadRequest, respond: Respond, inTurn: InTurn): StoreRead {
+  #openRead(request: ReadRequest, respond: Respond, enqueue: Enqueue): StoreRead {
     const { consistency, query, store, namespace = DEFAULT_NAMESPACE } = request;
     const { host, coordinator } = this.#deps;
     const { waitMs = 0, creditBytes = 0 } = store ?? {};
-    const options = { namespace, waitMs, creditBytes, isLinearizable: consistency !== "stale", inTurn };
+    const options = { namespace, waitMs, creditBytes, isLinearizable: consistency !== "stale", enqueue };
     if (store !== undefined) return coordinator.open(query, options, respond);
     // The coordinator answers the queries of version 0.1 too, and lets them wait for a backlog.
     const serve = (): void =>
@@ -247,13 +247,13 @@ export class Admission {
   }
 
   /** Call this once the applied state is recent enough for the read. */
-  #serve(read: StoreRead, respond: Respond, inTurn: InTurn): void {
+  #serve(read: StoreRead, respond: Respond, enqueue: Enqueue): void {
     const { host, coordinator, onWaiting } = this.#deps;
-    inTurn(() => {
+    enqueue(() => {
       if (host.restoring !== null) return respond(RESTORING);
       const wakeAtMs = read.mayBeHeld ? coordinator.wakeAtMs : 0;
       read.serve();
-      // The turn may come between two drains, and only a drain sets the timer for a query that is now held.
+      // The fair queue may call this between two drains, and only a drain sets the timer for a query that is now held.
       if (read.mayBeHeld && coordinator.wakeAtMs < wakeAtMs) onWaiting();
     }, respond);
   }

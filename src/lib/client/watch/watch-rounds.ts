@@ -1,8 +1,8 @@
 /**
- * Lets the watches of a shared read take turns while the read is behind. Its results come in the order of the history, so a quiet
+ * Serves the watches of a shared read in rounds while the read is behind. Its results come in the order of the history, so a quiet
  * watch would otherwise wait behind all changes of a busy one.
  *
- * A round asks only for the watches that have not had their turn. A watch has had its turn when it got a large part of a full result,
+ * A round asks only for the watches that have not been served. A watch counts as served when it got a large part of a full result,
  * and the round ends when the remaining watches are up to date. The shared read later repeats what a round has fetched, so rounds get
  * at most a quarter of the time.
  */
@@ -11,12 +11,12 @@
 const PAUSE_MS_MIN = 250;
 const PAUSE_PER_ROUND = 3;
 
-export class WatchTurns<Watch> {
+export class WatchRounds<Watch> {
   #round: { readonly waiting: readonly Watch[]; readonly beganAtMs: number } | null = null;
   /** Null while the read keeps up. */
   #nextRoundMs: number | null = null;
 
-  /** Returns the watches whose turn it is, or null if the next request is for `all`. */
+  /** Returns the watches that this round still serves, or null if the next request is for `all`. */
   next(all: ReadonlySet<Watch>): readonly Watch[] | null {
     const waiting = this.#round?.waiting.filter((watch) => all.has(watch)) ?? [];
     if (waiting.length > 0) return waiting;
