@@ -17,7 +17,7 @@ import type { Clock } from "../../raft/ports/clock.ts";
 import type { Codec } from "../../raft/ports/codec.ts";
 import type { NatsLink } from "../../raft/ports/nats-link.ts";
 import type { TransportIdentity } from "../../raft/ports/transport.ts";
-import { Endpoint, newCounters } from "./endpoint.ts";
+import { Endpoint, newTransportCounters } from "./endpoint.ts";
 
 /** A duplicate node answers within about 50 ms. */
 const ANSWER_MS = 250;
@@ -38,7 +38,7 @@ export async function hasDuplicate(deps: DuplicateCheckDeps, identity: Transport
   if ((await within(isNotRunning(link, identity), ANSWER_MS, clock)) === true) return false;
   const { promise: answered, resolve: answer } = withResolvers<boolean>();
   const endpoint = new Endpoint(
-    { ...deps, counters: newCounters(), log: noLog, publish: link.publish.bind(link) },
+    { ...deps, counters: newTransportCounters(), log: noLog, publish: link.publish.bind(link) },
     identity,
     { onMessage: ignore, onConnected: ignore, onDisconnected: ignore, onDuplicateId: () => answer(true) },
   );

@@ -20,7 +20,7 @@ import type { TransportCounters, TransportHandlers, TransportIdentity } from "..
 import { DuplicateWatch } from "./duplicate-watch.ts";
 
 /** The counters are separate from the endpoint, because they can be read before a transport is started. */
-export const newCounters = (): TransportCounters => ({
+export const newTransportCounters = (): TransportCounters => ({
   framesSent: 0,
   framesReceived: 0,
   bytesSent: 0,

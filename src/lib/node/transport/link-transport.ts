@@ -30,7 +30,7 @@ import {
   type TransportHandlers,
   type TransportIdentity,
 } from "../../raft/ports/transport.ts";
-import { Endpoint, newCounters } from "./endpoint.ts";
+import { Endpoint, newTransportCounters } from "./endpoint.ts";
 import { FailureDetector } from "./failure-detector.ts";
 
 export interface LinkTransportOptions {
@@ -48,7 +48,7 @@ export interface LinkTransportOptions {
 
 export class LinkTransport implements Transport {
   readonly #options: LinkTransportOptions;
-  readonly counters = newCounters();
+  readonly counters = newTransportCounters();
   #endpoint: Endpoint | null = null;
   #detector: FailureDetector | null = null;
   #started: Resolvers<void> | null = null;
