@@ -177,6 +177,7 @@ export class NatsClientListener implements ClientListener {
         this.#logOnce(DEAD_MEMBER, subject, { subject });
         this.#publish(reply, this.#encoded(MISSED, true));
       },
+      onRivalLeft: () => link.publish(events(clusterName, nodeId), this.#announcement()),
       onUnavailable: (subject, reason) => this.#logOnce(UNPROTECTED, "", { subject, reason }),
     });
     link.watch({

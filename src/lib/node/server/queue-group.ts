@@ -45,6 +45,8 @@ export interface QueueGroupOptions {
   readonly nodeId: string;
   /** Called for a request that went to a member that does not answer. That member may still execute it. */
   readonly onMissed: (subject: string, reply: string) => void;
+  /** Called when the node that announced itself last has left, such as a candidate that lost. Clients still address that node. */
+  readonly onRivalLeft: () => void;
   /** Called if the server refuses a subscription that only this protection needs. */
   readonly onUnavailable: (subject: string, reason: string) => void;
 }
@@ -74,6 +76,7 @@ export class QueueGroup {
   /** No other listener has published an event since the last roll call began. */
   #isAlone = false;
   #isChecking = false;
+  #lastAnnouncer: unknown = null;
   /** Each flag becomes false when the server refuses such a subscription. */
   #mayObserve = true;
   #mayAddMembers = true;
@@ -125,6 +128,7 @@ export class QueueGroup {
     this.#rollCall?.cancel();
     this.#rollCall = null;
     this.#isAlone = false;
+    this.#lastAnnouncer = null;
   }
 
   /** A server at its limit of subscriptions does not say which one it refused, so the extra members are given up first. */
@@ -217,10 +221,12 @@ export class QueueGroup {
   }
 
   #onEvent({ bytes }: LinkFrame): void {
-    const { type, token } = objectIn(bytes, EVENT_BYTES_MAX) ?? {};
+    const { type, token, node } = objectIn(bytes, EVENT_BYTES_MAX) ?? {};
     if (this.#events === null || token === this.#token) return;
     // The sender was alive and has taken the requests that this node missed, but it answers no roll call any more.
     if (type === "left") for (const { unmatched } of this.#memberships) unmatched.clear();
+    if (type === "left" && node === this.#lastAnnouncer) this.#options.onRivalLeft();
+    if (type === "listens") this.#lastAnnouncer = node;
     if (type !== "listens" && type !== "rollCall" && type !== "present") return;
     this.#isAlone = false;
     if (type === "rollCall") this.#publish("present");

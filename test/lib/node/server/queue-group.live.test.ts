@@ -7,6 +7,7 @@ import { NatsClientListener } from "../../../../src/lib/node/server/client-liste
 import { CLEAN_REQUESTS, EXTRA_MEMBERS, ROLL_CALL_MS } from "../../../../src/lib/node/server/queue-group.ts";
 import type { NatsLink } from "../../../../src/lib/raft/ports/nats-link.ts";
 import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";
+import { listenerIn } from "../../../../src/lib/wire/listener-events.ts";
 import { VirtualClock } from "../transport/virtual-clock.ts";
 
 const codec = createClientCodec();
@@ -114,6 +115,19 @@ test.each([
   const [older, newer] = [await leader("n1"), await leader(id)];
   expect([await send(subject, 20), await send(subject, 20)]).toEqual([{ ok: 20 }, { ok: 20 }]);
   expect([older.executed, newer.executed]).toEqual([20, 20]);
+});
+
+test.each([
+  ["again when a later rival leaves", 1, ["n1", "n2", "n1"]],
+  ["only once when its predecessor leaves", 0, ["n1", "n2"]],
+])("a listener announces itself %s", async (_, leaving, expected) => {
+  const announced: (string | null)[] = [];
+  (await connect()).subscribe("graft.zy.events.*", ({ bytes }) => announced.push(listenerIn(bytes)), ignore);
+  await settle();
+  const nodes = [await leader("n1"), await leader("n2")];
+  nodes[leaving]?.listener.close();
+  await settle();
+  expect(announced.filter((node) => node !== null)).toEqual(expected);
 });
 
 test("a leader that takes a request and then stops listening is not taken for a dead member", async () => {
