@@ -24,7 +24,7 @@ test("the first seeds together use every coordination feature and inject every k
     ...["fault cutClientTwice", "fault deafenAtCompletion", "/status", "fault evictClient", " shop1#", " billing1#"],
     ...["with releaseOnDisconnect", "fault recreateNamespace", '"namespace-deleted"'],
   ];
-  for (let seed = 1; seed <= 100 && missing.length > 0; seed++) {
+  for (let seed = 1; seed <= 500 && missing.length > 0; seed++) {
     const lines: string[] = [];
     const onLine = (line: string) => void (line.includes(" > ") || lines.push(line));
     expect((await simulate({ seed, nodes: 3, profile: "coordination", onLine })).violations).toEqual([]);

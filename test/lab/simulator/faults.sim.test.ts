@@ -60,7 +60,7 @@ test("a node with a flipped bit in its log may refuse to start, and then gets a 
   const lines: string[] = [];
   const isShown = () =>
     [/fault damagedLog: /, /does not start: LOG_DAMAGED/].every((form) => lines.some((line) => form.test(line)));
-  for (let seed = 1; seed <= 30 && !isShown(); seed++) {
+  for (let seed = 1; seed <= 300 && !isShown(); seed++) {
     const verdict = await simulate({ seed, nodes: 3, profile: "disks", onLine: (line) => lines.push(line) });
     expect(verdict.violations).toEqual([]);
   }

@@ -3,17 +3,20 @@ import { beforeAll, expect, test } from "vitest";
 import type { RecordedFault } from "../../../src/lab/simulator/faults.ts";
 import { simulate, type Verdict } from "../../../src/lab/simulator/run.ts";
 
+const KINDS = ["killReplica", "pauseReplica", "outage", "skewReplica"];
 const verdicts: Verdict[] = [];
 const violations = () => verdicts.flatMap(({ seed, violations }) => violations.map((one) => ({ seed, ...one })));
 
 beforeAll(async () => {
-  for (let seed = 1; seed <= 8; seed++) verdicts.push(await simulate({ seed, nodes: null, profile: "jobs" }));
+  const lacksKind = () => KINDS.some((kind) => !verdicts.some(({ faults }) => kind in faults));
+  for (let seed = 1; seed <= 8 || (seed <= 100 && lacksKind()); seed++)
+    verdicts.push(await simulate({ seed, nodes: null, profile: "jobs" }));
 }, 1_200_000);
 
 test("the seeds pass under kills, pauses, outages and skewed clocks", () => {
   expect(violations()).toEqual([]);
   const kinds = verdicts.flatMap(({ faults }) => Object.keys(faults));
-  expect(kinds).toEqual(expect.arrayContaining(["killReplica", "pauseReplica", "outage", "skewReplica"]));
+  expect(kinds).toEqual(expect.arrayContaining(KINDS));
 });
 
 test("a seed gives the same trace again, also from its recorded faults", async () => {

@@ -9,7 +9,7 @@ import { decodeRecording } from "../../../src/lib/operations/diagnostics/recorde
 import type { ServerState } from "../../../src/lib/raft/core/state.ts";
 import type * as StepModule from "../../../src/lib/raft/core/step.ts";
 
-const SEEDS_MAX = 20;
+const SEEDS_MAX = 100;
 const KINDS = ["propose", "readIndex", "snapshotSaved", "changeMembers"];
 
 afterEach(() => {
@@ -36,11 +36,16 @@ test("the recordings of simulated clusters stay small, and replay bit for bit", 
   });
   const { simulate } = await import("../../../src/lab/simulator/run.ts");
   const seen = { instances: 0, steps: 0, dropped: 0, kinds: new Set<string>() };
-  const isEnough = () => seen.instances > 20 && seen.steps > 5_000 && KINDS.every((kind) => seen.kinds.has(kind));
+  const isEnough = () =>
+    seen.instances > 20 && seen.steps > 5_000 && seen.dropped > 500 && KINDS.every((kind) => seen.kinds.has(kind));
   for (let seed = 1; seed <= SEEDS_MAX && !isEnough(); seed++) {
-    expect(
-      (await simulate({ seed, nodes: null, profile: "members" }, { workloads: ["bystander", "keys"] })).violations,
-    ).toEqual([]);
+    const { violations, faults } = await simulate(
+      { seed, nodes: null, profile: "members" },
+      { workloads: ["bystander", "keys"] },
+    );
+    expect(violations).toEqual([]);
+    // This fault edits the state of running nodes, where an operator would restart them.
+    if ("changeLease" in faults) recorders.clear();
     for (const recorder of recorders.values()) {
       const recording = decodeRecording(Buffer.from(recorder.recording(null)));
       const replayed = replay(recording, ({ event }) => seen.kinds.add(event.type));

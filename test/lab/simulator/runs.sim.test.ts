@@ -2,7 +2,6 @@
 import { describe, expect, test } from "vitest";
 import { seedFailureText } from "../../../src/cli/commands/simulate/command.ts";
 import { parseSummary } from "../../../src/cli/commands/simulate/summary.ts";
-import { runCampaign } from "../../../src/lab/simulator/campaign.ts";
 import { PROFILES } from "../../../src/lab/simulator/faults/profiles.ts";
 import { simulate } from "../../../src/lab/simulator/run.ts";
 import { runSimulateCommand } from "../../cli/commands.ts";
@@ -19,17 +18,14 @@ describe("a simulator run", () => {
   });
 
   test("with a fault profile injects mostly that profile's faults", async () => {
-    const { faults } = await runCampaign({
-      from: 1,
-      count: 4,
-      nodes: null,
-      profile: "clocks",
-      threads: 1,
-      onProgress: () => undefined,
-    });
+    const faults: [kind: string, count: number][] = [];
+    for (let seed = 1; seed <= 16; seed++) {
+      const verdict = await simulate({ seed, nodes: 3, profile: "clocks" }, { workloads: [], episodes: [] });
+      faults.push(...Object.entries(verdict.faults));
+    }
     const main: readonly string[] = PROFILES.clocks?.kinds ?? [];
     const times = (isMain: boolean): number =>
-      Object.entries(faults).reduce((sum, [kind, count]) => sum + (main.includes(kind) === isMain ? count : 0), 0);
+      faults.reduce((sum, [kind, count]) => sum + (main.includes(kind) === isMain ? count : 0), 0);
     expect(times(true)).toBeGreaterThan(times(false));
   });
 
@@ -130,7 +126,10 @@ describe("the simulate command", () => {
     const trace = requested.files.get("t.txt") ?? "";
     expect(trace).toMatch(/is leader in term/);
     expect(trace).not.toMatch(/ fault \w+: /);
-    expect(Number.parseFloat(/^(\S+) calm$/m.exec(trace)?.[1] ?? "")).toBeLessThan(600);
+    const lines: string[] = [];
+    await simulate({ seed: 3, nodes: null, plan: [], faultMs: 0, onLine: (line) => lines.push(line) }, { drills: [] });
+    const calmMs = (text: string): number => Number(/^(\S+) calm$/m.exec(text)?.[1]);
+    expect(calmMs(trace) - calmMs(lines.join("\n"))).toBeCloseTo(400);
   });
 
   test.each([
