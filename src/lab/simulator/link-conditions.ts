@@ -55,6 +55,8 @@ export class LinkConditions {
   readonly #rules = new Set<LinkRule>();
   /** What each hop between a host and the broker takes besides the usual latency. */
   readonly extraHopMs = new Map<string, number>();
+  /** While this is false, no hop takes longer than the usual latency. */
+  hasSpikes = true;
 
   constructor(rng: Rng, latency: Latency) {
     this.#rng = rng;
@@ -76,7 +78,7 @@ export class LinkConditions {
   hopMs(host: string): number {
     const { hopMs, spikeChance, spikeMs } = this.#latency;
     const usualMs = this.#rng.between(hopMs[0], hopMs[1]) + (this.extraHopMs.get(host) ?? 0);
-    return this.#rng.chance(spikeChance) ? usualMs + this.#rng.unit() * spikeMs : usualMs;
+    return this.hasSpikes && this.#rng.chance(spikeChance) ? usualMs + this.#rng.unit() * spikeMs : usualMs;
   }
 
   /** Returns the copies of a frame that arrive. An empty list means that the frame is lost. */

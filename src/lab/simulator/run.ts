@@ -1,9 +1,10 @@
 /**
- * Simulates one seed and returns a verdict. Safety is checked all the time, and the workloads run through three phases:
+ * Simulates one seed and returns a verdict. Safety is checked all the time, and the workloads run through four phases:
  *
  * 1. Faults strike anything.
  * 2. A majority is sound, while the load and the faults of a minority stay. Calls must end in time (`liveness.ts`).
  * 3. All faults and workloads end. Every voter must catch up, and every client must get its answers.
+ * 4. Single faults strike the sound cluster, and each time that the manual promises is measured (`drills/`).
  *
  * The seed and the options determine everything, so two runs have the same trace on any host.
  */
@@ -12,6 +13,7 @@ import { ProgressChecker } from "../checkers/progress.ts";
 import { Rng } from "../scenario/rng.ts";
 import { CoordinationWorkload } from "./coordination/workload.ts";
 import { forbidNondeterminism } from "./determinism-guard.ts";
+import { runDrills } from "./drills/drills.ts";
 import { SimulatedEnvironment } from "./environment.ts";
 import { beginEpisode, FULL_SPEED } from "./episodes.ts";
 import type { WorkloadName } from "./faults/profiles.ts";
@@ -100,6 +102,8 @@ export async function runWorkloads(
 
   const outageMs = await checkLiveness(deps, workloads, (kind) => faults.count(kind));
   const recoveryMs = Math.max(outageMs, await finish(environment, workloads));
+  await runDrills(environment, setup, setup.drills);
+  for (const node of cluster.nodes) node.reportLease();
   return { operations: workloads.reduce((sum, one) => sum + one.operations, 0), recoveryMs, faults: faults.counts };
 }
 
@@ -113,7 +117,6 @@ async function finish(environment: SimulatedEnvironment, workloads: readonly Wor
   for (const workload of workloads) workload.stop();
   await environment.pass(CALM_MS_MAX, () => missing() === null);
   const [problem, tookMs] = [missing(), loop.nowMs - stoppedAtMs];
-  for (const node of cluster.nodes) node.reportLease();
   for (const workload of workloads) workload.check?.();
   if (problem !== null) environment.report("liveness", `${problem} after ${CALM_MS_MAX} ms of calm`);
   if (environment.violations.length === 0) await compareStates(environment);

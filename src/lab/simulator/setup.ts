@@ -4,6 +4,7 @@ import { DEFAULT_TIMING, DRIFT_MAX, FEATURE_LEVEL_MAX, type Timing } from "../..
 import { DEFAULT_NAMESPACE } from "../../lib/raft/ports/store.ts";
 import { drawGreedyLoad, type GreedyLoad } from "../greedy/greedy-load.ts";
 import type { Rng } from "../scenario/rng.ts";
+import { type DrillName, drawDrills } from "./drills/drills.ts";
 import { drawDegradation, drawEpisode, type EpisodeSite, FULL_SPEED, settlingMs } from "./episodes.ts";
 import { drawProfile, drawWorkloads, LOADS, profileNamed, type WorkloadName } from "./faults/profiles.ts";
 import type { SimulationOptions } from "./verdict.ts";
@@ -11,6 +12,7 @@ import type { SimulationOptions } from "./verdict.ts";
 export interface Setup extends EpisodeSite {
   readonly profile: string;
   readonly workloads: readonly WorkloadName[];
+  readonly drills: readonly DrillName[];
   /** Each gets a workload `locks` of its own, with the same names of keys and locks. */
   readonly namespaces: readonly string[];
   readonly voters: number;
@@ -97,6 +99,7 @@ function drawMixed(options: SimulationOptions, rng: Rng, profile: string, worklo
   const mayBeOld = pair === null && workloads.every((name) => ADAPTABLE.includes(name));
   return {
     ...{ profile, workloads, timing, voters, hasFaults: true, mayFail: true, distanceMs: 0 },
+    drills: profile === options.profile ? [] : drawDrills(rng.fork("drills")),
     // The checkers of `locks` account for every key and lease of its namespace.
     namespaces: isAdaptable ? (pair ?? [DEFAULT_NAMESPACE]) : ["shop"],
     nodes: voters + rng.below(isAdaptable ? 3 : 2),
