@@ -134,10 +134,12 @@ export class Drill {
   }
 
   #isSettled(): boolean {
-    const { cluster } = this.environment;
+    const { cluster, broker } = this.environment;
     const state = cluster.leader?.state;
     if (state?.role.name !== "leader" || state.commitIndex < state.role.firstIndex) return false;
     if (state.role.transfer !== null || cluster.isReplacing || cluster.unsettled() !== null) return false;
+    // The connection of a host that lost power takes requests until NATS notices its end.
+    if (cluster.nodes.some(({ name }) => broker.linksOf(name).length > 1)) return false;
     return cluster.voters().every((node) => node.driver !== null && node.state?.term === state.term);
   }
 

@@ -19,13 +19,14 @@ export async function ticks(drill: Drill): Promise<void> {
   }
   await drill.settle();
   const before = dueTimes.length;
-  await drill.until("the wait for a first tick", () => dueTimes.length > before);
   const bound = {
     "spreading the replicas": replicas === 1 ? 0 : Math.min(SPREAD_MS_MAX, 0.4 * everyMs),
     "reading the record": steps.readMs,
     "a lease, the claim and the start": 3 * steps.writeMs,
     rounding: 2,
   };
+  const first = { "creating the schedule": steps.readMs + 3 * steps.writeMs, "the interval": everyMs, ...bound };
+  await drill.within("the start of a due tick of a new schedule", first, () => dueTimes.length > before);
   for (let tick = 1; tick < TICKS; tick++) {
     const [started, dueMs] = [dueTimes.length, (dueTimes.at(-1) ?? 0) + everyMs];
     await drill.within("the start of a due tick", bound, () => dueTimes.length > started, dueMs);
