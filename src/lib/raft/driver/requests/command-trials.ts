@@ -111,6 +111,10 @@ export class CommandTrials {
     if (known !== undefined) return requests.refuse(proposal.requestId, known);
     if (this.#forecast === null || this.#isCaughtUp) this.#forecast = this.#newForecast();
     if (this.#forecast.isNext(command)) return this.#try(proposal, command, this.#forecast);
+    // The client sends this command again once an earlier one is answered, so the refusal needs no confirmation.
+    const isEarly = command.sequence > (command.pipelining?.floor ?? command.sequence);
+    if (isEarly && sessions.sessionOf(command.clientId) !== undefined)
+      return requests.refuse(proposal.requestId, NOT_NEXT);
     this.#refuseOnceConfirmed(proposal, this.#forecast, () =>
       sessions.sessionOf(command.clientId) === undefined ? SESSION_EXPIRED : (host.outcomeOf(command) ?? NOT_NEXT),
     );

@@ -189,6 +189,14 @@ describe("the state at the end of the log", () => {
     expect(answers.flat()).toMatchObject([INVALID, OUT_OF_ORDER, INVALID, OK, OK]);
   });
 
+  test("takes one entry for a refusal, and none for the typed commands behind it", async () => {
+    const { call, append, register } = await leaderWith();
+    const client = register();
+    const before = append();
+    for (const sequence of [1, 2, 3]) call("split", 1, client, sequence);
+    expect(append()).toBe(before + 1);
+  });
+
   test("leaves out a command that was overtaken, and one of an unknown session", async () => {
     const { call, write, commit, register } = await leaderWith();
     const client = register();
