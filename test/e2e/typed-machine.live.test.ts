@@ -13,6 +13,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { connect, connectClient, defineMachine, startCluster, startNode } from "../../src/index.ts";
 import { startBroker } from "../../src/lab/broker/server.ts";
 import type { Cluster, ClusterOptions } from "../../src/lab/cluster/cluster.ts";
+import { withLastRefusal } from "../support/last-refusal.ts";
 import { STEADY, settledLeader, testFolder } from "../support/live-cluster.ts";
 
 const run = promisify(execFile);
@@ -64,11 +65,11 @@ async function brokerUrl(): Promise<string> {
 
 describe("a cluster with a typed state machine", () => {
   test("refuses an input whose list of issues overflows the stack in a handler, and goes on", async () => {
-    const order = "order: (_, lines) => [].push(...lines.flatMap(() => Array(10).fill('a field is missing')))";
+    const order = "order: (_, lines) => [].push(...Array(1000 * lines.length).fill('a field is missing'))";
     const cluster = await started({ size: 3, stateMachine: await counterFile(ADD, order) });
     const { commands } = await counterAt(await serversOf(cluster));
-    const calls = [commands.add(1), commands.order(Array(80_000).fill({})), commands.add(2)];
-    expect(await Promise.allSettled(calls)).toMatchObject([
+    const calls = [commands.add(1), commands.order(Array(800).fill({})), commands.add(2)];
+    expect(await Promise.allSettled(calls.map(withLastRefusal))).toMatchObject([
       { value: 1 },
       { reason: { code: "INVALID_REQUEST" } },
       { value: 3 },

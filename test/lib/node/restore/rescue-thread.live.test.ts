@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
 import { type GraftError, rescue, startNode } from "../../../../src/index.ts";
 import { startBroker } from "../../../../src/lab/broker/server.ts";
+import { withLastRefusal } from "../../../support/last-refusal.ts";
 import { testFolder } from "../../../support/live-cluster.ts";
 import definition from "./stack-machine.mjs";
 
@@ -69,7 +70,7 @@ test.each([
       commands.spread(1),
     ];
     const [refused, done] = [{ reason: { ...OVERFLOW, code: "INVALID_REQUEST" } }, { status: "fulfilled" }];
-    expect(await Promise.allSettled(calls)).toMatchObject([refused, done, refused, done, done]);
+    expect(await Promise.allSettled(calls.map(withLastRefusal))).toMatchObject([refused, done, refused, done, done]);
     expect(await queries.done()).toBe(1);
   },
 );
