@@ -111,3 +111,49 @@ test("shards show their owner and their failures, and are unserved from the last
   expect((await cluster.run("shards", "mail/in", "--remove")).code).toBe(0);
   await allNodesShow("graft_shards", 0);
 });
+
+test("a rerun of a time that is no tick warns and leaves the schedule failed, and --failed repairs it", async () => {
+  const schedule = (await replica("web-4")).schedule("nightly", { cron: FAR_AWAY, timeZone: "Asia/Shanghai" });
+  const day = `2020-${FAR_AWAY.split(" ")[3]?.padStart(2, "0")}-01`;
+  const tick = `${day}T03:00:00.000+08:00`;
+  let runs = 0;
+  void schedule.run(() => ++runs === 1 && Promise.reject(new Error("no disk")), { onError: () => undefined });
+  await schedule.trigger({ dueAt: new Date(tick), wait: true });
+  const trigger = (...flags: string[]) => cluster.run("job", "trigger", "nightly", ...flags);
+  const failed = async () => (await cluster.run("schedules", "nightly", "--failed")).stdout;
+
+  expect((await trigger("--due-at", `${day}T03:00Z`, "--wait")).stderr).toContain(`nearest ticks are ${tick}, 2021-`);
+  expect(await failed()).toContain(`last failed tick  ${tick}`);
+  expect(await trigger("--failed", "--wait")).toMatchObject({ code: 0, stdout: expect.stringContaining(tick) });
+  expect(await failed()).toBe("");
+  expect(await trigger("--failed", "--json")).toMatchObject({ code: 3, json: [{ type: "notFailed" }] });
+  expect((await trigger("--failed", "--due-at", tick)).code).toBe(2);
+  expect(await trigger("--due-at", tick)).toMatchObject({ stdout: expect.stringContaining(tick), stderr: "" });
+});
+
+test("an import of an export keeps TTLs, and brings back no ephemeral key and no replica", async () => {
+  const [old, next] = await Promise.all([replica("old"), replica("next")]);
+  const served = new Set<string>();
+  const serve = (graft: Graft, name: string) =>
+    graft.shards("moved", 4).run(({ shard, signal }) => served.add(name + shard) && once(signal, "abort"));
+  void serve(old, "old");
+  await Promise.all([
+    old.kv.put("k/lasting", ""),
+    old.kv.put("k/ttl", "", { ttlMs: 600_000 }),
+    old.kv.put("k/own", "", { ephemeral: true }),
+  ]);
+  await expect.poll(() => served.size).toBe(4);
+  const { stdout } = await cluster.run("kv", "list", "--json");
+  await old.close();
+  await next.kv.deletePrefix("k/");
+  const importer = cluster.spawn(["kv", "import", "-"]);
+  importer.child.stdin.end(stdout);
+  expect((await importer.ended).stderr).toMatch(/^.*running replicas: \d+\n.*ephemeral keys left out: 1;.*\n$/);
+  expect((await cluster.run("kv", "list", "k/", "--json")).json).toMatchObject([
+    { key: "k/lasting", ttlMs: null },
+    { key: "k/ttl", ttlMs: expect.any(Number) },
+    { count: 2 },
+  ]);
+  void serve(next, "next");
+  await expect.poll(() => served.size).toBe(8);
+});

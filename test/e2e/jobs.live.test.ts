@@ -126,6 +126,49 @@ describe.concurrent("graft schedule", () => {
   });
 
   test.for([
+    ["./reprot.sh", "ENOENT", 127],
+    ["reprot", "ENOENT", 127],
+    ["/", "EACCES", 126],
+  ] as const)(
+    "names the unusable program %s at the start, and records it as the cause",
+    async ([program, reason, code]) => {
+      const [name, cause] = [`unusable${program}`, `${program} cannot be started (${reason})`];
+      const host = cluster.spawn(["schedule", name, "--every", "3650d", "--", program]);
+      await host.prints(/next ticks/);
+      expect(host.stderr).toContain(cause);
+      await expect.poll(async () => (await cluster.run("job", "trigger", name)).code).toBe(0);
+      expect((await host.ended).code).toBe(code);
+      expect((await cluster.run("job", "history", name)).stdout).toContain(cause);
+    },
+  );
+
+  test.for([
+    ["sleep 600 &", /sh left processes in the background/],
+    ["true & wait", /^(?!.*(background|cannot be started))/s],
+  ] as const)("says whether it has stopped what %s left behind", async ([script, said]) => {
+    const host = schedule(`left-${script.length}-${script[0]} --every 1s --grace 100ms`, script);
+    await host.prints(/"exited"/);
+    expect((await host.kill()).stderr).toMatch(said);
+  });
+
+  test.for([
+    ["en", "write 22-23,0-7"],
+    ["zh", "请写成 22-23,0-7"],
+  ] as const)("says in %s what to write for a cron form that it cannot read", async ([language, advice]) => {
+    const { code, stderr } = await cluster.run(
+      "schedule",
+      "bad",
+      "--cron",
+      "0 22-7 * * *",
+      "--lang",
+      language,
+      "--",
+      "true",
+    );
+    expect([code, stderr]).toEqual([2, expect.stringContaining(advice)]);
+  });
+
+  test.for([
     ["--cron nightly", "nightly"],
     ["--cron @daily --time-zone Mars", "Mars"],
     ["--cron @daily --every 1s", "either --cron or --every"],
