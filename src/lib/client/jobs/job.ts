@@ -122,6 +122,7 @@ export class JobReporter {
 export class JobRun<Given> extends JobReporter {
   readonly work: (given: Given) => unknown;
   readonly drainMs: number;
+  readonly errors: unknown[] = [];
   /** Aborts when the caller's signal does, when the client closes, or at `end`. */
   readonly stop: AbortSignal;
   readonly #onError: JobOptions<Given>["onError"];
@@ -145,6 +146,12 @@ export class JobRun<Given> extends JobReporter {
     this.work = work;
     this.stop = this.#stop.signal;
     this.#onError = onError;
+  }
+
+  /** Ends the call, which rejects with the first such error once its work is drained. */
+  fail(error: unknown): void {
+    this.errors.push(error);
+    this.end();
   }
 
   end(): void {

@@ -7,7 +7,6 @@
  */
 import { hasCode } from "../../calls/store-access.ts";
 import type { ClientClaim } from "../../claims/claim.ts";
-import type { ReplicaRoster } from "../roster.ts";
 import {
   begun,
   CANCELLED,
@@ -22,26 +21,15 @@ import {
   SHUT_DOWN,
   type StartStep,
 } from "./core.ts";
+import type { RecordPart } from "./record.ts";
 import { reportChange } from "./reports.ts";
-import { type RunDeps, type RunParts, TickRun } from "./run.ts";
-import type { RunPlaces } from "./run-places.ts";
+import { type RunDeps, TickRun } from "./run.ts";
 import { RUNS_KEPT, type ScheduleState, SKEW_MS_MAX, type StoredRun } from "./state.ts";
 import { hasTimesOf } from "./ticks.ts";
 
-/** What the schedules of one client share. */
-export interface SharedParts extends RunParts {
-  readonly roster: ReplicaRoster;
-  readonly places: RunPlaces;
-  /** Stops counting a check towards the limit of starts under way. */
-  endStart(replica: CheckDeps): void;
-  /** Brings `hasRoom` up to date, and never rejects. */
-  readQuota(): Promise<void>;
-  /** Resolves when work may be called. */
-  pace(): Promise<void>;
-}
-
 export interface CheckDeps extends RunDeps {
-  readonly shared: SharedParts;
+  /** The keys that may have changed since they were read. */
+  readonly unread: Set<RecordPart>;
   readonly startedMs: number;
   /** The replica has let the others go first for what was due by this time. */
   readonly wokenMs: number;
@@ -52,9 +40,10 @@ export interface CheckDeps extends RunDeps {
 
 export type CheckResult =
   | { readonly type: "sleep"; readonly untilMs: number }
-  | { readonly type: "ran"; readonly ending: Ending; readonly isHandedOver: boolean }
+  | { readonly type: "ran"; readonly ending: Ending }
+  | { readonly type: "noPlace"; readonly kind: StartStep["kind"] }
   /** "taken": another replica has the claim. "outdated": the check must be repeated. */
-  | { readonly type: "paused" | "noPlace" | "taken" | "outdated" };
+  | { readonly type: "paused" | "taken" | "outdated" };
 
 const RUNNER_GONE: Ending = {
   type: "interrupted",
@@ -70,20 +59,22 @@ export class ScheduleCheck {
     this.#replica = replica;
   }
 
-  async perform(mustRead: boolean): Promise<CheckResult> {
-    const { shared, record, job } = this.#replica;
-    let result: CheckResult | null = null;
+  async perform(): Promise<CheckResult> {
+    const { job, unread } = this.#replica;
+    const parts = [...unread];
+    unread.clear();
     try {
-      if (mustRead) await this.#readState();
-      while (result === null) result = await this.#step();
-      return result;
+      await this.#read(...parts);
+      for (;;) {
+        const result = await this.#step();
+        if (result !== null) return result;
+      }
     } catch (error) {
       if (this.#isOver) return { type: "outdated" };
       throw error;
     } finally {
-      // Commands keep their order, so neither the announcement nor the next check has to wait for the release.
+      // Commands keep their order, so the next check need not wait for the release.
       const released = this.#claim?.release();
-      if (result?.type === "ran" && result.isHandedOver && !shared.roster.isAlone) void record.announce();
       if (job.stop.aborted) await released;
     }
   }
@@ -109,14 +100,14 @@ export class ScheduleCheck {
   }
 
   #newState(wokenMs: number): ScheduleState {
-    const { settings, startedMs, shared } = this.#replica;
+    const { settings, startedMs, dispatcher } = this.#replica;
     const fromMs = Math.max(startedMs, wokenMs - jitterOf(settings) - 1);
-    return newScheduleState(settings, Math.min(fromMs, shared.deps.wallMs()));
+    return newScheduleState(settings, Math.min(fromMs, dispatcher.deps.wallMs()));
   }
 
   #viewOf(state: ScheduleState): ReplicaView {
-    const { shared, record, settings, startedMs } = this.#replica;
-    const { context, wallMs } = shared.deps;
+    const { dispatcher, record, settings, startedMs } = this.#replica;
+    const { context, wallMs } = dispatcher.deps;
     const nowMs = wallMs();
     this.#replica.hasStoredTimes ||= hasTimesOf(state, settings.timetable);
     return {
@@ -124,20 +115,26 @@ export class ScheduleCheck {
       startedMs,
       connectedMs: Math.floor(nowMs - context.lease().validForMs),
       seenMs: Math.floor(nowMs - (context.clock.nowMs() - record.changedAtMs)),
-      decidesAtOnce: shared.roster.isAlone || !this.#replica.hasStoredTimes,
+      decidesAtOnce: dispatcher.roster.isAlone || !this.#replica.hasStoredTimes,
     };
   }
 
   async #start(step: StartStep, nowMs: number): Promise<CheckResult | null> {
-    const { shared, record, settings, wokenMs } = this.#replica;
+    const { dispatcher, record, settings, wokenMs } = this.#replica;
     if (this.#claim === null && wokenMs < step.readyMs && step.readyMs <= nowMs)
       return { type: "sleep", untilMs: step.readyMs };
     // A tick that must wait for a place is stored as owed, so that no later replica takes it for missed.
-    if (!shared.places.take(this.#replica, step.kind))
-      return step.state === record.state ? { type: "noPlace" } : await this.#write({ state: step.state }, step.missed);
+    if (!dispatcher.runs.take(this.#replica, step.kind))
+      return step.state === record.state
+        ? { type: "noPlace", kind: step.kind }
+        : await this.#write({ state: step.state }, step.missed);
     if (this.#claim === null) return await this.#acquire(step.run.trigger !== undefined);
     if (this.#isOver) return { type: "outdated" };
-    const state = begun(step, settings, { runner: shared.deps.clientName, startedMs: nowMs, token: this.#claim.token });
+    const state = begun(step, settings, {
+      runner: dispatcher.deps.clientName,
+      startedMs: nowMs,
+      token: this.#claim.token,
+    });
     try {
       return await this.#write({ state }, step.missed);
     } catch (error) {
@@ -147,52 +144,53 @@ export class ScheduleCheck {
   }
 
   async #handleRunning(state: ScheduleState, run: StoredRun): Promise<CheckResult | null> {
-    const { shared, record } = this.#replica;
+    const { dispatcher, record } = this.#replica;
     if (this.#claim === null) return await this.#acquire(true);
     if (run.token === this.#claim.token) return await this.#run(this.#claim, state, run);
-    const { outageAtMs, ttlMs } = shared.deps.context;
+    const { outageAtMs, ttlMs } = dispatcher.deps.context;
     // A run that began as the cluster failed may have been seen only after the outage.
     const cause = outageAtMs > record.changedAtMs - ttlMs ? OUTAGE : RUNNER_GONE;
     return await this.#write(this.#ended(state, run.token === record.control.cancel ? CANCELLED : cause));
   }
 
   async #run(claim: ClientClaim, state: ScheduleState, run: StoredRun): Promise<CheckResult> {
-    const { shared, record, settings } = this.#replica;
-    await shared.pace();
-    shared.endStart(this.#replica);
+    const { dispatcher, record, settings, unread } = this.#replica;
+    await dispatcher.pace();
+    dispatcher.starts.leave(this.#replica);
     if (this.#isOver || claim.remainingMs === 0) {
       this.#withdraw(state);
       return { type: "outdated" };
     }
     this.run = new TickRun(this.#replica, claim, state, run);
+    if (unread.size > 0) this.run.onNews();
     const ending = await this.run.perform();
     // If more is due now, the other replicas do not know that. Only short runs that succeed follow each other on one replica.
     const { lastRun, nextMs } = record.state ?? state;
-    const nowMs = shared.deps.wallMs();
+    const nowMs = dispatcher.deps.wallMs();
     const isLong = nowMs - run.startedMs >= nextMs - run.dueMs;
     const isTickDue = nextMs + jitterOf(settings) <= nowMs;
-    return {
-      type: "ran",
-      ending,
-      isHandedOver: !lastRun?.isFinal || (isTickDue && (isLong || ending.type !== "succeeded")),
-    };
+    if (!dispatcher.roster.isAlone && (!lastRun?.isFinal || (isTickDue && (isLong || ending.type !== "succeeded")))) {
+      void Promise.all([claim.release(), record.announce()]);
+      unread.add("state");
+    }
+    return { type: "ran", ending };
   }
 
   /** A refused request costs a log entry, so a claim that `mayBeHeld` is read first. Returns null if the check can go on. */
   async #acquire(mayBeHeld: boolean): Promise<CheckResult | null> {
-    const { shared, record, job } = this.#replica;
-    const revision = record.revisionOf("state");
+    const { dispatcher, record, job } = this.#replica;
+    const revision = record.revisions.state;
     const hasTrigger = record.control.triggers.length > 0;
     const holder = mayBeHeld || hasTrigger ? await this.#persist(() => record.readHolder(job.stop)) : null;
     if (holder !== null) {
       // A replica of 0.4.0 knows no triggers, and never leaves the claim free, so a trigger queues behind it.
       if (holder.value.length > 0 || !hasTrigger) return { type: "taken" };
-      shared.endStart(this.#replica);
-      shared.places.leave(this.#replica);
-    } else if (mayBeHeld) await this.#readState();
-    if (record.revisionOf("state") !== revision) return null;
-    const quotaRead = record.state?.kept === RUNS_KEPT ? null : shared.readQuota();
-    this.#claim = await job.acquire(record.keyOf("state"), job.stop, holder === null);
+      dispatcher.starts.leave(this.#replica);
+      dispatcher.runs.leave(this.#replica);
+    } else if (mayBeHeld) await this.#read("state");
+    if (record.revisions.state !== revision) return null;
+    const quotaRead = record.state?.kept === RUNS_KEPT ? null : dispatcher.readQuota();
+    this.#claim = await job.acquire(record.keys.state, job.stop, holder === null);
     if (this.#claim === null) return { type: "taken" };
     await quotaRead;
     return null;
@@ -200,43 +198,42 @@ export class ScheduleCheck {
 
   /** Makes a change if the records are still as they are known now, and otherwise reads them. */
   async #write(change: RecordChange, missed = 0): Promise<null> {
-    const { shared, record, settings, job } = this.#replica;
+    const { dispatcher, record, settings, job } = this.#replica;
     const [before, expect] = [record.state, record.unchanged("state", "control")];
-    const options = { kv: shared.batcher.writerOf(this.#claim), signal: job.stop, hasRoom: shared.hasRoom };
-    if ((await this.#persist(() => record.write(change, expect, options))) === "conflict")
-      await this.#persist(() => record.read(job.stop));
+    const options = { kv: dispatcher.batcher.writerOf(this.#claim), signal: job.stop, hasRoom: dispatcher.hasRoom };
+    if (!(await this.#persist(() => record.write(change, expect, options)))) await this.#read("state", "control");
     else if (before !== null && change.state !== undefined) {
       reportChange(job, settings.timetable, before, change.state, missed);
-      if (change.state.times !== before.times && !shared.roster.isAlone) void record.announce();
+      if (change.state.times !== before.times && !dispatcher.roster.isAlone) void record.announce();
     }
     return null;
   }
 
   /** Takes back a start that may have been stored, but whose work was never called. It would otherwise count as a crash. */
   #withdraw(state: ScheduleState): void {
-    const { shared, record, job } = this.#replica;
+    const { dispatcher, record, job } = this.#replica;
     const isKnown = record.state === state;
-    const expect = isKnown ? record.unchanged("state") : [{ key: record.keyOf("state"), value: record.textOf(state) }];
+    const expect = isKnown ? record.unchanged("state") : [{ key: record.keys.state, value: record.textOf(state) }];
     const change = this.#ended(state, job.stop.aborted ? SHUT_DOWN : OUTAGE);
-    record.write(change, expect, { hasRoom: shared.hasRoom }).catch(() => undefined);
+    record.write(change, expect, { hasRoom: dispatcher.hasRoom }).catch(() => undefined);
   }
 
   #ended(state: ScheduleState, ending: Ending): RecordChange {
-    const { shared, record, settings } = this.#replica;
-    const { wallMs, random } = shared.deps;
+    const { dispatcher, record, settings } = this.#replica;
+    const { wallMs, random } = dispatcher.deps;
     return ended({ state, control: record.control }, settings, ending, { endedMs: wallMs(), random: random() });
   }
 
-  #readState(): Promise<void> {
+  #read(...parts: RecordPart[]): Promise<void> {
     const { record, job } = this.#replica;
-    return this.#persist(() => record.readPart("state", job.stop));
+    return this.#persist(() => record.read(job.stop, parts));
   }
 
   /** A schedule that waits for a limit, as a new one does in a full store, must not hold the others up. */
   #persist<T>(call: () => Promise<T>): Promise<T> {
-    const { shared, job } = this.#replica;
+    const { dispatcher, job } = this.#replica;
     const onError = (error: unknown): never => {
-      if (hasCode(error, "LIMIT_EXCEEDED")) shared.endStart(this.#replica);
+      if (hasCode(error, "LIMIT_EXCEEDED")) dispatcher.starts.leave(this.#replica);
       throw error;
     };
     return job.persist(() => call().catch(onError), job.stop);

@@ -64,9 +64,9 @@ export class ScheduleControls {
       if (this.#record.control.triggers.some((trigger) => trigger.id === id)) return undefined;
       const run = storedRunsOf(await this.#read(), await this.#slots()).find(isWanted);
       if (run !== undefined) return run;
-      throw invalidValue(this.#record.keyOf("control"), "the trigger was removed, or its run has left the history");
+      throw invalidValue(this.#record.keys.control, "the trigger was removed, or its run has left the history");
     };
-    for await (const batch of kv.watch({ key: this.#record.keyOf("state"), signal: this.#signal })) {
+    for await (const batch of kv.watch({ key: this.#record.keys.state, signal: this.#signal })) {
       const puts = batch.type === "reset" ? batch.entries : batch.changes.filter((change) => change.type === "put");
       const hasGap = batch.type === "reset" || puts.length < batch.changes.length;
       const seen = puts.map((entry) => scheduleStateOf(entry).lastRun).find(isWanted);
@@ -107,13 +107,8 @@ export class ScheduleControls {
     }, true);
   }
 
-  async remove(): Promise<boolean> {
-    const record = this.#record;
-    await record.read(this.#signal);
-    const existed = record.revisionOf("state") !== 0;
-    await record.remove(this.#signal);
-    if (existed) await record.announce();
-    return existed;
+  remove(): Promise<boolean> {
+    return this.#record.remove(this.#signal);
   }
 
   /** A schedule that is not stored counts as new if the client knows its times. */
@@ -142,13 +137,13 @@ export class ScheduleControls {
       const isNew = record.state === null;
       const change = { ...(isNew && { state }), control: { ...record.control, ...changed } };
       const expect = isNew || dependsOnState ? record.unchanged("state", "control") : record.unchanged("control");
-      if ((await record.write(change, expect, { signal: this.#signal })) !== "conflict") return true;
+      if (await record.write(change, expect, { signal: this.#signal })) return true;
     }
   }
 
   /** A replica of 0.4.0 is always in the queue. It has no mark, and its claim has no value, which can be seen only of the holder. */
   async #oldReplicas(): Promise<string[]> {
-    const [key, signal] = [this.#record.keyOf("state"), this.#signal];
+    const [key, signal] = [this.#record.keys.state, this.#signal];
     const [queues, holder, marked] = await Promise.all([
       this.#deps.locks.queues("election", key, signal),
       this.#record.readHolder(signal),

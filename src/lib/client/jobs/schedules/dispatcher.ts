@@ -2,17 +2,13 @@
  * Serves all schedules of one client. It watches the controls and the roster, lets a fixed number of due schedules start at a time, and
  * paces the calls of their work. An idle schedule costs a timer, and no message.
  */
-import { Fifo } from "../../../platform/fifo.ts";
 import { nextTurn } from "../../../raft/ports/clock.ts";
 import { abortablePause, onAbort, sharedController } from "../../calls/signals.ts";
 import { limitsOf } from "../../limits.ts";
 import type { WatchBatch } from "../../watch/watch.ts";
-import { type JobDeps, JobReporter, type JobRun } from "../job.ts";
+import { type JobDeps, JobReporter } from "../job.ts";
 import { ReplicaRoster } from "../roster.ts";
 import type { ScheduleSettings } from "./core.ts";
-import { ABSENT, type KeyVersion } from "./record.ts";
-import { type Dispatch, ScheduleReplica } from "./replica.ts";
-import type { TickGrant } from "./run.ts";
 import { RunPlaces } from "./run-places.ts";
 import { CHANGED_KEY, CONTROLS_PREFIX, SCHEDULES_PREFIX, SKEW_MS_MAX } from "./state.ts";
 import { WriteBatcher } from "./write-batcher.ts";
@@ -27,31 +23,30 @@ const CALLS_PER_GROUP = 8;
 /** The timers are set again when the wall clock has moved this far from the monotonic one. */
 const JUMP_MS_MIN = 50;
 
-const dispatchers = new WeakMap<JobDeps, Dispatcher>();
-
-/** Returns the settings of a schedule that the client runs. */
-export const startedSettings = (deps: JobDeps, name: string): ScheduleSettings | undefined =>
-  dispatchers.get(deps)?.replicasOf(name)[0]?.settings;
-
-/** Resolves when `job` has stopped, and its work is drained. */
-export function runSchedule(deps: JobDeps, settings: ScheduleSettings, job: JobRun<TickGrant>): Promise<void> {
-  const dispatcher = dispatchers.get(deps) ?? new Dispatcher(deps);
-  dispatchers.set(deps, dispatcher);
-  return dispatcher.run(settings, job);
+/** A schedule, as its dispatcher sees it. */
+export interface Dispatched {
+  readonly settings: ScheduleSettings;
+  readonly job: { fail(error: unknown): void };
+  /** The records may have changed. `event` is a number that all replicas have for the cause. */
+  onNews(event: number): void;
+  onDeparture(): void;
+  onClockJump(): void;
 }
 
-class Dispatcher implements Dispatch {
+/** A client has a dispatcher while it runs a schedule. */
+export const dispatchers = new WeakMap<JobDeps, Dispatcher>();
+
+export class Dispatcher {
   readonly deps: JobDeps;
   readonly roster: ReplicaRoster;
-  readonly places: RunPlaces;
+  readonly starts = new RunPlaces(STARTS_UNDER_WAY_MAX);
+  readonly runs: RunPlaces;
   readonly batcher: WriteBatcher;
+  /** True if the store was under half of its quota at the last `readQuota`. */
   hasRoom = false;
-  readonly #replicas = new Map<string, ScheduleReplica[]>();
-  readonly #due = new Fifo<ScheduleReplica>();
-  readonly #starting = new Set<ScheduleReplica>();
+  readonly #schedules = new Map<string, Dispatched[]>();
   readonly #stop = sharedController();
-  /** Null until the watch has brought its first state. */
-  #controls: Map<string, KeyVersion> | null = null;
+  #isWatching = false;
   #quotaRead: Promise<void> | null = null;
   #lastCall = Promise.resolve();
   #group = { endMs: 0, calls: 0 };
@@ -59,44 +54,33 @@ class Dispatcher implements Dispatch {
   constructor(deps: JobDeps) {
     const { signal } = this.#stop;
     const reporter = new JobReporter(deps, {});
+    dispatchers.set(deps, this);
     this.deps = deps;
     this.roster = new ReplicaRoster(deps, reporter, SCHEDULES_PREFIX, signal);
-    this.places = new RunPlaces(deps.maxRuns);
+    this.runs = new RunPlaces(deps.maxRuns);
     this.batcher = new WriteBatcher(deps);
     const unlink = onAbort(deps.context.closing, () => this.#end());
     onAbort(signal, unlink);
     this.#follow(reporter, signal).catch((error: unknown) => {
-      if (!signal.aborted) for (const replica of this.#all) replica.fail(error);
+      if (!signal.aborted) for (const schedule of this.#all) schedule.job.fail(error);
       this.#end();
     });
   }
 
-  replicasOf(name: string): ScheduleReplica[] {
-    return this.#replicas.get(name) ?? [];
+  named(name: string): Dispatched[] {
+    return this.#schedules.get(name) ?? [];
   }
 
-  async run(settings: ScheduleSettings, job: JobRun<TickGrant>): Promise<void> {
-    const { name } = settings;
-    const replica = new ScheduleReplica(this, settings, job);
-    this.#replicas.set(name, [...this.replicasOf(name), replica]);
-    if (this.#controls !== null) replica.setControl(this.#controls.get(name) ?? ABSENT);
-    try {
-      await replica.ended;
-    } finally {
-      const others = this.replicasOf(name).filter((other) => other !== replica);
-      if (others.length > 0) this.#replicas.set(name, others);
-      else this.#replicas.delete(name);
-      if (this.#replicas.size === 0) this.#end();
-    }
+  add(schedule: Dispatched): void {
+    this.#schedules.set(schedule.settings.name, [...this.named(schedule.settings.name), schedule]);
+    if (this.#isWatching) schedule.onNews(0);
   }
 
-  enqueue(replica: ScheduleReplica): void {
-    this.#due.push(replica);
-    this.#startDue();
-  }
-
-  endStart(replica: ScheduleReplica): void {
-    if (this.#starting.delete(replica)) this.#startDue();
+  remove(schedule: Dispatched): void {
+    const { name } = schedule.settings;
+    const others = this.named(name).filter((other) => other !== schedule);
+    if (others.length > 0) this.#schedules.set(name, others);
+    else if (this.#schedules.delete(name) && this.#schedules.size === 0) this.#end();
   }
 
   readQuota(): Promise<void> {
@@ -110,7 +94,7 @@ class Dispatcher implements Dispatch {
     return this.#quotaRead;
   }
 
-  /** A group also ends when its time is over, so the sockets are read after work that has blocked the event loop. */
+  /** Resolves when work may be called. A group also ends when its time is over, so the sockets are read after work that has blocked the event loop. */
   pace(): Promise<void> {
     const { clock } = this.deps.context;
     this.#lastCall = this.#lastCall.then(async () => {
@@ -123,16 +107,8 @@ class Dispatcher implements Dispatch {
     return this.#lastCall;
   }
 
-  get #all(): ScheduleReplica[] {
-    return [...this.#replicas.values()].flat();
-  }
-
-  #startDue(): void {
-    while (this.#starting.size < STARTS_UNDER_WAY_MAX) {
-      const replica = this.#due.shift();
-      if (replica === undefined) return;
-      if (replica.beginCheck()) this.#starting.add(replica);
-    }
+  get #all(): Dispatched[] {
+    return [...this.#schedules.values()].flat();
   }
 
   #end(): void {
@@ -143,7 +119,7 @@ class Dispatcher implements Dispatch {
   async #follow(reporter: JobReporter, signal: AbortSignal): Promise<void> {
     await this.roster.join();
     await this.roster.follow(() => {
-      for (const replica of this.#all) replica.onDeparture();
+      for (const schedule of this.#all) schedule.onDeparture();
     });
     const followControls = async (): Promise<void> => {
       for await (const batch of this.deps.kv.watch({ prefix: WATCHED_PREFIX, signal })) this.#apply(batch);
@@ -159,24 +135,17 @@ class Dispatcher implements Dispatch {
       context.lease();
       if (Math.abs(offsetMs() - knownMs) < JUMP_MS_MIN) continue;
       knownMs = offsetMs();
-      for (const replica of this.#all) replica.onClockJump();
+      for (const schedule of this.#all) schedule.onClockJump();
     }
   }
 
   #apply(batch: WatchBatch): void {
-    const isReset = batch.type === "reset";
-    if (isReset || this.#controls === null) this.#controls = new Map();
-    for (const change of isReset ? batch.entries : batch.changes) {
-      const { key, revision } = change;
-      const text = "value" in change ? change.string() : undefined;
-      if (key === CHANGED_KEY) for (const replica of this.replicasOf(text ?? "")) replica.wake(revision);
-      if (!key.startsWith(CONTROLS_PREFIX)) continue;
-      const name = key.slice(CONTROLS_PREFIX.length);
-      if (text === undefined) this.#controls.delete(name);
-      else this.#controls.set(name, { revision, text });
-      for (const replica of this.replicasOf(name))
-        if (revision > replica.record.revisionOf("control")) replica.setControl(this.#controls.get(name) ?? ABSENT);
+    this.#isWatching = true;
+    if (batch.type === "reset") for (const schedule of this.#all) schedule.onNews(0);
+    for (const change of batch.type === "reset" ? [] : batch.changes) {
+      const announced = change.key === CHANGED_KEY && change.type === "put" ? change.string() : "";
+      const name = change.key.startsWith(CONTROLS_PREFIX) ? change.key.slice(CONTROLS_PREFIX.length) : announced;
+      for (const schedule of this.named(name)) schedule.onNews(change.revision);
     }
-    if (isReset) for (const replica of this.#all) replica.setControl(this.#controls.get(replica.record.name) ?? ABSENT);
   }
 }

@@ -13,89 +13,61 @@ import type { RecordChange } from "./core.ts";
 import {
   CHANGED_KEY,
   CONTROLS_PREFIX,
+  NO_CONTROL,
   parseScheduleControl,
-  parseScheduleState,
   RUNS_KEPT,
   runsPrefixOf,
   SCHEDULES_PREFIX,
-  type ScheduleControl,
   type ScheduleState,
+  scheduleStateOf,
   undamaged,
 } from "./state.ts";
 
-type Part = "state" | "control";
-
-export interface KeyVersion {
-  /** 0 for an absent key. */
-  readonly revision: number;
-  readonly text: string | undefined;
-}
+export type RecordPart = "state" | "control";
 
 interface WriteOptions {
   readonly kv?: Pick<Kv, "transact">;
   readonly signal?: AbortSignal | undefined;
   /** Whether the history may gain a key. */
   readonly hasRoom?: boolean;
+  readonly onFull?: () => void;
 }
 
-export const ABSENT: KeyVersion = { revision: 0, text: undefined };
+const PARTS: readonly RecordPart[] = ["state", "control"];
 
 /** A full store accepts a write that does not grow, so the state is padded to have room for a run with a short error. */
 const STATE_BYTES_MIN = 896;
 
-const padded = (text: string, bytes: number): string => text + " ".repeat(Math.max(0, bytes - Buffer.byteLength(text)));
-
 export class ScheduleRecord {
   readonly name: string;
+  /** The schedule's claim has the name of its state. */
+  readonly keys: Readonly<Record<RecordPart, string>>;
+  /** 0 for an absent key. */
+  readonly revisions = { state: 0, control: 0 };
+  state: ScheduleState | null = null;
+  control = NO_CONTROL;
   /** When this client learned of the latest change of the state, on its monotonic clock. */
   changedAtMs = 0;
   readonly #deps: JobDeps;
-  readonly #versions: Record<Part, KeyVersion> = { state: ABSENT, control: ABSENT };
-  #state: ScheduleState | undefined;
+  #stateBytes = 0;
 
   constructor(name: string, deps: JobDeps) {
     this.name = name;
+    this.keys = { state: SCHEDULES_PREFIX + name, control: CONTROLS_PREFIX + name };
     this.#deps = deps;
   }
 
-  /** The schedule's claim has the name of its state. */
-  keyOf(part: Part): string {
-    return (part === "state" ? SCHEDULES_PREFIX : CONTROLS_PREFIX) + this.name;
-  }
-
-  revisionOf(part: Part): number {
-    return this.#versions[part].revision;
-  }
-
   /** @throws GraftError INVALID_VALUE */
-  get state(): ScheduleState | null {
-    const { text } = this.#versions.state;
-    if (text === undefined) return null;
-    this.#state ??= undamaged(this.keyOf("state"), parseScheduleState(text));
-    return this.#state;
-  }
-
-  /** @throws GraftError INVALID_VALUE */
-  get control(): ScheduleControl {
-    return undamaged(this.keyOf("control"), parseScheduleControl(this.#versions.control.text));
-  }
-
-  set(part: Part, version: KeyVersion): void {
-    if (part === "state" && version.text !== this.#versions.state.text) {
-      this.#state = undefined;
-      this.changedAtMs = this.#deps.context.clock.nowMs();
+  async read(signal?: AbortSignal, parts = PARTS): Promise<void> {
+    const { reader, clock } = this.#deps.context;
+    const entries = await Promise.all(parts.map((part) => reader.get(this.keys[part], { signal })));
+    for (const [at, part] of parts.entries()) {
+      const entry = entries[at] ?? null;
+      if (part === "control") this.control = undamaged(this.keys.control, parseScheduleControl(entry?.string()));
+      else [this.state, this.#stateBytes] = [entry && scheduleStateOf(entry), entry?.value.length ?? 0];
+      if (part === "state" && entry?.revision !== this.revisions.state) this.changedAtMs = clock.nowMs();
+      this.revisions[part] = entry?.revision ?? 0;
     }
-    this.#versions[part] = version;
-  }
-
-  async read(signal?: AbortSignal): Promise<void> {
-    await Promise.all([this.readPart("state", signal), this.readPart("control", signal)]);
-  }
-
-  async readPart(part: Part, signal?: AbortSignal): Promise<void> {
-    const before = this.#versions[part];
-    const entry = await this.#deps.context.reader.get(this.keyOf(part), { signal });
-    this.#setUnlessChanged(part, before, entry === null ? ABSENT : { revision: entry.revision, text: entry.string() });
   }
 
   readHistory(signal?: AbortSignal): Promise<Map<string, string>> {
@@ -103,7 +75,7 @@ export class ScheduleRecord {
   }
 
   async readHolder(signal?: AbortSignal): Promise<Result["leader"]> {
-    const observeElection = { name: this.keyOf("state"), knownToken: UNKNOWN_TOKEN };
+    const observeElection = { name: this.keys.state, knownToken: UNKNOWN_TOKEN };
     return (await this.#deps.context.store.query({ observeElection }, { signal })).leader;
   }
 
@@ -114,51 +86,43 @@ export class ScheduleRecord {
   }
 
   /** Returns the conditions that these keys are still as they are known now. */
-  unchanged(...parts: Part[]): KvCondition[] {
+  unchanged(...parts: RecordPart[]): KvCondition[] {
     return parts.map((part) => {
-      const [key, revision] = [this.keyOf(part), this.revisionOf(part)];
+      const [key, revision] = [this.keys[part], this.revisions[part]];
       return revision === 0 ? { key, absent: true } : { key, revision };
     });
   }
 
   /** Returns the value that `write` would store now. */
-  textOf(state: ScheduleState): string {
-    return padded(JSON.stringify(state), Math.max(STATE_BYTES_MIN, this.#storedBytes));
+  textOf(state: ScheduleState, bytesMin = STATE_BYTES_MIN): string {
+    const text = JSON.stringify(state);
+    return text + " ".repeat(Math.max(0, Math.max(bytesMin, this.#stateBytes) - Buffer.byteLength(text)));
   }
 
   /**
-   * A run that has just ended also enters the history. In a full store it does not, and the result is "shortened". A conflict may come
-   * from an earlier try of the same write, whose answer was lost.
+   * A run that has just ended also enters the history, unless the store is full. Returns false after a conflict, which may come from an
+   * earlier try of the same write, whose answer was lost.
    */
-  async write(
-    change: RecordChange,
-    expect: KvCondition[],
-    options: WriteOptions,
-  ): Promise<"done" | "shortened" | "conflict"> {
-    const control = change.control && JSON.stringify(change.control);
-    if (change.state === undefined) return (await this.#commit({ control }, [], expect, options)) ? "done" : "conflict";
-    const { state, history } = this.#withHistory(change.state, options.hasRoom === true);
+  async write(change: RecordChange, expect: KvCondition[], options: WriteOptions): Promise<boolean> {
+    if (change.state === undefined) return await this.#commit(change, [], expect, options);
     // If only the key of the state was deleted, the old history is still there.
-    const isNew = this.#storedBytes === 0 && state.lastRun === null;
-    const others = isNew ? await this.#historyDeletions(options.signal) : history;
-    try {
-      return (await this.#commit({ state: this.textOf(state), control }, others, expect, options))
-        ? "done"
-        : "conflict";
-    } catch (error) {
-      if (isNew || !hasCode(error, "LIMIT_EXCEEDED")) throw error;
-      const texts = { state: shortened(state, this.#storedBytes), control };
-      return (await this.#commit(texts, [], expect, options)) ? "shortened" : "conflict";
-    }
+    if (this.state === null)
+      return await this.#commit(change, await this.#historyDeletions(options.signal), expect, options);
+    const { state, history } = this.#withHistory(change.state, options.hasRoom === true);
+    return await this.#commit({ ...change, state }, history, expect, options).catch((error: unknown) => {
+      if (!hasCode(error, "LIMIT_EXCEEDED")) throw error;
+      options.onFull?.();
+      return this.#commit({ ...change, state: shortened(state, this.#stateBytes) }, [], expect, options, 0);
+    });
   }
 
-  async remove(signal?: AbortSignal): Promise<void> {
-    const keys = [{ delete: this.keyOf("control") }, { delete: this.keyOf("state") }];
-    await this.#commit({}, [...(await this.#historyDeletions(signal)), ...keys], [], { signal });
-  }
-
-  get #storedBytes(): number {
-    return Buffer.byteLength(this.#versions.state.text ?? "");
+  /** Deletes even damaged keys, and returns whether there was a state. */
+  async remove(signal?: AbortSignal): Promise<boolean> {
+    const existed = (await this.#deps.context.reader.get(this.keys.state, { signal })) !== null;
+    const deletions = [{ delete: this.keys.control }, { delete: this.keys.state }];
+    await this.#commit({}, [...(await this.#historyDeletions(signal)), ...deletions], [], { signal });
+    if (existed) await this.announce();
+    return existed;
   }
 
   async #historyDeletions(signal: AbortSignal | undefined): Promise<KvWrite[]> {
@@ -167,7 +131,7 @@ export class ScheduleRecord {
 
   /** Without room for another key, a run takes the place of the oldest one. */
   #withHistory(state: ScheduleState, hasRoom: boolean): { state: ScheduleState; history: KvWrite[] } {
-    const [run, earlier] = [state.lastRun, this.#state?.lastRun];
+    const [run, earlier] = [state.lastRun, this.state?.lastRun];
     if (run?.number === undefined || run === earlier) return { state, history: [] };
     const keyOf = (number: number): string => runsPrefixOf(this.name) + (number % RUNS_KEPT);
     const put = { put: keyOf(run.number), value: JSON.stringify(run) };
@@ -179,25 +143,29 @@ export class ScheduleRecord {
   }
 
   async #commit(
-    texts: Partial<Record<Part, string | undefined>>,
+    { state, control }: RecordChange,
     others: KvWrite[],
     expect: KvCondition[],
     { kv = this.#deps.kv, signal }: WriteOptions,
+    bytesMin?: number,
   ): Promise<boolean> {
-    const before = { ...this.#versions };
-    const parts = (["state", "control"] as const).filter((part) => texts[part] !== undefined);
-    const write = [...parts.map((part) => ({ put: this.keyOf(part), value: texts[part] ?? "" })), ...others];
+    const text = state === undefined ? "" : this.textOf(state, bytesMin);
+    const write = [...others];
+    if (control !== undefined) write.unshift({ put: this.keys.control, value: JSON.stringify(control) });
+    if (state !== undefined) write.unshift({ put: this.keys.state, value: text });
     try {
       const { done, revision } = await kv.transact({ expect, write }, { signal });
-      if (done) for (const part of parts) this.#setUnlessChanged(part, before[part], { revision, text: texts[part] });
+      if (done && control) [this.control, this.revisions.control] = [control, revision];
+      if (done && state)
+        [this.state, this.revisions.state, this.#stateBytes] = [state, revision, Buffer.byteLength(text)];
+      if (done && state) this.changedAtMs = this.#deps.context.clock.nowMs();
       return done;
     } catch (error) {
       if (!isGraftError(error) || error.values.limit !== "transactionOperations") throw error;
     }
     // The lowest limit allows one write with one condition. The condition on the other key is then checked by a read.
-    await this.read(signal);
-    if (expect.length > 1 && JSON.stringify(expect) !== JSON.stringify(this.unchanged("state", "control")))
-      return false;
+    if (expect.length > 1) await this.read(signal);
+    if (expect.length > 1 && JSON.stringify(expect) !== JSON.stringify(this.unchanged(...PARTS))) return false;
     for (const one of write) {
       const own = expect.filter(({ key }) => "put" in one && key === one.put);
       if (!(await kv.transact({ expect: own, write: [one] }, { signal })).done) return false;
@@ -205,18 +173,11 @@ export class ScheduleRecord {
     await this.read(signal);
     return true;
   }
-
-  /** What the watch or another call has brought meanwhile may be newer. */
-  #setUnlessChanged(part: Part, before: KeyVersion, version: KeyVersion): void {
-    if (this.#versions[part] === before) this.set(part, version);
-  }
 }
 
 /** Leaves out as much of the errors as it takes to fit into `bytes`. */
-function shortened(state: ScheduleState, bytes: number): string {
-  const { lastRun } = state;
-  for (let error = lastRun?.error ?? null; ; error = error.slice(0, error.length / 2)) {
-    const text = JSON.stringify({ ...state, lastError: undefined, lastRun: lastRun && { ...lastRun, error } });
-    if (!error || Buffer.byteLength(text) <= bytes) return padded(text, bytes);
-  }
+function shortened(state: ScheduleState, bytes: number, error = state.lastRun?.error ?? null): ScheduleState {
+  const short = { ...state, lastError: null, lastRun: state.lastRun && { ...state.lastRun, error } };
+  const fits = Buffer.byteLength(JSON.stringify(short)) <= bytes;
+  return fits || !error ? short : shortened(state, bytes, error.slice(0, error.length / 2));
 }

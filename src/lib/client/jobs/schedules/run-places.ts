@@ -1,6 +1,6 @@
 /**
- * Decides which runs may be under way together in one client: at most `maxRuns`, and the last permitted start of an interrupted tick
- * beside no other interrupted tick. Runs that must wait hold no claim, and get their places in order.
+ * A limited number of places, which those who must wait get in order. The last permitted start of an interrupted tick has its place
+ * beside no other interrupted tick.
  */
 import type { StartKind } from "./core.ts";
 
@@ -10,24 +10,24 @@ interface Owner {
 }
 
 export class RunPlaces {
-  readonly #maxRuns: number;
+  readonly #limit: number;
   readonly #taken = new Set<Owner>();
   readonly #interrupted = new Map<Owner, StartKind>();
   readonly #waiting = new Map<Owner, StartKind>();
 
-  constructor(maxRuns = Number.POSITIVE_INFINITY) {
-    this.#maxRuns = maxRuns;
+  constructor(limit = Number.POSITIVE_INFINITY) {
+    this.#limit = limit;
   }
 
   /** Returns false if `owner` must wait. */
-  take(owner: Owner, kind: StartKind): boolean {
+  take(owner: Owner, kind: StartKind = "first"): boolean {
     if (this.#taken.has(owner)) {
       if ((this.#interrupted.get(owner) ?? "first") === kind) return true;
       this.leave(owner);
     }
     const [other] = this.#interrupted.values();
     const mayShare = kind === "first" || other === undefined || (kind !== "last" && other !== "last");
-    if (!mayShare || this.#taken.size >= this.#maxRuns) {
+    if (!mayShare || this.#taken.size >= this.#limit) {
       this.#waiting.set(owner, kind);
       return false;
     }
@@ -43,7 +43,7 @@ export class RunPlaces {
     this.#interrupted.delete(owner);
     if (!this.#taken.delete(owner)) return;
     for (const [next, kind] of this.#waiting) {
-      if (this.#taken.size >= this.#maxRuns) return;
+      if (this.#taken.size >= this.#limit) return;
       if (this.take(next, kind)) next.checkSoon();
     }
   }

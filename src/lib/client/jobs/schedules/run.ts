@@ -15,10 +15,10 @@ import type { Grant, RunningWork } from "../../claims/work.ts";
 import type { JobDeps, JobRun } from "../job.ts";
 import { errorText } from "../records.ts";
 import { CANCELLED, type Ending, ended, jitterOf, OUTAGE, type ScheduleSettings, SHUT_DOWN } from "./core.ts";
-import type { ScheduleRecord } from "./record.ts";
+import type { Dispatcher } from "./dispatcher.ts";
+import { ScheduleRecord } from "./record.ts";
 import { reportChange } from "./reports.ts";
 import { type ScheduleState, SKEW_MS_MAX, type StoredRun } from "./state.ts";
-import type { WriteBatcher } from "./write-batcher.ts";
 
 /**
  * What the work of a schedule receives. Its `signal` aborts when the claim is gone, when the work throws, and at `timeoutMs`, `cancel`
@@ -36,15 +36,8 @@ export interface TickGrant extends Grant {
 /** Work throws this to leave its tick to the next run, as a shutdown does. A message is recorded as the cause. */
 export class TickInterrupted extends Error {}
 
-export interface RunParts {
-  readonly deps: JobDeps;
-  readonly batcher: WriteBatcher;
-  /** True if the store is under half of its quota. */
-  readonly hasRoom: boolean;
-}
-
 export interface RunDeps {
-  readonly shared: RunParts;
+  readonly dispatcher: Dispatcher;
   readonly settings: ScheduleSettings;
   readonly job: JobRun<TickGrant>;
   readonly record: ScheduleRecord;
@@ -67,11 +60,11 @@ export class TickRun {
 
   constructor(replica: RunDeps, claim: ClientClaim, state: ScheduleState, run: StoredRun) {
     this.#replica = replica;
-    this.#deps = replica.shared.deps;
+    this.#deps = replica.dispatcher.deps;
     this.#claim = claim;
     this.#state = state;
     this.#run = run;
-    this.#revision = replica.record.revisionOf("state");
+    this.#revision = replica.record.revisions.state;
     this.#startedMs = this.#deps.context.clock.nowMs();
   }
 
@@ -91,10 +84,17 @@ export class TickRun {
     return this.#ending;
   }
 
-  /** Reads the state, and begins a drain if the run is no longer wanted. */
+  /** Reads the records, and begins a drain if the run is no longer wanted. After a failed read, the next poll tries again. */
   onNews(): void {
-    const halt = (): void => this.#haltIfUnwanted();
-    if (this.#ending === undefined) this.#replica.record.readPart("state").then(halt, halt);
+    const latest = new ScheduleRecord(this.#replica.settings.name, this.#deps);
+    const { token, lost } = this.#claim;
+    const cancel = (reason: string): void => this.#halt(CANCELLED, new DOMException(reason, "AbortError"));
+    const haltIfUnwanted = (): void => {
+      if (latest.control.cancel === token) cancel(CANCELLED.error);
+      else if (lost.aborted && latest.revisions.state !== this.#revision) this.#halt(OUTAGE, this.#claim.loss);
+      else if (latest.state?.lastRun?.token !== token) cancel("the schedule was removed, or the run was taken over");
+    };
+    if (this.#ending === undefined) latest.read().then(haltIfUnwanted, () => undefined);
   }
 
   get #values(): Pick<TickGrant, "dueAt" | "attempt"> {
@@ -149,8 +149,6 @@ export class TickRun {
     if (timeoutMs !== undefined) this.#at(this.#startedMs + timeoutMs, () => this.#timeOut(timeoutMs));
     this.#warnAfter(Math.max(timetable.after(nowMs) - nowMs, SKEW_MS_MAX));
     this.#poll();
-    // A cancellation may have arrived before the answer to the start.
-    this.#haltIfUnwanted();
   }
 
   /** Nobody announces that a run was taken over, or that its key was deleted by other means than `remove`. */
@@ -160,20 +158,6 @@ export class TickRun {
       this.onNews();
       this.#poll();
     });
-  }
-
-  #haltIfUnwanted(): void {
-    const { record } = this.#replica;
-    const { token, lost, loss } = this.#claim;
-    const cancel = (reason: string): void => this.#halt(CANCELLED, new DOMException(reason, "AbortError"));
-    try {
-      if (record.control.cancel === token) cancel(CANCELLED.error);
-      else if (lost.aborted && record.revisionOf("state") !== this.#revision) this.#halt(this.#interruption(), loss);
-      else if (record.state?.lastRun?.token !== token) cancel("the schedule was removed, or the run was taken over");
-    } catch (error) {
-      // A key is damaged, which ends the schedule when this run is over.
-      this.#halt(CANCELLED, error);
-    }
   }
 
   #timeOut(timeoutMs: number): void {
@@ -209,22 +193,21 @@ export class TickRun {
 
   /** At a shutdown the first try is sent in this turn of the event loop, so that it precedes the release of the claim. */
   #record(ending: Ending): Promise<void> {
-    const { shared, job, record, settings } = this.#replica;
-    const { deps, batcher, hasRoom } = shared;
+    const { dispatcher, job, record, settings } = this.#replica;
+    const { deps, batcher, hasRoom } = dispatcher;
     const moment = { endedMs: deps.wallMs(), random: deps.random() };
-    const asAtStart = { key: record.keyOf("state"), revision: this.#revision };
+    const asAtStart = { key: record.keys.state, revision: this.#revision };
+    const onFull = (): void => job.log("warn", {}, "the store is full, so a run is left out of the history");
     const write = async (): Promise<void> => {
       for (;;) {
         const change = ended({ state: this.#state, control: record.control }, settings, ending, moment);
         const expect = [asAtStart, ...(change.control ? record.unchanged("control") : [])];
         const kv = job.stop.aborted ? deps.kv : batcher.writerOf(null);
-        const outcome = await record.write(change, expect, { kv, hasRoom });
-        if (outcome === "shortened") job.log("warn", {}, "the store is full, so a run is left out of the history");
-        if (outcome !== "conflict")
+        if (await record.write(change, expect, { kv, hasRoom, onFull }))
           return reportChange(job, settings.timetable, this.#state, change.state ?? this.#state);
         await record.read();
         // An operator's request has come between only if the state is still the same.
-        if (record.revisionOf("state") !== this.#revision) return;
+        if (record.revisions.state !== this.#revision) return;
       }
     };
     return job.persist(write, deps.context.closed);

@@ -10,7 +10,8 @@ import { checkedJobName, type JobDeps, type JobOptions, JobRun } from "../job.ts
 import { type ScheduleTimes, timetableOf } from "../timetable.ts";
 import { ScheduleControls } from "./controls.ts";
 import type { ScheduleSettings } from "./core.ts";
-import { runSchedule, startedSettings } from "./dispatcher.ts";
+import { dispatchers } from "./dispatcher.ts";
+import { ScheduleReplica } from "./replica.ts";
 import type { TickGrant } from "./run.ts";
 import type { ScheduleRun, ScheduleStatus } from "./state.ts";
 import { type CatchUp, MISSED_TICKS_KEPT } from "./ticks.ts";
@@ -106,7 +107,7 @@ export class Schedule {
       const [deps, settings] = [this.#deps, this.#settings ?? settingsOf(this.name, {})];
       const job = new JobRun(deps, { schedule: this.name }, work, options);
       for (const warning of settings.timetable.warnings) job.log("warn", {}, warning);
-      await runSchedule(deps, settings, job).finally(() => job.end());
+      await new ScheduleReplica(deps, settings, job).run().finally(() => job.end());
     });
   }
 
@@ -194,7 +195,7 @@ export class Schedule {
   }
 
   #controls(options: CallOptions | undefined): ScheduleControls {
-    const settings = this.#settings ?? startedSettings(this.#deps, this.name) ?? null;
+    const settings = this.#settings ?? dispatchers.get(this.#deps)?.named(this.name)[0]?.settings ?? null;
     return new ScheduleControls(
       this.#deps,
       this.name,

@@ -109,11 +109,7 @@ export class Shards<Shard extends string | number = string> {
     const plan = new ShardPlan(deps, job, this.#prefix, offer);
     const group = { name: this.name, deps, job, offer, plan };
     const workers = new Map<Shard, { readonly moved: AbortController; readonly ended: Promise<void> }>();
-    const errors: unknown[] = [];
-    const fail = (error: unknown): void => {
-      errors.push(error);
-      job.end();
-    };
+    const fail = (error: unknown): void => job.fail(error);
     const onShare = (share: ReadonlySet<Shard>): void => {
       for (const [shard, { moved }] of workers) if (!share.has(shard)) moved.abort();
       for (const shard of share) {
@@ -133,6 +129,6 @@ export class Shards<Shard extends string | number = string> {
     job.end();
     // The replica leaves before its work is drained, so that each shard passes on as soon as its own work has returned.
     await Promise.all([plan.leave(), ...[...workers.values()].map(({ ended }) => ended)]);
-    if (errors.length > 0) throw errors[0];
+    if (job.errors.length > 0) throw job.errors[0];
   }
 }
