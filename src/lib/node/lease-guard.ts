@@ -19,7 +19,7 @@ import type { LeaseCell, LeaseReading } from "./lease-cell.ts";
 export interface Lead {
   /**
    * Aborted when the work should stop: before a planned hand-over, while the lease is still held, or when the lease is lost. Its
-   * reason is a GraftError LEAD_LOST, or the reason of the signal that was given to `run()`.
+   * reason is a GraftError LEAD_LOST, or the reason of the signal that was given to `run()`. Work that throws gets an AbortError.
    */
   readonly signal: AbortSignal;
   /** Aborted only when the lease is really gone, with a GraftError LEAD_LOST. Pass it to calls that may finish during a drain. */

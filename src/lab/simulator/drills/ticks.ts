@@ -22,6 +22,7 @@ export async function ticks(drill: Drill): Promise<void> {
   const bound = {
     "spreading the replicas": replicas === 1 ? 0 : Math.min(SPREAD_MS_MAX, 0.4 * everyMs),
     "reading the record": steps.readMs,
+    "reading the claim, which a replica does unless it is first": replicas === 1 ? 0 : steps.readMs,
     "a lease, the claim and the start": 3 * steps.writeMs,
     rounding: 2,
   };

@@ -125,7 +125,7 @@ export class JobRun<Given> extends JobReporter {
   readonly errors: unknown[] = [];
   /** Aborts when the caller's signal does, when the client closes, or at `end`. */
   readonly stop: AbortSignal;
-  readonly #onError: JobOptions<Given>["onError"];
+  readonly onError: JobOptions<Given>["onError"];
   readonly #stop = sharedController();
   readonly #unlinks: (() => void)[];
 
@@ -145,7 +145,7 @@ export class JobRun<Given> extends JobReporter {
     context.monitor.hasEndlessCall = true;
     this.work = work;
     this.stop = this.#stop.signal;
-    this.#onError = onError;
+    this.onError = onError;
   }
 
   /** Ends the call, which rejects with the first such error once its work is drained. */
@@ -160,7 +160,7 @@ export class JobRun<Given> extends JobReporter {
   }
 
   workFailed(error: unknown, given: Given, values: object): void {
-    const onError = this.#onError;
+    const { onError } = this;
     if (onError === undefined) return this.log("error", { ...values, err: error }, "the work of a job has failed");
     new Promise((resolve) => resolve(onError(error, given))).catch(this.deps.context.monitor.onListenerError);
   }

@@ -8,7 +8,6 @@
  * A young mark without a live one shows an early death. The age at which a new replica is proven doubles with each of them, and so
  * soon exceeds the life of a replica that keeps dying. No safety rule rests on the marks.
  */
-import { crc32 } from "node:zlib";
 import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
 import { abortablePause, onAbort } from "../calls/signals.ts";
 import { HEALTHY_MS, type JobDeps, type JobReporter, textsUnder } from "./job.ts";
@@ -35,8 +34,6 @@ export class ReplicaRoster {
   readonly #reporter: JobReporter;
   readonly #prefix: string;
   readonly #stop: AbortSignal;
-  /** The live marks of the other replicas, once `follow` was called. */
-  #others: readonly string[] = [];
 
   constructor(deps: JobDeps, reporter: JobReporter, jobPrefix: string, stop: AbortSignal) {
     this.id = deps.context.randomId();
@@ -44,10 +41,6 @@ export class ReplicaRoster {
     this.#reporter = reporter;
     this.#prefix = marksOf(jobPrefix);
     this.#stop = stop;
-  }
-
-  get isAlone(): boolean {
-    return this.#others.length === 0;
   }
 
   /** Leaves the marks of this replica until it stops. */
@@ -80,29 +73,6 @@ export class ReplicaRoster {
       this.isProven = true;
       this.onChange();
     });
-  }
-
-  /** Resolves when the other replicas are known, and keeps them up to date. */
-  async follow(onDeparture: () => void): Promise<void> {
-    const options = { prefix: this.#keyOf("alive", ""), signal: this.#stop };
-    const alive = await this.#reporter.persist(() => this.#deps.kv.mirror(options), this.#stop);
-    const update = (): void => {
-      const before = this.#others;
-      this.#others = [...alive.keys()].filter((key) => key !== this.#keyOf("alive"));
-      if (before.some((key) => !alive.has(key))) onDeparture();
-    };
-    update();
-    // What ends this mirror also ends the caller's own watch, which reports it.
-    alive.on("change", update).on("error", () => {});
-    onAbort(this.#stop, () => alive.close());
-  }
-
-  /** Returns the part of the replicas, in [0, 1), that come before this one in an order that all draw from `subject`. */
-  positionFor(subject: string): number {
-    // A CRC alone is linear, so some replicas would always stay neighbours in the order. Its decimal digits are not.
-    const hashOf = (key: string): number => crc32(String(crc32(key + subject)));
-    const own = hashOf(this.#keyOf("alive"));
-    return this.#others.filter((key) => hashOf(key) < own).length / (this.#others.length + 1);
   }
 
   /** Whether a replica that is gone has left its young mark behind. */

@@ -2,12 +2,12 @@
 import {
   CONTROLS_PREFIX,
   historyOf,
+  outcomesOf,
   parseScheduleControl,
   parseScheduleState,
   RUNS_KEPT,
   runsPrefixOf,
   SCHEDULES_PREFIX,
-  scheduleHealthOf,
 } from "../../client/jobs/schedules/state.ts";
 import type { Namespace } from "../../store/namespaces.ts";
 import type { StoreState } from "../../store/state.ts";
@@ -30,13 +30,14 @@ export function* readSchedule(
   const control = parseScheduleControl(yield* readText(store, CONTROLS_PREFIX + name));
   if (state === null || control === null)
     return { namespace, name, hasFailed: true, isPaused: false, overdueMs: 0, lastSuccessMs: null };
-  const health = scheduleHealthOf(state, control, nowMs);
-  const { paused: isPaused, lastOutcome, lastSuccessMs, overdueMs: dueForMs } = health;
-  // A long run of a live replica is in order until it holds up the following tick.
-  const { outcome, followingMs } = state.lastRun ?? {};
-  const excusedUntilMs = isHeld && outcome === "running" ? (followingMs ?? 0) : 0;
-  const overdueMs = Math.max(0, Math.min(dueForMs, nowMs - excusedUntilMs));
-  const [failures, failedMs] = [health.failures ?? 0, health.failedMs ?? undefined];
+  const { lastOutcome, lastSuccessMs, failures, failedMs } = outcomesOf(state);
+  const { paused: isPaused, resumedMs, triggers } = control;
+  const tickMs = isPaused ? nowMs : Math.max(state.nextMs + (state.jitterMs ?? 0), resumedMs ?? 0);
+  const dueMs = Math.min(tickMs, triggers[0]?.askedMs ?? nowMs);
+  // The wait for a retry is in order, and so is a long run of a live replica until it holds up the following tick.
+  const { outcome, followingMs, notBeforeMs } = state.lastRun ?? {};
+  const excusedUntilMs = (isHeld && outcome === "running" ? followingMs : notBeforeMs) ?? 0;
+  const overdueMs = Math.max(0, nowMs - Math.max(dueMs, excusedUntilMs));
   return {
     namespace,
     name,
@@ -44,8 +45,8 @@ export function* readSchedule(
     isPaused,
     overdueMs,
     lastSuccessMs,
-    failures,
-    failedMs,
+    failures: failures ?? 0,
+    failedMs: failedMs ?? undefined,
   };
 }
 

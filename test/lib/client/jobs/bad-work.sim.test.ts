@@ -189,3 +189,14 @@ test(
     await sim.until(() => newcomer.ticks.length > 0, 3000);
   }),
 );
+
+test(
+  "work that throws in a shutdown reaches onError, and its tick runs again without using a retry",
+  onOneNode(async (sim) => {
+    const [stop, errors] = [new AbortController(), []];
+    const work = () => sim.sleep(500).then(() => Promise.reject(stop.abort() ?? "closed"));
+    const [, b] = await pair(sim, EVERY_2_S, work, { signal: stop.signal, onError: (error) => errors.push(error) });
+    await untilSecond(sim, 3.9);
+    expect([errors, b.ticks]).toEqual([["closed"], [2]]);
+  }),
+);

@@ -219,3 +219,13 @@ for (const transactionOperations of [2, 3])
       expect([await schedule.remove(), await schedule.history()]).toEqual([true, []]);
     }),
   );
+
+test(
+  "a removal just after a run does not make the other replicas repeat its tick",
+  onOneNode(async (sim) => {
+    const all = [1, 2, 3].map(() => replica(sim, EVERY_2_S));
+    for (const second of [4.1, 6.1, 8.1, 10.1]) await untilSecond(sim, second).then(() => all[0].schedule.remove());
+    await sim.sleep(1000);
+    expect(all.flatMap(({ ticks }) => ticks).sort((a, b) => a - b)).toEqual([2, 4, 6, 8, 10]);
+  }),
+);

@@ -19,7 +19,7 @@ for (const [kind, start] of Object.entries(KINDS))
         const work = ({ signal }) => {
           if (signals.push(signal) === 1 && throws) throw error;
         };
-        const onError = (thrown) => reported.push(thrown);
+        const onError = (thrown, given) => sim.sleep(10).then(() => given?.signal.aborted || reported.push(thrown));
         start(sim.client(), work, onError).catch(onError);
         await sim.sleep(3000);
         expect(reported).toEqual(throws ? [error] : []);

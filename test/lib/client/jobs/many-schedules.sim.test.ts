@@ -113,3 +113,21 @@ test(
     expect(seen).toEqual({ a: "a", b: "b" });
   }),
 );
+
+test(
+  "the only replica of a schedule does not wait for clients that run other schedules",
+  onOneNode(async (sim) => {
+    const lateMs = [];
+    for (let at = 0; at < 4; at++)
+      void sim
+        .client()
+        .schedule("other", { cron: "@daily" })
+        .run(() => {});
+    void sim
+      .client()
+      .schedule("job", { everyMs: 2000 })
+      .run(() => lateMs.push(sim.now % 2000));
+    await untilSecond(sim, 11);
+    expect(lateMs.map((ms) => ms < 50)).toEqual(Array(5).fill(true));
+  }),
+);

@@ -33,6 +33,9 @@ export interface CheckDeps extends RunDeps {
   readonly startedMs: number;
   /** The replica has let the others go first for what was due by this time. */
   readonly wokenMs: number;
+  readonly hasYielded: boolean;
+  /** When the watch last reported a change, such as a removal. */
+  readonly newsMs: number;
   /** A replica stores its times once, so that the status shows them. After that, replicas with different times leave them alone. */
   hasStoredTimes: boolean;
   checkSoon(): void;
@@ -85,10 +88,9 @@ export class ScheduleCheck {
 
   /** Returns null if another step follows. */
   async #step(): Promise<CheckResult | null> {
-    const { record, settings, job, wokenMs } = this.#replica;
+    const { record, settings, job } = this.#replica;
     const { state, control } = record;
-    // The key may have been deleted while this replica slept, so the tick that has woken it counts.
-    if (state === null) return await this.#write({ state: this.#newState(wokenMs) });
+    if (state === null) return await this.#write({ state: this.#newState() });
     const view = this.#viewOf(state);
     const step = nextStep({ state, control }, settings, view);
     if (step.type === "update") return await this.#write(step.change, step.missed);
@@ -99,9 +101,10 @@ export class ScheduleCheck {
     return step;
   }
 
-  #newState(wokenMs: number): ScheduleState {
-    const { settings, startedMs, dispatcher } = this.#replica;
-    const fromMs = Math.max(startedMs, wokenMs - jitterOf(settings) - 1);
+  /** If the key was deleted unannounced while this replica slept, the tick that has woken it counts. */
+  #newState(): ScheduleState {
+    const { settings, newsMs, wokenMs, dispatcher } = this.#replica;
+    const fromMs = Math.max(newsMs, wokenMs - jitterOf(settings) - 1);
     return newScheduleState(settings, Math.min(fromMs, dispatcher.deps.wallMs()));
   }
 
@@ -115,7 +118,7 @@ export class ScheduleCheck {
       startedMs,
       connectedMs: Math.floor(nowMs - context.lease().validForMs),
       seenMs: Math.floor(nowMs - (context.clock.nowMs() - record.changedAtMs)),
-      decidesAtOnce: dispatcher.roster.isAlone || !this.#replica.hasStoredTimes,
+      decidesAtOnce: !dispatcher.peers.hasAny(record.name) || !this.#replica.hasStoredTimes,
     };
   }
 
@@ -128,7 +131,7 @@ export class ScheduleCheck {
       return step.state === record.state
         ? { type: "noPlace", kind: step.kind }
         : await this.#write({ state: step.state }, step.missed);
-    if (this.#claim === null) return await this.#acquire(step.run.trigger !== undefined);
+    if (this.#claim === null) return await this.#acquire(false);
     if (this.#isOver) return { type: "outdated" };
     const state = begun(step, settings, {
       runner: dispatcher.deps.clientName,
@@ -169,25 +172,29 @@ export class ScheduleCheck {
     const nowMs = dispatcher.deps.wallMs();
     const isLong = nowMs - run.startedMs >= nextMs - run.dueMs;
     const isTickDue = nextMs + jitterOf(settings) <= nowMs;
-    if (!dispatcher.roster.isAlone && (!lastRun?.isFinal || (isTickDue && (isLong || ending.type !== "succeeded")))) {
+    if (
+      dispatcher.peers.hasAny(record.name) &&
+      (!lastRun?.isFinal || (isTickDue && (isLong || ending.type !== "succeeded")))
+    ) {
       void Promise.all([claim.release(), record.announce()]);
       unread.add("state");
     }
     return { type: "ran", ending };
   }
 
-  /** A refused request costs a log entry, so a claim that `mayBeHeld` is read first. Returns null if the check can go on. */
-  async #acquire(mayBeHeld: boolean): Promise<CheckResult | null> {
+  /** A refused request costs a log entry, so a claim that may be held is read first. Returns null if the check can go on. */
+  async #acquire(isRunning: boolean): Promise<CheckResult | null> {
     const { dispatcher, record, job } = this.#replica;
     const revision = record.revisions.state;
     const hasTrigger = record.control.triggers.length > 0;
-    const holder = mayBeHeld || hasTrigger ? await this.#persist(() => record.readHolder(job.stop)) : null;
+    const mayBeHeld = isRunning || hasTrigger || this.#replica.hasYielded;
+    const holder = mayBeHeld ? await this.#persist(() => record.readHolder(job.stop)) : null;
     if (holder !== null) {
       // A replica of 0.4.0 knows no triggers, and never leaves the claim free, so a trigger queues behind it.
       if (holder.value.length > 0 || !hasTrigger) return { type: "taken" };
       dispatcher.starts.leave(this.#replica);
       dispatcher.runs.leave(this.#replica);
-    } else if (mayBeHeld) await this.#read("state");
+    } else if (isRunning) await this.#read("state");
     if (record.revisions.state !== revision) return null;
     const quotaRead = record.state?.kept === RUNS_KEPT ? null : dispatcher.readQuota();
     this.#claim = await job.acquire(record.keys.state, job.stop, holder === null);
@@ -204,7 +211,7 @@ export class ScheduleCheck {
     if (!(await this.#persist(() => record.write(change, expect, options)))) await this.#read("state", "control");
     else if (before !== null && change.state !== undefined) {
       reportChange(job, settings.timetable, before, change.state, missed);
-      if (change.state.times !== before.times && !dispatcher.roster.isAlone) void record.announce();
+      if (change.state.times !== before.times && dispatcher.peers.hasAny(record.name)) void record.announce();
     }
     return null;
   }

@@ -1,14 +1,16 @@
 /**
- * Serves all schedules of one client. It watches the controls and the roster, lets a fixed number of due schedules start at a time, and
+ * Serves all schedules of one client. It watches the controls and the peers, lets a fixed number of due schedules start at a time, and
  * paces the calls of their work. An idle schedule costs a timer, and no message.
  */
 import { nextTurn } from "../../../raft/ports/clock.ts";
 import { abortablePause, onAbort, sharedController } from "../../calls/signals.ts";
+import { isTemporary } from "../../calls/store-access.ts";
 import { limitsOf } from "../../limits.ts";
 import type { WatchBatch } from "../../watch/watch.ts";
 import { type JobDeps, JobReporter } from "../job.ts";
 import { ReplicaRoster } from "../roster.ts";
 import type { ScheduleSettings } from "./core.ts";
+import { SchedulePeers } from "./peers.ts";
 import { RunPlaces } from "./run-places.ts";
 import { CHANGED_KEY, CONTROLS_PREFIX, SCHEDULES_PREFIX, SKEW_MS_MAX } from "./state.ts";
 import { WriteBatcher } from "./write-batcher.ts";
@@ -39,6 +41,7 @@ export const dispatchers = new WeakMap<JobDeps, Dispatcher>();
 export class Dispatcher {
   readonly deps: JobDeps;
   readonly roster: ReplicaRoster;
+  readonly peers: SchedulePeers;
   readonly starts = new RunPlaces(STARTS_UNDER_WAY_MAX);
   readonly runs: RunPlaces;
   readonly batcher: WriteBatcher;
@@ -47,6 +50,7 @@ export class Dispatcher {
   readonly #schedules = new Map<string, Dispatched[]>();
   readonly #stop = sharedController();
   #isWatching = false;
+  #hasNewNames = false;
   #quotaRead: Promise<void> | null = null;
   #lastCall = Promise.resolve();
   #group = { endMs: 0, calls: 0 };
@@ -57,6 +61,7 @@ export class Dispatcher {
     dispatchers.set(deps, this);
     this.deps = deps;
     this.roster = new ReplicaRoster(deps, reporter, SCHEDULES_PREFIX, signal);
+    this.peers = new SchedulePeers(deps, this.roster.id);
     this.runs = new RunPlaces(deps.maxRuns);
     this.batcher = new WriteBatcher(deps);
     const unlink = onAbort(deps.context.closing, () => this.#end());
@@ -73,12 +78,14 @@ export class Dispatcher {
 
   add(schedule: Dispatched): void {
     this.#schedules.set(schedule.settings.name, [...this.named(schedule.settings.name), schedule]);
+    this.#hasNewNames = true;
     if (this.#isWatching) schedule.onNews(0);
   }
 
   remove(schedule: Dispatched): void {
     const { name } = schedule.settings;
     const others = this.named(name).filter((other) => other !== schedule);
+    this.#hasNewNames = true;
     if (others.length > 0) this.#schedules.set(name, others);
     else if (this.#schedules.delete(name) && this.#schedules.size === 0) this.#end();
   }
@@ -118,21 +125,28 @@ export class Dispatcher {
 
   async #follow(reporter: JobReporter, signal: AbortSignal): Promise<void> {
     await this.roster.join();
-    await this.roster.follow(() => {
+    const onDeparture = (): void => {
       for (const schedule of this.#all) schedule.onDeparture();
-    });
+    };
+    await reporter.persist(() => this.peers.follow(signal, onDeparture), signal);
     const followControls = async (): Promise<void> => {
       for await (const batch of this.deps.kv.watch({ prefix: WATCHED_PREFIX, signal })) this.#apply(batch);
     };
-    await Promise.all([reporter.persist(followControls, signal), this.#followClock(signal)]);
+    await Promise.all([reporter.persist(followControls, signal), this.#maintain(signal)]);
   }
 
-  async #followClock(signal: AbortSignal): Promise<void> {
+  /** Looks after the lease, the published names and the wall clock once a second. */
+  async #maintain(signal: AbortSignal): Promise<void> {
     const { context, wallMs } = this.deps;
     const offsetMs = (): number => wallMs() - context.clock.nowMs();
     for (let knownMs = offsetMs(); !signal.aborted; await abortablePause(context.clock, SKEW_MS_MAX, signal)) {
       // The lease shows since when the client is connected, so it is needed even if a full store has refused the roster's marks.
       context.lease();
+      if (this.#hasNewNames)
+        this.peers
+          .publish([...this.#schedules.keys()])
+          .catch((error: unknown) => (this.#hasNewNames ||= isTemporary(error)));
+      this.#hasNewNames = false;
       if (Math.abs(offsetMs() - knownMs) < JUMP_MS_MIN) continue;
       knownMs = offsetMs();
       for (const schedule of this.#all) schedule.onClockJump();

@@ -1,7 +1,7 @@
 /**
  * One schedule in one client: it decides when to check the records. Only the spread and the punctuality of the runs rest on this.
  *
- * Whenever something falls due, all replicas draw the same order from the roster. The first one checks at once, and the others a
+ * Whenever something falls due, all replicas draw the same order. The first one checks at once, and the others a
  * little later, when they usually find the run begun. A replica that is unproven, or that has failed at this schedule, checks last.
  */
 import { CallbackScope } from "../../../platform/shared-timer.ts";
@@ -34,6 +34,8 @@ export class ScheduleReplica implements CheckDeps, Dispatched {
   readonly startedMs: number;
   readonly unread = new Set<RecordPart>();
   wokenMs = 0;
+  newsMs = 0;
+  hasYielded = false;
   hasStoredTimes = false;
   /** The work runs in the asynchronous context of the call of `run`. */
   readonly #scope = new CallbackScope("graft-ts schedule");
@@ -69,6 +71,7 @@ export class ScheduleReplica implements CheckDeps, Dispatched {
   }
 
   onNews(event: number): void {
+    this.newsMs = this.deps.wallMs();
     this.unread.add("control");
     this.#wake(event);
     this.#check?.run?.onNews();
@@ -111,6 +114,7 @@ export class ScheduleReplica implements CheckDeps, Dispatched {
     const untilMs = this.deps.context.clock.nowMs() + INTERVALS_AS_LAST * this.#intervalMs;
     if (type !== "cancelled") this.#goesLastUntilMs = type === "succeeded" ? 0 : untilMs;
     this.wokenMs = this.deps.wallMs();
+    this.hasYielded = false;
   }
 
   /** Checks the state after this replica's delay. */
@@ -119,16 +123,17 @@ export class ScheduleReplica implements CheckDeps, Dispatched {
     if (this.#phase === "yielding" || this.#phase === "queued" || this.#phase === "checking") return;
     this.wokenMs = atMs;
     const delayMs = this.#delayMs(event);
+    this.hasYielded = delayMs > 0;
     if (delayMs === 0) this.checkSoon();
     else this.#enter("yielding", delayMs, () => this.checkSoon());
   }
 
   /** The others follow after one to two head starts, and the last ones after three to four. */
   #delayMs(event: number): number {
-    const { roster, deps } = this.dispatcher;
-    if (roster.isAlone) return 0;
+    const { roster, peers, deps } = this.dispatcher;
+    if (!peers.hasAny(this.settings.name)) return 0;
     const headStartMs = Math.min(HEAD_START_MS_MAX, this.#intervalMs / 10);
-    const position = roster.positionFor(`${this.settings.name} ${event}`);
+    const position = peers.positionFor(this.settings.name, event);
     if (!roster.isProven || deps.context.clock.nowMs() < this.#goesLastUntilMs) return (3 + position) * headStartMs;
     return position === 0 ? 0 : (1 + position) * headStartMs;
   }

@@ -11,7 +11,7 @@ import { workFailure } from "../../../platform/running-jobs.ts";
 import type { Timer } from "../../../raft/ports/clock.ts";
 import { abortable, unlessAborted } from "../../calls/signals.ts";
 import type { ClientClaim } from "../../claims/claim.ts";
-import type { Grant, RunningWork } from "../../claims/work.ts";
+import { type Grant, type RunningWork, withSignal } from "../../claims/work.ts";
 import type { JobDeps, JobRun } from "../job.ts";
 import { errorText } from "../records.ts";
 import { CANCELLED, type Ending, ended, jitterOf, OUTAGE, type ScheduleSettings, SHUT_DOWN } from "./core.ts";
@@ -127,12 +127,17 @@ export class TickRun {
   #endingBy(error: unknown): Ending {
     if (error instanceof TickInterrupted && error.message !== "") return { ...SHUT_DOWN, error: errorText(error) };
     if (this.#claim.lost.aborted) return this.#interruption();
-    if (!this.#replica.job.stop.aborted && !(error instanceof TickInterrupted)) return this.#failure(error);
+    if (error instanceof TickInterrupted) return SHUT_DOWN;
+    const { stop, onError } = this.#replica.job;
+    if (!stop.aborted) return this.#failure(error);
+    if (onError !== undefined) this.#failure(error);
     return { ...SHUT_DOWN, error: errorText(new Error(SHUT_DOWN.error, { cause: error })) };
   }
 
   #failure(error: unknown): Ending {
-    if (this.#tick !== undefined) this.#replica.job.workFailed(error, this.#tick, this.#values);
+    // The signal of the work is about to abort, which must not stop `onError` from sending an alert.
+    const tick = this.#tick && withSignal(this.#tick, new AbortController().signal);
+    if (tick !== undefined) this.#replica.job.workFailed(error, tick, this.#values);
     return { type: "failed", error: errorText(error) };
   }
 

@@ -137,12 +137,6 @@ export interface ScheduleControl {
   readonly cancel: number | null;
 }
 
-export interface ScheduleHealth extends Outcomes {
-  readonly paused: boolean;
-  /** For how long a tick or a trigger has been due without being complete. This includes the time for which it has run. */
-  readonly overdueMs: number;
-}
-
 export const NO_CONTROL: ScheduleControl = { paused: false, resumedMs: null, triggers: [], cancel: null };
 
 /** Times on the wall clock that differ by less are not worth a warning. */
@@ -227,13 +221,6 @@ export function outcomesOf(state: ScheduleState): Outcomes {
   if (!isFinal) return after;
   const tickMs = run.trigger !== undefined && isOtherTickFailed ? failedMs : run.dueMs;
   return { ...after, lastOutcome: "failed", failures: (failures ?? 0) + 1, failedMs: tickMs };
-}
-
-export function scheduleHealthOf(state: ScheduleState, control: ScheduleControl, nowMs: number): ScheduleHealth {
-  const { paused, resumedMs, triggers } = control;
-  const tickMs = paused ? nowMs : Math.max(state.nextMs + (state.jitterMs ?? 0), resumedMs ?? 0);
-  const dueMs = Math.max(Math.min(tickMs, triggers[0]?.askedMs ?? nowMs), state.lastRun?.notBeforeMs ?? 0);
-  return { paused, ...outcomesOf(state), overdueMs: Math.max(0, nowMs - dueMs) };
 }
 
 export function scheduleStatusOf(

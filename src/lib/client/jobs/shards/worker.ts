@@ -85,7 +85,7 @@ export class ShardWorker<Shard> {
       } catch (error) {
         failures = clock.nowMs() - startedMs < HEALTHY_MS ? failures + 1 : 1;
         // Work that passes its signal on ends with an error when that aborts, which is no failure.
-        if (!over.aborted) this.#fail(error, grant, failures);
+        if (!over.aborted) this.#fail(error, ofClaim, failures);
         calls.abort(workFailure(error));
         calls = sharedController();
       }
