@@ -8,6 +8,8 @@ import { COST_MS } from "../host.ts";
 import { latencyOf } from "../link-conditions.ts";
 
 export interface DrillSite extends EpisodeSite {
+  /** Those that have run before the drills. */
+  readonly workloads: readonly string[];
   /** The bandwidth of each node's line in bytes per second. */
   readonly nodeRate: number;
 }
@@ -25,7 +27,7 @@ export interface StepTimes {
   readonly syncMs: number;
   readonly appendMs: number;
   readonly commitMs: number;
-  /** Whole calls of a client. */
+  /** Whole calls of a client. A read waits for the heartbeat round before its own. */
   readonly readMs: number;
   readonly writeMs: number;
   /** What one more byte adds on its way from a node to another. */
@@ -43,7 +45,7 @@ export function stepTimesOf({ network, distanceMs, nodeRate, nodes, cpuFactor = 
   const hopMs = latencyMs + distanceMs / 2 + nodes * (FRAME_BYTES * byteMs + cpuFactor * COST_MS.call);
   const [roundTripMs, clientMs, appendMs] = [4 * hopMs, latencyMs + hopMs, APPEND_SYNCS * syncMs];
   const commitMs = roundTripMs + appendMs;
-  const [readMs, writeMs] = [2 * clientMs + roundTripMs, 2 * clientMs + commitMs];
+  const [readMs, writeMs] = [2 * clientMs + 2 * roundTripMs, 2 * clientMs + commitMs];
   return { hopMs, roundTripMs, clientMs, syncMs, appendMs, commitMs, readMs, writeMs, byteMs };
 }
 

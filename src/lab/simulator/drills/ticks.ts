@@ -1,9 +1,11 @@
 /** The drill of a schedule whose replicas are all healthy (docs/schedules-and-shards.md). */
+import type { TimeBound } from "./bounds.ts";
 import type { Drill } from "./drill.ts";
 
 const TICKS = 3;
-/** Several replicas spread their starts over this time, or over two fifths of the interval. */
+/** A replica lets others go first for up to this time, or two fifths of the interval. Of proven replicas, one begins at once. */
 const SPREAD_MS_MAX = 800;
+const PROVEN_MS = 1000;
 
 export async function ticks(drill: Drill): Promise<void> {
   const { site, steps, rng } = drill;
@@ -17,19 +19,24 @@ export async function ticks(drill: Drill): Promise<void> {
       void dueTimes.push(drill.nowMs + dueAt.getTime() - process.host.clock.wallMs());
     drill.track(graft.schedule(drill.name, { everyMs }).run(work));
   }
+  const creationMs = steps.readMs + 3 * steps.writeMs;
+  const provenAtMs = drill.nowMs + creationMs + PROVEN_MS;
+  // All schedules share one roster, so a replica of the workload may be first in the order.
+  const mayYield = (dueMs: number): boolean =>
+    site.workloads.includes("schedules") || (replicas > 1 && dueMs < provenAtMs);
   await drill.settle();
   const before = dueTimes.length;
-  const bound = {
-    "spreading the replicas": replicas === 1 ? 0 : Math.min(SPREAD_MS_MAX, 0.4 * everyMs),
+  const bound = (dueMs: number): TimeBound => ({
+    "spreading the replicas": mayYield(dueMs) ? Math.min(SPREAD_MS_MAX, 0.4 * everyMs) : 0,
     "reading the record": steps.readMs,
     "reading the claim, which a replica does unless it is first": replicas === 1 ? 0 : steps.readMs,
     "a lease, the claim and the start": 3 * steps.writeMs,
     rounding: 2,
-  };
-  const first = { "creating the schedule": steps.readMs + 3 * steps.writeMs, "the interval": everyMs, ...bound };
+  });
+  const first = { "creating the schedule": creationMs, "the interval": everyMs, ...bound(drill.nowMs) };
   await drill.within("the start of a due tick of a new schedule", first, () => dueTimes.length > before);
   for (let tick = 1; tick < TICKS; tick++) {
     const [started, dueMs] = [dueTimes.length, (dueTimes.at(-1) ?? 0) + everyMs];
-    await drill.within("the start of a due tick", bound, () => dueTimes.length > started, dueMs);
+    await drill.within("the start of a due tick", bound(dueMs), () => dueTimes.length > started, dueMs);
   }
 }
