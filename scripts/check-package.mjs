@@ -56,6 +56,13 @@ function useUnderFakeTimers(project) {
   assert.doesNotMatch(stderr, /open handle|did not exit/);
 }
 
+function simulateUnderTestRunners(project) {
+  step("simulate under node:test, Vitest and Jest");
+  node(project, "--test", "simulate/on-node.mjs");
+  runTool("vitest", "vitest", ["run", "--globals", "--testTimeout=120000", "simulate/esm.spec.mjs"], project);
+  node(project, "node_modules/jest/bin/jest.js", "--testTimeout=120000", "simulate/commonjs.spec.cjs");
+}
+
 function useFromTypeScript(project) {
   step("strict TypeScript without skipLibCheck");
   copyFileSync(join(project, "types.mts"), join(project, "types-commonjs.cts"));
@@ -94,6 +101,7 @@ try {
   installInto(project, tarball);
   useFromJavaScript(project);
   useUnderFakeTimers(project);
+  simulateUnderTestRunners(project);
   useFromTypeScript(project);
   runCluster(project);
   runGraft(project);

@@ -54,6 +54,7 @@ const SUBCOMMANDS = {
   simulate: {
     load: async () => (await import("./commands/simulate/command.ts")).CAMPAIGN_COMMAND,
     modes: {
+      app: async () => (await import("./commands/simulate/app-command.ts")).APP_COMMAND,
       mutants: async () => (await import("./commands/simulate/mutants-command.ts")).MUTANTS_COMMAND,
       model: async () => (await import("./commands/simulate/model-command.ts")).MODEL_COMMAND,
       replay: async () => (await import("./commands/simulate/replay-command.ts")).REPLAY_COMMAND,

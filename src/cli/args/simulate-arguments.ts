@@ -25,7 +25,7 @@ export const simulatorBeside = (program: string): string =>
 export const SIMULATE_FLAGS: readonly Flag[] = [
   ...["seeds", "seed", "nodes", "threads", "depth", "states"].map((name) => valueFlag(name, "N")),
   ...["minutes", "fault-ms"].map((name) => valueFlag(name, "TIME")),
-  ...["trace", "replay", "scenario"].map((name) => valueFlag(name, "FILE")),
+  ...["trace", "replay", "scenario", "app", "picture"].map((name) => valueFlag(name, "FILE")),
   valueFlag("faults", "PROFILE"),
   valueFlag("skip", "RANGES"),
   ...["no-shrink", "model", "sum", "mutants"].map((name) => switchFlag(name)),

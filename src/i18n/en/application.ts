@@ -9,6 +9,8 @@ export const APPLICATION_EN = {
   "reason.unhandled": "a listener, or a job without onError, threw in {who}: {error}",
   "reason.neverEnds":
     "the work of {who} never ends. It ignores its signal, or waits for something that does not happen in the simulation, such as real I/O.",
+  "reason.deadlock":
+    "the work of {who} never ends, because its nested request for {error} is in a deadlock. Name all locks in one request.",
   "reason.endlessLoop": "{who} is in an endless loop, in which it waits for neither a timer nor the cluster.",
   "reason.diverges":
     "the state machine is not deterministic: the nodes differ after {error}. It must not use the clock, random numbers or variables outside its state.",

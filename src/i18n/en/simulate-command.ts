@@ -2,6 +2,7 @@
 export const SIMULATE_COMMAND_EN = {
   "simulate.help": `{program} [--seeds N] [--seed S] [--nodes 3..7] [--faults PROFILE] [--minutes M] [--threads T]
   [--trace FILE] [--json] [--lang en|zh]
+{program} --app FILE [--picture FILE] [options]     (see --app --help)
 {program} --sum FILE FILE ... [--json]
 {program} --mutants [options]     (see --mutants --help)
 {program} --replay FILE [--trace] [--json] [--lang en|zh]
@@ -20,6 +21,7 @@ export const SIMULATE_COMMAND_EN = {
   --json        print the summary as one line of JSON
   --sum         add up the JSON summaries at the end of these files, so that a large campaign can be split
   --lang LANG   language of the messages: en or zh (default: from the locale)
+  --app FILE    search for faults that break your own application (docs/testing.md)
   --mutants     put known bugs into the code, one at a time, and check that each is caught; needs a checkout
   --replay FILE replay the recording of a node, and compare each step
   --model       check every state that an election among three servers can reach

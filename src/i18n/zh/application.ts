@@ -10,6 +10,7 @@ export const APPLICATION_ZH: Readonly<Record<keyof typeof APPLICATION_EN, string
   "reason.error": "{who} 抛出异常：{error}",
   "reason.unhandled": "{who} 中的监听器或未设置 onError 的任务抛出异常：{error}",
   "reason.neverEnds": "{who} 的工作一直不结束。它没有理会 signal，或者在等待模拟中不会发生的事，例如真实的 I/O。",
+  "reason.deadlock": "{who} 的工作一直不结束，因为它对 {error} 的嵌套请求陷入了死锁。请在一次请求中列出所有的锁。",
   "reason.endlessLoop": "{who} 陷入死循环，循环中既不等待定时器，也不等待集群。",
   "reason.diverges": "状态机不是确定性的：{error} 之后各节点不一致。状态机不能使用时钟、随机数或状态之外的变量。",
   "reason.realIo": "{who} 使用了真实的 I/O，无法模拟。请用内存中的对象代替套接字、文件和线程，并事先导入所有模块。",

@@ -4,6 +4,7 @@ import type { SIMULATE_COMMAND_EN } from "../en/simulate-command.ts";
 export const SIMULATE_COMMAND_ZH: Readonly<Record<keyof typeof SIMULATE_COMMAND_EN, string>> = {
   "simulate.help": `{program} [--seeds 数目] [--seed 种子] [--nodes 3..7] [--faults 类别] [--minutes 分钟] [--threads 线程数]
   [--trace 文件] [--json] [--lang en|zh]
+{program} --app 文件 [--picture 文件] [选项]     （详见 --app --help）
 {program} --sum 文件 文件 ... [--json]
 {program} --mutants [选项]     （详见 --mutants --help）
 {program} --replay 文件 [--trace] [--json] [--lang en|zh]
@@ -22,6 +23,7 @@ export const SIMULATE_COMMAND_ZH: Readonly<Record<keyof typeof SIMULATE_COMMAND_
   --json           只输出一行 JSON 摘要
   --sum            汇总各文件末行的 JSON 摘要，便于把大批种子分几次运行
   --lang 语言      界面语言：en 或 zh（默认取自环境变量）
+  --app 文件       搜索能让你的应用出错的故障（docs/zh/testing.md）
   --mutants        每次往代码里植入一个已知缺陷，检查能否被发现；需要源码仓库
   --replay 文件    回放节点的运行记录，逐步比对
   --model          穷举三个节点的选举所能到达的每个状态

@@ -8,6 +8,7 @@
 import { writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { type Translate, translatorFor } from "../../../i18n/messages.ts";
+import { FIRST_SEED_MAX, SEEDS_MAX } from "../../../lab/simulator/application/options.ts";
 import { runCampaign, type SeedsTask } from "../../../lab/simulator/campaign.ts";
 import { PROFILE_NAMES } from "../../../lab/simulator/faults/profiles.ts";
 import { simulate, type Verdict } from "../../../lab/simulator/run.ts";
@@ -59,7 +60,6 @@ interface CampaignSettings {
 }
 
 const SEEDS = 100;
-const SEEDS_MAX = 10_000_000;
 
 const OPTIONS = {
   seeds: { type: "string" },
@@ -109,7 +109,7 @@ function settingsOf(values: OptionValues<typeof OPTIONS>): CampaignSettings {
     throw optionError((translate) => translate("simulate.needsTrace"));
   return {
     seeds: wholeNumberOption("seeds", seeds, 1, SEEDS_MAX),
-    seed: wholeNumberOption("seed", seed, 0, Number.MAX_SAFE_INTEGER - SEEDS_MAX),
+    seed: wholeNumberOption("seed", seed, 0, FIRST_SEED_MAX),
     nodes: nodes === undefined ? null : wholeNumberOption("nodes", nodes, 3, 7),
     profile: faults === undefined ? null : profileOf(faults),
     limitMs: minutes === undefined ? null : durationOption("minutes", minutes, "m", 1, 100_000),

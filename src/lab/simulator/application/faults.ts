@@ -19,6 +19,8 @@ export interface ApplicationFault {
   readonly atMs: number;
   /** After `atMs`, the fault waits for one of these. Without any, it strikes at once. */
   readonly moments: readonly ReplicaMoment[];
+  /** It lets this many of them pass, and so also reaches the later steps of a piece of work. */
+  readonly skips: number;
   readonly delayMs: number;
   readonly forMs: number;
   /** Decides the victim and the variant. */
@@ -56,7 +58,8 @@ export function drawApplicationFaults(seed: number, { faults, forMs, client }: S
     const isBlind = moments.length === 0 || kind === "nodes" || kind === "nats";
     return {
       ...{ kind, moments, seed: rng.hex(), atMs: isBlind ? Math.max(SPARED_MS, atMs) : atMs },
-      delayMs: rng.chance(0.6) ? 0 : rng.scaled(2, 500),
+      skips: rng.pick([0, 0, 0, 1, 1, 2, 3, 4]),
+      delayMs: rng.chance(0.7) ? 0 : rng.scaled(2, 500),
       forMs: rng.pick(limitsMs) * (rng.chance(0.75) ? rng.between(1.1, 2.2) : rng.between(0.1, 1.1)),
     };
   });
@@ -72,7 +75,10 @@ export class ApplicationFaults {
     this.#record = record;
     this.#replicas = replicas;
     replicas.onMoment = (moment, replica) => {
-      const fault = this.#waiting.find(({ moments }) => moments.includes(moment));
+      this.#waiting = this.#waiting.map((one) =>
+        one.moments.includes(moment) ? { ...one, skips: one.skips - 1 } : one,
+      );
+      const fault = this.#waiting.find(({ skips }) => skips < 0);
       if (fault === undefined) return;
       this.#waiting = this.#waiting.filter((other) => other !== fault);
       this.#schedule(fault, replica);

@@ -1,6 +1,7 @@
 /** What one run of an application leaves behind: its story, its counts, its first failure, and a fingerprint that shows whether it repeats. */
 import { crc32 } from "node:zlib";
 import type { ClaimRequest } from "../../../lib/client/versions/claim-commands.ts";
+import { LockKind } from "../../../lib/wire/store-messages.ts";
 import type { Rng } from "../../scenario/rng.ts";
 import type { SimulatedEnvironment } from "../environment.ts";
 import type { SimulateSettings } from "./options.ts";
@@ -78,10 +79,15 @@ export class RunRecord {
     this.environment.report("application", reason);
   }
 
+  readonly isLocked = (name: string): boolean => this.#holders.get(`${LockKind.LOCK}${name}`)?.() === true;
+
   /** Two holders at once would break the application's checks through no fault of its own. */
-  checkExclusion({ kind, name, limit }: ClaimRequest, isValid: () => boolean): void {
-    if (limit !== undefined || this.settings.client.releaseOnDisconnect) return;
-    if (this.#holders.get(`${kind}${name}`)?.()) this.environment.report("exclusion", `${name} has two holders`);
-    this.#holders.set(`${kind}${name}`, isValid);
+  checkExclusion({ kind, name: first, otherNames = [], limit }: ClaimRequest, isValid: () => boolean): void {
+    if (limit !== undefined) return;
+    for (const name of [first, ...otherNames]) {
+      if (!this.settings.client.releaseOnDisconnect && this.#holders.get(`${kind}${name}`)?.())
+        this.environment.report("exclusion", `${name} has two holders`);
+      this.#holders.set(`${kind}${name}`, isValid);
+    }
   }
 }

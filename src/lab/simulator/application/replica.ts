@@ -5,11 +5,13 @@ import { hasCode } from "../../../lib/client/calls/store-access.ts";
 import { Graft, graftDepsOver } from "../../../lib/client/graft.ts";
 import { JOBS_PREFIX } from "../../../lib/client/jobs/records.ts";
 import type { TracedCall } from "../../../lib/client/monitor/call-tracer.ts";
+import type { ProposalClient } from "../../../lib/client/session/session-client.ts";
 import type { ClaimRequest } from "../../../lib/client/versions/claim-commands.ts";
 import { isGraftError } from "../../../lib/errors.ts";
 import type { Logger } from "../../../lib/raft/ports/log.ts";
 import { isExplainedByFaults } from "../../workload/activity.ts";
 import { SimulatedProcess } from "../process.ts";
+import type { NestedRequest } from "./deadlocks.ts";
 import type { ReplicaContext, SimulatedApplication, SimulateSettings } from "./options.ts";
 import type { RunRecord } from "./record.ts";
 import { type CodeOwner, scopeOf } from "./sandbox.ts";
@@ -34,6 +36,7 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner {
   readonly name: string;
   readonly context: ReplicaContext;
   readonly scope: AsyncResource = scopeOf(this);
+  readonly nestedRequests: NestedRequest[] = [];
   isStopping = false;
   readonly #record: RunRecord;
   readonly #supervisor: ReplicaSupervisor | null;
@@ -41,6 +44,7 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner {
   readonly #claims = new Set<ClaimRequest>();
   /** The work under claims that a stop waits for, with the names of those claims. */
   readonly #draining = new Map<Promise<unknown>, string>();
+  #writes = 0;
   #main: Promise<unknown> = Promise.resolve();
 
   /** A process without a supervisor belongs to the test. No fault strikes it, so none explains its errors. */
@@ -57,7 +61,11 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner {
     this.#supervisor = supervisor;
     this.host.setWall(record.wallMs - this.host.clock.wallMs());
     const deps = graftDepsOver({ ...client, ...this.clientDeps, name, logger: this.#logger(client.logger) });
-    const graft = new Graft({ ...deps, onClaim: (request, isValid) => this.#onClaim(request, isValid) });
+    const graft = new Graft({
+      ...deps,
+      client: this.#observed(deps.client),
+      onClaim: (request, isValid) => this.#onClaim(request, isValid),
+    });
     const log = (...values: unknown[]): void => this.tell("log", { text: format(...values) });
     this.context = { graft, signal: this.#stop.signal, name, log };
     if (!broker.isUp) this.link.lose(0, 0);
@@ -118,11 +126,11 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner {
   }
 
   onRealIo(): void {
-    this.#record.fail("realIo", this.name, { cause: new Error("the real I/O was noticed here") });
+    this.#record.fail("realIo", this.name, { cause: errorHere("real I/O") });
   }
 
   onEndlessLoop(): void {
-    this.#record.fail("endlessLoop", this.name, { cause: new Error("the loop was noticed here") });
+    this.#record.fail("endlessLoop", this.name, { cause: errorHere("an endless loop") });
     this.#stop.abort();
     this.context.graft.beginDrain();
   }
@@ -138,7 +146,22 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner {
     if (!hasEnded) this.tell("calls", { text });
     else if (error !== undefined) this.tell("callFails", { text: `${text}: ${nameOf(error)}` });
     if (hasCode(error, "UNCERTAIN")) this.#record.counts.uncertainWrites += 1;
-    this.#supervisor?.onMoment(hasEnded ? "answer" : "write", this);
+    if (isWrite) this.#writes += hasEnded ? -1 : 1;
+    if (hasEnded) this.#supervisor?.onMoment("answer", this);
+  }
+
+  /** A call may read before it writes, and a job writes its records without a call. So a write begins when its command does. */
+  #observed(client: ProposalClient): ProposalClient {
+    const writer = (): ProposalClient => {
+      if (this.#writes > 0 || this.#claims.size > 0) this.#supervisor?.onMoment("write", this);
+      return client;
+    };
+    return {
+      execute: (...args) => writer().execute(...args),
+      submit: (...args) => writer().submit(...args),
+      query: (...args) => client.query(...args),
+      queryStore: (...args) => client.queryStore(...args),
+    };
   }
 
   #onClaim(request: ClaimRequest, isValid: () => boolean): (isLost: boolean) => void {
@@ -186,6 +209,15 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner {
       };
     return { debug: at("debug"), info: at("info"), warn: at("warn"), error: at("error") };
   }
+}
+
+/** The application's own frames lie below those of Node, so the usual ten are too few. */
+function errorHere(what: string): Error {
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = 30;
+  const error = new Error(`${what} was noticed here`);
+  Error.stackTraceLimit = stackTraceLimit;
+  return error;
 }
 
 const nameOf = (error: unknown): string => (isGraftError(error) ? error.code : String(Object(error).name));

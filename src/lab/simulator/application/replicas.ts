@@ -1,4 +1,6 @@
 /** Starts, restarts and stops the replicas of an application, as a supervisor of processes does. */
+
+import { deadlocked } from "./deadlocks.ts";
 import type { SimulatedApplication } from "./options.ts";
 import type { RunRecord } from "./record.ts";
 import { ReplicaProcess, type ReplicaSupervisor } from "./replica.ts";
@@ -58,11 +60,29 @@ export class Replicas implements ReplicaSupervisor {
   }
 
   async stopAll(): Promise<void> {
+    await this.#checkDeadlocks();
     this.#record.tell("test", "allStop");
     await this.#stopWithin(this.all, Math.max(LAST_STOP_MS, this.#record.settings.calmMs));
     // A replica without a claim may only be waiting for one that has.
     const stuck = this.alive.find(({ holding }) => holding.length > 0) ?? this.alive[0];
     if (stuck !== undefined) this.#record.fail("neverEnds", stuck.name, { holding: stuck.holding });
+  }
+
+  /** A request may still give up by its own signal, so only a deadlock that lasts is a failure. */
+  async #checkDeadlocks(): Promise<void> {
+    const { environment, isLocked } = this.#record;
+    let stuck = deadlocked(
+      this.alive.flatMap(({ nestedRequests }) => nestedRequests),
+      isLocked,
+    );
+    for (let ms = 0; ms < LAST_STOP_MS && stuck.length > 0; ms += POLL_MS) {
+      await environment.sleep(POLL_MS);
+      stuck = deadlocked(stuck, isLocked);
+    }
+    for (const { name, holding, nestedRequests } of this.alive) {
+      const request = nestedRequests.find((one) => stuck.includes(one));
+      if (request) this.#record.fail("deadlock", name, { holding, detail: String(request.call.target) });
+    }
   }
 
   async #stopWithin(replicas: readonly ReplicaProcess[], limitMs: number): Promise<void> {

@@ -4,16 +4,18 @@
  * Every promise and callback inherits the owner of the code that created it. Code without an owner, such as the test runner, is left
  * alone. An owner gets the timers, the uncaught errors and the calls of its code, and learns of real I/O and of endless loops.
  */
-import { AsyncResource, createHook, executionAsyncResource } from "node:async_hooks";
-import { subscribe, unsubscribe } from "node:diagnostics_channel";
+import { AsyncLocalStorage, AsyncResource, createHook, executionAsyncResource } from "node:async_hooks";
+import { channel } from "node:diagnostics_channel";
 import { runInThisContext } from "node:vm";
 import type { TracedCall } from "../../../lib/client/monitor/call-tracer.ts";
 import type { EventLoop } from "../event-loop.ts";
+import type { NestedRequest } from "./deadlocks.ts";
 import { VirtualTimers } from "./timers.ts";
 import { replaceGlobals, type VirtualProcess } from "./virtual-globals.ts";
 
 export interface CodeOwner extends VirtualProcess {
   readonly name: string;
+  readonly nestedRequests: NestedRequest[];
   onTimer(): void;
   onCall(call: TracedCall, hasEnded: boolean): void;
   onError(error: unknown): void;
@@ -87,8 +89,7 @@ export function openSandbox(loop: EventLoop): () => void {
     divertErrors("unhandledRejection", (promise) => (promise as Owned)[OWNER]),
     // The context of a microtask is gone when its exception arrives.
     divertErrors("uncaughtException", () => currentOwner() ?? (loop.isInBatch ? latest : undefined)),
-    followCalls("start"),
-    followCalls("asyncStart"),
+    followCalls(),
   ];
   return () => {
     for (const restore of restorers) restore();
@@ -118,9 +119,21 @@ function divertErrors(event: string, ownerOf: (detail: unknown) => CodeOwner | u
   return restore;
 }
 
-function followCalls(event: "start" | "asyncStart"): () => void {
-  const channel = `tracing:graft-ts:call:${event}`;
-  const follow = (call: unknown): void => currentOwner()?.onCall(call as TracedCall, event !== "start");
-  subscribe(channel, follow);
-  return () => unsubscribe(channel, follow);
+function followCalls(): () => void {
+  const [started, ended] = [channel("tracing:graft-ts:call:start"), channel("tracing:graft-ts:call:asyncStart")];
+  const requests = new AsyncLocalStorage<NestedRequest | undefined>();
+  const onEnded = (call: unknown): void => currentOwner()?.onCall(call as TracedCall, true);
+  ended.subscribe(onEnded);
+  started.bindStore(requests, (call) => {
+    const request = { call: call as TracedCall, outer: requests.getStore() };
+    currentOwner()?.onCall(request.call, false);
+    if (request.call.operation !== "locks.request") return request.outer;
+    if (request.outer !== undefined) currentOwner()?.nestedRequests.push(request);
+    return request;
+  });
+  return () => {
+    ended.unsubscribe(onEnded);
+    started.unbindStore(requests);
+    requests.disable();
+  };
 }

@@ -81,6 +81,7 @@ const replacements = (outside: AsyncResource): Replacement[] => [
 /** Returns the function that restores the originals. */
 export function replaceGlobals(callerOf: () => VirtualProcess | undefined, outside: AsyncResource): () => void {
   const restorers = replacements(outside).map((replacement) => replace(replacement, callerOf));
+  restorers.push(define(Date.prototype, "constructor", Date));
   syncBuiltinESMExports();
   return () => {
     for (const restore of restorers.reverse()) restore();
@@ -91,7 +92,6 @@ export function replaceGlobals(callerOf: () => VirtualProcess | undefined, outsi
 function replace([object, name, virtual]: Replacement, callerOf: () => VirtualProcess | undefined): () => void {
   const real = Reflect.get(object, name);
   if (typeof real !== "function") return () => undefined;
-  const descriptor = Object.getOwnPropertyDescriptor(object, name);
   function replaced(this: unknown, ...args: unknown[]): unknown {
     const original = (given = args): unknown =>
       new.target ? Reflect.construct(real, given, new.target) : Reflect.apply(real, this, given);
@@ -100,9 +100,14 @@ function replace([object, name, virtual]: Replacement, callerOf: () => VirtualPr
   }
   // This keeps `Date.parse`, `instanceof Date` and `promisify(setTimeout)` working.
   Object.setPrototypeOf(replaced, real).prototype = real.prototype;
-  Object.defineProperty(object, name, { value: replaced, configurable: true, writable: true });
+  return define(object, name, Object.defineProperty(replaced, "name", { value: real.name }));
+}
+
+function define(object: object, name: string, value: unknown): () => void {
+  const descriptor = Object.getOwnPropertyDescriptor(object, name);
+  Object.defineProperty(object, name, { value, configurable: true, writable: true });
   return () => {
-    if (Reflect.get(object, name) !== replaced) return;
+    if (Reflect.get(object, name) !== value) return;
     if (descriptor === undefined) Reflect.deleteProperty(object, name);
     else Object.defineProperty(object, name, descriptor);
   };

@@ -1,0 +1,36 @@
+import { describe, expect, test } from "vitest";
+import { defineMachine, simulate } from "../../../../src/index.ts";
+import { repeats } from "../../../support/repeats.ts";
+import { applications } from "./applications.mjs";
+
+const [wrong, corrected] = [applications(false, defineMachine), applications(true, defineMachine)];
+
+describe.each(Object.keys(wrong))("the application with %s", (name) => {
+  test("has its mistake found by default, and told in at most 25 lines", async () => {
+    const [create, options, finding] = wrong[name];
+    const error = await simulate(create, options).catch((error) => error);
+    expect(error.code).toBe("SIMULATION_FAILED");
+    expect(error.message).toMatch(finding);
+    expect(error.message.split("\n").length).toBeLessThanOrEqual(25);
+  });
+
+  test("passes when it is corrected", async () => {
+    const [create, options] = corrected[name];
+    const seeds = repeats(4, 300);
+    const report = await simulate(create, { ...options, seeds });
+    expect(report.seeds).toBe(seeds);
+    expect(report.faults).toBeGreaterThan(0);
+    if (name === "elections") expect(report.lostClaims).toBeGreaterThan(0);
+    if (name === "uncertainWrites") expect(report.uncertainWrites).toBeGreaterThan(0);
+  });
+});
+
+test("a story has only the fault that matters, and its seed tells it again", async () => {
+  const [create] = wrong.elections;
+  const options = { faults: ["freeze"], calmMs: 0 } as const;
+  const { message, values, cause } = await simulate(create, options).catch((error) => error);
+  expect(cause.code).toBe("ERR_ASSERTION");
+  expect(message.match(/freezes/g)).toHaveLength(1);
+  expect(message).toMatch(/s replica-\d freezes for [\d.]+ s, holding controller\n.* s replica-\d gets controller/);
+  await expect(simulate(create, { ...options, seed: values.seed })).rejects.toMatchObject({ message });
+});

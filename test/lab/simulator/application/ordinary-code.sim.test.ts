@@ -1,0 +1,304 @@
+import { AsyncLocalStorage } from "node:async_hooks";
+import { randomBytes, randomUUID } from "node:crypto";
+import { once } from "node:events";
+import { readFile } from "node:fs/promises";
+import { type AddressInfo, connect, createServer } from "node:net";
+import { setInterval as every, scheduler, setTimeout as sleep, setImmediate as yieldTurn } from "node:timers/promises";
+import { promisify } from "node:util";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { GraftError, type ReplicaContext, type SimulateOptions, simulate } from "../../../../src/index.ts";
+import type { ScriptedApplication } from "../../../../src/lab/simulator/application/workload.ts";
+import { ClientLease } from "../../../../src/lib/client/claims/lease.ts";
+
+type Main = (context: ReplicaContext) => unknown;
+
+const BRIEF: SimulateOptions = { seeds: 1, replicas: 1, forMs: 0, calmMs: 1000 };
+const run = (replica: Main, options?: SimulateOptions) => simulate(() => ({ replica }), { ...BRIEF, ...options });
+const runScript = (create: () => ScriptedApplication, options?: SimulateOptions) =>
+  simulate(create, { ...BRIEF, ...options });
+const failure = (reason: string, process = "replica-1") => ({ code: "SIMULATION_FAILED", values: { reason, process } });
+const never = () => new Promise(() => {});
+
+describe("time", () => {
+  const [keptSleep, keptTimeout, promisified] = [sleep, setTimeout, promisify(setTimeout)];
+
+  test.each<[string, (ms: number) => Promise<unknown>]>([
+    ["setTimeout", (ms) => new Promise((resolve) => setTimeout(resolve, ms))],
+    ["a named import of timers/promises", (ms) => sleep(ms)],
+    ["a promise timer that was kept beforehand", keptSleep],
+    ["a setTimeout that was kept beforehand", (ms) => new Promise((resolve) => keptTimeout(resolve, ms))],
+    ["promisify(setTimeout)", promisified],
+    ["an interval of timers/promises", (ms) => every(ms)[Symbol.asyncIterator]().next()],
+    ["scheduler.wait", (ms) => scheduler.wait(ms)],
+    ["AbortSignal.timeout", (ms) => once(AbortSignal.timeout(ms), "abort")],
+    [
+      "a loop of immediates",
+      async (ms) => {
+        for (const end = Date.now() + ms; Date.now() < end; ) await yieldTurn();
+      },
+    ],
+  ])("%s waits on the virtual clocks", async (_, wait) => {
+    let seen: unknown;
+    await run(
+      async () => {
+        const before = performance.now();
+        await wait(700);
+        seen = [new Date().toISOString(), Math.round(performance.now() - before)];
+      },
+      { startAt: "2031-05-05T00:00Z" },
+    );
+    expect(seen).toEqual(["2031-05-05T00:00:00.700Z", 700]);
+  });
+
+  test("timers can be cleared, refreshed and aborted, and keep their arguments and context", () =>
+    run(async () => {
+      const [calls, storage] = [[] as unknown[], new AsyncLocalStorage()];
+      clearTimeout(setTimeout(() => calls.push("cleared"), 1));
+      clearTimeout(Number(setTimeout(() => calls.push("cleared by id"), 1)));
+      clearImmediate(setImmediate(() => calls.push("cleared immediate")));
+      const interval = setInterval(() => calls.push("tick") === 2 && clearInterval(interval), 10);
+      const timer = storage.run("a", () => setTimeout((given) => calls.push(storage.getStore() + given), 50, "b"));
+      await sleep(100);
+      timer.refresh();
+      await keptSleep(500, null, { signal: AbortSignal.timeout(100) }).catch(({ name }) => calls.push(name));
+      expect(calls).toEqual(["tick", "tick", "ab", "ab", "AbortError"]);
+    }));
+
+  test("dates keep their class", () =>
+    run(() => {
+      class Day extends Date {}
+      expect([new Day() instanceof Day, new Date(5).constructor === Date, Date.name]).toEqual([true, true, "Date"]);
+      expect([new Day().getUTCFullYear(), Date.parse(Date()), +new Date(5)]).toEqual([2030, Date.now(), 5]);
+    }));
+
+  test("timers freeze and die with their replica", () =>
+    runScript(() => {
+      let ticks = 0;
+      return {
+        replica: () => setInterval(() => ticks++, 100),
+        async script({ replicas }) {
+          await sleep(250);
+          replicas.alive[0].block(1000);
+          await sleep(1050);
+          await replicas.stop(replicas.alive[0], 0);
+        },
+        check: () => expect(ticks).toBe(3),
+      };
+    }));
+
+  test("a replica that another one wakes keeps its own timers", () =>
+    runScript(
+      () => {
+        let wake = (): void => {};
+        const woken = new Promise<void>((resolve) => (wake = resolve));
+        const done = vi.fn();
+        return {
+          replica: ({ name }) =>
+            name === "replica-1" ? sleep(10).then(wake) : woken.then(() => sleep(500)).then(done),
+          script: ({ replicas }) => sleep(100).then(() => replicas.stop(replicas.alive[0], 0)),
+          check: () => expect(done).toHaveBeenCalled(),
+        };
+      },
+      { replicas: 2 },
+    ));
+
+  test("fake timers of the test do not reach the application", async () => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    await run(async () => {
+      await new Promise((resolve) => setTimeout(resolve, 100));
+      await sleep(100);
+      expect(new Date().toISOString()).toBe("2030-01-01T12:00:00.200Z");
+    });
+  });
+
+  test("the test's own timers and clock go on, its signal ends the search, and everything is restored", async () => {
+    const globals = () => [
+      Date,
+      Date.now,
+      Date.prototype.constructor,
+      setTimeout,
+      sleep,
+      Math.random,
+      randomUUID,
+      performance.now,
+      process.exit,
+      ...process.listeners("unhandledRejection"),
+    ];
+    const [before, controller, main] = [globals(), new AbortController(), vi.fn()];
+    const search = run(main, { seeds: 1000, calmMs: 3_600_000, startAt: 0, signal: controller.signal });
+    while (main.mock.calls.length === 0) await sleep(1);
+    expect(new Date().getFullYear()).toBeGreaterThan(2020);
+    controller.abort(new Error("enough"));
+    await expect(search).rejects.toThrow("enough");
+    expect(globals()).toEqual(before);
+  });
+});
+
+test("random numbers depend only on the seed and the replica", async () => {
+  const drawn: unknown[] = [];
+  await run(() => drawn.push(Math.random(), randomUUID(), crypto.randomUUID()), { seeds: 2, replicas: 2 });
+  expect(drawn.slice(6, 12)).toEqual(drawn.slice(0, 6));
+  expect(new Set(drawn).size).toBe(12);
+});
+
+describe("the verdict", () => {
+  const cause = new Error("a bug");
+  const fail = () => {
+    throw cause;
+  };
+
+  test.each<[string, Main, string]>([
+    ["the main function", fail, "error"],
+    ["a timer", () => setTimeout(fail, 5), "error"],
+    ["a promise without a handler", () => void sleep(5).then(fail), "error"],
+    ["a microtask", () => queueMicrotask(fail), "error"],
+    ["a listener of the signal", ({ signal }) => signal.addEventListener("abort", fail), "error"],
+    ["a shard without onError", ({ graft }) => graft.shards("s", 1).run(fail), "unhandled"],
+    ["a schedule without onError", ({ graft }) => graft.schedule("s", { everyMs: 1000 }).run(fail), "unhandled"],
+  ])("an error in %s fails the seed", (_, main, reason) =>
+    expect(run(main)).rejects.toMatchObject({ ...failure(reason), cause }),
+  );
+
+  const timedOut = () => Promise.reject(new Error("wrapped", { cause: new GraftError("NO_LEADER", "") }));
+
+  test.each<[string, Main]>([
+    ["an error that faults explain", timedOut],
+    ["such an error without a handler", () => void timedOut()],
+    ["process.exit", () => process.exit(1)],
+  ])("%s restarts the replica", (_, main) =>
+    runScript(() => {
+      const replica = vi.fn().mockImplementationOnce((context) => void main(context));
+      return { replica, script: () => sleep(2000), check: () => expect(replica).toHaveBeenCalledTimes(2) };
+    }),
+  );
+
+  test("without a fault, no error is explained", () => expect(run(timedOut)).rejects.toMatchObject(failure("error")));
+
+  test.each<[string, Main, string]>([
+    ["a main function that never returns", never, "neverEnds"],
+    ["a shard that outlasts its drain for ever", ({ graft }) => graft.shards("s", 1).run(never), "neverEnds"],
+    [
+      "a lock that waits for itself",
+      ({ graft: { locks } }) => locks.request("a", () => locks.request("a", () => {})),
+      "deadlock",
+    ],
+    [
+      "a loop that awaits only values",
+      async ({ signal }) => {
+        while (!signal.aborted) await null;
+      },
+      "endlessLoop",
+    ],
+    [
+      "a loop that swallows the errors of a closed client",
+      async ({ graft }) => {
+        for (;;) await graft.kv.get("a").catch(() => {});
+      },
+      "endlessLoop",
+    ],
+    [
+      "a loop that waits for the clock",
+      () => {
+        for (const end = Date.now() + 1; Date.now() < end; );
+      },
+      "endlessLoop",
+    ],
+  ])("%s is a failure that names the replica", (_, main, reason) =>
+    expect(run(main)).rejects.toMatchObject(failure(reason)),
+  );
+
+  test("nested locks are a deadlock only in opposite orders", async () => {
+    const nested =
+      (second: string): Main =>
+      ({ graft: { locks }, name, signal }) => {
+        const [outer, inner] = name === "replica-1" ? "ab" : second;
+        return locks.request(outer, () =>
+          sleep(300).then(() => locks.request(inner, () => sleep(1e6, null, { signal }))),
+        );
+      };
+    await run(nested("ab"), { replicas: 2 });
+    await expect(run(nested("ba"), { replicas: 2 })).rejects.toMatchObject(failure("deadlock"));
+  });
+
+  test("two holders of one lock are reported as a bug of graft-ts", async () => {
+    const broken = vi.spyOn(ClientLease.prototype, "remainingMs", "get").mockReturnValue(1000);
+    onTestFinished(() => broken.mockRestore());
+    const result = runScript(
+      () => ({
+        replica: ({ graft }) => graft.locks.request("a", () => sleep(10_000)),
+        script: ({ replicas }) =>
+          sleep(500).then(() => replicas.alive.find(({ holding }) => holding.length > 0)?.block(9000)),
+      }),
+      { replicas: 2, calmMs: 10_000 },
+    );
+    await expect(result).rejects.toMatchObject(failure("graft", "cluster"));
+  });
+});
+
+describe("the real world never gives a pass", () => {
+  test("a file, even if nothing waits for it", () =>
+    expect(run(() => void readFile(import.meta.filename))).rejects.toMatchObject(failure("realIo")));
+
+  test("a socket that is new, or was open before", async () => {
+    const server = createServer((peer) => peer.resume()).listen(0, "127.0.0.1");
+    await once(server, "listening");
+    const open = () => connect((server.address() as AddressInfo).port, "127.0.0.1").on("error", () => {});
+    const sockets = [open()];
+    onTestFinished(() => {
+      for (const socket of sockets) socket.destroy();
+      server.close();
+    });
+    await once(sockets[0], "connect");
+    await expect(run(() => sockets[0].write("query"))).rejects.toMatchObject(failure("realIo"));
+    await expect(run(() => sockets.push(open()))).rejects.toMatchObject(failure("realIo"));
+  });
+
+  test("an event from outside the simulation", async () => {
+    const outside = new EventTarget();
+    const timer = setInterval(() => outside.dispatchEvent(new Event("tick")), 1);
+    onTestFinished(() => clearInterval(timer));
+    await expect(run(() => once(outside, "tick"))).rejects.toMatchObject(failure("realIo"));
+  });
+
+  let counter = 0;
+  test.each<[string, Main]>([
+    ["real randomness", ({ graft }) => graft.kv.put("a", randomBytes(16))],
+    ["state that outlives a run", ({ log }) => log(++counter)],
+  ])("%s", (_, main) => expect(run(main)).rejects.toMatchObject(failure("notRepeatable", "setup")));
+});
+
+test("the options of the client reach each replica", () =>
+  runScript(
+    () => {
+      const work = vi.fn(({ signal }) => once(signal, "abort"));
+      return {
+        replica: ({ graft, signal }) => graft.election("a").run(work, { signal }),
+        async script({ replicas }) {
+          await sleep(500);
+          await replicas.stop(replicas.alive[0], 0);
+          replicas.start();
+        },
+        check: () => expect(work).toHaveBeenCalledTimes(2),
+      };
+    },
+    { client: { ttlMs: 600 } },
+  ));
+
+test.each<object>([
+  { seeds: 0 },
+  { replicas: 21 },
+  { startAt: "soon" },
+  { faults: ["flood"] },
+  { faults: "kill" },
+  { client: { ttlMs: 1 } },
+  { client: { servers: "a" } },
+  { stateMachine: "a.js" },
+  { sedes: 1 },
+])("the options %j are refused", (options) =>
+  expect(run(() => {}, options)).rejects.toMatchObject({ code: "INVALID_OPTION" }),
+);
+
+test.each([undefined, {}, { replica() {}, chekc() {} }])("what is no application is refused (%#)", (application) =>
+  expect(runScript(() => application as never)).rejects.toMatchObject({ code: "INVALID_OPTION" }),
+);

@@ -1,0 +1,48 @@
+// The tests that each test runner runs side by side. `sleep` and `randomUUID` are imported as a user of that runner would.
+const assert = require("node:assert/strict");
+
+module.exports = (test, simulate, sleep, randomUUID) => {
+  async function payInvoices(graft, pay, signal) {
+    for (const invoice of ["invoice/1", "invoice/2"])
+      await graft.locks.request(invoice, { signal }, async ({ kv }) => {
+        if (await kv.get(invoice)) return;
+        await sleep(200 * Math.random());
+        pay(invoice);
+        await kv.put(invoice, `${randomUUID()} ${new Date().toISOString()} ${performance.now()}`);
+      });
+  }
+
+  const application = (isFixed) => () => {
+    const payments = [];
+    const pay = (invoice) => (isFixed && payments.includes(invoice)) || payments.push(invoice);
+    return {
+      replica: ({ graft, signal }) => payInvoices(graft, pay, signal),
+      check: async () => assert.equal(new Set(payments).size, payments.length),
+    };
+  };
+
+  const briefly = (replica) => simulate(() => ({ replica }), { seeds: 1, replicas: 1, forMs: 0, calmMs: 100 });
+
+  test("a second payment is found", () =>
+    assert.rejects(simulate(application(false), { seeds: 100 }), ({ cause }) => cause.code === "ERR_ASSERTION"));
+
+  test("no invoice is paid twice", async () =>
+    assert.equal((await simulate(application(true), { seeds: 2 })).seeds, 2));
+
+  test("an unhandled rejection fails the seed, and not the test run", () =>
+    assert.rejects(
+      briefly(() => void Promise.reject(new Error("forgotten"))),
+      /replica-1 threw: forgotten/,
+    ));
+
+  test("an endless loop is stopped", () =>
+    assert.rejects(
+      briefly(async () => {
+        for (;;) await Promise.resolve();
+      }),
+      /replica-1 is in an endless loop/,
+    ));
+
+  // biome-ignore lint/suspicious/noConsole: each runner has a console of its own
+  test("the console is no real I/O", () => briefly(({ name }) => console.log(name)));
+};
