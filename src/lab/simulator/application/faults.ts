@@ -32,12 +32,12 @@ const AIMS: readonly (readonly ReplicaMoment[])[] = [
   [],
   ["write"],
   ["write"],
-  ["wait"],
-  ["claim", "answer"],
-  ["wait", "answer"],
+  ["wait", "write"],
+  ["wait", "claim"],
+  ["claim", "wait", "write", "answer"],
 ];
 /** The mean time between two faults. */
-const INTERVAL_MS = 4000;
+const INTERVAL_MS = 5000;
 /** More would all strike the one run of a rare job, until that has used up its `maxStarts`. */
 const WAITING_MAX = 3;
 /** A new schedule has no past, so the replicas get this long to store theirs before anything strikes blindly. */
@@ -46,19 +46,19 @@ const SPARED_MS = 1000;
 export function drawApplicationFaults(seed: number, { faults, forMs, client }: SimulateSettings): ApplicationFault[] {
   const rng = new Rng(`faults ${seed}`);
   const all = faults.flatMap((kind) => Array<SimulatedFault>(WEIGHTS[kind]).fill(kind));
-  if (all.length === 0) return [];
+  if (all.length === 0 || forMs === 0) return [];
   // Some seeds have few kinds, because a kill can hide what a freeze would show.
   const kinds = rng.chance(0.5) ? all : [rng.pick(all), rng.pick(all)];
   const limitsMs = [client.ttlMs ?? CALL_TIMEOUT_MS, client.callTimeoutMs ?? CALL_TIMEOUT_MS];
-  return Array.from({ length: Math.ceil((forMs / INTERVAL_MS) * rng.between(0.5, 1.5)) }, (_, at) => {
+  return Array.from({ length: 2 + Math.round((forMs / INTERVAL_MS) * rng.between(0.5, 1.5)) }, (_, at) => {
     const kind = rng.pick(kinds);
-    const moments = rng.pick(AIMS);
-    // Many applications do all their work right after their start.
-    const atMs = at < 2 ? rng.scaled(10, 10 + Math.min(forMs, 5000)) * rng.pick([0, 1, 1]) : rng.between(0, forMs);
+    // Many applications do all their work right after their start, so two more faults aim at that.
+    const moments = rng.pick(at < 2 ? AIMS.slice(1) : AIMS);
+    const atMs = [0, rng.scaled(10, 3000)][at] ?? rng.between(0, forMs);
     const isBlind = moments.length === 0 || kind === "nodes" || kind === "nats";
     return {
       ...{ kind, moments, seed: rng.hex(), atMs: isBlind ? Math.max(SPARED_MS, atMs) : atMs },
-      skips: rng.pick([0, 0, 0, 1, 1, 2, 3, 4]),
+      skips: rng.pick(at === 0 ? [0, 0, 0, 1] : [0, 0, 1, 1, 2, 3, 4]),
       delayMs: rng.chance(0.7) ? 0 : rng.scaled(2, 500),
       forMs: rng.pick(limitsMs) * (rng.chance(0.75) ? rng.between(1.1, 2.2) : rng.between(0.1, 1.1)),
     };
@@ -125,7 +125,7 @@ export class ApplicationFaults {
 
   cut(victim: ReplicaProcess, forMs: number, rng: Rng): Promise<void> {
     const [deaf, mute] = [cutLink(null, victim.name), cutLink(victim.name, null)];
-    const type = rng.pick(["deaf", "deaf", "mute", "stalls", "disconnected"] as const);
+    const type = rng.pick(["deaf", "deaf", "mute", "mute", "stalls", "disconnected"] as const);
     victim.tell(type, { forMs, holding: victim.holding });
     if (type === "stalls") victim.link.clog(forMs);
     if (type === "disconnected") victim.link.lose(1, forMs);

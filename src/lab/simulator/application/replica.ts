@@ -9,6 +9,7 @@ import type { ProposalClient } from "../../../lib/client/session/session-client.
 import type { ClaimRequest } from "../../../lib/client/versions/claim-commands.ts";
 import { isGraftError } from "../../../lib/errors.ts";
 import type { Logger } from "../../../lib/raft/ports/log.ts";
+import { LockKind } from "../../../lib/wire/store-messages.ts";
 import { isExplainedByFaults } from "../../workload/activity.ts";
 import { SimulatedProcess } from "../process.ts";
 import type { NestedRequest } from "./deadlocks.ts";
@@ -173,6 +174,8 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner {
     return (isLost) => {
       this.#claims.delete(request);
       this.tell(isLost ? "loses" : "releases", { text });
+      // The end of a `once` records that its work is complete.
+      if (request.kind === LockKind.ONCE) this.#supervisor?.onMoment("write", this);
       if (isLost && this.isAlive) this.#record.counts.lostClaims += 1;
     };
   }
