@@ -1,7 +1,7 @@
 /** English messages of `simulate` and `graft simulate --app`. */
 export const APPLICATION_EN = {
   failed: "Seed {seed} fails: {reason}",
-  story: "With only the faults that it needs ({told} of {all} {all|event|events}):",
+  story: "The story, after shrinking the faults ({told} of {all} {all|event|events}):",
   repeat: "Repeat it with {repeat}.",
   holding: "{event}, holding {claims}",
 

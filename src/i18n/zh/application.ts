@@ -3,7 +3,7 @@ import type { APPLICATION_EN } from "../en/application.ts";
 
 export const APPLICATION_ZH: Readonly<Record<keyof typeof APPLICATION_EN, string>> = {
   failed: "种子 {seed} 失败：{reason}",
-  story: "只保留必要的故障后，经过如下（共 {all} 个事件，列出 {told} 个）：",
+  story: "缩减故障后，经过如下（共 {all} 个事件，列出 {told} 个）：",
   repeat: "用 {repeat} 可以重现。",
   holding: "{event}，此时持有 {claims}",
 

@@ -78,12 +78,14 @@ export function toldEvents(events: readonly StoryEvent[]): StoryEvent[] {
     void distances.set(event, Math.min(distance, distances.get(event) ?? distance));
   for (const point of turningPoints(events)) {
     const lane = events.filter(({ who }) => who === point.who);
-    // The lines of `log` count separately, so that many calls do not crowd them out.
+    // The lines of `log` say the most, so they count separately and as nearer.
     for (const thread of [lane, lane.filter((event) => event.type === "log" || event === point)]) {
       const at = thread.indexOf(point);
       for (let step = -REACH; step <= REACH; step++) {
         const event = thread[at + step];
-        if (event) offer(event, Math.abs(step) + Math.min(REACH, Math.abs(event.atMs - point.atMs) / 1000));
+        if (event === undefined) continue;
+        const distance = Math.abs(step) + Math.min(REACH, Math.abs(event.atMs - point.atMs) / 1000);
+        offer(event, event.type === "log" ? distance / 3 : distance);
       }
     }
     if (isFaultEvent(point) || point.type === "fails") offer(point, point.type === "fails" ? -2 : -1);
@@ -94,14 +96,15 @@ export function toldEvents(events: readonly StoryEvent[]): StoryEvent[] {
 
 /** The faults, the first sign of each kind that follows one of them, and the end. */
 function turningPoints(events: readonly StoryEvent[]): StoryEvent[] {
-  const faults = events.filter(isFaultEvent).slice(-EVENTS_MAX);
+  // A crash is only the effect of an earlier fault.
+  const faults = events.filter((event) => isFaultEvent(event) && event.type !== "crashes").slice(-EVENTS_MAX);
   const effects = faults.flatMap((fault) => {
     const later = events.slice(events.indexOf(fault) + 1);
     return [
       later.find(({ type, text }) => type === "gets" && fault.holding?.includes(text)),
       later.find(({ type, who }) => (type === "wakes" || type === "starts") && who === fault.who),
       later.find(({ type }) => type === "loses"),
-      later.find(({ type }) => type === "callFails"),
+      later.find(({ type }) => type === "callFails" || type === "crashes"),
     ];
   });
   // Without a fault, the replicas have got in each other's way.

@@ -21,6 +21,7 @@ test("the example's failure is told, drawn and printed as JSON", () => {
   const { failure } = JSON.parse(stdout);
   expect([status, failure.reason, failure.process]).toEqual([1, "error", "check"]);
   expect(stderr).toContain(`--seed ${failure.seed}`);
+  expect(stderr).toMatch(/pays (invoice\/\d)\n.*pays \1\n/s);
   const picture = readFileSync(join(cwd, failure.picture), "utf8");
   for (const part of [">replica-3<", "<title>invoice/", "pays invoice/"]) expect(picture).toContain(part);
 });
