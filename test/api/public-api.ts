@@ -142,7 +142,7 @@ const FUNCTIONS: Methods = {
   ],
   checkDeterminism: [only(defineMachine({ initial: () => ({}), commands: {} })), only([])],
   simulate: () => [
-    callback(),
+    callback(() => ({ replica: () => undefined })),
     skipping(
       strict({
         seeds: absent(number()),

@@ -49,6 +49,7 @@ export function runApplication(
   plan: readonly ApplicationFault[],
 ): Promise<RunRecord> {
   const run = previousRun.then(async () => {
+    settings.signal?.throwIfAborted();
     const rng = new Rng(`application ${seed}`);
     const setup = { ...drawSetup({ seed, nodes: 3, profile: "jobs" }, rng.fork("setup")), ...SETUP };
     const environment = new SimulatedEnvironment(setup, rng, null);

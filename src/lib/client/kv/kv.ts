@@ -153,7 +153,7 @@ export class Kv extends KvClient {
    * });
    */
   transact(transaction: KvTransaction, options?: CallOptions): Promise<TransactOutcome> {
-    return this.#context.tracer.call("kv.transact", undefined, () => this.#writer.transact(transaction, options));
+    return this.#context.tracer.call("kv.transact", transaction, () => this.#writer.transact(transaction, options));
   }
 
   /**

@@ -94,6 +94,6 @@ export class CallTracer {
 
 function targetOf(subject: unknown): TracedCall["target"] {
   if (Array.isArray(subject)) return subject.filter((name) => typeof name === "string");
-  const { key, prefix } = Object(subject);
-  return [subject, key, prefix].find((name) => typeof name === "string");
+  const { key, prefix, write } = Object(subject);
+  return [subject, key, prefix, write?.[0]?.put, write?.[0]?.delete].find((name) => typeof name === "string");
 }

@@ -142,6 +142,16 @@ test("random numbers depend only on the seed and the replica", async () => {
   expect(new Set(drawn).size).toBe(12);
 });
 
+test("a story tells the writes of the application, and not those that its jobs make for themselves", async () => {
+  const { message } = await run(({ graft }) =>
+    graft.shards("s", 1).run(async ({ kv }) => {
+      await kv.transact({ write: [{ put: "mine", value: "" }] });
+      throw new Error("a bug");
+    }),
+  ).catch((error) => error);
+  expect(message.match(/calls .*/g)).toEqual(["calls kv.transact mine"]);
+});
+
 describe("the verdict", () => {
   const cause = new Error("a bug");
   const fail = () => {
