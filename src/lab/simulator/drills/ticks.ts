@@ -21,9 +21,7 @@ export async function ticks(drill: Drill): Promise<void> {
   }
   const creationMs = steps.readMs + 3 * steps.writeMs;
   const provenAtMs = drill.nowMs + creationMs + PROVEN_MS;
-  // All schedules share one roster, so a replica of the workload may be first in the order.
-  const mayYield = (dueMs: number): boolean =>
-    site.workloads.includes("schedules") || (replicas > 1 && dueMs < provenAtMs);
+  const mayYield = (dueMs: number): boolean => replicas > 1 && dueMs < provenAtMs;
   await drill.settle();
   const before = dueTimes.length;
   const bound = (dueMs: number): TimeBound => ({
