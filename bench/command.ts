@@ -46,6 +46,11 @@ export async function runBenchCommand(environment: BenchEnvironment): Promise<nu
 
 type RunEnvironment = Pick<BenchEnvironment, "stdout" | "stderr" | "signal">;
 
+/** These variables configure the user's own cluster. Without them here, no thread or child process can inherit them. */
+function clearClusterVariables(): void {
+  for (const name of Object.keys(process.env)) if (/^(GRAFT|NATS)_/i.test(name)) delete process.env[name];
+}
+
 /** Runs one benchmark, for `graft bench` too, and returns the exit code. With `--json`, the results go to `emit`. */
 export async function measureAndReport(
   environment: RunEnvironment,
@@ -57,6 +62,7 @@ export async function measureAndReport(
   const output: BenchOutput = { out: environment.stdout, err: environment.stderr, translate };
   const earlier = parsed.against === null ? null : readEarlier(output, parsed.against, parsed.name);
   if (parsed.against !== null && earlier === null) return 2;
+  clearClusterVariables();
   const { result, error } = await measure(environment, parsed, bench);
   if (parsed.json) emit(benchSummaryOf(result));
   else print(output, result, bench);

@@ -6,6 +6,9 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { connect } from "../dist/index.js";
 import { launchChromium } from "../scripts/chromium.mjs";
 import { startDashboardCluster } from "../scripts/dashboard-cluster.mjs";
+import { clearClusterVariables } from "./processes.mjs";
+
+clearClusterVariables();
 
 const PHASE_MS = 1000 * Number(process.argv[2] ?? 120);
 const MEMORY_SAMPLES = 6;

@@ -8,7 +8,9 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { connect } from "../dist/index.js";
-import { cpuMsOf, mibOf, scratch, startNatsServer } from "./processes.mjs";
+import { clearClusterVariables, cpuMsOf, mibOf, scratch, startNatsServer } from "./processes.mjs";
+
+clearClusterVariables();
 
 const MIB = 2 ** 20;
 const KEY_BYTES = 32;

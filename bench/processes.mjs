@@ -5,6 +5,11 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
+/** Keeps the settings of the user's own cluster from every child process, as `command.ts` does for the built benchmarks. */
+export function clearClusterVariables() {
+  for (const name of Object.keys(process.env)) if (/^(GRAFT|NATS)_/i.test(name)) delete process.env[name];
+}
+
 /** Returns a folder and a list for processes. Both are removed when this process exits. */
 export function scratch(prefix) {
   const folder = mkdtempSync(join(tmpdir(), prefix));

@@ -5,7 +5,9 @@ import { fork, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { cpuMsOf, mibOf, scratch, startNatsServer } from "./processes.mjs";
+import { clearClusterVariables, cpuMsOf, mibOf, scratch, startNatsServer } from "./processes.mjs";
+
+clearClusterVariables();
 
 const MINUTE_MS = 60_000;
 const SETTLE_MS = 15_000;

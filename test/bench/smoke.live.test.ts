@@ -1,8 +1,11 @@
 /** The built benchmark command, run as a user runs it, with one trial of each short benchmark. */
 import { execFile } from "node:child_process";
+import { mkdtemp, readdir, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { textWidth } from "../../src/i18n/text-width.ts";
 
 const PROGRAM = fileURLToPath(new URL("../../dist/bench.js", import.meta.url));
@@ -75,8 +78,8 @@ describe("npm run bench", () => {
 });
 
 describe("graft bench", { timeout: 100_000 }, () => {
-  const graftBench = async (line: string): Promise<string> =>
-    (await promisify(execFile)(process.execPath, ["dist/graft.js", "bench", ...line.split(" ")])).stdout;
+  const graftBench = async (line: string, env = process.env): Promise<string> =>
+    (await promisify(execFile)(process.execPath, ["dist/graft.js", "bench", ...line.split(" ")], { env })).stdout;
 
   test.each([
     [
@@ -91,6 +94,14 @@ describe("graft bench", { timeout: 100_000 }, () => {
     const text = await graftBench(`${line} --trials 1`);
     expect(text).toMatch(expected);
     expect(Math.max(...text.split("\n").map(textWidth))).toBeLessThanOrEqual(100);
+  });
+
+  test("a child process does not inherit the settings of the user's cluster", async () => {
+    const data = await mkdtemp(join(tmpdir(), "graft-bench-"));
+    onTestFinished(() => rm(data, { recursive: true }));
+    const env = { ...process.env, GRAFT_DATA: data, NATS_CREDS: join(data, "missing.creds") };
+    const { cases } = JSON.parse(await graftBench("election --nodes 1 --trials 1 --json", env));
+    expect([cases[0].n, await readdir(data)]).toEqual([1, []]);
   });
 
   test("--json names its cases in English in any language", async () => {
