@@ -18,12 +18,13 @@ import type { NodeFaults } from "../faults/node-faults.ts";
 import type { Fault } from "../scenario/language/syntax.ts";
 import type { InjectOptions } from "./faults/active-fault.ts";
 import {
+  asOptions,
   type Duration,
   durationOf,
   type FaultOptions,
   injectOptions,
-  lastingIfNull,
   mergedOptions,
+  refuseBareNumber,
   signedDurationOf,
 } from "./faults/fault-api.ts";
 import type { FaultyNode } from "./faults/faulty-cluster.ts";
@@ -95,7 +96,8 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
    */
   override async crash(forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
     const given = mergedOptions(forMs, options);
-    if (Object.keys(given).length > 0) return this.#do({ type: "crash", nodes: [this.id] }, { force: true, ...given });
+    const namesOption = [given, forMs, options].some((one) => isRecord(one) && Object.keys(one).length > 0);
+    if (namesOption) return this.#do({ type: "crash", nodes: [this.id] }, { force: true, ...given });
     if (this.running) this.#onCrashed(this.id);
     await this.terminate();
   }
@@ -110,7 +112,7 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
    * @example await cluster.node("n1").pause("3s");
    */
   pause(forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
-    return this.#do({ type: "pause", nodes: [this.id], forMs: null }, lastingIfNull(forMs), options);
+    return this.#do({ type: "pause", nodes: [this.id], forMs: null }, asOptions(forMs), options);
   }
 
   /**
@@ -126,12 +128,12 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
    * @example await cluster.node("n1").slow({ busyMs: 80, everyMs: 100, forMs: "10s" });
    */
   async slow(
-    load?: Duration | (FaultOptions & { readonly busyMs?: Duration; readonly everyMs?: Duration }),
-    forMs?: Duration | FaultOptions,
+    load?: string | (FaultOptions & { readonly busyMs?: Duration; readonly everyMs?: Duration }),
+    forMs?: string | FaultOptions,
     options?: FaultOptions,
   ): Promise<void> {
-    const { busyMs = 50, everyMs = 100, ...own } = mergedOptions(load);
-    const all = mergedOptions(own, forMs, options);
+    refuseBareNumber("busyMs", load, forMs);
+    const { busyMs = 50, everyMs = 100, ...all } = mergedOptions<Extract<typeof load, object>>(load, forMs, options);
     const times = { busyMs: durationOf("busyMs", busyMs), everyMs: durationOf("everyMs", everyMs) };
     await this.#do({ type: "slowLoop", nodes: [this.id], ...times, forMs: null }, all);
   }
@@ -152,6 +154,7 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
   ): Promise<void> {
     const given = mergedOptions(forMs, options);
     if (how !== "slow") return this.#do({ type: "disk", nodes: [this.id], how: { type: how } }, given);
+    refuseBareNumber("ms", forMs, options);
     const { ms, ...others } = given;
     const slow = { type: how, ms: durationOf("ms", ms ?? SLOW_DISK_MS) };
     await this.#do({ type: "disk", nodes: [this.id], how: slow }, others);
@@ -178,7 +181,7 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
    * @example await cluster.node("n1").disconnect("5s");
    */
   disconnect(forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
-    return this.#do({ type: "disconnect", nodes: [this.id], forMs: null }, lastingIfNull(forMs), options);
+    return this.#do({ type: "disconnect", nodes: [this.id], forMs: null }, asOptions(forMs), options);
   }
 
   /**
@@ -186,7 +189,7 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
    * @example await cluster.node("n1").clog("2s");
    */
   clog(forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
-    return this.#do({ type: "clog", nodes: [this.id], forMs: null }, lastingIfNull(forMs), options);
+    return this.#do({ type: "clog", nodes: [this.id], forMs: null }, asOptions(forMs), options);
   }
 
   /**
@@ -194,7 +197,7 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
    * @example await cluster.node("n1").isolate("5s");
    */
   isolate(forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
-    return this.#do({ type: "isolate", nodes: [this.id] }, lastingIfNull(forMs), options);
+    return this.#do({ type: "isolate", nodes: [this.id] }, asOptions(forMs), options);
   }
 
   /**

@@ -87,18 +87,18 @@ test("every fault takes its duration by itself or as forMs", async () => {
   const [node, link, client] = [cluster.node(one), cluster.link(one, other), cluster.client("worker")];
   type Fault = (forMs: Duration | FaultOptions, options: FaultOptions) => Promise<void>;
   const faults: Fault[] = [
-    ...[node.crash, node.pause, node.slow, node.disconnect, node.clog, node.isolate, node.tearNextWrite, node.wipe].map(
-      (method) => method.bind(node),
+    ...[node.crash, node.pause, node.disconnect, node.clog, node.isolate, node.tearNextWrite, node.wipe].map((method) =>
+      method.bind(node),
     ),
     ...[link.drop, link.duplicate, link.corrupt].map((method) => method.bind(link, 0.5)),
     ...[link.delay, link.reorder].map((method) => method.bind(link, 1, 2)),
+    ...[link.delay, link.reorder].map((method) => method.bind(link, "20ms-80ms")),
     ...[client.isolate, client.pause].map((method) => method.bind(client)),
     ...[cluster.broker.stop, cluster.broker.pause].map((method) => method.bind(cluster.broker)),
     link.cut.bind(link),
     link.block.bind(link, "AppendEntries"),
     client.delay.bind(client, 5),
     node.disk.bind(node, "full"),
-    node.disk.bind(node, "slow"),
     node.clock.bind(node, { rate: 1.01 }),
     (forMs, options) => cluster.partition([one], [leader, other], forMs, options),
   ];
@@ -120,4 +120,24 @@ test("every fault takes its duration by itself or as forMs", async () => {
   expect(injected.at(-1)?.[0]).toEqual({ type: "broker", downMs: 2000 });
   await node.isolate(null as never);
   expect(injected.at(-1)?.[1]).toMatchObject({ forMs: null });
+
+  for (const fault of faults) await expect(fault("1s", "2s" as never)).rejects.toThrow(/1s and 2s.*only one duration/);
+  await expect(node.crash("1s", { forMs: "2s" })).rejects.toThrow("only one duration");
+  await expect(node.slow("80ms", "100ms")).rejects.toThrow("only one duration");
+  await expect(node.slow(80 as never)).rejects.toThrow("{ busyMs: 80 }");
+  await expect(node.disk("slow", 200)).rejects.toThrow("{ ms: 200 }");
+
+  injected.length = 0;
+  await link.delay("20ms-80ms", "2s");
+  for (const forMs of ["2s", { forMs: 2000 }]) await Promise.all([node.slow(forMs), node.disk("slow", forMs)]);
+  await node.pause("1s", { forMs: "2s" });
+  await node.slow({ forMs: "1s" }, { forMs: "2s" });
+  expect(injected[0]?.[0]).toMatchObject({ weather: { minMs: 20, maxMs: 80 } });
+  expect(injected.map(([, options]) => options)).toMatchObject(Array(7).fill({ forMs: 2000 }));
+});
+
+test("a crash whose forMs is undefined is listed among the faults", async () => {
+  const { cluster, leader } = await started({ size: 1 });
+  await cluster.node(leader).crash({ forMs: undefined });
+  expect(cluster.faults).toMatchObject([{ endsAtMs: null }]);
 });

@@ -3,7 +3,7 @@ import { invalidOption, isRecord } from "../../../lib/errors.ts";
 import { checkOptionNames } from "../../../lib/platform/unknown-options.ts";
 import type { LastingClientFault } from "../../scenario/language/syntax.ts";
 import type { Inject } from "../cluster-node.ts";
-import { type Duration, durationOf, type FaultOptions, injectOptions, lastingIfNull } from "../faults/fault-api.ts";
+import { asOptions, type Duration, durationOf, type FaultOptions, injectOptions } from "../faults/fault-api.ts";
 
 /** @internal */
 export interface ClusterClientDeps {
@@ -73,6 +73,6 @@ export class ClusterClient {
   }
 
   async #inject(how: LastingClientFault, forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
-    await this.#deps.inject({ type: "ofClient", client: this.name, how }, injectOptions(lastingIfNull(forMs), options));
+    await this.#deps.inject({ type: "ofClient", client: this.name, how }, injectOptions(asOptions(forMs), options));
   }
 }

@@ -39,28 +39,56 @@ function rangeOf(min: Duration, max: Duration | undefined): DurationRange {
 
 const isOptions = (value: Duration | FaultOptions | undefined): value is FaultOptions => isRecord(value);
 
+const isDuration = (value: unknown): value is Duration => typeof value === "number" || typeof value === "string";
+
+/** Reads the arguments of `delay` and `reorder`. The second is the longest delay, unless it is options or follows a range. */
+function delayArguments(
+  min: Duration,
+  second: Duration | FaultOptions | undefined,
+  ...rest: readonly (Duration | FaultOptions | undefined)[]
+): { readonly max: Duration | undefined; readonly lifetime: FaultOptions } {
+  const isRange = typeof min === "string" && parseDurationRange(min) !== null;
+  if (isRange || isOptions(second)) return { max: undefined, lifetime: mergedOptions(second, ...rest) };
+  return { max: second, lifetime: mergedOptions(...rest) };
+}
+
 /** Tells the last arguments of a fault method from a node id or a list of them. */
 export const isLifetime = (value: unknown): value is Duration | FaultOptions =>
   isRecord(value) || typeof value === "number" || (typeof value === "string" && /^\d/.test(value));
 
 /**
- * Merges the last arguments of a fault method, each of which is a duration or options. A later value overrides an earlier one.
- * @throws GraftError INVALID_OPTION
+ * Merges the last arguments of a fault method, each of which is a duration or options. Later options override earlier ones.
+ * @throws GraftError INVALID_OPTION, also if a duration by itself is not the only duration
  */
 export function mergedOptions<Options extends FaultOptions>(
   ...given: readonly (Duration | Options | undefined)[]
 ): Partial<Options> {
   const entries = given.flatMap((one) =>
-    typeof one === "number" || typeof one === "string"
+    isDuration(one)
       ? [["forMs", one]]
       : Object.entries(optionalOptions("options", one, "a duration, or an object with forMs and force")),
   );
-  return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
+  const defined = entries.filter(([, value]) => value !== undefined);
+  const durations = defined.filter(([name]) => name === "forMs").map(([, value]) => value);
+  if (durations.length > 1 && given.some(isDuration))
+    throw invalidOption("forMs", durations.map(String).join(" and "), "only one duration");
+  return Object.fromEntries(defined);
 }
 
-/** JavaScript callers pass null to `pause`, `isolate` and their like for a fault that lasts until `heal`. */
-export const lastingIfNull = (forMs?: Duration | FaultOptions | null): Duration | FaultOptions | undefined =>
-  forMs === null ? { forMs } : forMs;
+/** Where the option `strength` is a time too, a number could mean either it or the duration. @throws GraftError INVALID_OPTION */
+export function refuseBareNumber(strength: string, ...given: readonly unknown[]): void {
+  const ms = given.find((one) => typeof one === "number");
+  if (ms === undefined) return;
+  throw invalidOption(
+    "options",
+    ms,
+    `{ ${strength}: ${ms} } for the fault's strength, or { forMs: ${ms} } for its duration`,
+  );
+}
+
+/** The first argument of `pause`, `isolate` and their like may be null, which lasts until `heal`, and `options.forMs` overrides it. */
+export const asOptions = (forMs?: Duration | FaultOptions | null): FaultOptions | undefined =>
+  forMs === null || isDuration(forMs) ? { forMs } : forMs;
 
 /** Merges and checks the last arguments of a fault method. @throws GraftError INVALID_OPTION */
 export function injectOptions(...given: readonly (Duration | FaultOptions | undefined)[]): InjectOptions {
@@ -117,8 +145,8 @@ export class LinkFaults {
     forMs?: Duration | FaultOptions,
     options?: FaultOptions,
   ): Promise<void> {
-    if (isOptions(maxMs)) return this.delay(minMs, undefined, mergedOptions(maxMs, forMs, options));
-    return this.#setCondition({ type: "delay", ...rangeOf(minMs, maxMs) }, forMs, options);
+    const { max, lifetime } = delayArguments(minMs, maxMs, forMs, options);
+    return this.#setCondition({ type: "delay", ...rangeOf(minMs, max) }, lifetime);
   }
 
   /** Delays each message independently by `minMs` to `maxMs`, so that messages can overtake each other. */
@@ -128,8 +156,8 @@ export class LinkFaults {
     forMs?: Duration | FaultOptions,
     options?: FaultOptions,
   ): Promise<void> {
-    if (isOptions(maxMs)) return this.reorder(minMs, undefined, mergedOptions(maxMs, forMs, options));
-    return this.#setCondition(reorderingOf(rangeOf(minMs, maxMs), maxMs === undefined), forMs, options);
+    const { max, lifetime } = delayArguments(minMs, maxMs, forMs, options);
+    return this.#setCondition(reorderingOf(rangeOf(minMs, max), max === undefined), lifetime);
   }
 
   /** Drops all messages of one kind, named as in scenarios: `AppendEntries`, `RequestVote` and so on. */
@@ -166,7 +194,7 @@ export class BrokerFaults {
 
   /** Closes the broker's connections and its port until the fault ends. Default duration: 60 s. */
   async stop(forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
-    await this.#inject({ type: "brokerStop", forMs: null }, injectOptions(lastingIfNull(forMs), options));
+    await this.#inject({ type: "brokerStop", forMs: null }, injectOptions(asOptions(forMs), options));
   }
 
   /** Stops the broker and starts it on the same port after `downMs`. Default: 100 ms. */
@@ -178,6 +206,6 @@ export class BrokerFaults {
 
   /** Freezes the broker and leaves its connections open. Default duration: 60 s. */
   async pause(forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
-    await this.#inject({ type: "brokerPause", forMs: null }, injectOptions(lastingIfNull(forMs), options));
+    await this.#inject({ type: "brokerPause", forMs: null }, injectOptions(asOptions(forMs), options));
   }
 }
