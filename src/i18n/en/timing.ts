@@ -2,9 +2,9 @@
 export const TIMING_EN = {
   summary: "find the election timeout and heartbeat for your network",
   intro:
-    "Simulates election timeouts and heartbeats on your network, recommends a setting, and checks it on\nworker threads. A cluster that only serves clients may get a second, shorter one.\nWithout --measure it connects to no server of yours. See docs/timing.md.",
+    "Simulates election timeouts and heartbeats on your network, recommends a setting, and checks it on\nworker threads. A cluster that only serves clients may get a second, shorter one, only simulated.\nWithout --measure it connects to no server of yours. See docs/timing.md.",
   example: "three regions, on cloud volumes",
-  exit: "Exit codes: 0 a setting is recommended, 1 failure, 2 wrong usage or a value cannot be measured,\n3 no setting is stable, or the live check was not.",
+  exit: "Exit codes: 0 a setting is stable, 1 failure, 2 wrong usage or a value cannot be measured,\n3 none is stable, or the live check was not. The lease may lapse only with --clients-only.",
   "help.rtt": "the round trip from one node through NATS to another",
   "help.jitter": "each message takes up to this much longer",
   "help.loss": "the share of messages that are lost",
@@ -15,6 +15,7 @@ export const TIMING_EN = {
   "help.election-timeout": "the timeouts to try (default: up to six that suit the network)",
   "help.heartbeat": "the heartbeats to try (default: a fifth and a tenth of each timeout)",
   "help.lease": "the leases to try (default: 60% of each timeout)",
+  "help.clients-only": "recommend and check only the setting for a cluster that only serves clients",
   "help.duration": "the simulated time in which false elections are counted",
   "help.trials": "the simulated failovers of each kind, for each setting; 20 once it is rejected",
   "help.live-duration": "how long the live cluster is watched",
@@ -65,7 +66,7 @@ export const TIMING_EN = {
   "tag.default": "default",
   "tag.current": "current",
   live: "The recommended setting on worker threads, watched for {duration}:",
-  "live.forClients": "The setting for clients only on worker threads, watched for {duration}:",
+  simulatedOnly: "This setting was only simulated. To check it on live nodes, run:",
   "live.agrees": "Both medians are within 25% or 30 ms of the simulation.",
   "live.differs": "A median is more than 25% and 30 ms from the simulation. Try more --live-trials, on an idle host.",
   "live.unstable":

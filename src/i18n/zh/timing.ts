@@ -4,9 +4,9 @@ import type { TIMING_EN } from "../en/timing.ts";
 export const TIMING_ZH: Readonly<Record<keyof typeof TIMING_EN, string>> = {
   summary: "为你的网络找出合适的选举超时和心跳间隔",
   intro:
-    "按你的网络状况模拟多种选举超时和心跳间隔，推荐其中一组，再用工作线程验证。\n只服务客户端的集群可能另有一组更短的推荐。\n不带 --measure 时不会连接你的任何服务器。详见 docs/zh/timing.md。",
+    "按你的网络状况模拟多种选举超时和心跳间隔，推荐其中一组，再用工作线程验证。\n只服务客户端的集群可能另有一组更短的推荐，它只经过模拟。\n不带 --measure 时不会连接你的任何服务器。详见 docs/zh/timing.md。",
   example: "三个地域，使用云盘",
-  exit: "退出码：0 给出了推荐，1 失败，2 用法错误或有数值无法测得，3 没有稳定的配置，或实测不稳定。",
+  exit: "退出码：0 有稳定的配置，1 失败，2 用法错误或有数值无法测得，3 没有稳定的配置，或实测不稳定。\n只有带 --clients-only 时，租约会中断的配置才算稳定。",
   "help.rtt": "一个节点经 NATS 到另一个节点的往返时间",
   "help.jitter": "每条消息最多再延迟这么久",
   "help.loss": "消息丢失的比例",
@@ -17,6 +17,7 @@ export const TIMING_ZH: Readonly<Record<keyof typeof TIMING_EN, string>> = {
   "help.election-timeout": "要尝试的选举超时（默认：按网络情况最多选六个）",
   "help.heartbeat": "要尝试的心跳间隔（默认：各超时的五分之一和十分之一）",
   "help.lease": "要尝试的租约（默认：各超时的 60%）",
+  "help.clients-only": "只推荐并实测仅服务客户端的集群所用的配置",
   "help.duration": "统计误选举所用的模拟时长",
   "help.trials": "每组配置下，每种故障转移模拟多少次；已淘汰的配置只做 20 次",
   "help.live-duration": "观察真实集群多久",
@@ -64,7 +65,7 @@ export const TIMING_ZH: Readonly<Record<keyof typeof TIMING_EN, string>> = {
   "tag.default": "默认",
   "tag.current": "当前",
   live: "推荐配置在工作线程上的实测结果，观察了 {duration}：",
-  "live.forClients": "仅服务客户端的配置在工作线程上的实测结果，观察了 {duration}：",
+  simulatedOnly: "这组配置只经过模拟。要在真实节点上验证，请运行：",
   "live.agrees": "两个中位数与模拟结果的差距都在 25% 或 30 毫秒之内。",
   "live.differs": "有中位数与模拟结果相差超过 25% 且超过 30 毫秒。请在空闲的主机上增加 --live-trials 再试。",
   "live.unstable": "警告：真实集群不稳定。如果你的主机和这台一样繁忙，请加大 --pause 再试。",

@@ -17,6 +17,8 @@ export interface WorstDelay {
 
 export interface ClusterDelays extends Readonly<Record<DelayName, WorstDelay | null>> {
   readonly voters: number;
+  /** Whether `graft status` calls the cluster healthy. */
+  readonly isHealthy: boolean;
   /** The leader's setting, or else that of any node. Null if no node has reported. */
   readonly setting: TimingSetting | null;
   /** The nodes that are down, or too old to report. */
@@ -53,6 +55,7 @@ export async function readDelays(
     sync: worst("sync"),
     pause: worst("pause"),
     voters: Math.max(0, ...members.map(({ detail }) => detail?.report?.voters.length ?? 0)),
+    isHealthy: status.state === "healthy",
     setting: (reports.get(status.leader ?? "") ?? [...reports.values()][0])?.setting ?? null,
     silent: members.map(({ id }) => id).filter((id) => !reports.has(id)),
   };

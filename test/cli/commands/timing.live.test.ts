@@ -23,18 +23,17 @@ test(
   "graft timing ends with the flags of the stable setting, checks it live, and writes JSON and a chart",
   SLOW,
   async () => {
-    const out = await mkdtemp(join(tmpdir(), "graft-timing-"));
+    const out = await mkdtemp(join(tmpdir(), "graft timing in a folder with spaces "));
     onTestFinished(() => rm(out, { recursive: true }));
     const sweep = "--rtt 100ms --election-timeout 150,1s --heartbeat 50 --live-duration 1s --live-trials 1";
     const { code, stdout } = await run(`dist/graft.js timing ${SMALL} ${sweep} --lang en --out`, out);
     expect(stdout).toMatch(/Rule: .* --election-timeout 1000ms-2000ms --heartbeat 50ms\n$/s);
-    const { results, live, liveForClients, recommendedForClients } = JSON.parse(
-      await readFile(join(out, "timing.json"), "utf8"),
-    );
+    const { results, live } = JSON.parse(await readFile(join(out, "timing.json"), "utf8"));
     expect(results).toMatchObject([{ isStable: false }, { isStable: true }]);
     expect(live.crash.p50).toBeGreaterThanOrEqual(100);
     expect(code).toBe(live.isStable ? 0 : 3);
-    expect(liveForClients.setting).toEqual(recommendedForClients.setting);
+    expect(stdout.match(/on worker threads/g)).toHaveLength(1);
+    expect(stdout).toContain(`${join(out, "timing.json")}, ${join(out, "timing.svg")}`);
     expect(live.locksLost).toBe(0);
     expect(stdout).toContain("ttlMs: 10000");
     expect((await readFile(join(out, "timing.svg"), "utf8")).match(/[^>]*--election-timeout[^<]*/g)).toEqual([
@@ -52,11 +51,41 @@ test.each(["en", "zh"])(
     const { code, stdout } = await run(`dist/graft.js timing ${SMALL} --rtt 400ms --live-trials 0 --lang ${language}`);
     const [forClients, forLease] = stdout.split("\n\n").slice(-2);
     expect(code).toBe(0);
-    expect(forClients).toMatch(/7\.5 s.*%.*\n {2}--election-timeout 750ms-1500ms --heartbeat 150ms$/s);
+    expect(forClients).toMatch(
+      /7\.5 s.*%.*\n {2}--election-timeout 750ms-1500ms --heartbeat 150ms\n.*(only simulated|只经过模拟)/s,
+    );
     expect(forLease).toMatch(/isLeader.*10\.0 s.*\n {2}--election-timeout 1000ms-2000ms --heartbeat 100ms\n$/s);
-    expect(Math.max(...stdout.split("\n").map(textWidth))).toBeLessThanOrEqual(100);
+    expect(
+      Math.max(
+        ...stdout
+          .replace(/graft timing .*/, "")
+          .split("\n")
+          .map(textWidth),
+      ),
+    ).toBeLessThanOrEqual(100);
   },
 );
+
+test(
+  "the printed command checks the setting for clients live, even if no leader ever holds its lease",
+  SLOW,
+  async () => {
+    const sweep = "--rtt 100ms --sync 1ms --loss 0.1% --pause 0ms --election-timeout 1s --heartbeat 100 --lease 90";
+    const advice = await run(`dist/graft.js timing ${SMALL} ${sweep}`);
+    expect(advice.code).toBe(3);
+    const command = /graft (timing .*)/.exec(advice.stdout)?.[1];
+    const { code, stdout } = await run(`dist/graft.js ${command} ${SMALL} --live-duration 1s --live-trials 1 --json`);
+    const { conditions, live } = JSON.parse(stdout);
+    expect(conditions).toMatchObject({ rttMs: 100, syncMs: 1, loss: 0.001, pauseMs: 0 });
+    expect(live).toMatchObject({ setting: { leaseMs: 90 }, isStable: false, isStableForClients: expect.any(Boolean) });
+    expect(code).toBe(live.isStableForClients ? 0 : 3);
+  },
+);
+
+test.each(["--heartbeat 50,75", "--lease 200,250"])("every setting of %s is simulated", SLOW, async (list) => {
+  const { stdout } = await run(`dist/graft.js timing ${SMALL} ${list} --live-trials 0 --json`);
+  expect(JSON.parse(stdout)).toMatchObject({ recommended: { isStable: true }, skipped: [] });
+});
 
 async function measurable(size: number) {
   const cluster = await startCluster({ size, timing: STEADY, logLevel: "silent" });
@@ -113,6 +142,16 @@ test("--measure assumes the defaults for what a new cluster cannot give, and fla
     assumed: [],
   });
   expect(await measure("--name", "other")).toMatchObject({ exitCode: 1, message: expect.stringContaining("--name") });
+});
+
+test("--measure assumes nothing for a cluster in an outage", SLOW, async () => {
+  const { cluster, measure } = await measurable(2);
+  // After a restart without a link, both nodes answer, and neither has timed a round trip.
+  const leader = cluster.node(await cluster.waitForLeader());
+  await leader.isolate({ forMs: null, force: true });
+  await leader.crash();
+  await leader.restart();
+  expect(await measure()).toMatchObject({ exitCode: 2, message: expect.stringContaining("Pass --rtt") });
 });
 
 test("the timing benchmark says so if no setting works", SLOW, async () => {

@@ -1,4 +1,4 @@
-/** `graft timing`: simulates election timeouts and heartbeats on a measured or described network, recommends one for each use, and checks them on live nodes. */
+/** `graft timing`: simulates election timeouts and heartbeats on a measured or described network, recommends one for each use, and checks one on live nodes. */
 
 import { once } from "node:events";
 import { mkdir, writeFile } from "node:fs/promises";
@@ -21,6 +21,7 @@ import { invalidOption, reasonOf } from "../../../lib/errors.ts";
 import { fileName, type GivenValues, optionalFlag, required, wholeNumber } from "../../args/arguments.ts";
 import type { ClusterTarget } from "../../args/client-flags.ts";
 import { durationWithin } from "../../args/duration.ts";
+import { switchFlag } from "../../args/flags.ts";
 import { UsageError, usageMessage } from "../../args/usage.ts";
 import { type CommandRun, defineCommand } from "../../define-command.ts";
 import { misuseJson } from "../../terminal/json-lines.ts";
@@ -29,7 +30,15 @@ import { stopSignal, thisProcess } from "../../this-process.ts";
 import { CONDITION_MS_MAX, conditionFlags, settingsToTry, timingConditionsOf, timingFlag } from "./arguments.ts";
 import { timingChart } from "./chart.ts";
 import { assumedDelays, MEASURE_FLAGS, measureCluster, measuredConditions, measuredTargetOf } from "./measured.ts";
-import { adviceLines, clientDefaultsOf, type Highlights, liveVerdictOf, timingFlagsOf, timingTable } from "./report.ts";
+import {
+  adviceLines,
+  clientDefaultsOf,
+  type Highlights,
+  liveVerdictOf,
+  lossPercentOf,
+  timingFlagsOf,
+  timingTable,
+} from "./report.ts";
 import { timingText, timingTranslator } from "./text.ts";
 
 interface Sweep {
@@ -49,6 +58,8 @@ interface Sweep {
 interface SweepRun extends CommandRun {
   readonly signal: AbortSignal;
   readonly progress: ProgressBar;
+  /** Prints without wrapping, so that paths and commands can be copied. */
+  readonly printVerbatim: (text: string) => void;
 }
 
 const NODES = { min: 3, max: 9 };
@@ -65,6 +76,7 @@ export const TIMING_COMMAND = defineCommand({
     timingFlag("election-timeout", "MIN-MAX,...", null, "timeouts"),
     timingFlag("heartbeat", "TIME,...", null, "heartbeats"),
     timingFlag("lease", "TIME,...", null, "leases"),
+    switchFlag("clients-only", { help: timingText("help.clients-only"), variable: null }),
     timingFlag("duration", "TIME", "1h", "duration"),
     timingFlag("trials", "N", "100", "trials"),
     timingFlag("live-duration", "TIME", "15s", "duration"),
@@ -115,7 +127,7 @@ export const TIMING_COMMAND = defineCommand({
     const signal = stopSignal();
     const progress = new ProgressBar(environment.stderr, environment.nowMs);
     try {
-      return await runSweep({ ...run, signal, progress }, sweep);
+      return await runSweep({ ...run, signal, progress, printVerbatim: unwrapped.print }, sweep);
     } catch (error) {
       progress.clear();
       if (signal.aborted) return 130;
@@ -157,14 +169,15 @@ const including = (settings: readonly TimingSetting[], one: TimingSetting | null
 async function runSweep(run: SweepRun, sweep: Sweep): Promise<number> {
   const translate = timingTranslator(run.language);
   const { nodes, conditions, durationMs } = sweep.simulated;
-  const loss = Number((conditions.loss * 100).toFixed(6));
+  const loss = lossPercentOf(conditions);
   run.print(translate("conditions", { ...conditions, nodes, loss, every: formatSpan(conditions.pauseEveryMs) }));
   // The default setting is always shown, but competes only if it is among those to try.
   const all = await simulateAll(run, sweep);
   const results = all.filter(({ setting }) => sweep.settings.some((one) => isSameSetting(one, setting)));
   const resultOf = (one: TimingSetting | null): TimingResult | null =>
     all.find(({ setting }) => one !== null && isSameSetting(one, setting)) ?? null;
-  const best = run.signal.aborted ? null : recommendTiming(results);
+  const recommend = sweep.given.has("clients-only") ? recommendForClients : recommendTiming;
+  const best = run.signal.aborted ? null : recommend(results);
   const forClients = run.signal.aborted ? null : recommendForClients(results);
   const { measured, assumed } = sweep;
   const highlights: Highlights = {
@@ -181,7 +194,6 @@ async function runSweep(run: SweepRun, sweep: Sweep): Promise<number> {
   const skipped = sweep.settings.filter((setting) => resultOf(setting) === null);
   if (skipped.length > 0) run.print(`${translate("skipped", { count: skipped.length })}\n`);
   const live = await checkLive(run, sweep, best);
-  const liveForClients = forClients === best ? live : await checkLive(run, sweep, forClients);
   const flags = best && timingFlagsOf(best.setting);
   const flagsForClients = forClients && timingFlagsOf(forClients.setting);
   const clients = best && clientDefaultsOf(best.setting);
@@ -193,7 +205,6 @@ async function runSweep(run: SweepRun, sweep: Sweep): Promise<number> {
     skipped,
     ...highlights,
     live,
-    liveForClients,
     flags,
     flagsForClients,
     clients,
@@ -202,12 +213,12 @@ async function runSweep(run: SweepRun, sweep: Sweep): Promise<number> {
     const [json, svg] = [join(sweep.out, "timing.json"), join(sweep.out, "timing.svg")];
     await writeFile(json, `${JSON.stringify({ format: 1, ...report })}\n`);
     await writeFile(svg, timingChart(translate, rows, highlights));
-    run.print(`${translate("written", { json: printable(json), svg: printable(svg) })}\n`);
+    run.printVerbatim(`${translate("written", { json: printable(json), svg: printable(svg) })}\n`);
   }
   run.emitJson("timing", report);
   run.print(`${translate("rule")}\n`);
-  run.print(adviceLines(translate, highlights).join("\n\n"));
-  return best === null || live?.isStable === false ? 3 : 0;
+  run.printVerbatim(adviceLines(translate, highlights, sweep.simulated).join("\n\n"));
+  return best === null || live?.verdict === "unstable" ? 3 : 0;
 }
 
 /** After an interruption, it returns the results so far. */
@@ -215,11 +226,9 @@ async function simulateAll(
   { language, signal, progress }: SweepRun,
   { settings, simulated, threads, given, measured }: Sweep,
 ): Promise<TimingResult[]> {
-  // Timeouts that the user has listed are there to be compared, so none of them is skipped.
-  const always = including(
-    including(given.has("election-timeout") ? settings : [], DEFAULT_SETTING),
-    measured?.setting ?? null,
-  );
+  // Values that the user has listed are there to be compared, so none of them is skipped.
+  const isListed = ["election-timeout", "heartbeat", "lease"].some((name) => given.has(name));
+  const always = including(including(isListed ? settings : [], DEFAULT_SETTING), measured?.setting ?? null);
   const all = including(settings, DEFAULT_SETTING);
   const { simulationPool } = await import("../../../lab/simulator/pool.ts");
   const pool = simulationPool<TimingTask, TimingResult>(Math.min(threads, always.length + 1));
@@ -255,12 +264,12 @@ async function checkLive(
   const { measureLive } = await import("../../../lab/timing/live.ts");
   const show = (share: number): void => run.progress.showText(translate("checking"), `${Math.floor(share * 100)}%`);
   show(0);
-  const isForClients = !best.isStable;
+  const isForClients = sweep.given.has("clients-only");
   const task = { ...sweep.simulated, ...sweep.live, setting: best.setting, isForClients };
   const live = await measureLive(task, run.signal, show);
   run.progress.clear();
-  const verdict = liveVerdictOf(best, live);
-  run.print(translate(isForClients ? "live.forClients" : "live", { duration: formatSpan(live.watchedMs) }));
+  const verdict = liveVerdictOf(best, live, isForClients);
+  run.print(translate("live", { duration: formatSpan(live.watchedMs) }));
   run.print(`${timingTable(translate, [live])}\n${translate(`live.${verdict}`)}\n`);
   return { ...live, verdict };
 }

@@ -65,7 +65,9 @@ export function measuredConditions(
   given: GivenValues,
 ): Partial<TimingConditions> | null {
   const wanted = DELAYS.filter((name) => !given.has(name));
-  const missing = wanted.filter((name) => delays.setting === null || (delays[name]?.ms ?? 0) > CONDITION_MS_MAX);
+  // In an outage, a delay may lack samples because it is so long.
+  const mayAssume = delays.isHealthy && delays.silent.length === 0;
+  const missing = wanted.filter((name) => (delays[name] === null ? !mayAssume : delays[name].ms > CONDITION_MS_MAX));
   if (missing.length === 0)
     return Object.fromEntries(
       wanted.flatMap((name) => (delays[name] === null ? [] : [[`${name}Ms`, delays[name].ms]])),
@@ -74,7 +76,9 @@ export function measuredConditions(
   const reasons =
     delays.setting === null
       ? [timingText("missing.all", { options })]
-      : missing.map((name) => timingText("missing.tooLong", { option: name }));
+      : missing.map((name) =>
+          delays[name] === null ? timingText(`missing.${name}`) : timingText("missing.tooLong", { option: name }),
+        );
   run.fail("INVALID_OPTION", (language) => reasons.map((reason) => reason(language)).join(" "), { options });
   return null;
 }

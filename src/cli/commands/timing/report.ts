@@ -1,8 +1,9 @@
 /** Formats the results of `graft timing` for a terminal. */
 import { formatSpan } from "../../../i18n/format.ts";
 import { tableLines } from "../../../i18n/text-width.ts";
-import type { TimingSetting } from "../../../lab/timing/conditions.ts";
-import type { FailoverTimes, TimingResult } from "../../../lab/timing/measure.ts";
+import { wrapReport } from "../../../lab/console/wrap.ts";
+import type { TimingConditions, TimingSetting } from "../../../lab/timing/conditions.ts";
+import type { FailoverTimes, TimingResult, TimingTask } from "../../../lab/timing/measure.ts";
 import { LEASE_TTL_MS } from "../../../lib/client/claims/lease-ttl.ts";
 import { scaledToTimeout } from "../../../lib/client/session/cluster-timing.ts";
 import { CALL_TIMEOUT_MS } from "../../../lib/client/session/session-client.ts";
@@ -98,16 +99,34 @@ export const clientDefaultsOf = ({
   callTimeoutMs: scaledToTimeout(CALL_TIMEOUT_MS, electionTimeoutMaxMs),
 });
 
-/** Returns the paragraphs that end the report. Its last line holds the flags that suit every program. */
-export function adviceLines(translate: TimingTranslate, highlights: Highlights): string[] {
+export const lossPercentOf = ({ loss }: TimingConditions): number => Number((loss * 100).toFixed(6));
+
+type Network = Pick<TimingTask, "nodes" | "conditions">;
+
+/** Returns the command that checks `setting` on live nodes. It spells out the conditions, because they may have been measured. */
+function checkCommandOf({ nodes, conditions }: Network, setting: TimingSetting): string {
+  return [
+    `graft timing --clients-only --nodes ${nodes}`,
+    ...(["rtt", "jitter", "sync", "pause"] as const).map((name) => `--${name} ${conditions[`${name}Ms`]}ms`),
+    `--pause-every ${conditions.pauseEveryMs / 1000}s --loss ${lossPercentOf(conditions)}%`,
+    timingFlagsOf(setting),
+  ].join(" ");
+}
+
+/** Returns the wrapped paragraphs that end the report. Its last line holds the flags of `recommended`. */
+export function adviceLines(translate: TimingTranslate, highlights: Highlights, network: Network): string[] {
   const { recommended, recommendedForClients: forClients, current } = highlights;
-  if (forClients === null) return [translate("none")];
-  const now = current === null ? [] : [currentText(translate, current, highlights)];
-  if (forClients === recommended) return [...now, adviceOn(translate, translate("use.all"), forClients)];
+  if (forClients === null) return [wrapReport(translate("none"))];
+  const now = current === null ? [] : [wrapReport(currentText(translate, current, highlights))];
+  if (forClients === recommended)
+    return [...now, adviceOn(translate, translate(forClients.isStable ? "use.all" : "use.clients"), forClients)];
+  const check = `${wrapReport(translate("simulatedOnly"))}\n  ${checkCommandOf(network, forClients.setting)}`;
   return [
     ...now,
-    adviceOn(translate, translate("use.clients"), forClients),
-    recommended === null ? translate("none.lease") : adviceOn(translate, translate("use.lease"), recommended),
+    `${adviceOn(translate, translate("use.clients"), forClients)}\n${check}`,
+    recommended === null
+      ? wrapReport(translate("none.lease"))
+      : adviceOn(translate, translate("use.lease"), recommended),
   ];
 }
 
@@ -121,7 +140,7 @@ function adviceOn(translate: TimingTranslate, heading: string, result: TimingRes
     ...(ttlMs > LEASE_TTL_MS ? [translate("clients.longer", { ttlMs })] : []),
   ];
   const how = translate("recommended", { options: timingOptionsOf(setting), flags: timingFlagsOf(setting) });
-  return [heading, ...costs.map((cost) => `  ${cost}`), how].join("\n");
+  return wrapReport([heading, ...costs.map((cost) => `  ${cost}`), how].join("\n"));
 }
 
 function currentText(translate: TimingTranslate, current: TimingResult, highlights: Highlights): string {
@@ -131,8 +150,12 @@ function currentText(translate: TimingTranslate, current: TimingResult, highligh
   return translate("current.other", { flags: timingFlagsOf(current.setting), verdict, ms: whole(current.pause.p50) });
 }
 
-export function liveVerdictOf(simulated: TimingResult, live: TimingResult): "agrees" | "differs" | "unstable" {
-  if (!(simulated.isStable ? live.isStable : live.isStableForClients)) return "unstable";
+export function liveVerdictOf(
+  simulated: TimingResult,
+  live: TimingResult,
+  isForClients: boolean,
+): "agrees" | "differs" | "unstable" {
+  if (!(isForClients ? live.isStableForClients : live.isStable)) return "unstable";
   const agrees = (["crash", "pause"] as const).every((failure) => {
     const predictedMs = simulated[failure].p50 ?? 0;
     return Math.abs((live[failure].p50 ?? 0) - predictedMs) <= Math.max(TOLERANCE.ms, TOLERANCE.share * predictedMs);
