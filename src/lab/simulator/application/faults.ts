@@ -21,6 +21,8 @@ export interface ApplicationFault {
   readonly moments: readonly ReplicaMoment[];
   /** It lets this many of them pass, and so also reaches the later steps of a piece of work. */
   readonly skips: number;
+  /** It strikes without its moment if that does not come soon, because some applications only read or watch. */
+  readonly isImpatient: boolean;
   readonly delayMs: number;
   readonly forMs: number;
   /** Decides the victim and the variant. */
@@ -40,6 +42,7 @@ const AIMS: readonly (readonly ReplicaMoment[])[] = [
 const INTERVAL_MS = 5000;
 /** More would all strike the one run of a rare job, until that has used up its `maxStarts`. */
 const WAITING_MAX = 3;
+const PATIENCE_MS = 2000;
 /** A new schedule has no past, so the replicas get this long to store theirs before anything strikes blindly. */
 const SPARED_MS = 1000;
 
@@ -58,6 +61,7 @@ export function drawApplicationFaults(seed: number, { faults, forMs, client }: S
     const isBlind = moments.length === 0 || kind === "nodes" || kind === "nats";
     return {
       ...{ kind, moments, seed: rng.hex(), atMs: isBlind ? Math.max(SPARED_MS, atMs) : atMs },
+      isImpatient: at >= 2 && at % 2 === 0,
       skips: rng.pick(at === 0 ? [0, 0, 0, 1] : [0, 0, 1, 1, 2, 3, 4]),
       delayMs: rng.chance(0.7) ? 0 : rng.scaled(2, 500),
       forMs: rng.pick(limitsMs) * (rng.chance(0.75) ? rng.between(1.1, 2.2) : rng.between(0.1, 1.1)),
@@ -79,9 +83,7 @@ export class ApplicationFaults {
         one.moments.includes(moment) ? { ...one, skips: one.skips - 1 } : one,
       );
       const fault = this.#waiting.find(({ skips }) => skips < 0);
-      if (fault === undefined) return;
-      this.#waiting = this.#waiting.filter((other) => other !== fault);
-      this.#schedule(fault, replica);
+      if (fault !== undefined) this.#endWait(fault, replica);
     };
   }
 
@@ -92,9 +94,16 @@ export class ApplicationFaults {
       environment.loop.after(fault.atMs, () => {
         if (fault.moments.length === 0) this.#schedule(fault);
         else this.#waiting = [...this.#waiting, fault].slice(-WAITING_MAX);
+        if (fault.isImpatient) environment.loop.after(PATIENCE_MS, () => this.#endWait(fault));
       });
     await environment.sleep(settings.forMs);
     await Promise.all(this.#active);
+  }
+
+  #endWait(fault: ApplicationFault, aimedAt?: ReplicaProcess): void {
+    const others = this.#waiting.filter(({ seed }) => seed !== fault.seed);
+    if (others.length < this.#waiting.length) this.#schedule(fault, aimedAt);
+    this.#waiting = others;
   }
 
   #schedule(fault: ApplicationFault, aimedAt?: ReplicaProcess): void {

@@ -45,6 +45,8 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner {
   readonly #claims = new Set<ClaimRequest>();
   /** The work under claims that a stop waits for, with the names of those claims. */
   readonly #draining = new Map<Promise<unknown>, string>();
+  /** The tokens of `locks.acquire`. Such a lock has no callback, and may be left to `close`. */
+  readonly #acquired = new Set<number>();
   #writes = 0;
   #main: Promise<unknown> = Promise.resolve();
 
@@ -140,7 +142,8 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner {
     if (this.#claims.size > 0) this.#supervisor?.onMoment("wait", this);
   }
 
-  onCall({ operation, target = "", error }: TracedCall, hasEnded: boolean): void {
+  onCall({ operation, target = "", result, error }: TracedCall, hasEnded: boolean): void {
+    if (operation === "locks.acquire" && result) this.#acquired.add(Object(result).fencingToken);
     const isWrite = WRITE.test(operation);
     if (!(isWrite || (hasEnded && READ.test(operation))) || String(target).startsWith(JOBS_PREFIX)) return;
     const text = `${operation} ${target}`.trim();
@@ -182,6 +185,7 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner {
 
   #noteRunningWork(): void {
     for (const { result, claim } of this.context.graft.jobs) {
+      if (this.#acquired.has(claim.token)) continue;
       const forget = (): boolean => this.#draining.delete(result);
       this.#draining.set(result, claimLabel(claim));
       result.then(forget, forget);

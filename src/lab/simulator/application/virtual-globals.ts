@@ -1,6 +1,7 @@
 /** Replaces the clocks and the sources of randomness. Each replacement calls the original unless a simulated process is the caller. */
 import type { AsyncResource } from "node:async_hooks";
 import crypto from "node:crypto";
+import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { Socket } from "node:net";
 import { performance } from "node:perf_hooks";
@@ -72,6 +73,12 @@ const replacements = (outside: AsyncResource): Replacement[] => [
   redirect(timerPromises, "setTimeout", realPromises.setTimeout),
   [globalThis, "clearTimeout", clearTimer],
   [globalThis, "clearInterval", clearTimer],
+  // Loggers such as pino write to the standard streams in this way.
+  [
+    fs,
+    "write",
+    (_, { args: [fd], original }) => (fd === 1 || fd === 2 ? outside.runInAsyncScope(original) : original()),
+  ],
   // The console of a test runner uses timers and sockets.
   ...["log", "info", "warn", "error", "debug", "trace", "dir", "table"].map(
     (name): Replacement => [console, name, (_, { original }) => outside.runInAsyncScope(original)],

@@ -1,6 +1,7 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { randomBytes, randomUUID } from "node:crypto";
 import { once } from "node:events";
+import { write } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { setInterval as every, scheduler, setTimeout as sleep, setImmediate as yieldTurn } from "node:timers/promises";
@@ -182,6 +183,11 @@ describe("the verdict", () => {
       return { replica, script: () => sleep(2000), check: () => expect(replica).toHaveBeenCalledTimes(2) };
     }),
   );
+
+  test.each<[string, Main]>([
+    ["a lock that is left to close", ({ graft }) => graft.locks.acquire("a", { drainMs: 100 })],
+    ["a logger that writes to the standard output", () => write(1, "", () => {})],
+  ])("%s is no failure", (_, main) => expect(run(main)).resolves.toMatchObject({ seeds: 1 }));
 
   test("without a fault, no error is explained", () => expect(run(timedOut)).rejects.toMatchObject(failure("error")));
 
