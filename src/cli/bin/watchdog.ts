@@ -3,6 +3,7 @@
  * because its streams are the program's.
  */
 import { parentPort } from "node:worker_threads";
+import { hasLiveProcess } from "../commands/lock/processes.ts";
 import { serveSpawner, startSpawner } from "../commands/lock/spawner.ts";
 import {
   FORWARDED_SIGNALS,
@@ -22,6 +23,7 @@ async function runWatchdog(): Promise<void> {
   const watchdog: Watchdog = new Watchdog({
     now: readClocks,
     signalGroup,
+    hasLiveProcess,
     spawn,
     wakeAfter(afterMs) {
       clearTimeout(timer);

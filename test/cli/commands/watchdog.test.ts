@@ -7,7 +7,13 @@ const at = (ms: number) => ({ monotonicMs: ms, wallMs: ms });
 
 /** The grace period is 200 ms. The group ignores every signal, until the test ends it. */
 function setUp(deadlineMs = 1000) {
-  const host = { now: at(0), wakeMs: Number.POSITIVE_INFINITY, groupExists: true, end: (_: ProgramEnd): void => {} };
+  const host = {
+    now: at(0),
+    wakeMs: Number.POSITIVE_INFINITY,
+    groupExists: true,
+    isLive: true,
+    end: (_: ProgramEnd): void => {},
+  };
   const signals: string[] = [];
   const reports: WatchdogReport[] = [];
   const watchdog = new Watchdog({
@@ -20,6 +26,7 @@ function setUp(deadlineMs = 1000) {
       if (signal !== 0 && host.groupExists) signals.push(`${signal} at ${host.now.monotonicMs}`);
       return host.groupExists;
     },
+    hasLiveProcess: () => host.isLive,
     wakeAfter(afterMs) {
       host.wakeMs = host.now.monotonicMs + afterMs;
     },
@@ -90,16 +97,35 @@ test("a program that has not started never starts after a loss or a stop signal"
 test("the end is reported only after the processes that the program left behind are killed", () => {
   const { host, signals, reports, advanceTo } = setUp();
   host.end({ type: "exited", code: 7 });
-  advanceTo(199);
+  advanceTo(299);
   expect(reports).toEqual([STARTED]);
-  advanceTo(200);
-  expect(signals).toEqual(["SIGTERM at 0", "SIGKILL at 200"]);
+  advanceTo(300);
+  expect(signals).toEqual(["SIGTERM at 100", "SIGKILL at 300"]);
   expect(reports.at(-1)).toEqual({
     type: "ended",
     end: { type: "exited", code: 7 },
     wasLost: false,
     leftProcesses: true,
   });
+});
+
+test.each([
+  ["is gone", { groupExists: false }],
+  ["is a zombie", { isLive: false }],
+])("a process that %s just after the program's exit was not left behind", (_, change) => {
+  const { host, reports, advanceTo } = setUp();
+  host.end({ type: "exited", code: 0 });
+  advanceTo(50);
+  Object.assign(host, change);
+  advanceTo(5000);
+  expect(reports.at(-1)).toMatchObject({ type: "ended", leftProcesses: false });
+});
+
+test("the wait for the rest of the group does not move the deadline", () => {
+  const { host, signals, advanceTo } = setUp(225);
+  host.end({ type: "exited", code: 0 });
+  advanceTo(5000);
+  expect(signals).toEqual(["SIGTERM at 25", "SIGKILL at 225"]);
 });
 
 test("the end of a program that leaves nothing behind is reported at once", () => {

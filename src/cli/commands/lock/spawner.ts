@@ -7,9 +7,9 @@
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
 import { type MessagePort, Worker } from "node:worker_threads";
 import { stdioWith } from "../../inherited/descriptors.ts";
+import { processStat } from "./processes.ts";
 import type { Program, ProgramEnd, WatchdogDeps } from "./watchdog.ts";
 
 interface SpawnRequest {
@@ -56,16 +56,10 @@ export async function startSpawner(threadFile: URL): Promise<WatchdogDeps["spawn
 
 /** `signal` is 0 if the child has exited by itself, or if /proc does not tell. */
 function statusOf(pid: number): "running" | { readonly signal: number } {
-  try {
-    const stat = readFileSync(`/proc/${pid}/stat`, "latin1");
-    // These are the fields 3, 4 and 52 of proc(5). Field 2 is the program's name in parentheses.
-    const { 0: state, 1: parent, 49: waitStatus } = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
-    // /proc may belong to another PID namespace.
-    if (Number(parent) !== process.pid) return { signal: 0 };
-    return state === "Z" ? { signal: Number(waitStatus) & 0x7f } : "running";
-  } catch {
-    return { signal: 0 };
-  }
+  const stat = processStat(pid);
+  // /proc may belong to another PID namespace.
+  if (stat?.parent !== process.pid) return { signal: 0 };
+  return stat.isZombie ? { signal: stat.waitStatus & 0x7f } : "running";
 }
 
 /** Runs in the second thread. */

@@ -68,6 +68,8 @@ export interface WatchdogDeps {
   spawn(program: Program, onEnd: (end: ProgramEnd) => void): number | null;
   /** Returns false if the group has no process left. Signal 0 only checks that. */
   signalGroup(pid: number, signal: NodeJS.Signals | 0): boolean;
+  /** Whether the group has a process that is no zombie. Only the warning depends on it. */
+  hasLiveProcess(pid: number): boolean;
   /** Calls `check` after this time, instead of at the time that was set before. */
   wakeAfter(afterMs: number): void;
   report(report: WatchdogReport): void;
@@ -80,6 +82,8 @@ export const FORWARDED_SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT", "SIG
 const CLOCK_POLL_MS = 250;
 /** No event tells that a process group is empty. */
 const GROUP_POLL_MS = 10;
+/** A process at the other end of a pipe may exit just after the program. It gets this long before it counts as left behind. */
+const LINGER_MS = 100;
 
 /** Sends a signal to a process group, and returns false if the group has no process left. */
 export function signalGroup(pid: number, signal: NodeJS.Signals | 0): boolean {
@@ -97,6 +101,8 @@ export class Watchdog {
   #phase: "waiting" | "running" | "terminating" | "killed" | "done" = "waiting";
   #pid: number | null = null;
   #end: ProgramEnd | null = null;
+  /** It is set when the program exits by itself. */
+  #lingerEnd: ClockReading | null = null;
   /** When the grace period ends. It is set together with SIGTERM. */
   #graceEnd: ClockReading | null = null;
   #wasLost = false;
@@ -133,7 +139,8 @@ export class Watchdog {
     if (this.#phase === "running") {
       const spareMs = this.#msUntil(this.#deadline) - graceMs;
       if (spareMs <= 0) this.#lose();
-      else this.#deps.wakeAfter(Math.min(spareMs, CLOCK_POLL_MS));
+      else if (this.#end === null) this.#deps.wakeAfter(Math.min(spareMs, CLOCK_POLL_MS));
+      else this.#awaitRestOfGroup(spareMs);
     }
     if (this.#phase === "terminating") {
       const leftMs = Math.min(this.#msUntil(this.#deadline), this.#msUntil(this.#graceEnd));
@@ -149,12 +156,20 @@ export class Watchdog {
     this.#phase = "running";
     this.#pid = this.#deps.spawn(program, (end) => {
       this.#end = end;
-      const wasStopped = this.#phase !== "running" || this.#wasAskedToTerminate || end.type !== "exited";
-      this.#leftProcesses = !wasStopped && this.#signal(0);
-      this.#terminate();
+      if (this.#wasAskedToTerminate || end.type !== "exited") this.#terminate();
+      else this.#lingerEnd = later(this.#deps.now(), LINGER_MS);
       this.check();
     });
     if (this.#pid !== null) this.#deps.report({ type: "started", pid: this.#pid });
+  }
+
+  #awaitRestOfGroup(spareMs: number): void {
+    if (!this.#signal(0)) this.#finish();
+    else if (this.#msUntil(this.#lingerEnd) > 0) this.#deps.wakeAfter(Math.min(spareMs, GROUP_POLL_MS));
+    else {
+      this.#leftProcesses = this.#pid !== null && this.#deps.hasLiveProcess(this.#pid);
+      this.#terminate();
+    }
   }
 
   #forward(signal: NodeJS.Signals): void {
