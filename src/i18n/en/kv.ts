@@ -28,7 +28,7 @@ export const KV_EN = {
   measuring: "checking the space",
   progress: "importing",
   imported: "keys imported: {count}",
-  ephemeralSkipped: "ephemeral keys left out: {count}; --leased keep would keep them for ever",
+  ephemeralSkipped: "ephemeral keys left out: {count}; --leased keep would keep them for ever, or until their TTL ends",
   replicasSkipped: "keys under _graft/ left out because they stand for running replicas: {count}",
   noLifetimes:
     "keys that will stay for ever, although the export does not say whether they were ephemeral or had a TTL: {count}",

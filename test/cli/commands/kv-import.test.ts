@@ -140,7 +140,7 @@ describe("the export of another system", () => {
     expect((await runImport(file.replace('"lease"', '"ttlMs":60000,"lease"'))).ttls).toEqual({ a: 60_000 });
   });
 
-  test("with an ephemeral key keeps it only with --leased keep or ttlMs", async () => {
+  test("with an ephemeral key keeps it only with --leased keep, even if it has a TTL", async () => {
     const key = { key: "a", value: "x", ephemeral: true };
     expect(await runImport(lines([key]))).toMatchObject({
       code: 0,
@@ -148,7 +148,9 @@ describe("the export of another system", () => {
       errors: expect.stringContaining("left out: 1"),
     });
     expect((await runImport(lines([key]), { args: ["--leased", "keep"] })).stored.size).toBe(1);
-    expect((await runImport(lines([{ ...key, ttlMs: 5 }]))).ttls).toEqual({ a: 5 });
+    const withTtl = lines([{ ...key, ttlMs: 5 }]);
+    for (const args of [[], ["--leased", "skip"]]) expect((await runImport(withTtl, { args })).stored.size).toBe(0);
+    expect((await runImport(withTtl, { args: ["--leased", "keep"] })).ttls).toEqual({ a: 5 });
     expect((await runImport(lines([{ ...key, ephemeral: "no" }]))).code).toBe(2);
   });
 

@@ -117,8 +117,8 @@ export class FilePass {
   /** A key that was to vanish must not become a lasting one unnoticed. */
   #unlessTemporary(entry: ImportEntry, { fields, line }: JsonObject): ImportEntry | null {
     if (REPLICA_KEY.test(entry.key)) return this.#skip("replicasSkipped");
-    if (entry.ttlMs !== null) return entry;
     if (fields.ephemeral) return this.#request.leased === "keep" ? entry : this.#skip("ephemeralSkipped");
+    if (entry.ttlMs !== null) return entry;
     if (fields.type === "item" && !("ttlMs" in fields)) this.#count("noLifetimes");
     return isSet(fields.lease) ? this.#leased(entry, line) : entry;
   }

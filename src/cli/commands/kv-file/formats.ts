@@ -5,7 +5,7 @@
  *     etcd       {"key": "YQ==", "mod_revision": 2, "value": "MQ==", ...}             etcdctl get -w json
  *     Consul     {"key": "a", "flags": 0, "value": "MQ=="}                            consul kv export
  *
- * - A key with `"ephemeral": true` is left out, unless it has a `ttlMs` or `--leased keep` is given.
+ * - A key with `"ephemeral": true` is left out, unless `--leased keep` is given.
  * - Revisions, versions and Consul's flags, namespaces and partitions are not imported.
  * - A file for Consul without `flags` looks like one of graft-ts, so its values are imported as text, with a warning if they look
  *   like base64. `jq 'map(.flags //= 0)'` adds the field.
