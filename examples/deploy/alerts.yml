@@ -129,12 +129,16 @@ groups:
           summary: "The Raft thread of {{ $labels.instance }} is often more than 100 ms late."
 
       # A node that is not ready may have old records. The lines with `max by (job)` cover the jobs that have no series of their own.
-      # A range [15m:1m] has one sample for each minute, so one burst of failures raises no alert.
+      # A range [15m:1m] has one sample for each minute, so one burst of failures raises no alert. The reset of a counter is no failure.
+      # An alert for repeated failures goes on for 15 minutes, so that it does not flap while their count is near the threshold.
       - alert: GraftScheduleFailed
         expr: >-
           max by (job, ns, schedule) (graft_schedule_failed == 1 and on (job, instance) graft_ready == 1)
           or max by (job) (graft_schedules_failed > on (job, instance) sum by (job, instance) (graft_schedule_failed) and on (job, instance) graft_ready == 1)
-          or max by (job, ns, schedule) (changes((graft_schedule_failures_total and on (job, instance) graft_ready == 1)[15m:1m])) >= 3
+          or max by (job, ns, schedule) (max_over_time((
+            changes((graft_schedule_failures_total and on (job, instance) graft_ready == 1)[15m:1m])
+            - resets((graft_schedule_failures_total and on (job, instance) graft_ready == 1)[15m:1m])
+          )[10m:1m])) >= 3
         for: 1m
         keep_firing_for: 5m
         labels: { severity: warning }
@@ -164,9 +168,13 @@ groups:
       # The gauges cover nodes of version 0.5, which have no counter.
       - alert: GraftShardsFailing
         expr: >-
-          max by (job, ns, group, shard_group) (changes((graft_shard_group_failures_total and on (job, instance) graft_ready == 1)[15m:1m])) >= 3
+          max by (job, ns, group, shard_group) (
+            changes((graft_shard_group_failures_total and on (job, instance) graft_ready == 1)[15m:1m])
+            - resets((graft_shard_group_failures_total and on (job, instance) graft_ready == 1)[15m:1m])
+          ) >= 3
           or max by (job, ns, group, shard_group) (count_over_time((graft_shard_group_failing > 0 and on (job, instance) graft_ready == 1)[15m:1m])) >= 3
           or max by (job) (count_over_time((graft_shards_failing > on (job, instance) sum by (job, instance) (graft_shard_group_failing) and on (job, instance) graft_ready == 1)[15m:1m])) >= 3
+        keep_firing_for: 15m
         labels: { severity: warning }
         annotations:
           summary: "{{ if $labels.ns }}Shards of {{ or $labels.shard_group $labels.group }} in {{ $labels.ns }} keep failing{{ else }}Further shards keep failing{{ end }}. graft shards shows more."

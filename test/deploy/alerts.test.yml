@@ -155,7 +155,7 @@ tests:
       - { series: 'up{job="graft",instance="b"}', values: 1x80 }
       - { series: 'graft_is_leader{job="graft",instance="b"}', values: 1x80 }
       - { series: 'graft_voters{job="graft",instance="b"}', values: 2x80 }
-      - { series: 'up{job="graft",instance="a"}', values: 1x30 0x50 }
+      - { series: 'up{job="graft",instance="a"}', values: 1x30 0x80 }
       - { series: 'graft_live{job="graft",instance="a"}', values: 1x30 stale }
       - { series: 'graft_ready{job="graft",instance="a"}', values: 0x30 stale }
       - { series: 'graft_leader_changes_seen_total{job="graft",instance="a"}', values: 0+1x30 stale }
@@ -184,20 +184,20 @@ tests:
   - name: the alerts of jobs name them with the metrics of 0.5.0, and end although a node that is cut off keeps its old records
     interval: 30s
     input_series:
-      - { series: 'graft_ready{job="graft",instance="a"}', values: 1x50 }
-      - { series: 'graft_ready{job="graft",instance="b"}', values: 0x50 }
-      - { series: 'graft_schedules_failed{job="graft",instance="a"}', values: 1x10 0x40 }
-      - { series: 'graft_schedules_overdue{job="graft",instance="a"}', values: 1x10 0x40 }
-      - { series: 'graft_shards_unserved{job="graft",instance="a"}', values: 1x10 0x40 }
-      - { series: 'graft_shards_failing{job="graft",instance="a"}', values: 1x10 0x40 }
-      - { series: 'graft_schedule_failed{job="graft",instance="a",ns="shop",schedule="report"}', values: 1x10 0x40 }
-      - { series: 'graft_schedule_failed{job="graft",instance="b",ns="shop",schedule="report"}', values: 1x50 }
-      - { series: 'graft_schedule_overdue_seconds{job="graft",instance="a",ns="shop",schedule="report"}', values: 90x10 0x40 }
-      - { series: 'graft_schedule_overdue_seconds{job="graft",instance="b",ns="shop",schedule="report"}', values: 90x50 }
-      - { series: 'graft_shard_group_unserved{job="graft",instance="a",ns="shop",group="mail"}', values: 1x10 0x40 }
-      - { series: 'graft_shard_group_unserved{job="graft",instance="b",ns="shop",group="mail"}', values: 1x50 }
-      - { series: 'graft_shard_group_failing{job="graft",instance="a",ns="shop",group="mail"}', values: 1x10 0x40 }
-      - { series: 'graft_shard_group_failing{job="graft",instance="b",ns="shop",group="mail"}', values: 1x50 }
+      - { series: 'graft_ready{job="graft",instance="a"}', values: 1x80 }
+      - { series: 'graft_ready{job="graft",instance="b"}', values: 0x80 }
+      - { series: 'graft_schedules_failed{job="graft",instance="a"}', values: 1x10 0x70 }
+      - { series: 'graft_schedules_overdue{job="graft",instance="a"}', values: 1x10 0x70 }
+      - { series: 'graft_shards_unserved{job="graft",instance="a"}', values: 1x10 0x70 }
+      - { series: 'graft_shards_failing{job="graft",instance="a"}', values: 1x10 0x70 }
+      - { series: 'graft_schedule_failed{job="graft",instance="a",ns="shop",schedule="report"}', values: 1x10 0x70 }
+      - { series: 'graft_schedule_failed{job="graft",instance="b",ns="shop",schedule="report"}', values: 1x80 }
+      - { series: 'graft_schedule_overdue_seconds{job="graft",instance="a",ns="shop",schedule="report"}', values: 90x10 0x70 }
+      - { series: 'graft_schedule_overdue_seconds{job="graft",instance="b",ns="shop",schedule="report"}', values: 90x80 }
+      - { series: 'graft_shard_group_unserved{job="graft",instance="a",ns="shop",group="mail"}', values: 1x10 0x70 }
+      - { series: 'graft_shard_group_unserved{job="graft",instance="b",ns="shop",group="mail"}', values: 1x80 }
+      - { series: 'graft_shard_group_failing{job="graft",instance="a",ns="shop",group="mail"}', values: 1x10 0x70 }
+      - { series: 'graft_shard_group_failing{job="graft",instance="b",ns="shop",group="mail"}', values: 1x80 }
     alert_rule_test:
       - alertname: GraftScheduleFailed
         eval_time: 4m
@@ -220,7 +220,8 @@ tests:
           - exp_labels: { job: graft, ns: shop, group: mail, severity: warning }
             exp_annotations: { summary: Shards of mail in shop keep failing. graft shards shows more. }
     promql_expr_test:
-      - { expr: 'ALERTS{alertname=~"GraftS.*"}', eval_time: 19m, exp_samples: [] }
+      - { expr: 'ALERTS{alertname=~"GraftS.*",alertname!="GraftShardsFailing"}', eval_time: 19m, exp_samples: [] }
+      - { expr: 'ALERTS{alertname=~"GraftS.*"}', eval_time: 35m, exp_samples: [] }
 
   - name: jobs without a series of their own raise their alerts through the totals
     interval: 30s
@@ -260,3 +261,34 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 7m
         exp_samples: [{ value: 1, labels: '{alertname="GraftShardOwnersDying"}' }]
+
+  - name: the reset of a counter is no third failure
+    interval: 1m
+    input_series:
+      - { series: 'graft_ready{job="graft",instance="a"}', values: 1x10 }
+      - { series: 'graft_shard_group_failures_total{job="graft",instance="a",ns="shop",shard_group="mail"}', values: 0 0 1 1 2 2 0x4 }
+      - { series: 'graft_schedule_failures_total{job="graft",instance="a",ns="shop",schedule="report"}', values: 0 0 1 1 2 2 0x4 }
+    promql_expr_test:
+      - { expr: ALERTS, eval_time: 10m, exp_samples: [] }
+
+  - name: a failure every six minutes keeps the alerts firing
+    interval: 1m
+    input_series:
+      - { series: 'graft_ready{job="graft",instance="a"}', values: 1x40 }
+      - { series: 'graft_shard_group_failures_total{job="graft",instance="a",ns="shop",shard_group="mail"}', values: 0x5 1x5 2x5 3x5 4x5 5x5 6x5 }
+      - { series: 'graft_schedule_failures_total{job="graft",instance="a",ns="shop",schedule="report"}', values: 0x5 1x5 2x5 3x5 4x5 5x5 6x5 }
+    promql_expr_test:
+      - expr: min_over_time((count(ALERTS{alertstate="firing",alertname=~"GraftS.*"}) or vector(0))[17m:1m])
+        eval_time: 37m
+        exp_samples: [{ value: 2, labels: "{}" }]
+
+  - name: an outage between failures resolves no alert
+    interval: 1m
+    input_series:
+      - { series: 'graft_ready{job="graft",instance="a"}', values: 1x19 0x2 1x20 }
+      - { series: 'graft_shard_group_failures_total{job="graft",instance="a",ns="shop",shard_group="mail"}', values: 0x3 1x3 2x3 3x3 4x10 5x3 6x3 7x3 }
+      - { series: 'graft_schedule_failures_total{job="graft",instance="a",ns="shop",schedule="report"}', values: 0x3 1x3 2x3 3x3 4x10 5x3 6x3 7x3 }
+    promql_expr_test:
+      - expr: min_over_time((count(ALERTS{alertstate="firing",alertname=~"GraftS.*"}) or vector(0))[17m:1m])
+        eval_time: 37m
+        exp_samples: [{ value: 2, labels: "{}" }]
