@@ -43,8 +43,10 @@ function readCron(expression: string): CronReading {
   const [, wrapped] = /^cron\((.*)\)$/.exec(expression.trim()) ?? [];
   const fields = (wrapped ?? expression).trim().split(/\s+/);
   if (/^\s*(?:@every|rate\()/.test(expression)) throw new CronProblem("cron.interval");
-  const command = fields.slice(1).find((field) => /^[.~]*\/\D/.test(field));
+  // A command or a stray space shifts the fields, so that any other advice would name the wrong one.
+  const command = fields.slice(fields[0]?.startsWith("@") ? 1 : 5).find(resemblesCommand);
   if (command !== undefined) throw new CronProblem("cron.command", command);
+  if (fields.some((field) => /^,|,,|[,-]$/.test(field))) throw new CronProblem("cron.comma");
   if (wrapped !== undefined && fields.length !== 6) throw new CronProblem("cron.aws");
   if (wrapped !== undefined || (resemblesAws(fields) && !isStrictPattern(expression))) return readWithYear(fields);
   if (fields.length === 7) return readWithYear(fields);
@@ -52,6 +54,10 @@ function readCron(expression: string): CronReading {
     throw new CronProblem("cron.fields", String(fields.length));
   return { pattern: expression, isSundayOne: false, warnings: [...dialectWarnings(fields), ...dayWarnings(fields)] };
 }
+
+/** A command is a path, or a word in lower case that names no weekday. */
+const resemblesCommand = (field: string): boolean =>
+  /^[.~]*\/\D|[a-z]{2}/.test(field.replace(/(?:sun|mon|tue|wed|thu|fri|sat)(?:\w*day)?/gi, "0"));
 
 /** Only a day field may be `?`. AWS has no seconds, so its day fields come one place earlier than those of Spring and Quartz. */
 const resemblesAws = (fields: readonly string[]): boolean =>

@@ -15,7 +15,7 @@ export const CRON_PROBLEMS = {
   "cron.offset": "{part} counts back from the end of the month; write L or a fixed day",
   "cron.random": "{part} asks for a random time; write a fixed one, and add a jitter",
   "cron.step": 'the step of {part} does not fit its field; write an interval, such as "@every 90m"',
-  "cron.comma": "a list has an empty item; write it without spaces, as in 1,15",
+  "cron.comma": "a list or a range is incomplete; write it without spaces, as in 1,15 or MON-FRI",
   "cron.value": '"{part}" does not fit its field, which takes {instead}',
 } as const;
 
@@ -48,23 +48,24 @@ export function cronProblemOf(rule: CronRule): CronProblem | null {
   const fields = ["0", ...rule.pattern.trim().split(/\s+/)].slice(-6);
   for (const [at, spellings] of fieldValues(Number(rule.isSundayOne)).entries())
     for (const part of fields[at]?.split(",") ?? [])
-      if (part === "" || !isValidRule({ ...rule, pattern: Array(6).fill("*").with(at, part).join(" ") }))
+      if (!isValidRule({ ...rule, pattern: Array(6).fill("*").with(at, part).join(" ") }))
         return problemOfPart(part.toUpperCase(), spellings);
   return null;
 }
 
 function problemOfPart(part: string, spellings: readonly string[][]): CronProblem {
-  const [, from = "", to = "", step] = /^0?(\w+)-0?(\w+)(?:\/([1-9]\d*))?$/.exec(part) ?? [];
+  const [, from = "", to = "", step] = /^(?:0?(\w+)-0?(\w+)|\*|\w+)(?:\/(\d+))?$/.exec(part) ?? [];
   const values = spellings.find((each) => each.includes(to) && each.indexOf(from) > each.indexOf(to));
-  if (values !== undefined) {
+  if (values !== undefined && step !== "0") {
     const halves = [values.slice(values.indexOf(from)), values.slice(0, values.indexOf(to) + 1)];
     const instead = step ? halves.flat().filter((_, at) => at % Number(step) === 0) : halves.map(rangeOf);
     return new CronProblem("cron.wrap", part, instead.join(","));
   }
-  if (part === "") return new CronProblem("cron.comma");
-  if (part === "L" && spellings.flat().includes("SAT")) return new CronProblem("cron.last");
+  const isWeekday = spellings.flat().includes("SAT");
+  if (isWeekday && /^7-[1-6]\b/.test(part)) return new CronProblem("cron.wrap", part, part.replace("7", "0"));
+  if (part === "L" && isWeekday) return new CronProblem("cron.last");
   if (from === "L") return new CronProblem("cron.offset", part);
   if (/^[HR]\b|~/.test(part)) return new CronProblem("cron.random", part);
-  if (/^\*\/\d+$/.test(part)) return new CronProblem("cron.step", part);
+  if (step === "0" || spellings.some(({ length }) => Number(step) > length)) return new CronProblem("cron.step", part);
   return new CronProblem("cron.value", part, spellings.map(rangeOf).join(", "));
 }

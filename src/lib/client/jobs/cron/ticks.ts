@@ -42,24 +42,19 @@ function parsed(rule: CronRule): Parsed {
   return added;
 }
 
-export function isValidRule(rule: CronRule): boolean {
+function succeeds(parse: () => unknown): boolean {
   try {
-    parsed(rule);
+    parse();
     return true;
   } catch {
     return false;
   }
 }
 
+export const isValidRule = (rule: CronRule): boolean => succeeds(() => parsed(rule));
+
 /** Whether the pattern is valid with the seconds first, and without steps such as `0/5`. */
-export function isStrictPattern(pattern: string): boolean {
-  try {
-    new CronPattern(pattern);
-    return true;
-  } catch {
-    return false;
-  }
-}
+export const isStrictPattern = (pattern: string): boolean => succeeds(() => new CronPattern(pattern));
 
 /**
  * Returns 0 if the pattern's day does not exist. A pattern has no year, so one that is ever due is due again.
