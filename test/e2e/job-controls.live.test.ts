@@ -3,6 +3,8 @@ import { once } from "node:events";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { connect } from "../../src/lib/client/connect.ts";
 import type { Graft } from "../../src/lib/client/graft.ts";
+import { timetableOf } from "../../src/lib/client/jobs/timetable.ts";
+import { storedRun, storedState } from "../lib/operations/jobs/records.ts";
 import { GraftCluster } from "../support/graft-cluster.ts";
 
 /** No tick of this expression comes during a test. */
@@ -113,12 +115,14 @@ test("shards show their owner and their failures, and are unserved from the last
 });
 
 test("a rerun of a time that is no tick warns and leaves the schedule failed, and --failed repairs it", async () => {
-  const schedule = (await replica("web-4")).schedule("nightly", { cron: FAR_AWAY, timeZone: "Asia/Shanghai" });
+  const graft = await replica("web-4");
+  const times = { cron: FAR_AWAY, timeZone: "Asia/Shanghai" };
   const day = `2020-${FAR_AWAY.split(" ")[3]?.padStart(2, "0")}-01`;
   const tick = `${day}T03:00:00.000+08:00`;
-  let runs = 0;
-  void schedule.run(() => ++runs === 1 && Promise.reject(new Error("no disk")), { onError: () => undefined });
-  await schedule.trigger({ dueAt: new Date(tick), wait: true });
+  const lastRun = storedRun(Date.parse(tick), { outcome: "failed", isFinal: true });
+  const state = storedState(timetableOf(times).after(Date.now()), { times, lastRun });
+  await graft.kv.put("_graft/schedules/nightly", JSON.stringify(state));
+  void graft.schedule("nightly", times).run(() => undefined);
   const trigger = (...flags: string[]) => cluster.run("job", "trigger", "nightly", ...flags);
   const failed = async () => (await cluster.run("schedules", "nightly", "--failed")).stdout;
 
@@ -129,6 +133,12 @@ test("a rerun of a time that is no tick warns and leaves the schedule failed, an
   expect(await trigger("--failed", "--json")).toMatchObject({ code: 3, json: [{ type: "notFailed" }] });
   expect((await trigger("--failed", "--due-at", tick)).code).toBe(2);
   expect(await trigger("--due-at", tick)).toMatchObject({ stdout: expect.stringContaining(tick), stderr: "" });
+});
+
+test("the list calls an interrupted run interrupted, as the history does", async () => {
+  const lastRun = storedRun(0, { outcome: "running", isInterrupted: true });
+  await (await replica("web-5")).kv.put("_graft/schedules/cut", JSON.stringify(storedState(0, { lastRun })));
+  expect((await cluster.run("schedules", "cut")).stdout).toContain("interrupted on web-1");
 });
 
 test("an import of an export keeps TTLs, and brings back no ephemeral key and no replica", async () => {

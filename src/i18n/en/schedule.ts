@@ -70,6 +70,7 @@ export const SCHEDULE_EN = {
   "list.running": "{dueAt}, running on {runner}, attempt {attempt}",
   "list.succeeded": "{dueAt}, succeeded on {runner}, attempt {attempt}",
   "list.failed": "{dueAt}, failed on {runner}, attempt {attempt}",
+  "list.interrupted": "{dueAt}, interrupted on {runner}, attempt {attempt}",
   "list.future": "the last run lies in the future; correct the clocks, and then delete the key {key}",
   "list.earlier": "previous error",
   "list.failedTick": "last failed tick",
@@ -97,7 +98,8 @@ export const SCHEDULE_EN = {
   "job.byTrigger": "{attempt}, triggered",
   "done.triggered": "One extra run of {name} is requested.",
   "done.rerun": "One extra run of {name} is requested for {time}.",
-  "done.notFailed": "{name} has no failed tick on record. graft job history shows its runs.",
+  "done.notFailed":
+    "Nothing was rerun: {name} remembers only its last failed tick, until a rerun of it succeeds. Look for other failures with graft job history, and rerun them with --due-at.",
   "done.paused": "{name} is paused.",
   "done.resumed": "{name} is resumed.",
   "done.cancelled": "The current run of {name} is cancelled.",

@@ -111,8 +111,8 @@ function described(
   ): void => void rows.push([translate(`list.${label}`), printable(cell)]);
   if (lastRun === null) add("last", translate("list.never"));
   else {
-    const { dueAt, runner, outcome, attempt, error } = lastRun;
-    add("last", translate(`list.${outcome}`, { dueAt: shown(dueAt), runner, attempt }));
+    const { dueAt, runner, outcome, attempt, error, interrupted } = lastRun;
+    add("last", translate(`list.${interrupted ? "interrupted" : outcome}`, { dueAt: shown(dueAt), runner, attempt }));
     if (error) add("error", error);
     else if (lastError) add("earlier", lastError);
   }

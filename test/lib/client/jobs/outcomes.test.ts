@@ -18,6 +18,16 @@ test.each([
   ["a rerun of another time", [failed(1), storedRun(2, RERUN)], "failed", 1, 1],
   ["a failed rerun of another time", [failed(1), failed(2, RERUN)], "failed", 2, 1],
   ["a trigger that names no time", [failed(1), storedRun(2, { trigger: "id" })], "succeeded", 1, 1],
+  ["a failed trigger", [failed(1), storedRun(2), failed(3, { trigger: "id" })], "failed", 2, 1],
+  ["a corrected backfill", [failed(1, RERUN), storedRun(2, RERUN)], "succeeded", 1, undefined],
+  [
+    "the same after an old failure",
+    [failed(1), storedRun(2), failed(3, RERUN), storedRun(4, RERUN)],
+    "succeeded",
+    2,
+    1,
+  ],
+  ["two reruns of other times", [failed(1), failed(2, RERUN), storedRun(3, RERUN)], "failed", 2, 1],
 ])("the outcome, the count of failures and the failed tick after %s", (_, runs, lastOutcome, failures, failedMs) => {
   let state = storedState(NEXT_MS);
   for (const lastRun of runs) state = { ...state, ...outcomesOf(state), lastRun };

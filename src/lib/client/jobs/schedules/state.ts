@@ -91,6 +91,8 @@ interface Outcomes {
   /** The number of final failures, and the last failed tick. Replicas before 0.6.0 keep both, but do not update them. */
   readonly failures: number | undefined;
   readonly failedMs: number | undefined;
+  /** The tick that keeps the schedule failed. A rerun of another time does not make up for it. */
+  readonly owedMs: number | undefined;
 }
 
 /** The outcomes describe the runs before `lastRun`. */
@@ -203,24 +205,19 @@ export const scheduleStateOf = (entry: StoredEntry): ScheduleState =>
 /** Adds `lastRun` to the stored outcomes. The result may be stored only by the write that replaces `lastRun`. */
 export function outcomesOf(state: ScheduleState): Outcomes {
   const { lastRun: run, lastSuccessMs = null, lastOutcome = null, lastError = null, failures, failedMs } = state;
-  const before = { lastSuccessMs, lastOutcome, lastError, failures, failedMs };
+  const owedMs = lastOutcome === "failed" ? state.owedMs : undefined;
+  const before = { lastSuccessMs, lastOutcome, lastError, failures, failedMs, owedMs };
   if (run === null || run.outcome === "running") return before;
-  const isOtherTickFailed = lastOutcome === "failed" && failedMs !== undefined && failedMs !== run.dueMs;
   if (run.outcome === "succeeded") {
     const after = { ...before, lastSuccessMs: run.endedMs ?? null };
-    if (run.isRerun && isOtherTickFailed) return after;
-    return {
-      ...after,
-      lastOutcome: "succeeded",
-      lastError: null,
-      failedMs: failedMs === run.dueMs ? undefined : failedMs,
-    };
+    if (run.isRerun && owedMs !== undefined && owedMs !== run.dueMs) return after;
+    const stillFailedMs = failedMs === run.dueMs ? undefined : failedMs;
+    return { ...after, lastOutcome: "succeeded", lastError: null, failedMs: stillFailedMs };
   }
   const after = { ...before, lastError: run.error ?? null };
-  const isFinal = run.isFinal ?? run.dueMs !== state.nextMs;
-  if (!isFinal) return after;
-  const tickMs = run.trigger !== undefined && isOtherTickFailed ? failedMs : run.dueMs;
-  return { ...after, lastOutcome: "failed", failures: (failures ?? 0) + 1, failedMs: tickMs };
+  if (!(run.isFinal ?? run.dueMs !== state.nextMs)) return after;
+  const failed: Outcomes = { ...after, lastOutcome: "failed", failures: (failures ?? 0) + 1 };
+  return run.trigger === undefined ? { ...failed, failedMs: run.dueMs, owedMs: run.dueMs } : failed;
 }
 
 export function scheduleStatusOf(
