@@ -103,7 +103,7 @@ export class Pipeline {
   #calls = 0;
   /** When the code that is now making calls was first seen. Null once it has yielded. */
   #burstSinceMs: number | null = null;
-  /** When the cluster last answered a command with a result or as invalid, or a burst last kept it from doing so. */
+  /** When the cluster last answered a command with a result or the oldest one as invalid, or a burst last kept it from doing so. */
   #answeredAtMs: number;
   #session: Session | null = null;
   #round: Round | null = null;
@@ -309,7 +309,7 @@ export class Pipeline {
     call.failure = failure;
     call.inDoubt ||= failure.inDoubt;
     // The commands behind a refused one need another round, so many refusals in a row would use up their time.
-    if (failure.code === "INVALID_REQUEST") this.#answeredAtMs = this.#deps.clock.nowMs();
+    if (failure.code === "INVALID_REQUEST" && call === this.#queue.first) this.#answeredAtMs = this.#deps.clock.nowMs();
     if (failure.code === "SESSION_EXPIRED") round.session.expiry = failure;
     else if (failure.final) {
       if (isOldForm || !this.#fallback.activateFor(call)) return this.#fail(call, failure);

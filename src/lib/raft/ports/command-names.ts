@@ -5,7 +5,13 @@
 import type { StateMachine } from "./state-machine.ts";
 
 /** Runs a command on the state that the earlier calls have left. `problem` says why the command would stop a node. */
-export type CommandTrial = (command: Uint8Array) => { readonly result: Uint8Array } | { readonly problem: string };
+export type CommandTrial = (command: Uint8Array) => CommandResult | { readonly problem: string };
+
+export interface CommandResult {
+  readonly result: Uint8Array;
+  /** The validator returned a promise, as Zod does when it overflows the stack. With more stack, the handler might run. */
+  readonly isUnchecked?: boolean;
+}
 
 export interface CommandNames {
   /** The names that this node knows, in the short form that its heartbeat acknowledgements carry. */

@@ -8,6 +8,7 @@
  */
 import { Immer } from "immer";
 import { reasonOf } from "../../errors.ts";
+import type { CommandResult } from "../../raft/ports/command-names.ts";
 import { type InputSchema, issuesText } from "./definition.ts";
 import { encodeMachineResult, RESULT_BYTES_MAX, type Rejection, type RejectionCause } from "./format.ts";
 import { hostErrorIn } from "./host-error.ts";
@@ -39,7 +40,7 @@ export function runMachineCommand(
   schema: InputSchema | undefined,
   state: Json,
   input: unknown,
-): { readonly state: Json; readonly result: Uint8Array } {
+): CommandResult & { readonly state: Json } {
   try {
     const validInput = schema === undefined ? input : validated(schema, input);
     let returned: Json | undefined;
@@ -51,7 +52,9 @@ export function runMachineCommand(
   } catch (error) {
     const cause = hostErrorIn(error);
     if (cause !== null) throw cause;
-    return { state, result: encodeMachineResult(rejectionOf(error)) };
+    const rejection = rejectionOf(error);
+    const isUnchecked = rejection.cause === "async" && rejection.reason.startsWith("the validator");
+    return { state, result: encodeMachineResult(rejection), isUnchecked };
   }
 }
 

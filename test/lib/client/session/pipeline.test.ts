@@ -269,3 +269,13 @@ test("a command does not time out while the invalid commands before it are refus
   });
   expect(await outcomes(execute(21))).toEqual([...Array(20).fill("INVALID_REQUEST"), "ok"]);
 });
+
+test("the refusal of a later command does not extend the time limit of an unanswered one", async () => {
+  const { pass, outcomes, execute } = rig((line) => (line.startsWith("1/1 ") ? null : refusal("INVALID_REQUEST")));
+  const first = outcomes(execute(1), 0);
+  for (let count = 0; count < 12; count += 1) {
+    void Promise.allSettled(execute(1));
+    await pass(400);
+  }
+  expect(await Promise.race([first, "pending"])).toEqual(["UNCERTAIN"]);
+});

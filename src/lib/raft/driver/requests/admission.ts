@@ -36,7 +36,7 @@ import type { MemoryGuard } from "../memory/memory-guard.ts";
 import type { SnapshotManager } from "../snapshots/snapshot-manager.ts";
 import { type ClientIds, RANDOM_IDS_LEVEL } from "./client-ids.ts";
 import type { CommandGate } from "./command-gate.ts";
-import type { CommandTrials } from "./command-trials.ts";
+import { type CommandTrials, isTyped } from "./command-trials.ts";
 import { FairBudget } from "./fair-budget.ts";
 import { levelRefusal, levelUnsettled } from "./level-refusal.ts";
 import { type PendingProposals, refused, type WriteRequest } from "./pending-proposals.ts";
@@ -180,7 +180,7 @@ export class Admission {
     const refusal = this.#deps.gate?.refusal(request, clock.nowMs(), leader()) ?? null;
     if (refusal !== null) return respond(refusal);
     if (diskSpace.full) return respond(diskSpace.refusal(leader()));
-    if (this.#isStateMachineSlow && host.isBehind)
+    if ((this.#isStateMachineSlow && host.isBehind) || this.#wouldBeTriedLate(request))
       return respond(failureResponse("OVERLOADED", SLOW_STATE_MACHINE, false, leader()));
     if (snapshots.isOverdue) {
       snapshots.takeOverdue(clock.nowMs());
@@ -195,6 +195,12 @@ export class Admission {
     }
     this.#proposals.push({ requestId: requests.openCommand(clock.nowMs(), respond, request), command });
     this.#deps.onWaiting();
+  }
+
+  #wouldBeTriedLate(request: WriteRequest): boolean {
+    const { trials, requests, clock } = this.#deps;
+    if (trials === null || request.type !== "propose" || !isTyped(request) || !this.#proposals[0]) return false;
+    return clock.nowMs() - (requests.openSinceMs(this.#proposals[0].requestId) ?? Infinity) > EXECUTED_WITHIN_MS;
   }
 
   #admitRead(request: ReadRequest, respond: Respond, enqueue: Enqueue): void {

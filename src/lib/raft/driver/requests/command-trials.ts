@@ -6,7 +6,7 @@
  * and typed commands wait until the last typed entry is applied. The applied state is then the right one.
  *
  * Invariants:
- * - A client's typed command is logged only after it has passed its trial.
+ * - A client's typed command is logged only after it has passed its trial. Only a slow trial may have run on an earlier state.
  * - A trial never changes the replicated state.
  * - The commands of one session keep their order. Other sessions' commands for the store never wait here.
  */
@@ -26,11 +26,11 @@ import type { PendingProposals } from "./pending-proposals.ts";
 /** Trials run for about this long in one turn of the event loop. */
 const SLICE_MS = 10;
 
-const FAILURES_KEPT = 256;
+const VERDICTS_KEPT = 256;
 
 const UNCONFIRMED = failureResponse("NOT_LEADER", "the log has changed since the command was checked: try again");
 
-const isTyped = ({ pipelining }: ProposeRequest): boolean => (pipelining?.target ?? "machine") === "machine";
+export const isTyped = ({ pipelining }: ProposeRequest): boolean => (pipelining?.target ?? "machine") === "machine";
 
 const keyOf = ({ clientId, sequence }: ProposeRequest): string => `${clientId} ${sequence}`;
 
@@ -45,8 +45,8 @@ interface TrialDeps {
 
 export class CommandTrials {
   readonly #deps: TrialDeps;
-  /** By client id and sequence. A failing trial can outlast its client's patience, and each retry would block the leader again. */
-  readonly #failures = new Map<string, ClientResponse>();
+  /** By client id and sequence. Without these, each retry of a slow command would block the leader again, and might depose it. */
+  readonly #verdicts = new Map<string, ClientResponse | "passed">();
   #forecast: LogForecast | null = null;
   /** The proposals that the current call of `take` will return. */
   readonly #passed: Proposal[] = [];
@@ -78,21 +78,24 @@ export class CommandTrials {
     const { clock, requests } = this.#deps;
     const endsMs = clock.nowMs() + SLICE_MS;
     const heldClients = new Set<number>();
-    let isTurnOver = false;
+    // The client whose trial ends the turn goes to the back, so that no client times out behind the bursts of others.
+    let lastClient: number | null = null;
+    const back: Proposal[] = [];
     for (const proposal of waiting.splice(0)) {
       // A request that has expired meanwhile was answered as not executed.
-      if (!requests.isOpen(proposal.requestId)) continue;
+      if (requests.openSinceMs(proposal.requestId) === null) continue;
       const envelope = decodeEnvelope(proposal.command);
       const command = commandIn(envelope);
       if (command === null || !(isTyped(command) || heldClients.has(command.clientId))) this.#pass(proposal, envelope);
-      else if (isTurnOver || this.isWaiting) {
-        waiting.push(proposal);
+      else if (lastClient !== null || this.isWaiting) {
+        (command.clientId === lastClient ? back : waiting).push(proposal);
         if (command.clientId !== 0) heldClients.add(command.clientId);
       } else {
         this.#decide(proposal, command);
-        isTurnOver = clock.nowMs() >= endsMs;
+        if (clock.nowMs() >= endsMs) lastClient = command.clientId;
       }
     }
+    for (const proposal of back) waiting.push(proposal);
     return this.#passed.splice(0);
   }
 
@@ -107,7 +110,8 @@ export class CommandTrials {
 
   #decide(proposal: Proposal, command: ProposeRequest): void {
     const { host, requests, sessions } = this.#deps;
-    const known = host.outcomeOf(command) ?? this.#failures.get(keyOf(command));
+    const known = host.outcomeOf(command) ?? this.#verdicts.get(keyOf(command));
+    if (known === "passed") return this.#passUntried(proposal);
     if (known !== undefined) return requests.refuse(proposal.requestId, known);
     if (this.#forecast === null || this.#isCaughtUp) this.#forecast = this.#newForecast();
     if (this.#forecast.isNext(command)) return this.#try(proposal, command, this.#forecast);
@@ -124,16 +128,28 @@ export class CommandTrials {
     const { clock, host, requests, state } = this.#deps;
     const startMs = clock.nowMs();
     const outcome = forecast.run(command.command);
-    if ("problem" in outcome) {
-      const refusal = (): ClientResponse => this.#rememberFailure(command, outcome.problem);
-      // A slow trial may cost this node its leadership, and each successor too, so a confirmation might never come.
-      if (clock.nowMs() - startMs > state.timing.heartbeatMs) return requests.refuse(proposal.requestId, refusal());
+    // A slow trial may cost this node its leadership, and each successor too, so the entry that follows it may never commit.
+    const isSlow = clock.nowMs() - startMs > state.timing.heartbeatMs;
+    if ("problem" in outcome || outcome.isUnchecked) {
+      const response: ClientResponse =
+        "problem" in outcome
+          ? failureResponse("INVALID_REQUEST", `${outcome.problem}. The leader has not logged it`)
+          : { type: "ok", index: host.appliedIndex, result: outcome.result };
+      const refusal = (): ClientResponse => this.#remember(command, response);
+      if (isSlow) return requests.refuse(proposal.requestId, refusal());
       return this.#refuseOnceConfirmed(proposal, forecast, refusal);
     }
+    if (isSlow) this.#remember(command, "passed");
     this.#pass(proposal, command, outcome.result);
     this.#typedIndex = this.#lastIndex;
     if (host.appliedIndex < this.#operatorIndex) this.#forecast = null;
     if (forecast.mayExpire(command, this.#lastIndex, host.appliedIndex)) this.#forecast = null;
+  }
+
+  #passUntried(proposal: Proposal): void {
+    this.#passed.push(proposal);
+    this.#typedIndex = this.#lastIndex;
+    this.#forecast = null;
   }
 
   #pass(proposal: Proposal, envelope: CommandEnvelope | null, result?: Uint8Array): void {
@@ -161,11 +177,10 @@ export class CommandTrials {
     this.#typedIndex = this.#lastIndex;
   }
 
-  #rememberFailure(command: ProposeRequest, problem: string): ClientResponse {
-    const refusal = failureResponse("INVALID_REQUEST", `${problem}. The leader has not logged it`);
-    if (this.#failures.size >= FAILURES_KEPT) this.#failures.clear();
-    if (command.clientId !== 0) this.#failures.set(keyOf(command), refusal);
-    return refusal;
+  #remember<Verdict extends ClientResponse | "passed">(command: ProposeRequest, verdict: Verdict): Verdict {
+    if (this.#verdicts.size >= VERDICTS_KEPT) this.#verdicts.clear();
+    if (command.clientId !== 0) this.#verdicts.set(keyOf(command), verdict);
+    return verdict;
   }
 
   /** All typed entries must be applied. The entries after them can still advance sessions. */

@@ -114,9 +114,9 @@ export class PendingProposals {
     return true;
   }
 
-  /** Whether the request has neither been answered nor been accepted by the core. */
-  isOpen(requestId: number): boolean {
-    return this.#pending.get(requestId) !== undefined;
+  /** When the request arrived, or null once it has been answered or been accepted by the core. */
+  openSinceMs(requestId: number): number | null {
+    return this.#pending.get(requestId)?.openedMs ?? null;
   }
 
   /** Lets `observer` see the answer to an open command, before its client does. */

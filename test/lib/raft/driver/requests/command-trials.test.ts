@@ -5,7 +5,7 @@ import { UNCOMMITTED_ENTRIES_MAX } from "../../../../../src/lib/raft/core/propos
 import { encodeEnvelope } from "../../../../../src/lib/raft/driver/apply/envelope.ts";
 import type { SessionLimits } from "../../../../../src/lib/raft/ports/store.ts";
 import { defineMachine } from "../../../../../src/lib/store/machine/definition.ts";
-import { encodeCall } from "../../../../../src/lib/store/machine/format.ts";
+import { decodeMachineResult, encodeCall } from "../../../../../src/lib/store/machine/format.ts";
 import { TypedMachine } from "../../../../../src/lib/store/machine/typed-machine.ts";
 import { readyLeader, TIMING } from "../rig.ts";
 
@@ -31,9 +31,15 @@ async function leaderWith({ commandMs = 0, size = 3 } = {}) {
   const typedMachine = new TypedMachine(
     defineMachine({
       initial: () => ({ size: 0 }),
-      schemas: { validated: { "~standard": { validate: (count) => ({ value: spread(Number(count)) }) } } },
+      schemas: {
+        validated: { "~standard": { validate: (count) => ({ value: spread(Number(count)) }) } },
+        promised: {
+          "~standard": { validate: (value) => (runs.push("validate") === 1 ? Promise.resolve({ value }) : { value }) },
+        },
+      },
       commands: {
         validated() {},
+        promised: () => spread(TOO_MANY),
         spread: (_, count: number) => spread(count),
         text: (_, length: number) => "x".repeat(length),
         setSize(state, next: number) {
@@ -167,6 +173,57 @@ describe("a trial", () => {
     });
     append();
     expect([inFirstTurn, runs]).toEqual([2, ["0 to 1", "1 to 2", "2 to 3", "3 to 4"]]);
+  });
+
+  test("whose validator returns a promise rejects the command without logging it", async () => {
+    const { rig, runs, call, commit } = await leaderWith();
+    const answers = call("promised", 1);
+    commit();
+    const results = answers.map((answer) => answer.type === "ok" && decodeMachineResult(answer.result));
+    expect([results, runs, rig.stopped]).toMatchObject([[{ ok: false, cause: "async" }], ["validate"], []]);
+  });
+
+  test.each([
+    ["slowly is not repeated", TIMING.heartbeatMs + 1, ["0 to 0"]],
+    ["quickly is repeated", 0, ["0 to 0", "0 to 5", "split by 5"]],
+  ])("that passed %s after its entry was lost", async (_, commandMs, expected) => {
+    const { rig, runs, call, append, commit, register, depose, elect } = await leaderWith({ commandMs });
+    const client = register();
+    const prev = lastPosition(rig.state.log);
+    call("setSize", 5, client, 1);
+    append();
+    depose();
+    const entries = [{ type: "noop", index: prev.index + 1, term: 2 } as const];
+    rig.receive("n2", 2, { type: "appendEntries", prev, entries, commitIndex: prev.index });
+    append();
+    elect();
+    commit();
+    call("setSize", 0);
+    append();
+    const answers = [call("setSize", 5, client, 1), call("split", 1)];
+    append();
+    expect(runs).toEqual(["0 to 5", ...expected]);
+    commit();
+    expect(answers.flat()).toMatchObject([OK, OK]);
+  });
+
+  test("that ends the turn lets the other clients go first", async () => {
+    const { runs, call, append, register } = await leaderWith({ commandMs: 10 });
+    const [busy, other] = [register(), register()];
+    for (const sequence of [1, 2, 3]) call("setSize", sequence, busy, sequence);
+    call("setSize", 9, other, 1);
+    append();
+    expect(runs).toEqual(["0 to 1", "1 to 9", "9 to 2", "2 to 3"]);
+  });
+
+  test("that is a second late makes the leader refuse new typed commands, but no writes", async () => {
+    const { rig, call, write, commit } = await leaderWith({ commandMs: 1001, size: 1 });
+    const answers = [call("setSize", 1), call("setSize", 2)];
+    rig.clock.afterInput(() => answers.push(call("setSize", 3), write()));
+    commit();
+    answers.push(call("setSize", 4));
+    commit();
+    expect(answers.flat()).toMatchObject([OK, OK, { code: "OVERLOADED", mayHaveExecuted: false }, OK, OK]);
   });
 
   test("is left out for a command that expires while it waits", async () => {
