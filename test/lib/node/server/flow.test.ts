@@ -143,6 +143,16 @@ describe("commands", () => {
     expect(answers).toEqual(["1 ok", "2 ok", "first", "retry"]);
   });
 
+  test("the retry of a command that was admitted on an allowance does not wait in the queue", () => {
+    const { scheduler, log, answers, submit, a, b } = rig();
+    for (const name of [1, 2]) submit(a, name, 100_000);
+    const command = new Uint8Array(1500);
+    for (const copy of ["first", "retry"])
+      scheduler.submit(b, { type: "propose", clientId: 7, sequence: 1, command }, () => answers.push(copy));
+    log.at(-1)?.respond(ok());
+    expect(answers).toEqual(["first", "retry"]);
+  });
+
   test("a retry that is answered with its first copy does not make a slow log look fast", () => {
     const { clock, scheduler, log, submit, a } = rig();
     const propose = (sequence: number) =>

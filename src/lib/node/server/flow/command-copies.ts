@@ -1,5 +1,5 @@
 /**
- * Lets the retries of a queued command share its answer. A retry would otherwise be queued by itself, and the answer to the first
+ * Lets the retries of a command share its answer. A retry would otherwise be queued by itself, and the answer to the first
  * copy would go to an attempt that the client has given up.
  */
 import type { ClientRequest, Respond } from "../../../raft/ports/client-listener.ts";
@@ -15,7 +15,7 @@ const keyOf = (client: ClientAccount, command: ClientRequest): string | null =>
 export class CommandCopies {
   readonly #responders = new Map<string | null, Respond[]>();
 
-  /** Notes a command that enters the queue. Returns the function that answers it and its copies. */
+  /** Notes a command that finds the window full. Returns the function that answers it and its copies. */
   track(client: ClientAccount, command: ClientRequest, respond: Respond): Respond {
     const key = keyOf(client, command);
     if (key === null || this.#responders.has(key)) return respond;

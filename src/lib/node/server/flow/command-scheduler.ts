@@ -114,16 +114,16 @@ export class CommandScheduler {
     const isFree = this.#queue.size === 0 && this.#hasRoom;
     const isModest = client.queuedCommandCost === 0 && client.admittedCommandCost + cost <= ALLOWANCE_COST;
     if (isFree) return this.#run({ client, command, respond, expectedCost: cost });
+    const answer = this.#copies.track(client, command, respond);
     if (isModest && !this.#allowances.isUsedUp(client.namespace))
-      return this.#run({ client, command, respond, expectedCost: cost }, true);
+      return this.#run({ client, command, respond: answer, expectedCost: cost }, true);
     if (client.queuedCommandCost >= QUEUED_COST_MAX.client || this.#queuedCost.isUsedUp(client.namespace)) {
       this.refused += 1;
-      return respond(TOO_MANY);
+      return answer(TOO_MANY);
     }
     client.queuedCommandCost += cost;
     this.#queuedCost.add(client.namespace, cost);
     const copy = command.type === "propose" ? { ...command, command: copyOf(command.command) } : command;
-    const answer = this.#copies.track(client, command, respond);
     this.#queue.push({ client, command: copy, respond: answer, expectedCost: cost, queuedAtMs: this.#clock.nowMs() });
     this.#expireLater();
     this.#requestTurn();
