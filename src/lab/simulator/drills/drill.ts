@@ -138,6 +138,7 @@ export class Drill {
     const state = cluster.leader?.state;
     if (state?.role.name !== "leader" || state.commitIndex < state.role.firstIndex) return false;
     if (state.role.transfer !== null || cluster.isReplacing || cluster.unsettled() !== null) return false;
+    if (cluster.configuration().nextLeaseMs !== undefined) return false;
     // The connection of a host that lost power takes requests until NATS notices its end.
     if (cluster.nodes.some(({ name }) => broker.linksOf(name).length > 1)) return false;
     return cluster.voters().every((node) => node.driver !== null && node.state?.term === state.term);
