@@ -1,6 +1,7 @@
 // The esbuild configuration. The build uses it, and so does the mutant runner, which adds a plugin that changes the sources.
-import { join, sep } from "node:path";
+import { join } from "node:path";
 import { build } from "esbuild";
+import { fromNodeLibrary, libraryModules, librarySource, NODE_LIBRARY, NODE_WORKERS } from "./node-library.mjs";
 import { ROOT, readJson } from "./project.mjs";
 
 /** The entries of the package: the file name in dist/, without its extension, and the source file. */
@@ -23,12 +24,7 @@ const COMMANDS = ["graft", "cluster", "node", "kv", "members", "simulate"];
 
 const PAGE = "src/lab/dashboard/page";
 
-const LIBRARY = join(ROOT, "src/lib");
-
-const PLATFORM = join(LIBRARY, "platform");
-
-/** The file in dist/workers that holds the library code of both kinds of node worker. */
-const NODE_LIBRARY = "node-library.cjs";
+const PLATFORM = join(ROOT, "src/lib/platform");
 
 /** Every thread parses its code at the start and keeps the text in memory. All names stay, for stack traces. */
 const COMPACT = { minifyWhitespace: true, minifySyntax: true, lineLimit: 200 };
@@ -145,18 +141,6 @@ export function bundleModules(version, { plugins = [], ...options }) {
   });
 }
 
-/** Turns every import from src/lib into one of NODE_LIBRARY, and adds the imported file to `files`. */
-const fromNodeLibrary = (files) => ({
-  name: "from-node-library",
-  setup: (bundler) =>
-    bundler.onResolve({ filter: /^\./ }, ({ path, resolveDir }) => {
-      const file = join(resolveDir, path);
-      if (!file.startsWith(LIBRARY + sep)) return undefined;
-      files.add(file);
-      return { path: `./${NODE_LIBRARY}`, external: true };
-    }),
-});
-
 /**
  * Bundles the workers of a cluster as CommonJS into the folder `workers` of `outdir`. Returns a list of esbuild's results.
  *
@@ -176,16 +160,16 @@ export async function bundleClusterWorkers(version, { plugins = [], outdir, ...o
       ...options,
     });
   const folder = join(outdir, "workers");
-  const workers = (...names) => ({
-    entryPoints: names.map((name) => `workers/${name}.ts`),
-    outdir: folder,
-    outExtension: { ".js": ".cjs" },
-  });
-  const files = new Set();
-  const nodes = await bundle(workers("raft-node", "lab-node"), fromNodeLibrary(files));
-  const contents = [...files].sort().map((file) => `export * from ${JSON.stringify(file)};`);
-  const library = { stdin: { contents: contents.join("\n"), resolveDir: ROOT }, outfile: join(folder, NODE_LIBRARY) };
-  return [await bundle(library), await bundle(workers("broker")), nodes];
+  const workers = (entryPoints) => ({ entryPoints, outdir: folder, outExtension: { ".js": ".cjs" } });
+  const modules = await libraryModules(moduleOptions(version, plugins));
+  return [
+    await bundle({
+      stdin: { contents: librarySource(modules), resolveDir: ROOT },
+      outfile: join(folder, NODE_LIBRARY),
+    }),
+    await bundle(workers(["workers/broker.ts"])),
+    await bundle(workers(NODE_WORKERS), fromNodeLibrary(modules, `./${NODE_LIBRARY}`)),
+  ];
 }
 
 /** Bundles the dashboard's script and style sheet for browsers, and copies its HTML. */
@@ -207,10 +191,12 @@ export const bundlePage = (options) =>
 
 /**
  * Bundles the package entries for require(), which cannot load an ES module before Node 20.19. esbuild cannot split CommonJS, so
- * all entries are in one file. That file exports one function for each entry, which evaluates the entry's code and returns it.
+ * all entries are in one file, apart from what the node library holds.
+ * That file exports one function for each entry, which evaluates the entry's code and returns it.
  */
-export function bundleCommonJs(version, options) {
-  const shared = moduleOptions(version);
+export async function bundleCommonJs(version, options) {
+  const modules = await libraryModules(moduleOptions(version));
+  const shared = moduleOptions(version, [fromNodeLibrary(modules, `./workers/${NODE_LIBRARY}`)]);
   const entries = Object.entries(PACKAGE_ENTRIES).map(
     ([name, file]) => `exports.${name} = () => require("./${file}");`,
   );
