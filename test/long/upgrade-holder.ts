@@ -14,7 +14,7 @@ const SHORT_TTLS_MS = [600, 2_500, 10_000];
 /** Checks that the leader understands the renewals of both versions: a client of each holds a lock for longer than its TTL. */
 export const expectRenewals = (
   cluster: MixedCluster,
-  release: "0.2.0" | "0.3.0" | "0.4.0",
+  release: "0.2.0" | "0.3.0" | "0.4.0" | "0.5.0",
   options: Partial<ConnectOptions> = {},
 ): Promise<unknown> =>
   Promise.all(

@@ -20,7 +20,10 @@ test.each([
   expect(replay(recording)).toMatchObject({ steps: recording.header.steps, difference: null, broken: null });
 });
 
-test("what version 0.4.0 recorded of a leader replays bit for bit", () => {
-  const recording = decodeRecording(fixturesOf("ad1ceb3b").unzipped("recording.graft.gz"));
+test.each([
+  ["0.4.0", "ad1ceb3b"],
+  ["0.5.0", "849bcbbb"],
+])("what version %s recorded of a leader replays bit for bit", (_, commit) => {
+  const recording = decodeRecording(fixturesOf(commit).unzipped("recording.graft.gz"));
   expect(replay(recording)).toMatchObject({ steps: recording.header.steps, difference: null, broken: null });
 });
