@@ -38,13 +38,14 @@ export async function startTap(servers) {
   });
   await tap.flush();
 
-  /** Runs `call`, and returns the last request that it sent to a matching subject, with the response. */
+  /** Runs `call`, and returns the last answered request that it sent to a matching subject, with the response. */
   async function exchange(subjects, call) {
     await call();
     await tap.flush();
-    const request = traffic.findLast(({ subject, reply }) => reply && subjects.test(subject));
-    const response = traffic.findLast(({ subject }) => subject === request.reply);
-    return { request: request.hex, response: response.hex };
+    // A client may meanwhile have sent a read that the leader holds.
+    const responseTo = (reply) => traffic.findLast(({ subject }) => subject === reply);
+    const request = traffic.findLast(({ subject, reply }) => reply && subjects.test(subject) && responseTo(reply));
+    return { request: request.hex, response: responseTo(request.reply).hex };
   }
 
   return { tap, traffic, exchange };
