@@ -19,12 +19,16 @@ const PRELUDE = '/// <reference types="node" />\nimport type { MessagePort } fro
 
 const declarationOf = (source) => source.replace(/\.ts$/, ".d.ts");
 
-/** Users never construct the coordination client's classes, and the parameters would bring its internal types into the API. */
-function hideConstructors(folder) {
+/** Users call neither the constructors nor the internal getters of the client's classes, which would bring internal types into the API. */
+function hideInternals(folder) {
   const constructors = /\/\*\* [^\n]*@internal \*\/\s*constructor\([^;]*\);/g;
+  const getters = /\/\*\* [^\n]*@internal \*\/\s*get \w+\(\)[^;]*;/g;
   for (const path of readdirSync(folder, { recursive: true }).map((name) => join(folder, name)))
     if (path.endsWith(".d.ts"))
-      writeFileSync(path, readFileSync(path, "utf8").replace(constructors, "private constructor();"));
+      writeFileSync(
+        path,
+        readFileSync(path, "utf8").replace(constructors, "private constructor();").replace(getters, ""),
+      );
 }
 
 /** Calls `work` with a temporary folder that holds one declaration file for each source file of the package entries. */
@@ -38,7 +42,7 @@ const withDeclarationTree = (work) =>
     };
     writeFileSync(join(folder, "tsconfig.json"), JSON.stringify(config));
     runTool("typescript", "tsc", ["-p", folder]);
-    hideConstructors(join(folder, "src/lib/client"));
+    hideInternals(join(folder, "src/lib/client"));
     return work(folder);
   });
 
