@@ -43,7 +43,7 @@ app.setErrorHandler((error, _, reply) => {
 
 // Fastify stops listening, waits for the running requests, and then runs `onClose`. The requests can use the client to their end.
 app.addHook("onClose", () => graft.close());
-for (const name of ["SIGINT", "SIGTERM"]) process.once(name, () => app.close());
+for (const name of ["SIGINT", "SIGTERM"]) process.on(name, () => app.close());
 
 // A connection that is kept alive after its last request would hold the shutdown up.
 app.addHook("onSend", async (_, reply) => {

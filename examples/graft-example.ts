@@ -44,4 +44,4 @@ const everySecond = setInterval(() => {
 }, 1000);
 
 node.on("stopped", () => clearInterval(everySecond));
-for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => void node.close());
+for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, () => void node.close());

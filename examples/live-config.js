@@ -8,7 +8,7 @@
 import { connect } from "graft-ts";
 
 const graft = await connect({ cluster: "graft" });
-for (const name of ["SIGINT", "SIGTERM"]) process.once(name, () => graft.close());
+for (const name of ["SIGINT", "SIGTERM"]) process.on(name, () => graft.close());
 
 const config = await graft.kv.mirror({ prefix: "config/" });
 const print = () =>

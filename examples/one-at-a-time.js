@@ -14,7 +14,7 @@ const node = await startNode({
   dataDir: `data/billing/${id}`,
 });
 
-for (const name of ["SIGINT", "SIGTERM"]) process.once(name, () => node.close());
+for (const name of ["SIGINT", "SIGTERM"]) process.on(name, () => node.close());
 
 await node.run(async ({ signal, fencingToken }) => {
   while (!signal.aborted) {

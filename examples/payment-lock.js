@@ -15,6 +15,7 @@ async function charge({ idempotencyKey, signal }) {
 
 const invoice = `invoice/${process.argv[2] ?? 42}`;
 const graft = await connect({ cluster: "graft" });
+for (const name of ["SIGINT", "SIGTERM"]) process.on(name, () => graft.close());
 try {
   await graft.locks.request(invoice, async ({ signal, fencingToken, kv }) => {
     if (await kv.get(`${invoice}/receipt`)) return console.log(`${invoice} is already paid`);

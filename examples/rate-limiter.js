@@ -10,6 +10,7 @@ const LIMIT = 5;
 const WINDOW_MS = Number(process.env.WINDOW_MS ?? 10_000);
 
 const graft = await connect({ cluster: "graft" });
+for (const name of ["SIGINT", "SIGTERM"]) process.on(name, () => graft.close());
 
 /** The first request of a window creates the counter with its TTL. Later requests do not extend that, so no clocks need agree. */
 async function isAllowed(user) {

@@ -9,7 +9,7 @@ import { connect } from "graft-ts";
 
 const address = process.argv[2] ?? "10.0.0.1:8080";
 const graft = await connect({ cluster: "graft", ttlMs: 2000 });
-for (const name of ["SIGINT", "SIGTERM"]) process.once(name, () => graft.close());
+for (const name of ["SIGINT", "SIGTERM"]) process.on(name, () => graft.close());
 
 await graft.kv.put(`services/api/${crypto.randomUUID()}`, address, { ephemeral: true });
 

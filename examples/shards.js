@@ -8,7 +8,7 @@ import { once } from "node:events";
 import { connect } from "graft-ts";
 
 const graft = await connect({ cluster: "graft" });
-for (const name of ["SIGINT", "SIGTERM"]) process.once(name, () => graft.close());
+for (const name of ["SIGINT", "SIGTERM"]) process.on(name, () => graft.close());
 
 let owned = 0;
 await graft.shards("mailboxes", 30).run(async ({ shard, signal }) => {

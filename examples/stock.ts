@@ -6,6 +6,7 @@ import { startCluster } from "graft-ts";
 import type definition from "./stock-machine.ts";
 
 const cluster = await startCluster({ size: 3, stateMachine: new URL("./stock-machine.ts", import.meta.url) });
+for (const name of ["SIGINT", "SIGTERM"]) process.on(name, () => cluster.close());
 const graft = await cluster.connect();
 const stock = graft.machine<typeof definition>();
 

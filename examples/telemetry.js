@@ -73,6 +73,7 @@ context.setGlobalContextManager(new ContextManager());
 traceCalls();
 
 const graft = await connect({ cluster: "graft" });
+for (const name of ["SIGINT", "SIGTERM"]) process.on(name, () => graft.close());
 exportStats(graft);
 await trace.getTracer("shop").startActiveSpan("checkout", async (span) => {
   await graft.locks.request("cart/7", ({ kv }) => kv.put("cart/7/state", "paid"));

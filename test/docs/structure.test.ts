@@ -74,12 +74,18 @@ describe("the two languages", () => {
   });
 });
 
+/** The bars of tables and other bare punctuation are not words. */
+const wordCountOf = (text: string): number => text.split(/\s+/).filter((word) => /\w/.test(word)).length;
+
 test.each([
   ["README.md", 1200],
+  ["docs/schedules-and-shards.md", 1500],
   ["docs/reference/benchmarks.md", 3000],
 ])("%s has at most %i words", (page, limit) => {
-  const words = read(page)
-    .split(/\s+/)
-    .filter((word) => /\w/.test(word));
-  expect(words.length).toBeLessThanOrEqual(limit);
+  expect(wordCountOf(read(page))).toBeLessThanOrEqual(limit);
+});
+
+test("the manual has at most 46,000 words, without the generated API pages", () => {
+  const written = ENGLISH_PAGES.filter((page) => /^docs\/(?!reference\/api)/.test(page));
+  expect(wordCountOf(written.map(read).join("\n"))).toBeLessThanOrEqual(46_000);
 });

@@ -4,7 +4,7 @@
  * - A `js` block whose first line is `// NAME` is saved under that name.
  * - A line of an `sh` block with the comment `# terminal N` runs until the end, and is then stopped as by Ctrl-C. Any other line
  *   runs to completion. All must exit with code 0.
- * - The lines of a `text` block must appear in the output of the `sh` block before it. A number at the end of a line may differ.
+ * - The lines of a `text` block must appear in the output of the `sh` block before it. A number at the end of a line may differ. * - A `console` block is left to `transcripts.live.test.ts`.
  *
  * A free port replaces the default port. `npm run check:package` tests the installation itself.
  */
@@ -126,7 +126,7 @@ async function follow(page: string, text = read(page)): Promise<{ commands: numb
     else if (language === "sh") {
       ofLastBlock = [];
       for (const line of lines) await run(line);
-    } else {
+    } else if (language !== "console") {
       expect(language).toBe("text");
       const output = () => withoutLastNumbers(ofLastBlock.map((terminal) => terminal.output).join("\n"));
       for (const line of lines) await expect.poll(output).toContain(withoutLastNumbers(line));
@@ -148,13 +148,21 @@ test.each(["docs/getting-started.md", "docs/zh/getting-started.md"])("%s works a
 });
 
 test.each([
+  ...["docs", "docs/zh"].flatMap((folder) => [
+    { page: `${folder}/client.md`, commands: 2, outputs: 1 },
+    { page: `${folder}/locks.md`, commands: 2, outputs: 1 },
+    { page: `${folder}/store.md`, commands: 3, outputs: 1 },
+    { page: `${folder}/schedules-and-shards.md`, commands: 3, outputs: 1 },
+  ]),
   { page: "docs/deployment.md", commands: 4, outputs: 0 },
   { page: "docs/zh/deployment.md", commands: 4, outputs: 0 },
   { page: "docs/reference/go-graft.md", commands: 3, outputs: 1 },
   { page: "docs/zh/reference/go-graft.md", commands: 3, outputs: 1 },
 ])("the first section of $page works as it is written", async ({ page, ...counts }) => {
   const [, section = ""] = read(page).split(/^## /m);
-  expect(await follow(page, section)).toEqual(counts);
+  // What follows the first output explains the program, in fragments that do not run alone.
+  const [task = section] = /^.*?```text\n.*?```/s.exec(section) ?? [];
+  expect(await follow(page, task)).toEqual(counts);
 });
 
 test("the README's `npm start` elects a leader, and stops on Ctrl-C", async () => {

@@ -68,7 +68,7 @@ export const STATUS_EN = {
   "alarm.leaseTooShort":
     "the leader's lease of {lease} keeps lapsing, because a majority takes {time} to answer {node}. Restart the nodes one at a time with: {flags}",
   "alarm.readsQueued":
-    "reads wait {time} for their turn on {node}, because its line or its CPU cannot keep up. graft clients shows the clients' load.",
+    "reads wait {time} for their turn on {node}, because its connection or its CPU cannot keep up. graft clients shows the clients' load.",
   "alarm.commandsQueued":
     "commands wait {time} for their turn on {node}, because the clients send more than the cluster commits. graft clients shows their load.",
   "alarm.quota":
@@ -77,5 +77,5 @@ export const STATUS_EN = {
     "namespaces exist, but their clients cannot reach the leader. Update the NATS server's configuration.",
   "alarm.memory":
     "{node} is short of memory, so the store refuses to grow. Delete keys, or give the nodes more memory.",
-  "alarm.diverged": "the replica of {node} differs from that of {others}, first seen at entry {index}.",
+  "alarm.diverged": "the state of {node} differs from that of {others}, first seen at entry {index}.",
 } as const;

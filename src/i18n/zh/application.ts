@@ -39,10 +39,10 @@ export const APPLICATION_ZH: Readonly<Record<keyof typeof APPLICATION_EN, string
   "event.leaderCut": "节点 {text} 被隔离 {seconds} 秒",
   "event.nodesDown": "所有节点宕机 {seconds} 秒",
   "event.natsDown": "NATS 宕机 {seconds} 秒",
-  "event.allStop": "所有副本收到停止通知",
+  "event.allStop": "所有实例收到停止通知",
   "event.fails": "{who} 失败",
 
-  "picture.claim": "持有的申请",
+  "picture.claim": "持有的占位",
   "picture.fault": "故障",
   "picture.log": "日志",
 
@@ -60,7 +60,7 @@ export const APPLICATION_ZH: Readonly<Record<keyof typeof APPLICATION_EN, string
 `,
   progress: "种子：",
   passed:
-    "{seeds} 个种子通过，其间注入故障 {faults} 次，失去申请 {lostClaims} 次，结果不确定的写入 {uncertainWrites} 次。",
+    "{seeds} 个种子通过，其间注入故障 {faults} 次，占位失效 {lostClaims} 次，结果不确定的写入 {uncertainWrites} 次。",
   drawn: "图已写入 {path}。",
   notDrawn: "无法把图写入 {path}：{reason}",
   unusable: "无法使用 --app {file}：{reason}",

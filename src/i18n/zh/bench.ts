@@ -6,7 +6,7 @@ export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
 
   deployed      三个进程加公开的客户端，并与 etcd、JetStream、redlock 对比
   neighbours    贪婪客户端旁边的普通客户端，并与 etcd 对比；一次变更送达 256 个监听
-  degraded      磁盘或线路变慢时的持续写入，并与 etcd 对比
+  degraded      磁盘或链路变慢时的持续写入，并与 etcd 对比
   timing        哪种选举超时和心跳间隔适合某个网络（有单独的 --help）
   quick         崩溃、卡死和心跳的初步结果（选项与 election 相同）
   election      从进程启动到选出第一个领导者
@@ -14,7 +14,7 @@ export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
   transfer      计划内的领导权移交，以及客户端写入的中断时长
   heartbeat     心跳有多准时，空闲集群占用多少 CPU
   commit        提交与读取的延迟和吞吐
-  coordination  任务在副本之间的交接
+  coordination  任务在实例之间的交接
   scale         节点、键和客户端增多，日志变长时，哪些开销随之增长
   figure16      重做 Raft 论文图 16 的十条曲线
   endurance     数百万次提交期间的内存与磁盘
@@ -40,7 +40,7 @@ export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
   --runs 次数                        deployed、neighbours、degraded、scale（keys、clients）：运行多次并汇总（1）
   --keys 数目,数目                   scale：存储中有多少个键（100000,1000000）
   --systems 名称,名称                neighbours：graft-ts、released、etcd、jetstream（全部）
-  --lines loopback,100mbit           neighbours：每个成员的线路（两种都测）
+  --lines loopback,100mbit           neighbours：每个成员的链路（两种都测）
   --released 目录                    deployed：同时测量该目录下已构建的包；neighbours：再用它作为贪婪客户端测一遍
   --outstanding 数目,数目            commit：同时有多少个请求在途（1,16,128,256,1024）
   --connections 数目,数目            commit：客户端开多少个连接（1,8）

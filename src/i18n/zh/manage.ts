@@ -36,7 +36,7 @@ export const MANAGE_ZH = {
     "警告：有命名空间未设配额，而 {node} 的内存只够容纳约 {capacity} 的数据。该命名空间可能触发影响所有人的内存告警。",
 
   "clients.summary": "列出持有租约的客户端，或驱逐其中一个",
-  "clients.intro": "显示持有租约的客户端、它们的申请，以及近期给领导者带来的负载。需要使用运维人员的 NATS 用户。",
+  "clients.intro": "显示持有租约的客户端、它们的占位，以及近期给领导者带来的负载。需要使用运维人员的 NATS 用户。",
   "clients.list": "显示客户端（默认）",
   "clients.evict": "按名称或租约找到客户端，拒绝其续约，让租约自然到期",
   "clients.example": "从卡住的持有者手中收回锁",
@@ -65,7 +65,7 @@ export const MANAGE_ZH = {
   "column.client": "客户端",
   "column.ttl": "TTL",
   "column.age": "时长",
-  "column.claims": "申请",
+  "column.claims": "占位",
   "column.requests": "请求",
   "column.traffic": "流量",
   "column.lease": "租约",

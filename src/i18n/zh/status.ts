@@ -60,12 +60,12 @@ export const STATUS_ZH = {
   "alarm.diskHung": "{node} 的磁盘卡死：一次同步过了 {time} 仍未结束。请修复它的存储卷，或替换该节点。",
   "alarm.leaseTooShort":
     "多数节点要 {time} 才能应答 {node}，导致领导者 {lease} 的租约反复失效。请用以下参数逐个重启节点：{flags}",
-  "alarm.readsQueued": "{node} 的线路或 CPU 跟不上，读取要排队 {time}。可用 graft clients 查看各客户端的负载。",
+  "alarm.readsQueued": "{node} 的链路或 CPU 跟不上，读取要排队 {time}。可用 graft clients 查看各客户端的负载。",
   "alarm.commandsQueued":
     "客户端的写入超过了集群的提交能力，命令在 {node} 上要排队 {time}。可用 graft clients 查看各客户端的负载。",
   "alarm.quota":
     "命名空间 {namespace} 即将达到配额。请删除一些键，或运行：graft limits set --namespace {namespace} storeBytes=SIZE",
   "alarm.permissions": "已有命名空间，但其客户端无法访问领导者。请更新 NATS 服务器的配置。",
   "alarm.memory": "{node} 内存不足，存储已拒绝增长。请删除一些键，或给节点更多内存。",
-  "alarm.diverged": "{node} 的副本与 {others} 不一致，最早发现于第 {index} 条日志。",
+  "alarm.diverged": "{node} 的状态与 {others} 不一致，最早发现于第 {index} 条日志。",
 } as const;

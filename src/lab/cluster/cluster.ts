@@ -388,7 +388,7 @@ export class Cluster {
 
   /**
    * Ends the cluster at once, by terminating its workers.
-   * @example process.once("SIGINT", () => cluster.kill());
+   * @example for (const name of ["SIGINT", "SIGTERM"]) process.on(name, () => cluster.kill());
    */
   kill(): void {
     this.#beginEnd();

@@ -218,7 +218,7 @@ export class Graft {
    * called more than once.
    * @throws GraftError INVALID_OPTION, and the client stays open
    * @example
-   * process.once("SIGTERM", () => graft.close());
+   * for (const name of ["SIGINT", "SIGTERM"]) process.on(name, () => graft.close());
    */
   close(options?: ClientCloseOptions): Promise<void> {
     return closedForCaller(

@@ -196,7 +196,7 @@ export class RaftNode {
    * When `options.signal` aborts, `run` aborts the work, waits up to `drainMs` for it and resolves. The node keeps its lease.
    * @throws GraftError INVALID_OPTION; the error that stopped the node; what `work` throws while its `signal` is not aborted
    * @example
-   * process.once("SIGTERM", () => node.close());
+   * for (const name of ["SIGINT", "SIGTERM"]) process.on(name, () => node.close());
    * await node.run(async ({ signal, fencingToken }) => {
    *   while (!signal.aborted) await sendNextInvoice(fencingToken);
    * });

@@ -268,7 +268,7 @@ export class GraftNode {
    *
    * @example
    * ```ts
-   * process.once("SIGTERM", () => void node.close());
+   * for (const name of ["SIGINT", "SIGTERM"]) process.on(name, () => void node.close());
    * ```
    */
   close(): Promise<void> {

@@ -141,6 +141,6 @@ const queueAlarm = ({ self: { id } }: ServerState, waitMs: number): Alarm => ({
 const readsAlarm = ({ self: { id } }: ServerState, waitMs: number): Alarm => ({
   type: "readsQueued",
   node: id,
-  message: `reads wait ${waitMs} ms for their turn on the leader ${id}: its line or its CPU cannot keep up`,
+  message: `reads wait ${waitMs} ms for their turn on the leader ${id}: its connection or its CPU cannot keep up`,
   values: { waitMs },
 });

@@ -1,0 +1,67 @@
+/** Runs the commands of the README's transcripts, and compares the lines that they show, apart from the numbers. */
+import { spawnSync } from "node:child_process";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { hasTerminal, Terminal } from "../e2e/run-terminal.ts";
+import { testFolder } from "../support/live-cluster.ts";
+import { codeBlocksOf, ROOT, read } from "./pages.ts";
+
+const shapeOf = (text: string): string =>
+  text
+    .replace(/\d+(\.\d+)?/g, "N")
+    .replace(/ +/g, " ")
+    .trim();
+
+describe.each([
+  ["README.md", "en"],
+  ["README.zh-CN.md", "zh"],
+])("%s", (page, language) => {
+  function transcriptOf(command: string): { args: string[]; lines: string[] } {
+    const block = codeBlocksOf(read(page)).find(({ code }) => code.startsWith(`$ npx graft ${command}`));
+    const [typed = "", ...lines] = block?.code.trimEnd().split("\n") ?? [];
+    expect(lines.length).toBeGreaterThan(2);
+    return { args: [...typed.split(" ").slice(4), "--lang", language], lines: lines.map(shapeOf) };
+  }
+
+  async function run(command: string, args: string[]): Promise<{ status: number | null; output: string }> {
+    const words = [
+      join(ROOT, "dist/graft.js"),
+      command,
+      ...args.map((arg) => arg.replace("node_modules/graft-ts/", ROOT)),
+    ];
+    const { status, stdout, stderr } = spawnSync(process.execPath, words, {
+      cwd: await testFolder(),
+      encoding: "utf8",
+      timeout: 180_000,
+    });
+    return { status, output: shapeOf(stdout + stderr) };
+  }
+
+  test.skipIf(!hasTerminal)("shows a crash at the prompt (needs script of util-linux)", async () => {
+    const { args, lines } = transcriptOf("cluster");
+    // With a long timeout, NATS reports the crash first on a busy host too.
+    const terminal = new Terminal([...args, "--election-timeout", "3000-6000"]);
+    // The table shows that all three nodes have committed the leader's first entry.
+    await terminal.seen(/(^n\d .* m?s +[1-9]\d* +[1-9].*\n){3}/m);
+    terminal.type("crash leader\r");
+    for (const line of lines) await expect.poll(() => shapeOf(terminal.text())).toContain(line);
+    terminal.type("quit\r");
+    expect(await terminal.exitCode()).toBe(0);
+  });
+
+  test("shows the table of the benchmark", { timeout: 200_000 }, async () => {
+    const { args, lines } = transcriptOf("bench");
+    const { status, output } = await run("bench", args);
+    for (const line of lines) expect(output).toContain(line);
+    expect(status).toBe(0);
+  });
+
+  test("shows the double payment that the simulator finds", async () => {
+    const { args, lines } = transcriptOf("simulate");
+    const { status, output } = await run("simulate", args);
+    // Which fault comes first, and how often it makes a replica pay, depends on what the seeds draw.
+    for (const line of lines.filter((line) => !/freezes|冻结/.test(line)))
+      expect(output).toContain(line.replace(/ N !== N$/, ""));
+    expect(status).toBe(1);
+  });
+});
