@@ -22,12 +22,12 @@ const declarationOf = (source) => source.replace(/\.ts$/, ".d.ts");
 /** Users call neither the constructors nor the internal getters of the client's classes, which would bring internal types into the API. */
 function hideInternals(folder) {
   const constructors = /\/\*\* [^\n]*@internal \*\/\s*constructor\([^;]*\);/g;
-  const getters = /\/\*\* [^\n]*@internal \*\/\s*get \w+\(\)[^;]*;/g;
+  const getters = /(@internal \*\/\s*get \w+\(\))[^;]*;/g;
   for (const path of readdirSync(folder, { recursive: true }).map((name) => join(folder, name)))
     if (path.endsWith(".d.ts"))
       writeFileSync(
         path,
-        readFileSync(path, "utf8").replace(constructors, "private constructor();").replace(getters, ""),
+        readFileSync(path, "utf8").replace(constructors, "private constructor();").replace(getters, "$1: unknown;"),
       );
 }
 

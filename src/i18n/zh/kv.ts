@@ -29,7 +29,7 @@ export const KV_ZH = {
   progress: "正在导入",
   imported: "已导入 {count} 个键",
   ephemeralSkipped: "已跳过 {count} 个临时键；加上 --leased keep 可将它们永久保留，有 TTL 的保留到期满",
-  replicasSkipped: "已跳过 _graft/ 下 {count} 个代表运行中副本的键",
+  replicasSkipped: "已跳过 _graft/ 下 {count} 个代表运行中实例的键",
   noLifetimes: "有 {count} 个键将被永久保留，但导出文件没有记录它们原本是否为临时键或带有 TTL",
   leasedSkipped: "已跳过 {count} 个在 etcd 中带租约的键",
   flagsDropped: "警告：存储不支持 Consul 的 flags，{count} 个键的 flags 将被丢弃。",

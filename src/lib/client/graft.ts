@@ -213,7 +213,7 @@ export class Graft {
   }
 
   /**
-   * Ends all waiting, aborts the running work and waits for it (at most `drainMs`, by default 10 s), releases all claims and ephemeral keys
+   * Ends all waiting, aborts all work but ticks and `once`, waits for the work (at most `drainMs`, by default 10 s), releases all claims and ephemeral keys
    * at once, and closes the connection. Work that awaits this keeps its claim, and continues when all other work has returned. May be
    * called more than once.
    * @throws GraftError INVALID_OPTION, and the client stays open
