@@ -111,7 +111,7 @@ async function follow(page: string, text = read(page)): Promise<{ commands: numb
     expect(typed).not.toMatch(/^npm /);
     const command = typed.replace(/^npx graft /, `node node_modules/graft-ts/${PACKAGE.bin.graft} `);
     const staysOpen = /^(terminal|终端) \d$/.test(comment);
-    if (!staysOpen) await waitForCluster(url);
+    if (!staysOpen && open.length > 0) await waitForCluster(url);
     const terminal = new Terminal(staysOpen ? `exec ${command}` : command, folder, env);
     ofLastBlock.push(terminal);
     counts.commands++;
