@@ -8,6 +8,8 @@ import { COST_MS } from "../host.ts";
 import { latencyOf } from "../link-conditions.ts";
 
 export interface DrillSite extends EpisodeSite {
+  /** Those that have run before the drills. */
+  readonly workloads: readonly string[];
   /** The bandwidth of each node's line in bytes per second. */
   readonly nodeRate: number;
 }

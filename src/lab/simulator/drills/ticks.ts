@@ -6,6 +6,8 @@ const TICKS = 3;
 /** A replica lets others go first for up to this time, or two fifths of the interval. Of proven replicas, one begins at once. */
 const SPREAD_MS_MAX = 800;
 const PROVEN_MS = 1000;
+/** Early deaths count for all schedules, and the workload kills its replicas. */
+const PROVEN_AFTER_DEATHS_MS = 40_000;
 
 export async function ticks(drill: Drill): Promise<void> {
   const { site, steps, rng } = drill;
@@ -20,7 +22,8 @@ export async function ticks(drill: Drill): Promise<void> {
     drill.track(graft.schedule(drill.name, { everyMs }).run(work));
   }
   const creationMs = steps.readMs + 3 * steps.writeMs;
-  const provenAtMs = drill.nowMs + creationMs + PROVEN_MS;
+  const provenAtMs =
+    drill.nowMs + creationMs + (site.workloads.includes("schedules") ? PROVEN_AFTER_DEATHS_MS : PROVEN_MS);
   const mayYield = (dueMs: number): boolean => replicas > 1 && dueMs < provenAtMs;
   await drill.settle();
   const before = dueTimes.length;
