@@ -35,7 +35,8 @@ const MAPPED = { sourcemap: "linked", sourcesContent: false };
 const withoutUnusedModules = {
   name: "without-unused-modules",
   setup(bundler) {
-    const filter = /[\\/]nats[\\/]lib[\\/](jetstream[\\/]\w+|nats-base-client[\\/](bench|service|serviceclient))\.js$/;
+    const filter =
+      /[\\/]nats[\\/]lib[\\/](jetstream[\\/]\w+|nats-base-client[\\/](bench|service|serviceclient|typedsub))\.js$/;
     bundler.onLoad({ filter }, () => ({ contents: "" }));
   },
 };

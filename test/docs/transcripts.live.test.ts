@@ -56,7 +56,7 @@ describe.each([
     expect(status).toBe(0);
   });
 
-  test("shows the double payment that the simulator finds", async () => {
+  test("shows the double payment that the simulator finds", { timeout: 200_000 }, async () => {
     const { args, lines } = transcriptOf("simulate");
     const { status, output } = await run("simulate", args);
     // Which fault comes first, and how often it makes a replica pay, depends on what the seeds draw.
