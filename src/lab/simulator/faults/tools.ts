@@ -135,7 +135,7 @@ export class FaultTools {
   pause({ host }: SimulatedNode, forMs: number): boolean {
     if (host === null || host.isPaused) return false;
     host.pause();
-    this.loop.after(forMs, () => host.resume());
+    this.later(forMs, () => host.resume());
     return true;
   }
 
@@ -148,7 +148,7 @@ export class FaultTools {
     const { host } = node;
     if (host === null || host.isPaused) return false;
     node.suspend();
-    this.loop.after(this.noticedSleepMs + forMs, () => {
+    this.later(this.noticedSleepMs + forMs, () => {
       if (node.host === host) node.resume();
     });
     return true;
