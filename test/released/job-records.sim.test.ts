@@ -1,13 +1,14 @@
-/** The keys that the first version with controls and history stored for a paused schedule and a failing shard. Never regenerate them. */
+/** The keys that each format of the records had for a paused schedule and a failing shard. Never regenerate them. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { shardGroupsOf } from "../../src/lib/client/jobs/shards/state.ts";
 import { recordingClient } from "../lib/client/jobs/recording-client.ts";
+import { BEGAN_MS } from "../lib/client/jobs/schedule-replicas.ts";
 import { simulated } from "../lib/client/simulated.ts";
 
-const RECORDS = Object.entries<string>(
-  JSON.parse(readFileSync(new URL("fixtures/job-records.json", import.meta.url), "utf8")),
-);
+const recordsIn = (name) =>
+  Object.entries<string>(JSON.parse(readFileSync(new URL(`fixtures/${name}.json`, import.meta.url), "utf8")));
+const RECORDS = recordsIn("job-records");
 
 test(
   "a stored schedule keeps its history and its pause, and its interrupted trigger runs",
@@ -37,3 +38,19 @@ test("a stored group of shards shows its list and its failure without a replica"
     { name: "mail/boxes", unserved: ["eu", "us"], failing: ["eu"] },
   ]);
 });
+
+test(
+  "a stored schedule keeps the wait of its retry, the attempts of its held tick, and both its pauses",
+  simulated(async (sim) => {
+    const [client, runs, minuteMs] = [recordingClient(sim), [], 1_798_623_000_000];
+    client.host.setWall(minuteMs + 109_000 - BEGAN_MS - sim.now);
+    for (const [key, text] of recordsIn("job-records-with-waits")) await client.kv.put(key, text);
+    void client
+      .schedule("usage", { everyMs: 1000, catchUp: "all", retries: 3 })
+      .run(({ dueAt, attempt }) => runs.push(`${dueAt.getUTCSeconds()}#${attempt}`));
+    await sim.sleep(1500);
+    expect(runs).toEqual([]);
+    await sim.until(() => runs.length >= 6);
+    expect(runs.slice(0, 6)).toEqual(["1#2", "45#2", "46#1", "47#1", "50#1", "53#1"]);
+  }),
+);
