@@ -162,9 +162,11 @@ test(
   "a replica in a crash loop costs a healthy one no tick, and runs the ticks when it is alone",
   onOneNode(async (sim) => {
     const options = { everyMs: 1000, catchUp: "none" } as const;
-    const a = replica(sim, options);
+    const lateMs = [];
+    const a = replica(sim, options, () => sim.now > 3000 && lateMs.push(sim.now % 1000));
     while (sim.now < 20_000) await sim.sleep(700).then(replica(sim, options).client.kill);
     expect(a.ticks.filter((tick) => tick >= 10 && tick < 20)).toHaveLength(10);
+    expect(Math.max(...lateMs)).toBeLessThan(50);
     await untilSecond(sim, 21.5);
     await a.client.close();
     const alone = replica(sim, options);

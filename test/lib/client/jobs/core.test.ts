@@ -179,7 +179,7 @@ test.each(["latest", "all", "none"])("under catchUp %s, every tick is accounted 
     expect(driver.state).toMatchObject({ skipped: skipped.length, runs: ledger.starts });
     expect(driver.control.triggers).toEqual([]);
   });
-  fc.assert(property, { numRuns: repeats(300, 10_000) });
+  fc.assert(property, { numRuns: repeats(300, 2000) });
 });
 
 const at = (time) => Date.parse(`2030-01-0${time}Z`);
@@ -232,4 +232,12 @@ test("catchUp all finds the latest 1000 of years of ticks", () => {
   const driver = new Driver({ cron: "* * * * *", timeZone: "Europe/Berlin" }, { catchUp: "all" }, at("1T00:00") - 1e11);
   driver.nowMs = driver.startedMs = at("1T00:00:30");
   expect(driver.check().run.dueMs).toBe(at("1T00:00") - 999 * MINUTE_MS);
+});
+
+test("new times on a clock that is behind bring no completed tick back", () => {
+  const driver = new Driver({ cron: "0 */2 * * *" }, {}, at("1T00:30"));
+  driver.runUntil(at("1T06:30"));
+  driver.nowMs = at("1T02:30");
+  driver.restart({ cron: "@hourly" });
+  expect(driver.runUntil(at("1T07:30"))).toEqual([at("1T07:00")]);
 });

@@ -6,9 +6,16 @@ import { repeats } from "../../../support/repeats.ts";
 import { SEED } from "../../../support/seed.ts";
 import { STORY_OPTIONS, storyOf } from "./stories.ts";
 
-const SEEDS = Array.from({ length: repeats(30, 500) }, (_, at) => SEED + at);
-
-test.each(SEEDS)("healthy jobs complete their ticks in time, and the work spreads, in the story %i", async (seed) => {
+async function expectToPass(seed) {
   const { failure } = await runApplication(() => storyOf(seed), simulateSettings(STORY_OPTIONS), seed, []);
   expect(failure).toBeNull();
-});
+}
+
+const SEEDS = Array.from({ length: repeats(30, 500) }, (_, at) => SEED + at);
+
+// The mutants run only the first stories, which have each disturbance three times.
+test.each(SEEDS.slice(0, 18))(
+  "healthy jobs spread and complete their ticks in time, in the basic story %i",
+  expectToPass,
+);
+test.each(SEEDS.slice(18))("healthy jobs spread and complete their ticks in time, in the story %i", expectToPass);

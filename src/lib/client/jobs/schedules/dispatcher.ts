@@ -50,7 +50,7 @@ export class Dispatcher {
   readonly #schedules = new Map<string, Dispatched[]>();
   readonly #stop = sharedController();
   #isWatching = false;
-  #hasNewNames = false;
+  #mustPublish = false;
   #quotaRead: Promise<void> | null = null;
   #lastCall = Promise.resolve();
   #group = { endMs: 0, calls: 0 };
@@ -61,6 +61,7 @@ export class Dispatcher {
     dispatchers.set(deps, this);
     this.deps = deps;
     this.roster = new ReplicaRoster(deps, reporter, SCHEDULES_PREFIX, signal);
+    this.roster.onChange = () => (this.#mustPublish = true);
     this.peers = new SchedulePeers(deps, this.roster.id);
     this.runs = new RunPlaces(deps.maxRuns);
     this.batcher = new WriteBatcher(deps);
@@ -78,14 +79,14 @@ export class Dispatcher {
 
   add(schedule: Dispatched): void {
     this.#schedules.set(schedule.settings.name, [...this.named(schedule.settings.name), schedule]);
-    this.#hasNewNames = true;
+    this.#mustPublish = true;
     if (this.#isWatching) schedule.onNews(0);
   }
 
   remove(schedule: Dispatched): void {
     const { name } = schedule.settings;
     const others = this.named(name).filter((other) => other !== schedule);
-    this.#hasNewNames = true;
+    this.#mustPublish = true;
     if (others.length > 0) this.#schedules.set(name, others);
     else if (this.#schedules.delete(name) && this.#schedules.size === 0) this.#end();
   }
@@ -142,11 +143,11 @@ export class Dispatcher {
     for (let knownMs = offsetMs(); !signal.aborted; await abortablePause(context.clock, SKEW_MS_MAX, signal)) {
       // The lease shows since when the client is connected, so it is needed even if a full store has refused the roster's marks.
       context.lease();
-      if (this.#hasNewNames)
+      if (this.#mustPublish)
         this.peers
-          .publish([...this.#schedules.keys()])
-          .catch((error: unknown) => (this.#hasNewNames ||= isTemporary(error)));
-      this.#hasNewNames = false;
+          .publish([...this.#schedules.keys()], this.roster.isProven)
+          .catch((error: unknown) => (this.#mustPublish ||= isTemporary(error)));
+      this.#mustPublish = false;
       if (Math.abs(offsetMs() - knownMs) < JUMP_MS_MIN) continue;
       knownMs = offsetMs();
       for (const schedule of this.#all) schedule.onClockJump();

@@ -1,6 +1,7 @@
 /**
  * Knows which other clients run a schedule, because a namespace may have several services. Each client keeps a Bloom filter of its
- * names in an ephemeral key. A false match only delays a start, and an unknown peer only costs a refused request for the claim.
+ * names in an ephemeral key, followed by a byte that is 1 once it is proven.
+ * A false match only delays a start, and an unknown peer only costs a refused request for the claim.
  */
 import { crc32 } from "node:zlib";
 import { onAbort } from "../../calls/signals.ts";
@@ -13,7 +14,7 @@ const PEERS_PREFIX = `${JOBS_PREFIX}starts/peers/`;
 const FILTER_BYTES = 256;
 
 const placeOf = (hash: number, { length }: Uint8Array): [byte: number, mask: number] => [
-  (hash >>> 3) % length,
+  (hash >>> 3) % (length - 1),
   1 << (hash & 7),
 ];
 
@@ -41,8 +42,8 @@ export class SchedulePeers {
     });
   }
 
-  async publish(names: readonly string[]): Promise<void> {
-    const filter = new Uint8Array(FILTER_BYTES * Math.ceil(names.length / 64));
+  async publish(names: readonly string[], isProven: boolean): Promise<void> {
+    const filter = new Uint8Array(FILTER_BYTES * Math.ceil(names.length / 64) + 1).fill(Number(isProven), -1);
     for (const [byte, mask] of names.map((name) => placeOf(crc32(name), filter)))
       filter[byte] = (filter[byte] ?? 0) | mask;
     await this.#deps.kv.put(this.#key, filter, { ephemeral: true });
@@ -52,11 +53,15 @@ export class SchedulePeers {
     return this.#keysOf(name).length > 0;
   }
 
-  /** Returns the part of a schedule's replicas, in [0, 1), that come before this one in the order that all draw for `event`. */
-  positionFor(name: string, event: number): number {
+  /**
+   * Returns the part of a schedule's replicas, in [0, 1), that come before this one in the order that all draw for `event`. Proven
+   * replicas have an order of their own, so that a crash loop does not delay them.
+   */
+  positionFor(name: string, event: number, isProven: boolean): number {
     // A CRC alone is linear, so some replicas would always stay neighbours in the order. Its decimal digits are not.
     const hashOf = (key: string): number => crc32(String(crc32(`${key} ${name} ${event}`)));
-    const [own, others] = [hashOf(this.#key), this.#keysOf(name)];
+    const own = hashOf(this.#key);
+    const others = this.#keysOf(name).filter((key) => this.#filters.get(key)?.value.at(-1) === Number(isProven));
     return others.filter((key) => hashOf(key) < own).length / (others.length + 1);
   }
 

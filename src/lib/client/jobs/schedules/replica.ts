@@ -133,7 +133,7 @@ export class ScheduleReplica implements CheckDeps, Dispatched {
     const { roster, peers, deps } = this.dispatcher;
     if (!peers.hasAny(this.settings.name)) return 0;
     const headStartMs = Math.min(HEAD_START_MS_MAX, this.#intervalMs / 10);
-    const position = peers.positionFor(this.settings.name, event);
+    const position = peers.positionFor(this.settings.name, event, roster.isProven);
     if (!roster.isProven || deps.context.clock.nowMs() < this.#goesLastUntilMs) return (3 + position) * headStartMs;
     return position === 0 ? 0 : (1 + position) * headStartMs;
   }
