@@ -34,6 +34,8 @@ export interface CheckDeps extends RunDeps {
   /** The replica has let the others go first for what was due by this time. */
   readonly wokenMs: number;
   readonly hasYielded: boolean;
+  /** True if it is first for a tick. It then asks for the claim while it reads, which saves a round trip. */
+  readonly expectsRun: boolean;
   /** When the watch last reported a change, such as a removal. */
   readonly newsMs: number;
   /** A replica stores its times once, so that the status shows them. After that, replicas with different times leave them alone. */
@@ -63,11 +65,14 @@ export class ScheduleCheck {
   }
 
   async perform(): Promise<CheckResult> {
-    const { job, unread } = this.#replica;
+    const { dispatcher, job, unread, expectsRun } = this.#replica;
     const parts = [...unread];
     unread.clear();
     try {
-      await this.#read(...parts);
+      const read = this.#read(...parts);
+      read.catch(() => undefined);
+      if (expectsRun && dispatcher.runs.take(this.#replica)) await this.#takeClaim(true);
+      await read;
       for (;;) {
         const result = await this.#step();
         if (result !== null) return result;
@@ -196,11 +201,15 @@ export class ScheduleCheck {
       dispatcher.runs.leave(this.#replica);
     } else if (isRunning) await this.#read("state");
     if (record.revisions.state !== revision) return null;
+    await this.#takeClaim(holder === null);
+    return this.#claim === null ? { type: "taken" } : null;
+  }
+
+  async #takeClaim(ifAvailable: boolean): Promise<void> {
+    const { dispatcher, record, job } = this.#replica;
     const quotaRead = record.state?.kept === RUNS_KEPT ? null : dispatcher.readQuota();
-    this.#claim = await job.acquire(record.keys.state, job.stop, holder === null);
-    if (this.#claim === null) return { type: "taken" };
-    await quotaRead;
-    return null;
+    this.#claim = await job.acquire(record.keys.state, job.stop, ifAvailable);
+    if (this.#claim !== null) await quotaRead;
   }
 
   /** Makes a change if the records are still as they are known now, and otherwise reads them. */

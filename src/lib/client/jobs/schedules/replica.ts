@@ -36,6 +36,7 @@ export class ScheduleReplica implements CheckDeps, Dispatched {
   wokenMs = 0;
   newsMs = 0;
   hasYielded = false;
+  expectsRun = false;
   hasStoredTimes = false;
   /** The work runs in the asynchronous context of the call of `run`. */
   readonly #scope = new CallbackScope("graft-ts schedule");
@@ -97,6 +98,7 @@ export class ScheduleReplica implements CheckDeps, Dispatched {
     this.#check = new ScheduleCheck(this);
     const result = await this.#check.perform();
     this.#check = undefined;
+    this.expectsRun = false;
     this.#enter("waiting");
     dispatcher.starts.leave(this);
     if (result.type !== "noPlace") dispatcher.runs.leave(this);
@@ -118,12 +120,13 @@ export class ScheduleReplica implements CheckDeps, Dispatched {
   }
 
   /** Checks the state after this replica's delay. */
-  #wake(event: number, atMs = this.deps.wallMs()): void {
+  #wake(event: number, atMs = this.deps.wallMs(), isTick = false): void {
     this.unread.add("state");
     if (this.#phase === "yielding" || this.#phase === "queued" || this.#phase === "checking") return;
     this.wokenMs = atMs;
     const delayMs = this.#delayMs(event);
     this.hasYielded = delayMs > 0;
+    this.expectsRun = isTick && delayMs === 0 && Number(this.record.state?.nextMs) <= atMs;
     if (delayMs === 0) this.checkSoon();
     else this.#enter("yielding", delayMs, () => this.checkSoon());
   }
@@ -141,7 +144,7 @@ export class ScheduleReplica implements CheckDeps, Dispatched {
   #sleep(untilMs: number): void {
     const leftMs = untilMs - this.deps.wallMs();
     this.#sleepsUntilMs = untilMs;
-    if (leftMs <= 0) this.#wake(untilMs, untilMs);
+    if (leftMs <= 0) this.#wake(untilMs, untilMs, true);
     else this.#enter("sleeping", Math.ceil(leftMs), () => this.#sleep(untilMs));
   }
 
@@ -153,7 +156,7 @@ export class ScheduleReplica implements CheckDeps, Dispatched {
     const begunMs = Math.min(this.record.state?.nextMs ?? 0, nowMs - jitterMs);
     const tickMs = this.settings.timetable.after(Math.max(begunMs, seenMs - jitterMs)) + jitterMs;
     const untilMs = tickMs > nowMs ? Math.min(tickMs, nowMs + context.ttlMs) : nowMs + context.ttlMs;
-    this.#enter("following", untilMs - nowMs, () => this.#wake(untilMs, untilMs));
+    this.#enter("following", untilMs - nowMs, () => this.#wake(untilMs, untilMs, untilMs === tickMs));
   }
 
   #enter(phase: Phase, waitMs = 0, afterWait?: () => void): void {
