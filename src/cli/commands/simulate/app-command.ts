@@ -71,11 +71,15 @@ async function run(request: Request, environment: Environment): Promise<ExitCode
 
 /** Takes the outcomes in the order of the seeds, so that the result does not depend on the number of threads. */
 async function search(
-  { settings, language, stderr }: Request,
+  { settings, language, json, stderr }: Request,
   { cores, nowMs, isStopped }: Environment,
 ): Promise<SeedOutcome & { readonly nextSeed: number; readonly seedsLeft: number }> {
   const threads = Math.min(settings.threads ?? cores, settings.range.seeds ?? SEEDS_MAX);
   const pool = simulationPool<object, never>(threads);
+  for (const { stdout } of json ? pool.threads : []) {
+    stdout.unpipe().setEncoding("utf8");
+    stdout.on("data", (text: string) => stderr.write(text)).resume();
+  }
   const progress = new ProgressBar(stderr, nowMs);
   try {
     const { seed: first, seeds }: Required<ModuleTask["range"]> = await pool.run(settings, { name: "seedsOfModule" });

@@ -13,6 +13,7 @@ import { LockKind } from "../../../lib/wire/store-messages.ts";
 import { isExplainedByFaults } from "../../workload/activity.ts";
 import { SimulatedProcess } from "../process.ts";
 import type { NestedRequest } from "./deadlocks.ts";
+import { reportDroppedErrors } from "./dropped-errors.ts";
 import type { ReplicaContext, SimulatedApplication, SimulateSettings } from "./options.ts";
 import type { RunRecord } from "./record.ts";
 import { type CodeOwner, scopeOf } from "./sandbox.ts";
@@ -69,6 +70,10 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner {
       client: this.#observed(deps.client),
       onClaim: (request, isValid) => this.#onClaim(request, isValid),
     });
+    reportDroppedErrors(graft, (error, isHandled) => {
+      if (!this.isAlive || isInterruption(error)) return;
+      record.environment.loop.after(0, () => isHandled() || record.fail("error", name, { cause: error }));
+    });
     const log = (...values: unknown[]): void => this.tell("log", { text: format(...values) });
     this.context = { graft, signal: this.#stop.signal, name, log };
     if (!broker.isUp) this.link.lose(0, 0);
@@ -124,6 +129,8 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner {
 
   onError(error: unknown): void {
     if (!this.isAlive) return;
+    // The setup has no client, but the listeners of replicas run in it when it emits an event.
+    if (this.name === "setup" && isInterruption(error)) return;
     if (!this.#isExplained(error)) this.#record.fail("error", this.name, { cause: error });
     else if (!this.isStopping) this.end("crashes", nameOf(error));
   }

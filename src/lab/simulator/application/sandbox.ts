@@ -43,10 +43,21 @@ const realProcess: NodeJS.EventEmitter = runInThisContext("process");
 
 /** Only one sandbox may be open at a time. Returns the function that restores everything. */
 export function openSandbox(loop: EventLoop): () => void {
+  // Node loads this class on its first use and then compiles WebAssembly, which would count as real I/O.
+  Reflect.get(globalThis, "Response");
   const timers = new VirtualTimers();
   const outside = scopeOf(undefined);
   let [event, steps] = [0, 0];
   let latest: CodeOwner | undefined;
+  let [wasInBatch, exitCode] = [false, process.exitCode];
+
+  /** Undoes what a batch of simulated events has set. Between batches, the test runner may set the code for another test. */
+  function keepExitCode(isInBatch: boolean): void {
+    if (isInBatch === wasInBatch) return;
+    wasInBatch = isInBatch;
+    if (isInBatch) exitCode = process.exitCode;
+    else process.exitCode = exitCode;
+  }
 
   function isEndless(owner: CodeOwner): boolean {
     if (event !== loop.events) [event, steps] = [loop.events, 0];
@@ -71,6 +82,7 @@ export function openSandbox(loop: EventLoop): () => void {
 
   function before(): void {
     const owner = currentOwner();
+    keepExitCode(loop.isInBatch);
     latest = owner ?? latest;
     if (!loop.isInBatch) owner?.onRealIo();
   }
@@ -85,6 +97,8 @@ export function openSandbox(loop: EventLoop): () => void {
   const restorers = [
     () => hook.disable(),
     () => timers.close(),
+    () => keepExitCode(false),
+    ...Array.from(new Set([process, realProcess]), dropListeners),
     replaceGlobals(caller, outside),
     divertErrors("unhandledRejection", (promise) => (promise as Owned)[OWNER]),
     // The context of a microtask is gone when its exception arrives.
@@ -100,6 +114,15 @@ export function openSandbox(loop: EventLoop): () => void {
 function neverResume(promise: object): void {
   // biome-ignore lint/suspicious/noThenProperty: the object is a promise
   Object.assign(promise, { constructor: undefined, then: () => promise });
+}
+
+/** Removes each listener that a simulated process adds, before a signal or an error of the real process can reach it. */
+function dropListeners(emitter: NodeJS.EventEmitter): () => void {
+  const drop = (event: string, listener: () => void): void => {
+    if (currentOwner() !== undefined) void Promise.resolve().then(() => emitter.off(event, listener));
+  };
+  emitter.on("newListener", drop);
+  return () => emitter.off("newListener", drop);
 }
 
 /** Gives the errors of simulated processes to their owners, and all others to the listeners of the test runner. */

@@ -118,7 +118,9 @@ class ApplicationWorkload implements Workload {
     await environment.sleep(settings.calmMs);
     await replicas.stopAll();
     while (environment.cluster.leader === null) await environment.sleep(100);
-    await this.#inTest("check", ({ graft, log }) => application.check?.({ graft, log }));
+    await this.#inTest("check", async ({ graft, log }) => {
+      if ((await application.check?.({ graft, log })) === false) throw new Error("check has returned false");
+    });
   }
 
   /** Calls a function of the test in a new process. If the function fails, the run ends and the result never settles. */
@@ -128,7 +130,9 @@ class ApplicationWorkload implements Workload {
     const limitMs = name === "script" ? Number.POSITIVE_INFINITY : TEST_MS_MAX;
     const timer = clock.at(clock.nowMs() + limitMs, () => this.#record.fail("neverEnds", name));
     const result = process.call(() => work(process.context)).finally(() => timer.cancel());
-    return new Promise((resolve) => void result.then(resolve, (error: unknown) => process.onError(error)));
+    return new Promise(
+      (resolve) => void result.then(resolve, (cause: unknown) => this.#record.fail("error", name, { cause })),
+    );
   }
 }
 

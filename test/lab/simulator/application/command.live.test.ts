@@ -37,6 +37,17 @@ test("a pass counts the seeds that the module asks for", () => {
   expect([status, stdout]).toEqual([0, "3 seeds passed, with 0 faults, 0 lost claims and 0 uncertain writes.\n"]);
 });
 
+test("with --json, what the application prints goes to the standard error", () => {
+  const file = module('export default () => ({ replica: () => console.log("hello") });');
+  const { stdout, stderr } = simulate(file, "--json", "--threads", "1");
+  expect([JSON.parse(stdout).seeds, stderr]).toEqual([3, expect.stringContaining("hello")]);
+});
+
+test("the first Response of a process is no real I/O", () => {
+  const file = module('export default () => ({ replica: () => new Response("{}").json() });');
+  expect(simulate(file, "--threads", "1").status).toBe(0);
+});
+
 test("a story can be Chinese, and a log line stays text in the picture", () => {
   const file = module('export default () => ({ replica({ log }) { log("<script>\\x1b"); throw "&"; } });');
   const { stderr } = simulate(file, "--seed", "7", "--lang", "zh", "--picture", "a.svg");

@@ -1,6 +1,6 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { randomBytes, randomUUID } from "node:crypto";
-import { once } from "node:events";
+import { EventEmitter, once } from "node:events";
 import { write } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { type AddressInfo, connect, createServer } from "node:net";
@@ -171,6 +171,64 @@ describe("the verdict", () => {
     expect(run(main)).rejects.toMatchObject({ ...failure(reason), cause }),
   );
 
+  const mistake = new TypeError("a bug");
+  const failLate = ({ signal }: { signal: AbortSignal }) => once(signal, "abort").then(() => Promise.reject(mistake));
+
+  test.each<[string, Main]>([
+    ["an election", ({ graft }) => graft.election("e").run(failLate)],
+    ["a shard", ({ graft }) => graft.shards("s", 1).run(failLate, { onError() {} })],
+    [
+      "a schedule",
+      ({ graft, signal }) => graft.schedule("s", { everyMs: 1000 }).run(() => failLate({ signal }), { signal }),
+    ],
+  ])("an error that %s drops while it stops fails the seed", (_, main) =>
+    expect(run(main, { calmMs: 2000 })).rejects.toMatchObject({ ...failure("error"), cause: mistake }),
+  );
+
+  test("an error of a leader that wakes without its claim fails the seed", () =>
+    expect(
+      runScript(
+        () => ({
+          replica: ({ graft }) => graft.election("e").run(vi.fn().mockImplementationOnce(() => sleep(600).then(fail))),
+          script: ({ replicas }) => sleep(500).then(() => replicas.alive[0].block(9000)),
+        }),
+        { calmMs: 11_000 },
+      ),
+    ).rejects.toMatchObject({ cause }));
+
+  test("a check that returns false fails the seed", () =>
+    expect(runScript(() => ({ replica() {}, check: async () => false }))).rejects.toMatchObject(
+      failure("error", "check"),
+    ));
+
+  test("a listener that the setup calls is blamed only for an error that no fault explains", async () => {
+    const emitTo = (listener: () => unknown) =>
+      runScript(() => {
+        const bus = new EventEmitter();
+        setInterval(() => bus.emit("order"), 100);
+        return { replica: () => bus.on("order", listener), script() {} };
+      });
+    await emitTo(timedOut);
+    await expect(emitTo(fail)).rejects.toMatchObject({ cause });
+  });
+
+  test("the listeners and the exit code of a replica do not reach the real process", async () => {
+    const listener = vi.fn();
+    const replica = vi.fn(() => {
+      process.on("unhandledRejection", listener).once("SIGTERM", listener).exitCode = 1;
+      void timedOut();
+    });
+    onTestFinished(() => {
+      process.exitCode = undefined;
+    });
+    const result = runScript(() => ({ replica, script() {} }), { calmMs: 10_000 });
+    while (replica.mock.calls.length === 0) await yieldTurn();
+    process.exitCode = 7;
+    await result;
+    expect([process.exitCode, listener.mock.calls]).toEqual([7, []]);
+    expect(process.listeners("SIGTERM")).not.toContain(listener);
+  });
+
   const timedOut = () => Promise.reject(new Error("wrapped", { cause: new GraftError("NO_LEADER", "") }));
 
   test.each<[string, Main]>([
@@ -186,6 +244,22 @@ describe("the verdict", () => {
 
   test.each<[string, Main]>([
     ["a lock that is left to close", ({ graft }) => graft.locks.acquire("a", { drainMs: 100 })],
+    [
+      "an error that reaches the caller",
+      ({ graft }) =>
+        graft
+          .election("e")
+          .run(fail)
+          .catch(() => {}),
+    ],
+    [
+      "an error that reaches onError",
+      ({ graft }) => graft.shards("s", 1).run(() => Promise.reject(mistake), { onError() {} }),
+    ],
+    [
+      "work that ends with its signal",
+      ({ graft }) => graft.election("e").run(({ signal }) => sleep(1e6, null, { signal })),
+    ],
     ["a logger that writes to the standard output", () => write(1, "", () => {})],
   ])("%s is no failure", (_, main) => expect(run(main)).resolves.toMatchObject({ seeds: 1 }));
 
