@@ -144,7 +144,9 @@ class Story {
 
   script = async ({ graft, replicas }) => {
     Object.assign(this, { graft, replicas });
-    const storeBytes = 2500 * (this.jobs.length + this.size) + 20_000;
+    // Each process leaves marks, and a bad release has up to nine processes.
+    const processes = this.size + (this.disturbance.includes("bad release") ? 9 : 0);
+    const storeBytes = 2500 * (this.jobs.length + processes) + 20_000;
     await graft.limits.set({ storeBytes });
     while (replicas.all.length < this.size) replicas.start();
     await sleep(TICK_MS + 1200 - Date.now());
