@@ -42,6 +42,8 @@ const list = [skipping(record({ prefix: absent(text()), ...listOptions }), "unde
 
 const duration = absent(number());
 const faultOptions = absent(record({ forMs: duration, force: tolerating(absent(flag()), "NaN") }));
+/** A duration, or options. */
+const lifetime = skipping(faultOptions, "number");
 const chance = only(0.1);
 const change = record({ type: only("remove"), id: nodeId });
 const work = callback(() => undefined);
@@ -446,29 +448,29 @@ export const PUBLIC_API = {
   "RaftNode (worker)": { ...RAFT_NODE, close: [] },
   "RaftNode (same thread)": { ...RAFT_NODE, close: [] },
   LinkFaults: {
-    cut: [faultOptions],
-    drop: [chance, faultOptions],
-    duplicate: [chance, faultOptions],
-    corrupt: [chance, faultOptions],
-    delay: [number(1), absent(number()), faultOptions],
-    reorder: [number(1), absent(number()), faultOptions],
-    block: [tolerating(only("Heartbeat"), "null"), faultOptions],
+    cut: [lifetime, faultOptions],
+    drop: [chance, lifetime, faultOptions],
+    duplicate: [chance, lifetime, faultOptions],
+    corrupt: [chance, lifetime, faultOptions],
+    delay: [number(1), lifetime, lifetime],
+    reorder: [number(1), lifetime, lifetime],
+    block: [tolerating(only("Heartbeat"), "null"), lifetime, faultOptions],
   },
   ClusterNode: {
     ...NODE,
     ask: [record({ type: only("read"), consistency: optional(only("stale")), query: bytes })],
     takeSnapshot: [],
     formation: [],
-    pause: [duration, faultOptions],
-    disconnect: [duration, faultOptions],
-    clog: [duration, faultOptions],
-    isolate: [duration, faultOptions],
+    pause: [lifetime, faultOptions],
+    disconnect: [lifetime, faultOptions],
+    clog: [lifetime, faultOptions],
+    isolate: [lifetime, faultOptions],
     resume: [],
     slow: [absent(record({ busyMs: optional(number(1)), everyMs: absent(number()) })), faultOptions],
     disk: [only("slow"), absent(record({ ms: optional(number(1)), forMs: duration }))],
     clock: [record({ rate: optional(only(1.001)), jumpMs: absent(number()), forMs: duration })],
-    tearNextWrite: [faultOptions],
-    wipe: [faultOptions],
+    tearNextWrite: [lifetime, faultOptions],
+    wipe: [lifetime, faultOptions],
     corrupt: [only("log"), faultOptions],
     crash: [],
     stop: [],
@@ -482,18 +484,19 @@ export const PUBLIC_API = {
     expire: [],
     failNextWrite: [strict({ executed: flag(true) })],
   },
-  BrokerFaults: { stop: [duration, faultOptions], pause: [duration, faultOptions], restart: [duration] },
+  BrokerFaults: { stop: [lifetime, faultOptions], pause: [lifetime, faultOptions], restart: [lifetime] },
   Cluster: {
     node: [nodeId],
     client: [text("worker")],
     why: [],
     waitForLeader: [tolerating(absent(record({ timeoutMs: absent(number()) })), "number")],
+    waitForSync: [tolerating(absent(record({ timeoutMs: absent(number()) })), "number")],
     access: [],
     connect: [absent(record(coordinationFields))],
     observe: [work],
     remove: [nodeId],
     replace: [nodeId],
-    "inject (nodes)": [record({ type: only("pause"), nodes: only(["n1"]), forMs: duration }), faultOptions],
+    "inject (nodes)": [record({ type: only("pause"), nodes: only(["n1"]), forMs: duration }), lifetime],
     "inject (links)": [
       record({
         type: only("link"),

@@ -64,7 +64,7 @@ test("a supervised cluster and its nodes refuse wrong arguments, and keep workin
   onTestFinished(() => cluster.close());
   const node = cluster.node(await cluster.waitForLeader(20_000 as never));
   await expectRefusals(cluster, [
-    ["timeoutMs", "waitForLeader", { timeoutMs: "5s" }],
+    ["timeoutMs", "waitForLeader", { timeoutMs: "soon" }],
     ["listener", "observe", "leaderChange", work],
   ]);
   await expectRefusals(node, [

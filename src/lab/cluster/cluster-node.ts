@@ -222,7 +222,7 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
    * @example await cluster.node("n1").crash(); await cluster.node("n1").corrupt("log");
    */
   corrupt(file: "log" | "snapshot", options?: Pick<FaultOptions, "force">): Promise<void> {
-    return this.#do({ type: "corrupt", nodes: [this.id], file }, options);
+    return this.#do({ type: "corrupt", nodes: [this.id], file }, undefined, options);
   }
 
   /** For the dashboard. @internal */

@@ -41,6 +41,7 @@ import {
   injectOptions,
   isLifetime,
   LinkFaults,
+  mergedOptions,
 } from "./faults/fault-api.ts";
 import { FaultInjector } from "./faults/fault-injector.ts";
 import { faultyCluster } from "./faults/faulty-cluster.ts";
@@ -305,7 +306,10 @@ export class Cluster {
     const count = given.findLastIndex((argument) => !isLifetime(argument)) + 1;
     // `inject` checks the shape of the sides.
     const sides = given.slice(0, count) as readonly NodeId[][];
-    await this.inject({ type: "partition", sides }, injectOptions(...given.slice(count).filter(isLifetime)));
+    await this.inject(
+      { type: "partition", sides },
+      injectOptions(mergedOptions(...given.slice(count).filter(isLifetime))),
+    );
   }
 
   /**

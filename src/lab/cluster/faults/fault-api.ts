@@ -91,8 +91,10 @@ export const asOptions = (forMs?: Duration | FaultOptions | null): FaultOptions 
   forMs === null || isDuration(forMs) ? { forMs } : forMs;
 
 /** Merges and checks the last arguments of a fault method. @throws GraftError INVALID_OPTION */
-export function injectOptions(...given: readonly (Duration | FaultOptions | undefined)[]): InjectOptions {
-  const { forMs, force } = checkedFaultOptions(mergedOptions(...given));
+export function injectOptions(lifetime?: Duration | FaultOptions, options?: FaultOptions): InjectOptions {
+  if (isDuration(options))
+    throw invalidOption("options", options, "an object with forMs and force, and only one duration");
+  const { forMs, force } = checkedFaultOptions(mergedOptions(lifetime, options));
   if (forMs === undefined) return { force };
   return { force, forMs: forMs === null ? null : durationOf("forMs", forMs) };
 }
