@@ -50,7 +50,7 @@ describe("the determinism check of the source", () => {
     /\bMath\.(pow|exp|expm1|log|log2|log10|log1p|a?sinh?|a?cosh?|a?tanh?|atan2|cbrt|hypot)\b|\*\*(?! ?\d)|\b(localeCompare|Intl|toLocale\w*)\b/;
 
   /** Two to a whole power is exact. */
-  const EXACT = /\b2 \*\* (Math\.min\(times, 20\)|asked\b)/;
+  const EXACT = /\b2 \*\* earlierWaits\b/;
 
   const leftOpen = ({ path, text }: Source): string[] =>
     bareCode(text)

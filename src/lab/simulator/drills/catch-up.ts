@@ -10,7 +10,8 @@ const CHUNKS_PER_ROUND = 8;
 const RESEND_HEARTBEATS = 3;
 
 /** The rounds that `amount` takes if the first one carries `first`, and each later one twice as much. */
-const doublingRounds = (amount: number, first: number): number => Math.ceil(Math.log2(1 + amount / first));
+const doublingRounds = (amount: number, first: number): number =>
+  amount <= 0 ? 0 : 1 + doublingRounds(amount - first, 2 * first);
 
 export async function laggingFollower(drill: Drill): Promise<void> {
   const { environment, site, rng } = drill;
