@@ -92,9 +92,8 @@ export const asOptions = (forMs?: Duration | FaultOptions | null): FaultOptions 
 
 /** Merges and checks the last arguments of a fault method. @throws GraftError INVALID_OPTION */
 export function injectOptions(lifetime?: Duration | FaultOptions, options?: FaultOptions): InjectOptions {
-  if (isDuration(options))
-    throw invalidOption("options", options, "an object with forMs and force, and only one duration");
   const { forMs, force } = checkedFaultOptions(mergedOptions(lifetime, options));
+  if (isDuration(options)) throw invalidOption("options", options, "an object with forMs and force");
   if (forMs === undefined) return { force };
   return { force, forMs: forMs === null ? null : durationOf("forMs", forMs) };
 }
