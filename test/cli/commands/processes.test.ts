@@ -5,7 +5,7 @@ import { hasLiveProcess, processStat } from "../../../src/cli/commands/lock/proc
 import { signalGroup } from "../../../src/cli/commands/lock/watchdog.ts";
 
 test.skipIf(process.platform !== "linux")("a zombie is no live process of its group (needs Linux)", () => {
-  const child = spawn("sleep", ["30"], { detached: true, stdio: "ignore" });
+  const child = spawn(process.execPath, ["-e", "setTimeout(() => {}, 30_000)"], { detached: true, stdio: "ignore" });
   const pid = Number(child.pid);
   const wasLive = hasLiveProcess(pid);
   child.kill("SIGKILL");
