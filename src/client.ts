@@ -11,7 +11,7 @@ export type { Grant } from "./lib/client/claims/work.ts";
 export { type ConnectOptions, connect } from "./lib/client/connect.ts";
 export type { ClientCloseOptions, Graft } from "./lib/client/graft.ts";
 export type { JobOptions } from "./lib/client/jobs/job.ts";
-export type { TickGrant } from "./lib/client/jobs/schedules/run.ts";
+export type { TickGrant } from "./lib/client/jobs/schedules/job.ts";
 export type { PauseOutcome, Schedule, ScheduleOptions, TriggerOptions } from "./lib/client/jobs/schedules/schedule.ts";
 export type { ScheduleRun, ScheduleStatus } from "./lib/client/jobs/schedules/state.ts";
 export type { CatchUp } from "./lib/client/jobs/schedules/ticks.ts";

@@ -1,7 +1,7 @@
 /** The keys that each format of the records had for a paused schedule and a failing shard. Never regenerate them. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { shardGroupsOf } from "../../src/lib/client/jobs/shards/state.ts";
+import { shardGroupsOf } from "../../src/cli/commands/schedule/shards.ts";
 import { recordingClient } from "../lib/client/jobs/recording-client.ts";
 import { BEGAN_MS } from "../lib/client/jobs/schedule-replicas.ts";
 import { simulated } from "../lib/client/simulated.ts";

@@ -5,10 +5,10 @@
 import { formatInZone, formatSpan } from "../../../i18n/format.ts";
 import { printable, tableLines } from "../../../i18n/text-width.ts";
 import { connect } from "../../../lib/client/connect.ts";
-import { textsUnder } from "../../../lib/client/jobs/job.ts";
 import type { Schedule } from "../../../lib/client/jobs/schedules/schedule.ts";
 import { SCHEDULES_PREFIX, type ScheduleRun } from "../../../lib/client/jobs/schedules/state.ts";
 import { type ScheduleTimes, timetableOf } from "../../../lib/client/jobs/timetable.ts";
+import { textsUnder } from "../../../lib/client/kv/texts.ts";
 import { optionalFlag } from "../../args/arguments.ts";
 import { clientFlags, NAMESPACE_FLAG, storeOptions, storeTargetOf } from "../../args/client-flags.ts";
 import { switchFlag, valueFlag } from "../../args/flags.ts";
@@ -90,7 +90,7 @@ export const JOB_COMMAND = defineCommand({
     try {
       const controls = new JobControls(run, graft.schedule(job));
       if ((await graft.kv.get(SCHEDULES_PREFIX + job)) !== null) return await controls[verb](settings);
-      const keys = [...(await textsUnder(graft.kv, SCHEDULES_PREFIX, undefined)).keys()];
+      const keys = [...(await textsUnder(graft.kv, SCHEDULES_PREFIX)).keys()];
       const names = keys.map((key) => key.slice(SCHEDULES_PREFIX.length));
       return refuseJobName(run, job, namespace, names);
     } finally {

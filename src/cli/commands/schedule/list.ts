@@ -2,7 +2,6 @@
 import { formatInZone, formatSpan } from "../../../i18n/format.ts";
 import { columns, printable } from "../../../i18n/text-width.ts";
 import { connect } from "../../../lib/client/connect.ts";
-import { textsUnder } from "../../../lib/client/jobs/job.ts";
 import {
   CONTROLS_PREFIX,
   outcomesOf,
@@ -15,6 +14,7 @@ import {
   undamaged,
 } from "../../../lib/client/jobs/schedules/state.ts";
 import type { StoredEntry } from "../../../lib/client/kv/kv-entry.ts";
+import { textsUnder } from "../../../lib/client/kv/texts.ts";
 import { clientFlags, NAMESPACE_FLAG, storeOptions, storeTargetOf } from "../../args/client-flags.ts";
 import { switchFlag } from "../../args/flags.ts";
 import { reportFailure } from "../../command.ts";
@@ -44,7 +44,7 @@ export const SCHEDULES_COMMAND = defineCommand({
     const graft = await connect(storeOptions(settings));
     const shown: boolean[] = [];
     try {
-      const controls = await textsUnder(graft.kv, CONTROLS_PREFIX + prefix, undefined);
+      const controls = await textsUnder(graft.kv, CONTROLS_PREFIX + prefix);
       for (let after: string | null = ""; after !== null; ) {
         const page = await graft.kv.list({ prefix: SCHEDULES_PREFIX + prefix, after });
         for (const entry of page.items)
@@ -75,7 +75,7 @@ function show(run: CommandRun, entry: StoredEntry, controls: ReadonlyMap<string,
     const name = entry.key.slice(SCHEDULES_PREFIX.length);
     const control = undamaged(CONTROLS_PREFIX + name, parseScheduleControl(controls.get(CONTROLS_PREFIX + name)));
     const state = scheduleStateOf(entry);
-    const status = scheduleStatusOf(name, state, thisProcess.wallMs(), control);
+    const status = scheduleStatusOf(name, { state, control }, thisProcess.wallMs());
     run.emitJson("schedule", status);
     run.print(described(scheduleTranslator(run.language), status, outcomesOf(state).lastError).join("\n"));
     return true;

@@ -8,9 +8,10 @@
 
 import { formatInZone } from "../../../i18n/format.ts";
 import { printable } from "../../../i18n/text-width.ts";
-import { logText } from "../../../lib/client/jobs/job.ts";
-import { type TickGrant, TickInterrupted } from "../../../lib/client/jobs/schedules/run.ts";
+import type { TickGrant } from "../../../lib/client/jobs/schedules/job.ts";
+import { TickInterrupted } from "../../../lib/client/jobs/schedules/run.ts";
 import { timetableOf } from "../../../lib/client/jobs/timetable.ts";
+import { logText } from "../../../lib/client/monitor/log-text.ts";
 import { WAIT_MS_MAX } from "../../../lib/raft/core/types.ts";
 import type { Logger } from "../../../lib/raft/ports/log.ts";
 import { type ExitCode, reportFailure } from "../../command.ts";

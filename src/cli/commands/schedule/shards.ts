@@ -2,15 +2,16 @@
 import { columns, printable } from "../../../i18n/text-width.ts";
 import { connect } from "../../../lib/client/connect.ts";
 import type { Graft } from "../../../lib/client/graft.ts";
-import { textsUnder } from "../../../lib/client/jobs/job.ts";
 import { escapedName } from "../../../lib/client/jobs/records.ts";
 import {
   groupPrefixOf,
+  parseShardList,
   SHARDS_PREFIX,
   type ShardOwner,
   type ShardsStatus,
-  shardGroupsOf,
+  shardsStatusOf,
 } from "../../../lib/client/jobs/shards/state.ts";
+import { textsUnder } from "../../../lib/client/kv/texts.ts";
 import { clientFlags, NAMESPACE_FLAG, storeOptions, storeTargetOf } from "../../args/client-flags.ts";
 import { switchFlag } from "../../args/flags.ts";
 import type { ExitCode } from "../../command.ts";
@@ -41,9 +42,27 @@ export const SHARDS_COMMAND = defineCommand({
   processEnvironment: () => thisProcess,
 });
 
+/** Returns the status of every group that has a list or a replica among `entries`. */
+export function shardGroupsOf(
+  entries: Iterable<readonly [key: string, text: string]>,
+  ownerOf: (claim: string) => ShardOwner | null,
+): ShardsStatus[] {
+  const texts = new Map(entries);
+  const groups = new Map<string, Set<string>>();
+  for (const [key, text] of texts) {
+    const [escaped = "", kind = ""] = key.slice(SHARDS_PREFIX.length).split("/");
+    if (!key.startsWith(SHARDS_PREFIX) || !["list", "replicas", "newcomers"].includes(kind)) continue;
+    const name = escaped.replace(/%25|%2F/g, decodeURIComponent);
+    const shards = groups.get(name) ?? new Set();
+    for (const shard of parseShardList(text)) shards.add(shard);
+    groups.set(name, shards);
+  }
+  return [...groups].map(([name, shards]) => shardsStatusOf(name, [...shards], texts, ownerOf));
+}
+
 async function groupsOf({ kv, locks }: Graft, namePrefix: string): Promise<ShardsStatus[]> {
   const prefix = SHARDS_PREFIX + escapedName(namePrefix);
-  const [texts, elections] = await Promise.all([textsUnder(kv, prefix, undefined), locks.queues("election", prefix)]);
+  const [texts, elections] = await Promise.all([textsUnder(kv, prefix), locks.queues("election", prefix)]);
   const owners = new Map<string, ShardOwner>();
   for (const { name, holders } of elections)
     for (const { client, fencingToken } of holders) owners.set(name, { client, fencingToken });

@@ -122,8 +122,9 @@ export class Election {
   /** After a loss the client does not campaign before the work has returned, so it never runs the work twice at once. */
   async #lead(claim: ClientClaim, work: GrantedWork<unknown>, options: WorkOptions): Promise<void> {
     const running = this.#runner.start(claim, work, options);
+    const drop = (error: unknown): void => this.#context.monitor.onDroppedError?.(error, running.signal.signal, false);
     // Work that passes its signal on ends with an error when that aborts, which is no failure.
-    running.result.catch(() => undefined);
+    running.result.catch((error: unknown) => running.hasFailed || drop(error));
     try {
       await running.drained;
       if (running.hasFailed) await running.result;
@@ -131,6 +132,7 @@ export class Election {
       // The work may have run into the loss of its claim before the client has noticed it.
       await claim.release();
       if (claim.loss === null) throw error;
+      drop(error);
     } finally {
       await claim.release();
     }

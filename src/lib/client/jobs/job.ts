@@ -1,4 +1,4 @@
-/** What schedules and shards share: their names, the options of `run`, their reports, and how they take a claim. */
+/** What schedules and shards share: their names, the options of `run`, their end, their reports, and how they take a claim. */
 
 import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
 import type { Logger } from "../../raft/ports/log.ts";
@@ -8,12 +8,12 @@ import { abortablePause, onAbort, sharedController, unlessAborted } from "../cal
 import { hasCode, isTemporary } from "../calls/store-access.ts";
 import { acquire, type ClientClaim } from "../claims/claim.ts";
 import type { Locks } from "../claims/locks.ts";
-import { checkedDrainMs, type WorkRunner } from "../claims/work.ts";
-import type { ClientContext } from "../context.ts";
+import { checkedDrainMs, type Grant, type WorkRunner } from "../claims/work.ts";
 import type { Kv } from "../kv/kv.ts";
 import { checkedText } from "../kv/kv-arguments.ts";
+import type { BatcherDeps } from "../kv/write-batcher.ts";
 import { ClientLog } from "../monitor/client-log.ts";
-import { CAUSES_MAX, errorText } from "./records.ts";
+import { errorText, WARNINGS } from "../monitor/log-text.ts";
 
 /** Tells the claims from those of 0.4.0, which have no value. */
 const CLAIM_VALUE = new TextEncoder().encode("2");
@@ -25,12 +25,9 @@ export const FAILURES_MAX = 3;
 /** A replica or a shard's work that has lasted this long is not in a crash loop. */
 export const HEALTHY_MS = 60_000;
 
-export interface JobDeps {
-  readonly context: ClientContext;
+export interface JobDeps extends BatcherDeps {
   readonly runner: WorkRunner;
   readonly kv: Kv;
-  /** Returns the store, fenced by `claim` unless that is null. */
-  readonly writerOf: (claim: ClientClaim | null) => Pick<Kv, "transact">;
   readonly random: () => number;
   readonly locks: Locks;
   readonly clientName: string;
@@ -58,43 +55,55 @@ export function checkedJobName(option: string, name: string): string {
 export const pauseMsAfter = (failures: number, firstMs = RETRY_PAUSE.firstMs): number =>
   (backoffMs(RETRY_PAUSE, Math.max(0, failures - 1)) / RETRY_PAUSE.firstMs) * firstMs;
 
-/** Makes one line of the arguments of a logger. */
-export const logText = ({ err, ...values }: { readonly err?: unknown }, message: string): string =>
-  `${message}${err === undefined ? "" : `: ${errorText(err)}`} ${JSON.stringify(values)}`;
+export const newJobLog = ({ context, logger = WARNINGS }: JobDeps): ClientLog =>
+  new ClientLog(logger, context.cluster, context.clock);
 
-const emitWarning = (values: { readonly err?: unknown }, message: string): void =>
-  process.emitWarning(logText(values, message), {
-    type: "GraftWarning",
-    ...(values.err instanceof Error && { detail: stacksOf(values.err) }),
-  });
-
-/** Leaves out the other properties of the errors, which may hold a request with its secrets. */
-const stacksOf = ({ stack, cause }: Error, depth = 0): string =>
-  cause instanceof Error && depth < CAUSES_MAX ? `${stack}\nCaused by: ${stacksOf(cause, depth + 1)}` : `${stack}`;
-
-/** Stands in for a missing logger, because nothing else would show that a job fails. */
-const WARNINGS: Logger = { debug: () => {}, info: () => {}, warn: emitWarning, error: emitWarning };
-
-/** Writes the log lines of a job, including those about calls that do not get through. */
-export class JobReporter {
-  protected readonly deps: JobDeps;
+/** An activity that goes on through outages, until its signal aborts, the client closes, or it fails. */
+export class JobTask {
+  readonly deps: JobDeps;
+  readonly #stop = sharedController();
+  readonly stop = this.#stop.signal;
   readonly #labels: object;
+  #failure: { readonly error: unknown } | undefined;
   #log: ClientLog | undefined;
 
-  /** `labels` name the job in the log. */
-  constructor(deps: JobDeps, labels: object) {
+  /** `labels` name the task in the log. */
+  constructor(deps: JobDeps, labels: object, signal?: AbortSignal) {
     this.deps = deps;
     this.#labels = labels;
+    const unlinks = [signal, deps.context.closing].map((each) => onAbort(each, (reason) => this.end(reason)));
+    for (const unlink of unlinks) onAbort(this.stop, unlink);
+  }
+
+  end(reason?: unknown): void {
+    this.#stop.abort(reason);
+  }
+
+  readonly fail = (error: unknown): void => {
+    this.#failure ??= { error };
+    this.end();
+  };
+
+  /** Waits for the stop and then for `drain`. Rejects with the first error that was given to `fail`. */
+  async untilDrained(drain: () => unknown): Promise<void> {
+    await new Promise((resolve) => onAbort(this.stop, resolve));
+    await drain();
+    if (this.#failure) throw this.#failure.error;
   }
 
   log(level: keyof Logger, values: object, message: string): void {
-    const { context, logger = WARNINGS } = this.deps;
-    this.#log ??= new ClientLog(logger, context.cluster, context.clock);
+    this.#log ??= newJobLog(this.deps);
     this.#log.write(level, { ...this.#labels, ...values }, message);
   }
 
+  /** Deletes keys, also after the stop. Resolves after the first try, and further tries follow in the background. */
+  async cleanUp(...keys: string[]): Promise<void> {
+    const remove = (): Promise<unknown> => this.deps.kv.transact({ write: keys.map((key) => ({ delete: key })) });
+    await remove().catch(() => void this.persist(remove, this.deps.context.closed).catch(() => undefined));
+  }
+
   /** Repeats `call` through any outage, and while a limit is in the way. Rejects with the reason of `signal` after that has aborted. */
-  async persist<T>(call: () => Promise<T>, signal: AbortSignal): Promise<T> {
+  async persist<T>(call: () => Promise<T>, signal = this.stop, onLimit?: () => void): Promise<T> {
     const { store, clock } = this.deps.context;
     for (let refusals = 0, timeouts = 0; ; ) {
       signal.throwIfAborted();
@@ -102,14 +111,11 @@ export class JobReporter {
         return await call();
       } catch (error) {
         const isSlow = store.outage === null && (hasCode(error, "TIMED_OUT") || hasCode(error, "UNCERTAIN"));
-        if (isSlow && ++timeouts === FAILURES_MAX)
-          this.log(
-            "warn",
-            { reason: errorText(error) },
-            "a job waits because its writes are slow; check the disks of the nodes, or raise callTimeoutMs",
-          );
+        const advice = "a job waits because its writes are slow; check the disks of the nodes, or raise callTimeoutMs";
+        if (isSlow && ++timeouts === FAILURES_MAX) this.log("warn", { reason: errorText(error) }, advice);
         if (isTemporary(error) || hasCode(error, "LEASE_EXPIRED")) await store.pauseBeforeRetry(signal);
         else if (hasCode(error, "LIMIT_EXCEEDED")) {
+          onLimit?.();
           this.log("error", { err: error }, "a job waits because of a limit of the cluster");
           await abortablePause(clock, pauseMsAfter(++refusals), signal);
         } else throw error;
@@ -119,44 +125,22 @@ export class JobReporter {
 }
 
 /** One call of `run`. */
-export class JobRun<Given> extends JobReporter {
+export class JobRun<Given> extends JobTask {
   readonly work: (given: Given) => unknown;
   readonly drainMs: number;
-  readonly errors: unknown[] = [];
-  /** Aborts when the caller's signal does, when the client closes, or at `end`. */
-  readonly stop: AbortSignal;
   readonly onError: JobOptions<Given>["onError"];
-  readonly #stop = sharedController();
-  readonly #unlinks: (() => void)[];
 
   constructor(deps: JobDeps, labels: object, work: (given: Given) => unknown, options: JobOptions<Given> | undefined) {
-    super(deps, labels);
-    const { context } = deps;
     checkFunction("work", work);
-    const { signal, drainMs, onError } = checkedOptions("options", options, ["signal", "drainMs", "onError"]);
+    const { signal, onError, ...given } = checkedOptions("options", options, ["signal", "drainMs", "onError"]);
     if (onError !== undefined) checkFunction("onError", onError);
-    this.drainMs = checkedDrainMs(drainMs);
-    context.closing.throwIfAborted();
-    this.#unlinks = [checkedSignal(signal), context.closing].map((each) =>
-      onAbort(each, (reason) => this.#stop.abort(reason)),
-    );
-    // This keeps the one listener that all callbacks share, which each wait would otherwise add and remove.
-    onAbort(this.#stop.signal, () => {});
-    context.monitor.hasEndlessCall = true;
+    const drainMs = checkedDrainMs(given.drainMs);
+    deps.context.closing.throwIfAborted();
+    super(deps, labels, checkedSignal(signal));
+    deps.context.monitor.hasEndlessCall = true;
     this.work = work;
-    this.stop = this.#stop.signal;
+    this.drainMs = drainMs;
     this.onError = onError;
-  }
-
-  /** Ends the call, which rejects with the first such error once its work is drained. */
-  fail(error: unknown): void {
-    this.errors.push(error);
-    this.end();
-  }
-
-  end(): void {
-    this.#stop.abort();
-    for (const unlink of this.#unlinks) unlink();
   }
 
   workFailed(error: unknown, given: Given, values: object): void {
@@ -165,12 +149,13 @@ export class JobRun<Given> extends JobReporter {
     new Promise((resolve) => resolve(onError(error, given))).catch(this.deps.context.monitor.onListenerError);
   }
 
+  workDropped(error: unknown, { signal }: Grant): void {
+    this.deps.context.monitor.onDroppedError?.(error, signal, this.onError !== undefined);
+  }
+
   gaveUpWork(values: object): void {
-    this.log(
-      "warn",
-      { ...values, drainMs: this.drainMs },
-      "the work of a job has not returned within drainMs, and may still be running",
-    );
+    const message = "the work of a job has not returned within drainMs, and may still be running";
+    this.log("warn", { ...values, drainMs: this.drainMs }, message);
   }
 
   /** Returns true if the claim has lapsed although the cluster has answered since `sinceMs`. */
@@ -187,22 +172,7 @@ export class JobRun<Given> extends JobReporter {
   /** Waits for the claim through any outage. Returns null if `signal` aborts, or with `ifAvailable` if the claim is taken. */
   acquire(name: string, signal: AbortSignal, ifAvailable = false): Promise<ClientClaim | null> {
     const request = { kind: LockKind.ELECTION, name, value: CLAIM_VALUE, ifAvailable };
-    return unlessAborted(
-      this.persist(() => acquire(this.deps.context, request, signal), signal),
-      signal,
-    );
-  }
-}
-
-/** Reads all keys of a prefix, with their values as text. */
-export async function textsUnder(
-  kv: ClientContext["reader"],
-  prefix: string,
-  signal: AbortSignal | undefined,
-): Promise<Map<string, string>> {
-  const texts = new Map<string, string>();
-  for (let page = await kv.list({ prefix, signal }); ; page = await kv.list({ prefix, signal, after: page.next })) {
-    for (const entry of page.items) texts.set(entry.key, entry.string());
-    if (page.next === null) return texts;
+    const acquired = this.persist(() => acquire(this.deps.context, request, signal), signal);
+    return unlessAborted(acquired, signal);
   }
 }

@@ -10,7 +10,8 @@
  */
 import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
 import { abortablePause, onAbort } from "../calls/signals.ts";
-import { HEALTHY_MS, type JobDeps, type JobReporter, textsUnder } from "./job.ts";
+import { textsUnder } from "../kv/texts.ts";
+import { HEALTHY_MS, type JobTask } from "./job.ts";
 import { JOBS_PREFIX } from "./records.ts";
 
 /** For how long an early death counts. */
@@ -18,35 +19,26 @@ const REMEMBERED_MS = 300_000;
 const PROVEN_MS = 1000;
 const PROVEN_AFTER_DEATHS: Backoff = { firstMs: 5000, maxMs: 40_000 };
 
-const marksOf = (jobPrefix: string): string => `${JOBS_PREFIX}starts/${jobPrefix.slice(JOBS_PREFIX.length)}`;
-
-/** Returns the client name of each live replica that has left marks. Those of 0.4.0 leave none. */
-export async function markedClients({ kv }: JobDeps, jobPrefix: string, signal?: AbortSignal): Promise<string[]> {
-  return [...(await textsUnder(kv, `${marksOf(jobPrefix)}alive/`, signal)).values()];
-}
+export const marksOf = (jobPrefix: string): string => `${JOBS_PREFIX}starts/${jobPrefix.slice(JOBS_PREFIX.length)}`;
 
 export class ReplicaRoster {
   readonly id: string;
   isProven = false;
   /** Is called when this replica has become proven. */
   onChange: () => void = () => {};
-  readonly #deps: JobDeps;
-  readonly #reporter: JobReporter;
+  protected readonly task: JobTask;
   readonly #prefix: string;
-  readonly #stop: AbortSignal;
 
-  constructor(deps: JobDeps, reporter: JobReporter, jobPrefix: string, stop: AbortSignal) {
-    this.id = deps.context.randomId();
-    this.#deps = deps;
-    this.#reporter = reporter;
+  constructor(task: JobTask, jobPrefix: string) {
+    this.id = task.deps.context.randomId();
+    this.task = task;
     this.#prefix = marksOf(jobPrefix);
-    this.#stop = stop;
   }
 
   /** Leaves the marks of this replica until it stops. */
   async join(): Promise<void> {
-    const [{ context, kv, clientName }, stop] = [this.#deps, this.#stop];
-    const { store, clock, closed } = context;
+    const [{ context, kv, clientName }, stop] = [this.task.deps, this.task.stop];
+    const { store, clock } = context;
     const [alive, young] = [this.#keyOf("alive"), this.#keyOf("young")];
     const marks = await store.persist(() => textsUnder(kv, this.#prefix, stop), stop);
     const mark = async (): Promise<void> => {
@@ -55,10 +47,9 @@ export class ReplicaRoster {
       await abortablePause(clock, HEALTHY_MS, stop);
       await store.persist(() => kv.delete(young), stop);
     };
-    const unmark = (): Promise<unknown> => kv.transact({ write: [{ delete: young }, { delete: alive }] });
     // A full store refuses the marks, and the job goes on without them.
     mark().catch(() => undefined);
-    onAbort(stop, () => store.persist(unmark, closed).catch(() => undefined));
+    onAbort(stop, () => this.task.cleanUp(young, alive));
     this.beginProof([...marks.keys()].filter((key) => !marks.has(this.#keyOf("alive", key.split("/").at(-1)))).length);
   }
 
@@ -67,9 +58,9 @@ export class ReplicaRoster {
     const probationMs = deaths === 0 ? PROVEN_MS : backoffMs(PROVEN_AFTER_DEATHS, deaths - 1);
     const message = "replicas have died soon after their start, so this one at first takes no work from older ones";
     // A single death is no crash loop.
-    if (deaths > 0) this.#reporter.log(deaths > 1 ? "warn" : "info", { deaths, probationMs }, message);
+    if (deaths > 0) this.task.log(deaths > 1 ? "warn" : "info", { deaths, probationMs }, message);
     this.isProven = false;
-    void abortablePause(this.#deps.context.clock, probationMs, this.#stop).then(() => {
+    void abortablePause(this.task.deps.context.clock, probationMs, this.task.stop).then(() => {
       this.isProven = true;
       this.onChange();
     });
@@ -77,7 +68,7 @@ export class ReplicaRoster {
 
   /** Whether a replica that is gone has left its young mark behind. */
   async hasDiedYoung(id: string): Promise<boolean> {
-    return (await this.#deps.kv.get(this.#keyOf("young", id), { signal: this.#stop })) !== null;
+    return (await this.task.deps.kv.get(this.#keyOf("young", id), { signal: this.task.stop })) !== null;
   }
 
   #keyOf(mark: "alive" | "young", id = this.id): string {

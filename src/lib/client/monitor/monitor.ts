@@ -56,6 +56,8 @@ export interface MonitorDeps {
   readonly onUnnoticed?: ((cause: GraftError) => void) | undefined;
   /** Lets the simulator follow each claim that is granted. The result is called when the claim ends. */
   readonly onClaim?: ((request: ClaimRequest, isValid: () => boolean) => (isLost: boolean) => void) | undefined;
+  /** Lets the simulator see what work has thrown after it was told to stop. `hasHandler` is true for a job with `onError`. */
+  readonly onDroppedError?: ((error: unknown, signal: AbortSignal, hasHandler: boolean) => void) | undefined;
 }
 
 const STATE_LINES: Readonly<Record<ClientState, readonly [keyof Logger, string]>> = {
@@ -79,6 +81,7 @@ export class ClientMonitor {
   hasEndlessCall = false;
   readonly listeners: ListenersOf<GraftEvents>;
   readonly onClaim: MonitorDeps["onClaim"];
+  readonly onDroppedError: MonitorDeps["onDroppedError"];
   readonly #activity: SessionActivity;
   readonly #log: ClientLog | null;
   readonly #failures: Partial<Record<ErrorCode, number>> = {};
@@ -88,8 +91,9 @@ export class ClientMonitor {
   #hasWarnedOfListener = false;
   #hasWarnedOfFields = false;
 
-  constructor({ cluster, clock, activity, logger, onUnnoticed, onShortTtl, onClaim }: MonitorDeps) {
+  constructor({ cluster, clock, activity, logger, onUnnoticed, onShortTtl, onClaim, onDroppedError }: MonitorDeps) {
     this.onClaim = onClaim;
+    this.onDroppedError = onDroppedError;
     this.#activity = activity;
     this.timing = activity.timing;
     this.#onShortTtl = onShortTtl;

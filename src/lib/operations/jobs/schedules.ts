@@ -1,13 +1,14 @@
 /** Reads one schedule from a node's own store. */
 import {
   CONTROLS_PREFIX,
-  historyOf,
   outcomesOf,
   parseScheduleControl,
   parseScheduleState,
   RUNS_KEPT,
+  runOf,
   runsPrefixOf,
   SCHEDULES_PREFIX,
+  storedRunsOf,
 } from "../../client/jobs/schedules/state.ts";
 import type { Namespace } from "../../store/namespaces.ts";
 import type { StoreState } from "../../store/state.ts";
@@ -59,7 +60,7 @@ export function* readScheduleDetail(store: StoreState, name: string, nowMs: numb
     const text = yield* readText(store, runsPrefixOf(name) + slot);
     if (text !== undefined && text.length <= RUN_LENGTH_MAX) slots.push(text);
   }
-  const history = historyOf(state, slots, nowMs);
+  const history = storedRunsOf(state, slots).map((run) => runOf(run, nowMs));
   const { cron, timeZone = "", everyMs } = state.times;
   const error = history.find(({ outcome }) => outcome === "failed")?.error ?? null;
   return {

@@ -1,77 +1,52 @@
 /**
- * One check of a schedule: it reads the state, and performs the steps of `core.ts` until it must wait or has made one run. It takes
- * the claim only to begin a run or to end an interrupted one.
+ * A check of a schedule reads the state, and performs the steps of `core.ts` until it must wait or has made one run. It takes the claim
+ * only to begin a run or to end an interrupted one.
  *
  * Invariant: a run begins by a fenced write that expects both keys to be unchanged. It therefore follows neither a late completion of
  * the same tick nor a pause.
  */
-import { hasCode } from "../../calls/store-access.ts";
 import type { ClientClaim } from "../../claims/claim.ts";
-import {
-  begun,
-  CANCELLED,
-  type Ending,
-  ended,
-  jitterOf,
-  newScheduleState,
-  nextStep,
-  OUTAGE,
-  type RecordChange,
-  type ReplicaView,
-  SHUT_DOWN,
-  type StartStep,
-} from "./core.ts";
+import * as core from "./core.ts";
+import type { ScheduleJob } from "./job.ts";
 import type { RecordPart } from "./record.ts";
-import { reportChange } from "./reports.ts";
-import { type RunDeps, TickRun } from "./run.ts";
+import { TickRun } from "./run.ts";
 import { RUNS_KEPT, type ScheduleState, SKEW_MS_MAX, type StoredRun } from "./state.ts";
 import { hasTimesOf } from "./ticks.ts";
 
-export interface CheckDeps extends RunDeps {
-  /** The keys that may have changed since they were read. */
-  readonly unread: Set<RecordPart>;
-  readonly startedMs: number;
-  /** The replica has let the others go first for what was due by this time. */
-  readonly wokenMs: number;
-  readonly hasYielded: boolean;
-  /** True if it is first for a tick. It then asks for the claim while it reads, which saves a round trip. */
-  readonly expectsRun: boolean;
-  /** When the watch last reported a change, such as a removal. */
-  readonly newsMs: number;
-  /** A replica stores its times once, so that the status shows them. After that, replicas with different times leave them alone. */
-  hasStoredTimes: boolean;
-  checkSoon(): void;
-}
-
-export type CheckResult =
+type CheckResult =
   | { readonly type: "sleep"; readonly untilMs: number }
-  | { readonly type: "ran"; readonly ending: Ending }
-  | { readonly type: "noPlace"; readonly kind: StartStep["kind"] }
+  | { readonly type: "ran"; readonly ending: core.Ending }
+  | { readonly type: "noPlace"; readonly kind: core.StartKind }
   /** "taken": another replica has the claim. "outdated": the check must be repeated. */
   | { readonly type: "paused" | "taken" | "outdated" };
 
-const RUNNER_GONE: Ending = {
-  type: "interrupted",
-  error: "the run was interrupted: its runner died, was cut off, or blocked its event loop for longer than ttlMs",
-};
-
-export class ScheduleCheck {
-  run: TickRun | undefined;
-  readonly #replica: CheckDeps;
+export abstract class ScheduleChecker {
+  readonly job: ScheduleJob;
+  /** The keys that may have changed since they were read. */
+  protected readonly unread = new Set<RecordPart>();
+  /** The replica has let the others go first for what was due by this time. */
+  protected wokenMs = 0;
+  protected hasYielded = false;
+  /** When the watch last reported a change, such as a removal. */
+  protected newsMs = 0;
+  protected run: TickRun | undefined;
+  /** A replica stores its times once, so that the status shows them. After that, replicas with different times leave them alone. */
+  #hasStoredTimes = false;
   #claim: ClientClaim | null = null;
 
-  constructor(replica: CheckDeps) {
-    this.#replica = replica;
+  constructor(job: ScheduleJob) {
+    this.job = job;
   }
 
-  async perform(): Promise<CheckResult> {
-    const { dispatcher, job, unread, expectsRun } = this.#replica;
-    const parts = [...unread];
-    unread.clear();
+  abstract checkSoon(): void;
+
+  /** A replica that is first for a tick asks for the claim while it reads, which saves a round trip. */
+  protected async check(isFirst: boolean): Promise<CheckResult> {
+    const read = this.#read(...this.unread);
+    read.catch(() => undefined);
+    this.unread.clear();
     try {
-      const read = this.#read(...parts);
-      read.catch(() => undefined);
-      if (expectsRun && dispatcher.runs.take(this.#replica)) await this.#takeClaim(true);
+      if (isFirst && this.job.dispatcher.runs.take(this)) await this.#takeClaim(true);
       await read;
       for (;;) {
         const result = await this.#step();
@@ -83,122 +58,90 @@ export class ScheduleCheck {
     } finally {
       // Commands keep their order, so the next check need not wait for the release.
       const released = this.#claim?.release();
-      if (job.stop.aborted) await released;
+      [this.#claim, this.run] = [null, undefined];
+      if (this.job.stop.aborted) await released;
     }
   }
 
   get #isOver(): boolean {
-    return this.#replica.job.stop.aborted || this.#claim?.lost.aborted === true;
+    return this.job.stop.aborted || this.#claim?.lost.aborted === true;
   }
 
   /** Returns null if another step follows. */
   async #step(): Promise<CheckResult | null> {
-    const { record, settings, job } = this.#replica;
-    const { state, control } = record;
-    if (state === null) return await this.#write({ state: this.#newState() });
-    const view = this.#viewOf(state);
-    const step = nextStep({ state, control }, settings, view);
+    const { deps, record, settings, startedMs, isAlone } = this.job;
+    const [{ state, control }, nowMs] = [record, deps.wallMs()];
+    // If the key was deleted unannounced while this replica slept, the tick that has woken it counts.
+    const newSinceMs = Math.min(nowMs, Math.max(this.newsMs, this.wokenMs - core.jitterOf(settings) - 1));
+    if (state === null) return await this.#write({ state: core.newScheduleState(settings, newSinceMs) });
+    this.#hasStoredTimes ||= hasTimesOf(state, settings.timetable);
+    const connectedMs = Math.floor(nowMs - deps.context.lease().validForMs);
+    const seenMs = Math.floor(nowMs - (deps.context.clock.nowMs() - record.changedAtMs));
+    const view = { nowMs, startedMs, connectedMs, seenMs, decidesAtOnce: isAlone || !this.#hasStoredTimes };
+    const step = core.nextStep({ state, control }, settings, view);
     if (step.type === "update") return await this.#write(step.change, step.missed);
-    if (step.type === "start") return await this.#start(step, view.nowMs);
+    if (step.type === "start") return await this.#begin(step, nowMs);
     if (step.type === "running") return await this.#handleRunning(state, step.run);
-    const aheadMs = state.decidedMs - view.nowMs;
-    if (aheadMs > SKEW_MS_MAX) job.log("warn", { aheadMs }, "a schedule is ahead of this replica's clock");
+    const aheadMs = state.decidedMs - nowMs;
+    if (aheadMs > SKEW_MS_MAX) this.job.log("warn", { aheadMs }, "a schedule is ahead of this replica's clock");
     return step;
   }
 
-  /** If the key was deleted unannounced while this replica slept, the tick that has woken it counts. */
-  #newState(): ScheduleState {
-    const { settings, newsMs, wokenMs, dispatcher } = this.#replica;
-    const fromMs = Math.max(newsMs, wokenMs - jitterOf(settings) - 1);
-    return newScheduleState(settings, Math.min(fromMs, dispatcher.deps.wallMs()));
-  }
-
-  #viewOf(state: ScheduleState): ReplicaView {
-    const { dispatcher, record, settings, startedMs } = this.#replica;
-    const { context, wallMs } = dispatcher.deps;
-    const nowMs = wallMs();
-    this.#replica.hasStoredTimes ||= hasTimesOf(state, settings.timetable);
-    return {
-      nowMs,
-      startedMs,
-      connectedMs: Math.floor(nowMs - context.lease().validForMs),
-      seenMs: Math.floor(nowMs - (context.clock.nowMs() - record.changedAtMs)),
-      decidesAtOnce: !dispatcher.peers.hasAny(record.name) || !this.#replica.hasStoredTimes,
-    };
-  }
-
-  async #start(step: StartStep, nowMs: number): Promise<CheckResult | null> {
-    const { dispatcher, record, settings, wokenMs } = this.#replica;
-    if (this.#claim === null && wokenMs < step.readyMs && step.readyMs <= nowMs)
-      return { type: "sleep", untilMs: step.readyMs };
+  async #begin(step: core.StartStep, nowMs: number): Promise<CheckResult | null> {
+    const { deps, dispatcher, record, settings } = this.job;
+    const { state, kind, missed, readyMs } = step;
+    if (this.#claim === null && this.wokenMs < readyMs && readyMs <= nowMs) return { type: "sleep", untilMs: readyMs };
     // A tick that must wait for a place is stored as owed, so that no later replica takes it for missed.
-    if (!dispatcher.runs.take(this.#replica, step.kind))
-      return step.state === record.state
-        ? { type: "noPlace", kind: step.kind }
-        : await this.#write({ state: step.state }, step.missed);
+    if (!dispatcher.runs.take(this, kind))
+      return state === record.state ? { type: "noPlace", kind } : await this.#write({ state }, missed);
     if (this.#claim === null) return await this.#acquire(false);
     if (this.#isOver) return { type: "outdated" };
-    const state = begun(step, settings, {
-      runner: dispatcher.deps.clientName,
-      startedMs: nowMs,
-      token: this.#claim.token,
-    });
-    try {
-      return await this.#write({ state }, step.missed);
-    } catch (error) {
-      this.#withdraw(state);
+    const begun = core.begun(step, settings, { runner: deps.clientName, startedMs: nowMs, token: this.#claim.token });
+    return await this.#write({ state: begun }, missed).catch((error: unknown) => {
+      this.#withdraw(begun);
       throw error;
-    }
+    });
   }
 
   async #handleRunning(state: ScheduleState, run: StoredRun): Promise<CheckResult | null> {
-    const { dispatcher, record } = this.#replica;
+    const { deps, record } = this.job;
     if (this.#claim === null) return await this.#acquire(true);
-    if (run.token === this.#claim.token) return await this.#run(this.#claim, state, run);
-    const { outageAtMs, ttlMs } = dispatcher.deps.context;
+    if (run.token === this.#claim.token) return await this.#perform(this.#claim, state, run);
     // A run that began as the cluster failed may have been seen only after the outage.
-    const cause = outageAtMs > record.changedAtMs - ttlMs ? OUTAGE : RUNNER_GONE;
-    return await this.#write(this.#ended(state, run.token === record.control.cancel ? CANCELLED : cause));
+    const cause = deps.context.outageAtMs > record.changedAtMs - deps.context.ttlMs ? core.OUTAGE : core.RUNNER_GONE;
+    return await this.#write(this.job.ended(state, run.token === record.control.cancel ? core.CANCELLED : cause));
   }
 
-  async #run(claim: ClientClaim, state: ScheduleState, run: StoredRun): Promise<CheckResult> {
-    const { dispatcher, record, settings, unread } = this.#replica;
+  async #perform(claim: ClientClaim, state: ScheduleState, run: StoredRun): Promise<CheckResult> {
+    const { deps, dispatcher, record, settings } = this.job;
     await dispatcher.pace();
-    dispatcher.starts.leave(this.#replica);
-    if (this.#isOver || claim.remainingMs === 0) {
-      this.#withdraw(state);
-      return { type: "outdated" };
-    }
-    this.run = new TickRun(this.#replica, claim, state, run);
-    if (unread.size > 0) this.run.onNews();
+    dispatcher.starts.leave(this);
+    if (this.#isOver || claim.remainingMs === 0) return this.#withdraw(state);
+    this.run = new TickRun(this.job, claim, state, run);
+    if (this.unread.size > 0) this.run.onNews();
     const ending = await this.run.perform();
     // If more is due now, the other replicas do not know that. Only short runs that succeed follow each other on one replica.
     const { lastRun, nextMs } = record.state ?? state;
-    const nowMs = dispatcher.deps.wallMs();
-    const isLong = nowMs - run.startedMs >= nextMs - run.dueMs;
-    const isTickDue = nextMs + jitterOf(settings) <= nowMs;
-    if (
-      dispatcher.peers.hasAny(record.name) &&
-      (!lastRun?.isFinal || (isTickDue && (isLong || ending.type !== "succeeded")))
-    ) {
+    const mayFollow = ending.type === "succeeded" && deps.wallMs() - run.startedMs < nextMs - run.dueMs;
+    const isTickDue = nextMs + core.jitterOf(settings) <= deps.wallMs();
+    if ((!lastRun?.isFinal || (isTickDue && !mayFollow)) && !this.job.isAlone) {
       void Promise.all([claim.release(), record.announce()]);
-      unread.add("state");
+      this.unread.add("state");
     }
     return { type: "ran", ending };
   }
 
   /** A refused request costs a log entry, so a claim that may be held is read first. Returns null if the check can go on. */
   async #acquire(isRunning: boolean): Promise<CheckResult | null> {
-    const { dispatcher, record, job } = this.#replica;
+    const { dispatcher, record, stop } = this.job;
     const revision = record.revisions.state;
     const hasTrigger = record.control.triggers.length > 0;
-    const mayBeHeld = isRunning || hasTrigger || this.#replica.hasYielded;
-    const holder = mayBeHeld ? await this.#persist(() => record.readHolder(job.stop)) : null;
+    const mayBeHeld = isRunning || hasTrigger || this.hasYielded;
+    const holder = mayBeHeld ? await this.#persist(() => record.readHolder(stop)) : null;
     if (holder !== null) {
       // A replica of 0.4.0 knows no triggers, and never leaves the claim free, so a trigger queues behind it.
       if (holder.value.length > 0 || !hasTrigger) return { type: "taken" };
-      dispatcher.starts.leave(this.#replica);
-      dispatcher.runs.leave(this.#replica);
+      for (const places of [dispatcher.starts, dispatcher.runs]) places.leave(this);
     } else if (isRunning) await this.#read("state");
     if (record.revisions.state !== revision) return null;
     await this.#takeClaim(holder === null);
@@ -206,52 +149,38 @@ export class ScheduleCheck {
   }
 
   async #takeClaim(ifAvailable: boolean): Promise<void> {
-    const { dispatcher, record, job } = this.#replica;
+    const { dispatcher, record, stop } = this.job;
     const quotaRead = record.state?.kept === RUNS_KEPT ? null : dispatcher.readQuota();
-    this.#claim = await job.acquire(record.keys.state, job.stop, ifAvailable);
+    this.#claim = await this.job.acquire(record.keys.state, stop, ifAvailable);
     if (this.#claim !== null) await quotaRead;
   }
 
   /** Makes a change if the records are still as they are known now, and otherwise reads them. */
-  async #write(change: RecordChange, missed = 0): Promise<null> {
-    const { dispatcher, record, settings, job } = this.#replica;
-    const [before, expect] = [record.state, record.unchanged("state", "control")];
-    const options = { kv: dispatcher.batcher.writerOf(this.#claim), signal: job.stop, hasRoom: dispatcher.hasRoom };
-    if (!(await this.#persist(() => record.write(change, expect, options)))) await this.#read("state", "control");
-    else if (before !== null && change.state !== undefined) {
-      reportChange(job, settings.timetable, before, change.state, missed);
-      if (change.state.times !== before.times && dispatcher.peers.hasAny(record.name)) void record.announce();
-    }
+  async #write(change: core.RecordChange, skipped = 0): Promise<null> {
+    const { dispatcher, record, stop: signal } = this.job;
+    const [expect, kv] = [record.unchanged("state", "control"), dispatcher.batcher.writerOf(this.#claim)];
+    const isDone = await this.#persist(() => this.job.store(change, expect, { kv, signal }));
+    if (!isDone) await this.#read("state", "control");
+    else if (skipped > 0) this.job.log("warn", { skipped }, "a schedule has skipped ticks that it had missed");
     return null;
   }
 
   /** Takes back a start that may have been stored, but whose work was never called. It would otherwise count as a crash. */
-  #withdraw(state: ScheduleState): void {
-    const { dispatcher, record, job } = this.#replica;
+  #withdraw(state: ScheduleState): CheckResult {
+    const { dispatcher, record, stop } = this.job;
     const isKnown = record.state === state;
     const expect = isKnown ? record.unchanged("state") : [{ key: record.keys.state, value: record.textOf(state) }];
-    const change = this.#ended(state, job.stop.aborted ? SHUT_DOWN : OUTAGE);
+    const change = this.job.ended(state, stop.aborted ? core.SHUT_DOWN : core.OUTAGE);
     record.write(change, expect, { hasRoom: dispatcher.hasRoom }).catch(() => undefined);
-  }
-
-  #ended(state: ScheduleState, ending: Ending): RecordChange {
-    const { dispatcher, record, settings } = this.#replica;
-    const { wallMs, random } = dispatcher.deps;
-    return ended({ state, control: record.control }, settings, ending, { endedMs: wallMs(), random: random() });
+    return { type: "outdated" };
   }
 
   #read(...parts: RecordPart[]): Promise<void> {
-    const { record, job } = this.#replica;
-    return this.#persist(() => record.read(job.stop, parts));
+    return this.#persist(() => this.job.record.read(this.job.stop, parts));
   }
 
   /** A schedule that waits for a limit, as a new one does in a full store, must not hold the others up. */
   #persist<T>(call: () => Promise<T>): Promise<T> {
-    const { dispatcher, job } = this.#replica;
-    const onError = (error: unknown): never => {
-      if (hasCode(error, "LIMIT_EXCEEDED")) dispatcher.starts.leave(this.#replica);
-      throw error;
-    };
-    return job.persist(() => call().catch(onError), job.stop);
+    return this.job.persist(call, this.job.stop, () => this.job.dispatcher.starts.leave(this));
   }
 }

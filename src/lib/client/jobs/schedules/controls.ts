@@ -1,53 +1,42 @@
 /** What any client can do with a schedule, whether or not it runs the job: read it, store requests for its replicas, and remove it. */
 import { GraftError, invalidOption, invalidValue } from "../../../errors.ts";
-import { type JobDeps, JobReporter } from "../job.ts";
-import { markedClients } from "../roster.ts";
+import { textsUnder } from "../../kv/texts.ts";
+import { type JobDeps, newJobLog } from "../job.ts";
+import { marksOf } from "../roster.ts";
 import { newScheduleState, type ScheduleSettings, unfinishedRun } from "./core.ts";
 import { ScheduleRecord } from "./record.ts";
-import {
-  historyOf,
-  pausesOf,
-  runOf,
-  SCHEDULES_PREFIX,
-  type ScheduleControl,
-  type ScheduleRun,
-  type ScheduleState,
-  type ScheduleStatus,
-  type StoredRun,
-  scheduleStateOf,
-  scheduleStatusOf,
-  storedRunsOf,
-} from "./state.ts";
+import type { ScheduleControl, ScheduleRun, ScheduleState, ScheduleStatus, StoredRun } from "./state.ts";
+import { pausesOf, runOf, SCHEDULES_PREFIX, scheduleStateOf, scheduleStatusOf, storedRunsOf } from "./state.ts";
 
 /** Limits the open triggers, and the pauses that a schedule has yet to reach. */
 const REQUESTS_MAX = 16;
 
+type Decide = (control: ScheduleControl, state: ScheduleState) => Partial<ScheduleControl> | null;
+
 /** Serves one call. */
-export class ScheduleControls {
-  readonly #deps: JobDeps;
+export class ScheduleControls extends ScheduleRecord {
   readonly #settings: ScheduleSettings | null;
-  readonly #record: ScheduleRecord;
-  readonly #signal: AbortSignal | undefined;
+  readonly signal: AbortSignal | undefined;
 
   constructor(deps: JobDeps, name: string, settings: ScheduleSettings | null, signal: AbortSignal | undefined) {
-    this.#deps = deps;
+    super(name, deps);
     this.#settings = settings;
-    this.#record = new ScheduleRecord(name, deps);
-    this.#signal = signal;
+    this.signal = signal;
   }
 
   async status(): Promise<ScheduleStatus> {
-    return scheduleStatusOf(this.#record.name, await this.#read(), this.#deps.wallMs(), this.#record.control);
+    return scheduleStatusOf(this.name, { state: await this.#read(), control: this.control }, this.deps.wallMs());
   }
 
-  async history(): Promise<ScheduleRun[]> {
-    return historyOf(await this.#read(), await this.#slots(), this.#deps.wallMs());
+  async history(isWanted = (_: StoredRun): boolean => true): Promise<ScheduleRun[]> {
+    const runs = storedRunsOf(await this.#read(), [...(await this.readHistory(this.signal)).values()]);
+    return runs.filter(isWanted).map((run) => runOf(run, this.deps.wallMs()));
   }
 
   /** Returns the id of the trigger. */
   async trigger(dueAt: Date | undefined): Promise<string> {
-    const askedMs = Math.floor(this.#deps.wallMs());
-    const trigger = { id: this.#deps.context.randomId(), dueMs: dueAt?.getTime() ?? askedMs, askedMs };
+    const askedMs = Math.floor(this.deps.wallMs());
+    const trigger = { id: this.deps.context.randomId(), dueMs: dueAt?.getTime() ?? askedMs, askedMs };
     await this.#change(({ triggers }) => {
       if (triggers.length < REQUESTS_MAX) return { triggers: [...triggers, trigger] };
       throw invalidOption("trigger", triggers.length + 1, `at most ${REQUESTS_MAX} triggered runs that have not ended`);
@@ -57,23 +46,24 @@ export class ScheduleControls {
 
   /** Waits for the final run of a trigger, through any outage. */
   async runOfTrigger(id: string): Promise<ScheduleRun> {
-    const { kv, context, wallMs } = this.#deps;
+    const { kv, context, wallMs } = this.deps;
     const isWanted = (run: StoredRun | null): boolean => run?.trigger === id && run.isFinal === true;
-    const lookUp = async (): Promise<StoredRun | undefined> => {
-      await this.#record.read(this.#signal);
-      if (this.#record.control.triggers.some((trigger) => trigger.id === id)) return undefined;
-      const run = storedRunsOf(await this.#read(), await this.#slots()).find(isWanted);
+    const lookUp = async (): Promise<ScheduleRun | undefined> => {
+      await this.read(this.signal);
+      if (this.control.triggers.some((trigger) => trigger.id === id)) return undefined;
+      const [run] = await this.history(isWanted);
       if (run !== undefined) return run;
-      throw invalidValue(this.#record.keys.control, "the trigger was removed, or its run has left the history");
+      throw invalidValue(this.keys.control, "the trigger was removed, or its run has left the history");
     };
-    for await (const batch of kv.watch({ key: this.#record.keys.state, signal: this.#signal })) {
+    for await (const batch of kv.watch({ key: this.keys.state, signal: this.signal })) {
       const puts = batch.type === "reset" ? batch.entries : batch.changes.filter((change) => change.type === "put");
       const hasGap = batch.type === "reset" || puts.length < batch.changes.length;
       const seen = puts.map((entry) => scheduleStateOf(entry).lastRun).find(isWanted);
-      const run = seen ?? (hasGap ? await context.store.persist(lookUp, this.#signal ?? context.closing) : undefined);
-      if (run !== undefined) return runOf(run, wallMs());
+      if (seen) return runOf(seen, wallMs());
+      const found = hasGap && (await context.store.persist(lookUp, this.signal ?? context.closing));
+      if (found) return found;
     }
-    throw this.#signal?.aborted ? this.#signal.reason : context.closing.reason;
+    throw this.signal?.aborted ? this.signal.reason : context.closing.reason;
   }
 
   /** Returns the names of the replicas that ignore the pause. */
@@ -82,19 +72,15 @@ export class ScheduleControls {
     await this.#change((control, { nextMs }) => {
       if (control.paused) return null;
       const pauses = pausesOf(control).filter(({ untilMs }) => untilMs >= nextMs);
-      return { paused: true, pausedMs: this.#deps.wallMs(), resumedMs: null, pauses: pauses.slice(-REQUESTS_MAX) };
+      return { paused: true, pausedMs: this.deps.wallMs(), resumedMs: null, pauses: pauses.slice(-REQUESTS_MAX) };
     });
-    if (ignoredBy.length > 0)
-      new JobReporter(this.#deps, { schedule: this.#record.name }).log(
-        "warn",
-        { ignoredBy },
-        "replicas of version 0.4.0 ignore the pause of a schedule",
-      );
+    const message = "replicas of version 0.4.0 ignore the pause of a schedule";
+    if (ignoredBy.length > 0) newJobLog(this.deps).write("warn", { schedule: this.name, ignoredBy }, message);
     return ignoredBy;
   }
 
   async resume(): Promise<void> {
-    await this.#change(({ paused }) => (paused ? { paused: false, resumedMs: this.#deps.wallMs() } : null));
+    await this.#change(({ paused }) => (paused ? { paused: false, resumedMs: this.deps.wallMs() } : null));
   }
 
   cancel(): Promise<boolean> {
@@ -107,53 +93,40 @@ export class ScheduleControls {
     }, true);
   }
 
-  remove(): Promise<boolean> {
-    return this.#record.remove(this.#signal);
-  }
-
   /** A schedule that is not stored counts as new if the client knows its times. */
   async #read(): Promise<ScheduleState> {
-    await this.#record.read(this.#signal);
-    const { state, name } = this.#record;
-    if (state !== null) return state;
-    if (this.#settings === null) throw invalidOption("name", name, "the name of a schedule that exists");
-    return newScheduleState(this.#settings, this.#deps.wallMs());
-  }
-
-  async #slots(): Promise<string[]> {
-    return [...(await this.#record.readHistory(this.#signal)).values()];
+    await this.read(this.signal);
+    if (this.state !== null) return this.state;
+    if (this.#settings === null) throw invalidOption("name", this.name, "the name of a schedule that exists");
+    return newScheduleState(this.#settings, this.deps.wallMs());
   }
 
   /** Returns false if `decide` finds nothing to change. */
-  async #change(
-    decide: (control: ScheduleControl, state: ScheduleState) => Partial<ScheduleControl> | null,
-    dependsOnState = false,
-  ): Promise<boolean> {
-    const record = this.#record;
+  async #change(decide: Decide, dependsOnState = false): Promise<boolean> {
     for (;;) {
       const state = await this.#read();
-      const changed = decide(record.control, state);
+      const changed = decide(this.control, state);
       if (changed === null) return false;
-      const isNew = record.state === null;
-      const change = { ...(isNew && { state }), control: { ...record.control, ...changed } };
-      const expect = isNew || dependsOnState ? record.unchanged("state", "control") : record.unchanged("control");
-      if (await record.write(change, expect, { signal: this.#signal })) return true;
+      const isNew = this.state === null;
+      const change = { ...(isNew && { state }), control: { ...this.control, ...changed } };
+      const expect = isNew || dependsOnState ? this.unchanged("state", "control") : this.unchanged("control");
+      if (await this.write(change, expect, { signal: this.signal })) return true;
     }
   }
 
   /** A replica of 0.4.0 is always in the queue. It has no mark, and its claim has no value, which can be seen only of the holder. */
   async #oldReplicas(): Promise<string[]> {
-    const [key, signal] = [this.#record.keys.state, this.#signal];
+    const [key, signal] = [this.keys.state, this.signal];
     const [queues, holder, marked] = await Promise.all([
-      this.#deps.locks.queues("election", key, signal),
-      this.#record.readHolder(signal),
-      markedClients(this.#deps, SCHEDULES_PREFIX, signal),
+      this.deps.locks.queues("election", key, signal),
+      this.readHolder(signal),
+      textsUnder(this.deps.kv, `${marksOf(SCHEDULES_PREFIX)}alive/`, signal),
     ]);
     const old = new Set(holder === null || holder.value.length > 0 ? [] : [holder.client]);
     const { holders = [], waiters = [] } = queues.find(({ name }) => name === key) ?? {};
     const queued = [...holders, ...waiters].map(({ client }) => client);
     const count = (names: string[], client: string): number => names.filter((name) => name === client).length;
-    for (const { client } of waiters) if (count(queued, client) > count(marked, client)) old.add(client);
+    for (const { client } of waiters) if (count(queued, client) > count([...marked.values()], client)) old.add(client);
     return [...old];
   }
 }

@@ -1,6 +1,6 @@
 /**
  * The scheduler as pure functions: from the records of a schedule, its settings and the time, they give the next records and what to
- * do. `replica.ts` performs the steps.
+ * do. `check.ts` performs the steps.
  *
  * A run has three states. It is *running* from its start until its end is recorded. It is then *final*, or *waiting* for another
  * start: after a failure with retries left, or after an interruption. A final run takes its tick or its trigger with it.
@@ -8,15 +8,8 @@
 import { crc32 } from "node:zlib";
 import { FAILURES_MAX, pauseMsAfter } from "../job.ts";
 import type { Timetable } from "../timetable.ts";
-import {
-  outcomesOf,
-  pausesOf,
-  type ScheduleControl,
-  type ScheduleState,
-  SKEW_MS_MAX,
-  type StoredRun,
-  type TickProgress,
-} from "./state.ts";
+import type { ScheduleControl, ScheduleRecords, ScheduleState, StoredRun, TickProgress } from "./state.ts";
+import { outcomesOf, pausesOf, SKEW_MS_MAX } from "./state.ts";
 import { type CatchUp, decideTicks, followingTick, hasTimesOf, isTickOwed } from "./ticks.ts";
 
 export interface ScheduleSettings {
@@ -30,12 +23,8 @@ export interface ScheduleSettings {
   readonly jitterMs: number | undefined;
 }
 
-export interface ScheduleRecords {
-  readonly state: ScheduleState;
-  readonly control: ScheduleControl;
-}
-
 export type RecordChange = Partial<ScheduleRecords>;
+type Runner = Pick<StoredRun, "runner" | "startedMs" | "token">;
 
 /** What a replica knows besides the records. The times are on its wall clock. */
 export interface ReplicaView {
@@ -82,6 +71,8 @@ export interface Ending {
 export const CANCELLED = { type: "cancelled", error: "the run was cancelled" } as const;
 export const SHUT_DOWN = { type: "excused", error: "the run was interrupted by a shutdown" } as const;
 export const OUTAGE = { type: "excused", error: "the run was interrupted by an outage of the cluster" } as const;
+const GONE = "its runner died, was cut off, or blocked its event loop for longer than ttlMs";
+export const RUNNER_GONE = { type: "interrupted", error: `the run was interrupted: ${GONE}` } as const;
 
 /** A deployment that kills its processes looks like a series of crashes. */
 const STARTS_BY_DEFAULT = 10;
@@ -92,18 +83,10 @@ const SPREAD_MS = 20_000;
 export const jitterOf = ({ name, jitterMs = 0 }: ScheduleSettings): number =>
   Math.floor((crc32(name) / 2 ** 32) * jitterMs);
 
-export const newScheduleState = (
-  { timetable, jitterMs, timeoutMs }: ScheduleSettings,
-  nowMs: number,
-): ScheduleState => ({
-  times: timetable.times,
-  nextMs: timetable.after(nowMs),
-  decidedMs: nowMs,
-  skipped: 0,
-  lastRun: null,
-  jitterMs,
-  timeoutMs,
-});
+export function newScheduleState({ timetable, jitterMs, timeoutMs }: ScheduleSettings, nowMs: number): ScheduleState {
+  const nextMs = timetable.after(nowMs);
+  return { times: timetable.times, nextMs, decidedMs: nowMs, skipped: 0, lastRun: null, jitterMs, timeoutMs };
+}
 
 /** Returns the last run if it is running or waiting. A run of 0.4.0 has no `isFinal`. */
 export function unfinishedRun({ state: { lastRun, nextMs }, control }: ScheduleRecords): StoredRun | null {
@@ -116,7 +99,7 @@ export function nextStep(records: ScheduleRecords, settings: ScheduleSettings, v
   const { state: stored, control } = records;
   const { lastRun } = stored;
   if (lastRun?.outcome === "running" && !lastRun.isInterrupted) return { type: "running", run: lastRun };
-  const change = requestedChange(records, settings, view.nowMs);
+  const change = requestedChange(records, settings.timetable, view.nowMs);
   if (change !== null) return { type: "update", change, missed: 0 };
 
   const { timetable, catchUp } = settings;
@@ -140,11 +123,11 @@ export function nextStep(records: ScheduleRecords, settings: ScheduleSettings, v
 }
 
 /** Returns what the operator's requests change while nothing runs. */
-function requestedChange(records: ScheduleRecords, settings: ScheduleSettings, nowMs: number): RecordChange | null {
+function requestedChange(records: ScheduleRecords, timetable: Timetable, nowMs: number): RecordChange | null {
   const { state, control } = records;
   const [waiting, { lastRun }] = [unfinishedRun(records), state];
   if (waiting?.token === control.cancel)
-    return withFinalRun(records, settings, { ...waiting, outcome: "failed", isFinal: true, notBeforeMs: undefined });
+    return withFinalRun(records, timetable, { ...waiting, outcome: "failed", isFinal: true, notBeforeMs: undefined });
   // Under a low limit of operations, a final run and the removal of its trigger are separate writes.
   if (lastRun?.isFinal && control.triggers.some(({ id }) => id === lastRun.trigger))
     return { control: withoutTrigger(control, lastRun) };
@@ -193,11 +176,8 @@ function isLastStart(state: ScheduleState, settings: ScheduleSettings, run: Star
   return (run.interruptions ?? 0) + 1 >= (maxStarts ?? (isOutdated ? FAILURES_MAX : STARTS_BY_DEFAULT));
 }
 
-export function begun(
-  { state, run }: StartStep,
-  { timetable, jitterMs, timeoutMs }: ScheduleSettings,
-  by: Pick<StoredRun, "runner" | "startedMs" | "token">,
-): ScheduleState {
+export function begun({ state, run }: StartStep, settings: ScheduleSettings, by: Runner): ScheduleState {
+  const { timetable, jitterMs, timeoutMs } = settings;
   const followingMs = timetable.after(by.startedMs);
   const lastRun: StoredRun = { ...run, ...by, followingMs, endedMs: null, outcome: "running", error: null };
   // In a pause, a trigger passes a tick that is waiting.
@@ -227,20 +207,16 @@ export function ended(
   const outcome = type === "succeeded" ? type : isInterrupted && !isFinal ? "running" : "failed";
   const runs = (state.runs ?? 0) + 1;
   const lastRun: StoredRun = { ...run, endedMs, outcome, error, interruptions, isInterrupted, isFinal, number: runs };
-  if (isFinal) return withFinalRun({ state: { ...state, runs }, control }, settings, lastRun);
+  if (isFinal) return withFinalRun({ state: { ...state, runs }, control }, settings.timetable, lastRun);
   // A random wait parts a job that crashes its process from the jobs that it has interrupted.
   const spreadMs = interruptions > 1 ? Math.min(SPREAD_MS, settings.timetable.after(endedMs) - endedMs) : 0;
   const waitMs = type === "failed" ? pauseMsAfter(run.attempt, settings.retryDelayMs) : Math.floor(spreadMs * random);
   return { state: { ...state, runs, lastRun: { ...lastRun, notBeforeMs: endedMs + waitMs } } };
 }
 
-function withFinalRun(
-  { state, control }: ScheduleRecords,
-  settings: ScheduleSettings,
-  lastRun: StoredRun,
-): RecordChange {
+function withFinalRun({ state, control }: ScheduleRecords, timetable: Timetable, lastRun: StoredRun): RecordChange {
   if (lastRun.trigger !== undefined) return { state: { ...state, lastRun }, control: withoutTrigger(control, lastRun) };
-  const nextMs = Math.max(state.nextMs, followingTick(state, settings.timetable, lastRun.dueMs));
+  const nextMs = Math.max(state.nextMs, followingTick(state, timetable, lastRun.dueMs));
   return { state: { ...state, lastRun, nextMs } };
 }
 

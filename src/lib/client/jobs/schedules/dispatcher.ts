@@ -3,20 +3,15 @@
  * paces the calls of their work. An idle schedule costs a timer, and no message.
  */
 import { nextTurn } from "../../../raft/ports/clock.ts";
-import { abortablePause, onAbort, sharedController } from "../../calls/signals.ts";
+import { abortablePause, onAbort } from "../../calls/signals.ts";
 import { isTemporary } from "../../calls/store-access.ts";
+import { WriteBatcher } from "../../kv/write-batcher.ts";
 import { limitsOf } from "../../limits.ts";
-import type { WatchBatch } from "../../watch/watch.ts";
-import { type JobDeps, JobReporter } from "../job.ts";
-import { ReplicaRoster } from "../roster.ts";
+import { type JobDeps, JobTask } from "../job.ts";
 import type { ScheduleSettings } from "./core.ts";
 import { SchedulePeers } from "./peers.ts";
 import { RunPlaces } from "./run-places.ts";
 import { CHANGED_KEY, CONTROLS_PREFIX, SCHEDULES_PREFIX, SKEW_MS_MAX } from "./state.ts";
-import { WriteBatcher } from "./write-batcher.ts";
-
-/** Covers the controls and `CHANGED_KEY`, but not the states. */
-const WATCHED_PREFIX = SCHEDULES_PREFIX.replace(/\/$/, "-");
 
 /** A start that waits in the session takes far more memory than a place in the queue. */
 const STARTS_UNDER_WAY_MAX = 256;
@@ -27,8 +22,7 @@ const JUMP_MS_MIN = 50;
 
 /** A schedule, as its dispatcher sees it. */
 export interface Dispatched {
-  readonly settings: ScheduleSettings;
-  readonly job: { fail(error: unknown): void };
+  readonly job: JobTask & { readonly settings: ScheduleSettings };
   /** The records may have changed. `event` is a number that all replicas have for the cause. */
   onNews(event: number): void;
   onDeparture(): void;
@@ -38,38 +32,28 @@ export interface Dispatched {
 /** A client has a dispatcher while it runs a schedule. */
 export const dispatchers = new WeakMap<JobDeps, Dispatcher>();
 
-export class Dispatcher {
-  readonly deps: JobDeps;
-  readonly roster: ReplicaRoster;
-  readonly peers: SchedulePeers;
+export class Dispatcher extends JobTask {
+  readonly peers = new SchedulePeers(this, SCHEDULES_PREFIX);
   readonly starts = new RunPlaces(STARTS_UNDER_WAY_MAX);
-  readonly runs: RunPlaces;
-  readonly batcher: WriteBatcher;
+  readonly runs = new RunPlaces(this.deps.maxRuns);
+  readonly batcher = new WriteBatcher(this.deps);
   /** True if the store was under half of its quota at the last `readQuota`. */
   hasRoom = false;
   readonly #schedules = new Map<string, Dispatched[]>();
-  readonly #stop = sharedController();
   #isWatching = false;
   #mustPublish = false;
-  #quotaRead: Promise<void> | null = null;
+  #quotaRead: Promise<unknown> | null = null;
   #lastCall = Promise.resolve();
   #group = { endMs: 0, calls: 0 };
 
   constructor(deps: JobDeps) {
-    const { signal } = this.#stop;
-    const reporter = new JobReporter(deps, {});
+    super(deps, {});
     dispatchers.set(deps, this);
-    this.deps = deps;
-    this.roster = new ReplicaRoster(deps, reporter, SCHEDULES_PREFIX, signal);
-    this.roster.onChange = () => (this.#mustPublish = true);
-    this.peers = new SchedulePeers(deps, this.roster.id);
-    this.runs = new RunPlaces(deps.maxRuns);
-    this.batcher = new WriteBatcher(deps);
-    const unlink = onAbort(deps.context.closing, () => this.#end());
-    onAbort(signal, unlink);
-    this.#follow(reporter, signal).catch((error: unknown) => {
-      if (!signal.aborted) for (const schedule of this.#all) schedule.job.fail(error);
-      this.#end();
+    onAbort(this.stop, () => dispatchers.delete(deps));
+    this.peers.onChange = () => (this.#mustPublish = true);
+    this.#follow().catch((error: unknown) => {
+      if (!this.stop.aborted) this.#forAll(({ job }) => job.fail(error));
+      this.end();
     });
   }
 
@@ -78,27 +62,25 @@ export class Dispatcher {
   }
 
   add(schedule: Dispatched): void {
-    this.#schedules.set(schedule.settings.name, [...this.named(schedule.settings.name), schedule]);
+    this.#schedules.set(schedule.job.settings.name, [...this.named(schedule.job.settings.name), schedule]);
     this.#mustPublish = true;
     if (this.#isWatching) schedule.onNews(0);
   }
 
   remove(schedule: Dispatched): void {
-    const { name } = schedule.settings;
+    const { name } = schedule.job.settings;
     const others = this.named(name).filter((other) => other !== schedule);
     this.#mustPublish = true;
     if (others.length > 0) this.#schedules.set(name, others);
-    else if (this.#schedules.delete(name) && this.#schedules.size === 0) this.#end();
+    else if (this.#schedules.delete(name) && this.#schedules.size === 0) this.end();
   }
 
-  readQuota(): Promise<void> {
+  readQuota(): Promise<unknown> {
     const read = async (): Promise<void> => {
       const { usedBytes, storeBytes } = limitsOf(await this.deps.context.store.query({ getLimits: {} }));
       this.hasRoom = storeBytes === 0 || usedBytes < storeBytes / 2;
     };
-    this.#quotaRead ??= Promise.allSettled([read()]).then(() => {
-      this.#quotaRead = null;
-    });
+    this.#quotaRead ??= Promise.allSettled([read()]).then(() => (this.#quotaRead = null));
     return this.#quotaRead;
   }
 
@@ -107,60 +89,50 @@ export class Dispatcher {
     const { clock } = this.deps.context;
     this.#lastCall = this.#lastCall.then(async () => {
       const leftMs = this.#group.endMs - clock.nowMs();
-      if (this.#stop.signal.aborted || (leftMs > 0 && ++this.#group.calls <= CALLS_PER_GROUP)) return;
-      if (leftMs > 0) await abortablePause(clock, leftMs, this.#stop.signal);
+      if (this.stop.aborted || (leftMs > 0 && ++this.#group.calls <= CALLS_PER_GROUP)) return;
+      if (leftMs > 0) await abortablePause(clock, leftMs, this.stop);
       else await nextTurn(clock);
       this.#group = { endMs: clock.nowMs() + CALLS_PER_GROUP, calls: 1 };
     });
     return this.#lastCall;
   }
 
-  get #all(): Dispatched[] {
-    return [...this.#schedules.values()].flat();
+  #forAll(action: (schedule: Dispatched) => void): void {
+    for (const schedule of [...this.#schedules.values()].flat()) action(schedule);
   }
 
-  #end(): void {
-    if (!this.#stop.signal.aborted) dispatchers.delete(this.deps);
-    this.#stop.abort();
-  }
-
-  async #follow(reporter: JobReporter, signal: AbortSignal): Promise<void> {
-    await this.roster.join();
-    const onDeparture = (): void => {
-      for (const schedule of this.#all) schedule.onDeparture();
-    };
-    await reporter.persist(() => this.peers.follow(signal, onDeparture), signal);
-    const followControls = async (): Promise<void> => {
-      for await (const batch of this.deps.kv.watch({ prefix: WATCHED_PREFIX, signal })) this.#apply(batch);
-    };
-    await Promise.all([reporter.persist(followControls, signal), this.#maintain(signal)]);
+  async #follow(): Promise<void> {
+    await this.peers.join();
+    await this.persist(() => this.peers.follow(() => this.#forAll((schedule) => schedule.onDeparture())));
+    await Promise.all([this.persist(() => this.#watchControls()), this.#maintain()]);
   }
 
   /** Looks after the lease, the published names and the wall clock once a second. */
-  async #maintain(signal: AbortSignal): Promise<void> {
+  async #maintain(): Promise<void> {
     const { context, wallMs } = this.deps;
     const offsetMs = (): number => wallMs() - context.clock.nowMs();
-    for (let knownMs = offsetMs(); !signal.aborted; await abortablePause(context.clock, SKEW_MS_MAX, signal)) {
+    for (let knownMs = offsetMs(); !this.stop.aborted; await abortablePause(context.clock, SKEW_MS_MAX, this.stop)) {
       // The lease shows since when the client is connected, so it is needed even if a full store has refused the roster's marks.
       context.lease();
       if (this.#mustPublish)
-        this.peers
-          .publish([...this.#schedules.keys()], this.roster.isProven)
-          .catch((error: unknown) => (this.#mustPublish ||= isTemporary(error)));
+        this.peers.publish([...this.#schedules.keys()]).catch((error) => (this.#mustPublish ||= isTemporary(error)));
       this.#mustPublish = false;
       if (Math.abs(offsetMs() - knownMs) < JUMP_MS_MIN) continue;
       knownMs = offsetMs();
-      for (const schedule of this.#all) schedule.onClockJump();
+      this.#forAll((schedule) => schedule.onClockJump());
     }
   }
 
-  #apply(batch: WatchBatch): void {
-    this.#isWatching = true;
-    if (batch.type === "reset") for (const schedule of this.#all) schedule.onNews(0);
-    for (const change of batch.type === "reset" ? [] : batch.changes) {
-      const announced = change.key === CHANGED_KEY && change.type === "put" ? change.string() : "";
-      const name = change.key.startsWith(CONTROLS_PREFIX) ? change.key.slice(CONTROLS_PREFIX.length) : announced;
-      for (const schedule of this.named(name)) schedule.onNews(change.revision);
+  /** The prefix covers the controls and `CHANGED_KEY`, but not the states. */
+  async #watchControls(): Promise<void> {
+    for await (const batch of this.deps.kv.watch({ prefix: SCHEDULES_PREFIX.replace(/\/$/, "-"), signal: this.stop })) {
+      this.#isWatching = true;
+      if (batch.type === "reset") this.#forAll((schedule) => schedule.onNews(0));
+      for (const change of batch.type === "reset" ? [] : batch.changes) {
+        const announced = change.key === CHANGED_KEY && change.type === "put" ? change.string() : "";
+        const name = change.key.startsWith(CONTROLS_PREFIX) ? change.key.slice(CONTROLS_PREFIX.length) : announced;
+        for (const schedule of this.named(name)) schedule.onNews(change.revision);
+      }
     }
   }
 }

@@ -6,9 +6,10 @@
 import { isGraftError } from "../../../errors.ts";
 import { hasCode, type Result } from "../../calls/store-access.ts";
 import type { Kv } from "../../kv/kv.ts";
+import { textsUnder } from "../../kv/texts.ts";
 import type { KvCondition, KvWrite } from "../../kv/transactions.ts";
 import { UNKNOWN_TOKEN } from "../../watch/leaders.ts";
-import { type JobDeps, textsUnder } from "../job.ts";
+import type { JobDeps } from "../job.ts";
 import type { RecordChange } from "./core.ts";
 import {
   CHANGED_KEY,
@@ -25,13 +26,15 @@ import {
 
 export type RecordPart = "state" | "control";
 
-interface WriteOptions {
+export interface WriteOptions {
   readonly kv?: Pick<Kv, "transact">;
   readonly signal?: AbortSignal | undefined;
   /** Whether the history may gain a key. */
   readonly hasRoom?: boolean;
   readonly onFull?: () => void;
 }
+
+type Commit = RecordChange & { readonly others?: KvWrite[]; readonly bytesMin?: number };
 
 const PARTS: readonly RecordPart[] = ["state", "control"];
 
@@ -48,18 +51,18 @@ export class ScheduleRecord {
   control = NO_CONTROL;
   /** When this client learned of the latest change of the state, on its monotonic clock. */
   changedAtMs = 0;
-  readonly #deps: JobDeps;
+  protected readonly deps: JobDeps;
   #stateBytes = 0;
 
   constructor(name: string, deps: JobDeps) {
     this.name = name;
     this.keys = { state: SCHEDULES_PREFIX + name, control: CONTROLS_PREFIX + name };
-    this.#deps = deps;
+    this.deps = deps;
   }
 
   /** @throws GraftError INVALID_VALUE */
   async read(signal?: AbortSignal, parts = PARTS): Promise<void> {
-    const { reader, clock } = this.#deps.context;
+    const { reader, clock } = this.deps.context;
     const entries = await Promise.all(parts.map((part) => reader.get(this.keys[part], { signal })));
     for (const [at, part] of parts.entries()) {
       const entry = entries[at] ?? null;
@@ -71,17 +74,17 @@ export class ScheduleRecord {
   }
 
   readHistory(signal?: AbortSignal): Promise<Map<string, string>> {
-    return textsUnder(this.#deps.context.reader, runsPrefixOf(this.name), signal);
+    return textsUnder(this.deps.context.reader, runsPrefixOf(this.name), signal);
   }
 
   async readHolder(signal?: AbortSignal): Promise<Result["leader"]> {
     const observeElection = { name: this.keys.state, knownToken: UNKNOWN_TOKEN };
-    return (await this.#deps.context.store.query({ observeElection }, { signal })).leader;
+    return (await this.deps.context.store.query({ observeElection }, { signal })).leader;
   }
 
   /** Makes all replicas read the state now. If this fails, they learn of the change at their next read. */
   async announce(): Promise<void> {
-    const { kv } = this.#deps;
+    const { kv } = this.deps;
     await Promise.allSettled([kv.put(CHANGED_KEY, this.name), kv.delete(CHANGED_KEY)]);
   }
 
@@ -104,23 +107,23 @@ export class ScheduleRecord {
    * earlier try of the same write, whose answer was lost.
    */
   async write(change: RecordChange, expect: KvCondition[], options: WriteOptions): Promise<boolean> {
-    if (change.state === undefined) return await this.#commit(change, [], expect, options);
+    if (change.state === undefined) return await this.#commit(change, expect, options);
     // If only the key of the state was deleted, the old history is still there.
     if (this.state === null)
-      return await this.#commit(change, await this.#historyDeletions(options.signal), expect, options);
+      return await this.#commit({ ...change, others: await this.#historyDeletions(options.signal) }, expect, options);
     const { state, history } = this.#withHistory(change.state, options.hasRoom === true);
-    return await this.#commit({ ...change, state }, history, expect, options).catch((error: unknown) => {
+    return await this.#commit({ ...change, state, others: history }, expect, options).catch((error: unknown) => {
       if (!hasCode(error, "LIMIT_EXCEEDED")) throw error;
       options.onFull?.();
-      return this.#commit({ ...change, state: shortened(state, this.#stateBytes) }, [], expect, options, 0);
+      return this.#commit({ ...change, state: shortened(state, this.#stateBytes), bytesMin: 0 }, expect, options);
     });
   }
 
   /** Deletes even damaged keys, and returns whether there was a state. */
   async remove(signal?: AbortSignal): Promise<boolean> {
-    const existed = (await this.#deps.context.reader.get(this.keys.state, { signal })) !== null;
+    const existed = (await this.deps.context.reader.get(this.keys.state, { signal })) !== null;
     const deletions = [{ delete: this.keys.control }, { delete: this.keys.state }];
-    await this.#commit({}, [...(await this.#historyDeletions(signal)), ...deletions], [], { signal });
+    await this.#commit({ others: [...(await this.#historyDeletions(signal)), ...deletions] }, [], { signal });
     if (existed) await this.announce();
     return existed;
   }
@@ -142,13 +145,8 @@ export class ScheduleRecord {
     return { state: { ...state, kept }, history: kept > 0 ? [{ delete: keyOf(run.number - kept) }, put] : [] };
   }
 
-  async #commit(
-    { state, control }: RecordChange,
-    others: KvWrite[],
-    expect: KvCondition[],
-    { kv = this.#deps.kv, signal }: WriteOptions,
-    bytesMin?: number,
-  ): Promise<boolean> {
+  async #commit(change: Commit, expect: KvCondition[], { kv = this.deps.kv, signal }: WriteOptions): Promise<boolean> {
+    const { state, control, others = [], bytesMin } = change;
     const text = state === undefined ? "" : this.textOf(state, bytesMin);
     const write = [...others];
     if (control !== undefined) write.unshift({ put: this.keys.control, value: JSON.stringify(control) });
@@ -158,7 +156,7 @@ export class ScheduleRecord {
       if (done && control) [this.control, this.revisions.control] = [control, revision];
       if (done && state)
         [this.state, this.revisions.state, this.#stateBytes] = [state, revision, Buffer.byteLength(text)];
-      if (done && state) this.changedAtMs = this.#deps.context.clock.nowMs();
+      if (done && state) this.changedAtMs = this.deps.context.clock.nowMs();
       return done;
     } catch (error) {
       if (!isGraftError(error) || error.values.limit !== "transactionOperations") throw error;

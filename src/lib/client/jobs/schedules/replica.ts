@@ -6,13 +6,8 @@
  */
 import { CallbackScope } from "../../../platform/shared-timer.ts";
 import type { Timer } from "../../../raft/ports/clock.ts";
-import { onAbort } from "../../calls/signals.ts";
-import type { JobDeps, JobRun } from "../job.ts";
-import { type CheckDeps, ScheduleCheck } from "./check.ts";
-import { type Ending, jitterOf, type ScheduleSettings } from "./core.ts";
-import { type Dispatched, Dispatcher, dispatchers } from "./dispatcher.ts";
-import { type RecordPart, ScheduleRecord } from "./record.ts";
-import type { TickGrant } from "./run.ts";
+import { ScheduleChecker } from "./check.ts";
+import { type Ending, jitterOf } from "./core.ts";
 
 /**
  * A replica is "waiting" for news or for a place among the runs, "sleeping" until something is due, "following" another replica's run,
@@ -25,61 +20,39 @@ const HEAD_START_MS_MAX = 200;
 /** A replica that has failed goes last for this many intervals, unless it succeeds. */
 const INTERVALS_AS_LAST = 64;
 
-export class ScheduleReplica implements CheckDeps, Dispatched {
-  readonly deps: JobDeps;
-  readonly dispatcher: Dispatcher;
-  readonly settings: ScheduleSettings;
-  readonly job: JobRun<TickGrant>;
-  readonly record: ScheduleRecord;
-  readonly startedMs: number;
-  readonly unread = new Set<RecordPart>();
-  wokenMs = 0;
-  newsMs = 0;
-  hasYielded = false;
-  expectsRun = false;
-  hasStoredTimes = false;
+export class ScheduleReplica extends ScheduleChecker {
   /** The work runs in the asynchronous context of the call of `run`. */
   readonly #scope = new CallbackScope("graft-ts schedule");
-  readonly #intervalMs: number;
+  readonly #firstTickMs = this.job.settings.timetable.after(this.job.startedMs);
+  readonly #intervalMs = this.job.settings.timetable.after(this.#firstTickMs) - this.#firstTickMs;
   #phase: Phase = "waiting";
   #timer: Timer | undefined;
   #sleepsUntilMs = 0;
   #goesLastUntilMs = 0;
-  #check: ScheduleCheck | undefined;
+  #isFirst = false;
   #checked: Promise<void> | undefined;
 
-  constructor(deps: JobDeps, settings: ScheduleSettings, job: JobRun<TickGrant>) {
-    this.deps = deps;
-    this.dispatcher = dispatchers.get(deps) ?? new Dispatcher(deps);
-    this.settings = settings;
-    this.job = job;
-    this.record = new ScheduleRecord(settings.name, deps);
-    this.startedMs = deps.wallMs();
-    const firstMs = settings.timetable.after(this.startedMs);
-    this.#intervalMs = settings.timetable.after(firstMs) - firstMs;
-  }
-
   /** Resolves when the job has stopped, and its work is drained. */
-  async run(): Promise<void> {
-    const { dispatcher, job } = this;
+  serve(): Promise<void> {
+    const { dispatcher } = this.job;
     dispatcher.add(this);
-    await new Promise((resolve) => onAbort(job.stop, resolve));
-    await this.#checked;
-    this.#enter("waiting");
-    for (const places of [dispatcher.starts, dispatcher.runs]) places.leave(this);
-    dispatcher.remove(this);
-    if (job.errors.length > 0) throw job.errors[0];
+    return this.job.untilDrained(async () => {
+      await this.#checked;
+      this.#enter("waiting");
+      for (const places of [dispatcher.starts, dispatcher.runs]) places.leave(this);
+      dispatcher.remove(this);
+    });
   }
 
   onNews(event: number): void {
-    this.newsMs = this.deps.wallMs();
+    this.newsMs = this.job.deps.wallMs();
     this.unread.add("control");
     this.#wake(event);
-    this.#check?.run?.onNews();
+    this.run?.onNews();
   }
 
   onDeparture(): void {
-    if (this.#phase === "following") this.#wake(this.record.revisions.state);
+    if (this.#phase === "following") this.#wake(this.job.record.revisions.state);
   }
 
   onClockJump(): void {
@@ -88,61 +61,59 @@ export class ScheduleReplica implements CheckDeps, Dispatched {
 
   checkSoon(): void {
     if (this.#phase === "checking" || this.job.stop.aborted) return;
-    if (!this.dispatcher.starts.take(this)) return this.#enter("queued");
+    if (!this.job.dispatcher.starts.take(this)) return this.#enter("queued");
     this.#enter("checking");
-    this.#checked = this.#scope.runInAsyncScope(() => this.#performCheck()).catch((error) => this.job.fail(error));
+    this.#checked = this.#scope.runInAsyncScope(() => this.#performCheck()).catch(this.job.fail);
   }
 
   async #performCheck(): Promise<void> {
-    const { dispatcher, record, unread } = this;
-    this.#check = new ScheduleCheck(this);
-    const result = await this.#check.perform();
-    this.#check = undefined;
-    this.expectsRun = false;
+    const { dispatcher, record } = this.job;
+    const result = await this.check(this.#isFirst);
+    this.#isFirst = false;
     this.#enter("waiting");
     dispatcher.starts.leave(this);
     if (result.type !== "noPlace") dispatcher.runs.leave(this);
     if (result.type === "ran") this.#noteRun(result.ending);
-    if (unread.size > 0 || result.type === "outdated") this.#wake(record.revisions.state);
+    if (this.unread.size > 0 || result.type === "outdated") this.#wake(record.revisions.state);
     else if (result.type === "ran") this.checkSoon();
     else if (result.type === "sleep") this.#sleep(result.untilMs);
     else if (result.type === "taken") this.#follow();
-    else unread.add("state");
+    else this.unread.add("state");
     // A place may have become free while the check was ending.
     if (result.type === "noPlace" && dispatcher.runs.take(this, result.kind)) this.checkSoon();
   }
 
   #noteRun({ type }: Ending): void {
-    const untilMs = this.deps.context.clock.nowMs() + INTERVALS_AS_LAST * this.#intervalMs;
+    const untilMs = this.job.deps.context.clock.nowMs() + INTERVALS_AS_LAST * this.#intervalMs;
     if (type !== "cancelled") this.#goesLastUntilMs = type === "succeeded" ? 0 : untilMs;
-    this.wokenMs = this.deps.wallMs();
+    this.wokenMs = this.job.deps.wallMs();
     this.hasYielded = false;
   }
 
   /** Checks the state after this replica's delay. */
-  #wake(event: number, atMs = this.deps.wallMs(), isTick = false): void {
+  #wake(event: number, atMs = this.job.deps.wallMs(), isTick = false): void {
     this.unread.add("state");
     if (this.#phase === "yielding" || this.#phase === "queued" || this.#phase === "checking") return;
     this.wokenMs = atMs;
     const delayMs = this.#delayMs(event);
     this.hasYielded = delayMs > 0;
-    this.expectsRun = isTick && delayMs === 0 && Number(this.record.state?.nextMs) <= atMs;
+    this.#isFirst = isTick && delayMs === 0 && Number(this.job.record.state?.nextMs) <= atMs;
     if (delayMs === 0) this.checkSoon();
     else this.#enter("yielding", delayMs, () => this.checkSoon());
   }
 
   /** The others follow after one to two head starts, and the last ones after three to four. */
   #delayMs(event: number): number {
-    const { roster, peers, deps } = this.dispatcher;
-    if (!peers.hasAny(this.settings.name)) return 0;
+    const { peers, deps } = this.job.dispatcher;
+    if (this.job.isAlone) return 0;
     const headStartMs = Math.min(HEAD_START_MS_MAX, this.#intervalMs / 10);
-    const position = peers.positionFor(this.settings.name, event, roster.isProven);
-    if (!roster.isProven || deps.context.clock.nowMs() < this.#goesLastUntilMs) return (3 + position) * headStartMs;
+    const position = peers.positionFor(this.job.settings.name, event);
+    if (!peers.isProven || deps.context.clock.nowMs() < this.#goesLastUntilMs) return (3 + position) * headStartMs;
     return position === 0 ? 0 : (1 + position) * headStartMs;
   }
 
   #sleep(untilMs: number): void {
-    const leftMs = untilMs - this.deps.wallMs();
+    const leftMs = untilMs - this.job.deps.wallMs();
     this.#sleepsUntilMs = untilMs;
     if (leftMs <= 0) this.#wake(untilMs, untilMs, true);
     else this.#enter("sleeping", Math.ceil(leftMs), () => this.#sleep(untilMs));
@@ -150,17 +121,17 @@ export class ScheduleReplica implements CheckDeps, Dispatched {
 
   /** The run usually ends before the next tick. If it does not, it is checked as often as its runner's lease may end. */
   #follow(): void {
-    const { context, wallMs } = this.deps;
-    const [nowMs, jitterMs] = [wallMs(), jitterOf(this.settings)];
-    const seenMs = nowMs - (context.clock.nowMs() - this.record.changedAtMs);
-    const begunMs = Math.min(this.record.state?.nextMs ?? 0, nowMs - jitterMs);
-    const tickMs = this.settings.timetable.after(Math.max(begunMs, seenMs - jitterMs)) + jitterMs;
+    const { context, wallMs } = this.job.deps;
+    const [nowMs, jitterMs] = [wallMs(), jitterOf(this.job.settings)];
+    const seenMs = nowMs - (context.clock.nowMs() - this.job.record.changedAtMs);
+    const begunMs = Math.min(this.job.record.state?.nextMs ?? 0, nowMs - jitterMs);
+    const tickMs = this.job.settings.timetable.after(Math.max(begunMs, seenMs - jitterMs)) + jitterMs;
     const untilMs = tickMs > nowMs ? Math.min(tickMs, nowMs + context.ttlMs) : nowMs + context.ttlMs;
     this.#enter("following", untilMs - nowMs, () => this.#wake(untilMs, untilMs, untilMs === tickMs));
   }
 
   #enter(phase: Phase, waitMs = 0, afterWait?: () => void): void {
-    const { clock } = this.deps.context;
+    const { clock } = this.job.deps.context;
     this.#phase = phase;
     this.#timer?.cancel();
     this.#timer = afterWait && clock.at(clock.nowMs() + waitMs, afterWait);

@@ -12,43 +12,20 @@ import type { Timer } from "../../../raft/ports/clock.ts";
 import { abortable, unlessAborted } from "../../calls/signals.ts";
 import type { ClientClaim } from "../../claims/claim.ts";
 import { type Grant, type RunningWork, withSignal } from "../../claims/work.ts";
-import type { JobDeps, JobRun } from "../job.ts";
-import { errorText } from "../records.ts";
-import { CANCELLED, type Ending, ended, jitterOf, OUTAGE, type ScheduleSettings, SHUT_DOWN } from "./core.ts";
-import type { Dispatcher } from "./dispatcher.ts";
+import { errorText } from "../../monitor/log-text.ts";
+import { CANCELLED, type Ending, jitterOf, OUTAGE, SHUT_DOWN } from "./core.ts";
+import type { ScheduleJob, TickGrant } from "./job.ts";
 import { ScheduleRecord } from "./record.ts";
-import { reportChange } from "./reports.ts";
 import { type ScheduleState, SKEW_MS_MAX, type StoredRun } from "./state.ts";
-
-/**
- * What the work of a schedule receives. Its `signal` aborts when the claim is gone, when the work throws, and at `timeoutMs`, `cancel`
- * and `remove`, but not at a shutdown.
- */
-export interface TickGrant extends Grant {
-  /** The time of the tick. It is the same in every attempt, so it can serve as an idempotency key. */
-  readonly dueAt: Date;
-  /** 1, plus the number of times that the work has thrown for this tick. */
-  readonly attempt: number;
-  /** True if `trigger` asked for the run. */
-  readonly triggered: boolean;
-}
 
 /** Work throws this to leave its tick to the next run, as a shutdown does. A message is recorded as the cause. */
 export class TickInterrupted extends Error {}
 
-export interface RunDeps {
-  readonly dispatcher: Dispatcher;
-  readonly settings: ScheduleSettings;
-  readonly job: JobRun<TickGrant>;
-  readonly record: ScheduleRecord;
-}
-
 export class TickRun {
-  readonly #replica: RunDeps;
-  readonly #deps: JobDeps;
+  readonly #job: ScheduleJob;
   readonly #claim: ClientClaim;
   readonly #state: ScheduleState;
-  readonly #run: StoredRun;
+  readonly #values: Pick<TickGrant, "dueAt" | "attempt">;
   readonly #revision: number;
   readonly #startedMs: number;
   readonly #timers = new Set<Timer>();
@@ -58,26 +35,23 @@ export class TickRun {
   #ending: Ending | undefined;
   #recorded: Promise<void> | undefined;
 
-  constructor(replica: RunDeps, claim: ClientClaim, state: ScheduleState, run: StoredRun) {
-    this.#replica = replica;
-    this.#deps = replica.dispatcher.deps;
+  constructor(job: ScheduleJob, claim: ClientClaim, state: ScheduleState, run: StoredRun) {
+    this.#job = job;
     this.#claim = claim;
     this.#state = state;
-    this.#run = run;
-    this.#revision = replica.record.revisions.state;
-    this.#startedMs = this.#deps.context.clock.nowMs();
+    this.#values = { dueAt: new Date(run.dueMs), attempt: run.attempt };
+    this.#revision = job.record.revisions.state;
+    this.#startedMs = job.deps.context.clock.nowMs();
   }
 
   async perform(): Promise<Ending> {
-    const { job } = this.#replica;
-    const { stop, drainMs } = job;
-    const options = { stop, drainMs, letFinish: true };
-    this.#work = this.#deps.runner.start(this.#claim, (grant) => this.#workAndRecord(grant), options);
+    const { deps, stop, drainMs } = this.#job;
+    this.#work = deps.runner.start(this.#claim, (grant) => this.#call(grant), { stop, drainMs, letFinish: true });
     this.#watchOver();
     await Promise.race([this.#work.result, this.#work.drained]).finally(() => {
       for (const timer of this.#timers) timer.cancel();
     });
-    if (this.#recorded === undefined) job.gaveUpWork(this.#values);
+    if (this.#recorded === undefined) this.#job.gaveUpWork(this.#values);
     this.#ending ??= SHUT_DOWN;
     this.#recorded ??= this.#record(this.#ending);
     await unlessAborted(abortable(this.#recorded, stop), stop);
@@ -86,7 +60,7 @@ export class TickRun {
 
   /** Reads the records, and begins a drain if the run is no longer wanted. After a failed read, the next poll tries again. */
   onNews(): void {
-    const latest = new ScheduleRecord(this.#replica.settings.name, this.#deps);
+    const latest = new ScheduleRecord(this.#job.settings.name, this.#job.deps);
     const { token, lost } = this.#claim;
     const cancel = (reason: string): void => this.#halt(CANCELLED, new DOMException(reason, "AbortError"));
     const haltIfUnwanted = (): void => {
@@ -97,17 +71,10 @@ export class TickRun {
     if (this.#ending === undefined) latest.read().then(haltIfUnwanted, () => undefined);
   }
 
-  get #values(): Pick<TickGrant, "dueAt" | "attempt"> {
-    return { dueAt: new Date(this.#run.dueMs), attempt: this.#run.attempt };
-  }
-
-  async #workAndRecord(grant: Grant): Promise<void> {
-    const { job, settings } = this.#replica;
-    const { work } = job;
-    const tick = Object.assign(grant, this.#values, {
-      name: settings.name,
-      triggered: this.#run.trigger !== undefined,
-    });
+  async #call(grant: Grant): Promise<void> {
+    const { work, settings, stop, onError } = this.#job;
+    const triggered = this.#state.lastRun?.trigger !== undefined;
+    const tick = Object.assign(grant, this.#values, { name: settings.name, triggered });
     this.#tick = tick;
     // Work that throws at once is handled only when `#work` is set.
     const call = async (): Promise<unknown> => await work(tick);
@@ -116,10 +83,11 @@ export class TickRun {
       const mayBeIncomplete = this.#claim.lost.aborted && this.#work?.mayKnowOfLoss !== false;
       this.#ending ??= mayBeIncomplete ? this.#interruption() : { type: "succeeded", error: null };
     } catch (error) {
+      if (this.#work?.signal.aborted || (stop.aborted && !onError)) this.#job.workDropped(error, tick);
       this.#ending ??= this.#endingBy(error);
       this.#work?.signal.abort(() => workFailure(error));
     }
-    job.warnIfBlocked(this.#claim, this.#startedMs, this.#values);
+    this.#job.warnIfBlocked(this.#claim, this.#startedMs, this.#values);
     this.#recorded ??= this.#record(this.#ending);
     await this.#recorded;
   }
@@ -128,7 +96,7 @@ export class TickRun {
     if (error instanceof TickInterrupted && error.message !== "") return { ...SHUT_DOWN, error: errorText(error) };
     if (this.#claim.lost.aborted) return this.#interruption();
     if (error instanceof TickInterrupted) return SHUT_DOWN;
-    const { stop, onError } = this.#replica.job;
+    const { stop, onError } = this.#job;
     if (!stop.aborted) return this.#failure(error);
     if (onError !== undefined) this.#failure(error);
     return { ...SHUT_DOWN, error: errorText(new Error(SHUT_DOWN.error, { cause: error })) };
@@ -137,20 +105,19 @@ export class TickRun {
   #failure(error: unknown): Ending {
     // The signal of the work is about to abort, which must not stop `onError` from sending an alert.
     const tick = this.#tick && withSignal(this.#tick, new AbortController().signal);
-    if (tick !== undefined) this.#replica.job.workFailed(error, tick, this.#values);
+    if (tick !== undefined) this.#job.workFailed(error, tick, this.#values);
     return { type: "failed", error: errorText(error) };
   }
 
   #interruption(): Ending {
-    if (this.#replica.job.stop.aborted) return SHUT_DOWN;
-    if (this.#deps.context.outageAtMs > this.#startedMs) return OUTAGE;
+    if (this.#job.stop.aborted) return SHUT_DOWN;
+    if (this.#job.deps.context.outageAtMs > this.#startedMs) return OUTAGE;
     return { type: "interrupted", error: errorText(new Error("the run was interrupted", { cause: this.#claim.loss })) };
   }
 
   #watchOver(): void {
-    const { settings } = this.#replica;
-    const { timeoutMs, timetable } = settings;
-    const nowMs = this.#deps.wallMs() - jitterOf(settings);
+    const { timeoutMs, timetable } = this.#job.settings;
+    const nowMs = this.#job.deps.wallMs() - jitterOf(this.#job.settings);
     if (timeoutMs !== undefined) this.#at(this.#startedMs + timeoutMs, () => this.#timeOut(timeoutMs));
     this.#warnAfter(Math.max(timetable.after(nowMs) - nowMs, SKEW_MS_MAX));
     this.#poll();
@@ -158,7 +125,7 @@ export class TickRun {
 
   /** Nobody announces that a run was taken over, or that its key was deleted by other means than `remove`. */
   #poll(): void {
-    const { clock, ttlMs } = this.#deps.context;
+    const { clock, ttlMs } = this.#job.deps.context;
     this.#at(clock.nowMs() + ttlMs, () => {
       this.onNews();
       this.#poll();
@@ -175,21 +142,21 @@ export class TickRun {
     if (this.#ending !== undefined) return;
     this.#ending = ending;
     this.#work?.signal.abort(() => reason);
-    const { stop, drainMs } = this.#replica.job;
+    const { stop, drainMs } = this.#job;
     if (!stop.aborted) this.#work?.limitDrain(drainMs);
   }
 
   #warnAfter(runningMs: number): void {
     this.#at(this.#startedMs + runningMs, () => {
       const values = { ...this.#values, runningMs: Math.round(runningMs) };
-      this.#replica.job.log("warn", values, "a run is holding up later ticks of its schedule; timeoutMs would end it");
+      this.#job.log("warn", values, "a run is holding up later ticks of its schedule; timeoutMs would end it");
       this.#warnAfter(2 * runningMs);
     });
   }
 
   /** Calls `action` at a time on the monotonic clock, unless the run has ended by then. */
   #at(atMs: number, action: () => void): void {
-    const timer = this.#deps.context.clock.at(atMs, () => {
+    const timer = this.#job.deps.context.clock.at(atMs, () => {
       this.#timers.delete(timer);
       if (this.#ending === undefined) action();
     });
@@ -198,21 +165,17 @@ export class TickRun {
 
   /** At a shutdown the first try is sent in this turn of the event loop, so that it precedes the release of the claim. */
   #record(ending: Ending): Promise<void> {
-    const { dispatcher, job, record, settings } = this.#replica;
-    const { deps, batcher, hasRoom } = dispatcher;
-    const moment = { endedMs: deps.wallMs(), random: deps.random() };
+    const [job, endedMs] = [this.#job, this.#job.deps.wallMs()];
+    const { deps, dispatcher, record } = job;
     const asAtStart = { key: record.keys.state, revision: this.#revision };
     const onFull = (): void => job.log("warn", {}, "the store is full, so a run is left out of the history");
     const write = async (): Promise<void> => {
-      for (;;) {
-        const change = ended({ state: this.#state, control: record.control }, settings, ending, moment);
+      // An operator's request has come between only if the state is still the same.
+      for (; record.revisions.state === this.#revision; await record.read()) {
+        const change = job.ended(this.#state, ending, endedMs);
         const expect = [asAtStart, ...(change.control ? record.unchanged("control") : [])];
-        const kv = job.stop.aborted ? deps.kv : batcher.writerOf(null);
-        if (await record.write(change, expect, { kv, hasRoom, onFull }))
-          return reportChange(job, settings.timetable, this.#state, change.state ?? this.#state);
-        await record.read();
-        // An operator's request has come between only if the state is still the same.
-        if (record.revisions.state !== this.#revision) return;
+        const kv = job.stop.aborted ? deps.kv : dispatcher.batcher.writerOf(null);
+        if (await job.store(change, expect, { kv, onFull })) return;
       }
     };
     return job.persist(write, deps.context.closed);

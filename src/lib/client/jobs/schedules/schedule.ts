@@ -6,13 +6,13 @@ import { KEY_TTL_MS_MAX } from "../../../store/limits.ts";
 import { checkedFlag, checkedOptions, checkedWhole } from "../../calls/arguments.ts";
 import { bindMethods } from "../../calls/bind-methods.ts";
 import { type CallOptions, signalIn } from "../../session/arguments.ts";
-import { checkedJobName, type JobDeps, type JobOptions, JobRun } from "../job.ts";
+import { checkedJobName, type JobDeps, type JobOptions } from "../job.ts";
 import { type ScheduleTimes, timetableOf } from "../timetable.ts";
 import { ScheduleControls } from "./controls.ts";
 import type { ScheduleSettings } from "./core.ts";
 import { dispatchers } from "./dispatcher.ts";
+import { ScheduleJob, type TickGrant } from "./job.ts";
 import { ScheduleReplica } from "./replica.ts";
-import type { TickGrant } from "./run.ts";
 import type { ScheduleRun, ScheduleStatus } from "./state.ts";
 import { type CatchUp, MISSED_TICKS_KEPT } from "./ticks.ts";
 
@@ -55,25 +55,20 @@ export const TICK_DELAY_MS_MAX = 86_400_000;
 export const isCatchUp = (value: unknown): value is CatchUp =>
   typeof value === "string" && Object.hasOwn(MISSED_TICKS_KEPT, value);
 
+const RANGES = {
+  retries: [0, REPEATS_MAX],
+  retryDelayMs: [0, TICK_DELAY_MS_MAX],
+  maxStarts: [1, REPEATS_MAX],
+  timeoutMs: [1, KEY_TTL_MS_MAX],
+  jitterMs: [0, TICK_DELAY_MS_MAX],
+} satisfies Record<string, [min: number, max: number]>;
+
 function settingsOf(name: string, options: ScheduleOptions): ScheduleSettings {
-  const given = checkedOptions("options", options, [
-    "cron",
-    "timeZone",
-    "everyMs",
-    "catchUp",
-    "retries",
-    "retryDelayMs",
-    "maxStarts",
-    "timeoutMs",
-    "jitterMs",
-  ]);
+  const numbers = Object.keys(RANGES) as (keyof typeof RANGES)[];
+  const given = checkedOptions("options", options, ["cron", "timeZone", "everyMs", "catchUp", ...numbers]);
   const { catchUp = "latest", retries = 0, retryDelayMs, maxStarts, timeoutMs, jitterMs } = given;
   if (!isCatchUp(catchUp)) throw invalidOption("catchUp", catchUp, Object.keys(MISSED_TICKS_KEPT).join(", "));
-  checkedWhole("retries", retries, 0, REPEATS_MAX);
-  if (retryDelayMs !== undefined) checkedWhole("retryDelayMs", retryDelayMs, 0, TICK_DELAY_MS_MAX);
-  if (maxStarts !== undefined) checkedWhole("maxStarts", maxStarts, 1, REPEATS_MAX);
-  if (timeoutMs !== undefined) checkedWhole("timeoutMs", timeoutMs, 1, KEY_TTL_MS_MAX);
-  if (jitterMs !== undefined) checkedWhole("jitterMs", jitterMs, 0, TICK_DELAY_MS_MAX);
+  for (const option of numbers) if (given[option] !== undefined) checkedWhole(option, given[option], ...RANGES[option]);
   return { name, timetable: timetableOf(given), catchUp, retries, retryDelayMs, maxStarts, timeoutMs, jitterMs };
 }
 
@@ -104,10 +99,8 @@ export class Schedule {
    */
   run(work: (tick: TickGrant) => unknown, options?: JobOptions<TickGrant>): Promise<void> {
     return this.#deps.context.tracer.call("schedule.run", this.name, async () => {
-      const [deps, settings] = [this.#deps, this.#settings ?? settingsOf(this.name, {})];
-      const job = new JobRun(deps, { schedule: this.name }, work, options);
-      for (const warning of settings.timetable.warnings) job.log("warn", {}, warning);
-      await new ScheduleReplica(deps, settings, job).run().finally(() => job.end());
+      const settings = this.#settings ?? settingsOf(this.name, {});
+      await new ScheduleReplica(new ScheduleJob(this.#deps, settings, work, options)).serve();
     });
   }
 
@@ -183,24 +176,16 @@ export class Schedule {
    * await graft.schedule("report").remove();
    */
   remove(options?: CallOptions): Promise<boolean> {
-    return this.#call("schedule.remove", options, (controls) => controls.remove());
+    return this.#call("schedule.remove", options, (controls) => controls.remove(controls.signal));
   }
 
-  #call<T>(
-    call: `schedule.${"status" | "history" | "pause" | "resume" | "cancel" | "remove"}`,
-    options: CallOptions | undefined,
-    use: (controls: ScheduleControls) => Promise<T>,
-  ): Promise<T> {
+  #call<T>(call: string, options: CallOptions | undefined, use: (calls: ScheduleControls) => Promise<T>): Promise<T> {
     return this.#deps.context.tracer.call(call, this.name, async () => await use(this.#controls(options)));
   }
 
   #controls(options: CallOptions | undefined): ScheduleControls {
-    const settings = this.#settings ?? dispatchers.get(this.#deps)?.named(this.name)[0]?.settings ?? null;
-    return new ScheduleControls(
-      this.#deps,
-      this.name,
-      settings,
-      signalIn(checkedOptions("options", options, ["signal"])),
-    );
+    const settings = this.#settings ?? dispatchers.get(this.#deps)?.named(this.name)[0]?.job.settings ?? null;
+    const signal = signalIn(checkedOptions("options", options, ["signal"]));
+    return new ScheduleControls(this.#deps, this.name, settings, signal);
   }
 }

@@ -139,6 +139,11 @@ export interface ScheduleControl {
   readonly cancel: number | null;
 }
 
+export interface ScheduleRecords {
+  readonly state: ScheduleState;
+  readonly control: ScheduleControl;
+}
+
 export const NO_CONTROL: ScheduleControl = { paused: false, resumedMs: null, triggers: [], cancel: null };
 
 /** Times on the wall clock that differ by less are not worth a warning. */
@@ -156,12 +161,6 @@ const isTrigger = (trigger: Trigger | null): boolean =>
   typeof trigger?.id === "string" && isTime(trigger.dueMs) && isTime(trigger.askedMs);
 
 /** Returns null for a damaged record. */
-function parseRun(text: string): StoredRun | null {
-  const run: StoredRun = Object(jsonOrNull(text));
-  return isStoredRun(run) ? run : null;
-}
-
-/** Returns null for a damaged record. */
 export function parseScheduleState(text: string): ScheduleState | null {
   const state: ScheduleState = Object(jsonOrNull(text));
   const { times, lastRun, runs, kept, failures, jitterMs, timeoutMs, heldTick } = state;
@@ -170,9 +169,8 @@ export function parseScheduleState(text: string): ScheduleState | null {
     (typeof times?.cron === "string" || typeof times?.everyMs === "number") &&
     [times.cron ?? "", times.timeZone ?? "", state.lastError ?? ""].every((part) => typeof part === "string") &&
     [state.nextMs, state.decidedMs, state.lastSuccessMs ?? 0, state.failedMs ?? 0].every(isTime) &&
-    [state.skipped, heldTick ? heldTick.attempt : 1, ...counts.map((count) => count ?? 0)].every(
-      Number.isSafeInteger,
-    ) &&
+    [state.skipped, heldTick ? heldTick.attempt : 1].every(Number.isSafeInteger) &&
+    counts.every((count) => Number.isSafeInteger(count ?? 0)) &&
     ["succeeded", "failed", null].includes(state.lastOutcome ?? null) &&
     (lastRun === null || isStoredRun(Object(lastRun)));
   return isValid ? state : null;
@@ -220,12 +218,7 @@ export function outcomesOf(state: ScheduleState): Outcomes {
   return run.trigger === undefined ? { ...failed, failedMs: run.dueMs, owedMs: run.dueMs } : failed;
 }
 
-export function scheduleStatusOf(
-  name: string,
-  state: ScheduleState,
-  nowMs: number,
-  control: ScheduleControl = NO_CONTROL,
-): ScheduleStatus {
+export function scheduleStatusOf(name: string, { state, control }: ScheduleRecords, nowMs: number): ScheduleStatus {
   const { times, nextMs, skipped, lastRun } = state;
   const { lastSuccessMs, failedMs = null } = outcomesOf(state);
   return {
@@ -244,14 +237,12 @@ export function scheduleStatusOf(
 /** Returns the latest runs, newest first. Slots that are damaged, or that are left from before a reset, do not count. */
 export function storedRunsOf({ lastRun, runs = 0 }: ScheduleState, slots: readonly string[]): StoredRun[] {
   const earlier = slots
-    .flatMap((text) => parseRun(text) ?? [])
+    .map((text): StoredRun => Object(jsonOrNull(text)))
+    .filter(isStoredRun)
     .filter(({ number = 0 }) => number <= runs && number !== lastRun?.number)
     .sort((a, b) => (b.number ?? 0) - (a.number ?? 0));
   return lastRun === null ? [] : [lastRun, ...earlier].slice(0, RUNS_KEPT);
 }
-
-export const historyOf = (state: ScheduleState, slots: readonly string[], nowMs: number): ScheduleRun[] =>
-  storedRunsOf(state, slots).map((run) => runOf(run, nowMs));
 
 export const runOf = (run: StoredRun, nowMs: number): ScheduleRun => ({
   dueAt: new Date(run.dueMs),

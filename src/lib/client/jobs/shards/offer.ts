@@ -4,41 +4,35 @@
  */
 
 import { type Backoff, backoffMs } from "../../../raft/ports/backoff.ts";
-import type { Clock } from "../../../raft/ports/clock.ts";
 import { abortablePause } from "../../calls/signals.ts";
-import type { ReplicaRoster } from "../roster.ts";
+import type { JobTask } from "../job.ts";
+import { ReplicaRoster } from "../roster.ts";
+import { parseShardList } from "./state.ts";
 
 const REST: Backoff = { firstMs: 30_000, maxMs: 600_000 };
 
-export class ShardOffer<Shard> {
+export class ShardOffer<Shard> extends ReplicaRoster {
   readonly list: readonly Shard[];
-  readonly roster: ReplicaRoster;
-  onChange: () => void = () => {};
-  readonly #clock: Clock;
-  readonly #stop: AbortSignal;
   readonly #declined = new Set<Shard>();
   #rests = 0;
   #blocks = 0;
   #lastTroubleMs = Number.NEGATIVE_INFINITY;
 
-  constructor(list: readonly Shard[], roster: ReplicaRoster, clock: Clock, stop: AbortSignal) {
+  constructor(task: JobTask, prefix: string, list: readonly Shard[]) {
+    super(task, prefix);
     this.list = list;
-    this.roster = roster;
-    roster.onChange = () => this.onChange();
-    this.#clock = clock;
-    this.#stop = stop;
   }
 
-  shards(offeredByOthers: () => ReadonlySet<string>): readonly Shard[] {
+  shards(otherOffers: readonly { string(): string }[]): readonly Shard[] {
     if (this.#declined.size === 0) return this.list;
-    const others = offeredByOthers();
+    const others = new Set([...new Set(otherOffers.map((entry) => entry.string()))].flatMap(parseShardList));
     return this.list.filter((shard) => !this.#declined.has(shard) || !others.has(String(shard)));
   }
 
   /** To the others, a replica that loses its lease to a blocked event loop has died and come back. */
   noteBlock(): void {
     this.#noteTrouble();
-    if (this.roster.isProven) this.roster.beginProof(this.#blocks++);
+    if (this.isProven) this.beginProof(this.#blocks++);
   }
 
   /** Each rest is twice as long as the last one, so a shard that fails everywhere moves ever more rarely. */
@@ -50,13 +44,13 @@ export class ShardOffer<Shard> {
   }
 
   #noteTrouble(): void {
-    const nowMs = this.#clock.nowMs();
+    const nowMs = this.task.deps.context.clock.nowMs();
     if (nowMs - this.#lastTroubleMs > 2 * REST.maxMs) [this.#rests, this.#blocks] = [0, 0];
     this.#lastTroubleMs = nowMs;
   }
 
   async #rest(): Promise<void> {
-    await abortablePause(this.#clock, backoffMs(REST, this.#rests++), this.#stop);
+    await abortablePause(this.task.deps.context.clock, backoffMs(REST, this.#rests++), this.task.stop);
     this.#declined.clear();
     this.onChange();
   }

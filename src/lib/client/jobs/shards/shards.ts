@@ -4,10 +4,9 @@ import { VALUE_BYTES_MAX } from "../../../store/keys/format.ts";
 import { checkedOptions, checkedWhole } from "../../calls/arguments.ts";
 import { bindMethods } from "../../calls/bind-methods.ts";
 import { unlessAborted } from "../../calls/signals.ts";
+import { textsUnder } from "../../kv/texts.ts";
 import { type CallOptions, signalIn } from "../../session/arguments.ts";
-import { checkedJobName, type JobDeps, type JobOptions, JobRun, textsUnder } from "../job.ts";
-import { ReplicaRoster } from "../roster.ts";
-import { ShardOffer } from "./offer.ts";
+import { checkedJobName, type JobDeps, type JobOptions, JobRun } from "../job.ts";
 import { ShardPlan } from "./plan.ts";
 import { groupPrefixOf, type ShardOwner, type ShardsStatus, shardsStatusOf } from "./state.ts";
 import { type ShardGrant, ShardWorker } from "./worker.ts";
@@ -103,32 +102,14 @@ export class Shards<Shard extends string | number = string> {
   }
 
   async #run(job: JobRun<ShardGrant<Shard>>): Promise<void> {
-    const deps = this.#deps;
-    const roster = new ReplicaRoster(deps, job, this.#prefix, job.stop);
-    const offer = new ShardOffer(this.#list, roster, deps.context.clock, job.stop);
-    const plan = new ShardPlan(deps, job, this.#prefix, offer);
-    const group = { name: this.name, deps, job, offer, plan };
-    const workers = new Map<Shard, { readonly moved: AbortController; readonly ended: Promise<void> }>();
-    const fail = (error: unknown): void => job.fail(error);
+    const plan = new ShardPlan(job, this.#prefix, this.#list);
+    const workers = new Map(this.#list.map((shard) => [shard, new ShardWorker({ name: this.name, job, plan }, shard)]));
     const onShare = (share: ReadonlySet<Shard>): void => {
-      for (const [shard, { moved }] of workers) if (!share.has(shard)) moved.abort();
-      for (const shard of share) {
-        const earlier = workers.get(shard);
-        if (earlier?.moved.signal.aborted === false) continue;
-        const moved = new AbortController();
-        // A shard may come back while its work still drains.
-        const ended = Promise.resolve(earlier?.ended).then(() => new ShardWorker(group, shard).run(moved.signal));
-        workers.set(shard, { moved, ended: ended.catch(fail) });
-      }
+      for (const [shard, worker] of workers) worker.assign(share.has(shard));
     };
-    const follow = async (): Promise<void> => {
-      await roster.join();
-      await job.persist(() => plan.follow(onShare), job.stop);
-    };
-    await unlessAborted(follow(), job.stop).catch(fail);
-    job.end();
+    const followed = plan.offer.join().then(() => job.persist(() => plan.follow(onShare)));
+    await unlessAborted(followed, job.stop).catch(job.fail);
     // The replica leaves before its work is drained, so that each shard passes on as soon as its own work has returned.
-    await Promise.all([plan.leave(), ...[...workers.values()].map(({ ended }) => ended)]);
-    if (job.errors.length > 0) throw job.errors[0];
+    await job.untilDrained(() => Promise.all([plan.leave(), ...Array.from(workers.values(), ({ ended }) => ended)]));
   }
 }

@@ -49,8 +49,6 @@ export interface ShardsStatus<Shard = string> {
   readonly failing: readonly Shard[];
 }
 
-type OwnerOf = (claim: string) => ShardOwner | null;
-
 export const parseShardList = (text: string): string[] =>
   arrayOrEmpty(jsonOrNull(text)).flatMap((shard) => (typeof shard === "object" ? [] : String(shard)));
 
@@ -66,7 +64,7 @@ export function shardsStatusOf<Shard>(
   name: string,
   list: readonly Shard[],
   texts: ReadonlyMap<string, string>,
-  ownerOf: OwnerOf,
+  ownerOf: (claim: string) => ShardOwner | null,
 ): ShardsStatus<Shard> {
   const prefix = groupPrefixOf(name);
   const shards = list.map((shard) => ({
@@ -77,22 +75,4 @@ export function shardsStatusOf<Shard>(
   const unserved = shards.filter(({ owner }) => owner === null).map(({ shard }) => shard);
   const failing = shards.filter(({ failure }) => failure !== null).map(({ shard }) => shard);
   return { name, shards, unserved, failing };
-}
-
-/** Returns the status of every group that has a list or a replica among `entries`. */
-export function shardGroupsOf(
-  entries: Iterable<readonly [key: string, text: string]>,
-  ownerOf: OwnerOf,
-): ShardsStatus[] {
-  const texts = new Map(entries);
-  const groups = new Map<string, Set<string>>();
-  for (const [key, text] of texts) {
-    const [escaped = "", kind = ""] = key.slice(SHARDS_PREFIX.length).split("/");
-    if (!key.startsWith(SHARDS_PREFIX) || !["list", "replicas", "newcomers"].includes(kind)) continue;
-    const name = escaped.replace(/%25|%2F/g, decodeURIComponent);
-    const shards = groups.get(name) ?? new Set();
-    for (const shard of parseShardList(text)) shards.add(shard);
-    groups.set(name, shards);
-  }
-  return [...groups].map(([name, shards]) => shardsStatusOf(name, [...shards], texts, ownerOf));
 }

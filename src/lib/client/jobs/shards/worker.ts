@@ -4,9 +4,8 @@ import { workFailure } from "../../../platform/running-jobs.ts";
 import { abortablePause, linkSignals, onAbort, sharedController } from "../../calls/signals.ts";
 import type { ClientClaim } from "../../claims/claim.ts";
 import { type Grant, withSignal } from "../../claims/work.ts";
-import { FAILURES_MAX, HEALTHY_MS, type JobDeps, type JobRun, pauseMsAfter } from "../job.ts";
-import { errorText } from "../records.ts";
-import type { ShardOffer } from "./offer.ts";
+import { errorText } from "../../monitor/log-text.ts";
+import { FAILURES_MAX, HEALTHY_MS, type JobRun, pauseMsAfter } from "../job.ts";
 import type { ShardPlan } from "./plan.ts";
 import { groupPrefixOf } from "./state.ts";
 
@@ -18,9 +17,7 @@ export interface ShardGrant<Shard = string> extends Grant {
 
 interface Group<Shard> {
   readonly name: string;
-  readonly deps: JobDeps;
   readonly job: JobRun<ShardGrant<Shard>>;
-  readonly offer: ShardOffer<Shard>;
   readonly plan: ShardPlan<Shard>;
 }
 
@@ -28,8 +25,11 @@ interface Group<Shard> {
 const RECOVERED_MS = 10_000;
 
 export class ShardWorker<Shard> {
+  ended = Promise.resolve();
   readonly #group: Group<Shard>;
   readonly #shard: Shard;
+  /** Exists while the plan gives the shard to this replica. */
+  #moved: AbortController | null = null;
   #showsFailure = false;
 
   constructor(group: Group<Shard>, shard: Shard) {
@@ -37,32 +37,38 @@ export class ShardWorker<Shard> {
     this.#shard = shard;
   }
 
-  async run(moved: AbortSignal): Promise<void> {
+  assign(isAssigned: boolean): void {
+    if (isAssigned === (this.#moved !== null)) return;
+    this.#moved?.abort();
+    const moved = isAssigned ? new AbortController() : null;
+    this.#moved = moved;
+    // A shard may come back while its work still drains.
+    if (moved !== null) this.ended = this.ended.then(() => this.#own(moved.signal)).catch(this.#group.job.fail);
+  }
+
+  async #own(moved: AbortSignal): Promise<void> {
     const { job, name } = this.#group;
     const { signal: stop, unlink } = linkSignals(job.stop, moved);
-    try {
-      while (!stop.aborted) {
-        const claim = await job.acquire(groupPrefixOf(name) + this.#shard, stop);
-        if (claim !== null) await this.#serve(claim, stop).finally(() => claim.release());
-      }
-    } finally {
-      unlink();
+    while (!stop.aborted) {
+      const claim = await job.acquire(groupPrefixOf(name) + this.#shard, stop);
+      if (claim !== null) await this.#serve(claim, stop).finally(() => claim.release());
     }
+    unlink();
   }
 
   async #serve(claim: ClientClaim, stop: AbortSignal): Promise<void> {
     const { signal: over, unlink } = linkSignals(stop, claim.lost.signal);
-    const { deps, job, name, offer, plan } = this.#group;
-    const [shard, startedMs] = [this.#shard, deps.context.clock.nowMs()];
+    const { job, name, plan } = this.#group;
+    const [shard, startedMs] = [this.#shard, job.deps.context.clock.nowMs()];
     let hasReturned = false;
     const work = async (grant: Grant): Promise<void> => {
       await this.#repeat(Object.assign(grant, { name, shard }), over);
       hasReturned = true;
     };
-    await deps.runner.start(claim, work, { stop: over, drainMs: job.drainMs }).drained;
+    await job.deps.runner.start(claim, work, { stop: over, drainMs: job.drainMs }).drained;
     unlink();
     this.#clearFailure();
-    if (job.warnIfBlocked(claim, startedMs, { shard })) offer.noteBlock();
+    if (job.warnIfBlocked(claim, startedMs, { shard })) plan.offer.noteBlock();
     if (hasReturned) return;
     job.gaveUpWork({ shard });
     if (claim.lost.aborted) plan.passOn(shard);
@@ -70,8 +76,8 @@ export class ShardWorker<Shard> {
 
   /** A call that has returned may have left its signal in use, so only a call that throws aborts and replaces it. */
   async #repeat(ofClaim: ShardGrant<Shard>, over: AbortSignal): Promise<void> {
-    const { clock } = this.#group.deps.context;
-    const { work } = this.#group.job;
+    const { deps, work } = this.#group.job;
+    const { clock } = deps.context;
     let calls = sharedController();
     onAbort(ofClaim.signal, (reason) => calls.abort(reason));
     for (let failures = 0; !over.aborted; ) {
@@ -86,6 +92,7 @@ export class ShardWorker<Shard> {
         failures = clock.nowMs() - startedMs < HEALTHY_MS ? failures + 1 : 1;
         // Work that passes its signal on ends with an error when that aborts, which is no failure.
         if (!over.aborted) this.#fail(error, ofClaim, failures);
+        else this.#group.job.workDropped(error, grant);
         calls.abort(workFailure(error));
         calls = sharedController();
       }
@@ -95,10 +102,10 @@ export class ShardWorker<Shard> {
   }
 
   #fail(error: unknown, grant: ShardGrant<Shard>, failures: number): void {
-    const { deps, job, plan } = this.#group;
+    const { job, plan } = this.#group;
     const shard = this.#shard;
     job.workFailed(error, grant, { shard });
-    const failure = { client: deps.clientName, failures, error: errorText(error), atMs: deps.wallMs() };
+    const failure = { client: job.deps.clientName, failures, error: errorText(error), atMs: job.deps.wallMs() };
     this.#showsFailure = true;
     // The next failure brings the next try.
     grant.kv.put(plan.failureKeyOf(shard), JSON.stringify(failure), { ephemeral: true }).catch(() => undefined);
@@ -109,7 +116,6 @@ export class ShardWorker<Shard> {
   #clearFailure(): void {
     if (!this.#showsFailure) return;
     this.#showsFailure = false;
-    const { deps, job, plan } = this.#group;
-    job.persist(() => deps.kv.delete(plan.failureKeyOf(this.#shard)), deps.context.closed).catch(() => undefined);
+    void this.#group.job.cleanUp(this.#group.plan.failureKeyOf(this.#shard));
   }
 }

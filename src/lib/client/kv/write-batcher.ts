@@ -1,19 +1,25 @@
 /**
- * Merges the transactions that a client's schedules make in one turn of the event loop, so that many runs begin or end by one log entry.
+ * Merges the transactions of one turn of the event loop into one log entry, such as the starts of many scheduled runs.
  * If the store refuses a batch, each transaction is sent alone and gets its own result.
  *
  * Invariant: a batch holds claims of one lease, and has the fence of the one that was granted last. A held claim ends only with its
  * lease, or by a rollback, which takes the later grants too. So that fence proves all of them.
  */
-import { abortable } from "../../calls/signals.ts";
-import { isTemporary } from "../../calls/store-access.ts";
-import type { ClientClaim } from "../../claims/claim.ts";
-import type { Kv } from "../../kv/kv.ts";
-import type { KvTransaction, TransactOutcome } from "../../kv/transactions.ts";
-import type { JobDeps } from "../job.ts";
+import { abortable } from "../calls/signals.ts";
+import { isTemporary } from "../calls/store-access.ts";
+import type { ClientClaim } from "../claims/claim.ts";
+import type { ClientContext } from "../context.ts";
+import type { Kv } from "./kv.ts";
+import type { KvTransaction, TransactOutcome } from "./transactions.ts";
 
 /** With four operations in each transaction, this fits the default limit of 128. */
 const BATCH_SIZE_MAX = 32;
+
+export interface BatcherDeps {
+  readonly context: ClientContext;
+  /** Returns the store, fenced by `claim` unless that is null. */
+  readonly writerOf: (claim: ClientClaim | null) => Pick<Kv, "transact">;
+}
 
 interface Pending {
   readonly transaction: KvTransaction;
@@ -24,11 +30,11 @@ interface Pending {
 }
 
 export class WriteBatcher {
-  readonly #deps: JobDeps;
+  readonly #deps: BatcherDeps;
   /** By the id of the lease, which is "" for transactions without a fence. */
   readonly #batches = new Map<string, Pending[]>();
 
-  constructor(deps: JobDeps) {
+  constructor(deps: BatcherDeps) {
     this.#deps = deps;
   }
 

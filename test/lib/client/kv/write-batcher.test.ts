@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { WriteBatcher } from "../../../../src/lib/client/jobs/schedules/write-batcher.ts";
+import { WriteBatcher } from "../../../../src/lib/client/kv/write-batcher.ts";
 import { GraftError } from "../../../../src/lib/errors.ts";
 
 /** `answer` gets the keys of a transaction, and returns whether it is done. */

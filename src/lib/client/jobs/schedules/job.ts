@@ -1,0 +1,74 @@
+/** One call of `Schedule.run`: what its checks and its runs share. */
+import type { Grant } from "../../claims/work.ts";
+import type { KvCondition } from "../../kv/transactions.ts";
+import { type JobDeps, type JobOptions, JobRun } from "../job.ts";
+import { type Ending, ended, type RecordChange, type ScheduleSettings } from "./core.ts";
+import { Dispatcher, dispatchers } from "./dispatcher.ts";
+import { ScheduleRecord, type WriteOptions } from "./record.ts";
+import type { ScheduleState } from "./state.ts";
+import { hasTimesOf, isTickOf } from "./ticks.ts";
+
+/**
+ * What the work of a schedule receives. Its `signal` aborts when the claim is gone, when the work throws, and at `timeoutMs`, `cancel`
+ * and `remove`, but not at a shutdown.
+ */
+export interface TickGrant extends Grant {
+  /** The time of the tick. It is the same in every attempt, so it can serve as an idempotency key. */
+  readonly dueAt: Date;
+  /** 1, plus the number of times that the work has thrown for this tick. */
+  readonly attempt: number;
+  /** True if `trigger` asked for the run. */
+  readonly triggered: boolean;
+}
+
+export class ScheduleJob extends JobRun<TickGrant> {
+  readonly dispatcher = dispatchers.get(this.deps) ?? new Dispatcher(this.deps);
+  readonly startedMs = this.deps.wallMs();
+  readonly settings: ScheduleSettings;
+  readonly record: ScheduleRecord;
+
+  constructor(deps: JobDeps, settings: ScheduleSettings, work: ScheduleJob["work"], options?: JobOptions<TickGrant>) {
+    super(deps, { schedule: settings.name }, work, options);
+    this.settings = settings;
+    this.record = new ScheduleRecord(settings.name, deps);
+    for (const warning of settings.timetable.warnings) this.log("warn", {}, warning);
+  }
+
+  get isAlone(): boolean {
+    return this.dispatcher.peers.of(this.settings.name).length === 0;
+  }
+
+  /** Returns the change that ends the run of `state`. */
+  ended(state: ScheduleState, ending: Ending, endedMs = this.deps.wallMs()): RecordChange {
+    const { control } = this.record;
+    return ended({ state, control }, this.settings, ending, { endedMs, random: this.deps.random() });
+  }
+
+  /** Returns false after a conflict. */
+  async store(change: RecordChange, expect: KvCondition[], options?: WriteOptions): Promise<boolean> {
+    const before = this.record.state;
+    const isDone = await this.record.write(change, expect, { ...options, hasRoom: this.dispatcher.hasRoom });
+    if (isDone && before && change.state) this.#report(before, change.state);
+    return isDone;
+  }
+
+  /** Tells the operator, and the peers, what they should know of a stored change. */
+  #report(before: ScheduleState, { nextMs, decidedMs, lastRun, runs, times }: ScheduleState): void {
+    const warn = (message: string, values: object): void => this.log("warn", values, message);
+    const { timetable } = this.settings;
+    const [nextAt, replacedAt, hasDecided] = [new Date(nextMs), new Date(before.nextMs), decidedMs > before.decidedMs];
+    if (hasDecided && timetable.after(nextMs) <= decidedMs)
+      warn("a schedule is behind, and runs the ticks that it has missed", { behindMs: decidedMs - nextMs });
+    if (times !== before.times)
+      warn("the times of a schedule have changed", { from: before.times, to: times, replacedAt, nextAt });
+    const misfit = "a stored tick does not fit this replica's times; the replicas may differ in their time zone data";
+    if (hasDecided && hasTimesOf(before, timetable) && !isTickOf(timetable, before.nextMs)) warn(misfit, { nextAt });
+    if (times !== before.times && !this.isAlone) void this.record.announce();
+    if (!lastRun?.isInterrupted || runs === before.runs) return;
+    const { dueMs, runner, interruptions, error: reason, isFinal } = lastRun;
+    const values = { dueAt: new Date(dueMs), runner, interruptions, reason };
+    if (isFinal)
+      this.log("error", values, "a tick has failed, because it was interrupted as often as maxStarts allows");
+    else warn("a run was interrupted, and its tick will run again", values);
+  }
+}

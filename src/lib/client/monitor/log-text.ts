@@ -1,0 +1,38 @@
+/** Turns errors and log lines into plain text, for records and for an application that has no logger. */
+import { reasonOf } from "../../errors.ts";
+import type { Logger } from "../../raft/ports/log.ts";
+
+const ERROR_CHARACTERS_MAX = 500;
+const CAUSES_MAX = 5;
+
+/** Joins the messages of an error and of its causes. They share the space, so that a long message does not hide its cause. */
+export function errorText(error: unknown): string {
+  const chain = new Set([error]);
+  for (const link of chain) {
+    const { cause, errors } = Object(link);
+    for (const next of Array.isArray(errors) ? [cause, ...errors] : [cause])
+      if (next !== undefined && next !== null && chain.size <= CAUSES_MAX) chain.add(next);
+  }
+  const messages = [...chain].map((link) => String(reasonOf(link))).filter((message) => message !== "");
+  const whole = messages.join(": ");
+  if (whole.length <= ERROR_CHARACTERS_MAX) return whole;
+  const share = (ERROR_CHARACTERS_MAX + 2) / messages.length - 2;
+  return messages.map((message) => message.slice(0, share)).join(": ");
+}
+
+/** Makes one line of the arguments of a logger. */
+export const logText = ({ err, ...values }: { readonly err?: unknown }, message: string): string =>
+  `${message}${err === undefined ? "" : `: ${errorText(err)}`} ${JSON.stringify(values)}`;
+
+const emitWarning = (values: { readonly err?: unknown }, message: string): void =>
+  process.emitWarning(logText(values, message), {
+    type: "GraftWarning",
+    ...(values.err instanceof Error && { detail: stacksOf(values.err) }),
+  });
+
+/** Leaves out the other properties of the errors, which may hold a request with its secrets. */
+const stacksOf = ({ stack, cause }: Error, depth = 0): string =>
+  cause instanceof Error && depth < CAUSES_MAX ? `${stack}\nCaused by: ${stacksOf(cause, depth + 1)}` : `${stack}`;
+
+/** Stands in for a missing logger, because nothing else would show that a job fails. */
+export const WARNINGS: Logger = { debug: () => {}, info: () => {}, warn: emitWarning, error: emitWarning };
