@@ -2,7 +2,7 @@
 import { runSeeds, type SeedsTask } from "../src/lab/simulator/campaign.ts";
 import type { Verdict } from "../src/lab/simulator/run.ts";
 
-export { seedsOfModule, trySeedOfModule } from "../src/lab/simulator/application/module.ts";
 export { simulateTiming } from "../src/lab/simulator/timing-run.ts";
+export { seedsOfModule, trySeedOfModule } from "./application-tasks.ts";
 
 export default (task: SeedsTask): Promise<Verdict[]> => runSeeds(task);

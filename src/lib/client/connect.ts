@@ -12,7 +12,7 @@ import { CLIENT_NAME_BYTES_MAX, LEASE_TTL_MS_MAX, LEASE_TTL_MS_MIN } from "../st
 import { checkedFlag, checkedSignal, checkedWhole } from "./calls/arguments.ts";
 import { checkAbortSignals } from "./calls/signals.ts";
 import { persist } from "./calls/store-access.ts";
-import { type Graft, graftOver } from "./graft.ts";
+import { type Graft, type GraftOverDeps, graftOver } from "./graft.ts";
 import { checkedText } from "./kv/kv-arguments.ts";
 import { checkedLogger } from "./monitor/client-log.ts";
 import { checkClientOptions, OPTIONS } from "./session/connect.ts";
@@ -113,10 +113,7 @@ export async function connectWith(options: ConnectOptions, assemble: typeof graf
     cluster,
     namespace: checkedNamespace(namespace),
     name,
-    ttlMs: ttlMs === undefined ? undefined : checkedWhole("ttlMs", ttlMs, LEASE_TTL_MS_MIN, LEASE_TTL_MS_MAX),
-    releaseOnDisconnect: checkedFlag("releaseOnDisconnect", releaseOnDisconnect),
-    maxRuns: maxRuns === undefined ? undefined : checkedWhole("maxRuns", maxRuns, 1, Number.MAX_SAFE_INTEGER),
-    logger: checkedLogger(logger),
+    ...checkedClientSettings(options),
     onShortTtl: warnOfShortTtl,
     onUnnoticed: ({ message, code }: GraftError) => process.emitWarning(message, { type: "GraftWarning", code }),
     ...(callTimeoutMs === undefined ? {} : { callTimeoutMs }),
@@ -153,3 +150,13 @@ async function openLink(cluster: string, options: NatsOptions, signal: AbortSign
     throw error;
   }
 }
+
+type ClientSettings = Required<Pick<GraftOverDeps, "ttlMs" | "releaseOnDisconnect" | "maxRuns" | "logger">>;
+
+/** Checks the options that a simulated client has too. */
+export const checkedClientSettings = ({ ttlMs, maxRuns, ...given }: Partial<ConnectOptions>): ClientSettings => ({
+  ttlMs: ttlMs === undefined ? undefined : checkedWhole("ttlMs", ttlMs, LEASE_TTL_MS_MIN, LEASE_TTL_MS_MAX),
+  releaseOnDisconnect: checkedFlag("releaseOnDisconnect", given.releaseOnDisconnect),
+  maxRuns: maxRuns === undefined ? undefined : checkedWhole("maxRuns", maxRuns, 1, Number.MAX_SAFE_INTEGER),
+  logger: checkedLogger(given.logger),
+});

@@ -1,8 +1,8 @@
 /** `graft simulate --app FILE`: runs the seeds of a user's application on all cores, and tells and draws the lowest one that fails. */
+
+import type { ModuleTask } from "../../../../workers/application-tasks.ts";
 import { printable, printableJson } from "../../../i18n/text-width.ts";
-import type { ModuleTask } from "../../../lab/simulator/application/module.ts";
 import { FIRST_SEED_MAX, SEEDS_MAX } from "../../../lab/simulator/application/options.ts";
-import { failurePicture } from "../../../lab/simulator/application/picture.ts";
 import { NOTHING_TRIED, type SeedOutcome, sumOfReports } from "../../../lab/simulator/application/search.ts";
 import {
   applicationTranslator,
@@ -22,6 +22,7 @@ import {
 import type { CliCommand, CommandRequest, ExitCode } from "../../command.ts";
 import { ProgressBar } from "../../terminal/progress-bar.ts";
 import { CAMPAIGN_COMMAND, type CampaignCommandEnvironment as Environment } from "./command.ts";
+import { failurePicture } from "./picture.ts";
 
 interface AppSettings extends ModuleTask {
   readonly threads: number | null;

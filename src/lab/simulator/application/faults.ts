@@ -8,10 +8,11 @@
  */
 import { CALL_TIMEOUT_MS } from "../../../lib/client/session/session-client.ts";
 import { Rng } from "../../scenario/rng.ts";
+import type { SimulatedEnvironment } from "../environment.ts";
 import { cutLink, type LinkRule } from "../link-conditions.ts";
 import type { SimulatedFault, SimulateSettings } from "./options.ts";
 import type { RunRecord } from "./record.ts";
-import type { ReplicaMoment, ReplicaProcess } from "./replica.ts";
+import { MOMENTS, type ReplicaMoment, type ReplicaProcess } from "./replica.ts";
 import type { Replicas } from "./replicas.ts";
 
 export interface ApplicationFault {
@@ -30,14 +31,7 @@ export interface ApplicationFault {
 }
 
 const WEIGHTS: Readonly<Record<SimulatedFault, number>> = { kill: 3, freeze: 3, cut: 4, deploy: 1, nodes: 1, nats: 1 };
-const AIMS: readonly (readonly ReplicaMoment[])[] = [
-  [],
-  ["write"],
-  ["write"],
-  ["wait", "write"],
-  ["wait", "claim"],
-  ["claim", "wait", "write", "answer"],
-];
+const AIMS: readonly ReplicaMoment[][] = [["write"], ["write"], ["wait", "write"], ["wait", "claim"], [...MOMENTS]];
 /** The mean time between two faults. */
 const INTERVAL_MS = 5000;
 /** More would all strike the one run of a rare job, until that has used up its `maxStarts`. */
@@ -56,7 +50,7 @@ export function drawApplicationFaults(seed: number, { faults, forMs, client }: S
   return Array.from({ length: 2 + Math.round((forMs / INTERVAL_MS) * rng.between(0.5, 1.5)) }, (_, at) => {
     const kind = rng.pick(kinds);
     // Many applications do all their work right after their start, so two more faults aim at that.
-    const moments = rng.pick(at < 2 ? AIMS.slice(1) : AIMS);
+    const moments = rng.pick(at < 2 ? AIMS : [[], ...AIMS]);
     const atMs = [0, rng.scaled(10, 3000)][at] ?? rng.between(0, forMs);
     const isBlind = moments.length === 0 || kind === "nodes" || kind === "nats";
     return {
@@ -69,115 +63,97 @@ export function drawApplicationFaults(seed: number, { faults, forMs, client }: S
   });
 }
 
-export class ApplicationFaults {
-  readonly #record: RunRecord;
-  readonly #replicas: Replicas;
-  readonly #active: Promise<void>[] = [];
-  #waiting: ApplicationFault[] = [];
+/** Resolves when the time of the faults is over, and the last one has ended. */
+export async function injectFaults(record: RunRecord, replicas: Replicas, plan: ApplicationFault[]): Promise<void> {
+  const { environment, settings } = record;
+  const active: Promise<void>[] = [];
+  /** For each fault that waits, the number of moments that it has yet to let pass. */
+  let waiting = new Map<ApplicationFault, number>();
 
-  constructor(record: RunRecord, replicas: Replicas) {
-    this.#record = record;
-    this.#replicas = replicas;
-    replicas.onMoment = (moment, replica) => {
-      this.#waiting = this.#waiting.map((one) =>
-        one.moments.includes(moment) ? { ...one, skips: one.skips - 1 } : one,
-      );
-      const fault = this.#waiting.find(({ skips }) => skips < 0);
-      if (fault !== undefined) this.#endWait(fault, replica);
-    };
+  function strike({ kind, seed, forMs }: ApplicationFault, aimedAt?: ReplicaProcess): void {
+    const rng = new Rng(seed);
+    const running = rng.shuffled(replicas.alive).filter(({ host }) => !host.isPaused);
+    const holder = rng.chance(0.7) ? running.find(({ holding }) => holding.length > 0) : undefined;
+    const victim = aimedAt ?? holder ?? running[0];
+    if (record.nowMs >= settings.forMs || victim === undefined || !running.includes(victim)) return;
+    record.counts.faults += 1;
+    active.push(STRIKES[kind]({ record, replicas, victim, forMs, rng }, environment));
   }
 
-  /** Resolves when the time of the faults is over, and the last one has ended. */
-  async inject(plan: readonly ApplicationFault[]): Promise<void> {
-    const { environment, settings } = this.#record;
-    for (const fault of plan)
-      environment.loop.after(fault.atMs, () => {
-        if (fault.moments.length === 0) this.#schedule(fault);
-        else this.#waiting = [...this.#waiting, fault].slice(-WAITING_MAX);
-        if (fault.isImpatient) environment.loop.after(PATIENCE_MS, () => this.#endWait(fault));
-      });
-    await environment.sleep(settings.forMs);
-    await Promise.all(this.#active);
+  function endWait(fault: ApplicationFault, aimedAt?: ReplicaProcess): void {
+    if (waiting.delete(fault)) environment.loop.after(fault.delayMs, () => strike(fault, aimedAt));
   }
 
-  #endWait(fault: ApplicationFault, aimedAt?: ReplicaProcess): void {
-    const others = this.#waiting.filter(({ seed }) => seed !== fault.seed);
-    if (others.length < this.#waiting.length) this.#schedule(fault, aimedAt);
-    this.#waiting = others;
-  }
-
-  #schedule(fault: ApplicationFault, aimedAt?: ReplicaProcess): void {
-    this.#record.environment.loop.after(fault.delayMs, () => {
-      if (this.#record.nowMs >= this.#record.settings.forMs) return;
-      const rng = new Rng(fault.seed);
-      const running = rng.shuffled(this.#replicas.alive).filter(({ host }) => !host.isPaused);
-      const holder = rng.chance(0.7) ? running.find(({ holding }) => holding.length > 0) : undefined;
-      const victim = aimedAt ?? holder ?? running[0];
-      if (victim === undefined || !running.includes(victim)) return;
-      this.#record.counts.faults += 1;
-      this.#active.push(this[fault.kind](victim, fault.forMs, rng));
+  replicas.onMoment = (moment, replica) => {
+    for (const [fault, skips] of waiting) if (fault.moments.includes(moment)) waiting.set(fault, skips - 1);
+    for (const [fault, skips] of waiting) if (skips < 0) return endWait(fault, replica);
+  };
+  for (const fault of plan)
+    environment.loop.after(fault.atMs, () => {
+      waiting.set(fault, fault.skips);
+      if (fault.moments.length === 0) endWait(fault);
+      waiting = new Map([...waiting].slice(-WAITING_MAX));
+      if (fault.isImpatient) environment.loop.after(PATIENCE_MS, () => endWait(fault));
     });
-  }
+  await environment.sleep(settings.forMs);
+  await Promise.all(active);
+}
 
-  async kill(victim: ReplicaProcess, forMs: number, rng: Rng): Promise<void> {
+type Strike = Readonly<{ record: RunRecord; replicas: Replicas; victim: ReplicaProcess; forMs: number; rng: Rng }>;
+
+const STRIKES: Record<SimulatedFault, (strike: Strike, environment: SimulatedEnvironment) => Promise<void>> = {
+  async kill({ replicas, victim, forMs, rng }, environment) {
     victim.end("killed", "", rng.chance(0.5));
-    await this.#record.environment.sleep(rng.scaled(100, forMs));
-    this.#replicas.restart(victim);
-  }
-
-  async freeze(victim: ReplicaProcess, forMs: number): Promise<void> {
+    await environment.sleep(rng.scaled(100, forMs));
+    replicas.restart(victim);
+  },
+  async freeze({ victim, forMs }, environment) {
     victim.tell("freezes", { forMs, holding: victim.holding });
     victim.block(forMs);
-    await this.#record.environment.sleep(forMs);
+    await environment.sleep(forMs);
     victim.tell("wakes");
-  }
-
-  cut(victim: ReplicaProcess, forMs: number, rng: Rng): Promise<void> {
+  },
+  cut({ victim, forMs, rng }, environment) {
     const [deaf, mute] = [cutLink(null, victim.name), cutLink(victim.name, null)];
     const type = rng.pick(["deaf", "deaf", "mute", "mute", "stalls", "disconnected"] as const);
     victim.tell(type, { forMs, holding: victim.holding });
     if (type === "stalls") victim.link.clog(forMs);
     if (type === "disconnected") victim.link.lose(1, forMs);
-    return this.#apply({ deaf: [deaf], mute: [mute], stalls: [], disconnected: [] }[type], forMs);
-  }
-
-  async deploy(first: ReplicaProcess): Promise<void> {
-    for (const replica of new Set([first, ...this.#replicas.alive])) {
-      await this.#replicas.stop(replica);
-      this.#replicas.restart(replica);
-      await this.#record.environment.sleep(1000);
+    return applyRules(environment, { deaf: [deaf], mute: [mute], stalls: [], disconnected: [] }[type], forMs);
+  },
+  async deploy({ replicas, victim }, environment) {
+    for (const replica of new Set([victim, ...replicas.alive])) {
+      await replicas.stop(replica);
+      replicas.restart(replica);
+      await environment.sleep(1000);
     }
-  }
-
-  /** Strikes the leader or all nodes. */
-  async nodes(_: ReplicaProcess, forMs: number, rng: Rng): Promise<void> {
-    const { cluster } = this.#record.environment;
+  },
+  async nodes({ record, forMs, rng }, environment) {
+    const { cluster } = environment;
     const type = rng.pick(["leaderDown", "leaderCut", "nodesDown"] as const);
-    const leader = cluster.leader ?? rng.pick(cluster.nodes);
-    this.#record.tell("cluster", type, { forMs, text: leader.id });
-    if (type === "leaderCut") return this.#apply([cutLink(leader.id, null), cutLink(null, leader.id)], forMs);
-    const victims = (type === "nodesDown" ? cluster.nodes : [leader]).filter(({ driver }) => driver !== null);
+    const { id } = cluster.leader ?? rng.pick(cluster.nodes);
+    record.tell("cluster", type, { forMs, text: id });
+    if (type === "leaderCut") return applyRules(environment, [cutLink(id, null), cutLink(null, id)], forMs);
+    const victims = cluster.nodes.filter((node) => node.driver !== null && (type === "nodesDown" || node.id === id));
     for (const node of victims) {
       node.staysDown = true;
       node.die(rng.pick(["kill", "power"] as const));
     }
-    await this.#record.environment.sleep(forMs);
+    await environment.sleep(forMs);
     for (const node of victims) {
       node.staysDown = false;
       cluster.restart(node);
     }
-  }
+  },
+  nats({ record, forMs }, environment) {
+    record.tell("cluster", "natsDown", { forMs });
+    environment.broker.restart(forMs);
+    return applyRules(environment, [cutLink(null, null)], forMs);
+  },
+};
 
-  nats(_: ReplicaProcess, forMs: number): Promise<void> {
-    this.#record.tell("cluster", "natsDown", { forMs });
-    this.#record.environment.broker.restart(forMs);
-    return this.#apply([cutLink(null, null)], forMs);
-  }
-
-  async #apply(rules: readonly LinkRule[], forMs: number): Promise<void> {
-    const { environment } = this.#record;
-    for (const rule of rules) environment.conditions.begin(rule);
-    await environment.sleep(forMs);
-    for (const rule of rules) environment.conditions.end(rule);
-  }
+async function applyRules(environment: SimulatedEnvironment, rules: readonly LinkRule[], forMs: number): Promise<void> {
+  for (const rule of rules) environment.conditions.begin(rule);
+  await environment.sleep(forMs);
+  for (const rule of rules) environment.conditions.end(rule);
 }

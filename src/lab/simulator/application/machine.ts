@@ -9,7 +9,7 @@ import { ReplicaProcess } from "./replica.ts";
 const REPLAYED_AFTER_MS = Date.UTC(1971, 1, 2, 1, 1, 1, 1);
 
 export function installComparedMachine(definition: MachineDefinition, record: RunRecord): void {
-  const { scope, host } = new ReplicaProcess("stateMachine", record, null);
+  const { scope, host } = new ReplicaProcess("stateMachine", record);
   const outcomes = new Map<number, number>();
 
   /** Runs the user's code on the virtual clock. What it throws there would stop a node. */

@@ -1,12 +1,10 @@
 /** The public types of `simulate`, and the checks of its options. */
 import { types } from "node:util";
-import { checkedFlag, checkedOptions, checkedSignal, checkedWhole } from "../../../lib/client/calls/arguments.ts";
-import type { ConnectOptions } from "../../../lib/client/connect.ts";
+import { checkedOptions, checkedSignal, checkedWhole, checkFunction } from "../../../lib/client/calls/arguments.ts";
+import { type ConnectOptions, checkedClientSettings } from "../../../lib/client/connect.ts";
 import type { Graft } from "../../../lib/client/graft.ts";
-import { checkedLogger } from "../../../lib/client/monitor/client-log.ts";
 import { invalidOption } from "../../../lib/errors.ts";
 import { WAIT_MS_MAX } from "../../../lib/raft/core/types.ts";
-import { LEASE_TTL_MS_MAX, LEASE_TTL_MS_MIN } from "../../../lib/store/limits.ts";
 import { isMachineDefinition, type MachineDefinition } from "../../../lib/store/machine/definition.ts";
 
 /** What the main function of a simulated process receives. */
@@ -73,19 +71,26 @@ export const SEEDS_MAX = 10_000_000;
 export const FIRST_SEED_MAX = Number.MAX_SAFE_INTEGER - SEEDS_MAX;
 
 export interface SimulateSettings extends Required<SimulateOptions> {
+  readonly create: CreateApplication;
   readonly startAt: number;
   readonly faults: readonly SimulatedFault[];
 }
 
 const NAMES = ["seeds", "seed", "replicas", "forMs", "calmMs", "startAt", "faults", "client", "stateMachine"] as const;
+const CLIENT_NAMES = ["ttlMs", "callTimeoutMs", "releaseOnDisconnect", "maxRuns", "logger"] as const;
 
 /** @throws GraftError INVALID_OPTION */
-export function simulateSettings(given: SimulateOptions | undefined): SimulateSettings {
+export function simulateSettings(create: CreateApplication, given?: SimulateOptions): SimulateSettings {
+  checkFunction("application", create);
   const options = checkedOptions("options", given, [...NAMES, "signal"]);
   const { stateMachine } = options;
   if (stateMachine !== undefined && !isMachineDefinition(stateMachine))
     throw invalidOption("stateMachine", stateMachine, "the result of defineMachine");
+  const client = checkedOptions("client", options.client, CLIENT_NAMES);
+  checkedClientSettings(client);
+  if (client.callTimeoutMs !== undefined) checkedWhole("callTimeoutMs", client.callTimeoutMs, 1, WAIT_MS_MAX);
   return {
+    create,
     seeds: checkedWhole("seeds", options.seeds ?? (options.seed === undefined ? 50 : 1), 1, SEEDS_MAX),
     seed: checkedWhole("seed", options.seed ?? 1, 0, FIRST_SEED_MAX),
     replicas: checkedWhole("replicas", options.replicas ?? 3, 1, 20),
@@ -93,7 +98,7 @@ export function simulateSettings(given: SimulateOptions | undefined): SimulateSe
     calmMs: checkedWhole("calmMs", options.calmMs ?? 30_000, 0, WAIT_MS_MAX),
     startAt: checkedStart(options.startAt ?? "2030-01-01T12:00:00Z"),
     faults: checkedFaults(options.faults ?? true),
-    client: checkedClient(options.client),
+    client,
     stateMachine,
     signal: checkedSignal(options.signal),
   };
@@ -111,20 +116,4 @@ function checkedFaults(faults: readonly SimulatedFault[] | boolean): readonly Si
   const wrong = Array.isArray(faults) ? faults.filter((kind) => !SIMULATED_FAULTS.includes(kind)) : [faults];
   if (wrong.length === 0) return faults;
   throw invalidOption("faults", wrong[0], `true, false, or an array of ${SIMULATED_FAULTS.join(", ")}`);
-}
-
-function checkedClient(given: SimulateOptions["client"]): SimulateSettings["client"] {
-  const client = checkedOptions("client", given, [
-    "ttlMs",
-    "callTimeoutMs",
-    "releaseOnDisconnect",
-    "maxRuns",
-    "logger",
-  ]);
-  if (client.ttlMs !== undefined) checkedWhole("client.ttlMs", client.ttlMs, LEASE_TTL_MS_MIN, LEASE_TTL_MS_MAX);
-  if (client.callTimeoutMs !== undefined) checkedWhole("client.callTimeoutMs", client.callTimeoutMs, 1, WAIT_MS_MAX);
-  checkedFlag("client.releaseOnDisconnect", client.releaseOnDisconnect);
-  if (client.maxRuns !== undefined) checkedWhole("client.maxRuns", client.maxRuns, 1, Number.MAX_SAFE_INTEGER);
-  checkedLogger(client.logger);
-  return client;
 }

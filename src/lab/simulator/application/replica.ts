@@ -1,5 +1,4 @@
 /** One process of a user's application, from its start to its end. It adds its claims, writes and log lines to the story. */
-import type { AsyncResource } from "node:async_hooks";
 import { format } from "node:util";
 import { hasCode } from "../../../lib/client/calls/store-access.ts";
 import { Graft, graftDepsOver } from "../../../lib/client/graft.ts";
@@ -12,15 +11,15 @@ import type { Logger } from "../../../lib/raft/ports/log.ts";
 import { LockKind } from "../../../lib/wire/store-messages.ts";
 import { isExplainedByFaults } from "../../workload/activity.ts";
 import { SimulatedProcess } from "../process.ts";
-import type { NestedRequest } from "./deadlocks.ts";
-import { reportDroppedErrors } from "./dropped-errors.ts";
-import type { ReplicaContext, SimulatedApplication, SimulateSettings } from "./options.ts";
+import type { RequestChain } from "./deadlocks.ts";
+import type { ReplicaContext, SimulatedApplication } from "./options.ts";
 import type { RunRecord } from "./record.ts";
 import { type CodeOwner, scopeOf } from "./sandbox.ts";
 import { claimLabel, type StoryEvent } from "./story.ts";
 
 /** What a fault can aim at: a grant, a wait under a claim, the start of a write, and the answer to a call. */
-export type ReplicaMoment = "claim" | "wait" | "write" | "answer";
+export const MOMENTS = ["claim", "wait", "write", "answer"] as const;
+export type ReplicaMoment = (typeof MOMENTS)[number];
 
 export interface ReplicaSupervisor {
   onMoment(moment: ReplicaMoment, replica: ReplicaProcess): void;
@@ -37,8 +36,8 @@ const CLOSE_AFTER_MS = 5000;
 export class ReplicaProcess extends SimulatedProcess implements CodeOwner {
   readonly name: string;
   readonly context: ReplicaContext;
-  readonly scope: AsyncResource = scopeOf(this);
-  readonly nestedRequests: NestedRequest[] = [];
+  readonly scope = scopeOf(this);
+  readonly nestedRequests: RequestChain[] = [];
   isStopping = false;
   readonly #record: RunRecord;
   readonly #supervisor: ReplicaSupervisor | null;
@@ -52,27 +51,20 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner {
   #main: Promise<unknown> = Promise.resolve();
 
   /** A process without a supervisor belongs to the test. No fault strikes it, so none explains its errors. */
-  constructor(
-    name: string,
-    record: RunRecord,
-    supervisor: ReplicaSupervisor | null,
-    client: SimulateSettings["client"] = {},
-  ) {
+  constructor(name: string, record: RunRecord, supervisor: ReplicaSupervisor | null = null) {
     const { broker } = record.environment;
     super(broker, name, record.rngFor(name), { enter: (callback) => this.#enter(callback) });
     this.name = name;
     this.#record = record;
     this.#supervisor = supervisor;
     this.host.setWall(record.wallMs - this.host.clock.wallMs());
+    const client = supervisor === null ? {} : record.settings.client;
     const deps = graftDepsOver({ ...client, ...this.clientDeps, name, logger: this.#logger(client.logger) });
     const graft = new Graft({
       ...deps,
       client: this.#observed(deps.client),
       onClaim: (request, isValid) => this.#onClaim(request, isValid),
-    });
-    reportDroppedErrors(graft, (error, isHandled) => {
-      if (!this.isAlive || isInterruption(error)) return;
-      record.environment.loop.after(0, () => isHandled() || record.fail("error", name, { cause: error }));
+      onDroppedError: (error, signal, hasHandler) => this.#onDroppedError(error, signal, hasHandler),
     });
     const log = (...values: unknown[]): void => this.tell("log", { text: format(...values) });
     this.context = { graft, signal: this.#stop.signal, name, log };
@@ -135,12 +127,9 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner {
     else if (!this.isStopping) this.end("crashes", nameOf(error));
   }
 
-  onRealIo(): void {
-    this.#record.fail("realIo", this.name, { cause: errorHere("real I/O") });
-  }
-
-  onEndlessLoop(): void {
-    this.#record.fail("endlessLoop", this.name, { cause: errorHere("an endless loop") });
+  onEscape(reason: "realIo" | "endlessLoop"): void {
+    this.#record.fail(reason, this.name, { cause: errorHere(reason === "realIo" ? "real I/O" : "an endless loop") });
+    if (reason === "realIo") return;
     this.#stop.abort();
     this.context.graft.beginDrain();
   }
@@ -188,6 +177,14 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner {
       if (request.kind === LockKind.ONCE) this.#supervisor?.onMoment("write", this);
       if (isLost && this.isAlive) this.#record.counts.lostClaims += 1;
     };
+  }
+
+  /** A job with `onError` expects errors of its own. Jest's failed expectations have no name. */
+  #onDroppedError(cause: unknown, signal: AbortSignal, hasHandler: boolean): void {
+    const error = Object(cause);
+    const isExpected = hasHandler && !/^(Assertion|Type|Reference)Error$/.test(error.name) && !error.matcherResult;
+    const hasGivenUp = isInterruption(cause) || (signal.aborted && [cause, error.cause].includes(signal.reason));
+    if (this.isAlive && !isExpected && !hasGivenUp) this.#record.fail("error", this.name, { cause });
   }
 
   #noteRunningWork(): void {

@@ -36,7 +36,7 @@ export class Replicas implements ReplicaSupervisor {
   }
 
   start(main = this.#main, name = `replica-${this.#latest.size + 1}`): ReplicaProcess {
-    const replica = new ReplicaProcess(name, this.#record, this, this.#record.settings.client);
+    const replica = new ReplicaProcess(name, this.#record, this);
     this.#latest.set(name, { replica, main });
     replica.start(main);
     return replica;
@@ -55,14 +55,16 @@ export class Replicas implements ReplicaSupervisor {
   /** Asks the process to stop, and kills it after `graceMs`. It does not start again by itself. */
   async stop(replica: ReplicaProcess, graceMs = GRACE_MS): Promise<void> {
     if (graceMs > 0) replica.tell("deployed", { holding: replica.holding });
-    await this.#stopWithin([replica], graceMs);
+    replica.stop();
+    await this.#waitWhile(graceMs, () => replica.isAlive);
     replica.end("killed");
   }
 
   async stopAll(): Promise<void> {
     await this.#checkDeadlocks();
     this.#record.tell("test", "allStop");
-    await this.#stopWithin(this.all, Math.max(LAST_STOP_MS, this.#record.settings.calmMs));
+    for (const replica of this.all) replica.stop();
+    await this.#waitWhile(Math.max(LAST_STOP_MS, this.#record.settings.calmMs), () => this.alive.length > 0);
     // A replica without a claim may only be waiting for one that has.
     const stuck = this.alive.find(({ holding }) => holding.length > 0) ?? this.alive[0];
     if (stuck !== undefined) this.#record.fail("neverEnds", stuck.name, { holding: stuck.holding });
@@ -70,24 +72,18 @@ export class Replicas implements ReplicaSupervisor {
 
   /** A request may still give up by its own signal, so only a deadlock that lasts is a failure. */
   async #checkDeadlocks(): Promise<void> {
-    const { environment, isLocked } = this.#record;
-    let stuck = deadlocked(
-      this.alive.flatMap(({ nestedRequests }) => nestedRequests),
-      isLocked,
-    );
-    for (let ms = 0; ms < LAST_STOP_MS && stuck.length > 0; ms += POLL_MS) {
-      await environment.sleep(POLL_MS);
-      stuck = deadlocked(stuck, isLocked);
-    }
+    let stuck = this.alive.flatMap(({ nestedRequests }) => nestedRequests);
+    await this.#waitWhile(LAST_STOP_MS, () => {
+      stuck = deadlocked(stuck, this.#record.isLocked);
+      return stuck.length > 0;
+    });
     for (const { name, holding, nestedRequests } of this.alive) {
       const request = nestedRequests.find((one) => stuck.includes(one));
-      if (request) this.#record.fail("deadlock", name, { holding, detail: String(request.call.target) });
+      if (request) this.#record.fail("deadlock", name, { holding, detail: String(request[0]?.target) });
     }
   }
 
-  async #stopWithin(replicas: readonly ReplicaProcess[], limitMs: number): Promise<void> {
-    for (const replica of replicas) replica.stop();
-    for (let ms = 0; ms < limitMs && replicas.some(({ isAlive }) => isAlive); ms += POLL_MS)
-      await this.#record.environment.sleep(POLL_MS);
+  async #waitWhile(limitMs: number, condition: () => boolean): Promise<void> {
+    for (let ms = 0; condition() && ms < limitMs; ms += POLL_MS) await this.#record.environment.sleep(POLL_MS);
   }
 }

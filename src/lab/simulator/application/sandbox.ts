@@ -9,17 +9,17 @@ import { channel } from "node:diagnostics_channel";
 import { runInThisContext } from "node:vm";
 import type { TracedCall } from "../../../lib/client/monitor/call-tracer.ts";
 import type { EventLoop } from "../event-loop.ts";
-import type { NestedRequest } from "./deadlocks.ts";
+import type { RequestChain } from "./deadlocks.ts";
 import { VirtualTimers } from "./timers.ts";
 import { replaceGlobals, type VirtualProcess } from "./virtual-globals.ts";
 
 export interface CodeOwner extends VirtualProcess {
   readonly name: string;
-  readonly nestedRequests: NestedRequest[];
+  readonly nestedRequests: RequestChain[];
   onTimer(): void;
   onCall(call: TracedCall, hasEnded: boolean): void;
   onError(error: unknown): void;
-  onEndlessLoop(): void;
+  onEscape(reason: "realIo" | "endlessLoop"): void;
 }
 
 const OWNER = Symbol("simulated process");
@@ -41,27 +41,17 @@ const STEPS_MAX = 1_000_000;
 /** Jest gives a test a copy of `process`, which receives no events. */
 const realProcess: NodeJS.EventEmitter = runInThisContext("process");
 
-/** Only one sandbox may be open at a time. Returns the function that restores everything. */
-export function openSandbox(loop: EventLoop): () => void {
+/** Only one sandbox may be open at a time. Everything is restored when `run` has ended. */
+export async function inSandbox(loop: EventLoop, run: () => Promise<unknown>): Promise<void> {
   // Node loads this class on its first use and then compiles WebAssembly, which would count as real I/O.
   Reflect.get(globalThis, "Response");
   const timers = new VirtualTimers();
-  const outside = scopeOf(undefined);
   let [event, steps] = [0, 0];
   let latest: CodeOwner | undefined;
-  let [wasInBatch, exitCode] = [false, process.exitCode];
-
-  /** Undoes what a batch of simulated events has set. Between batches, the test runner may set the code for another test. */
-  function keepExitCode(isInBatch: boolean): void {
-    if (isInBatch === wasInBatch) return;
-    wasInBatch = isInBatch;
-    if (isInBatch) exitCode = process.exitCode;
-    else process.exitCode = exitCode;
-  }
 
   function isEndless(owner: CodeOwner): boolean {
     if (event !== loop.events) [event, steps] = [loop.events, 0];
-    if (++steps === STEPS_MAX) owner.onEndlessLoop();
+    if (++steps === STEPS_MAX) owner.onEscape("endlessLoop");
     return steps >= STEPS_MAX;
   }
 
@@ -73,18 +63,15 @@ export function openSandbox(loop: EventLoop): () => void {
       return owner.onTimer();
     }
     resource[OWNER] = owner;
-    if (type !== "PROMISE" && REAL_IO.test(type)) owner.onRealIo();
-    if (!isEndless(owner)) return;
-    if (type === "PROMISE") neverResume(resource);
-    // Nothing can stop a loop that awaits no new promise. An exception in this hook ends the real process, which would otherwise hang.
-    if (steps > 10 * STEPS_MAX) throw new Error(`${owner.name} is in an endless loop that simulate cannot stop`);
+    if (type !== "PROMISE" && REAL_IO.test(type)) owner.onEscape("realIo");
+    // Nothing can stop a loop of promises that ignores its signal. An exception in this hook ends the real process, which would otherwise hang.
+    if (isEndless(owner) && steps > 2 * STEPS_MAX) throw new Error(`${owner.name} is in an endless loop`);
   }
 
   function before(): void {
     const owner = currentOwner();
-    keepExitCode(loop.isInBatch);
     latest = owner ?? latest;
-    if (!loop.isInBatch) owner?.onRealIo();
+    if (!loop.isInBatch) owner?.onEscape("realIo");
   }
 
   function caller(): CodeOwner | undefined {
@@ -97,23 +84,14 @@ export function openSandbox(loop: EventLoop): () => void {
   const restorers = [
     () => hook.disable(),
     () => timers.close(),
-    () => keepExitCode(false),
     ...Array.from(new Set([process, realProcess]), dropListeners),
-    replaceGlobals(caller, outside),
+    ...replaceGlobals(caller, scopeOf(undefined)),
     divertErrors("unhandledRejection", (promise) => (promise as Owned)[OWNER]),
     // The context of a microtask is gone when its exception arrives.
     divertErrors("uncaughtException", () => currentOwner() ?? (loop.isInBatch ? latest : undefined)),
     followCalls(),
   ];
-  return () => {
-    for (const restore of restorers) restore();
-  };
-}
-
-/** `await` calls the `then` of a promise that has a foreign constructor. */
-function neverResume(promise: object): void {
-  // biome-ignore lint/suspicious/noThenProperty: the object is a promise
-  Object.assign(promise, { constructor: undefined, then: () => promise });
+  await run().finally(() => restorers.map((restore) => restore()));
 }
 
 /** Removes each listener that a simulated process adds, before a signal or an error of the real process can reach it. */
@@ -144,15 +122,15 @@ function divertErrors(event: string, ownerOf: (detail: unknown) => CodeOwner | u
 
 function followCalls(): () => void {
   const [started, ended] = [channel("tracing:graft-ts:call:start"), channel("tracing:graft-ts:call:asyncStart")];
-  const requests = new AsyncLocalStorage<NestedRequest | undefined>();
+  const requests = new AsyncLocalStorage<RequestChain>();
   const onEnded = (call: unknown): void => currentOwner()?.onCall(call as TracedCall, true);
   ended.subscribe(onEnded);
-  started.bindStore(requests, (call) => {
-    const request = { call: call as TracedCall, outer: requests.getStore() };
-    currentOwner()?.onCall(request.call, false);
-    if (request.call.operation !== "locks.request") return request.outer;
-    if (request.outer !== undefined) currentOwner()?.nestedRequests.push(request);
-    return request;
+  started.bindStore(requests, (message) => {
+    const [call, outer] = [message as TracedCall, requests.getStore() ?? []];
+    currentOwner()?.onCall(call, false);
+    if (call.operation !== "locks.request") return outer;
+    if (outer.length > 0) currentOwner()?.nestedRequests.push([call, ...outer]);
+    return [call, ...outer];
   });
   return () => {
     ended.unsubscribe(onEnded);

@@ -1,16 +1,10 @@
 /** Searches the seeds of an application for a failure, and reduces that failure to the faults that it needs. */
 import { stripVTControlCharacters } from "node:util";
-import { checkFunction } from "../../../lib/client/calls/arguments.ts";
 import { GraftError, reasonOf } from "../../../lib/errors.ts";
 import { fewerFaults } from "../shrink.ts";
 import { drawApplicationFaults } from "./faults.ts";
-import {
-  type CreateApplication,
-  type SimulateOptions,
-  type SimulateReport,
-  type SimulateSettings,
-  simulateSettings,
-} from "./options.ts";
+import type { CreateApplication, SimulateOptions, SimulateReport, SimulateSettings } from "./options.ts";
+import { simulateSettings } from "./options.ts";
 import type { RunFailure } from "./record.ts";
 import { type FailedSeed, failureStory } from "./story.ts";
 import { runApplication } from "./workload.ts";
@@ -36,11 +30,10 @@ export const sumOfReports = (a: SimulateReport, b: SimulateReport): SimulateRepo
 });
 
 export async function searchSeeds(create: CreateApplication, options?: SimulateOptions): Promise<SimulateReport> {
-  checkFunction("application", create);
-  const settings = simulateSettings(options);
+  const settings = simulateSettings(create, options);
   let sum = NOTHING_TRIED;
   for (let seed = settings.seed; sum.seeds < settings.seeds; seed++) {
-    const { report, failed, cause } = await trySeed(create, settings, seed);
+    const { report, failed, cause } = await trySeed(settings, seed);
     if (failed !== null) {
       const message = failureStory(failed, "en", `{ seed: ${seed} }`);
       const values = { seed, reason: failed.reason, process: failed.who };
@@ -51,13 +44,9 @@ export async function searchSeeds(create: CreateApplication, options?: SimulateO
   return sum;
 }
 
-export async function trySeed(
-  create: CreateApplication,
-  settings: SimulateSettings,
-  seed: number,
-): Promise<SeedOutcome> {
+export async function trySeed(settings: SimulateSettings, seed: number): Promise<SeedOutcome> {
   const plan = drawApplicationFaults(seed, settings);
-  let shown = await runApplication(create, settings, seed, plan);
+  let shown = await runApplication(settings, seed, plan);
   const { counts: report, failure, fingerprint } = shown;
   const outcome = ({ reason, who, cause, detail }: RunFailure, events = shown.events): SeedOutcome => {
     const text = stripVTControlCharacters(detail ?? reasonOf(cause ?? ""));
@@ -67,7 +56,7 @@ export async function trySeed(
   // Another run would repeat the real I/O.
   if (failure?.reason === "realIo") return outcome(failure, []);
   if (failure !== null || (seed - settings.seed) % REPEAT_EVERY === 0) {
-    const second = await runApplication(create, settings, seed, plan);
+    const second = await runApplication(settings, seed, plan);
     if (second.failure?.reason === "realIo") return outcome(second.failure, []);
     // A state machine that keeps something outside its state diverges, which says more.
     if (second.fingerprint !== fingerprint && failure?.reason !== "diverges")
@@ -77,7 +66,7 @@ export async function trySeed(
   let runs = 0;
   const failsAlike = async (faults: Readonly<typeof plan>): Promise<boolean> => {
     if (++runs > SHRINK_RUNS_MAX) return false;
-    const record = await runApplication(create, settings, seed, faults);
+    const record = await runApplication(settings, seed, [...faults]);
     if (record.failure !== null && kindOf(record.failure) === kindOf(failure)) shown = record;
     return shown === record;
   };

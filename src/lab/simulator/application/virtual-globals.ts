@@ -3,7 +3,6 @@ import type { AsyncResource } from "node:async_hooks";
 import crypto from "node:crypto";
 import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
-import { Socket } from "node:net";
 import { performance } from "node:perf_hooks";
 import timerPromises from "node:timers/promises";
 import * as realGlobals from "../../../lib/platform/bundled-globals.ts";
@@ -16,11 +15,9 @@ export interface VirtualProcess {
   readonly host: Host;
   readonly rng: Rng;
   exit(): never;
-  onRealIo(): void;
 }
 
 interface Call {
-  readonly self: unknown;
   readonly args: unknown[];
   readonly isNew: boolean;
   /** Calls the original, by default with the same arguments. */
@@ -37,21 +34,14 @@ function date(caller: VirtualProcess, { args, isNew, original }: Call): unknown 
   return isNew ? original(args.length === 0 ? [wallMs(caller)] : args) : new Date().toString();
 }
 
-/** A write to a connection that was opened before the simulation creates no asynchronous resource. */
-function socketWrite(caller: VirtualProcess, { self, original }: Call): unknown {
-  if (self !== process.stdout && self !== process.stderr) caller.onRealIo();
-  return original();
+const closeTimer: Replacement[2] = (_, { args: [timer], original }) =>
+  "close" in Object(timer) ? void (timer as NodeJS.Timeout).close() : original();
+
+function redirect(object: object, name: string, to: (...args: never[]) => unknown): Replacement {
+  return [object, name, (_, { args }) => to(...(args as never[]))];
 }
 
-function clearTimer(_: VirtualProcess, { args: [timer], original }: Call): unknown {
-  return "close" in Object(timer) ? void (timer as NodeJS.Timeout).close() : original();
-}
-
-const redirect = (object: object, name: string, to: (...args: never[]) => unknown): Replacement => [
-  object,
-  name,
-  (_, { args }) => to(...(args as never[])),
-];
+const CONSOLE = ["log", "info", "warn", "error", "debug", "trace", "dir", "table"];
 
 const replacements = (outside: AsyncResource): Replacement[] => [
   [Date, "now", wallMs],
@@ -63,7 +53,6 @@ const replacements = (outside: AsyncResource): Replacement[] => [
   [crypto, "randomUUID", uuid],
   [crypto.webcrypto, "randomUUID", uuid],
   [process, "exit", (caller) => caller.exit()],
-  [Socket.prototype, "write", socketWrite],
   // Whether the original fires depends on the garbage collector.
   redirect(AbortSignal, "timeout", timeoutSignal),
   // A test may have installed fake timers, and `timers.ts` takes over only real ones.
@@ -71,29 +60,19 @@ const replacements = (outside: AsyncResource): Replacement[] => [
   redirect(globalThis, "setInterval", realGlobals.setInterval),
   redirect(globalThis, "setImmediate", realGlobals.setImmediate),
   redirect(timerPromises, "setTimeout", realPromises.setTimeout),
-  [globalThis, "clearTimeout", clearTimer],
-  [globalThis, "clearInterval", clearTimer],
+  [globalThis, "clearTimeout", closeTimer],
+  [globalThis, "clearInterval", closeTimer],
   // Loggers such as pino write to the standard streams in this way.
-  [
-    fs,
-    "write",
-    (_, { args: [fd], original }) => (fd === 1 || fd === 2 ? outside.runInAsyncScope(original) : original()),
-  ],
+  [fs, "write", (_, { args: [fd], original }) => (Number(fd) <= 2 ? outside.runInAsyncScope(original) : original())],
   // The console of a test runner uses timers and sockets.
-  ...["log", "info", "warn", "error", "debug", "trace", "dir", "table"].map(
-    (name): Replacement => [console, name, (_, { original }) => outside.runInAsyncScope(original)],
-  ),
+  ...CONSOLE.map((name): Replacement => [console, name, (_, { original }) => outside.runInAsyncScope(original)]),
 ];
 
-/** Returns the function that restores the originals. */
-export function replaceGlobals(callerOf: () => VirtualProcess | undefined, outside: AsyncResource): () => void {
+/** Returns the functions that restore the originals, in order. */
+export function replaceGlobals(callerOf: () => VirtualProcess | undefined, outside: AsyncResource): (() => void)[] {
   const restorers = replacements(outside).map((replacement) => replace(replacement, callerOf));
-  restorers.push(define(Date.prototype, "constructor", Date));
   syncBuiltinESMExports();
-  return () => {
-    for (const restore of restorers.reverse()) restore();
-    syncBuiltinESMExports();
-  };
+  return [define(Date.prototype, "constructor", Date), ...restorers.reverse(), syncBuiltinESMExports];
 }
 
 function replace([object, name, virtual]: Replacement, callerOf: () => VirtualProcess | undefined): () => void {
@@ -103,7 +82,7 @@ function replace([object, name, virtual]: Replacement, callerOf: () => VirtualPr
     const original = (given = args): unknown =>
       new.target ? Reflect.construct(real, given, new.target) : Reflect.apply(real, this, given);
     const caller = callerOf();
-    return caller === undefined ? original() : virtual(caller, { self: this, args, isNew: !!new.target, original });
+    return caller === undefined ? original() : virtual(caller, { args, isNew: !!new.target, original });
   }
   // This keeps `Date.parse`, `instanceof Date` and `promisify(setTimeout)` working.
   Object.setPrototypeOf(replaced, real).prototype = real.prototype;

@@ -1,5 +1,6 @@
 /** A user's application as a workload of the simulator: faults, a calm time, the stop of the replicas, and the user's check. */
 import { checkedOptions, checkFunction } from "../../../lib/client/calls/arguments.ts";
+import { onAbort } from "../../../lib/client/calls/signals.ts";
 import { invalidOption, isRecord } from "../../../lib/errors.ts";
 import { TRAILING_ENTRIES } from "../../../lib/raft/core/state.ts";
 import { DEFAULT_TIMING, FEATURE_LEVEL_MAX } from "../../../lib/raft/core/types.ts";
@@ -8,14 +9,13 @@ import { Rng } from "../../scenario/rng.ts";
 import { SimulatedEnvironment } from "../environment.ts";
 import { runWorkloads } from "../run.ts";
 import { drawSetup, type Setup } from "../setup.ts";
-import type { Workload } from "../workload.ts";
-import { type ApplicationFault, ApplicationFaults } from "./faults.ts";
+import { type ApplicationFault, injectFaults } from "./faults.ts";
 import { installComparedMachine } from "./machine.ts";
-import type { CreateApplication, ReplicaContext, SimulatedApplication, SimulateSettings } from "./options.ts";
+import type { ReplicaContext, SimulatedApplication, SimulateSettings } from "./options.ts";
 import { RunRecord } from "./record.ts";
 import { ReplicaProcess } from "./replica.ts";
 import { Replicas } from "./replicas.ts";
-import { openSandbox } from "./sandbox.ts";
+import { inSandbox } from "./sandbox.ts";
 
 /** What the project's own tests can add to an application. */
 export interface ScriptedApplication extends SimulatedApplication {
@@ -41,99 +41,62 @@ const TEST_MS_MAX = 600_000;
 /** The runs of concurrent tests take turns, because each replaces globals. */
 let previousRun: Promise<unknown> = Promise.resolve();
 
-/** @throws GraftError INVALID_OPTION if `create` returns no application; the reason of `settings.signal` */
-export function runApplication(
-  create: CreateApplication,
-  settings: SimulateSettings,
-  seed: number,
-  plan: readonly ApplicationFault[],
-): Promise<RunRecord> {
+/** @throws GraftError INVALID_OPTION if `settings.create` returns no application; the reason of `settings.signal` */
+export function runApplication(settings: SimulateSettings, seed: number, plan: ApplicationFault[]): Promise<RunRecord> {
   const run = previousRun.then(async () => {
     settings.signal?.throwIfAborted();
     const rng = new Rng(`application ${seed}`);
     const setup = { ...drawSetup({ seed, nodes: 3, profile: "jobs" }, rng.fork("setup")), ...SETUP };
     const environment = new SimulatedEnvironment(setup, rng, null);
     const record = new RunRecord(environment, settings);
-    const workload = new ApplicationWorkload(create, record, plan);
+    if (settings.stateMachine !== undefined) installComparedMachine(settings.stateMachine, record);
+    let refusal: unknown;
+    const workload = { operations: 0, isOver: false, start, stop: () => undefined, unfinished: () => null };
+    const end = (error?: unknown): unknown => ([workload.isOver, refusal] = [true, error]);
+    async function start(): Promise<void> {
+      await environment.sleep(-record.nowMs);
+      play(record, plan).then(end, end);
+    }
     const progress = new ProgressChecker(() => environment.loop.nowMs);
-    const closeSandbox = openSandbox(environment.loop);
-    await runWorkloads({ environment, setup, rng, progress }, [workload]).finally(closeSandbox);
+    const unlink = onAbort(settings.signal, end);
+    await inSandbox(environment.loop, () => runWorkloads({ environment, setup, rng, progress }, [workload]));
+    unlink();
     settings.signal?.throwIfAborted();
-    if (workload.refusal !== null) throw workload.refusal;
+    if (refusal !== undefined) throw refusal;
     const [violation] = environment.violations;
     if (violation !== undefined) record.fail("graft", "cluster", { detail: `${violation.checker}: ${violation.what}` });
     return record;
   });
-  previousRun = run.then(
-    () => undefined,
-    () => undefined,
-  );
+  previousRun = Promise.allSettled([run]).then(() => undefined);
   return run;
 }
 
-class ApplicationWorkload implements Workload {
-  readonly operations = 0;
-  refusal: unknown = null;
-  readonly #create: CreateApplication;
-  readonly #record: RunRecord;
-  readonly #plan: readonly ApplicationFault[];
-  #hasEnded = false;
-
-  constructor(create: CreateApplication, record: RunRecord, plan: readonly ApplicationFault[]) {
-    this.#create = create;
-    this.#record = record;
-    this.#plan = plan;
-    if (record.settings.stateMachine !== undefined) installComparedMachine(record.settings.stateMachine, record);
+async function play(record: RunRecord, plan: ApplicationFault[]): Promise<void> {
+  const { environment, settings } = record;
+  const application = checkedApplication(await inTest(record, "setup", () => settings.create()));
+  const replicas = new Replicas(record, (context) => application.replica(context));
+  const faults = injectFaults(record, replicas, plan);
+  for (let count = 0; count < settings.replicas; count++) replicas.start();
+  if (application.script) {
+    record.counts.faults += 1;
+    await inTest(record, "script", (context) => application.script?.({ ...context, replicas }));
   }
+  await faults;
+  await environment.sleep(settings.calmMs);
+  await replicas.stopAll();
+  while (environment.cluster.leader === null) await environment.sleep(100);
+  await inTest(record, "check", async ({ graft, log }) => {
+    if ((await application.check?.({ graft, log })) === false) throw new Error("check has returned false");
+  });
+}
 
-  get isOver(): boolean {
-    return this.#hasEnded || this.#record.settings.signal?.aborted === true;
-  }
-
-  async start(): Promise<void> {
-    await this.#record.environment.sleep(-this.#record.nowMs);
-    void this.#run()
-      .catch((error: unknown) => (this.refusal = error))
-      .finally(() => (this.#hasEnded = true));
-  }
-
-  stop(): void {}
-
-  unfinished(): null {
-    return null;
-  }
-
-  async #run(): Promise<void> {
-    const record = this.#record;
-    const { environment, settings } = record;
-    const application = checkedApplication(await this.#inTest("setup", () => this.#create()));
-    const replicas = new Replicas(record, (context) => application.replica(context));
-    const faults = new ApplicationFaults(record, replicas).inject(this.#plan);
-    for (let count = 0; count < settings.replicas; count++) replicas.start();
-    if (application.script) {
-      record.counts.faults += 1;
-      await this.#inTest("script", (context) => application.script?.({ ...context, replicas }));
-    }
-    await faults;
-    await environment.sleep(settings.calmMs);
-    await replicas.stopAll();
-    while (environment.cluster.leader === null) await environment.sleep(100);
-    await this.#inTest("check", async ({ graft, log }) => {
-      if ((await application.check?.({ graft, log })) === false) throw new Error("check has returned false");
-    });
-  }
-
-  /** Calls a function of the test in a new process. If the function fails, the run ends and the result never settles. */
-  #inTest<T>(name: "setup" | "script" | "check", work: (context: ReplicaContext) => T | Promise<T>): Promise<T> {
-    const process = new ReplicaProcess(name, this.#record, null);
-    const { clock } = process.host;
-    const limitMs = name === "script" ? Number.POSITIVE_INFINITY : TEST_MS_MAX;
-    const timer = clock.at(clock.nowMs() + limitMs, () => this.#record.fail("neverEnds", name));
-    const result = process.call(() => work(process.context)).finally(() => timer.cancel());
-    return new Promise(
-      (resolve) => void result.then(resolve, (cause: unknown) => this.#record.fail("error", name, { cause })),
-    );
-  }
+/** Calls a function of the test in a new process. If the function fails, the run ends and the result never settles. */
+function inTest<T>(record: RunRecord, name: string, work: (context: ReplicaContext) => T | Promise<T>): Promise<T> {
+  const process = new ReplicaProcess(name, record);
+  const { clock } = process.host;
+  const timer = name === "script" ? null : clock.at(clock.nowMs() + TEST_MS_MAX, () => record.fail("neverEnds", name));
+  const result = process.call(() => work(process.context)).finally(() => timer?.cancel());
+  return new Promise((resolve) => void result.then(resolve, (cause: unknown) => record.fail("error", name, { cause })));
 }
 
 function checkedApplication(application: ScriptedApplication): ScriptedApplication {

@@ -55,6 +55,14 @@ test("a story can be Chinese, and a log line stays text in the picture", () => {
   expect(readFileSync(join(cwd, "a.svg"), "utf8")).toContain("&#60;script&#62;\\x1b");
 });
 
+test("a loop of promises that ignores its signal ends the command, which names the replica", () => {
+  const loop = 'for (;;) await graft.kv.get("a").catch(() => {});';
+  const file = module(`export default () => ({ async replica({ graft }) { ${loop} } });`);
+  const { status, stderr } = simulate(file, "--threads", "1");
+  expect(stderr).toContain("replica-1 is in an endless loop");
+  expect(status).toBeGreaterThan(0);
+});
+
 test.each(["export default 5;", "export default () => 5;", "not JavaScript"])(
   "the module `%s` is wrong usage",
   (source) => {

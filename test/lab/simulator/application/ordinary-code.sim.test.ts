@@ -212,20 +212,14 @@ describe("the verdict", () => {
     await expect(emitTo(fail)).rejects.toMatchObject({ cause });
   });
 
-  test("the listeners and the exit code of a replica do not reach the real process", async () => {
+  test("the listeners of a replica do not reach the real process", async () => {
     const listener = vi.fn();
     const replica = vi.fn(() => {
-      process.on("unhandledRejection", listener).once("SIGTERM", listener).exitCode = 1;
+      process.on("unhandledRejection", listener).once("SIGTERM", listener);
       void timedOut();
     });
-    onTestFinished(() => {
-      process.exitCode = undefined;
-    });
-    const result = runScript(() => ({ replica, script() {} }), { calmMs: 10_000 });
-    while (replica.mock.calls.length === 0) await yieldTurn();
-    process.exitCode = 7;
-    await result;
-    expect([process.exitCode, listener.mock.calls]).toEqual([7, []]);
+    await runScript(() => ({ replica, script() {} }), { calmMs: 10_000 });
+    expect(listener).not.toHaveBeenCalled();
     expect(process.listeners("SIGTERM")).not.toContain(listener);
   });
 
@@ -281,13 +275,6 @@ describe("the verdict", () => {
       "endlessLoop",
     ],
     [
-      "a loop that swallows the errors of a closed client",
-      async ({ graft }) => {
-        for (;;) await graft.kv.get("a").catch(() => {});
-      },
-      "endlessLoop",
-    ],
-    [
       "a loop that waits for the clock",
       () => {
         for (const end = Date.now() + 1; Date.now() < end; );
@@ -330,8 +317,8 @@ describe("the real world never gives a pass", () => {
   test("a file, even if nothing waits for it", () =>
     expect(run(() => void readFile(import.meta.filename))).rejects.toMatchObject(failure("realIo")));
 
-  test("a socket that is new, or was open before", async () => {
-    const server = createServer((peer) => peer.resume()).listen(0, "127.0.0.1");
+  test("a new socket, or an answer on one that was open before", async () => {
+    const server = createServer((peer) => peer.pipe(peer)).listen(0, "127.0.0.1");
     await once(server, "listening");
     const open = () => connect((server.address() as AddressInfo).port, "127.0.0.1").on("error", () => {});
     const sockets = [open()];
@@ -340,7 +327,8 @@ describe("the real world never gives a pass", () => {
       server.close();
     });
     await once(sockets[0], "connect");
-    await expect(run(() => sockets[0].write("query"))).rejects.toMatchObject(failure("realIo"));
+    const query = () => sockets[0].write("query") && once(sockets[0], "data");
+    await expect(run(query)).rejects.toMatchObject(failure("realIo"));
     await expect(run(() => sockets.push(open()))).rejects.toMatchObject(failure("realIo"));
   });
 

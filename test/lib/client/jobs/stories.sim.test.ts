@@ -7,7 +7,11 @@ import { SEED } from "../../../support/seed.ts";
 import { STORY_OPTIONS, storyOf } from "./stories.ts";
 
 async function expectToPass(seed) {
-  const { failure } = await runApplication(() => storyOf(seed), simulateSettings(STORY_OPTIONS), seed, []);
+  const { failure } = await runApplication(
+    simulateSettings(() => storyOf(seed), STORY_OPTIONS),
+    seed,
+    [],
+  );
   expect(failure).toBeNull();
 }
 

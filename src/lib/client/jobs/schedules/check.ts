@@ -20,7 +20,7 @@ type CheckResult =
   /** "taken": another replica has the claim. "outdated": the check must be repeated. */
   | { readonly type: "paused" | "taken" | "outdated" };
 
-export abstract class ScheduleChecker {
+export abstract class ScheduleCheck {
   readonly job: ScheduleJob;
   /** The keys that may have changed since they were read. */
   protected readonly unread = new Set<RecordPart>();

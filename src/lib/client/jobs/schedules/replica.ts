@@ -6,7 +6,7 @@
  */
 import { CallbackScope } from "../../../platform/shared-timer.ts";
 import type { Timer } from "../../../raft/ports/clock.ts";
-import { ScheduleChecker } from "./check.ts";
+import { ScheduleCheck } from "./check.ts";
 import { type Ending, jitterOf } from "./core.ts";
 
 /**
@@ -20,7 +20,7 @@ const HEAD_START_MS_MAX = 200;
 /** A replica that has failed goes last for this many intervals, unless it succeeds. */
 const INTERVALS_AS_LAST = 64;
 
-export class ScheduleReplica extends ScheduleChecker {
+export class ScheduleReplica extends ScheduleCheck {
   /** The work runs in the asynchronous context of the call of `run`. */
   readonly #scope = new CallbackScope("graft-ts schedule");
   readonly #firstTickMs = this.job.settings.timetable.after(this.job.startedMs);

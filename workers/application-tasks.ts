@@ -1,8 +1,8 @@
 /** The tasks of `graft simulate --app`, which run in the threads of the pool. Each thread imports the user's module itself. */
 import { pathToFileURL } from "node:url";
-import { checkFunction } from "../../../lib/client/calls/arguments.ts";
-import { simulateSettings } from "./options.ts";
-import { type SeedOutcome, trySeed } from "./search.ts";
+import { type SimulateSettings, simulateSettings } from "../src/lab/simulator/application/options.ts";
+import { type SeedOutcome, trySeed } from "../src/lab/simulator/application/search.ts";
+import { checkFunction } from "../src/lib/client/calls/arguments.ts";
 
 export interface ModuleTask {
   readonly file: string;
@@ -10,23 +10,22 @@ export interface ModuleTask {
   readonly range: { readonly seed?: number; readonly seeds?: number };
 }
 
-async function load({ file, range }: ModuleTask) {
+async function load({ file, range }: ModuleTask): Promise<SimulateSettings> {
   const module = await import(pathToFileURL(file).href);
   // A module that was compiled to CommonJS has its exports one level further down.
   const { default: create, options = create?.options } = module.default?.__esModule ? module.default : module;
   checkFunction("default export", create);
-  return { create, settings: { ...simulateSettings(options), ...range } };
+  return { ...simulateSettings(create, options), ...range };
 }
 
 export async function seedsOfModule(task: ModuleTask): Promise<Required<ModuleTask["range"]>> {
-  const { seed, seeds } = (await load(task)).settings;
+  const { seed, seeds } = await load(task);
   return { seed, seeds };
 }
 
 /** An error may not survive the way out of the thread, so the `cause` is only the frames of its stack. */
 export async function trySeedOfModule(task: ModuleTask & { readonly seed: number }): Promise<SeedOutcome> {
-  const { create, settings } = await load(task);
-  const outcome = await trySeed(create, settings, task.seed);
+  const outcome = await trySeed(await load(task), task.seed);
   return {
     ...outcome,
     cause: String(Object(outcome.cause).stack)

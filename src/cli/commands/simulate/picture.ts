@@ -9,7 +9,7 @@ import {
   type StoryEvent,
   storyLine,
   toldEvents,
-} from "./story.ts";
+} from "../../../lab/simulator/application/story.ts";
 
 const [MARGIN, TOP, ROW, LANE, COLUMN] = [16, 104, 26, 88, 7.9];
 const COLORS = { claim: "#2563eb", fault: "#dc2626", log: "#15803d", other: "#374151" };
