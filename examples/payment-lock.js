@@ -25,6 +25,10 @@ try {
     await kv.put(`${invoice}/receipt`, receipt);
     console.log(`paid ${invoice} with fencing token ${fencingToken}`);
   });
+} catch (error) {
+  // SIGINT or SIGTERM has closed the client.
+  if ((error.cause ?? error).code !== "CLIENT_CLOSED") throw error;
+  console.log("stopped by a signal");
 } finally {
   await graft.close();
 }

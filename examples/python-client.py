@@ -10,6 +10,7 @@ import asyncio
 import contextlib
 import os
 import secrets
+import signal
 import sys
 import time
 
@@ -133,6 +134,10 @@ async def watch(client, prefix):
 async def main(command, name):
     connection = await nats.connect(os.environ.get("NATS_URL", "nats://127.0.0.1:4222"))
     client = Client(connection)
+    # A cancellation releases the lock. Windows has no such handlers.
+    with contextlib.suppress(NotImplementedError):
+        for number in (signal.SIGINT, signal.SIGTERM):
+            asyncio.get_running_loop().add_signal_handler(number, asyncio.current_task().cancel)
 
     async def pay(fence):
         await client.submit(transaction={"writes": [{"key": f"{name}/state", "value": b"paid"}], "fence": fence})
@@ -144,6 +149,8 @@ async def main(command, name):
         else:
             async for state in watch(client, name):
                 print(state, flush=True)
+    except asyncio.CancelledError:
+        pass
     finally:
         await connection.close()
 

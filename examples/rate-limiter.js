@@ -20,6 +20,9 @@ async function isAllowed(user) {
 const user = process.argv[2] ?? "alice";
 try {
   for (let request = 0; request < 4; request++) console.log((await isAllowed(user)) ? "allowed" : "refused");
+} catch (error) {
+  // SIGINT or SIGTERM has closed the client.
+  if (error.code !== "CLIENT_CLOSED") throw error;
 } finally {
   await graft.close();
 }

@@ -51,6 +51,15 @@ test("payment-lock.js pays an invoice once", async () => {
   expect((await graft.kv.get("invoice/7/receipt"))?.string()).toBe("receipt for invoice/7");
 });
 
+test("payment-lock.js ends without an error if SIGINT interrupts its wait", async (context) => {
+  skipOnWindows(context, "signals");
+  await graft.locks.request("invoice/8", async () => {
+    const payer = run("payment-lock", "8");
+    await expect.poll(() => graft.locks.query()).toMatchObject([{ waiterCount: 1 }]);
+    expect([await payer.kill("SIGINT"), payer.lines]).toEqual([0, ["stopped by a signal"]]);
+  });
+});
+
 test("live-config.js follows the configuration, and exits on SIGTERM", async (context) => {
   skipOnWindows(context, "signals");
   await graft.kv.put("config/limit", "10");

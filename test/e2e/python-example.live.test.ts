@@ -45,5 +45,6 @@ test.skipIf(missing !== null)(
     expect(Number(token)).toBeGreaterThan(earlierToken);
     await watcher.shows("{'invoice/42/state': b'paid'}");
     expect(await graft.locks.query()).toEqual([]);
+    expect(await watcher.kill("SIGTERM")).toBe(0);
   },
 );

@@ -4,7 +4,7 @@ export const BENCH_EN = {
 
   deployed      three processes and the public client, beside etcd, JetStream and redlock
   neighbours    a modest client beside a greedy one, compared with etcd; one change to 256 watches
-  degraded      steady writes while disks or lines become slow, compared with etcd
+  degraded      steady writes while disks or links become slow, compared with etcd
   timing        which election timeout and heartbeat suit a network (has its own --help)
   quick         a first result for crash, freeze and heartbeats (takes the options of election)
   election      time from the start of the process to the first leader
@@ -38,7 +38,7 @@ Options of some benchmarks:
   --runs N                           deployed, neighbours, degraded, scale (keys, clients): runs to combine (1)
   --keys N,N                         scale: sizes of the store (100000,1000000)
   --systems NAME,NAME                neighbours: graft-ts, released, etcd, jetstream (all)
-  --lines loopback,100mbit           neighbours: the line of each member (both)
+  --lines loopback,100mbit           neighbours: the link of each member (both)
   --released DIR                     deployed: also measure the built package in DIR; neighbours: its greedy client
   --outstanding N,N                  commit: concurrent requests (1,16,128,256,1024)
   --connections N,N                  commit: client connections (1,8)
@@ -158,7 +158,7 @@ See docs/reference/benchmarks.md for details.
   "help.pause": "how long each node stands still now and then",
   "help.rtt": "the round trip that is added between nodes",
   "allowed.trials": "a whole number from 1 to 1000000",
-  "allowed.nodes": "a whole number up to 99",
+  "allowed.nodes": "a whole number up to 99, from 3 for a failover",
   "allowed.case": "names of cases, such as crash,pause",
   "allowed.broker": "embedded or nats-server",
   "allowed.out": "the path of a folder",

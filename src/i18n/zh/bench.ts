@@ -159,7 +159,7 @@ export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
   "help.pause": "每个节点不时停顿多久",
   "help.rtt": "节点之间额外的往返时间",
   "allowed.trials": "1 到 1000000 的整数",
-  "allowed.nodes": "不超过 99 的整数",
+  "allowed.nodes": "不超过 99 的整数，测故障转移时至少为 3",
   "allowed.case": "用例名称，例如 crash,pause",
   "allowed.broker": "embedded 或 nats-server",
   "allowed.out": "目录的路径",

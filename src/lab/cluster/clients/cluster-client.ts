@@ -29,7 +29,7 @@ export class ClusterClient {
   }
 
   /**
-   * Makes the client's line silent. What was sent meanwhile arrives when the fault ends.
+   * Makes the client's connection silent. What was sent meanwhile arrives when the fault ends.
    * @example await cluster.client("worker").isolate("5s");
    */
   isolate(forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {

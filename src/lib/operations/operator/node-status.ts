@@ -39,7 +39,7 @@ export const ALARM_TYPES = [
 export interface Alarm {
   /**
    * `diskFull`: the disk of `node` is full. `quota`: the namespace `values.namespace` has reached 95% of its limit `storeBytes`.
-   * `diverged`: the replica of `node` differs from those of other members, and `values.index` is the first index at which that was seen.
+   * `diverged`: the state of `node` differs from those of other members, and `values.index` is the first index at which that was seen.
    * `memory`: `node` has used up its memory budget, so the built-in store refuses to grow. `permissions`: namespaces exist, but NATS does
    * not let the leader `node` serve them. `diskSlow` and `diskHung`: a sync on `node` takes `values.syncMs`. `leaseTooShort`: the
    * round trip of the leader `node` is too long for its lease. `commandsQueued`: commands wait `values.waitMs` for their turn.
