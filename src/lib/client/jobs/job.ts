@@ -62,7 +62,7 @@ export const newJobLog = ({ context, logger = WARNINGS }: JobDeps): ClientLog =>
 export class JobTask {
   readonly deps: JobDeps;
   readonly #stop = sharedController();
-  readonly stop = this.#stop.signal;
+  readonly stop: AbortSignal = this.#stop.signal;
   readonly #labels: object;
   #failure: { readonly error: unknown } | undefined;
   #log: ClientLog | undefined;
@@ -103,7 +103,7 @@ export class JobTask {
   }
 
   /** Repeats `call` through any outage, and while a limit is in the way. Rejects with the reason of `signal` after that has aborted. */
-  async persist<T>(call: () => Promise<T>, signal = this.stop, onLimit?: () => void): Promise<T> {
+  async persist<T>(call: () => Promise<T>, signal: AbortSignal = this.stop, onLimit?: () => void): Promise<T> {
     const { store, clock } = this.deps.context;
     for (let refusals = 0, timeouts = 0; ; ) {
       signal.throwIfAborted();
