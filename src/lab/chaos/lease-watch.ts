@@ -11,26 +11,18 @@ export interface LeaseHolder {
 export class LeaseWatch {
   readonly #report: (what: string) => void;
   readonly #reportedPairs = new Set<string>();
-  #samples = 0;
-  #held = 0;
+  samples = 0;
+  /** The number of samples in which some node held the lease. */
+  held = 0;
 
   constructor(report: (what: string) => void) {
     this.#report = report;
   }
 
-  get samples(): number {
-    return this.#samples;
-  }
-
-  /** The number of samples in which some node held the lease. */
-  get held(): number {
-    return this.#held;
-  }
-
   poll(nodes: readonly LeaseHolder[]): void {
-    this.#samples += 1;
+    this.samples += 1;
     const holders = nodes.filter((node) => node.isLeader());
-    if (holders.length > 0) this.#held += 1;
+    if (holders.length > 0) this.held += 1;
     if (holders.length < 2) return;
     const sure = holders.slice(0, -1).filter((node) => node.isLeader());
     const last = holders.at(-1);

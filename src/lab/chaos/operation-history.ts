@@ -45,8 +45,8 @@ export class OperationHistory {
   readonly #histories = new Map<string, KeyHistory>();
   /** The possible final values of each key that has been checked. */
   readonly #expected = new Map<string, ReadonlySet<string | null>>();
-  #operations = 0;
-  #unknown = 0;
+  operations = 0;
+  unknown = 0;
   #lastWriteMs: number;
   #outage: Outage;
 
@@ -55,14 +55,6 @@ export class OperationHistory {
     this.#inUse = Array.from({ length: options.slots }, () => 0);
     this.#lastWriteMs = options.nowMs();
     this.#outage = { fromMs: this.#lastWriteMs, forMs: 0 };
-  }
-
-  get operations(): number {
-    return this.#operations;
-  }
-
-  get unknown(): number {
-    return this.#unknown;
   }
 
   /** The longest interval so far in which no write was acknowledged. */
@@ -81,11 +73,11 @@ export class OperationHistory {
     return `chaos-${this.#options.run}-${slot}.${this.#inUse[slot] ?? 0}`;
   }
 
-  begin(client: string, slot: number, call: Call, isStale = false): EndOperation {
+  begin(client: string, slot: number, call: Call): EndOperation {
     const key = this.key(slot);
     const page = this.#page(key);
     page.begun += 1;
-    const end = this.#begin(page, client, key, call, isStale);
+    const end = this.#begin(page, client, key, call);
     if (page.begun >= OPERATIONS_A_KEY) this.#close(slot, page);
     return end;
   }
@@ -93,7 +85,7 @@ export class OperationHistory {
   /** Begins the final read of a key. */
   readBack(client: string, key: string): EndOperation {
     const page = this.#page(key);
-    return this.#begin(page, client, key, { type: "get" }, false);
+    return this.#begin(page, client, key, { type: "get" });
   }
 
   /** Checks all remaining keys. Operations that are still in progress count as unknown. */
@@ -112,23 +104,23 @@ export class OperationHistory {
     this.#inUse[slot] = (this.#inUse[slot] ?? 0) + 1;
   }
 
-  #begin(page: KeyHistory, client: string, key: string, call: Call, isStale: boolean): EndOperation {
+  #begin(page: KeyHistory, client: string, key: string, call: Call): EndOperation {
     const { nowMs } = this.#options;
     const startMs = nowMs();
-    const id = page.history.begin(client, key, call, startMs, isStale);
+    const id = page.history.begin(client, key, call, startMs);
     return (outcome) => {
       const endMs = nowMs();
       page.history.end(id, outcome, endMs);
       this.#count(call, outcome, endMs);
       const shownEndMs = outcome.type === "unknown" ? Number.POSITIVE_INFINITY : endMs;
-      this.#options.onOperation({ client, key, call, isStale, startMs, endMs: shownEndMs, outcome });
+      this.#options.onOperation({ client, key, call, isStale: false, startMs, endMs: shownEndMs, outcome });
       if (page.isClosed && page.history.underWay === 0) this.#checkKey(key, page);
     };
   }
 
   #count(call: Call, outcome: KvOutcome, endMs: number): void {
-    this.#operations += 1;
-    if (outcome.type === "unknown") this.#unknown += 1;
+    this.operations += 1;
+    if (outcome.type === "unknown") this.unknown += 1;
     if (call.type === "get" || (outcome.type !== "done" && outcome.type !== "conflict")) return;
     this.#outage = this.longestOutage;
     this.#lastWriteMs = endMs;

@@ -24,7 +24,6 @@ export function faultAnswer(translate: Translate, fault: Fault<string>, lastsMs:
 }
 
 function clauses(translate: Translate, fault: Fault<string>): string[] {
-  const each = (nodes: readonly string[], textOf: (node: string) => string): string[] => nodes.map(textOf);
   switch (fault.type) {
     case "crash":
     case "stop":
@@ -38,16 +37,16 @@ function clauses(translate: Translate, fault: Fault<string>): string[] {
     case "powerLoss":
     case "isolate": {
       const { type, nodes } = fault;
-      return each(nodes, (node) => translate(`prompt.did.${type}`, { node }));
+      return nodes.map((node) => translate(`prompt.did.${type}`, { node }));
     }
     case "slowLoop": {
       const times = { busy: formatSpan(fault.busyMs), every: formatSpan(fault.everyMs) };
-      return each(fault.nodes, (node) => translate("prompt.did.slowLoop", { node, ...times }));
+      return fault.nodes.map((node) => translate("prompt.did.slowLoop", { node, ...times }));
     }
     case "disk":
-      return each(fault.nodes, (node) => diskClause(translate, node, fault.how));
+      return fault.nodes.map((node) => diskClause(translate, node, fault.how));
     case "corrupt":
-      return each(fault.nodes, (node) => translate("prompt.did.flip", { node, file: fault.file }));
+      return fault.nodes.map((node) => translate("prompt.did.flip", { node, file: fault.file }));
     case "partition":
       return [translate("prompt.did.partition", { sides: sidesText(translate, fault.sides) })];
     case "cut":

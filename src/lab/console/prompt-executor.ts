@@ -14,6 +14,7 @@ import { whySentence } from "../../i18n/why-sentence.ts";
 import { type GraftError, isGraftError } from "../../lib/errors.ts";
 import type { ClusterEvent } from "../cluster/events.ts";
 import { lifetimeOf } from "../cluster/faults/kinds-of-fault.ts";
+import { UnresolvedName } from "../scenario/conditions.ts";
 import type { NodeName } from "../scenario/language/syntax.ts";
 import { type NodeRoster, oneIn, resolvedFault, severalIn } from "../scenario/resolve.ts";
 import { faultAnswer } from "./fault-answer.ts";
@@ -45,16 +46,6 @@ const KEY_VALUE_MS = 5_000;
 /** The timeout of a node's report. A healthy node answers much sooner. */
 const REPORT_MS = 500;
 const VALUE_COLUMNS_MAX = 200;
-
-/** No node currently matches a name such as `leader`. */
-class NoSuchNodeError extends Error {
-  readonly node: NodeName;
-
-  constructor(node: NodeName) {
-    super(node);
-    this.node = node;
-  }
-}
 
 type KeyValue = Awaited<ReturnType<RunningCluster["keyValue"]>>;
 
@@ -261,16 +252,16 @@ export class PromptExecutor {
     return this.#translate("prompt.added", { node: await cluster.add() });
   }
 
-  /** Resolves a name as a scenario does. Throws `NoSuchNodeError` if no node matches. */
+  /** Resolves a name as a scenario does. Throws `UnresolvedName` if no node matches. */
   #idOf(name: NodeName): string {
     const id = oneIn(this.#cast, name);
-    if (id === null) throw new NoSuchNodeError(name);
+    if (id === null) throw new UnresolvedName(name);
     return id;
   }
 
   #idsOf(name: NodeName): readonly string[] {
     const several = severalIn(this.#cast, name) ?? [this.#idOf(name)];
-    if (several.length === 0) throw new NoSuchNodeError(name);
+    if (several.length === 0) throw new UnresolvedName(name);
     return several;
   }
 
@@ -284,7 +275,7 @@ export class PromptExecutor {
     const late = isGraftError(error) && error.code === "TIMED_OUT" ? this.#timeoutText(command, error) : null;
     if (late !== null) return [late];
     if (error instanceof RefusedError) return [error.message];
-    if (error instanceof NoSuchNodeError)
+    if (error instanceof UnresolvedName)
       return [translate("prompt.noSuchNode", { name: error.node, nodes: this.#deps.cluster.nodeIds.join(", ") })];
     if (isGraftError(error) && error.code === "NO_LEADER")
       return [translate("prompt.noLeaderFor", { time: formatSpan(KEY_VALUE_MS) })];

@@ -68,6 +68,9 @@ export type ScenarioAnswer =
   /** The request may have been executed, or may still be. */
   | { readonly type: "unknown"; readonly code: string };
 
+export const DONE: ScenarioAnswer = { type: "done", value: null };
+export const refusedAnswer = (code: string): ScenarioAnswer => ({ type: "refused", code });
+
 /** A single operation. `writeMany` is split into writes before it reaches a backend. */
 export type ScenarioRequest = Exclude<ScenarioOperation, { readonly type: "writeMany" }>;
 

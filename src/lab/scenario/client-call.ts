@@ -6,7 +6,7 @@
 
 import type { KvClient } from "../../lib/client/kv/kv-client.ts";
 import { type ErrorCode, isGraftError } from "../../lib/errors.ts";
-import type { ClientResponse, Consistency } from "../../lib/raft/ports/client-listener.ts";
+import type { ClientResponse } from "../../lib/raft/ports/client-listener.ts";
 import { decodeResult } from "../../lib/store/keys/format.ts";
 import type { Call, KvOutcome } from "../checkers/history.ts";
 
@@ -21,10 +21,10 @@ export function outcomeOfError(error: unknown, onBug: (error: unknown) => void):
 }
 
 /** @throws GraftError */
-export async function callKv(client: KvClient, key: string, call: Call, how?: Consistency): Promise<KvOutcome> {
+export async function callKv(client: KvClient, key: string, call: Call): Promise<KvOutcome> {
   switch (call.type) {
     case "get": {
-      const found = await client.get(key, how);
+      const found = await client.get(key);
       if (found === null) return { type: "read", value: null, revision: null };
       return { type: "read", value: Buffer.from(found.value).toString(), revision: found.revision };
     }

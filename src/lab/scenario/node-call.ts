@@ -23,7 +23,7 @@ export async function callNode(node: NodeRequester, key: string, call: Call, isS
   return writeOutcome(await node({ type: "propose", clientId: 0, sequence: 0, command }));
 }
 
-export function writeOutcome(response: ClientResponse): KvOutcome {
+function writeOutcome(response: ClientResponse): KvOutcome {
   if (response.type === "error")
     return response.mayHaveExecuted ? { type: "unknown" } : { type: "refused", code: response.code };
   const result = decodeResult(response.result);

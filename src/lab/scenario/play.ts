@@ -8,6 +8,7 @@
 import {
   type Backend,
   type ClusterView,
+  DONE,
   type Finding,
   type ScenarioAnswer,
   type ScenarioNode,
@@ -397,7 +398,6 @@ const areBack = ({ nodes }: ClusterView, ids: readonly string[]): boolean =>
 const QUERY_MS = 10_000;
 const AUDIT_MS = 30_000;
 const RESTART_MS = 10_000;
-const DONE: ScenarioAnswer = { type: "done", value: null };
 
 function failed(answer: ScenarioAnswer | null, code: string | null): void {
   if (answer === null && code === null) return;

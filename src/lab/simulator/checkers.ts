@@ -61,22 +61,22 @@ export class Checkers {
   readonly #nowMs: () => number;
   readonly #quorumContact: QuorumContact;
   readonly #oneVote = new OneVote(this.#as("one vote"));
-  readonly #election = new ElectionSafety(this.#as("election safety"));
+  readonly election = new ElectionSafety(this.#as("election safety"));
   readonly #appendOnly = new LeaderAppendOnly(this.#as("leader append-only"));
   readonly #matching = new LogMatching(this.#as("log matching"));
   readonly #commitment = new Commitment(this.#as("commitment"), this.ledger);
   readonly #completeness = new LeaderCompleteness(this.#as("leader completeness"), this.ledger);
   readonly #oneChange = new OneChange(this.#as("one change"), this.ledger);
   readonly #ownCommitFirst = new OwnCommitFirst(this.#as("own commit first"));
-  readonly #restartMemory = new RestartMemory(this.#as("remembers"));
-  readonly #machines = new StateMachineSafety(this.#as("same machines"));
-  readonly #leases = new LeaderLeases(this.#as("leases"));
+  readonly restartMemory = new RestartMemory(this.#as("remembers"));
+  readonly machines = new StateMachineSafety(this.#as("same machines"));
+  readonly leases = new LeaderLeases(this.#as("leases"));
   readonly #clientOutcomes = new ClientOutcomes(this.#as("told truth"));
   readonly #majorityBacking = new MajorityBacking(this.#as("backed"), this.durable);
   readonly #persistBeforeReply = new PersistBeforeReply(this.#as("promises"), this.durable);
   readonly #verified = new VerifiedIndex(this.#as("verified"));
   readonly #snapshots = new Snapshots(this.#as("snapshots"), this.ledger);
-  readonly #reads = new Reads(this.#as("reads"), this.ledger);
+  readonly reads = new Reads(this.#as("reads"), this.ledger);
 
   constructor(nowMs: () => number, timing: Timing) {
     this.#nowMs = nowMs;
@@ -95,7 +95,7 @@ export class Checkers {
   check(view: ServerView): void {
     this.#persistBeforeReply.check(view);
     if (!this.#lastChecked.isNew(view)) return;
-    this.#election.check(view);
+    this.election.check(view);
     this.#appendOnly.check(view);
     this.#matching.check(view);
     this.#completeness.check(view);
@@ -105,7 +105,7 @@ export class Checkers {
     this.#snapshots.check(view);
     this.#oneChange.check(view);
     this.#ownCommitFirst.check(view);
-    this.#machines.applied(view.instance, view.state.appliedIndex);
+    this.machines.applied(view.instance, view.state.appliedIndex);
   }
 
   /** `state` is the sender's current state, or null if the sender has none yet. */
@@ -114,35 +114,13 @@ export class Checkers {
     this.durable.onSend(message);
     this.#quorumContact.onSend(instance, message, state, this.#nowMs());
     this.#oneVote.onSend(message);
-    this.#restartMemory.onSend(message);
+    this.restartMemory.onSend(message);
   }
 
   /** Called with what a new instance recovered from its disk. */
   found(instance: string, member: Member, recovered: Recovered, snapshot: LogPosition): void {
     const lost = this.durable.found(member, recovered, snapshot);
     if (lost !== null) this.report("durability", `${instance}: ${lost}`);
-  }
-
-  /** Records the start of a linearizable read. Call the result with the index at which the read was served. */
-  reads(instance: string): (appliedIndex: Index) => void {
-    return this.#reads.begin(instance);
-  }
-
-  starts(instance: string, state: ServerState): void {
-    this.#restartMemory.starts(instance, state);
-  }
-
-  leads(instance: string, term: ServerState["term"]): void {
-    this.#election.leads(instance, term);
-  }
-
-  /** The total time for which nodes have reported a lease. */
-  get leasedMs(): number {
-    return this.#leases.totalMs;
-  }
-
-  held(instance: string, fromMs: number, untilMs: number): void {
-    this.#leases.held(instance, fromMs, untilMs);
   }
 
   executes(
@@ -153,12 +131,8 @@ export class Checkers {
     kind: CommandKind = "client",
     namespace: string = DEFAULT_NAMESPACE,
   ): void {
-    this.#machines.executes(instance, index, command, result);
+    this.machines.executes(instance, index, command, result);
     for (const listener of this.onExecuted) listener({ index, command, kind, namespace });
-  }
-
-  restored(instance: string): void {
-    this.#machines.restored(instance);
   }
 
   /** Runs the checks that need the complete history. */
@@ -171,7 +145,7 @@ export class Checkers {
   }
 
   #writes(): ExecutedWrite[] {
-    return [...this.#machines.commands()].flatMap(({ index, command, result }) => {
+    return [...this.machines.commands()].flatMap(({ index, command, result }) => {
       const decoded = decodeCommand(command);
       if (decoded === null || !("value" in decoded) || decodeResult(result)?.type !== "written") return [];
       return [{ key: textOf(decoded.key), value: Buffer.from(decoded.value).toString(), revision: index }];

@@ -9,7 +9,6 @@ import {
   FEATURE_LEVEL_MAX,
   featureLevelOf,
   type Member,
-  sameMember,
 } from "../../lib/raft/core/types.ts";
 import type { Formation } from "../../lib/raft/ports/storage.ts";
 import type { Rng } from "../scenario/rng.ts";
@@ -54,10 +53,6 @@ export class SimulatedCluster {
     for (const node of this.nodes) node.onTurn = () => this.#touched.push(node);
   }
 
-  get isFormed(): boolean {
-    return this.#formation !== null;
-  }
-
   get leader(): SimulatedNode | null {
     const leaders = this.nodes.filter(({ isLeader, driver }) => isLeader && driver !== null);
     return leaders.sort((a, b) => (b.state?.term ?? 0) - (a.state?.term ?? 0))[0] ?? null;
@@ -78,7 +73,7 @@ export class SimulatedCluster {
     };
     await Promise.all(opened.map((node) => node.form(formation)));
     this.#formation = formation;
-    await Promise.all(first.map((node, at) => node.join(opened[at] ?? unopened())));
+    await Promise.all(opened.map((node, at) => first[at]?.join(node)));
   }
 
   /**
@@ -113,7 +108,7 @@ export class SimulatedCluster {
 
   /** Restarts dead nodes and re-adds those with new disks. With `soon`, restarts happen without a random delay. */
   tend(soon: boolean): void {
-    if (!this.isFormed) return;
+    if (this.#formation === null) return;
     for (const node of this.nodes) if (!node.isUp) this.#restartLater(node, soon);
     for (const node of this.#replaced) this.#admit(node);
   }
@@ -157,15 +152,10 @@ export class SimulatedCluster {
   }
 
   #admit(node: SimulatedNode): void {
-    const member = this.memberOf(node);
+    const { member } = node;
     if (member === null || node.driver === null) return;
-    if (this.configuration().voters.some((voter) => sameMember(voter, member))) this.#replaced.delete(node);
+    if (node.isAmong(this.configuration().voters)) this.#replaced.delete(node);
     else this.change({ type: "add", member });
-  }
-
-  memberOf(node: SimulatedNode): Member | null {
-    const { identity } = node;
-    return identity === null ? null : { id: identity.nodeId, incarnation: identity.incarnation };
   }
 
   /** Requests the change from the leader, if there is one. The leader may refuse. */
@@ -189,10 +179,7 @@ export class SimulatedCluster {
   /** Returns the nodes whose current incarnations are voters. */
   voters(): SimulatedNode[] {
     const { voters } = this.configuration();
-    return this.nodes.filter((node) => {
-      const member = this.memberOf(node);
-      return member !== null && voters.some((voter) => sameMember(voter, member));
-    });
+    return this.nodes.filter((node) => node.isAmong(voters));
   }
 
   /**
@@ -215,12 +202,9 @@ export class SimulatedCluster {
 
   /** Whether the other nodes are a majority of every configuration that may be in force, and have all features enabled. */
   worksWithout(absent: readonly SimulatedNode[]): boolean {
-    const sound = this.nodes.flatMap((node) =>
-      absent.includes(node) || node.isDamaged ? [] : (this.memberOf(node) ?? []),
-    );
+    const sound = this.nodes.filter((node) => !absent.includes(node) && !node.isDamaged);
     const hasMajority = (voters: readonly Member[]): boolean =>
-      voters.length === 0 ||
-      2 * voters.filter((voter) => sound.some((one) => sameMember(one, voter))).length > voters.length;
+      voters.length === 0 || 2 * sound.filter((node) => node.isAmong(voters)).length > voters.length;
     const latest = this.nodes.flatMap(({ state }) => state?.log.configurations.at(-1)?.configuration ?? []);
     const committed = this.configuration();
     if (featureLevelOf(committed) < FEATURE_LEVEL_MAX) return false;
@@ -243,8 +227,4 @@ export class SimulatedCluster {
   get isReplacing(): boolean {
     return this.#replaced.size > 0 || this.nodes.some(({ isDamaged }) => isDamaged);
   }
-}
-
-function unopened(): never {
-  throw new RangeError("a node that was not opened cannot take part");
 }

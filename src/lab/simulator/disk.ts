@@ -20,6 +20,14 @@ export interface DiskState {
   stuck?: (() => void)[] | null;
 }
 
+/** Lets the syncs go on that wait in `stuck`. */
+export function unstickDisk(disk: DiskState): void {
+  for (const resume of disk.stuck ?? []) resume();
+  disk.stuck = null;
+}
+
+export const diskError = (code: string): Error => Object.assign(new Error(`${code}: simulated`), { code });
+
 export class ProcessDisk implements FileSystem {
   readonly #files: FileSystem;
   readonly #host: Host;

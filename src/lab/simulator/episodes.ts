@@ -2,6 +2,7 @@
 import { CALL_TIMEOUT_MS } from "../../lib/client/session/session-client.ts";
 import type { Delays } from "../checkers/progress.ts";
 import type { Rng } from "../scenario/rng.ts";
+import { unstickDisk } from "./disk.ts";
 import type { SimulatedEnvironment, Site } from "./environment.ts";
 import { cutLink, latencyOf } from "./link-conditions.ts";
 import type { SimulatedNode } from "./node.ts";
@@ -151,8 +152,7 @@ async function failMinority(environment: SimulatedEnvironment, episode: Episode,
   trace.write("the minority is repaired");
   conditions.clear();
   for (const node of victims) {
-    for (const resume of node.disk.stuck ?? []) resume();
-    node.disk.stuck = null;
+    unstickDisk(node.disk);
     node.staysDown = false;
   }
 }

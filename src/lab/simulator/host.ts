@@ -27,15 +27,15 @@ type Phase = (typeof PHASES)[number];
 
 export interface HostOptions {
   readonly loop: EventLoop;
-  /** The speed of the monotonic clock relative to true time: 1 plus or minus the drift. */
-  readonly clockRate: number;
+  /** The speed of the monotonic clock relative to true time: 1 plus or minus the drift. Default: 1. */
+  readonly clockRate?: number;
   /** Multiplies the cost of calls. Default: no work takes any time. */
   readonly cpuFactor?: number | undefined;
   /**
    * Called after each timer or `afterInput` callback, possibly before promises have settled. It is not called after
    * input, which is only queued and does not change the server's state.
    */
-  readonly onTurn: () => void;
+  readonly onTurn?: () => void;
   /** Calls each callback of the process, for example in an asynchronous context. */
   readonly enter?: (callback: () => void) => void;
 }
@@ -61,7 +61,7 @@ export class Host {
   constructor(options: HostOptions) {
     this.#options = options;
     this.#rateFrom = { trueTimeMs: options.loop.nowMs, clockMs: CLOCK_BEGINS_MS };
-    this.#clockRate = options.clockRate;
+    this.#clockRate = options.clockRate ?? 1;
   }
 
   readonly clock: Clock & WallClock = {
@@ -175,7 +175,7 @@ export class Host {
     }
     if (this.#options.enter) this.#options.enter(callback);
     else callback();
-    if (phase !== "input") this.#options.onTurn();
+    if (phase !== "input") this.#options.onTurn?.();
   }
 
   #nowMs(): number {

@@ -5,7 +5,6 @@
 
 import type { FormationDriver } from "../../lib/node/bootstrap/formation-driver.ts";
 import { type NodeEnvironment, type NodeSizes, realEnvironment } from "../../lib/node/environment.ts";
-import type { OpenNode } from "../../lib/node/open-node.ts";
 import type { Message } from "../../lib/raft/core/message.ts";
 import type { ServerState } from "../../lib/raft/core/state.ts";
 import type { Timing } from "../../lib/raft/core/types.ts";
@@ -48,7 +47,6 @@ export interface NodeInstance {
   readonly host: Host;
   readonly lease: LeaseHold;
   link: SimulatedLink | null;
-  node: OpenNode | null;
   driver: Driver | null;
   /** Set only if the nodes form the cluster themselves. */
   forming: FormationDriver | null;
@@ -69,15 +67,9 @@ export function createInstance(name: string, rng: Rng, shared: SharedEnvironment
   const lease = new LeaseHold(
     host,
     () => loop.nowMs,
-    (fromMs, untilMs) => checkers.held(name, fromMs, untilMs),
+    (fromMs, untilMs) => checkers.leases.held(name, fromMs, untilMs),
   );
-  return {
-    name,
-    host,
-    lease,
-    ...{ link: null, node: null, driver: null },
-    ...{ forming: null, waitsOn: null, state: null, view: null },
-  };
+  return { name, host, lease, link: null, driver: null, forming: null, waitsOn: null, state: null, view: null };
 }
 
 export interface SimulatedMachine {
@@ -130,7 +122,7 @@ export function environmentOf(
     watchStorage: (storage) => observedStorage(storage, name, checkers),
     onState: (state) => {
       instance.state = state;
-      checkers.starts(name, state);
+      checkers.restartMemory.starts(name, state);
     },
   };
 }

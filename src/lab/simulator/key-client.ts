@@ -7,14 +7,13 @@ import type { KvClient } from "../../lib/client/kv/kv-client.ts";
 import { type ClientConnection, kvOver } from "../../lib/client/session/connect.ts";
 import { byteStringOf } from "../../lib/store/keys/bytes.ts";
 import { encodeQuery } from "../../lib/store/keys/format.ts";
-import type { Call, KvHistory, KvOutcome } from "../checkers/history.ts";
-import { operationText } from "../checkers/history.ts";
+import { type Call, type KvHistory, type KvOutcome, operationText } from "../checkers/history.ts";
 import { callKv, outcomeOfError, readOutcome } from "../scenario/client-call.ts";
 import type { Rng } from "../scenario/rng.ts";
 import { KvCalls } from "../workload/kv-calls.ts";
-import { CLUSTER_NAME, type SimulatedEnvironment } from "./environment.ts";
-import { Host } from "./host.ts";
+import type { SimulatedEnvironment } from "./environment.ts";
 import type { SimulatedNode } from "./node.ts";
+import { SimulatedProcess } from "./process.ts";
 
 export interface SimulatedClientOptions {
   readonly name: string;
@@ -38,7 +37,7 @@ export function pickNode(rng: Rng, nodes: readonly SimulatedNode[], leaderChance
 
 export class SimulatedClient {
   readonly #options: SimulatedClientOptions;
-  readonly #host: Host;
+  readonly #process: SimulatedProcess;
   #connection: ClientConnection<KvClient>;
   readonly #calls: KvCalls;
   #isEnding = false;
@@ -46,14 +45,12 @@ export class SimulatedClient {
   /** Whether a write has succeeded after `end`. The client then makes no more calls. */
   isDone = false;
 
+  /** Starts the client immediately. */
   constructor(options: SimulatedClientOptions) {
     this.#options = options;
     this.#calls = new KvCalls(options.name);
-    this.#host = new Host({ loop: options.environment.loop, clockRate: 1, onTurn: () => undefined });
-    this.#connection = this.#connect();
-  }
-
-  start(): void {
+    this.#process = new SimulatedProcess(options.environment.broker, options.name, options.rng);
+    this.#connection = kvOver({ ...this.#process.clientDeps, callTimeoutMs: options.callTimeoutMs });
     this.#thenNext();
   }
 
@@ -67,16 +64,10 @@ export class SimulatedClient {
     this.#isEnding = true;
   }
 
-  #connect(): ClientConnection<KvClient> {
-    const { environment, name, rng, callTimeoutMs } = this.#options;
-    const link = environment.broker.connect(name, this.#host);
-    return kvOver({ cluster: CLUSTER_NAME, link, clock: this.#host.clock, random: () => rng.unit(), callTimeoutMs });
-  }
-
   #thenNext(): void {
     if (this.isDone) return;
     const { rng, thinkMs } = this.#options;
-    this.#host.inputAfter(this.#isEnding ? 1 : rng.scaled(thinkMs / 30, thinkMs), () => this.#next());
+    this.#process.host.inputAfter(this.#isEnding ? 1 : rng.scaled(thinkMs / 30, thinkMs), () => this.#next());
   }
 
   #next(): void {
@@ -92,9 +83,11 @@ export class SimulatedClient {
 
   /** Simulates a restart of the client process, with a new session. Pending calls keep an unknown outcome. */
   #forgetSession(): void {
+    const { environment, name, callTimeoutMs } = this.#options;
+    const { host, clientDeps } = this.#process;
     this.#isRestartDue = false;
     void this.#connection.close();
-    this.#connection = this.#connect();
+    this.#connection = kvOver({ ...clientDeps, link: environment.broker.connect(name, host), callTimeoutMs });
   }
 
   async #last(key: string): Promise<void> {
@@ -109,7 +102,6 @@ export class SimulatedClient {
       outcomeOfError(error, () => environment.report("client", `a client threw ${String(error)}`)),
     );
     this.#ended(id, key, call, outcome);
-    this.#thenNext();
     return outcome;
   }
 
@@ -119,6 +111,7 @@ export class SimulatedClient {
     const ended = { client: name, key, call, isStale: false, startMs: 0, endMs: environment.loop.nowMs, outcome };
     environment.trace.write(operationText(ended));
     this.#calls.ended(key, call, outcome);
+    this.#thenNext();
   }
 
   /** Reads as a program on a node's host would, whether or not the node leads. */
@@ -133,11 +126,10 @@ export class SimulatedClient {
       if (isOver) return;
       isOver = true;
       this.#ended(id, key, call, outcome);
-      this.#thenNext();
     };
     const consistency = isStale ? "stale" : "linearizable";
     const query = encodeQuery({ type: "get", key: byteStringOf(key) });
     node.read(consistency, query, (response) => end(readOutcome(response)));
-    this.#host.inputAfter(LOCAL_READ_TIMEOUT_MS, () => end({ type: "unknown" }));
+    this.#process.host.inputAfter(LOCAL_READ_TIMEOUT_MS, () => end({ type: "unknown" }));
   }
 }

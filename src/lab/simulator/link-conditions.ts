@@ -111,3 +111,8 @@ export const cutLink = (from: string | null, to: string | null): LinkRule => ({
   reordering: 0,
   reorderMs: 0,
 });
+
+export const cutBothWays = (one: string | null, other: string): LinkRule[] => [
+  cutLink(one, other),
+  cutLink(other, one),
+];

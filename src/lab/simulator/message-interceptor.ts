@@ -78,10 +78,8 @@ export class MessageInterceptor {
 
   /** Delivers the matching held messages and returns their number. */
   deliver(filter: Filter<string>): number {
-    const matching = this.#matching(filter);
-    this.drop(filter);
-    for (const { transit } of matching) this.broker?.pass(transit);
-    return matching.length;
+    this.duplicate(filter);
+    return this.drop(filter);
   }
 
   drop(filter: Filter<string>): number {
@@ -92,7 +90,7 @@ export class MessageInterceptor {
 
   /** Delivers a copy of each matching message, and keeps holding the original. */
   duplicate(filter: Filter<string>): number {
-    const matching = this.#matching(filter);
+    const matching = this.#held.filter((held) => passes(filter, held));
     for (const { transit } of matching) this.broker?.pass(transit);
     return matching.length;
   }
@@ -108,10 +106,6 @@ export class MessageInterceptor {
       }
     }
     return this.#isLate(transit);
-  }
-
-  #matching(filter: Filter<string>): Held[] {
-    return this.#held.filter((held) => passes(filter, held));
   }
 
   #read({ from, to, frame }: InTransit): HeldMessage | null {

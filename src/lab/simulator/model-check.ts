@@ -172,7 +172,7 @@ class ModelSearch {
     if (outcome.violation !== null) return outcome.violation;
     const news = outcome.sent.filter((message) => !has(state, message));
     if (outcome.next < 0 || (outcome.next === before && news.length === 0)) return null;
-    const { violation } = this.#withMessages(state, news);
+    const violation = this.#withMessages(state, news);
     if (violation !== null) return violation;
     this.#scratch[server] = outcome.next;
     const permutation = this.#canonical(this.#scratch);
@@ -181,16 +181,16 @@ class ModelSearch {
     return null;
   }
 
-  #withMessages(state: Uint32Array, news: readonly number[]): { readonly violation: string | null } {
+  /** Stores `state` with the new messages in `#scratch`, and returns the violation that they cause or null. */
+  #withMessages(state: Uint32Array, news: readonly number[]): string | null {
     const scratch = this.#scratch;
     scratch.set(state);
     for (const message of news) {
       const other = this.#catalogue.contradictions(message).find((one) => has(scratch, one));
-      if (other !== undefined)
-        return { violation: conflictText(this.#catalogue.message(message), this.#catalogue.message(other)) };
+      if (other !== undefined) return conflictText(this.#catalogue.message(message), this.#catalogue.message(other));
       add(scratch, message);
     }
-    return { violation: null };
+    return null;
   }
 
   /** Stores the least naming of `state` in `#least`, and returns the permutation that produces it. */

@@ -9,14 +9,14 @@ import { isGraftError } from "../../lib/errors.ts";
 import { type OpenNode, openNode } from "../../lib/node/open-node.ts";
 import type { Message } from "../../lib/raft/core/message.ts";
 import type { ServerState } from "../../lib/raft/core/state.ts";
-import { FEATURE_LEVEL_MAX, type Preferences } from "../../lib/raft/core/types.ts";
+import { FEATURE_LEVEL_MAX, type Member, type Preferences, sameMember } from "../../lib/raft/core/types.ts";
 import type { Driver } from "../../lib/raft/driver/driver.ts";
 import type { Announcement } from "../../lib/raft/driver/driver-deps.ts";
-import type { Consistency, Respond } from "../../lib/raft/ports/client-listener.ts";
+import type { ClientRequest, Consistency, Respond } from "../../lib/raft/ports/client-listener.ts";
 import type { FormationWait } from "../../lib/raft/ports/formation.ts";
 import type { Logger } from "../../lib/raft/ports/log.ts";
 import type { StateMachineFactory } from "../../lib/raft/ports/state-machine.ts";
-import type { Formation, Identity } from "../../lib/raft/ports/storage.ts";
+import type { Formation } from "../../lib/raft/ports/storage.ts";
 import { type Choose, MemoryFileSystem } from "../memory/memory-file-system.ts";
 import type { Rng } from "../scenario/rng.ts";
 import type { Checkers } from "./checkers.ts";
@@ -63,7 +63,8 @@ export class SimulatedNode {
   #preferences: Preferences = { featureLevel: FEATURE_LEVEL_MAX, leaseMs: 0 };
   #instanceCount = 0;
   #instance: NodeInstance | null = null;
-  #identity: Identity | null = null;
+  /** The incarnation in the folder that the node opened last, or null. */
+  member: Member | null = null;
   /** Whether a disk failure was injected into this instance, which allows the node to stop. */
   mayFail = false;
   /** Whether this instance found its disk full, which allows the node to refuse to start, but not to stop. */
@@ -101,6 +102,11 @@ export class SimulatedNode {
     return this.#instance !== null;
   }
 
+  /** Whether the node's current incarnation is one of `members`. */
+  isAmong(members: readonly Member[]): boolean {
+    return members.some((one) => this.member !== null && sameMember(one, this.member));
+  }
+
   /** null unless the node is running as part of a formed cluster. */
   get driver(): Driver | null {
     return this.#instance?.driver ?? null;
@@ -118,13 +124,8 @@ export class SimulatedNode {
     return this.#instance?.name ?? `${this.name}#none`;
   }
 
-  get identity(): Identity | null {
-    return this.#identity;
-  }
-
   get isLeader(): boolean {
-    const state = this.state;
-    return state !== null && state.role.name === "leader";
+    return this.state?.role.name === "leader";
   }
 
   get holdsLease(): boolean {
@@ -157,7 +158,9 @@ export class SimulatedNode {
     const rng = this.#rng.fork(this.#instanceCount);
     const name = `${this.name}#${this.#instanceCount}`;
     this.stopCode = null;
-    const instance: NodeInstance = createInstance(name, rng, this.#surroundings, () => this.#turn(instance));
+    const instance: NodeInstance = createInstance(name, rng, this.#surroundings, () => {
+      if (instance === this.#instance) this.onTurn();
+    });
     this.#instance = instance;
     trace.write(`${name} starts`);
     const node = await openNode(
@@ -181,9 +184,8 @@ export class SimulatedNode {
       },
       environmentOf(instance, this, rng, this.#surroundings, (message) => onSend(this, message)),
     );
-    instance.node = node;
     if (instance === this.#instance) this.isDamaged = false;
-    this.#identity = node.identity;
+    this.member = { id: node.identity.nodeId, incarnation: node.identity.incarnation };
     return node;
   }
 
@@ -231,7 +233,7 @@ export class SimulatedNode {
     if (instance === null || instance.driver === null) return false;
     const { driver, host, name } = instance;
     host.input(() => {
-      const served = this.#surroundings.checkers.reads(name);
+      const served = this.#surroundings.checkers.reads.begin(name);
       const target = this.createStateMachine && { store: { waitMs: 0 } };
       driver.request({ type: "read", consistency, query, ...target }, (response) => {
         if (response.type === "ok" && consistency === "linearizable") served(response.index);
@@ -239,6 +241,16 @@ export class SimulatedNode {
       });
     });
     return true;
+  }
+
+  /** Hands a request to the node. A node that is down, or dies meanwhile, never responds. */
+  request(request: ClientRequest, respond: Respond = () => undefined): void {
+    this.host?.input(() => this.driver?.request(request, respond));
+  }
+
+  /** Asks the node to hand over, and ignores the outcome. With null, it chooses its successor. */
+  transferLeadership(to: string | null): void {
+    this.host?.input(() => void this.driver?.transferLeadership(to).catch(() => undefined));
   }
 
   async join(node: OpenNode): Promise<void> {
@@ -323,26 +335,17 @@ export class SimulatedNode {
   /** Called after each event of the process, once its promises have settled. */
   check(): void {
     const instance = this.#instance;
-    if (instance === null || instance.state === null || this.#identity === null) return;
-    instance.view ??= {
-      instance: instance.name,
-      id: this.id,
-      incarnation: this.#identity.incarnation,
-      state: instance.state,
-    };
+    if (instance === null || instance.state === null || this.member === null) return;
+    instance.view ??= { instance: instance.name, ...this.member, state: instance.state };
     this.#surroundings.checkers.check(instance.view);
   }
 
   onTurn: () => void = () => undefined;
 
-  #turn(instance: NodeInstance): void {
-    if (instance === this.#instance) this.onTurn();
-  }
-
   #announced(instance: NodeInstance, { to, cause }: Announcement): void {
     const { trace, checkers } = this.#surroundings;
     trace.write(`${instance.name} is ${to.role} in term ${to.term}: ${cause}`);
-    if (to.role === "leader") checkers.leads(instance.name, to.term);
+    if (to.role === "leader") checkers.election.leads(instance.name, to.term);
   }
 
   #stopped(instance: NodeInstance, error: unknown): void {

@@ -90,7 +90,7 @@ export class ObservedStore extends Store {
     this.kv = {
       ...kv,
       apply: (command, index) => this.#executed(index, command, kv.apply(command, index)),
-      restore: (chunks) => kv.restore(chunks).then(() => checkers.restored(instance)),
+      restore: (chunks) => kv.restore(chunks).then(() => checkers.machines.restored(instance)),
     };
   }
 
@@ -127,7 +127,7 @@ export class ObservedStore extends Store {
   }
 
   override restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
-    return super.restore(chunks).then(() => this.#checkers.restored(this.#instance));
+    return super.restore(chunks).then(() => this.#checkers.machines.restored(this.#instance));
   }
 
   #executed(index: number, command: Uint8Array, result: Uint8Array, kind?: CommandKind, name?: string): Uint8Array {

@@ -23,7 +23,7 @@ export class SimulatedProcess {
     options: Partial<HostOptions> = {},
   ) {
     this.#broker = broker;
-    this.host = new Host({ loop: broker.options.loop, clockRate: 1, onTurn: () => undefined, ...options });
+    this.host = new Host({ loop: broker.options.loop, ...options });
     this.link = broker.connect(hostName, this.host);
     this.rng = typeof rng === "function" ? rng(this.link.connection) : rng;
     this.clientDeps = { cluster: CLUSTER_NAME, link: this.link, clock: this.host.clock, random: () => this.rng.unit() };

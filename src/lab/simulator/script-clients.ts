@@ -30,5 +30,5 @@ export function scriptClientHost({ loop, broker, rng, trace }: ScriptEnvironment
       },
     };
   };
-  return { clock: new Host({ loop, clockRate: 1, onTurn: () => undefined }).clock, start };
+  return { clock: new Host({ loop }).clock, start };
 }

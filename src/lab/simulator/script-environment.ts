@@ -4,13 +4,7 @@
  */
 
 import { BATCH_ENTRIES_MAX, TRAILING_ENTRIES } from "../../lib/raft/core/state.ts";
-import {
-  type Configuration,
-  configurationOfVoters,
-  DEFAULT_TIMING,
-  FEATURE_LEVEL_MAX,
-  sameMember,
-} from "../../lib/raft/core/types.ts";
+import { DEFAULT_TIMING, FEATURE_LEVEL_MAX } from "../../lib/raft/core/types.ts";
 import { SNAPSHOT_CHUNK_BYTES } from "../../lib/raft/driver/snapshots/snapshot-manager.ts";
 import type { FormationWait } from "../../lib/raft/ports/formation.ts";
 import { KvHistory } from "../checkers/history.ts";
@@ -66,9 +60,6 @@ export class ScriptEnvironment extends SimulatedEnvironment {
   readonly #copies: SimulatedNode[] = [];
   readonly #rivals: { readonly cluster: SimulatedCluster; readonly checkers: Checkers }[] = [];
   readonly #votes: GrantedVote[] = [];
-  #configuration: Configuration = configurationOfVoters([]);
-  /** The last ledger index that `#configuration` reflects. */
-  #readTo = 0;
 
   /** Creates nodes up to number `nodes`. `onLine` receives every line of the trace. */
   constructor(options: ScenarioCluster, nodes: number, seed: number, onLine: ((line: string) => void) | null) {
@@ -183,22 +174,9 @@ export class ScriptEnvironment extends SimulatedEnvironment {
   }
 
   #membershipOf(node: SimulatedNode): ScenarioNode["membership"] {
-    const member = this.cluster.memberOf(node);
-    if (member === null) return "none";
-    const { voters, learners } = this.#decided();
-    if (voters.some((one) => sameMember(one, member))) return "voter";
-    return learners.some((one) => sameMember(one, member)) ? "learner" : "none";
-  }
-
-  /** Returns the latest committed configuration. */
-  #decided(): Configuration {
-    const { ledger } = this.checkers;
-    if (this.#readTo === 0) this.#configuration = this.cluster.configuration();
-    for (; this.#readTo < ledger.lastIndex; this.#readTo++) {
-      const entry = ledger.at(this.#readTo + 1)?.entry;
-      if (entry?.type === "configuration") this.#configuration = entry.configuration;
-    }
-    return this.#configuration;
+    const { voters, learners } = this.cluster.configuration();
+    if (node.isAmong(voters)) return "voter";
+    return node.isAmong(learners) ? "learner" : "none";
   }
 }
 

@@ -4,6 +4,7 @@ import { mayTakeDown, nodesOf, split, takesDown } from "../cluster/faults/kinds-
 import { planFor } from "../cluster/faults/node-plan.ts";
 import { UnsupportedAction } from "../scenario/backend.ts";
 import type { DiskFault, Fault } from "../scenario/language/syntax.ts";
+import { diskError, unstickDisk } from "./disk.ts";
 import { SimulatedClient } from "./key-client.ts";
 import type { SimulatedNode } from "./node.ts";
 import type { ScriptEnvironment } from "./script-environment.ts";
@@ -53,7 +54,7 @@ export class ScriptFaults {
       case "disk":
         return this.#each(fault.nodes, (node) => this.#disk(node, fault.how));
       case "corrupt":
-        return this.#corrupt(fault.nodes, fault.file);
+        return this.#each(fault.nodes, (node) => corrupt(node, fault.file));
       case "broker":
         return this.#environment.broker.restart(fault.downMs);
       case "ofClient":
@@ -142,22 +143,10 @@ export class ScriptFaults {
     if (how.type === "slow") disk.slowMs = how.ms;
     else if (how.type === "stuck") disk.stuck ??= [];
     else if (how.type === "full")
-      files.failOperation = ({ type, path }) => failing(type === "write" && path.endsWith(".new"), "ENOSPC");
-    else if (how.type === "failsFsync") files.failOperation = ({ type }) => failing(type === "sync", "EIO");
+      files.failOperation = ({ type, path }) =>
+        type === "write" && path.endsWith(".new") ? diskError("ENOSPC") : null;
+    else if (how.type === "failsFsync") files.failOperation = ({ type }) => (type === "sync" ? diskError("EIO") : null);
     else mend(node);
-  }
-
-  /** Flips one bit in the middle of the written data. */
-  async #corrupt(names: readonly string[], file: "log" | "snapshot"): Promise<void> {
-    for (const name of names) {
-      const node = this.#node(name);
-      if (node.isUp) throw new UnsupportedAction(`${name} is running, and a bit can be flipped only while it is down`);
-      const path = await pathOf(node, file);
-      if (path === null) throw new UnsupportedAction(`${name} has no ${file}`);
-      const bytes = node.files.contents(path);
-      const at = Math.floor(bytes.findLastIndex((byte) => byte !== 0) / 2);
-      node.files.corrupt(path, at, Uint8Array.of((bytes[at] ?? 0) ^ 1));
-    }
   }
 
   #load(count: number): void {
@@ -171,7 +160,6 @@ export class ScriptFaults {
       const times = { thinkMs: THINK_MS, callTimeoutMs: CALL_TIMEOUT_MS };
       return new SimulatedClient({ ...shared, ...times, name, rng: rng.fork(name) });
     });
-    for (const client of this.#clients) client.start();
   }
 
   /** Undoes a fault of one node, as far as no other active fault has the same effect. */
@@ -192,7 +180,7 @@ export class ScriptFaults {
 
   /** Tries until there is a leader that accepts the change. */
   async #replace(node: string): Promise<void> {
-    const { type } = await this.#requests.request({ type: "replace", node });
+    const { type } = await this.#requests.admit(node);
     if (type === "refused") this.#environment.loop.after(REPLACE_AGAIN_MS, () => void this.#replace(node));
   }
 
@@ -209,21 +197,20 @@ export class ScriptFaults {
   }
 }
 
-const failing = (does: boolean, code: string): Error | null =>
-  does ? Object.assign(new Error(`${code}: simulated`), { code }) : null;
-
 function mend({ disk, files }: SimulatedNode): void {
   files.failOperation = null;
   disk.slowMs = 0;
-  const waiting = disk.stuck ?? [];
-  disk.stuck = null;
-  for (const goOn of waiting) goOn();
+  unstickDisk(disk);
 }
 
-/** Returns the path of the snapshot or of the first log segment, or null if there is none. */
-async function pathOf(node: SimulatedNode, file: "log" | "snapshot"): Promise<string | null> {
-  const folder = `/data/${node.id}`;
-  const names = await node.files.list(folder);
-  const name = names.find((one) => (file === "log" ? /^segment-.*\.log$/ : /^snapshot\.dat$/).test(one));
-  return name === undefined ? null : `${folder}/${name}`;
+/** Flips one bit in the middle of the written data of the snapshot, or of the first log segment. */
+function corrupt({ id, name, isUp, files }: SimulatedNode, file: "log" | "snapshot"): void {
+  if (isUp) throw new UnsupportedAction(`${name} is running, and a bit can be flipped only while it is down`);
+  const pattern = file === "log" ? /^segment-.*\.log$/ : /^snapshot\.dat$/;
+  const found = files.names(`/data/${id}`).find((one) => pattern.test(one));
+  if (found === undefined) throw new UnsupportedAction(`${name} has no ${file}`);
+  const path = `/data/${id}/${found}`;
+  const bytes = files.contents(path);
+  const at = Math.floor(bytes.findLastIndex((byte) => byte !== 0) / 2);
+  files.corrupt(path, at, Uint8Array.of((bytes[at] ?? 0) ^ 1));
 }

@@ -6,14 +6,11 @@
 import type { KvClient } from "../../lib/client/kv/kv-client.ts";
 import { type ClientConnection, kvOver } from "../../lib/client/session/connect.ts";
 import { isGraftError } from "../../lib/errors.ts";
-import type { MemberChange } from "../../lib/raft/core/event.ts";
-import { byteStringOf } from "../../lib/store/keys/bytes.ts";
-import { encodeCommand, encodeQuery } from "../../lib/store/keys/format.ts";
 import type { Call, KvOutcome } from "../checkers/history.ts";
-import type { ScenarioAnswer, ScenarioRequest } from "../scenario/backend.ts";
-import { callKv, outcomeOfError, readOutcome } from "../scenario/client-call.ts";
-import { answerOf, writeOutcome } from "../scenario/node-call.ts";
-import { dispatchRequest, type RequestTarget } from "../scenario/requests.ts";
+import { DONE, refusedAnswer, type ScenarioAnswer } from "../scenario/backend.ts";
+import { callKv, outcomeOfError } from "../scenario/client-call.ts";
+import { answerOf, callNode, type NodeRequester } from "../scenario/node-call.ts";
+import type { RequestTarget } from "../scenario/requests.ts";
 import type { SimulatedNode } from "./node.ts";
 import { SimulatedProcess } from "./process.ts";
 import type { ScriptEnvironment } from "./script-environment.ts";
@@ -27,26 +24,15 @@ interface Client {
   waiting: number;
 }
 
-export class ScriptRequests {
+export class ScriptRequests implements RequestTarget {
   readonly #environment: ScriptEnvironment;
   readonly #clients: Client[] = [];
-  readonly #target: RequestTarget = {
-    call: (key, call, at, isStale) => this.#call(key, call, at, isStale),
-    snapshot: (id) => this.#snapshot(id),
-    transfer: (to) => this.#atLeader((leader) => leader.driver?.transferLeadership(to)),
-    remove: (id) => this.#change(() => ({ type: "remove", id })),
-    admit: (id) => this.#admit(id),
-  };
 
   constructor(environment: ScriptEnvironment) {
     this.#environment = environment;
   }
 
-  request(request: ScenarioRequest): Promise<ScenarioAnswer> {
-    return dispatchRequest(this.#target, request);
-  }
-
-  async #call(key: string, call: Call, at: string | null, isStale: boolean): Promise<ScenarioAnswer> {
+  async call(key: string, call: Call, at: string | null, isStale: boolean): Promise<ScenarioAnswer> {
     const { history, loop } = this.#environment;
     const id = history.begin("scenario", key, call, loop.nowMs, isStale);
     const outcome = at === null ? await this.#overNats(key, call) : await this.#atNode(at, key, call, isStale);
@@ -81,69 +67,53 @@ export class ScriptRequests {
     return client;
   }
 
-  #atNode(id: string, key: string, call: Call, isStale: boolean): Promise<KvOutcome> {
+  async #atNode(id: string, key: string, call: Call, isStale: boolean): Promise<KvOutcome> {
     const node = this.#environment.node(id);
-    const bytes = byteStringOf(key);
-    return new Promise((resolve) => {
-      if (node === undefined || node.driver === null) return resolve({ type: "refused", code: "NODE_STOPPED" });
-      if (call.type === "get") {
-        const query = encodeQuery({ type: "get", key: bytes });
-        return void node.read(isStale ? "stale" : "linearizable", query, (given) => resolve(readOutcome(given)));
-      }
-      if (call.type !== "put") return resolve({ type: "refused", code: "INVALID_REQUEST" });
-      const command = encodeCommand({ type: "put", key: bytes, value: Buffer.from(call.value) });
-      const request = { type: "propose", clientId: 0, sequence: 0, command } as const;
-      node.host?.input(() => node.driver?.request(request, (given) => resolve(writeOutcome(given))));
-    });
+    if (node === undefined || node.driver === null) return { type: "refused", code: "NODE_STOPPED" };
+    const ask: NodeRequester = (request) =>
+      new Promise((respond) => {
+        if (request.type === "read") node.read(request.consistency, request.query, respond);
+        else node.request(request, respond);
+      });
+    return callNode(ask, key, call, isStale);
   }
 
   /** Runs `perform` on the current leader. Without a leader, the request is refused rather than queued. */
   #atLeader(perform: (leader: SimulatedNode) => Promise<void> | undefined): Promise<ScenarioAnswer> {
     const { leader } = this.#environment.cluster;
     return new Promise((resolve) => {
-      if (leader === null) return resolve({ type: "refused", code: "NO_LEADER" });
+      if (leader === null) return resolve(refusedAnswer("NO_LEADER"));
       const failed = (error: unknown): void => resolve(failureOf(error));
-      leader.host?.input(() => void perform(leader)?.then(() => resolve({ type: "done", value: null }), failed));
+      leader.host?.input(() => void perform(leader)?.then(() => resolve(DONE), failed));
     });
   }
 
-  /** `changeOf` returns null if the node to add is unknown. */
-  #change(changeOf: () => MemberChange | null): Promise<ScenarioAnswer> {
-    const change = changeOf();
-    if (change === null) return Promise.resolve({ type: "refused", code: "UNKNOWN_NODE" });
-    return this.#atLeader((leader) => leader.driver?.changeMembers(change));
+  transfer(to: string | null): Promise<ScenarioAnswer> {
+    return this.#atLeader(({ driver }) => driver?.transferLeadership(to));
   }
 
-  /** Adds the node as a member, and starts it first if necessary. */
-  async #admit(id: string): Promise<ScenarioAnswer> {
-    const { cluster, loop } = this.#environment;
+  remove(id: string): Promise<ScenarioAnswer> {
+    return this.#atLeader(({ driver }) => driver?.changeMembers({ type: "remove", id }));
+  }
+
+  async admit(id: string): Promise<ScenarioAnswer> {
+    const { cluster } = this.#environment;
     const node = this.#environment.node(id);
-    if (node === undefined) return { type: "refused", code: "UNKNOWN_NODE" };
-    if (!node.isUp) cluster.start(node);
-    await new Promise<void>((resolve) => {
-      const poll = (): void => void (node.driver === null ? loop.after(POLL_MS, poll) : resolve());
-      poll();
-    });
-    return this.#change(() => {
-      const member = cluster.memberOf(node);
-      return member === null ? null : { type: "add", member };
-    });
+    if (node === undefined) return refusedAnswer("UNKNOWN_NODE");
+    cluster.start(node);
+    while (node.driver === null) await this.#environment.sleep(POLL_MS);
+    const { member } = node;
+    if (member === null) return refusedAnswer("UNKNOWN_NODE");
+    return this.#atLeader(({ driver }) => driver?.changeMembers({ type: "add", member }));
   }
 
-  #snapshot(id: string): Promise<ScenarioAnswer> {
-    const { loop } = this.#environment;
+  async snapshot(id: string): Promise<ScenarioAnswer> {
     const node = this.#environment.node(id);
-    return new Promise((resolve) => {
-      const state = node?.state ?? null;
-      if (node === undefined || state === null) return resolve({ type: "refused", code: "NODE_STOPPED" });
-      const index = state.appliedIndex;
-      node.host?.input(() => node.driver?.takeSnapshot());
-      const poll = (): void => {
-        if ((node.state?.snapshot?.last.index ?? 0) >= index) resolve({ type: "done", value: null });
-        else loop.after(POLL_MS, poll);
-      };
-      poll();
-    });
+    if (node === undefined || node.state === null) return refusedAnswer("NODE_STOPPED");
+    const { appliedIndex } = node.state;
+    node.host?.input(() => node.driver?.takeSnapshot());
+    while ((node.state?.snapshot?.last.index ?? 0) < appliedIndex) await this.#environment.sleep(POLL_MS);
+    return DONE;
   }
 }
 

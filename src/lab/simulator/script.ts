@@ -5,8 +5,9 @@
 
 import type { Backend, ClusterView, Finding, ScenarioAnswer, ScenarioRequest } from "../scenario/backend.ts";
 import type { ClientHost } from "../scenario/clients/process.ts";
-import type { Fault, Scenario, ScenarioCluster } from "../scenario/language/syntax.ts";
+import type { Fault, Scenario } from "../scenario/language/syntax.ts";
 import { type PlayHandlers, play, type ScenarioFailure } from "../scenario/play.ts";
+import { dispatchRequest } from "../scenario/requests.ts";
 import { forbidNondeterminism } from "./determinism-guard.ts";
 import { scriptClientHost } from "./script-clients.ts";
 import { ScriptEnvironment } from "./script-environment.ts";
@@ -32,7 +33,7 @@ export interface ScriptVerdict {
 export async function simulateScenario(scenario: Scenario, options: ScriptOptions): Promise<ScriptVerdict> {
   const guard = forbidNondeterminism();
   try {
-    const backend = new SimulatedBackend(options);
+    const backend = new SimulatedBackend(scenario, options);
     const failure = await play(scenario, backend, options);
     return { seed: options.seed, failure: failure ?? reached(guard.caught, scenario), ...backend.measured() };
   } finally {
@@ -50,70 +51,62 @@ function reached(caught: readonly string[], { statements }: Scenario): ScenarioF
 
 class SimulatedBackend implements Backend {
   readonly kind = "simulator";
-  readonly #options: ScriptOptions;
-  #environment: ScriptEnvironment | null = null;
-  #requests: ScriptRequests | null = null;
-  #faults: ScriptFaults | null = null;
+  readonly #environment: ScriptEnvironment;
+  readonly #requests: ScriptRequests;
+  readonly #faults: ScriptFaults;
   #clientHost: ClientHost | null = null;
   #beganMs = 0;
 
-  constructor(options: ScriptOptions) {
-    this.#options = options;
+  constructor({ cluster, nodes }: Scenario, { seed, onLine }: ScriptOptions) {
+    this.#environment = new ScriptEnvironment(cluster, nodes, seed, onLine ?? null);
+    this.#requests = new ScriptRequests(this.#environment);
+    this.#faults = new ScriptFaults(this.#environment, this.#requests);
   }
 
   get nowMs(): number {
-    return this.#begun.loop.nowMs - this.#beganMs;
+    return this.#environment.loop.nowMs - this.#beganMs;
   }
 
   get found(): readonly Finding[] {
-    return this.#begun.violations;
+    return this.#environment.violations;
   }
 
   get clientHost(): ClientHost {
-    this.#clientHost ??= scriptClientHost(this.#begun);
+    this.#clientHost ??= scriptClientHost(this.#environment);
     return this.#clientHost;
   }
 
-  get #begun(): ScriptEnvironment {
-    if (this.#environment === null) throw new RangeError("the scenario has not begun");
-    return this.#environment;
-  }
-
-  async begin(options: ScenarioCluster, nodes: number): Promise<void> {
-    const environment = new ScriptEnvironment(options, nodes, this.#options.seed, this.#options.onLine ?? null);
-    this.#environment = environment;
-    this.#requests = new ScriptRequests(environment);
-    this.#faults = new ScriptFaults(environment, this.#requests);
-    await environment.form();
-    this.#beganMs = environment.loop.nowMs;
+  async begin(): Promise<void> {
+    await this.#environment.form();
+    this.#beganMs = this.#environment.loop.nowMs;
   }
 
   currentView(): ClusterView {
-    return this.#begun.view();
+    return this.#environment.view();
   }
 
   async until(check: (view: ClusterView) => boolean, withinMs: number): Promise<boolean> {
-    const environment = this.#begun;
+    const environment = this.#environment;
     await environment.pass(withinMs, () => check(environment.view()));
     return check(environment.view());
   }
 
   request(request: ScenarioRequest): Promise<ScenarioAnswer> {
-    return this.#requests?.request(request) ?? Promise.resolve({ type: "refused", code: "NO_LEADER" });
+    return dispatchRequest(this.#requests, request);
   }
 
   async fault(fault: Fault<string>, forMs?: number): Promise<void> {
-    await this.#faults?.perform(fault, forMs);
+    await this.#faults.perform(fault, forMs);
   }
 
   async end(uncheckedKeys: ReadonlySet<string>): Promise<void> {
-    const { nodes, checkers, history } = this.#begun;
+    const { nodes, checkers, history } = this.#environment;
     for (const node of nodes) node.reportLease();
     checkers.finish(history.operations().filter(({ key }) => !uncheckedKeys.has(key)));
   }
 
   measured(): Pick<ScriptVerdict, "simulatedMs" | "events" | "traceHash"> {
-    const { loop, trace } = this.#begun;
+    const { loop, trace } = this.#environment;
     return { simulatedMs: loop.nowMs, events: loop.events, traceHash: trace.digest() };
   }
 }

@@ -57,12 +57,12 @@ class SimulatedTiming implements MeasuredCluster {
   }
 
   get term(): number {
-    return Math.max(...this.#nodes.map(({ state }) => state?.term ?? 0));
+    return this.#environment.cluster.term;
   }
 
   get unleasedMs(): number {
     for (const node of this.#nodes) node.reportLease();
-    return this.nowMs - this.#environment.checkers.leasedMs;
+    return this.nowMs - this.#environment.checkers.leases.totalMs;
   }
 
   get nowMs(): number {
@@ -86,10 +86,7 @@ class SimulatedTiming implements MeasuredCluster {
   }
 
   write(): void {
-    const { leader } = this.#environment.cluster;
-    leader?.host?.input(() =>
-      leader.driver?.request({ type: "propose", clientId: 0, sequence: 0, command: PUT }, () => {}),
-    );
+    this.#environment.cluster.leader?.request({ type: "propose", clientId: 0, sequence: 0, command: PUT });
   }
 
   settle(withinMs: number): Promise<boolean> {

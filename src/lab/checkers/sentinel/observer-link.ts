@@ -18,7 +18,7 @@ import { openClusterKeys } from "../../../lib/node/transport/cluster-keys.ts";
 import { realClock } from "../../../lib/platform/real-clock.ts";
 import type { AppliedMessage } from "../../../lib/raft/ports/applied.ts";
 import type { Codec, Frame } from "../../../lib/raft/ports/codec.ts";
-import type { LinkFrame, NatsLink } from "../../../lib/raft/ports/nats-link.ts";
+import type { LinkFrame } from "../../../lib/raft/ports/nats-link.ts";
 import { decodeAppliedMessage } from "../../../lib/wire/applied-message.ts";
 import { createCodec } from "../../../lib/wire/codec.ts";
 import { type KeySource, noKeys } from "../../../lib/wire/signature.ts";
@@ -120,18 +120,12 @@ async function listen(
     counters.gaps += 1;
   };
   link.watch({ onDown });
-  await flushed(link);
+  // The server refuses a subscription before it responds to the flush.
+  await link.flush().catch((cause: unknown) => {
+    throw natsUnreachable(link.servers, cause);
+  });
   const [refusal] = refusals;
   if (refusal === undefined) return { counters, close: () => link.close() };
   await link.close();
   throw natsRefused(link.servers, "a subscription", refusal);
-}
-
-/** The server refuses a subscription before it responds to the flush. */
-async function flushed(link: NatsLink): Promise<void> {
-  try {
-    await link.flush();
-  } catch (cause) {
-    throw natsUnreachable(link.servers, cause);
-  }
 }

@@ -5,6 +5,7 @@
 import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { BadDisk, NodeFaults } from "../../faults/node-faults.ts";
 import type { DiskFault, Fault } from "../../scenario/language/syntax.ts";
+import { nodesOf } from "./kinds-of-fault.ts";
 import { linkFaults } from "./links.ts";
 
 export const NO_FAULTS: NodeFaults = {
@@ -24,21 +25,22 @@ export const planFor = (node: NodeId, faults: readonly Fault<NodeId>[]): NodeFau
 function withFault(plan: NodeFaults, fault: Fault<NodeId>, node: NodeId): NodeFaults {
   const links = linkFaults(fault).filter(({ from, to }) => [from, to].some((end) => end === null || end === node));
   if (links.length > 0) return { ...plan, links: [...plan.links, ...links] };
+  if (!nodesOf(fault).includes(node)) return plan;
   switch (fault.type) {
     case "drift":
-      return fault.node === node ? { ...plan, clockRate: fault.rate } : plan;
+      return { ...plan, clockRate: fault.rate };
     case "jump":
-      return fault.node === node ? { ...plan, wallAheadMs: plan.wallAheadMs + fault.ms } : plan;
+      return { ...plan, wallAheadMs: plan.wallAheadMs + fault.ms };
     case "clog":
-      return fault.nodes.includes(node) ? { ...plan, clogged: true } : plan;
+      return { ...plan, clogged: true };
     case "disconnect":
-      return fault.nodes.includes(node) ? { ...plan, disconnected: true } : plan;
+      return { ...plan, disconnected: true };
     case "tornWrite":
-      return fault.nodes.includes(node) ? { ...plan, tornWrite: true } : plan;
+      return { ...plan, tornWrite: true };
     case "slowLoop":
-      return fault.nodes.includes(node) ? { ...plan, busy: { busyMs: fault.busyMs, everyMs: fault.everyMs } } : plan;
+      return { ...plan, busy: { busyMs: fault.busyMs, everyMs: fault.everyMs } };
     case "disk":
-      return fault.nodes.includes(node) ? { ...plan, disk: badDisk(fault.how) } : plan;
+      return { ...plan, disk: badDisk(fault.how) };
     default:
       return plan;
   }

@@ -2,7 +2,7 @@
 import { onAbort } from "../../../lib/client/calls/signals.ts";
 import type { WatchBatch } from "../../../lib/client/watch/watch.ts";
 import { isGraftError } from "../../../lib/errors.ts";
-import { type ScenarioAnswer, UnsupportedAction } from "../backend.ts";
+import { DONE, refusedAnswer, type ScenarioAnswer, UnsupportedAction } from "../backend.ts";
 import { outcomeOfError } from "../client-call.ts";
 import type { ClientCall, ExpectedChange } from "../language/client-syntax.ts";
 import { answerOf } from "../node-call.ts";
@@ -25,9 +25,6 @@ export interface ClientView {
   readonly holds: readonly string[];
   readonly lost: readonly string[];
 }
-
-const DONE: ScenarioAnswer = { type: "done", value: null };
-const refused = (code: string): ScenarioAnswer => ({ type: "refused", code });
 
 export class NamedClient {
   readonly recorded: RecordedClient;
@@ -99,7 +96,7 @@ export class NamedClient {
       case "lock":
         return this.#claim(call.claim, answer, async (signal, work) => {
           const { claim, limit, ifAvailable } = call;
-          if (!(await recorded.lock(claim, { limit, ifAvailable, signal }, work))) answer(refused("BUSY"));
+          if (!(await recorded.lock(claim, { limit, ifAvailable, signal }, work))) answer(refusedAnswer("BUSY"));
         });
       case "campaign":
         return this.#claim(call.claim, answer, (signal, work) => recorded.campaign(call.claim, signal, work));
@@ -116,7 +113,7 @@ export class NamedClient {
       }
       case "transact": {
         const isDone = await recorded.transact(call.writes, call.expected, this.#heldClaim(call.under));
-        return answer(isDone ? DONE : refused("CONFLICT"));
+        return answer(isDone ? DONE : refusedAnswer("CONFLICT"));
       }
       case "watch":
         return recorded.watch(call.prefix, (batch) => {
@@ -145,7 +142,7 @@ export class NamedClient {
     await requested.catch((error: unknown) => {
       if (isGraftError(error) || error !== giveUp.signal.reason) throw error;
     });
-    answer(refused("ABORTED"));
+    answer(refusedAnswer("ABORTED"));
   }
 
   #heldClaim(name: string | null): HeldClaim | null {

@@ -53,10 +53,6 @@ export class LiveClientProcess implements ScenarioProcess {
     afterInput: (callback) => realClock.afterInput(() => this.input(callback)),
   };
 
-  get isRunning(): boolean {
-    return this.#state === "running";
-  }
-
   input(callback: () => void): void {
     this.#run("input", callback);
   }

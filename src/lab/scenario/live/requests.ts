@@ -3,13 +3,14 @@
  * executed, and as unknown if it may still take effect.
  */
 
+import { setTimeout as pause } from "node:timers/promises";
 import { isGraftError } from "../../../lib/errors.ts";
 import type { MemberChange } from "../../../lib/raft/core/event.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { Call } from "../../checkers/history.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { changeThroughLeader } from "../../cluster/member-change.ts";
-import type { ScenarioAnswer, ScenarioRequest } from "../backend.ts";
+import { DONE, refusedAnswer, type ScenarioAnswer, type ScenarioRequest } from "../backend.ts";
 import { dispatchRequest, type RequestTarget } from "../requests.ts";
 import type { LiveClients } from "./clients.ts";
 import type { LiveFaults } from "./faults.ts";
@@ -25,20 +26,9 @@ export interface LiveRequestsDeps {
 const CHANGE_MS = 30_000;
 const SNAPSHOT_MS = 10_000;
 const POLL_MS = 20;
-const DONE: ScenarioAnswer = { type: "done", value: null };
 
-const refused = (code: string): ScenarioAnswer => ({ type: "refused", code });
-const pause = (forMs: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, forMs));
-
-export class LiveRequests {
+export class LiveRequests implements RequestTarget {
   readonly #deps: LiveRequestsDeps;
-  readonly #target: RequestTarget = {
-    call: (key, call, at, isStale) => this.#call(key, call, at, isStale),
-    snapshot: (id) => this.#snapshot(id),
-    transfer: (to) => this.#transfer(to),
-    remove: (id) => this.#change({ type: "remove", id }),
-    admit: (id) => this.#admit(id),
-  };
 
   constructor(deps: LiveRequestsDeps) {
     this.#deps = deps;
@@ -47,7 +37,7 @@ export class LiveRequests {
   /** Never rejects. */
   async request(request: ScenarioRequest): Promise<ScenarioAnswer> {
     try {
-      return await dispatchRequest(this.#target, request);
+      return await dispatchRequest(this, request);
     } catch (error) {
       if (!isGraftError(error)) throw error;
       const isInDoubt = error.code === "UNCERTAIN" || error.code === "TIMED_OUT" || error.code === "NODE_STOPPED";
@@ -55,19 +45,23 @@ export class LiveRequests {
     }
   }
 
-  async #call(key: string, call: Call, at: NodeId | null, isStale: boolean): Promise<ScenarioAnswer> {
+  async call(key: string, call: Call, at: NodeId | null, isStale: boolean): Promise<ScenarioAnswer> {
     const { cluster, view, clients } = this.#deps;
     if (at === null) return clients.perform(key, call, null, isStale);
-    if (!view.isRunning(at)) return refused("NODE_STOPPED");
+    if (!view.isRunning(at)) return refusedAnswer("NODE_STOPPED");
     const node = cluster.node(at);
     return clients.perform(key, call, (request) => node.ask(request), isStale);
   }
 
-  async #transfer(to: NodeId | null): Promise<ScenarioAnswer> {
+  async transfer(to: NodeId | null): Promise<ScenarioAnswer> {
     const { cluster } = this.#deps;
-    if (cluster.leader === null) return refused("NO_LEADER");
+    if (cluster.leader === null) return refusedAnswer("NO_LEADER");
     await cluster.node(cluster.leader).transferLeadership(to);
     return DONE;
+  }
+
+  remove(id: NodeId): Promise<ScenarioAnswer> {
+    return this.#change({ type: "remove", id });
   }
 
   async #change(change: MemberChange): Promise<ScenarioAnswer> {
@@ -76,10 +70,10 @@ export class LiveRequests {
   }
 
   /** Starts the node if necessary and adds it. A brand-new node gets the cluster's next id, which must equal `id`. */
-  async #admit(id: NodeId): Promise<ScenarioAnswer> {
+  async admit(id: NodeId): Promise<ScenarioAnswer> {
     const { cluster, faults } = this.#deps;
     if (!cluster.nodeIds.includes(id)) {
-      if (id !== cluster.nextId) return refused("UNKNOWN_NODE");
+      if (id !== cluster.nextId) return refusedAnswer("UNKNOWN_NODE");
       await cluster.add();
       return DONE;
     }
@@ -89,9 +83,9 @@ export class LiveRequests {
   }
 
   /** Succeeds once a durable snapshot covers everything that was applied at the time of the request. */
-  async #snapshot(id: NodeId): Promise<ScenarioAnswer> {
+  async snapshot(id: NodeId): Promise<ScenarioAnswer> {
     const { cluster, view } = this.#deps;
-    if (!view.isRunning(id)) return refused("NODE_STOPPED");
+    if (!view.isRunning(id)) return refusedAnswer("NODE_STOPPED");
     const node = cluster.node(id);
     const { appliedIndex } = await node.report();
     await node.takeSnapshot();

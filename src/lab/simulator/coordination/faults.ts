@@ -2,7 +2,7 @@
 
 import { DEFAULT_NAMESPACE } from "../../../lib/raft/ports/store.ts";
 import type { FaultTable, FaultTools } from "../faults/tools.ts";
-import { cutLink } from "../link-conditions.ts";
+import { cutBothWays, cutLink } from "../link-conditions.ts";
 import type { Evidence } from "./evidence.ts";
 import { MEMBER_PREFIX, member } from "./member-activity.ts";
 import { type NamespaceOperator, sendOperatorCommand } from "./namespace-operator.ts";
@@ -51,12 +51,12 @@ export function clientFaults(tools: FaultTools, workload: ClientFaultTarget, may
     const { store } = workload.evidence;
     const key = MEMBER_PREFIX + victim.name;
     if (!store.entries.has(key)) return false;
-    const rules = [cutLink(null, victim.hostName), cutLink(victim.hostName, null)];
+    const rules = cutBothWays(null, victim.hostName);
     const outageMs = 1.05 * workload.ttlMs + forMs / 10;
     const cutAgain = (): void => {
       tools.applyRules(rules, outageMs);
       for (const ttls of [0, 0.1, 0.2, 0.3])
-        tools.later(outageMs + ttls * workload.ttlMs, () => victim.input(victim.writeStatus));
+        tools.later(outageMs + ttls * workload.ttlMs, () => victim.host.input(victim.writeStatus));
     };
     victim.isSpared = true;
     tools.applyRules(rules, outageMs);
@@ -80,7 +80,7 @@ export function clientFaults(tools: FaultTools, workload: ClientFaultTarget, may
 
   /** Delays and reorders the requests or the answers by up to a TTL, and sometimes cuts the process off halfway. */
   function delay(victim: ClientProcess, forMs: number): void {
-    const direction = rng.pick([cutLink(null, victim.hostName), cutLink(victim.hostName, null)]);
+    const direction = rng.pick(cutBothWays(null, victim.hostName));
     tools.applyRules([{ ...direction, loss: 0, reordering: 1, reorderMs: workload.ttlMs }], forMs);
     if (rng.chance(0.5)) return;
     victim.busyUntilMs += forMs;
@@ -94,14 +94,12 @@ export function clientFaults(tools: FaultTools, workload: ClientFaultTarget, may
     const now = releasesOnDisconnect && rng.chance(0.5);
     if (leaseId === undefined || !sendOperatorCommand(cluster, { evictClient: { namespace, leaseId, now } }))
       return false;
-    const transfer = ({ leader } = cluster): void =>
-      leader?.host?.input(() => void leader.driver?.transferLeadership(null).catch(() => undefined));
-    if (rng.chance(0.4)) tools.later(rng.scaled(0.1, forMs / 3), () => transfer());
+    if (rng.chance(0.4)) tools.later(rng.scaled(0.1, forMs / 3), () => cluster.leader?.transferLeadership(null));
     return true;
   }
 
   return {
-    killClient: onVictim((victim, forMs) => (rng.chance(0.7) ? victim.die(0.1, false) : victim.die(forMs, true))),
+    killClient: onVictim((victim, forMs) => (rng.chance(0.7) ? victim.kill() : victim.kill(forMs, true))),
     closeClient: onVictim((victim) => victim.close()),
     pauseClient: onVictim((victim, forMs) => victim.pause(forMs, rng.chance(0.3))),
     cutClient: onVictim(cut),

@@ -2,6 +2,8 @@
  * One client process of the coordination workload: the production client on a simulated host, from its start to its
  * death. It reports its pauses and its death to the checkers.
  */
+
+import { abortablePause } from "../../../lib/client/calls/signals.ts";
 import { type Graft, graftOver } from "../../../lib/client/graft.ts";
 import { DRIFT_MAX } from "../../../lib/raft/core/types.ts";
 import { DEFAULT_NAMESPACE } from "../../../lib/raft/ports/store.ts";
@@ -70,41 +72,25 @@ export class ClientProcess extends SimulatedProcess implements WorkloadProcess {
     return `${this.name}-${this.#count}`;
   }
 
-  sleep(forMs: number, signal?: AbortSignal): Promise<void> {
-    const { clock } = this.host;
-    return new Promise((resolve) => {
-      const wake = (): void => {
-        timer.cancel();
-        signal?.removeEventListener("abort", wake);
-        resolve();
-      };
-      const timer = clock.at(clock.nowMs() + forMs, wake);
-      if (signal?.aborted === true) wake();
-      else signal?.addEventListener("abort", wake);
-    });
-  }
-
-  /** Calls `callback` in the process, as a signal handler would be called. */
-  input(callback: () => void): void {
-    this.host.input(callback);
+  sleep(forMs: number, signal: AbortSignal = new AbortController().signal): Promise<void> {
+    return abortablePause(this.host.clock, forMs, signal);
   }
 
   /** Closes the client, and then exits. */
   close(): void {
     this.isClosing = true;
-    this.input(async () => {
+    this.host.input(async () => {
       const { clock } = this.host;
       this.#closingMs ??= clock.nowMs();
       await this.graft.close();
       this.onClosed(clock.nowMs() - this.#closingMs);
-      this.die(0.1, false);
+      this.kill();
     });
   }
 
-  /** The broker notices after `noticedMs`. With `isSilent`, the frames in transit are lost. */
-  die(noticedMs: number, isSilent: boolean): void {
+  override kill(noticedMs?: number, isSilent?: boolean): void {
     this.#record("killed");
-    this.kill(noticedMs, isSilent);
+    super.kill(noticedMs, isSilent);
   }
 
   /**

@@ -134,7 +134,7 @@ export class CoordinationWorkload implements Workload {
   /** Dead processes stay dead. */
   stop(): void {
     this.#phase = "calm";
-    for (const { process, calm } of this.#running.values()) process.input(() => calm.abort(GIVEN_UP));
+    for (const { process, calm } of this.#running.values()) process.host.input(() => calm.abort(GIVEN_UP));
   }
 
   #operate(): void {

@@ -89,10 +89,10 @@ export class Drill {
 
   /** Asks the leader to hand over. The target has the highest priority among the followers, so that it is likely to stay. */
   transfer(): SimulatedNode {
-    const { host, driver, state } = this.leader;
+    const { leader } = this;
     const target = this.rng.shuffled(this.followers).reduce((best, one) => (one.priority > best.priority ? one : best));
-    this.#transferTerm = state?.term ?? null;
-    host?.input(() => void driver?.transferLeadership(target.id).catch(() => undefined));
+    this.#transferTerm = leader.state?.term ?? null;
+    leader.transferLeadership(target.id);
     return target;
   }
 

@@ -5,6 +5,7 @@
  */
 import { decodeSegmentHeader, findBatches } from "../../../lib/storage/segment.ts";
 import { isSegmentName } from "../../../lib/storage/segment-file.ts";
+import { diskError } from "../disk.ts";
 import type { SimulatedNode } from "../node.ts";
 import { type FaultTable, type FaultTools, mendDisk } from "./tools.ts";
 
@@ -25,24 +26,19 @@ export function diskFaults(tools: FaultTools): FaultTable {
     });
   }
 
-  function failSync(): string | null {
-    const victim = tools.victim();
-    if (victim === null) return null;
+  function failSync(victim: SimulatedNode): void {
     failDisk(victim, ({ type }) => {
       if (type !== "sync") return null;
       victim.mayFail = true;
-      return failure("EIO");
+      return diskError("EIO");
     });
-    return victim.id;
   }
 
   /**
    * Fails either the writes to new files or all writes with ENOSPC. Part of a failed write may reach the disk. The node
    * should keep running.
    */
-  function fillDisk(): string | null {
-    const victim = tools.victim();
-    if (victim === null) return null;
+  function fillDisk(victim: SimulatedNode): string {
     const isHard = rng.chance(0.5);
     victim.files.landedOfFailed = ({ bytes }) => rng.below(bytes + 1);
     failDisk(victim, ({ type, path }) => {
@@ -51,7 +47,7 @@ export function diskFaults(tools: FaultTools): FaultTable {
       // If even preallocated space cannot be written, the node may be unable to finish a segment. It then stops, as for
       // a failing disk.
       victim.mayFail ||= !path.endsWith(".new");
-      return failure("ENOSPC");
+      return diskError("ENOSPC");
     });
     return `${victim.id}${isHard ? ", for whatever is written" : ""}`;
   }
@@ -102,13 +98,9 @@ export function diskFaults(tools: FaultTools): FaultTable {
   };
 
   return {
-    slowDisk: () => {
-      const victim = tools.victim();
-      if (victim !== null) tools.stickDisk(victim, tools.durationMs());
-      return victim?.id ?? null;
-    },
-    failingSync: failSync,
-    fullDisk: fillDisk,
+    slowDisk: tools.onVictim((victim) => tools.stickDisk(victim, tools.durationMs())),
+    failingSync: tools.onVictim(failSync),
+    fullDisk: tools.onVictim(fillDisk),
     lostDisk: loseDisk,
     damagedSnapshot: () => flipBit(snapshotOf),
     damagedLog: () => flipBit(segmentOf),
@@ -125,5 +117,3 @@ function lastBatchAt(segment: Buffer): number | null {
   const batches = [...findBatches(segment, 0)].filter(({ generation }) => generation === header.generation);
   return batches.length < 2 ? null : Math.max(...batches.map(({ position }) => position));
 }
-
-const failure = (code: string): Error => Object.assign(new Error(`${code}: simulated`), { code });

@@ -10,7 +10,7 @@ export function memberFaults({ cluster, rng, timing }: FaultTools): FaultTable {
       const { leader } = cluster;
       if (leader === null) return null;
       const to = rng.chance(0.5) ? rng.pick(cluster.nodes).id : null;
-      leader.host?.input(() => void leader.driver?.transferLeadership(to).catch(() => undefined));
+      leader.transferLeadership(to);
       return `${leader.id} to ${to ?? "whom it likes"}`;
     },
     changeLease: () => {
@@ -28,7 +28,7 @@ export function memberFaults({ cluster, rng, timing }: FaultTools): FaultTable {
       const voters = cluster.voters();
       const outside = cluster.nodes.filter((node) => node.driver !== null && !voters.includes(node));
       if (cluster.isReplacing || outside.length === 0) return null;
-      const member = cluster.memberOf(rng.pick(outside));
+      const { member } = rng.pick(outside);
       if (member === null) return null;
       cluster.change({ type: "add", member });
       return member.id;

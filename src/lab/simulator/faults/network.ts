@@ -1,11 +1,10 @@
 /** Network and broker faults. Every cut ends after a while, and every lost connection is re-established. */
-import { cutLink, type LinkRule } from "../link-conditions.ts";
+import { cutBothWays, cutLink } from "../link-conditions.ts";
+import type { SimulatedNode } from "../node.ts";
 import type { FaultTable, FaultTools } from "./tools.ts";
 
 /** These size limits let heartbeats, votes and responses pass, but not a batch of entries. */
 const SMALL_FRAME_BYTES = [200, 250, 300, 500] as const;
-
-const bothWays = (one: string, other: string): LinkRule[] => [cutLink(one, other), cutLink(other, one)];
 
 export function networkFaults(tools: FaultTools): FaultTable {
   const { rng, cluster, broker, timing } = tools;
@@ -13,7 +12,7 @@ export function networkFaults(tools: FaultTools): FaultTable {
   function cut(isBothWays: boolean): string | null {
     const [one, other] = rng.shuffled(cluster.nodes);
     if (one === undefined || other === undefined) return null;
-    tools.applyRules(isBothWays ? bothWays(one.id, other.id) : [cutLink(one.id, other.id)], tools.durationMs());
+    tools.applyRules(isBothWays ? cutBothWays(one.id, other.id) : [cutLink(one.id, other.id)], tools.durationMs());
     return `${one.id} ${isBothWays ? "<>" : ">"} ${other.id}`;
   }
 
@@ -22,16 +21,14 @@ export function networkFaults(tools: FaultTools): FaultTable {
     const side = shuffled.slice(0, 1 + rng.below(shuffled.length - 1));
     const rest = shuffled.filter((node) => !side.includes(node));
     tools.applyRules(
-      side.flatMap((a) => rest.flatMap((b) => bothWays(a.id, b.id))),
+      side.flatMap((a) => rest.flatMap((b) => cutBothWays(a.id, b.id))),
       tools.durationMs(),
     );
     return `${side.map(({ id }) => id).join()} | ${rest.map(({ id }) => id).join()}`;
   }
 
   /** Cuts all of a node's incoming links, or all of its outgoing links. */
-  function deafOrMute(): string | null {
-    const victim = tools.victim();
-    if (victim === null) return null;
+  function deafOrMute(victim: SimulatedNode): string {
     const isDeaf = rng.chance(0.5);
     tools.applyRules([isDeaf ? cutLink(null, victim.id) : cutLink(victim.id, null)], tools.durationMs());
     return `${victim.id} is ${isDeaf ? "deaf" : "mute"}`;
@@ -47,9 +44,7 @@ export function networkFaults(tools: FaultTools): FaultTable {
   }
 
   /** Simulates a path that drops large packets: heartbeats arrive, but entries do not. */
-  function blackHole(): string | null {
-    const victim = tools.victim();
-    if (victim === null) return null;
+  function blackHole(victim: SimulatedNode): string {
     const overBytes = rng.pick(SMALL_FRAME_BYTES);
     const direction = rng.chance(0.5) ? cutLink(victim.id, null) : cutLink(null, victim.id);
     tools.applyRules([{ ...direction, overBytes }], tools.durationMs());
@@ -68,16 +63,8 @@ export function networkFaults(tools: FaultTools): FaultTable {
   }
 
   return {
-    disconnect: () => {
-      const victim = tools.victim();
-      victim?.link?.lose(rng.scaled(0.1, tools.durationMs()), tools.durationMs());
-      return victim?.id ?? null;
-    },
-    clog: () => {
-      const victim = tools.victim();
-      victim?.link?.clog(tools.durationMs());
-      return victim?.id ?? null;
-    },
+    disconnect: tools.onVictim(({ link }) => link?.lose(rng.scaled(0.1, tools.durationMs()), tools.durationMs())),
+    clog: tools.onVictim(({ link }) => link?.clog(tools.durationMs())),
     brokerRestart: () => {
       const downMs = tools.durationMs();
       broker.restart(downMs);
@@ -86,9 +73,9 @@ export function networkFaults(tools: FaultTools): FaultTable {
     cutOneWay: () => cut(false),
     cutBothWays: () => cut(true),
     partition,
-    deafOrMute,
+    deafOrMute: tools.onVictim(deafOrMute),
     storm,
-    blackHole,
+    blackHole: tools.onVictim(blackHole),
     falseHint,
   };
 }

@@ -4,7 +4,7 @@
  */
 import type { Body } from "../../../lib/raft/core/message.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
-import { cutLink, type LinkRule } from "../link-conditions.ts";
+import { cutBothWays, type LinkRule } from "../link-conditions.ts";
 import type { SimulatedNode } from "../node.ts";
 import type { FaultTable, FaultTools } from "./tools.ts";
 
@@ -21,15 +21,15 @@ const MESSAGE_TYPES: readonly Body["type"][] = [
 ];
 
 const cutOff = (one: SimulatedNode, from: readonly SimulatedNode[]): LinkRule[] =>
-  from.flatMap(({ id }) => [cutLink(id, one.id), cutLink(one.id, id)]);
+  from.flatMap(({ id }) => cutBothWays(id, one.id));
 
 export function faultSequences(tools: FaultTools): FaultTable {
   const { rng, cluster, loop, timing } = tools;
+  const onLeader = (strike: (leader: SimulatedNode) => string | null) => (): string | null =>
+    cluster.leader === null ? null : strike(cluster.leader);
 
   /** Crashes, pauses or suspends a node, and possibly others, right after the node sends a certain type of message. */
-  function faultAfterMessage(): string | null {
-    const node = tools.victim();
-    if (node === null) return null;
+  function faultAfterMessage(node: SimulatedNode): string {
     const messageType = rng.pick(MESSAGE_TYPES);
     const all = cluster.nodes;
     const others = rng.shuffled(all).slice(0, rng.chance(0.5) ? rng.below(all.length + 1) : 0);
@@ -50,9 +50,7 @@ export function faultSequences(tools: FaultTools): FaultTable {
    * Kills the leader, then cuts the power of a candidate, a voter or both during the next election. The first node to
    * return may meet a term that is already in use and votes that may have been forgotten.
    */
-  function brokenElection(): string | null {
-    const { leader } = cluster;
-    if (leader === null) return null;
+  function brokenElection(leader: SimulatedNode): string {
     if (rng.chance(0.5)) for (const node of cluster.nodes) tools.stickDisk(node, tools.durationMs() / 4);
     leader.die("kill");
     const messageType = rng.pick(["voteResponse", "voteResponse", "voteRequest", "heartbeat", "appendAck"] as const);
@@ -71,20 +69,16 @@ export function faultSequences(tools: FaultTools): FaultTable {
    */
   function flood(node: SimulatedNode, forMs: number): void {
     for (let left = rng.chance(0.6) ? rng.below(20) : 0; left > 0; left--)
-      tools.later(rng.unit() * forMs, () =>
-        node.host?.input(() => node.driver?.request({ type: "register" }, () => undefined)),
-      );
+      tools.later(rng.unit() * forMs, () => node.request({ type: "register" }));
   }
 
   /**
    * Cuts the leader off from the other nodes but not from the clients, so it accepts commands that it cannot replicate.
    * Sometimes the new leader dies at the moment when the old one returns.
    */
-  function isolatedLeader(): string | null {
-    const { leader, nodes } = cluster;
-    if (leader === null) return null;
+  function isolatedLeader(leader: SimulatedNode): string {
     const forMs = tools.timeoutsMs(0.5, 4);
-    tools.applyRules(cutOff(leader, nodes), forMs);
+    tools.applyRules(cutOff(leader, cluster.nodes), forMs);
     flood(leader, forMs);
     if (rng.chance(0.5))
       tools.later(forMs, () => {
@@ -97,12 +91,10 @@ export function faultSequences(tools: FaultTools): FaultTable {
    * Pauses the leader long enough to be replaced. It resumes cut off from the other nodes, with the client requests
    * that queued up meanwhile.
    */
-  function comatoseLeader(): string | null {
-    const { leader, nodes } = cluster;
-    if (leader === null) return null;
+  function comatoseLeader(leader: SimulatedNode): string | null {
     const forMs = tools.timeoutsMs(0.8, 3);
     if (!tools.pause(leader, forMs)) return null;
-    tools.applyRules(cutOff(leader, nodes), forMs + tools.timeoutsMs(0.1, 1));
+    tools.applyRules(cutOff(leader, cluster.nodes), forMs + tools.timeoutsMs(0.1, 1));
     return leader.id;
   }
 
@@ -110,14 +102,12 @@ export function faultSequences(tools: FaultTools): FaultTable {
    * Like `comatoseLeader`, but suspends the host. On waking, the leader receives the responses to its last heartbeat
    * and nothing newer.
    */
-  function sleepingLeader(): string | null {
-    const { leader, nodes } = cluster;
-    if (leader === null) return null;
+  function sleepingLeader(leader: SimulatedNode): string {
     const run = (sender: SimulatedNode): void => {
       const forMs = tools.timeoutsMs(0.8, 3);
       if (!tools.suspend(sender, forMs)) return;
       tools.later(rng.scaled(timing.heartbeatMs / 100, timing.heartbeatMs), () =>
-        tools.applyRules(cutOff(sender, nodes), tools.noticedSleepMs + forMs + tools.timeoutsMs(0.2, 1)),
+        tools.applyRules(cutOff(sender, cluster.nodes), tools.noticedSleepMs + forMs + tools.timeoutsMs(0.2, 1)),
       );
     };
     tools.set({ node: leader, messageType: "heartbeat", within: 0.02, run });
@@ -128,9 +118,7 @@ export function faultSequences(tools: FaultTools): FaultTable {
    * Lets the leader reach only a few followers. Its new entries exist only in their logs, or wait for their stalled
    * disks. Then the leader dies or loses those followers too.
    */
-  function favourite(): string | null {
-    const { leader } = cluster;
-    if (leader === null) return null;
+  function favourite(leader: SimulatedNode): string {
     const others = tools.othersThan(leader);
     const favoured = others.slice(0, 1 + rng.below(Math.max(1, Math.floor(others.length / 2))));
     const spurned = cluster.nodes.filter((node) => node !== leader && !favoured.includes(node));
@@ -150,9 +138,7 @@ export function faultSequences(tools: FaultTools): FaultTable {
    * Leaves the leader a bare majority, then cuts it off and restarts the other members of that majority. The nodes that
    * were cut off earlier and the freshly started ones can elect a new leader at once.
    */
-  function restartedMajority(): string | null {
-    const { leader } = cluster;
-    if (leader === null) return null;
+  function restartedMajority(leader: SimulatedNode): string {
     const voters = cluster.voters().filter((node) => node !== leader);
     const supporters = rng.shuffled(voters).slice(0, Math.floor((voters.length + 1) / 2));
     const cutOffNodes = cluster.nodes.filter((node) => node !== leader && !supporters.includes(node));
@@ -173,12 +159,11 @@ export function faultSequences(tools: FaultTools): FaultTable {
    * Cuts a follower off until it needs a snapshot, and makes it slow to install the snapshot. Meanwhile the sender
    * transfers its leadership or dies, and finally the follower loses power.
    */
-  function laggard(): string | null {
-    const { leader, nodes } = cluster;
-    const [absent] = leader === null ? [] : tools.othersThan(leader);
+  function laggard(leader: SimulatedNode): string | null {
+    const [absent] = tools.othersThan(leader);
     if (absent === undefined) return null;
     const awayMs = tools.timeoutsMs(2, 8);
-    tools.applyRules(cutOff(absent, nodes), awayMs);
+    tools.applyRules(cutOff(absent, cluster.nodes), awayMs);
     tools.later(awayMs, () => {
       const reorderMs = timing.electionTimeoutMaxMs * rng.scaled(0.01, 1);
       const rule = { from: null, to: absent.id, loss: 0, duplication: 0.3, reordering: 0.5, reorderMs };
@@ -189,7 +174,7 @@ export function faultSequences(tools: FaultTools): FaultTable {
       if (rng.chance(0.5)) tools.stickDisk(absent, timing.electionTimeoutMinMs * rng.scaled(0.01, 1));
       const [successor] = tools.othersThan(absent).filter((node) => node !== sender);
       if (successor === undefined || rng.chance(0.2)) sender.die("kill");
-      else sender.host?.input(() => void sender.driver?.transferLeadership(successor.id).catch(() => undefined));
+      else sender.transferLeadership(successor.id);
       tools.later(tools.timeoutsMs(0.05, 3), () => absent.die("power"));
     };
     tools.set({ node: null, messageType: rng.pick(["installSnapshot", "snapshotAck"] as const), run: change });
@@ -197,12 +182,10 @@ export function faultSequences(tools: FaultTools): FaultTable {
   }
 
   /** Transfers the leadership several times in quick succession, while all clocks keep running. */
-  function repeatedTransfers(): string | null {
-    if (cluster.leader === null) return null;
+  function repeatedTransfers(): string {
     let times = 2 + rng.below(4);
     const strike = (): void => {
-      const { leader } = cluster;
-      leader?.host?.input(() => void leader.driver?.transferLeadership(null).catch(() => undefined));
+      cluster.leader?.transferLeadership(null);
       times -= 1;
       if (times > 0) tools.later(timing.electionTimeoutMinMs * rng.scaled(0.05, 1), strike);
     };
@@ -211,14 +194,14 @@ export function faultSequences(tools: FaultTools): FaultTable {
   }
 
   return {
-    strickenAfterWords: faultAfterMessage,
-    brokenElection,
-    isolatedLeader,
-    comatoseLeader,
-    sleepingLeader,
-    favourite,
-    bornWitnesses: restartedMajority,
-    laggard,
-    restlessLead: repeatedTransfers,
+    strickenAfterWords: tools.onVictim(faultAfterMessage),
+    brokenElection: onLeader(brokenElection),
+    isolatedLeader: onLeader(isolatedLeader),
+    comatoseLeader: onLeader(comatoseLeader),
+    sleepingLeader: onLeader(sleepingLeader),
+    favourite: onLeader(favourite),
+    bornWitnesses: onLeader(restartedMajority),
+    laggard: onLeader(laggard),
+    restlessLead: onLeader(repeatedTransfers),
   };
 }

@@ -105,6 +105,17 @@ export class FaultTools {
     return up.length === 0 ? null : this.rng.pick(up);
   }
 
+  /** Returns a fault that strikes a `victim`. `strike` may return false if it had no effect, or a text to replace the id in the trace. */
+  onVictim(strike: (victim: SimulatedNode) => unknown): () => string | null {
+    return () => {
+      const victim = this.victim();
+      if (victim === null) return null;
+      const result = strike(victim);
+      if (result === false) return null;
+      return typeof result === "string" ? result : victim.id;
+    };
+  }
+
   /** Returns the other running nodes in random order. */
   othersThan(node: SimulatedNode): SimulatedNode[] {
     return this.rng.shuffled(this.cluster.nodes.filter((other) => other !== node && other.driver !== null));

@@ -25,7 +25,7 @@ export class Jobs implements Workload {
 
   constructor({ environment, setup, rng: scale }: WorkloadDeps) {
     const { loop, checkers } = environment;
-    this.#observer = new Host({ loop, clockRate: 1, onTurn: () => undefined });
+    this.#observer = new Host({ loop });
     this.#wantedReplicas = 2 + scale.below(3);
     this.#pauses = scale.chance(0.5);
     this.#badReplica = scale.pick(["crashes", "throws", null, null] as const);

@@ -25,7 +25,6 @@ export class KeysWorkload extends Loops implements Workload {
     // Other workloads replace most of these clients, which limits the cost of a run.
     const names = times(workloads.length > 2 ? 1 : 2 + rng.below(5), (at) => `c${at + 1}`);
     this.#clients = names.map((name) => new SimulatedClient({ ...shared, name, rng: rng.fork(name) }));
-    for (const client of this.#clients) client.start();
     // Of these reads, the checkers examine only the index at which they are served.
     const read = async (): Promise<boolean> => pickNode(rng, nodes, 0.6).read("linearizable", QUERY, () => undefined);
     const pauseMs = paceMs * rng.scaled(0.05, 2.5);
