@@ -136,6 +136,7 @@ export class Driver {
     this.#runGuarded(() => {
       leaderChanges?.beat(nowMs);
       host.beginTurn();
+      admission.beforeDrain();
       this.#checkWallClock(nowMs);
       for (const event of events) this.#step(event, nowMs);
       for (const event of admission.take(nowMs)) this.#step(event, nowMs);

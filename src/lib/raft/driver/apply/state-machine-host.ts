@@ -102,6 +102,16 @@ export class StateMachineHost {
     this.#backlogMs = 0;
   }
 
+  /** Whether applying has used this turn's time budget, or still needs it. */
+  get needsTurn(): boolean {
+    return this.isBehind || (this.#sliceEndsMs !== null && this.#clock.nowMs() >= this.#sliceEndsMs);
+  }
+
+  /** Leaves all further entries to the next turn. */
+  endTurn(): void {
+    this.#sliceEndsMs = Number.NEGATIVE_INFINITY;
+  }
+
   /**
    * Applies the waiting entries and then `entries`, as far as this turn's time budget allows.
    * @throws GraftError APPLY_FAILED
@@ -164,10 +174,7 @@ export class StateMachineHost {
     let done = 0;
     const hadBacklog = this.hasBacklog;
     this.#runBacklog();
-    if (hadBacklog && !this.hasBacklog) {
-      this.#sliceEndsMs = Number.NEGATIVE_INFINITY;
-      return;
-    }
+    if (hadBacklog && !this.hasBacklog) return this.endTurn();
     for (const entry of this.#waiting) {
       if (this.hasBacklog && !this.#mayPassBacklog(entry)) break;
       this.#passed = this.hasBacklog ? this.#passed + 1 : 0;

@@ -304,6 +304,10 @@ export class Admission {
     return trials === null || state.role.name !== "leader" ? this.#proposals.splice(0) : trials.take(this.#proposals);
   }
 
+  beforeDrain(): void {
+    this.#deps.trials?.beforeDrain();
+  }
+
   /** Requests another drain if commands that have waited for their trial can go on. */
   afterDrain(): void {
     const { trials, state, onWaiting } = this.#deps;

@@ -7,6 +7,7 @@
  *
  * Invariants:
  * - A client's typed command is logged only after it has passed its trial. Only a slow trial may have run on an earlier state.
+ * - When both are slow, trials and applying take turns, so heartbeats wait for only one run of a handler.
  * - A trial never changes the replicated state.
  * - The commands of one session keep their order. Other sessions' commands for the store never wait here.
  */
@@ -54,6 +55,9 @@ export class CommandTrials {
   #typedIndex: Index = 0;
   /** The index of the last memory alarm or command of the operator, who may lower the limits of the sessions. */
   #operatorIndex: Index = 0;
+  /** True if trials have left the last turn to applying. */
+  #isOwedTurn = false;
+  #hasTurn = false;
 
   constructor(deps: TrialDeps) {
     this.#deps = deps;
@@ -66,6 +70,12 @@ export class CommandTrials {
     return host.appliedIndex < state.role.firstIndex || (this.#forecast?.isUsable !== true && !this.#isCaughtUp);
   }
 
+  /** Call this after `beginTurn` of the host. */
+  beforeDrain(): void {
+    if (this.#isOwedTurn) this.#deps.host.endTurn();
+    [this.#hasTurn, this.#isOwedTurn] = [this.#isOwedTurn, false];
+  }
+
   /** Call this at the end of each drain. The log may be shorter than expected, because the core can refuse proposals. */
   afterDrain(): void {
     const { log, role } = this.#deps.state;
@@ -75,7 +85,8 @@ export class CommandTrials {
 
   /** Returns the proposals that the leader must append at once. Those that cannot be decided yet stay in `waiting`. */
   take(waiting: Proposal[]): Proposal[] {
-    const { clock, requests } = this.#deps;
+    const { clock, host, requests } = this.#deps;
+    const yields = !this.#hasTurn && host.needsTurn;
     const endsMs = clock.nowMs() + SLICE_MS;
     const heldClients = new Set<number>();
     // The client whose trial ends the turn goes to the back, so that no client times out behind the bursts of others.
@@ -87,7 +98,7 @@ export class CommandTrials {
       const envelope = decodeEnvelope(proposal.command);
       const command = commandIn(envelope);
       if (command === null || !(isTyped(command) || heldClients.has(command.clientId))) this.#pass(proposal, envelope);
-      else if (lastClient !== null || this.isWaiting) {
+      else if (lastClient !== null || yields || this.isWaiting) {
         (command.clientId === lastClient ? back : waiting).push(proposal);
         if (command.clientId !== 0) heldClients.add(command.clientId);
       } else {
@@ -96,6 +107,8 @@ export class CommandTrials {
       }
     }
     for (const proposal of back) waiting.push(proposal);
+    if (lastClient !== null) host.endTurn();
+    this.#isOwedTurn = yields && waiting.length > 0 && !this.isWaiting;
     return this.#passed.splice(0);
   }
 

@@ -175,6 +175,20 @@ describe("a trial", () => {
     expect([inFirstTurn, runs]).toEqual([2, ["0 to 1", "1 to 2", "2 to 3", "3 to 4"]]);
   });
 
+  test("that is slow takes turns with applying, so each turn runs one handler", async () => {
+    const { rig, runs, call, append, commitTo } = await leaderWith({ commandMs: 11 });
+    for (const size of [1, 2, 3]) call("setSize", size);
+    const index = append();
+    runs.length = 0;
+    for (const size of [4, 5, 6]) call("setSize", size);
+    const turns = [];
+    const note = () => turns.push(runs.splice(0).join()) < 20 && rig.clock.afterInput(note);
+    rig.clock.afterInput(note);
+    commitTo(index);
+    append();
+    expect(turns.filter(Boolean)).toEqual(["0 to 1", "3 to 4", "1 to 2", "4 to 5", "2 to 3", "5 to 6"]);
+  });
+
   test("whose validator returns a promise rejects the command without logging it", async () => {
     const { rig, runs, call, commit } = await leaderWith();
     const answers = call("promised", 1);
