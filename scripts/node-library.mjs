@@ -39,14 +39,18 @@ export const fromNodeLibrary = (modules, libraryPath) => ({
   setup(bundler) {
     const namespace = "node-library";
     bundler.onResolve({ filter: /./, namespace }, ({ path }) =>
-      path === libraryPath ? { path, external: true } : undefined,
+      path === libraryPath ? { path, external: true } : path === namespace ? { path, namespace } : undefined,
     );
     bundler.onResolve({ filter: /^\./ }, ({ path: imported, resolveDir }) => {
       const path = relative(ROOT, join(resolveDir, imported)).replaceAll(sep, "/");
       return modules.has(path) ? { path, namespace } : undefined;
     });
     bundler.onLoad({ filter: /./, namespace }, ({ path }) => ({
-      contents: `export const { ${modules.get(path).join(", ")} } = require("${libraryPath}")["${path}"]();`,
+      // One module requires the library for all others. After `jest.resetModules()`, a later `require` would load a second copy.
+      contents:
+        path === namespace
+          ? `export const library = require("${libraryPath}");`
+          : `import { library as __library } from "${namespace}"; export const { ${modules.get(path).join(", ")} } = __library["${path}"]();`,
     }));
   },
 });

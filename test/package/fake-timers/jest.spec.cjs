@@ -17,3 +17,16 @@ test("the package runs on real time when timers are faked after it was loaded", 
   jest.useFakeTimers();
   await useUnderFakeTimers({ ...loaded, ...controls });
 });
+
+test("a node that starts after resetModules throws the package's own GraftError", async () => {
+  const { GraftError, startCluster, startNode } = require("graft-ts");
+  jest.resetModules();
+  const cluster = await startCluster({ size: 1, logLevel: "silent" });
+  const { nats } = await cluster.access();
+  const dataDir = require("node:fs").mkdtempSync(`${__dirname}/data-`);
+  const node = await startNode({ cluster: { name: "other", size: 1 }, nats, thread: "same", dataDir });
+  const error = await node.transferLeadership("nobody").catch((thrown) => thrown);
+  await node.close();
+  await cluster.close();
+  expect(error).toBeInstanceOf(GraftError);
+});
