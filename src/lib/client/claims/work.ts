@@ -161,14 +161,16 @@ export class RunningWork<T> implements RunningJob {
       if (!letFinish) this.signal.abort(() => reason);
       if (this.#runner.running.has(this)) this.limitDrain(drainMs);
     });
+    let hasReturned = false;
     try {
       const value = await callInFrame(this.frame, () => work(Object.defineProperties(grant, LAZY_PARTS) as Grant));
+      hasReturned = true;
       unlinkLost();
       if (complete !== undefined) await complete();
       return value;
     } catch (error) {
       this.hasFailed = !this.signal.aborted;
-      this.signal.abort(() => workFailure(error));
+      if (!hasReturned) this.signal.abort(() => workFailure(error));
       throw error;
     } finally {
       unlinkLost();

@@ -27,3 +27,30 @@ for (const [kind, start] of Object.entries(KINDS))
         expect(signals[0].aborted).toBe(throws);
       }),
     );
+
+test(
+  "the signal of a once does not abort when only its completion fails",
+  onOneNode(async (sim) => {
+    const client = sim.client();
+    let given: AbortSignal | undefined;
+    const work = ({ signal }) => {
+      given = signal;
+      sim.stopAll();
+      void sim.sleep(100).then(() => client.close({ drainMs: 0 }));
+    };
+    await expect(client.once("x", work)).rejects.toThrow();
+    expect(given.aborted).toBe(false);
+  }),
+);
+
+test(
+  "the log names the tick of failed work that has changed its dueAt",
+  onOneNode(async (sim) => {
+    const logged = [];
+    const logger = { debug() {}, info() {}, warn() {}, error: ({ dueAt }) => logged.push(dueAt) };
+    const schedule = sim.client({ logger }).schedule("x", { everyMs: 5000 });
+    void schedule.run(({ dueAt }) => Promise.reject(dueAt.setTime(0)));
+    await sim.until(() => logged.length > 0);
+    expect(logged).toEqual([(await schedule.status()).lastRun.dueAt]);
+  }),
+);

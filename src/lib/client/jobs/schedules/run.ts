@@ -74,7 +74,8 @@ export class TickRun {
   async #call(grant: Grant): Promise<void> {
     const { work, settings, stop, onError } = this.#job;
     const triggered = this.#state.lastRun?.trigger !== undefined;
-    const tick = Object.assign(grant, this.#values, { name: settings.name, triggered });
+    const dueAt = new Date(this.#values.dueAt); // The work may change its copy.
+    const tick = Object.assign(grant, this.#values, { name: settings.name, triggered, dueAt });
     this.#tick = tick;
     // Work that throws at once is handled only when `#work` is set.
     const call = async (): Promise<unknown> => await work(tick);
