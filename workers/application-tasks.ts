@@ -3,6 +3,7 @@ import { pathToFileURL } from "node:url";
 import { type SimulateSettings, simulateSettings } from "../src/lab/simulator/application/options.ts";
 import { type SeedOutcome, trySeed } from "../src/lab/simulator/application/search.ts";
 import { checkFunction } from "../src/lib/client/calls/arguments.ts";
+import { reasonOf } from "../src/lib/errors.ts";
 
 export interface ModuleTask {
   readonly file: string;
@@ -23,9 +24,10 @@ export async function seedsOfModule(task: ModuleTask): Promise<Required<ModuleTa
   return { seed, seeds };
 }
 
-/** An error may not survive the way out of the thread, so the `cause` is only the frames of its stack. */
-export async function trySeedOfModule(task: ModuleTask & { readonly seed: number }): Promise<SeedOutcome> {
-  const outcome = await trySeed(await load(task), task.seed);
+/** An error may not survive the way out of the thread, so the `cause` is only the frames of its stack. A text says why the module cannot be used. */
+export async function trySeedOfModule(task: ModuleTask & { readonly seed: number }): Promise<SeedOutcome | string> {
+  const outcome = await trySeed(await load(task), task.seed).catch(reasonOf);
+  if (typeof outcome === "string") return outcome;
   return {
     ...outcome,
     cause: String(Object(outcome.cause).stack)

@@ -37,8 +37,8 @@ module.exports = (test, simulate, sleep, randomUUID) => {
 
   test("an endless loop is stopped", () =>
     assert.rejects(
-      briefly(async () => {
-        for (;;) await Promise.resolve();
+      briefly(async ({ signal }) => {
+        while (!signal.aborted) await Promise.resolve();
       }),
       /replica-1 is in an endless loop/,
     ));

@@ -72,29 +72,31 @@ async function run(request: Request, environment: Environment): Promise<ExitCode
 
 /** Takes the outcomes in the order of the seeds, so that the result does not depend on the number of threads. */
 async function search(
-  { settings, language, json, stderr }: Request,
+  { settings, language, json, stdout, stderr }: Request,
   { cores, nowMs, isStopped }: Environment,
 ): Promise<SeedOutcome & { readonly nextSeed: number; readonly seedsLeft: number }> {
   const threads = Math.min(settings.threads ?? cores, settings.range.seeds ?? SEEDS_MAX);
   const pool = simulationPool<object, never>(threads);
-  for (const { stdout } of json ? pool.threads : []) {
-    stdout.unpipe().setEncoding("utf8");
-    stdout.on("data", (text: string) => stderr.write(text)).resume();
-  }
   const progress = new ProgressBar(stderr, nowMs);
+  for (const { stdout: printed } of pool.threads) {
+    printed.unpipe().setEncoding("utf8");
+    printed.on("data", () => progress.clear());
+    printed.on("data", (text: string) => (json ? stderr : stdout).write(text)).resume();
+  }
   try {
     const { seed: first, seeds }: Required<ModuleTask["range"]> = await pool.run(settings, { name: "seedsOfModule" });
-    const running: Promise<SeedOutcome>[] = [];
+    const running: Promise<SeedOutcome | string>[] = [];
     let sum: SeedOutcome = { report: NOTHING_TRIED, failed: null };
     for (let started = 0; sum.failed === null && !isStopped?.(); ) {
       while (started < seeds && running.length < 4 * threads) {
-        running.push(pool.run({ ...settings, seed: first + started++ }, { name: "trySeedOfModule" }));
-        // The end of the pool rejects the tasks that are no longer needed.
-        running.at(-1)?.catch(() => undefined);
+        const seed = first + started++;
+        const task = pool.run({ ...settings, seed }, { name: "trySeedOfModule" });
+        running.push(task.catch((error: unknown) => endedThread(seed, error)));
       }
       progress.showText(applicationTranslator(language)("progress"), `${sum.report.seeds}/${seeds}`);
       const outcome = await running.shift();
       if (outcome === undefined) break;
+      if (typeof outcome === "string") throw new Error(outcome);
       sum = { ...outcome, report: sumOfReports(sum.report, outcome.report) };
     }
     return { ...sum, nextSeed: first + sum.report.seeds, seedsLeft: seeds - sum.report.seeds };
@@ -103,6 +105,12 @@ async function search(
     await pool.destroy();
   }
 }
+
+/** An endless loop or a lack of memory can end a thread in the middle of a seed. */
+const endedThread = (seed: number, error: unknown): SeedOutcome => ({
+  report: { ...NOTHING_TRIED, seeds: 1 },
+  failed: { seed, reason: "error", who: "thread", error: reasonOf(error), events: [] },
+});
 
 /** Returns the failure as `--json` prints it. */
 async function reportFailedSeed(

@@ -4,10 +4,13 @@ import type { TracedCall } from "../../../lib/client/monitor/call-tracer.ts";
 /** A request for a lock, followed by the requests in whose callbacks it was made. */
 export type RequestChain = readonly TracedCall[];
 
-function pendingNames(calls: RequestChain): string[] {
+/** Cuts a chain at the first request that has ended. */
+export function pendingPart(calls: RequestChain): RequestChain {
   const ended = calls.findIndex((call) => "result" in call || "error" in call);
-  return (ended < 0 ? calls : calls.slice(0, ended)).flatMap(({ target }) => target ?? []);
+  return ended < 0 ? calls : calls.slice(0, ended);
 }
+
+const pendingNames = (calls: RequestChain): string[] => pendingPart(calls).flatMap(({ target }) => target ?? []);
 
 /** Drops each request that no other one blocks, until only cycles and the requests behind them are left. */
 export function deadlocked(chains: readonly RequestChain[], isExclusive: (name: string) => boolean): RequestChain[] {

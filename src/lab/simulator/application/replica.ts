@@ -64,6 +64,7 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner {
       ...deps,
       client: this.#observed(deps.client),
       onClaim: (request, isValid) => this.#onClaim(request, isValid),
+      isHalted: () => record.failure !== null || !this.isAlive,
       onDroppedError: (error, signal, hasHandler) => this.#onDroppedError(error, signal, hasHandler),
     });
     const log = (...values: unknown[]): void => this.tell("log", { text: format(...values) });
@@ -131,7 +132,7 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner {
     this.#record.fail(reason, this.name, { cause: errorHere(reason === "realIo" ? "real I/O" : "an endless loop") });
     if (reason === "realIo") return;
     this.#stop.abort();
-    this.context.graft.beginDrain();
+    for (const { signal } of this.context.graft.jobs) signal.abort(() => this.#stop.signal.reason);
   }
 
   onTimer(): void {

@@ -9,7 +9,7 @@ import { channel } from "node:diagnostics_channel";
 import { runInThisContext } from "node:vm";
 import type { TracedCall } from "../../../lib/client/monitor/call-tracer.ts";
 import type { EventLoop } from "../event-loop.ts";
-import type { RequestChain } from "./deadlocks.ts";
+import { pendingPart, type RequestChain } from "./deadlocks.ts";
 import { VirtualTimers } from "./timers.ts";
 import { replaceGlobals, type VirtualProcess } from "./virtual-globals.ts";
 
@@ -126,7 +126,7 @@ function followCalls(): () => void {
   const onEnded = (call: unknown): void => currentOwner()?.onCall(call as TracedCall, true);
   ended.subscribe(onEnded);
   started.bindStore(requests, (message) => {
-    const [call, outer] = [message as TracedCall, requests.getStore() ?? []];
+    const [call, outer] = [message as TracedCall, pendingPart(requests.getStore() ?? [])];
     currentOwner()?.onCall(call, false);
     if (call.operation !== "locks.request") return outer;
     if (outer.length > 0) currentOwner()?.nestedRequests.push([call, ...outer]);

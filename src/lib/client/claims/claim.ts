@@ -136,7 +136,7 @@ export class ClientClaim {
     this.#stopWatchingLease = lease.onChange(() => this.lose(lease.lossReason));
     this.#heldAs = request.kind;
     this.#context.monitor.counts.claims += 1;
-    this.#onEnd = this.#context.monitor.onClaim?.(request, () => this.remainingMs > 0);
+    this.#onEnd = this.#context.monitor.simulator.onClaim?.(request, () => this.remainingMs > 0);
     return "held";
   }
 

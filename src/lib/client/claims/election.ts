@@ -122,7 +122,8 @@ export class Election {
   /** After a loss the client does not campaign before the work has returned, so it never runs the work twice at once. */
   async #lead(claim: ClientClaim, work: GrantedWork<unknown>, options: WorkOptions): Promise<void> {
     const running = this.#runner.start(claim, work, options);
-    const drop = (error: unknown): void => this.#context.monitor.onDroppedError?.(error, running.signal.signal, false);
+    const drop = (error: unknown): void =>
+      this.#context.monitor.simulator.onDroppedError?.(error, running.signal.signal, false);
     // Work that passes its signal on ends with an error when that aborts, which is no failure.
     running.result.catch((error: unknown) => running.hasFailed || drop(error));
     try {

@@ -150,7 +150,7 @@ export class JobRun<Given> extends JobTask {
   }
 
   workDropped(error: unknown, { signal }: Grant): void {
-    this.deps.context.monitor.onDroppedError?.(error, signal, this.onError !== undefined);
+    this.deps.context.monitor.simulator.onDroppedError?.(error, signal, this.onError !== undefined);
   }
 
   gaveUpWork(values: object): void {

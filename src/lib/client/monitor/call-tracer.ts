@@ -86,7 +86,8 @@ export class CallTracer {
     return iteration;
   }
 
-  readonly #onFailure = (error: unknown): never => {
+  readonly #onFailure = (error: unknown): Promise<never> => {
+    if (this.#monitor.simulator.isHalted?.()) return new Promise(() => {});
     this.#monitor.callFailed(error);
     throw error;
   };

@@ -58,6 +58,8 @@ export interface MonitorDeps {
   readonly onClaim?: ((request: ClaimRequest, isValid: () => boolean) => (isLost: boolean) => void) | undefined;
   /** Lets the simulator see what work has thrown after it was told to stop. `hasHandler` is true for a job with `onError`. */
   readonly onDroppedError?: ((error: unknown, signal: AbortSignal, hasHandler: boolean) => void) | undefined;
+  /** While this returns true, a failed call never settles. That ends the retry loops of a simulated process that is gone. */
+  readonly isHalted?: (() => boolean) | undefined;
 }
 
 const STATE_LINES: Readonly<Record<ClientState, readonly [keyof Logger, string]>> = {
@@ -80,8 +82,7 @@ export class ClientMonitor {
   /** The application has made a call that waits through any outage. */
   hasEndlessCall = false;
   readonly listeners: ListenersOf<GraftEvents>;
-  readonly onClaim: MonitorDeps["onClaim"];
-  readonly onDroppedError: MonitorDeps["onDroppedError"];
+  readonly simulator: Pick<MonitorDeps, "onClaim" | "onDroppedError" | "isHalted">;
   readonly #activity: SessionActivity;
   readonly #log: ClientLog | null;
   readonly #failures: Partial<Record<ErrorCode, number>> = {};
@@ -91,9 +92,8 @@ export class ClientMonitor {
   #hasWarnedOfListener = false;
   #hasWarnedOfFields = false;
 
-  constructor({ cluster, clock, activity, logger, onUnnoticed, onShortTtl, onClaim, onDroppedError }: MonitorDeps) {
-    this.onClaim = onClaim;
-    this.onDroppedError = onDroppedError;
+  constructor({ cluster, clock, activity, logger, onUnnoticed, onShortTtl, ...simulator }: MonitorDeps) {
+    this.simulator = simulator;
     this.#activity = activity;
     this.timing = activity.timing;
     this.#onShortTtl = onShortTtl;

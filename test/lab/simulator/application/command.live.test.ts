@@ -55,12 +55,13 @@ test("a story can be Chinese, and a log line stays text in the picture", () => {
   expect(readFileSync(join(cwd, "a.svg"), "utf8")).toContain("&#60;script&#62;\\x1b");
 });
 
-test("a loop of promises that ignores its signal ends the command, which names the replica", () => {
-  const loop = 'for (;;) await graft.kv.get("a").catch(() => {});';
-  const file = module(`export default () => ({ async replica({ graft }) { ${loop} } });`);
-  const { status, stderr } = simulate(file, "--threads", "1");
-  expect(stderr).toContain("replica-1 is in an endless loop");
-  expect(status).toBeGreaterThan(0);
+test("a loop of promises that ends its thread fails its seed", () => {
+  const file = module("export default () => ({ async replica() { for (;;) await null; } });");
+  const { status, stdout } = simulate(file, "--seed", "4", "--json");
+  expect([status, JSON.parse(stdout).failure]).toMatchObject([
+    1,
+    { seed: 4, error: "replica-1 is in an endless loop" },
+  ]);
 });
 
 test.each(["export default 5;", "export default () => 5;", "not JavaScript"])(

@@ -275,6 +275,21 @@ describe("the verdict", () => {
       "endlessLoop",
     ],
     [
+      "a loop that swallows the errors of a closed client",
+      async ({ graft }) => {
+        for (;;) await graft.kv.get("a").catch(() => {});
+      },
+      "endlessLoop",
+    ],
+    [
+      "a tick that awaits only values",
+      ({ graft }) =>
+        graft.schedule("s", { everyMs: 500 }).run(async ({ signal }) => {
+          while (!signal.aborted) await null;
+        }),
+      "endlessLoop",
+    ],
+    [
       "a loop that waits for the clock",
       () => {
         for (const end = Date.now() + 1; Date.now() < end; );
