@@ -11,7 +11,7 @@
  */
 
 import type { CloseReason } from "./error-texts.ts";
-import { BROKER_VERSION, newEventId, type ServerIdentity } from "./info.ts";
+import { BROKER_VERSION, type ConnectFields, newEventId, type ServerIdentity } from "./info.ts";
 
 export const SYSTEM_DISCONNECT_SUBJECT = "$SYS.ACCOUNT.$G.DISCONNECT";
 export const GRAFT_DISCONNECT_SUBJECT = "graft.disconnect";
@@ -27,18 +27,14 @@ export interface Traffic {
 }
 
 export interface EndedConnection {
-  readonly clientId: number;
+  readonly id: number;
   readonly host: string;
-  readonly name: string;
-  readonly lang: string;
-  readonly version: string;
+  readonly connect: ConnectFields;
   readonly startedAtMs: number;
-  readonly endedAtMs: number;
   /** The traffic to the client. */
   readonly sent: Readonly<Traffic>;
   /** The traffic from the client. */
   readonly received: Readonly<Traffic>;
-  readonly reason: CloseReason;
 }
 
 const instant = (atMs: number): string => new Date(atMs).toISOString();
@@ -49,11 +45,14 @@ export function disconnectEvent(
   server: ServerIdentity & { readonly host: string },
   sequence: number,
   ended: EndedConnection,
+  reason: CloseReason,
 ): string {
+  const { name, lang, version } = ended.connect;
+  const now = instant(Date.now());
   return JSON.stringify({
     type: "io.nats.server.advisory.v1.client_disconnect",
     id: newEventId(),
-    timestamp: instant(ended.endedAtMs),
+    timestamp: now,
     server: {
       name: server.name,
       host: server.host,
@@ -61,22 +60,22 @@ export function disconnectEvent(
       ver: BROKER_VERSION,
       seq: sequence,
       jetstream: false,
-      time: instant(ended.endedAtMs),
+      time: now,
     },
     client: {
       start: instant(ended.startedAtMs),
       host: ended.host,
-      id: ended.clientId,
+      id: ended.id,
       acc: "$G",
-      ...(ended.name === "" ? {} : { name: ended.name }),
-      ...(ended.lang === "" ? {} : { lang: ended.lang }),
-      ...(ended.version === "" ? {} : { ver: ended.version }),
-      stop: instant(ended.endedAtMs),
+      ...(name === "" ? {} : { name }),
+      ...(lang === "" ? {} : { lang }),
+      ...(version === "" ? {} : { ver: version }),
+      stop: now,
       kind: "Client",
       client_type: "nats",
     },
     sent: statistics(ended.sent),
     received: statistics(ended.received),
-    reason: ended.reason,
+    reason,
   });
 }

@@ -179,18 +179,7 @@ class RunningBroker implements Broker, BrokerClientDeps {
   }
 
   #announceEnd(client: Client, reason: CloseReason): void {
-    const event = disconnectEvent(this.#info, ++this.#eventSequence, {
-      clientId: client.id,
-      host: client.host,
-      name: client.connect.name,
-      lang: client.connect.lang,
-      version: client.connect.version,
-      startedAtMs: client.startedAtMs,
-      endedAtMs: Date.now(),
-      sent: client.sent,
-      received: client.received,
-      reason,
-    });
+    const event = disconnectEvent(this.#info, ++this.#eventSequence, client, reason);
     const bytes = Buffer.from(event);
     for (const subject of DISCONNECT_SUBJECTS) {
       this.router.publish(

@@ -10,6 +10,7 @@ import { GraftError, isGraftError } from "../../lib/errors.ts";
 import type { NodeId } from "../../lib/raft/core/types.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import { changeThroughLeader } from "../cluster/member-change.ts";
+import { SerialQueue } from "../cluster/serial-queue.ts";
 
 export interface MembersDeps {
   readonly cluster: Cluster;
@@ -29,7 +30,7 @@ export class MembershipChurn {
   readonly #occupants: Map<string, NodeId | null>;
   /** The nodes whose disks were wiped and have not been replaced yet. */
   readonly #lost = new Set<NodeId>();
-  #last: Promise<void> = Promise.resolve();
+  readonly #changes = new SerialQueue();
 
   constructor(deps: MembersDeps) {
     this.#deps = deps;
@@ -74,7 +75,7 @@ export class MembershipChurn {
    */
   wipe(id: NodeId, forMs: number, inject: () => Promise<boolean>): Promise<void> {
     const { wait, isOver } = this.#deps;
-    return this.#serialized(async () => {
+    return this.#changes.run(async () => {
       if (isOver() || !(await inject())) return;
       this.#lost.add(id);
       await wait(forMs);
@@ -132,7 +133,7 @@ export class MembershipChurn {
   async #change<Done>(statement: string, change: () => Promise<Done>): Promise<Done | null> {
     const { isOver, refuse } = this.#deps;
     try {
-      return await this.#serialized(() => {
+      return await this.#changes.run(() => {
         if (this.#lost.size > 0) throw new GraftError("CHANGE_UNDER_WAY", "a lost disk has not been replaced yet");
         return change();
       });
@@ -140,15 +141,5 @@ export class MembershipChurn {
       if (!isOver() || !isGraftError(error)) refuse(statement, error);
       return null;
     }
-  }
-
-  /** Runs `work` after all earlier work has finished. */
-  #serialized<Done>(work: () => Promise<Done>): Promise<Done> {
-    const doing = this.#last.then(work);
-    this.#last = doing.then(
-      () => undefined,
-      () => undefined,
-    );
-    return doing;
   }
 }

@@ -27,7 +27,6 @@ export interface OperationHistoryOptions {
 interface KeyHistory {
   readonly history: KvHistory;
   begun: number;
-  isClosed: boolean;
 }
 
 export interface Outage {
@@ -78,7 +77,7 @@ export class OperationHistory {
     const page = this.#page(key);
     page.begun += 1;
     const end = this.#begin(page, client, key, call);
-    if (page.begun >= OPERATIONS_A_KEY) this.#close(slot, page);
+    if (page.begun >= OPERATIONS_A_KEY) this.#inUse[slot] = (this.#inUse[slot] ?? 0) + 1;
     return end;
   }
 
@@ -94,14 +93,9 @@ export class OperationHistory {
   }
 
   #page(key: string): KeyHistory {
-    const page = this.#histories.get(key) ?? { history: new KvHistory(), begun: 0, isClosed: false };
+    const page = this.#histories.get(key) ?? { history: new KvHistory(), begun: 0 };
     this.#histories.set(key, page);
     return page;
-  }
-
-  #close(slot: number, page: KeyHistory): void {
-    page.isClosed = true;
-    this.#inUse[slot] = (this.#inUse[slot] ?? 0) + 1;
   }
 
   #begin(page: KeyHistory, client: string, key: string, call: Call): EndOperation {
@@ -114,7 +108,7 @@ export class OperationHistory {
       this.#count(call, outcome, endMs);
       const shownEndMs = outcome.type === "unknown" ? Number.POSITIVE_INFINITY : endMs;
       this.#options.onOperation({ client, key, call, isStale: false, startMs, endMs: shownEndMs, outcome });
-      if (page.isClosed && page.history.underWay === 0) this.#checkKey(key, page);
+      if (page.begun >= OPERATIONS_A_KEY && page.history.underWay === 0) this.#checkKey(key, page);
     };
   }
 

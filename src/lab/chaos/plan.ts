@@ -7,7 +7,8 @@
  * which node that is.
  */
 
-import type { Fault, FaultLink } from "../scenario/language/syntax.ts";
+import { DRIFT_MAX } from "../../lib/raft/core/types.ts";
+import type { DiskFault, Fault, FaultLink, LinkCondition } from "../scenario/language/syntax.ts";
 import type { Rng } from "../scenario/rng.ts";
 
 export const CHAOS_LEVELS = ["gentle", "rough", "brutal", "greedy"] as const;
@@ -56,30 +57,8 @@ interface LevelSettings {
   readonly isOneAtATime: boolean;
 }
 
-type Kind =
-  | "crash"
-  | "pause"
-  | "clog"
-  | "isolate"
-  | "partition"
-  | "oneWay"
-  | "cutLink"
-  | "disconnect"
-  | "loss"
-  | "delay"
-  | "duplicate"
-  | "slowDisk"
-  | "fullDisk"
-  | "failingDisk"
-  | "wipe"
-  | "drift"
-  | "jump"
-  | "guest"
-  | "leave"
-  | "broker";
-
-const GENTLE: readonly Kind[] = ["crash", "pause", "loss", "delay", "slowDisk", "disconnect"];
-const ROUGH: readonly Kind[] = [
+const GENTLE = ["crash", "pause", "loss", "delay", "slowDisk", "disconnect"] as const;
+const ROUGH = [
   ...GENTLE,
   "crash",
   "clog",
@@ -95,16 +74,17 @@ const ROUGH: readonly Kind[] = [
   "jump",
   "guest",
   "leave",
-];
+] as const;
+const BRUTAL = [...ROUGH, "broker"] as const;
+
+type Kind = (typeof BRUTAL)[number];
 
 const LEVEL_SETTINGS: Readonly<Record<PlannedLevel, LevelSettings>> = {
   gentle: { every: [3_000, 6_000], kinds: GENTLE, force: false, lasts: [0.3, 1.5], isOneAtATime: true },
   rough: { every: [600, 2_500], kinds: ROUGH, force: false, lasts: [0.3, 4], isOneAtATime: false },
-  brutal: { every: [150, 1_200], kinds: [...ROUGH, "broker"], force: true, lasts: [0.3, 5], isOneAtATime: false },
+  brutal: { every: [150, 1_200], kinds: BRUTAL, force: true, lasts: [0.3, 5], isOneAtATime: false },
 };
 
-/** The drift that leases tolerate. More drift can break their guarantee (docs/internals/architecture.md, The leader's lease). */
-const DRIFT_MAX = 0.01;
 const JUMP_MS_MAX = 3_600_000;
 
 /** An impaired node needs about this many election timeouts to recover. */
@@ -215,13 +195,9 @@ function drawn(kind: Kind, nodes: readonly string[], expendable: number, rng: Rn
   }
 }
 
-type Disk = Extract<Fault<string>, { type: "disk" }>;
+const disk = (nodes: readonly string[], how: DiskFault): Fault<string> => ({ type: "disk", nodes, how });
 
-const disk = (nodes: readonly string[], how: Disk["how"]): Disk => ({ type: "disk", nodes, how });
-
-type LinkFault = Extract<Fault<string>, { type: "link" }>;
-
-function conditionOf(kind: "loss" | "delay" | "duplicate", rng: Rng): LinkFault["weather"] {
+function conditionOf(kind: "loss" | "delay" | "duplicate", rng: Rng): LinkCondition {
   if (kind === "loss") return { type: "drop", chance: rounded(rng.scaled(0.01, 0.3)) };
   if (kind === "duplicate") return { type: "duplicate", chance: rounded(rng.scaled(0.05, 0.5)) };
   const minMs = Math.round(rng.scaled(1, 20));

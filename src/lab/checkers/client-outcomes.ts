@@ -3,6 +3,8 @@
  * write was executed at the reported revision, a refused write was never executed, no command was executed twice, and
  * even a stale read returns a value that was really written.
  */
+
+import { groupedBy } from "./coordination/events.ts";
 import { type KvOperation, operationText } from "./history.ts";
 import type { ReportViolation } from "./server-view.ts";
 
@@ -25,11 +27,7 @@ export class ClientOutcomes {
 
   /** `executed` lists the executed writes in log order. */
   finish(operations: readonly KvOperation[], executed: readonly ExecutedWrite[]): void {
-    const byName = new Map<string, ExecutedWrite[]>();
-    for (const write of executed) {
-      const name = nameOf(write.key, write.value);
-      byName.set(name, [...(byName.get(name) ?? []), write]);
-    }
+    const byName = groupedBy(executed, ({ key, value }) => nameOf(key, value));
     for (const writes of byName.values()) {
       const [first] = writes;
       const at = writes.map(({ revision }) => revision).join(", ");

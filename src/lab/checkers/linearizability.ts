@@ -19,6 +19,8 @@
  * - A correct store assigns revisions in execution order, so revisions decide what is tried first. The verdict does not
  *   depend on that order.
  */
+
+import { groupedBy } from "./coordination/events.ts";
 import { type Call, type KvOperation, type KvOutcome, operationText } from "./history.ts";
 
 /** The value of a key, or null if the key is absent. */
@@ -56,7 +58,7 @@ interface KeyProblem {
 
 /** Returns null if the history is linearizable. Otherwise names the key and describes how far the search got. */
 export function linearizabilityViolation(operations: readonly KvOperation[]): string | null {
-  for (const [key, ofKey] of byKey(operations)) {
+  for (const [key, ofKey] of groupedBy(operations.filter(isRelevant), ({ key }) => key)) {
     const problem = problemOf(ofKey);
     const stuck = search(problem);
     if (stuck !== null)
@@ -65,16 +67,9 @@ export function linearizabilityViolation(operations: readonly KvOperation[]): st
   return null;
 }
 
-function byKey(operations: readonly KvOperation[]): Map<string, KvOperation[]> {
-  const keys = new Map<string, KvOperation[]>();
-  for (const operation of operations) {
-    if (operation.isStale || operation.outcome.type === "refused") continue;
-    if (operation.call.type === "get" && operation.outcome.type === "unknown") continue;
-    const ofKey = keys.get(operation.key) ?? [];
-    ofKey.push(operation);
-    keys.set(operation.key, ofKey);
-  }
-  return keys;
+function isRelevant({ isStale, call, outcome }: KvOperation): boolean {
+  if (isStale || outcome.type === "refused") return false;
+  return call.type !== "get" || outcome.type !== "unknown";
 }
 
 function problemOf(operations: readonly KvOperation[]): KeyProblem {

@@ -15,6 +15,7 @@ import { BrokerLines } from "./clients/broker-lines.ts";
 import type { FaultyBroker } from "./faults/faulty-cluster.ts";
 import { FreezeCell, newFreezeBuffer } from "./freeze-cell.ts";
 import { threadStarts } from "./memory.ts";
+import { SerialQueue } from "./serial-queue.ts";
 
 export interface BrokerHandle {
   /** Addresses for the `nats` client. */
@@ -169,7 +170,7 @@ export class ManagedBroker implements BrokerHandle, FaultyBroker {
   /** Null while the broker is stopped. */
   #running: RunningBroker | null;
   /** Serializes starts and stops. */
-  #turn: Promise<unknown> = Promise.resolve();
+  readonly #queue = new SerialQueue();
   #isClosed = false;
 
   constructor(start: (port: number) => Promise<RunningBroker>, running: RunningBroker, onDied: OnBrokerDied) {
@@ -185,7 +186,7 @@ export class ManagedBroker implements BrokerHandle, FaultyBroker {
   }
 
   stop(): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#queue.run(async () => {
       const running = this.#running;
       this.#running = null;
       await running?.kill();
@@ -194,13 +195,15 @@ export class ManagedBroker implements BrokerHandle, FaultyBroker {
 
   /** A failure is also reported to `onDied`, because no caller may be waiting for the start. */
   start(): Promise<void> {
-    return this.#inTurn(async () => {
-      if (this.#isClosed) return;
-      this.#running ??= this.#watched(await this.#startAgain());
-    }).catch((error: unknown) => {
-      if (!this.#isClosed) this.#onDied(reasonOf(error));
-      throw error;
-    });
+    return this.#queue
+      .run(async () => {
+        if (this.#isClosed) return;
+        this.#running ??= this.#watched(await this.#startAgain());
+      })
+      .catch((error: unknown) => {
+        if (!this.#isClosed) this.#onDied(reasonOf(error));
+        throw error;
+      });
   }
 
   async freeze(forMs: number | null): Promise<void> {
@@ -213,7 +216,7 @@ export class ManagedBroker implements BrokerHandle, FaultyBroker {
 
   close(): Promise<void> {
     this.#isClosed = true;
-    return this.#inTurn(async () => {
+    return this.#queue.run(async () => {
       await this.#running?.close();
       this.#running = null;
     });
@@ -246,12 +249,6 @@ export class ManagedBroker implements BrokerHandle, FaultyBroker {
       }
       await new Promise((resolve) => setTimeout(resolve, TRY_AGAIN_MS));
     }
-  }
-
-  #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const done = this.#turn.then(work);
-    this.#turn = done.catch(() => undefined);
-    return done;
   }
 }
 

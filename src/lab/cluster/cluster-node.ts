@@ -63,18 +63,14 @@ export interface ClusterNodeHooks extends Omit<NodeHooks, "spawn"> {
  * await leader.isolate("5s");
  */
 export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
-  readonly #inject: Inject;
-  readonly #isDiskFull: (id: NodeId) => Promise<boolean>;
-  readonly #onCrashed: (id: NodeId) => void;
+  readonly #hooks: ClusterNodeHooks;
   #faults: NodeFaults = NO_FAULTS;
 
   /** @internal */
   constructor(options: NodeWorkerOptions, natsServers: () => Promise<readonly string[]>, hooks: ClusterNodeHooks) {
     const onTorn = (): void => hooks.onTorn(options.nodeId);
     super(options, natsServers, { ...hooks, spawn: (settings, onEvent) => new LabWorker(settings, onEvent, onTorn) });
-    this.#inject = hooks.inject;
-    this.#onCrashed = hooks.onCrashed;
-    this.#isDiskFull = hooks.isDiskFull;
+    this.#hooks = hooks;
   }
 
   /** See `NodeHandle.transferLeadership`. If the successor's disk is full, the TIMED_OUT error says so. */
@@ -83,7 +79,7 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
       await super.transferLeadership(to);
     } catch (error) {
       const isLate = isGraftError(error) && error.code === "TIMED_OUT";
-      if (to === null || !isLate || !(await this.#isDiskFull(to))) throw error;
+      if (to === null || !isLate || !(await this.#hooks.isDiskFull(to))) throw error;
       const values = { ...error.values, node: to, reason: "diskFull" };
       throw new GraftError("TIMED_OUT", `${to} did not take over leadership, because its disk is full`, values);
     }
@@ -98,7 +94,7 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
     const given = mergedOptions(forMs, options);
     const namesOption = [given, forMs, options].some((one) => isRecord(one) && Object.keys(one).length > 0);
     if (namesOption) return this.#do({ type: "crash", nodes: [this.id] }, { force: true, ...given });
-    if (this.running) this.#onCrashed(this.id);
+    if (this.running) this.#hooks.onCrashed(this.id);
     await this.terminate();
   }
 
@@ -120,7 +116,7 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
    * @example await cluster.node("n1").resume();
    */
   resume(): Promise<void> {
-    return this.#inject({ type: "resume", nodes: [this.id] });
+    return this.#hooks.inject({ type: "resume", nodes: [this.id] });
   }
 
   /**
@@ -283,6 +279,6 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
   }
 
   async #do(fault: Fault<NodeId>, forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
-    await this.#inject(fault, injectOptions(forMs, options));
+    await this.#hooks.inject(fault, injectOptions(forMs, options));
   }
 }

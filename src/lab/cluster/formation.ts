@@ -9,13 +9,8 @@
 
 import { GraftError } from "../../lib/errors.ts";
 import type { OpenedNode } from "../../lib/node/worker/protocol.ts";
-import {
-  type Configuration,
-  configurationOfVoters,
-  type LogPosition,
-  type Member,
-  type NodeId,
-} from "../../lib/raft/core/types.ts";
+import { isUpToDate } from "../../lib/raft/core/log.ts";
+import { type Configuration, configurationOfVoters, type Member, type NodeId } from "../../lib/raft/core/types.ts";
 import type { Formation } from "../../lib/raft/ports/storage.ts";
 import type { CheckedOptions } from "./options.ts";
 
@@ -39,14 +34,11 @@ export function rosterOf(folder: string, nodes: ReadonlyMap<NodeId, OpenedNode>)
   const [first] = formed;
   if (first === undefined) return null;
   for (const other of formed) if (other.clusterId !== first.clusterId) throw ofTwoClusters(folder, first, other);
-  const { configuration } = formed.map(({ latest }) => latest).reduce((a, b) => (isNewer(b.last, a.last) ? b : a));
+  const { configuration } = formed.map(({ latest }) => latest).reduce((a, b) => (isUpToDate(a.last, b.last) ? a : b));
   const members = [...new Set(membersOf(configuration).map(({ id }) => id))].sort(byNumber);
   const nonMembers = [...nodes.keys()].filter((id) => !members.includes(id));
   return { formation: { clusterId: first.clusterId, configuration }, members, nonMembers };
 }
-
-const isNewer = (a: LogPosition, b: LogPosition): boolean =>
-  a.term > b.term || (a.term === b.term && a.index > b.index);
 
 const membersOf = ({ voters, outgoing, learners }: Configuration): Member[] => [...voters, ...outgoing, ...learners];
 

@@ -5,7 +5,7 @@ import type { Translate } from "../../i18n/messages.ts";
 import { printable } from "../../i18n/text-width.ts";
 import type { ChaosLevel } from "../chaos/plan.ts";
 import type { ChaosReport } from "../chaos/report.ts";
-import { noteLine } from "./event-line.ts";
+import { momentSpan, noteLine } from "./event-line.ts";
 import { type Span, span } from "./span.ts";
 
 /** An event of the chaos run itself, as opposed to an event of the cluster. */
@@ -31,9 +31,8 @@ export function chaosLines(translate: Translate, note: ChaosNote, atMs: number):
 /** A checker's description of a violation may span several lines. */
 function violationLines(translate: Translate, checker: string, what: string, atMs: number): Span[][] {
   const [first = "", ...rest] = what.split("\n").map(printable);
-  const [moment] = noteLine("", atMs);
   const head = span(translate("chaos.violation", { checker, what: first }), "red");
-  return [moment === undefined ? [head] : [moment, head], ...rest.map((line) => [span(`    ${line}`)])];
+  return [[momentSpan(atMs), head], ...rest.map((line) => [span(`    ${line}`)])];
 }
 
 function endLines(translate: Translate, report: ChaosReport, atMs: number): Span[][] {

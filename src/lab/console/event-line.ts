@@ -10,7 +10,7 @@ import type { ClusterEvent } from "../cluster/events.ts";
 import { type Span, type Style, span } from "./span.ts";
 import { type RunTally, runDurationMs } from "./tally.ts";
 
-const momentSpan = (atMs: number): Span => span(`${formatMoment(atMs)}  `, "dim");
+export const momentSpan = (atMs: number): Span => span(`${formatMoment(atMs)}  `, "dim");
 
 export function eventLine(
   language: Language,

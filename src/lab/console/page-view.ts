@@ -16,7 +16,7 @@ import { LabSession } from "../dashboard/lab-session.ts";
 import type { EventLine } from "../dashboard/protocol.ts";
 import type { Dashboard, DashboardOptions } from "../dashboard/server.ts";
 import { type ChaosNote, chaosLines } from "./chaos-text.ts";
-import { eventLine, noteLine, summaryLine } from "./event-line.ts";
+import { eventLine, momentSpan, noteLine, summaryLine } from "./event-line.ts";
 import { FaultWatch, faultsLine } from "./fault-watch.ts";
 import { clusterSummary, currentLeader, headings, type NodeRow, nodeCells } from "./node-table.ts";
 import { NodeWatch, POLL_PERIOD_MS } from "./node-watch.ts";
@@ -178,8 +178,7 @@ class PageView implements ConsoleView {
     const { cluster, executors } = this.#running;
     const parsed = parsePromptLine(line, cluster.nodeIds);
     if (parsed.type === "nothing") return;
-    const [moment = span("")] = noteLine("", this.#environment.nowMs());
-    this.#print([moment, span(`${PROMPT_SIGN}${printable(line)}`, "bold")]);
+    this.#print([momentSpan(this.#environment.nowMs()), span(`${PROMPT_SIGN}${printable(line)}`, "bold")]);
     if (parsed.type === "problem") {
       const { problem } = parsed;
       this.#answer([`${" ".repeat(PROMPT_SIGN.length)}${markAt(line, columnOf(problem))}`], "red");

@@ -5,13 +5,7 @@
 import { FAULT_KEYWORDS } from "../scenario/language/parse-fault.ts";
 import { SIMULATED_KEYWORDS } from "../scenario/language/syntax.ts";
 
-export interface PromptCommandEntry {
-  readonly keyword: string;
-  readonly example: string;
-  /** Whether the command has its own line in the overview. */
-  readonly isMain: boolean;
-}
-
+/** A main command has its own line in the overview. */
 const main = <Keyword extends string>(keyword: Keyword, example: string) =>
   ({ keyword, example, isMain: true }) as const;
 const more = <Keyword extends string>(keyword: Keyword, example: string) =>
@@ -52,7 +46,7 @@ export const PROMPT_COMMANDS = [
   more("corrupt", "corrupt n3 log"),
   more("broker", "broker restart"),
   more("delete", "delete a"),
-] as const satisfies readonly PromptCommandEntry[];
+] as const;
 
 export type PromptKeyword = (typeof PROMPT_COMMANDS)[number]["keyword"];
 

@@ -1,21 +1,15 @@
 /** Checks the body of `POST /action`. */
+
+import { jsonOrNull } from "../../lib/client/jobs/records.ts";
 import { isRecord } from "../../lib/errors.ts";
 import { isName } from "../../lib/wire/names.ts";
 import { type PageAction, PREFIX_LENGTH_MAX, STORY_STEPS, type StoryName } from "./protocol.ts";
 
 const isStoryName = (name: unknown): name is StoryName => typeof name === "string" && Object.hasOwn(STORY_STEPS, name);
 
-function parsed(body: string): unknown {
-  try {
-    return JSON.parse(body);
-  } catch {
-    return null;
-  }
-}
-
 /** Returns null if `body` is not an action. */
 export function parseAction(body: string): PageAction | null {
-  const action = parsed(body);
+  const action = jsonOrNull(body);
   if (!isRecord(action)) return null;
   const { type, name, isOn, prefix, filter } = action as Readonly<Record<string, unknown>>;
   if (type === "next" || type === "endStory") return { type };

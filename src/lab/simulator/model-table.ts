@@ -2,6 +2,7 @@
  * The set of states that the model checker has visited, with the parent and action that led to each. A state is
  * identified by a 64-bit hash and is never removed. Each state takes about twenty bytes, whatever its size.
  */
+import { doubled } from "./model-state.ts";
 
 /** The table uses open addressing, with two 32-bit cells for each slot. A slot of zeros is free. */
 const PLACES_AT_FIRST = 2 ** 16;
@@ -22,8 +23,8 @@ export class StateTable {
     const high = hash(state, 0x85ebca6b);
     if (!insert(this.#places, low, high)) return null;
     if (this.count === this.#parents.length) {
-      this.#parents = grown(this.#parents);
-      this.#actions = grown(this.#actions);
+      this.#parents = doubled(this.#parents);
+      this.#actions = doubled(this.#actions);
     }
     this.#parents[this.count] = parent;
     this.#actions[this.count] = action;
@@ -76,10 +77,4 @@ function hash(cells: Uint32Array, seed: number): number {
   mixed = Math.imul(mixed ^ (mixed >>> 16), 0x85ebca6b);
   mixed = Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35);
   return (mixed ^ (mixed >>> 16)) >>> 0;
-}
-
-function grown(array: Uint32Array<ArrayBuffer>): Uint32Array<ArrayBuffer> {
-  const larger = new Uint32Array(array.length * 2);
-  larger.set(array);
-  return larger;
 }

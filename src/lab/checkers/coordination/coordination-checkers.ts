@@ -2,7 +2,6 @@
  * Records what clients saw of locks, elections, watches and TTLs, and checks every promise at the end of a run. The
  * simulator, scenarios and live chaos runs all use this class. `events.ts` defines what to report.
  */
-import { DRIFT_MAX } from "../../../lib/raft/core/types.ts";
 import type { ReportViolation } from "../server-view.ts";
 import { checkCallOrder } from "./call-order.ts";
 import { claimsByLock, grantedClaims } from "./claims.ts";
@@ -60,12 +59,12 @@ export class CoordinationCheckers {
       checkTokens(ofLock, as("tokens grow"));
       checkFencing(ofLock, writes, as("fencing"));
     }
-    checkOnce(events, claims, DRIFT_MAX, as("once"));
+    checkOnce(events, claims, as("once"));
     checkCallOrder(events, as("call order"));
     checkIncrements(events, areAllWritesReported, as("increments"));
     checkPrefixDeletes(events, as("prefix deletes"));
     checkWatches(events, areAllWritesReported, as("watch"));
-    checkEarlyExpiry(events, claims, { driftMax: DRIFT_MAX, areAllWritesReported }, as("early expiry"));
+    checkEarlyExpiry(events, claims, areAllWritesReported, as("early expiry"));
     return found;
   }
 }

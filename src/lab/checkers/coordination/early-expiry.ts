@@ -3,6 +3,8 @@
  * key with neither a TTL nor a lease never expires. The cluster ends a claim, or the lease under it, only after the
  * holder has stopped relying on it.
  */
+
+import { DRIFT_MAX } from "../../../lib/raft/core/types.ts";
 import type { ReportViolation } from "../server-view.ts";
 import type { GrantedClaim } from "./claims.ts";
 import type { CoordinationEvent, PutCalled } from "./events.ts";
@@ -13,17 +15,11 @@ interface Expiry {
   readonly seenMs: number;
 }
 
-export interface ExpiryOptions {
-  /** The fraction by which the clock that measures a TTL may be fast. */
-  readonly driftMax: number;
-  /** The `written` events are then read like the batches of one more watcher. */
-  readonly areAllWritesReported: boolean;
-}
-
+/** With `areAllWritesReported`, the `written` events are read like the batches of one more watcher. */
 export function checkEarlyExpiry(
   events: readonly CoordinationEvent[],
   claims: ReadonlyMap<string, GrantedClaim>,
-  { driftMax, areAllWritesReported }: ExpiryOptions,
+  areAllWritesReported: boolean,
   report: ReportViolation,
 ): void {
   const revocations: { readonly claim: string; readonly atMs: number }[] = events.filter(
@@ -35,7 +31,7 @@ export function checkEarlyExpiry(
     if (put.isEphemeral === true) {
       if (claim !== undefined) revocations.push({ claim, atMs: seenMs });
     } else if (ttlMs === undefined) return report(`${key} expired, but its value ${value} was put without a TTL`);
-    else if (livedMs < ttlMs / (1 + driftMax))
+    else if (livedMs < ttlMs / (1 + DRIFT_MAX))
       return report(`${key} expired within ${livedMs.toFixed(3)} ms, but ${value} was put with a TTL of ${ttlMs} ms`);
   }
   for (const { claim: id, atMs } of revocations) {

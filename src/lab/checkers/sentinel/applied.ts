@@ -2,9 +2,9 @@
  * Compares the digests that nodes publish for blocks of applied entries. All nodes must publish the same digest for a
  * block. The sentinel cannot know which digest is right, so it compares the later ones with the first.
  */
-import type { Index, Member } from "../../../lib/raft/core/types.ts";
+import type { Member } from "../../../lib/raft/core/types.ts";
 import type { AppliedBlock } from "../../../lib/raft/ports/applied.ts";
-import { memberNameOf } from "./elections.ts";
+import { forgetOldest, memberNameOf } from "./elections.ts";
 import type { ViolationLog } from "./invariants.ts";
 
 const BLOCKS_KEPT = 4096;
@@ -12,15 +12,10 @@ const BLOCKS_KEPT = 4096;
 export class AppliedEntries {
   readonly #violations: ViolationLog;
   readonly #blocks = new Map<string, { readonly digest: string; readonly by: Member }>();
-  #highestIndex: Index = 0;
   #compared = 0;
 
   constructor(violations: ViolationLog) {
     this.#violations = violations;
-  }
-
-  get appliedIndex(): Index {
-    return this.#highestIndex;
   }
 
   /** The number of comparisons between two nodes' digests. */
@@ -29,7 +24,6 @@ export class AppliedEntries {
   }
 
   handle(member: Member, { from, to, digest }: AppliedBlock): void {
-    this.#highestIndex = Math.max(this.#highestIndex, to);
     const key = `${from}-${to}`;
     const known = this.#blocks.get(key);
     if (known === undefined) return this.#keep(key, digest, member);
@@ -44,8 +38,6 @@ export class AppliedEntries {
 
   #keep(key: string, digest: string, by: Member): void {
     this.#blocks.set(key, { digest, by });
-    if (this.#blocks.size <= BLOCKS_KEPT) return;
-    const [oldest] = this.#blocks.keys();
-    if (oldest !== undefined) this.#blocks.delete(oldest);
+    forgetOldest(this.#blocks, BLOCKS_KEPT);
   }
 }

@@ -94,7 +94,7 @@ export class Elections {
     const before = this.#leaders.get(term);
     if (before === undefined) {
       this.#leaders.set(term, { from, boot });
-      forgetOldest(this.#leaders);
+      forgetOldest(this.#leaders, TERMS_KEPT);
       this.#voteIs(from, term, from.id);
     } else if (keyOf(before.from) !== keyOf(from))
       this.#violations.report(
@@ -113,7 +113,7 @@ export class Elections {
   #voteIs(from: Member, term: Term, candidate: string): void {
     const votes = this.#votes.get(term) ?? new Map<string, string>();
     this.#votes.set(term, votes);
-    forgetOldest(this.#votes);
+    forgetOldest(this.#votes, TERMS_KEPT);
     const before = votes.get(keyOf(from));
     votes.set(keyOf(from), before ?? candidate);
     if (before !== undefined && before !== candidate)
@@ -131,9 +131,9 @@ const LEADERS_ONLY: ReadonlySet<Kind> = new Set(["heartbeat", "appendEntries", "
 /** The messages that are sent only after their term is durable. */
 const PROMISES: ReadonlySet<Kind> = new Set(["voteResponse", "appendAck", "heartbeatAck"]);
 
-/** A Map iterates in insertion order, which is approximately the order of the terms. */
-function forgetOldest<V>(map: Map<Term, V>): void {
-  if (map.size <= TERMS_KEPT) return;
+/** Keeps a map within `sizeMax` after an insertion. The order of insertion is approximately that of the terms or indexes. */
+export function forgetOldest<K, V>(map: Map<K, V>, sizeMax: number): void {
+  if (map.size <= sizeMax) return;
   const [oldest] = map.keys();
   if (oldest !== undefined) map.delete(oldest);
 }

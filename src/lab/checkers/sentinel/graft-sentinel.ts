@@ -8,6 +8,7 @@
 
 import type { ElectionMessage } from "../../../lib/node/compat/ports.ts";
 import type { NodeId, Term } from "../../../lib/raft/core/types.ts";
+import { forgetOldest } from "./elections.ts";
 import { type OnViolation, ViolationLog } from "./invariants.ts";
 import type { SentinelStats } from "./sentinel.ts";
 
@@ -95,8 +96,7 @@ export class GraftSentinel {
     if (known !== undefined) return known;
     const inTerm = { leader: null, votes: new Map<NodeId, NodeId>() };
     this.#terms.set(term, inTerm);
-    const [oldest] = this.#terms.keys();
-    if (this.#terms.size > TERMS_KEPT && oldest !== undefined) this.#terms.delete(oldest);
+    forgetOldest(this.#terms, TERMS_KEPT);
     return inTerm;
   }
 }

@@ -4,18 +4,13 @@ import { type GraftError, invalidOption, isRecord, optionalOptions } from "../..
 import { unknownNode } from "../../../lib/node/worker/node-handle.ts";
 import { DURATION_MS_MAX } from "../../../lib/platform/timer-duration.ts";
 import { checkOptionNames } from "../../../lib/platform/unknown-options.ts";
-import type { NodeId } from "../../../lib/raft/core/types.ts";
+import { DRIFT_MAX, type NodeId } from "../../../lib/raft/core/types.ts";
 import { MESSAGE_KINDS } from "../../scenario/language/kinds.ts";
 import type { Fault, LinkCondition } from "../../scenario/language/syntax.ts";
 import type { InjectOptions } from "./active-fault.ts";
 import { checkFaultShape } from "./fault-shape.ts";
 import { isOfBroker, isOfNetwork, isRefused, nodesOf } from "./kinds-of-fault.ts";
 
-/**
- * The clock drift that leases tolerate (docs/internals/architecture.md, The leader's lease). Within this limit, no fault may break
- * a guarantee.
- */
-const DRIFT_MAX = 0.01;
 /** The longest period of a `slowLoop` fault. */
 const EVERY_MS_MAX = 60_000;
 

@@ -14,6 +14,7 @@ import { type ErrorCode, isGraftError } from "../../../lib/errors.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
 import { allOrFirstError } from "../all.ts";
 import { isNatsAway, NATS_AGAIN_MS } from "../restarts.ts";
+import { SerialQueue } from "../serial-queue.ts";
 import type { FaultyCluster, FaultyNode } from "./faulty-cluster.ts";
 import type { LogCopies } from "./log-copies.ts";
 
@@ -42,7 +43,7 @@ export class FaultRestarts {
   readonly #missing = new Set<NodeId>();
   /** The missing nodes that have a retry scheduled, each with its count of stop requests at the latest attempt. */
   readonly #waiting = new Map<NodeId, number>();
-  #replacing: Promise<void> = Promise.resolve();
+  readonly #replacements = new SerialQueue();
 
   constructor(cluster: Nodes, copies: LogCopies, isHeldDown: (id: NodeId) => boolean) {
     this.#cluster = cluster;
@@ -132,8 +133,6 @@ export class FaultRestarts {
   }
 
   #replace(id: NodeId): Promise<void> {
-    const replaced = this.#replacing.then(() => this.#cluster.replace(id));
-    this.#replacing = replaced.catch(() => undefined);
-    return replaced;
+    return this.#replacements.run(() => this.#cluster.replace(id));
   }
 }

@@ -111,11 +111,17 @@ export class TokenCursor {
 
   /** Consumes the next token if it has one of the types. */
   takeType(kind: ExpectedKind, ...types: readonly TokenType[]): Token | null {
-    this.#expected.push({ type: "kind", kind });
+    this.expect(kind);
     const { next } = this;
     if (!types.includes(next.type)) return null;
     this.#step();
     return next;
+  }
+
+  /** Adds `kind` to the expected alternatives without consuming a token. */
+  expect(kind: ExpectedKind): null {
+    this.#expected.push({ type: "kind", kind });
+    return null;
   }
 
   needType(kind: ExpectedKind, ...types: readonly TokenType[]): Token {

@@ -84,13 +84,7 @@ export class Names {
 }
 
 export function takeNode(cursor: TokenCursor, names: Names): NodeName | null {
-  return names.isNode(cursor.next.text) ? (cursor.takeType("node", "word")?.text ?? null) : expectNode(cursor);
-}
-
-/** Adds "node" to the expected alternatives without consuming a token. */
-function expectNode(cursor: TokenCursor): null {
-  cursor.takeType("node");
-  return null;
+  return names.isNode(cursor.next.text) ? (cursor.takeType("node", "word")?.text ?? null) : cursor.expect("node");
 }
 
 export const needNode = (cursor: TokenCursor, names: Names): NodeName => takeNode(cursor, names) ?? cursor.fail();
@@ -120,13 +114,7 @@ export const takeTimeAfter = (cursor: TokenCursor, keyword: string): number | nu
 export function takeLifetime(cursor: TokenCursor): number | null {
   if (cursor.take("for")) return needTime(cursor);
   const isNext = cursor.next.type === "time";
-  return isNext ? needTime(cursor) : expectTime(cursor);
-}
-
-/** Adds "time" to the expected alternatives without consuming a token. */
-function expectTime(cursor: TokenCursor): null {
-  cursor.takeType("time");
-  return null;
+  return isNext ? needTime(cursor) : cursor.expect("time");
 }
 
 /** Parses `20ms-80ms` or `20ms..80ms`. A single time is used for both ends. */
@@ -148,6 +136,13 @@ export function needChance(cursor: TokenCursor): number {
 export const needNumber = (cursor: TokenCursor, range: RangeName = "safeNumber"): number =>
   cursor.within(range, cursor.needType("number", "number"));
 
+/** Parses a number and its unit, such as `20 entries`. */
+export function needCount(cursor: TokenCursor, unit: string, range?: RangeName): number {
+  const count = needNumber(cursor, range);
+  cursor.need(unit);
+  return count;
+}
+
 /** Parses a bare name, a number or a quoted text. Keys, values and claims stay exactly as they were written. */
 export function needText(cursor: TokenCursor, kind: "key" | "value" | "claim" | "name" | "code"): string {
   const { text, written } = cursor.needType(kind, "word", "number", "text");
@@ -164,9 +159,9 @@ export function needNewValue(cursor: TokenCursor, names: Names, key: string): st
 /** Parses a message kind such as `AppendEntries`. Returns null for `any`. */
 function needKind(cursor: TokenCursor): string | null {
   if (cursor.take("any")) return null;
-  const kind = cursor.next.text;
-  if (!Object.hasOwn(MESSAGE_KINDS, kind)) cursor.takeType("messageKind");
-  return Object.hasOwn(MESSAGE_KINDS, kind) ? cursor.needType("messageKind", "word").text : cursor.fail();
+  if (Object.hasOwn(MESSAGE_KINDS, cursor.next.text)) return cursor.needType("messageKind", "word").text;
+  cursor.expect("messageKind");
+  return cursor.fail();
 }
 
 /** Parses `RequestVote from n1 to n2`. An omitted `from` or `to` matches any node. */

@@ -5,7 +5,7 @@
  */
 import { DEFAULT_TIMING, timingProblem } from "../../../lib/raft/core/types.ts";
 import type { TokenCursor } from "./cursor.ts";
-import { type Names, needNode, needNumber, needTime, needTimes } from "./keywords.ts";
+import { type Names, needCount, needNode, needNumber, needTime, needTimes } from "./keywords.ts";
 import type { RangeName } from "./limits.ts";
 import { NETWORKS, type ScenarioCluster } from "./syntax.ts";
 
@@ -68,12 +68,6 @@ function needSize(cursor: TokenCursor, draft: Draft): void {
 function needCountOf(cursor: TokenCursor, unit: string, range?: RangeName): number {
   cursor.need("of");
   return Math.max(1, needCount(cursor, unit, range));
-}
-
-function needCount(cursor: TokenCursor, unit: string, range?: RangeName): number {
-  const count = needNumber(cursor, range);
-  cursor.need(unit);
-  return count;
 }
 
 /** `lease 450ms`, `lease none` */

@@ -3,7 +3,7 @@
  * seconds, and the next line waits for it.
  */
 import type { TokenCursor } from "./cursor.ts";
-import { type Names, needNewValue, needNode, needNumber, needText, needTime, takeNode } from "./keywords.ts";
+import { type Names, needCount, needNewValue, needNode, needText, needTime, takeNode } from "./keywords.ts";
 import { takeClientOperation } from "./parse-client.ts";
 import { needKeyCommand, withoutComment } from "./parse-key.ts";
 import type { Operate, ScenarioOperation } from "./syntax.ts";
@@ -21,7 +21,7 @@ function write(cursor: TokenCursor, names: Names): ScenarioOperation {
   const { next } = cursor;
   const key = needText(cursor, "key");
   if (next.type === "number" && cursor.take("keys")) {
-    const bytes = cursor.take("of") ? needBytes(cursor) : VALUE_BYTES;
+    const bytes = cursor.take("of") ? needCount(cursor, "bytes", "valueBytes") : VALUE_BYTES;
     const { bulk } = names;
     bulk.keys = cursor.within("totalKeys", next, bulk.keys + next.value);
     bulk.bytes = cursor.within("totalBytes", next, bulk.bytes + next.value * bytes);
@@ -30,12 +30,6 @@ function write(cursor: TokenCursor, names: Names): ScenarioOperation {
   }
   cursor.need("=");
   return { type: "write", key, value: needNewValue(cursor, names, key), on: onNode(cursor, names) };
-}
-
-function needBytes(cursor: TokenCursor): number {
-  const bytes = needNumber(cursor, "valueBytes");
-  cursor.need("bytes");
-  return bytes;
 }
 
 function read(cursor: TokenCursor, names: Names): ScenarioOperation {

@@ -103,7 +103,7 @@ function needFault(cursor: TokenCursor, names: Names): Action {
 /** `wait 3s`, `wait n2 leader within 1s` */
 function wait(cursor: TokenCursor, names: Names): Action {
   if (cursor.next.type === "time") return { type: "pass", forMs: needTime(cursor) };
-  cursor.takeType("time");
+  cursor.expect("time");
   const condition = needCondition(cursor, names);
   return { type: "wait", condition, withinMs: takeTimeAfter(cursor, "within") ?? WAIT_MS };
 }
