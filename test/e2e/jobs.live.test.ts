@@ -19,6 +19,9 @@ test("30 shards on three processes give 10 each, and a fourth process moves 7", 
   const start = () => new Program("examples/shards.js", [], { NATS_URL: cluster.url });
   const sharesOf = (all: Program[]) => all.map(({ lines }) => Number(lines.at(-1)?.split(" ").at(-1))).sort();
   const three = [start(), start(), start()];
+  // A newcomer shares evenly with replicas that are not proven yet, which would move more shards.
+  const proven = async () => (await cluster.run("kv", "list", "_graft/shards/mailboxes/replicas/", "--json")).json;
+  await expect.poll(async () => (await proven()).filter(({ key }) => key !== undefined).length).toBe(3);
   await expect.poll(() => sharesOf(three)).toEqual([10, 10, 10]);
   const linesBefore = three.flatMap(({ lines }) => lines).length;
   const fourth = start();
