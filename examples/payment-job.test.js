@@ -62,7 +62,7 @@ test("a worker that was cut off does not pay again", async () => {
   await assertChargedOnce("invoice/3");
 });
 
-test("a worker on a slow line and its rival pay once", async () => {
+test("a worker on a slow connection and its rival pay once", async () => {
   await cluster.client("worker").delay("50ms");
   await Promise.all([pay(worker, "invoice/4"), pay(successor, "invoice/4")]);
   await assertChargedOnce("invoice/4");

@@ -50,7 +50,10 @@ export interface ConnectOptions extends Omit<NatsOptions, "servers" | "name"> {
   readonly callTimeoutMs?: number;
   /** The most runs of schedules that this client has under way at once, from 1. Further ones wait, or go to other replicas. By default there is no limit. */
   readonly maxRuns?: number | undefined;
-  /** Receives a line in English for each change of `state` and each lost claim, and never a value. By default nothing is logged. */
+  /**
+   * Receives a line in English for each change of `state` and each lost claim, and never a value. By default those lines are
+   * dropped, and the warnings of jobs become process warnings.
+   */
   readonly logger?: Logger | undefined;
   /** Makes `connect` wait until NATS and the cluster are up, or until the signal aborts. */
   readonly signal?: AbortSignal | undefined;

@@ -324,7 +324,7 @@ export class RaftNode {
    * @throws GraftError INVALID_OPTION, and the node keeps running. With `leave`: LAST_VOTER, TOO_FEW_VOTERS, NO_LEADER or
    * CLUSTER_SUPERVISED if it is still a member; UNCERTAIN or NODE_STOPPED if it may be
    * @example
-   * await node.close({ leave: true }); // this replica will not come back
+   * await node.close({ leave: true }); // this node will not come back
    */
   close(options?: CloseOptions): Promise<void> {
     const { engine, client } = this.#deps;

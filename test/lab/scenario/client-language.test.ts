@@ -94,7 +94,7 @@ describe("a named client", () => {
   });
 
   test("is refused in Chinese too", () => {
-    expect(message("bob writes k = v under invoice", "zh")).toContain("这个客户端在前面申请过的锁或选举");
+    expect(message("bob writes k = v under invoice", "zh")).toContain("这个客户端在前面请求过的锁或参加过的选举");
   });
 });
 

@@ -34,7 +34,8 @@ export interface NodeReport {
   /** The heartbeat rounds sent as leader plus the heartbeats received, since the node started. */
   readonly heartbeats: number;
   /**
-   * The time since the last contact with a leader or, on the leader, since a majority answered. Null if there was none.
+   * The time since the last contact with a leader or, on the leader, since a majority answered. It is null if there was
+   * none, and in a leader that has stepped down and not yet heard from another.
    */
   readonly lastContactMs: number | null;
   /** The number of elections that this node has won since it started. */
