@@ -42,7 +42,10 @@ export interface SimulateOptions {
   readonly replicas?: number;
   /** The virtual time in which faults begin, up to an hour. The default is 20,000. */
   readonly forMs?: number;
-  /** The virtual time between the end of the last fault and the stop of the replicas, up to an hour. The default is 30,000. */
+  /**
+   * The virtual time between the end of the last fault and the stop of the replicas, up to an hour. The default is 30,000, or six
+   * times the client's `ttlMs` or `callTimeoutMs` if that is longer.
+   */
   readonly calmMs?: number;
   /** The time of day at which the replicas start. The default is 2030-01-01T12:00:00Z. */
   readonly startAt?: Date | string | number;
@@ -89,13 +92,15 @@ export function simulateSettings(create: CreateApplication, given?: SimulateOpti
   const client = checkedOptions("client", options.client, CLIENT_NAMES);
   checkedClientSettings(client);
   if (client.callTimeoutMs !== undefined) checkedWhole("callTimeoutMs", client.callTimeoutMs, 1, WAIT_MS_MAX);
+  // A dead replica keeps its claims for a lease, and its successors must have time for the work after that.
+  const calmMs = Math.min(WAIT_MS_MAX, 6 * Math.max(5000, client.ttlMs ?? 0, client.callTimeoutMs ?? 0));
   return {
     create,
     seeds: checkedWhole("seeds", options.seeds ?? (options.seed === undefined ? 50 : 1), 1, SEEDS_MAX),
     seed: checkedWhole("seed", options.seed ?? 1, 0, FIRST_SEED_MAX),
     replicas: checkedWhole("replicas", options.replicas ?? 3, 1, 20),
     forMs: checkedWhole("forMs", options.forMs ?? 20_000, 0, WAIT_MS_MAX),
-    calmMs: checkedWhole("calmMs", options.calmMs ?? 30_000, 0, WAIT_MS_MAX),
+    calmMs: checkedWhole("calmMs", options.calmMs ?? calmMs, 0, WAIT_MS_MAX),
     startAt: checkedStart(options.startAt ?? "2030-01-01T12:00:00Z"),
     faults: checkedFaults(options.faults ?? true),
     client,

@@ -2,7 +2,7 @@
 import { stripVTControlCharacters } from "node:util";
 import { GraftError, reasonOf } from "../../../lib/errors.ts";
 import { fewerFaults } from "../shrink.ts";
-import { drawApplicationFaults } from "./faults.ts";
+import { type ApplicationFault, drawApplicationFaults } from "./faults.ts";
 import type { CreateApplication, SimulateOptions, SimulateReport, SimulateSettings } from "./options.ts";
 import { simulateSettings } from "./options.ts";
 import type { RunFailure } from "./record.ts";
@@ -44,8 +44,15 @@ export async function searchSeeds(create: CreateApplication, options?: SimulateO
   return sum;
 }
 
+/** The first seed also runs without faults, because they would excuse an error such as LOCK_LOST that the application causes itself. */
 export async function trySeed(settings: SimulateSettings, seed: number): Promise<SeedOutcome> {
   const plan = drawApplicationFaults(seed, settings);
+  const outcome = await tryPlan(settings, seed, plan);
+  if (outcome.failed !== null || seed !== settings.seed || plan.length === 0) return outcome;
+  return { ...(await tryPlan(settings, seed, [])), report: outcome.report };
+}
+
+async function tryPlan(settings: SimulateSettings, seed: number, plan: ApplicationFault[]): Promise<SeedOutcome> {
   let shown = await runApplication(settings, seed, plan);
   const { counts: report, failure, fingerprint } = shown;
   const outcome = ({ reason, who, cause, detail }: RunFailure, events = shown.events): SeedOutcome => {

@@ -259,6 +259,28 @@ describe("the verdict", () => {
 
   test("without a fault, no error is explained", () => expect(run(timedOut)).rejects.toMatchObject(failure("error")));
 
+  test("faults do not hide an error that the application also gets without them", async () => {
+    const writeAfterRelease: Main = async ({ graft }) => {
+      await graft.kv.put("started", "yes");
+      await sleep(5000);
+      await graft.locks.request("a", ({ kv }) => void sleep(100).then(() => kv.put("a", "late")));
+    };
+    const error = await run(writeAfterRelease, { forMs: 4000, calmMs: 10_000 }).catch((error) => error);
+    expect(error).toMatchObject({ ...failure("error"), cause: { code: "LOCK_LOST" } });
+  });
+
+  test("the calm time outlasts the long lease of a dead holder", () =>
+    runScript(
+      () => {
+        const work = vi.fn().mockImplementationOnce(() => process.exit(1));
+        return {
+          replica: ({ graft, signal }) => graft.locks.request("a", { signal }, work),
+          check: () => expect(work).toHaveBeenCalledTimes(2),
+        };
+      },
+      { calmMs: undefined, client: { ttlMs: 60_000 } },
+    ));
+
   test.each<[string, Main, string]>([
     ["a main function that never returns", never, "neverEnds"],
     ["a shard that outlasts its drain for ever", ({ graft }) => graft.shards("s", 1).run(never), "neverEnds"],
