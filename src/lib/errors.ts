@@ -307,6 +307,12 @@ export class GraftError extends Error {
     this.code = code;
     this.values = isRecord(values) ? values : {};
   }
+
+  /** One process can load both the ESM and the CommonJS build, as `graft simulate --app` does, and each has this class. @internal */
+  static override [Symbol.hasInstance](value: unknown): boolean {
+    // biome-ignore lint/complexity/noThisInStatic: a subclass inherits this method, and must recognize only its own instances.
+    return super[Symbol.hasInstance](value) || (this === GraftError && isGraftError(value));
+  }
 }
 
 /**
@@ -411,7 +417,7 @@ export const numberIfNumeric = (value: unknown): unknown =>
 export const withoutCredentials = (address: string): string => address.replace(/^([a-z+]+:\/\/)?.*@/is, "$1");
 
 /**
- * Returns true if `error` is a GraftError. Unlike `instanceof`, it also recognizes one from another copy of this package.
+ * Returns true if `error` is a GraftError. Like `instanceof`, it also recognizes one from another copy of this package.
  *
  * @example
  * try {

@@ -28,5 +28,5 @@ test("a node that starts after resetModules throws the package's own GraftError"
   const error = await node.transferLeadership("nobody").catch((thrown) => thrown);
   await node.close();
   await cluster.close();
-  expect(error).toBeInstanceOf(GraftError);
+  expect(Object.getPrototypeOf(error)).toBe(GraftError.prototype);
 });

@@ -37,6 +37,21 @@ test("a pass counts the seeds that the module asks for", () => {
   expect([status, stdout]).toEqual([0, "3 seeds passed, with 0 faults, 0 lost claims and 0 uncertain writes.\n"]);
 });
 
+test("a module that requires the package recognizes the errors of its client by instanceof", () => {
+  const file = module(`
+    import { createRequire } from "node:module";
+    const { GraftError } = createRequire(import.meta.url)(${JSON.stringify(join(ROOT, "dist/index.cjs"))});
+    class OwnError extends GraftError {}
+    export default () => ({
+      replica() {},
+      async check({ graft }) {
+        const error = await graft.kv.get(5).catch((error) => error);
+        return error instanceof GraftError && !(error instanceof OwnError) && !(new Error() instanceof GraftError);
+      },
+    });`);
+  expect(simulate(file, "--threads", "1")).toMatchObject({ status: 0 });
+});
+
 test("with --json, what the application prints goes to the standard error", () => {
   const file = module('export default () => ({ replica: () => console.log("hello") });');
   const { stdout, stderr } = simulate(file, "--json", "--threads", "1");

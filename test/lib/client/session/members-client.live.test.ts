@@ -117,7 +117,7 @@ test("the leader's error reaches the client with its code, message and values", 
   const refused = new GraftError("TOO_FEW_VOTERS", "without n3, too few", { node: "n3" });
   await node("n1", { remove: () => Promise.reject(refused) });
   const error = await (await client()).remove("n3").catch((caught: unknown) => caught);
-  expect(error).toBeInstanceOf(GraftError);
+  expect(Object.getPrototypeOf(error)).toBe(GraftError.prototype);
   expect(error).toMatchObject({ code: "TOO_FEW_VOTERS", message: refused.message, values: { node: "n3" } });
 });
 

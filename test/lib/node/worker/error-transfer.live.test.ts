@@ -39,7 +39,7 @@ describe.each(["port1", "port2"] as const)("an error thrown at %s", (end) => {
     const error = inUse();
     const arrived = await across(error, end);
     expect(arrived).not.toBe(error);
-    expect(arrived).toBeInstanceOf(GraftError);
+    expect(Object.getPrototypeOf(arrived)).toBe(GraftError.prototype);
     expect(isGraftError(arrived)).toBe(true);
     expect(arrived).toMatchObject({
       code: "DATA_FOLDER_IN_USE",

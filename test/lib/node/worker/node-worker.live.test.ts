@@ -40,7 +40,7 @@ describe("a call to a worker", () => {
     expect(await errorOf(worker.call((api) => api.report()))).toMatchObject(STOPPED);
     await worker.terminate();
     for (const error of await Promise.all(pending)) {
-      expect(error).toBeInstanceOf(GraftError);
+      expect(Object.getPrototypeOf(error)).toBe(GraftError.prototype);
       expect(error).toMatchObject(STOPPED);
     }
   });
@@ -68,7 +68,7 @@ describe("a call to a worker", () => {
     const { worker } = await spawn();
     const server = await nobodysAddress();
     const error = await errorOf(worker.call((api) => api.open([server])));
-    expect(error).toBeInstanceOf(GraftError);
+    expect(Object.getPrototypeOf(error)).toBe(GraftError.prototype);
     expect(error).toMatchObject({ code: "NATS_UNREACHABLE", message: expect.stringContaining(server.slice(7)) });
     expect(worker.hasExited).toBe(false);
   });
