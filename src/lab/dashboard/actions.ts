@@ -1,7 +1,7 @@
 /** Checks the body of `POST /action`. */
 
-import { jsonOrNull } from "../../lib/client/jobs/records.ts";
 import { isRecord } from "../../lib/errors.ts";
+import { jsonOrUndefined } from "../../lib/platform/json.ts";
 import { isName } from "../../lib/wire/names.ts";
 import { type PageAction, PREFIX_LENGTH_MAX, STORY_STEPS, type StoryName } from "./protocol.ts";
 
@@ -9,7 +9,7 @@ const isStoryName = (name: unknown): name is StoryName => typeof name === "strin
 
 /** Returns null if `body` is not an action. */
 export function parseAction(body: string): PageAction | null {
-  const action = jsonOrNull(body);
+  const action = jsonOrUndefined(body);
   if (!isRecord(action)) return null;
   const { type, name, isOn, prefix, filter } = action as Readonly<Record<string, unknown>>;
   if (type === "next" || type === "endStory") return { type };

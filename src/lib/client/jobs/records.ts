@@ -9,11 +9,3 @@ export const escapedName = (name: string): string => name.replace(/[%/]/g, encod
 export const isTime = (ms: unknown): boolean => typeof ms === "number" && !Number.isNaN(new Date(ms).getTime());
 
 export const arrayOrEmpty = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
-
-export function jsonOrNull(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
-}

@@ -12,6 +12,7 @@
  * children follow with a depth that is greater by one. The key of the root and of an array's element is null.
  */
 import { GraftError, isRecord } from "../../errors.ts";
+import { jsonOrUndefined } from "../../platform/json.ts";
 import { isHandlerName } from "./definition.ts";
 import type { Json } from "./json.ts";
 
@@ -85,21 +86,13 @@ async function* linesOf(chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>
   for await (const chunk of chunks) {
     let start = 0;
     for (let end = chunk.indexOf(NEWLINE); end >= 0; end = chunk.indexOf(NEWLINE, start)) {
-      yield parsed(Buffer.concat([...pieces, chunk.subarray(start, end)]));
+      yield jsonOrUndefined(Buffer.concat([...pieces, chunk.subarray(start, end)]).toString());
       pieces = [];
       start = end + 1;
     }
     if (start < chunk.length) pieces.push(chunk.subarray(start));
   }
   if (pieces.length > 0) yield undefined;
-}
-
-function parsed(bytes: Buffer): unknown {
-  try {
-    return JSON.parse(bytes.toString());
-  } catch {
-    return undefined;
-  }
 }
 
 /** Builds a canonical value from its triples. */

@@ -7,9 +7,7 @@ import { parseDurationMs } from "../../../platform/duration.ts";
 import { CronProblem, cronProblemOf } from "./problems.ts";
 import { type CronRule, isStrictPattern, isValidRule, tickAfter } from "./ticks.ts";
 
-export interface CronReading extends Omit<CronRule, "timeZone"> {
-  readonly warnings: readonly string[];
-}
+type CronReading = Omit<CronRule, "timeZone"> & { readonly warnings: readonly string[] };
 
 /** Splits off a prefix such as `CRON_TZ=Asia/Shanghai`. */
 export function splitZone(cron: string): { readonly zone: string | undefined; readonly expression: string } {

@@ -5,8 +5,9 @@
  * the state changes while it runs. An operator's requests therefore have a key of their own.
  */
 import { invalidValue } from "../../../errors.ts";
+import { jsonOrUndefined } from "../../../platform/json.ts";
 import type { StoredEntry } from "../../kv/kv-entry.ts";
-import { escapedName, isTime, JOBS_PREFIX, jsonOrNull } from "../records.ts";
+import { escapedName, isTime, JOBS_PREFIX } from "../records.ts";
 import type { ScheduleTimes } from "../timetable.ts";
 
 export const SCHEDULES_PREFIX = `${JOBS_PREFIX}schedules/`;
@@ -162,7 +163,7 @@ const isTrigger = (trigger: Trigger | null): boolean =>
 
 /** Returns null for a damaged record. */
 export function parseScheduleState(text: string): ScheduleState | null {
-  const state: ScheduleState = Object(jsonOrNull(text));
+  const state: ScheduleState = Object(jsonOrUndefined(text));
   const { times, lastRun, runs, kept, failures, jitterMs, timeoutMs, heldTick } = state;
   const counts = [runs, kept, failures, jitterMs, timeoutMs, times?.everyMs, heldTick?.interruptions];
   const isValid =
@@ -179,7 +180,7 @@ export function parseScheduleState(text: string): ScheduleState | null {
 /** Returns null for a damaged record. `text` is undefined if the key is absent. */
 export function parseScheduleControl(text: string | undefined): ScheduleControl | null {
   if (text === undefined) return NO_CONTROL;
-  const control: ScheduleControl = Object(jsonOrNull(text));
+  const control: ScheduleControl = Object(jsonOrUndefined(text));
   const { paused, pausedMs = 0, resumedMs, pauses = [], triggers, cancel } = control;
   const hasNumbers = (resumedMs === null || isTime(resumedMs)) && (cancel === null || Number.isSafeInteger(cancel));
   const hasPauses = typeof paused === "boolean" && isTime(pausedMs) && Array.isArray(pauses) && pauses.every(isPause);
@@ -237,7 +238,7 @@ export function scheduleStatusOf(name: string, { state, control }: ScheduleRecor
 /** Returns the latest runs, newest first. Slots that are damaged, or that are left from before a reset, do not count. */
 export function storedRunsOf({ lastRun, runs = 0 }: ScheduleState, slots: readonly string[]): StoredRun[] {
   const earlier = slots
-    .map((text): StoredRun => Object(jsonOrNull(text)))
+    .map((text): StoredRun => Object(jsonOrUndefined(text)))
     .filter(isStoredRun)
     .filter(({ number = 0 }) => number <= runs && number !== lastRun?.number)
     .sort((a, b) => (b.number ?? 0) - (a.number ?? 0));

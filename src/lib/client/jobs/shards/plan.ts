@@ -6,12 +6,13 @@
  * The plan only says which claims a replica asks for. Exclusion rests on those claims, so an outdated plan does no harm.
  */
 
+import { jsonOrUndefined } from "../../../platform/json.ts";
 import { abortable } from "../../calls/signals.ts";
 import { hasCode } from "../../calls/store-access.ts";
 import type { StoredEntry } from "../../kv/kv-entry.ts";
 import type { KvCondition, KvWrite } from "../../kv/transactions.ts";
 import type { JobTask } from "../job.ts";
-import { arrayOrEmpty, jsonOrNull } from "../records.ts";
+import { arrayOrEmpty } from "../records.ts";
 import { balance, preferFirst, type Share } from "./balance.ts";
 import { ShardOffer } from "./offer.ts";
 import { parseShardList } from "./state.ts";
@@ -144,7 +145,7 @@ export class ShardPlan<Shard> {
   }
 
   get #plan(): Plan {
-    return Object(jsonOrNull(this.#keys.get(`${this.#prefix}plan`)?.string() ?? "{}"));
+    return Object(jsonOrUndefined(this.#keys.get(`${this.#prefix}plan`)?.string() ?? "{}"));
   }
 
   get #storedOffer(): StoredEntry | undefined {

@@ -60,9 +60,7 @@ export class Shards<Shard extends string | number = string> {
    * await graft.shards("users", 30).run(({ shard, signal }) => serve(shard, signal), { signal: shutdown });
    */
   run(work: (grant: ShardGrant<Shard>) => unknown, options?: JobOptions<ShardGrant<Shard>>): Promise<void> {
-    return this.#deps.context.tracer.call("shards.run", this.name, async () => {
-      await this.#run(new JobRun(this.#deps, { shards: this.name }, work, options));
-    });
+    return this.#deps.context.tracer.call("shards.run", this.name, () => this.#run(work, options));
   }
 
   /**
@@ -101,7 +99,8 @@ export class Shards<Shard extends string | number = string> {
     return owners;
   }
 
-  async #run(job: JobRun<ShardGrant<Shard>>): Promise<void> {
+  async #run(work: (grant: ShardGrant<Shard>) => unknown, options?: JobOptions<ShardGrant<Shard>>): Promise<void> {
+    const job = new JobRun(this.#deps, { shards: this.name }, work, options);
     const plan = new ShardPlan(job, this.#prefix, this.#list);
     const workers = new Map(this.#list.map((shard) => [shard, new ShardWorker({ name: this.name, job, plan }, shard)]));
     const onShare = (share: ReadonlySet<Shard>): void => {

@@ -7,7 +7,8 @@
  *   list             the group's shards, which are thus known when every replica is gone
  *   failures/SHARD   ephemeral: why the shard's work fails at its owner
  */
-import { arrayOrEmpty, escapedName, isTime, JOBS_PREFIX, jsonOrNull } from "../records.ts";
+import { jsonOrUndefined } from "../../../platform/json.ts";
+import { arrayOrEmpty, escapedName, isTime, JOBS_PREFIX } from "../records.ts";
 
 export const SHARDS_PREFIX = `${JOBS_PREFIX}shards/`;
 
@@ -50,11 +51,11 @@ export interface ShardsStatus<Shard = string> {
 }
 
 export const parseShardList = (text: string): string[] =>
-  arrayOrEmpty(jsonOrNull(text)).flatMap((shard) => (typeof shard === "object" ? [] : String(shard)));
+  arrayOrEmpty(jsonOrUndefined(text)).flatMap((shard) => (typeof shard === "object" ? [] : String(shard)));
 
 function parseFailure(text: string | undefined): ShardFailure | null {
   if (text === undefined) return null;
-  const { client, failures, error, atMs } = Object(jsonOrNull(text));
+  const { client, failures, error, atMs } = Object(jsonOrUndefined(text));
   const isValid =
     typeof client === "string" && typeof error === "string" && Number.isSafeInteger(failures) && isTime(atMs);
   return isValid ? { client, failures, error, at: new Date(atMs) } : null;
