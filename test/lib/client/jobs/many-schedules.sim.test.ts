@@ -2,7 +2,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import { expect, test } from "vitest";
 import { simulated } from "../simulated.ts";
 import { recordingClient } from "./recording-client.ts";
-import { messagesOf, onOneNode, untilSecond } from "./schedule-replicas.ts";
+import { hang, messagesOf, onOneNode, untilSecond } from "./schedule-replicas.ts";
 
 test(
   "500 runs that are due together share log entries, begin one in a millisecond, and a paused schedule among them stays out",
@@ -66,6 +66,71 @@ test(
     expect(statuses.map(({ lastRun }) => lastRun.outcome)).toEqual(
       names.map((name) => (name === "15" ? "failed" : "succeeded")),
     );
+  }),
+);
+
+test(
+  "the last start of a frequent job waits for a long interrupted run, but holds its later ticks up for only 20 s",
+  onOneNode(async (sim) => {
+    const polls = [];
+    const start = (poll) => {
+      const client = sim.client();
+      void client.schedule("export", { cron: "@yearly" }).run(hang);
+      void client.schedule("poll", { everyMs: 2000, maxStarts: 2 }).run(poll);
+      return client;
+    };
+    const first = start(hang);
+    await first.schedule("export").trigger();
+    await untilSecond(sim, 5).then(first.kill);
+    await untilSecond(sim, 10);
+    start(() => polls.push(sim.now));
+    await untilSecond(sim, 29);
+    expect(polls).toEqual([]);
+    await untilSecond(sim, 41);
+    expect(polls.length).toBeGreaterThanOrEqual(5);
+  }),
+);
+
+test(
+  "triggers that wait run one after another, although a read can overtake the release of the claim",
+  simulated(async (sim) => {
+    const schedule = sim.client({ ttlMs: 20_000 }).schedule("job", { cron: "@yearly" });
+    let runs = 0;
+    for (let at = 0; at < 15; at++) await schedule.trigger();
+    for (const node of sim.nodes) node.disk.slowMs = 30;
+    void schedule.run(() => runs++);
+    await sim.sleep(10_000);
+    expect(runs).toBe(15);
+  }),
+);
+
+test(
+  "a run whose end conflicts with a new trigger does not report that the times have changed",
+  onOneNode(async (sim) => {
+    const client = recordingClient(sim);
+    const schedule = client.schedule("job", { cron: "@yearly" });
+    let runs = 0;
+    void schedule.run(() => ++runs === 1 && schedule.trigger());
+    await schedule.trigger();
+    await sim.until(() => runs === 2);
+    expect(messagesOf({ client })).toBe("");
+  }),
+);
+
+test(
+  "a deployment stores the new times of a schedule that begins a moment after another one",
+  onOneNode(async (sim) => {
+    const start = async (cron) => {
+      const client = sim.client();
+      void client.schedule("sweep", { cron: "@yearly" }).run(() => {});
+      await sim.sleep(300);
+      void client.schedule("report", { cron }).run(() => {});
+      await sim.sleep(2500);
+      return client;
+    };
+    const [old, next] = [await start("0 3 * * *"), await start("0 6 * * *")];
+    await old.close();
+    expect(await next.schedule("report").status()).toMatchObject({ cron: "0 6 * * *" });
   }),
 );
 

@@ -33,6 +33,7 @@ export abstract class ScheduleCheck {
   /** A replica stores its times once, so that the status shows them. After that, replicas with different times leave them alone. */
   #hasStoredTimes = false;
   #claim: ClientClaim | null = null;
+  #released: Promise<void> | undefined;
 
   constructor(job: ScheduleJob) {
     this.job = job;
@@ -56,10 +57,10 @@ export abstract class ScheduleCheck {
       if (this.#isOver) return { type: "outdated" };
       throw error;
     } finally {
-      // Commands keep their order, so the next check need not wait for the release.
-      const released = this.#claim?.release();
+      // Commands keep their order, so only a read of the holder must wait for the release.
+      this.#released = this.#claim?.release() ?? this.#released;
       [this.#claim, this.run] = [null, undefined];
-      if (this.job.stop.aborted) await released;
+      if (this.job.stop.aborted) await this.#released;
     }
   }
 
@@ -137,6 +138,7 @@ export abstract class ScheduleCheck {
     const revision = record.revisions.state;
     const hasTrigger = record.control.triggers.length > 0;
     const mayBeHeld = isRunning || hasTrigger || this.hasYielded;
+    if (mayBeHeld) await this.#released;
     const holder = mayBeHeld ? await this.#persist(() => record.readHolder(stop)) : null;
     if (holder !== null) {
       // A replica of 0.4.0 knows no triggers, and never leaves the claim free, so a trigger queues behind it.

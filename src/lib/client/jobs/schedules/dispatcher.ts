@@ -75,6 +75,12 @@ export class Dispatcher extends JobTask {
     else if (this.#schedules.delete(name) && this.#schedules.size === 0) this.end();
   }
 
+  publishNames(): void {
+    if (this.#mustPublish)
+      this.peers.publish([...this.#schedules.keys()]).catch((error) => (this.#mustPublish ||= isTemporary(error)));
+    this.#mustPublish = false;
+  }
+
   readQuota(): Promise<unknown> {
     const read = async (): Promise<void> => {
       const { usedBytes, storeBytes } = limitsOf(await this.deps.context.store.query({ getLimits: {} }));
@@ -114,9 +120,7 @@ export class Dispatcher extends JobTask {
     for (let knownMs = offsetMs(); !this.stop.aborted; await abortablePause(context.clock, SKEW_MS_MAX, this.stop)) {
       // The lease shows since when the client is connected, so it is needed even if a full store has refused the roster's marks.
       context.lease();
-      if (this.#mustPublish)
-        this.peers.publish([...this.#schedules.keys()]).catch((error) => (this.#mustPublish ||= isTemporary(error)));
-      this.#mustPublish = false;
+      this.publishNames();
       if (Math.abs(offsetMs() - knownMs) < JUMP_MS_MIN) continue;
       knownMs = offsetMs();
       this.#forAll((schedule) => schedule.onClockJump());

@@ -59,11 +59,13 @@ export class ScheduleJob extends JobRun<TickGrant> {
     const [nextAt, replacedAt, hasDecided] = [new Date(nextMs), new Date(before.nextMs), decidedMs > before.decidedMs];
     if (hasDecided && timetable.after(nextMs) <= decidedMs)
       warn("a schedule is behind, and runs the ticks that it has missed", { behindMs: decidedMs - nextMs });
-    if (times !== before.times)
-      warn("the times of a schedule have changed", { from: before.times, to: times, replacedAt, nextAt });
+    const isChanged = !hasTimesOf(before, { times });
+    if (isChanged) warn("the times of a schedule have changed", { from: before.times, to: times, replacedAt, nextAt });
     const misfit = "a stored tick does not fit this replica's times; the replicas may differ in their time zone data";
     if (hasDecided && hasTimesOf(before, timetable) && !isTickOf(timetable, before.nextMs)) warn(misfit, { nextAt });
-    if (times !== before.times && !this.isAlone) void this.record.announce();
+    // A peer that thinks it is alone would store its own times again.
+    if (isChanged) this.dispatcher.publishNames();
+    if (isChanged && !this.isAlone) void this.record.announce();
     if (!lastRun?.isInterrupted || runs === before.runs) return;
     const { dueMs, runner, interruptions, error: reason, isFinal } = lastRun;
     const values = { dueAt: new Date(dueMs), runner, interruptions, reason };

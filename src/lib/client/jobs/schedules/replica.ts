@@ -77,7 +77,8 @@ export class ScheduleReplica extends ScheduleCheck {
     if (this.unread.size > 0 || result.type === "outdated") this.#wake(record.revisions.state);
     else if (result.type === "ran") this.checkSoon();
     else if (result.type === "sleep") this.#sleep(result.untilMs);
-    else if (result.type === "taken") this.#follow();
+    // A wait to run apart from other interrupted ticks also ends with time.
+    else if (result.type === "taken" || (result.type === "noPlace" && result.kind !== "first")) this.#follow();
     else this.unread.add("state");
     // A place may have become free while the check was ending.
     if (result.type === "noPlace" && dispatcher.runs.take(this, result.kind)) this.checkSoon();

@@ -31,7 +31,7 @@ export const isTickOwed = ({ nextMs, decidedMs }: ScheduleState): boolean => nex
 
 export const isTickOf = (timetable: Timetable, ms: number): boolean => timetable.after(ms - 1) === ms;
 
-export const hasTimesOf = ({ times }: ScheduleState, { times: own }: Timetable): boolean =>
+export const hasTimesOf = ({ times }: ScheduleState, { times: own }: Pick<Timetable, "times">): boolean =>
   times.cron === own.cron && times.timeZone === own.timeZone && times.everyMs === own.everyMs;
 
 /** Moves on until the next tick is owed or lies in the future. `missed` counts the ticks that `catchUp` has skipped. */
