@@ -212,6 +212,16 @@ test.each([
   expect(kinds).toEqual(["first", ...Array(starts - 2).fill("repeated"), "last"]);
 });
 
+test("a start that has held later ticks up for long still counts as interrupted, and so waits for another job's last start", () => {
+  const driver = new Driver({ cron: "* * * * * *" });
+  const kinds = [];
+  for (driver.nowMs = driver.state.nextMs; !driver.state.lastRun?.isFinal; driver.nowMs += 60_000) {
+    kinds.push(driver.check().kind);
+    driver.end("interrupted");
+  }
+  expect(kinds).toEqual(["first", "repeated", "repeated"]);
+});
+
 test("a newcomer leaves a tick that it has missed to the other replicas for 20 s, and then skips it", () => {
   const driver = new Driver({ cron: "@daily" }, { catchUp: "none" }, at("1T12:00"));
   driver.nowMs = driver.startedMs = at("2T00:00:01");

@@ -39,7 +39,7 @@ export interface ReplicaView {
   readonly decidesAtOnce: boolean;
 }
 
-/** Whether a start must be kept apart as that of an interrupted tick, and if so, whether it is the last permitted one. */
+/** Whether a tick has been interrupted before, and if so, whether this is its last permitted start and must run apart. */
 export type StartKind = "first" | "repeated" | "last";
 
 export interface StartStep {
@@ -158,10 +158,10 @@ function nextStart(records: ScheduleRecords, settings: ScheduleSettings, view: R
 
   const isRerun = trigger?.dueMs !== trigger?.askedMs || undefined;
   const run = { ...progress, trigger: trigger?.id, isRerun };
-  // The wait to run apart lasts as long as another job does. It is given up once it has held a later tick up for a while.
-  const isApart =
-    run.interruptions && view.nowMs <= Math.max(view.seenMs, settings.timetable.after(state.nextMs)) + SPREAD_MS;
-  const kind = !isApart ? "first" : isLastStart(state, settings, run, view.nowMs) ? "last" : "repeated";
+  // A last start may wait for as long as other jobs run, so it gives that up once it has held a later tick up for a while.
+  const waitsUntilMs = (): number => Math.max(view.seenMs, settings.timetable.after(state.nextMs)) + SPREAD_MS;
+  const isLast = (): boolean => isLastStart(state, settings, run, view.nowMs) && view.nowMs <= waitsUntilMs();
+  const kind = !run.interruptions ? "first" : isLast() ? "last" : "repeated";
   const readyMs = Math.max(waitEndsMs, trigger === undefined ? dueMs + jitterOf(settings) : 0);
   return { type: "start", state, missed: 0, run, kind, readyMs };
 }

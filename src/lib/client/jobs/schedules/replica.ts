@@ -78,7 +78,7 @@ export class ScheduleReplica extends ScheduleCheck {
     else if (result.type === "ran") this.checkSoon();
     else if (result.type === "sleep") this.#sleep(result.untilMs);
     // A wait to run apart from other interrupted ticks also ends with time.
-    else if (result.type === "taken" || (result.type === "noPlace" && result.kind !== "first")) this.#follow();
+    else if (result.type === "taken" || (result.type === "noPlace" && result.kind === "last")) this.#follow();
     else this.unread.add("state");
     // A place may have become free while the check was ending.
     if (result.type === "noPlace" && dispatcher.runs.take(this, result.kind)) this.checkSoon();
