@@ -16,7 +16,7 @@ import { CHANGED_KEY, CONTROLS_PREFIX, SCHEDULES_PREFIX, SKEW_MS_MAX } from "./s
 /** A start that waits in the session takes far more memory than a place in the queue. */
 const STARTS_UNDER_WAY_MAX = 256;
 /** Work is called this often in as many milliseconds. Runs that begin together can also end by one log entry. */
-const CALLS_PER_GROUP = 8;
+const CALLS_PER_GROUP = 16;
 /** The timers are set again when the wall clock has moved this far from the monotonic one. */
 const JUMP_MS_MIN = 50;
 
