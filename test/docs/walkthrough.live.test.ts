@@ -3,8 +3,9 @@
  *
  * - A `js` block whose first line is `// NAME` is saved under that name.
  * - A line of an `sh` block with the comment `# terminal N` runs until the end, and is then stopped as by Ctrl-C. Any other line
- *   runs to completion. All must exit with code 0.
- * - The lines of a `text` block must appear in the output of the `sh` block before it. A number at the end of a line may differ. * - A `console` block is left to `transcripts.live.test.ts`.
+ *   runs to completion, once the programs that are still running have printed something. All must exit with code 0.
+ * - The lines of a `text` block must appear in the output of the `sh` block before it. A number at the end of a line may differ.
+ * - A `console` block is left to `transcripts.live.test.ts`.
  *
  * A free port replaces the default port. `npm run check:package` tests the installation itself.
  */
@@ -101,6 +102,7 @@ async function follow(page: string, text = read(page)): Promise<{ commands: numb
   const url = `nats://127.0.0.1:${port}`;
   const env = { NATS_URL: url, TMPDIR: folder, LC_ALL: isChinese(page) ? "zh_CN.UTF-8" : "C" };
   const open: Terminal[] = [];
+  const programs: Terminal[] = [];
   let ofLastBlock: Terminal[] = [];
   const counts = { commands: 0, outputs: 0 };
 
@@ -112,9 +114,11 @@ async function follow(page: string, text = read(page)): Promise<{ commands: numb
     const command = typed.replace(/^npx graft /, `node node_modules/graft-ts/${PACKAGE.bin.graft} `);
     const staysOpen = /^(terminal|终端) \d$/.test(comment);
     if (!staysOpen && open.length > 0) await waitForCluster(url);
+    if (!staysOpen) for (const program of programs) await expect.poll(() => program.output).not.toBe("");
     const terminal = new Terminal(staysOpen ? `exec ${command}` : command, folder, env);
     ofLastBlock.push(terminal);
     counts.commands++;
+    if (staysOpen && typed.startsWith("node ")) programs.push(terminal);
     if (staysOpen) open.unshift(terminal);
     else await terminal.succeeds();
     if (typed.includes(" --port ")) await waitForCluster(url);
