@@ -261,8 +261,8 @@ describe("the verdict", () => {
 
   test("faults do not hide an error that the application also gets without them", async () => {
     const writeAfterRelease: Main = async ({ graft }) => {
-      await graft.kv.put("started", "yes");
-      await sleep(5000);
+      // Faults aim at writes, and these last longer than the time in which faults begin.
+      for (let count = 0; count < 25; count++) await graft.kv.put("beat", "yes").then(() => sleep(200));
       await graft.locks.request("a", ({ kv }) => void sleep(100).then(() => kv.put("a", "late")));
     };
     const error = await run(writeAfterRelease, { forMs: 4000, calmMs: 10_000 }).catch((error) => error);
