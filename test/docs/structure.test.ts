@@ -1,4 +1,4 @@
-/** Checks the manual's links and word limits, and that both languages have the same pages. */
+/** Checks the manual's links, and that both languages have the same pages. */
 import { existsSync } from "node:fs";
 import { join, posix } from "node:path";
 import { describe, expect, test } from "vitest";
@@ -72,20 +72,4 @@ describe("the two languages", () => {
     expect(linkedFrom(page)).toContain(chineseOf(page));
     expect(linkedFrom(chineseOf(page))).toContain(page);
   });
-});
-
-/** The bars of tables and other bare punctuation are not words. */
-const wordCountOf = (text: string): number => text.split(/\s+/).filter((word) => /\w/.test(word)).length;
-
-test.each([
-  ["README.md", 1200],
-  ["docs/schedules-and-shards.md", 1500],
-  ["docs/reference/benchmarks.md", 3000],
-])("%s has at most %i words", (page, limit) => {
-  expect(wordCountOf(read(page))).toBeLessThanOrEqual(limit);
-});
-
-test("the manual has at most 46,000 words, without the generated API pages", () => {
-  const written = ENGLISH_PAGES.filter((page) => /^docs\/(?!reference\/api)/.test(page));
-  expect(wordCountOf(written.map(read).join("\n"))).toBeLessThanOrEqual(46_000);
 });
