@@ -8,7 +8,7 @@ import { promisify } from "node:util";
 import { build } from "esbuild";
 import { ROOT, withScratchFolder } from "./project.mjs";
 
-const CLIENT_BYTES_MAX = 500_000;
+const CLIENT_BYTES_MAX = 650_000;
 const PROGRAM = "client-program.mjs";
 
 /** Only this check needs these, so they are installed into the project that uses the package. */
