@@ -18,7 +18,7 @@ const env = { NODE_COMPILE_CACHE: join(tmpdir(), "node-compile-cache") };
 const SIMULATION = "test/**/*.sim.test.ts";
 const LIVE = "test/**/*.live.test.ts";
 
-const QUICK_SIMULATION = "test/lab/simulator/seeds.sim.test.ts";
+const QUICK_SIMULATION = "test/lab/simulator/search/seeds.sim.test.ts";
 const QUICK_LIVE = "test/{docs/walkthrough,e2e/coordination-examples,e2e/failover,e2e/nats-server}.live.test.ts";
 
 /** These live tests keep every core busy, or measure what a busy neighbour would change. */

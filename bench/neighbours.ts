@@ -2,7 +2,7 @@
  * Measures what one greedy client does to a bystander, on real processes, with graft-ts and etcd in turns (`neighbours/turn.ts`). A
  * further case measures how fast one change reaches many watches, also with JetStream (`neighbours/fan-out.ts`).
  */
-import { GREEDY_KINDS } from "../src/lab/greedy/greedy-client.ts";
+import { GREEDY_KINDS } from "../src/lab/workload/greedy/greedy-client.ts";
 import type { LineName, NeighbourSystem } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
 import { SYSTEMS, type SystemName } from "./deployed/turn.ts";

@@ -26,18 +26,11 @@ export type { ClusterClient } from "./lab/cluster/clients/cluster-client.ts";
 export type { Cluster } from "./lab/cluster/cluster.ts";
 export type { ClockFaultOptions, ClusterNode, DiskFaultKind } from "./lab/cluster/cluster-node.ts";
 export type { ClusterEvent } from "./lab/cluster/events.ts";
-export type { ActiveFault, InjectOptions } from "./lab/cluster/faults/active-fault.ts";
 export type { BrokerFaults, Duration, FaultOptions, LinkFaults } from "./lab/cluster/faults/fault-api.ts";
 export type { ClusterOptions, RestartOptions } from "./lab/cluster/options.ts";
 export type { ClockTrouble, DiskTrouble, Link, LinkWeather } from "./lab/deprecated.ts";
-export type {
-  DiskFault,
-  Fault,
-  FaultLink,
-  Filter,
-  LastingClientFault,
-  LinkCondition,
-} from "./lab/scenario/language/syntax.ts";
+export type { ActiveFault, InjectOptions } from "./lab/faults/active-fault.ts";
+export type { DiskFault, Fault, FaultLink, Filter, LastingClientFault, LinkCondition } from "./lab/faults/fault.ts";
 export type {
   CreateApplication,
   ReplicaContext,

@@ -1,8 +1,8 @@
 /** The worker of the simulator's thread pool. A task runs a range of seeds in sequence or one seed of an application, or measures one timing. */
-import { runSeeds, type SeedsTask } from "../src/lab/simulator/campaign.ts";
-import type { Verdict } from "../src/lab/simulator/run.ts";
+import { runSeeds, type SeedsTask } from "../src/lab/simulator/search/campaign.ts";
+import type { Verdict } from "../src/lab/simulator/search/run.ts";
 
-export { simulateTiming } from "../src/lab/simulator/timing-run.ts";
+export { simulateTiming } from "../src/lab/timing/simulated.ts";
 export { seedsOfModule, trySeedOfModule } from "./application-tasks.ts";
 
 export default (task: SeedsTask): Promise<Verdict[]> => runSeeds(task);

@@ -5,7 +5,7 @@
 import { on } from "node:events";
 import type { Etcd3, IOptions, IWatchResponse } from "etcd3";
 import protobuf from "protobufjs/minimal.js";
-import type { LoadBatch } from "../../src/lab/greedy/load-client.ts";
+import type { LoadBatch } from "../../src/lab/workload/greedy/load-client.ts";
 import { framed, GrpcConnection } from "../peers/grpc.ts";
 import { BUILT_SERVERS, findProgram, freePorts, isInstalled, until } from "../peers/scratch.ts";
 import { DIRECT, HEALTHY_MS_MAX, MEMBERS, Members, type Route, type StoreClient, type System } from "./system.ts";

@@ -1,5 +1,5 @@
 /** Measures how long one small change takes to reach many watches, from the call of the put until the last watch has shown it. */
-import { numberedValue, numberOf, times } from "../../src/lab/greedy/load-client.ts";
+import { numberedValue, numberOf, times } from "../../src/lab/workload/greedy/load-client.ts";
 import { sharedController } from "../../src/lib/client/calls/signals.ts";
 import { withDeadline } from "../harness.ts";
 import { type CountedCalls, measureDeployedCalls, warmUpMs } from "./calls.ts";

@@ -4,7 +4,7 @@ import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { VERSION } from "../../src/cli/version.ts";
-import { type LoadClient, loadClientOf } from "../../src/lab/greedy/load-client.ts";
+import { type LoadClient, loadClientOf } from "../../src/lab/workload/greedy/load-client.ts";
 import { connect } from "../../src/lib/client/connect.ts";
 import type { BenchBroker } from "../arguments.ts";
 import { until } from "../peers/scratch.ts";

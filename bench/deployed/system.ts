@@ -1,5 +1,5 @@
 /** The interface of a system that is deployed as three processes and called through its own Node client. */
-import type { LoadClient } from "../../src/lab/greedy/load-client.ts";
+import type { LoadClient } from "../../src/lab/workload/greedy/load-client.ts";
 import { ServerProcess } from "../peers/scratch.ts";
 import type { DeployedBroker } from "./broker.ts";
 

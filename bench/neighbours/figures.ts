@@ -1,6 +1,6 @@
 /** Turns the results of the neighbours benchmark into figures. Several runs are pooled: counts add up, and so do times and bytes. */
-import type { Harm } from "../../src/lab/greedy/bystander.ts";
-import type { GreedyKind } from "../../src/lab/greedy/greedy-client.ts";
+import type { Harm } from "../../src/lab/workload/greedy/bystander.ts";
+import type { GreedyKind } from "../../src/lab/workload/greedy/greedy-client.ts";
 import type { NeighbourSystem } from "../arguments.ts";
 import { FAN_OUT_TITLE } from "../deployed/fan-out.ts";
 import { MEMBERS } from "../deployed/system.ts";

@@ -2,9 +2,9 @@
  * One turn of the neighbours benchmark: a fresh cluster, a bystander and one greedy client. This process deploys the cluster, carries its
  * lines and is the bystander.
  */
-import { Bystander, type Harm } from "../../src/lab/greedy/bystander.ts";
-import type { GreedyKind } from "../../src/lab/greedy/greedy-client.ts";
-import { times } from "../../src/lab/greedy/load-client.ts";
+import { Bystander, type Harm } from "../../src/lab/workload/greedy/bystander.ts";
+import type { GreedyKind } from "../../src/lab/workload/greedy/greedy-client.ts";
+import { times } from "../../src/lab/workload/greedy/load-client.ts";
 import { realClock } from "../../src/lib/platform/real-clock.ts";
 import { measureCalls } from "../deployed/calls.ts";
 import { type Deployment, DIRECT, MEMBERS } from "../deployed/system.ts";

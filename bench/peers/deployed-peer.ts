@@ -1,5 +1,5 @@
 /** Lets the commit benchmark drive any system of `deployed/`, through that system's own Node client. All connections go to the leader. */
-import { times } from "../../src/lab/greedy/load-client.ts";
+import { times } from "../../src/lab/workload/greedy/load-client.ts";
 import { DIRECT, type System, serverPidsOf } from "../deployed/system.ts";
 import { filledValue, keyName, type PeerKind } from "./peer.ts";
 import { cpuUsOf, Scratch } from "./scratch.ts";

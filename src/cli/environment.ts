@@ -4,7 +4,8 @@
  */
 
 import type { ClusterOptions } from "../lab/cluster/cluster.ts";
-import type { CancellableTimers, RunningCluster } from "../lab/console/running-cluster.ts";
+import type { RunningCluster } from "../lab/console/running-cluster.ts";
+import type { CancellableTimers } from "../lab/dashboard/cancellable-timers.ts";
 import type { Dashboard, DashboardOptions } from "../lab/dashboard/server.ts";
 import type { EnvVars } from "./args/env-vars.ts";
 

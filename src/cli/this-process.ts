@@ -5,7 +5,7 @@
  * `process.exit`, because workers may still keep the process alive after a second Ctrl-C.
  */
 
-import type { CancellableTimers } from "../lab/console/running-cluster.ts";
+import type { CancellableTimers } from "../lab/dashboard/cancellable-timers.ts";
 import { firstGarbledArgument } from "./inherited/encoding.ts";
 import { detectNohup } from "./inherited/nohup.ts";
 import { StopSignals } from "./terminal/stop-signals.ts";

@@ -1,6 +1,6 @@
 /** The former names of the lab's public types. */
 import type { ClockFaultOptions, DiskFaultKind } from "./cluster/cluster-node.ts";
-import type { FaultLink, LinkCondition } from "./scenario/language/syntax.ts";
+import type { FaultLink, LinkCondition } from "./faults/fault.ts";
 
 /** @deprecated Use `ClockFaultOptions`. */
 export type ClockTrouble = ClockFaultOptions;

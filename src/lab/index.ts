@@ -7,17 +7,10 @@ export type { ClusterClient } from "./cluster/clients/cluster-client.ts";
 export { type Cluster, startCluster } from "./cluster/cluster.ts";
 export type { ClockFaultOptions, ClusterNode, DiskFaultKind } from "./cluster/cluster-node.ts";
 export type { ClusterEvent } from "./cluster/events.ts";
-export type { ActiveFault, InjectOptions } from "./cluster/faults/active-fault.ts";
 export type { BrokerFaults, Duration, FaultOptions, LinkFaults } from "./cluster/faults/fault-api.ts";
 export type { ClusterOptions, RestartOptions } from "./cluster/options.ts";
-export type {
-  DiskFault,
-  Fault,
-  FaultLink,
-  Filter,
-  LastingClientFault,
-  LinkCondition,
-} from "./scenario/language/syntax.ts";
+export type { ActiveFault, InjectOptions } from "./faults/active-fault.ts";
+export type { DiskFault, Fault, FaultLink, Filter, LastingClientFault, LinkCondition } from "./faults/fault.ts";
 export type {
   CreateApplication,
   ReplicaContext,

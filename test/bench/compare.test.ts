@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { compare, interval } from "../../bench/compare.ts";
 import { BenchRecorder } from "../../bench/record.ts";
 import type { Better } from "../../bench/summary.ts";
-import { Rng } from "../../src/lab/scenario/rng.ts";
+import { Rng } from "../../src/lab/rng.ts";
 import { SEED } from "../support/seed.ts";
 
 const rng = new Rng(`samples ${SEED}`);

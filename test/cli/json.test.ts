@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { eventJson, summaryJson } from "../../src/cli/terminal/event-json.ts";
 import { failureJson, misuseJson } from "../../src/cli/terminal/json-lines.ts";
 import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
-import { EMPTY_TALLY, tallied } from "../../src/lab/console/tally.ts";
+import { EMPTY_TALLY, tallied } from "../../src/lab/cluster/text/tally.ts";
 import { GraftError } from "../../src/lib/errors.ts";
 
 const stopped = (node: string, failed: boolean): ClusterEvent => ({

@@ -4,7 +4,7 @@ import { objectLine } from "../../src/cli/terminal/json-lines.ts";
 import { formatMoment, formatSpan, formatTime } from "../../src/i18n/format.ts";
 import { editDistance } from "../../src/i18n/suggest.ts";
 import { clipText, padEndTo, padStartTo, printable, textWidth } from "../../src/i18n/text-width.ts";
-import { clipSpans, span, spansText, spansWidth } from "../../src/lab/console/span.ts";
+import { clipSpans, span, spansText, spansWidth } from "../../src/lab/cluster/text/span.ts";
 
 describe("the width of a text", () => {
   test.each([

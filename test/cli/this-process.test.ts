@@ -1,6 +1,6 @@
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { exitWith, stopSignal, thisProcess } from "../../src/cli/this-process.ts";
-import { forbidNondeterminism } from "../../src/lab/simulator/determinism-guard.ts";
+import { forbidNondeterminism } from "../../src/lab/simulator/environment/determinism-guard.ts";
 
 afterEach(() => vi.restoreAllMocks());
 

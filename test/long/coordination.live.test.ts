@@ -1,7 +1,7 @@
 import { fileURLToPath } from "node:url";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { type Graft, type KvChange, startNode } from "../../src/index.ts";
-import { Rng } from "../../src/lab/scenario/rng.ts";
+import { Rng } from "../../src/lab/rng.ts";
 import { natsServerMissing, skipNote } from "../conformance/servers.ts";
 import { eventually } from "../support/eventually.ts";
 import { EXAMPLE } from "../support/nats-keys.ts";

@@ -11,7 +11,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
 import { type Call, KvHistory, type KvOperation, operationText } from "../../src/lab/checkers/history.ts";
 import { linearizabilityViolation } from "../../src/lab/checkers/linearizability.ts";
-import { callKv } from "../../src/lab/scenario/client-call.ts";
+import { callKv } from "../../src/lab/workload/client-call.ts";
 import type { KvClient } from "../../src/lib/client/kv/kv-client.ts";
 import { connectKv } from "../../src/lib/client/session/connect.ts";
 import { isGraftError } from "../../src/lib/errors.ts";

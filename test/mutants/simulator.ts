@@ -10,8 +10,8 @@
 import { readFileSync } from "node:fs";
 import { parseScenario } from "../../src/lab/scenario/language/parse.ts";
 import { PROFILE_NAMES } from "../../src/lab/simulator/faults/profiles.ts";
-import { simulate } from "../../src/lab/simulator/run.ts";
-import { simulateScenario } from "../../src/lab/simulator/script.ts";
+import { simulateScenario } from "../../src/lab/simulator/scenario/backend.ts";
+import { simulate } from "../../src/lab/simulator/search/run.ts";
 
 /** The current seed and the number of seeds begun, which an uncaught exception must report too. */
 const progress: { seed?: number; seeds: number } = { seeds: 0 };

@@ -8,7 +8,7 @@
 import { expect, onTestFinished, test } from "vitest";
 import { connectKv, type Member, startNode } from "../../src/index.ts";
 import { startBroker } from "../../src/lab/broker/server.ts";
-import { replay } from "../../src/lab/simulator/replay.ts";
+import { replay } from "../../src/lab/simulator/search/replay.ts";
 import { decodeRecording } from "../../src/lib/operations/diagnostics/recorder/recording.ts";
 import { realFileSystem } from "../../src/lib/storage/file-system.ts";
 import { openFormationFile } from "../../src/lib/storage/formation-file.ts";

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { connect as connectNats } from "nats";
 import { expect, onTestFinished, test } from "vitest";
 import { type Graft, type LockState, type Member, restore } from "../../src/index.ts";
-import { replay } from "../../src/lab/simulator/replay.ts";
+import { replay } from "../../src/lab/simulator/search/replay.ts";
 import { parseObservation } from "../../src/lib/operations/diagnostics/leader-change/parse.ts";
 import { decodeRecording } from "../../src/lib/operations/diagnostics/recorder/recording.ts";
 import { statusFrom } from "../../src/lib/operations/operator/node-status.ts";

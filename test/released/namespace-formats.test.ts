@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { expect, test } from "vitest";
-import { MemoryFileSystem } from "../../src/lab/memory/memory-file-system.ts";
+import { MemoryFileSystem } from "../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import { restoreBackup } from "../../src/lib/node/restore/restore.ts";
 import { verify } from "../../src/lib/operations/backup/verify.ts";
 import { environmentOn, FOLDER, Replica, startOn } from "../lib/node/restore/old-cluster.ts";

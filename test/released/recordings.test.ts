@@ -1,6 +1,6 @@
 /** The recordings come from `write-recordings.mjs` and `write-level-3-fixtures.mjs`, and must never change. */
 import { expect, test } from "vitest";
-import { replay } from "../../src/lab/simulator/replay.ts";
+import { replay } from "../../src/lab/simulator/search/replay.ts";
 import { decodeRecording } from "../../src/lib/operations/diagnostics/recorder/recording.ts";
 import { fixturesOf } from "./fixture-files.ts";
 

@@ -11,6 +11,18 @@ const LAYERS = ["node", "operations", "client", "storage", "store", "nats", "wir
 
 const layerOf = (path: string) => LAYERS.indexOf(path.split("/")[2] ?? "");
 
+const LAB_LAYERS = [
+  ...["index.ts", "deprecated.ts", "console", "dashboard", "chaos", "timing", "simulator", "scenario", "cluster"],
+  ...["workload", "broker", "faults", "checkers", "rng.ts"],
+];
+
+const labLayerOf = (path: string) => LAB_LAYERS.indexOf(path.split("/")[2] ?? "");
+
+const SIMULATOR = "src/lab/simulator/";
+const SIMULATOR_LAYERS = ["application", "search", "scenario", "workloads", "faults", "environment", "model"];
+
+const simulatorLayerOf = (path: string) => SIMULATOR_LAYERS.indexOf(path.split("/")[3] ?? "");
+
 /** The features that each folder of the client may import. Every folder may import the parts that are no feature. */
 const CLIENT_FOLDERS: Record<string, string[]> = {
   jobs: ["jobs", "claims", "kv", "watch"],
@@ -47,6 +59,10 @@ const FILE_RULES: Record<string, (from: string, to: string) => boolean> = {
     within(from, "src/i18n/") && !within(to, "src/i18n/", "src/lib/"),
   "a folder of the library imports only the folders below it": (from, to) =>
     within(from, "src/lib/") && within(to, "src/lib/") && layerOf(to) < layerOf(from),
+  "a folder of the lab imports only the folders below it": (from, to) =>
+    within(from, "src/lab/") && within(to, "src/lab/") && labLayerOf(to) < labLayerOf(from),
+  "a folder of the simulator imports only the folders below it": (from, to) =>
+    within(from, SIMULATOR) && within(to, SIMULATOR) && simulatorLayerOf(to) < simulatorLayerOf(from),
   "the core imports nothing": (from, to) => within(from, ...lib("raft/core/")) && !within(to, ...lib("raft/core/")),
   "ports import only the core": (from, to) =>
     within(from, ...lib("raft/ports/")) && !within(to, ...lib("raft/ports/", "raft/core/", "errors.ts")),
@@ -118,6 +134,12 @@ describe("the source", () => {
     expect(sources.filter(({ path }) => within(path, "src/lib/") && layerOf(path) < 0)).toEqual([]);
   });
 
+  test("has only the known folders in the lab and in its simulator", () => {
+    const paths = sources.map(({ path }) => path);
+    expect(paths.filter((path) => within(path, "src/lab/") && labLayerOf(path) < 0)).toEqual([]);
+    expect(paths.filter((path) => within(path, SIMULATOR) && simulatorLayerOf(path) < 0)).toEqual([]);
+  });
+
   test("has no import cycle", () => {
     expect(cycles([...sources, ...sourcesUnder("bench")])).toEqual([]);
   });
@@ -143,6 +165,8 @@ describe("the checks", () => {
     ["src/lib/node/x.ts", 'import type { X } from "../../lab/cluster/cluster.ts";', "only the library"],
     ["workers/raft-node.ts", 'import "../src/lab/faults/fault-ports.ts";', "only the library"],
     ["src/lab/x.ts", 'const x = await import("../cli/main.ts");', "not import the commands"],
+    ["src/lab/faults/x.ts", 'import type { X } from "../scenario/language/syntax.ts";', "a folder of the lab"],
+    ["src/lab/simulator/faults/x.ts", 'import type { X } from "../search/verdict.ts";', "a folder of the simulator"],
     ["src/i18n/x.ts", 'import "../lab/y.ts";', "messages import neither"],
     ["src/lib/raft/core/x.ts", 'import type { X } from "../ports/clock.ts";', "imports nothing"],
     ["src/lib/raft/core/x.ts", 'import { randomInt } from "node:crypto";', "no platform"],

@@ -96,7 +96,7 @@ export function scenarioCommand(
 }
 
 async function loadPlayer(backend: ScenarioCommandEnvironment["backend"]): Promise<ScenarioCommandEnvironment["play"]> {
-  if (backend === "simulator") return (await import("../../lab/simulator/script.ts")).simulateScenario;
+  if (backend === "simulator") return (await import("../../lab/simulator/scenario/backend.ts")).simulateScenario;
   // Exiting is enough to clean up, because the broker and the data folder have exit handlers of their own.
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) thisProcess.onSignal(signal, () => void exitWith(130));
   return (await import("../../lab/scenario/live/backend.ts")).playLive;

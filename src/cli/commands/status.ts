@@ -3,7 +3,7 @@ import { failureMessage } from "../../i18n/error-message.ts";
 import { formatTime } from "../../i18n/format.ts";
 import { textsOf } from "../../i18n/messages.ts";
 import { statusTranslator } from "../../i18n/status-messages.ts";
-import { clipSpans, span } from "../../lab/console/span.ts";
+import { clipSpans, span } from "../../lab/cluster/text/span.ts";
 import { isGraftError } from "../../lib/errors.ts";
 import { openOperatorChannel } from "../../lib/operations/operator/channel.ts";
 import type { ClusterStatus } from "../../lib/operations/operator/cluster-status.ts";

@@ -1,8 +1,8 @@
 /** Formats the events of `graft-cluster` as JSON lines. json-lines.ts describes the format. */
 
 import type { ClusterEvent } from "../../lab/cluster/events.ts";
+import { type RunTally, runDurationMs } from "../../lab/cluster/text/tally.ts";
 import type { ChaosNote } from "../../lab/console/chaos-text.ts";
-import { type RunTally, runDurationMs } from "../../lab/console/tally.ts";
 import { objectLine, roundMs } from "./json-lines.ts";
 
 export function eventJson(event: Exclude<ClusterEvent, { type: "clusterStopped" }>, atMs: number): string {

@@ -4,7 +4,7 @@
  */
 
 import { clipText, printable, textWidth } from "../../i18n/text-width.ts";
-import { span } from "../../lab/console/span.ts";
+import { span } from "../../lab/cluster/text/span.ts";
 import { PROMPT_SIGN, type TypedLine } from "../../lab/console/view.ts";
 import type { InputLine } from "./screen.ts";
 

@@ -10,8 +10,8 @@
  * line, and ED clears to the end of the screen.
  */
 
+import { type Span, spansText, spansWidth } from "../../lab/cluster/text/span.ts";
 import type { TerminalSize } from "../../lab/console/node-table.ts";
-import { type Span, spansText, spansWidth } from "../../lab/console/span.ts";
 import { wrapSpans } from "../../lab/console/wrap.ts";
 import type { Output } from "../environment.ts";
 

@@ -4,7 +4,7 @@ import { hasCode } from "../../lib/client/calls/store-access.ts";
 import { connectOperator, type Operator } from "../../lib/operations/manage/operator.ts";
 import { realClock } from "../../lib/platform/real-clock.ts";
 import type { NatsAccess } from "../../lib/raft/ports/nats.ts";
-import { outcomeOfError } from "../scenario/client-call.ts";
+import { outcomeOfError } from "../workload/client-call.ts";
 
 export interface ChaosOperatorOptions {
   readonly cluster: string;

@@ -1,8 +1,6 @@
 /** Runs the activities of the coordination workload on one live client. Now and then a fault hits the client as a holder. */
 import { abortablePause, onAbort, sharedController } from "../../lib/client/calls/signals.ts";
-import type { RecordedClient } from "../scenario/clients/recorded-client.ts";
-import type { Recorder } from "../scenario/clients/recorder.ts";
-import type { Rng } from "../scenario/rng.ts";
+import type { Rng } from "../rng.ts";
 import { type ActivityDeps, failed, GIVEN_UP, repeatActivity, type WorkloadProcess } from "../workload/activity.ts";
 import {
   acquiring,
@@ -13,6 +11,8 @@ import {
   semaphore,
   severalNames,
 } from "../workload/claim-activities.ts";
+import type { RecordedClient } from "../workload/clients/recorded-client.ts";
+import type { Recorder } from "../workload/clients/recorder.ts";
 import { conditional, mirroring } from "../workload/compared-activities.ts";
 import { COUNTER_KEYS, counting, sweeping, updating } from "../workload/extended-key-activities.ts";
 import { burst, expiring, transfer, watching } from "../workload/key-activities.ts";

@@ -13,12 +13,12 @@ import { within } from "../../lib/platform/deadline.ts";
 import { realClock } from "../../lib/platform/real-clock.ts";
 import type { NatsAccess } from "../../lib/raft/ports/nats.ts";
 import { DEFAULT_NAMESPACE } from "../../lib/raft/ports/store.ts";
-import { outcomeOfError } from "../scenario/client-call.ts";
-import { RecordedClient } from "../scenario/clients/recorded-client.ts";
-import { noCounts, Recorder } from "../scenario/clients/recorder.ts";
+import type { Rng } from "../rng.ts";
 import { LiveClientProcess } from "../scenario/live/client-process.ts";
-import type { Rng } from "../scenario/rng.ts";
 import { LOCKS } from "../workload/claim-activities.ts";
+import { outcomeOfError } from "../workload/client-call.ts";
+import { RecordedClient } from "../workload/clients/recorded-client.ts";
+import { noCounts, Recorder } from "../workload/clients/recorder.ts";
 import { ChaosOperator } from "./chaos-operator.ts";
 import { CLIENT_TTL_MS, startActivities } from "./coordination-client.ts";
 

@@ -9,16 +9,16 @@ import { reasonOf } from "../../lib/errors.ts";
 import { realClock } from "../../lib/platform/real-clock.ts";
 import type { NatsAccess } from "../../lib/raft/ports/nats.ts";
 import type { Cluster } from "../cluster/cluster.ts";
-import { Bystander } from "../greedy/bystander.ts";
+import type { Rng } from "../rng.ts";
+import { Bystander } from "../workload/greedy/bystander.ts";
 import {
   GREEDY_KINDS,
   type GreedyKind,
   type GreedySizes,
   isStatedLimit,
   prepareGreedy,
-} from "../greedy/greedy-client.ts";
-import { type LoadClient, loadClientOf } from "../greedy/load-client.ts";
-import type { Rng } from "../scenario/rng.ts";
+} from "../workload/greedy/greedy-client.ts";
+import { type LoadClient, loadClientOf } from "../workload/greedy/load-client.ts";
 import type { Findings } from "./report.ts";
 
 export interface GreedyLoadDeps {

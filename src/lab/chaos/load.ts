@@ -6,7 +6,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import type { KvClient } from "../../lib/client/kv/kv-client.ts";
 import { type ClientConnection, connectKv } from "../../lib/client/session/connect.ts";
 import type { KvOperation, KvOutcome } from "../checkers/history.ts";
-import { callKv, outcomeOfError } from "../scenario/client-call.ts";
+import { callKv, outcomeOfError } from "../workload/client-call.ts";
 import { KvCalls } from "../workload/kv-calls.ts";
 import { CoordinationLoad, type CoordinationLoadOptions } from "./coordination-load.ts";
 import { OperationHistory } from "./operation-history.ts";

@@ -6,8 +6,8 @@
  * For a closed key, only the set of possible final values is kept. The key is read once more at the end of the run.
  */
 import { type Call, KvHistory, type KvOperation, type KvOutcome } from "../checkers/history.ts";
+import { lastValues } from "../checkers/last-values.ts";
 import { linearizabilityViolation } from "../checkers/linearizability.ts";
-import { lastValues } from "./last-values.ts";
 
 /** A history of this length is quick to check, whatever it contains. */
 const OPERATIONS_A_KEY = 200;

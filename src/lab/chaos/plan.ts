@@ -8,8 +8,8 @@
  */
 
 import { DRIFT_MAX } from "../../lib/raft/core/types.ts";
-import type { DiskFault, Fault, FaultLink, LinkCondition } from "../scenario/language/syntax.ts";
-import type { Rng } from "../scenario/rng.ts";
+import type { DiskFault, Fault, FaultLink, LinkCondition } from "../faults/fault.ts";
+import type { Rng } from "../rng.ts";
 
 export const CHAOS_LEVELS = ["gentle", "rough", "brutal", "greedy"] as const;
 /** How many faults a chaos run injects, and which kinds. */

@@ -3,7 +3,7 @@
  */
 import type { NodeId } from "../../lib/raft/core/types.ts";
 import type { WatchStats } from "../checkers/sentinel/watch.ts";
-import type { CoordinationCounts } from "../scenario/clients/recorder.ts";
+import type { CoordinationCounts } from "../workload/clients/recorder.ts";
 import type { ChaosLevel } from "./plan.ts";
 
 /** A broken promise that a checker has found. */

@@ -14,9 +14,10 @@ import type { Index, NodeId } from "../../lib/raft/core/types.ts";
 import type { ClientResponse } from "../../lib/raft/ports/client-listener.ts";
 import { byteStringOf } from "../../lib/store/keys/bytes.ts";
 import { encodeQuery } from "../../lib/store/keys/format.ts";
+import type { InjectOptions } from "../faults/active-fault.ts";
+import type { Fault } from "../faults/fault.ts";
 import type { NodeFaults } from "../faults/node-faults.ts";
-import type { Fault } from "../scenario/language/syntax.ts";
-import type { InjectOptions } from "./faults/active-fault.ts";
+import { NO_FAULTS } from "../faults/node-plan.ts";
 import {
   asOptions,
   type Duration,
@@ -28,7 +29,6 @@ import {
   signedDurationOf,
 } from "./faults/fault-api.ts";
 import type { FaultyNode } from "./faults/faulty-cluster.ts";
-import { NO_FAULTS } from "./faults/node-plan.ts";
 import { LabWorker } from "./lab-worker.ts";
 
 export type Inject = (fault: Fault<NodeId>, options?: InjectOptions) => Promise<void>;

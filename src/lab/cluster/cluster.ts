@@ -25,7 +25,8 @@ import { warnOfIgnored } from "../../lib/platform/unknown-options.ts";
 import type { Cause } from "../../lib/raft/core/effect.ts";
 import type { NodeId, Timing } from "../../lib/raft/core/types.ts";
 import type { NatsAccess } from "../../lib/raft/ports/nats.ts";
-import type { Fault } from "../scenario/language/syntax.ts";
+import type { ActiveFault, InjectOptions } from "../faults/active-fault.ts";
+import type { Fault } from "../faults/fault.ts";
 import { type BrokerHandle, openBroker } from "./broker-handle.ts";
 import { ClusterClient } from "./clients/cluster-client.ts";
 import { ClusterClients } from "./clients/cluster-clients.ts";
@@ -33,7 +34,6 @@ import { ClusterNode } from "./cluster-node.ts";
 import { ClusterNodes, firstIds } from "./cluster-nodes.ts";
 import { type DataFolder, openDataFolder } from "./data-folder.ts";
 import type { ClusterEvent } from "./events.ts";
-import type { ActiveFault, InjectOptions } from "./faults/active-fault.ts";
 import {
   BrokerFaults,
   type Duration,

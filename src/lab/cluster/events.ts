@@ -4,7 +4,7 @@ import type { ErrorCode, ErrorValues } from "../../lib/errors.ts";
 import type { Why } from "../../lib/operations/diagnostics/leader-change/explain.ts";
 import type { Cause, RoleName } from "../../lib/raft/core/effect.ts";
 import type { NodeId, Term } from "../../lib/raft/core/types.ts";
-import type { ActiveFault } from "./faults/active-fault.ts";
+import type { ActiveFault } from "../faults/active-fault.ts";
 
 export interface EventError {
   readonly code: ErrorCode;

@@ -6,10 +6,10 @@ import { within } from "../../lib/platform/deadline.ts";
 import { parseDurationMs } from "../../lib/platform/duration.ts";
 import { checkOptionNames } from "../../lib/platform/unknown-options.ts";
 import type { Index, NodeId } from "../../lib/raft/core/types.ts";
-import { faultText } from "../scenario/language/write-fault.ts";
+import type { ActiveFault } from "../faults/active-fault.ts";
+import { faultText } from "../faults/write-fault.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import type { ClusterNodes } from "./cluster-nodes.ts";
-import type { ActiveFault } from "./faults/active-fault.ts";
 import type { LeaderWatch } from "./leader-watch.ts";
 
 const TIMEOUT_DEFAULT_MS = 10_000;

@@ -5,8 +5,8 @@ import type { Translate } from "../../i18n/messages.ts";
 import { printable } from "../../i18n/text-width.ts";
 import type { ChaosLevel } from "../chaos/plan.ts";
 import type { ChaosReport } from "../chaos/report.ts";
-import { momentSpan, noteLine } from "./event-line.ts";
-import { type Span, span } from "./span.ts";
+import { momentSpan, noteLine } from "../cluster/text/event-line.ts";
+import { type Span, span } from "../cluster/text/span.ts";
 
 /** An event of the chaos run itself, as opposed to an event of the cluster. */
 export type ChaosNote =

@@ -12,7 +12,7 @@ import {
   type Filter,
   isDoneOnce,
   type LinkCondition,
-} from "../scenario/language/syntax.ts";
+} from "../faults/fault.ts";
 
 /** `lastsMs` is null for a fault that lasts until it is healed. */
 export function faultAnswer(translate: Translate, fault: Fault<string>, lastsMs: number | null): string {

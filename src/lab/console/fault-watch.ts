@@ -3,7 +3,7 @@
 import { formatSpan } from "../../i18n/format.ts";
 import type { Translate } from "../../i18n/messages.ts";
 import type { ClusterEvent } from "../cluster/events.ts";
-import { type Span, span } from "./span.ts";
+import { type Span, span } from "../cluster/text/span.ts";
 
 export interface SeenFault {
   /** The fault in the scenario language. */

@@ -8,7 +8,7 @@ import type { Translate } from "../../i18n/messages.ts";
 import { padEndTo, padStartTo, textWidth } from "../../i18n/text-width.ts";
 import type { RoleName } from "../../lib/raft/core/effect.ts";
 import type { NodeReport } from "../../lib/raft/driver/report.ts";
-import { clipSpans, type Span, type Style, span } from "./span.ts";
+import { clipSpans, type Span, type Style, span } from "../cluster/text/span.ts";
 
 /** `noAnswer` means that the node's latest report is overdue. Its previous report is still shown, dimmed. */
 export type NodeRowStatus = "starting" | "answering" | "noAnswer" | "hung" | "down";

@@ -1,7 +1,8 @@
 /** The parsed commands of the prompt, as plain data. A name such as `leader` is resolved only when the command runs. */
 import type { ChaosLevel } from "../chaos/plan.ts";
+import type { Fault } from "../faults/fault.ts";
 import type { SyntaxProblem } from "../scenario/language/cursor.ts";
-import type { Fault, NodeName } from "../scenario/language/syntax.ts";
+import type { NodeName } from "../scenario/language/syntax.ts";
 
 /** The largest seed that a user may type. */
 export const SEED_MAX = 999_999_999;

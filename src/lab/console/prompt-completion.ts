@@ -3,8 +3,8 @@
  * position.
  */
 import { toHalfWidth } from "../../lib/platform/full-width.ts";
+import { MESSAGE_KINDS } from "../faults/message-kinds.ts";
 import type { ExpectedToken } from "../scenario/language/cursor.ts";
-import { MESSAGE_KINDS } from "../scenario/language/kinds.ts";
 import { expectedAfter } from "./prompt-grammar.ts";
 import { PROMPT_KEYWORDS } from "./prompt-tokens.ts";
 

@@ -13,7 +13,8 @@ import { clipText, printable } from "../../i18n/text-width.ts";
 import { whySentence } from "../../i18n/why-sentence.ts";
 import { type GraftError, isGraftError } from "../../lib/errors.ts";
 import type { ClusterEvent } from "../cluster/events.ts";
-import { lifetimeOf } from "../cluster/faults/kinds-of-fault.ts";
+import type { CancellableTimers } from "../dashboard/cancellable-timers.ts";
+import { lifetimeOf } from "../faults/kinds-of-fault.ts";
 import { UnresolvedName } from "../scenario/conditions.ts";
 import type { NodeName } from "../scenario/language/syntax.ts";
 import { type NodeRoster, oneIn, resolvedFault, severalIn } from "../scenario/resolve.ts";
@@ -23,7 +24,7 @@ import type { ChaosControl } from "./prompt-chaos.ts";
 import type { PromptCommand } from "./prompt-command.ts";
 import { commandHelpLines, promptHelpLines } from "./prompt-text.ts";
 import { isPromptKeyword } from "./prompt-tokens.ts";
-import type { CancellableTimers, RunningCluster } from "./running-cluster.ts";
+import type { RunningCluster } from "./running-cluster.ts";
 
 export interface PromptAnswer {
   readonly ok: boolean;

@@ -7,11 +7,11 @@
 
 import { toHalfWidth } from "../../lib/platform/full-width.ts";
 import { CHAOS_LEVELS } from "../chaos/plan.ts";
+import { SIMULATED_KEYWORDS } from "../faults/fault.ts";
 import { type ExpectedToken, ParseError, type SyntaxProblem, TokenCursor } from "../scenario/language/cursor.ts";
 import { Names, NODE_ID, needNode, needNumber, takeLifetime, takeNode } from "../scenario/language/keywords.ts";
 import { takeFault, takeFaultEnding } from "../scenario/language/parse-fault.ts";
 import { failAt, type KeyCommand, needKeyCommand } from "../scenario/language/parse-key.ts";
-import { SIMULATED_KEYWORDS } from "../scenario/language/syntax.ts";
 import { type ParsedLine, type PromptCommand, SEED_MAX } from "./prompt-command.ts";
 import { isPromptKeyword, LIVE_FAULT_KEYWORDS, PROMPT_KEYWORDS, type PromptKeyword } from "./prompt-tokens.ts";
 

@@ -2,8 +2,9 @@
  * The table of prompt commands. The help, the completion, the suggestions and the grammar all read it, so they cannot
  * disagree.
  */
+
+import { SIMULATED_KEYWORDS } from "../faults/fault.ts";
 import { FAULT_KEYWORDS } from "../scenario/language/parse-fault.ts";
-import { SIMULATED_KEYWORDS } from "../scenario/language/syntax.ts";
 
 /** A main command has its own line in the overview. */
 const main = <Keyword extends string>(keyword: Keyword, example: string) =>

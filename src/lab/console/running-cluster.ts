@@ -1,18 +1,12 @@
-/** The cluster and the timers as the console uses them. Tests substitute fakes for both. */
+/** The cluster as the console uses it. Tests substitute a fake. */
 
 import type { KvClient } from "../../lib/client/kv/kv-client.ts";
 import type { ChaosOptions } from "../chaos/options.ts";
 import type { ChaosReport } from "../chaos/report.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { ClusterNode } from "../cluster/cluster-node.ts";
-import type { InjectOptions } from "../cluster/faults/active-fault.ts";
-import type { Fault } from "../scenario/language/syntax.ts";
-
-export interface CancellableTimers {
-  /** Calls `callback` once after `afterMs`. The returned function cancels the timer. */
-  after(afterMs: number, callback: () => void): () => void;
-  every(periodMs: number, callback: () => void): () => void;
-}
+import type { InjectOptions } from "../faults/active-fault.ts";
+import type { Fault } from "../faults/fault.ts";
 
 export type RunningClusterNode = Pick<ClusterNode, "running" | "report" | "transferLeadership">;
 

@@ -6,10 +6,10 @@
 import type { Translate } from "../../i18n/messages.ts";
 import { suggest } from "../../i18n/suggest.ts";
 import { clipText, printable, textWidth } from "../../i18n/text-width.ts";
+import { MESSAGE_KINDS } from "../faults/message-kinds.ts";
 import type { ScenarioAnswer, ScenarioNode } from "../scenario/backend.ts";
 import type { ClientView } from "../scenario/clients/named-client.ts";
 import type { ExpectedToken, SyntaxProblem } from "../scenario/language/cursor.ts";
-import { MESSAGE_KINDS } from "../scenario/language/kinds.ts";
 import { STATEMENT_KEYWORDS } from "../scenario/language/parse.ts";
 import type { ActualState, ScenarioFailure } from "../scenario/play.ts";
 

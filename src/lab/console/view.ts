@@ -1,10 +1,10 @@
 /** The interface of everything that displays a running cluster. A view never decides whether the run continues. */
 
 import type { ClusterEvent } from "../cluster/events.ts";
+import type { Span } from "../cluster/text/span.ts";
+import type { RunTally } from "../cluster/text/tally.ts";
 import type { ChaosNote } from "./chaos-text.ts";
 import type { RunningCluster } from "./running-cluster.ts";
-import type { Span } from "./span.ts";
-import type { RunTally } from "./tally.ts";
 
 export type WatchedEvent = Exclude<ClusterEvent, { type: "clusterStopped" }>;
 

@@ -1,6 +1,6 @@
 /** Breaks a styled line between words, so that a terminal does not break it in the middle of one. */
 import { textWidth } from "../../i18n/text-width.ts";
-import { type Span, span, spansText, spansWidth } from "./span.ts";
+import { type Span, span, spansText, spansWidth } from "../cluster/text/span.ts";
 
 /**
  * Matches a run of spaces or one word. Each Chinese character is a word, together with the punctuation that may not be

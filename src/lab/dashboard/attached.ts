@@ -18,7 +18,7 @@ import { DEFAULT_TIMING } from "../../lib/raft/core/types.ts";
 import type { LinkFrame } from "../../lib/raft/ports/nats-link.ts";
 import { objectIn } from "../../lib/wire/json.ts";
 import { answerFrom } from "../../lib/wire/members-messages.ts";
-import { eventLine } from "../console/event-line.ts";
+import { eventLine } from "../cluster/text/event-line.ts";
 import { FEED_PERIOD_MS, Feed, inBothLanguages } from "./feed.ts";
 import type { ObserverEnvironment } from "./lab-observer.ts";
 import type { BlindSpot, EventLine } from "./protocol.ts";

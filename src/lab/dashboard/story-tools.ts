@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Graft } from "../../lib/client/graft.ts";
 import type { NodeView } from "../../lib/raft/ports/trace.ts";
 import type { Cluster } from "../cluster/cluster.ts";
-import type { Fault } from "../scenario/language/syntax.ts";
+import type { Fault } from "../faults/fault.ts";
 import type { Feed } from "./feed.ts";
 import type { ElectionMoments } from "./history.ts";
 import type { Leadership } from "./protocol.ts";

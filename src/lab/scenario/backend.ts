@@ -4,9 +4,10 @@
  * the cluster's observable state.
  */
 import type { RoleName } from "../../lib/raft/core/effect.ts";
-import type { ClientHost } from "./clients/process.ts";
-import type { MessageType } from "./language/kinds.ts";
-import type { Fault, ScenarioCluster, ScenarioOperation } from "./language/syntax.ts";
+import type { Fault } from "../faults/fault.ts";
+import type { MessageType } from "../faults/message-kinds.ts";
+import type { ClientHost } from "../workload/clients/process.ts";
+import type { ScenarioCluster, ScenarioOperation } from "./language/syntax.ts";
 
 export interface ScenarioNode {
   readonly id: string;

@@ -1,8 +1,9 @@
 /** Evaluates a scenario condition against one view of the cluster. The evaluation keeps no state between views. */
 
+import type { Filter } from "../faults/fault.ts";
+import { MESSAGE_KINDS } from "../faults/message-kinds.ts";
 import type { ClusterView, HeldMessage, ScenarioAnswer, ScenarioNode } from "./backend.ts";
-import { MESSAGE_KINDS } from "./language/kinds.ts";
-import type { Compare, Filter, ScenarioCondition, ScenarioRole, TermName, WriteAnswer } from "./language/syntax.ts";
+import type { Compare, ScenarioCondition, ScenarioRole, TermName, WriteAnswer } from "./language/syntax.ts";
 
 /** Resolves the names in a condition. */
 export interface Bindings {

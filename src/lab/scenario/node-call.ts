@@ -7,8 +7,8 @@ import type { ClientRequest, ClientResponse } from "../../lib/raft/ports/client-
 import { byteStringOf } from "../../lib/store/keys/bytes.ts";
 import { decodeResult, encodeCommand, encodeQuery } from "../../lib/store/keys/format.ts";
 import type { Call, KvOutcome } from "../checkers/history.ts";
+import { readOutcome } from "../workload/client-call.ts";
 import type { ScenarioAnswer } from "./backend.ts";
-import { readOutcome } from "./client-call.ts";
 
 /** Sends a request directly to a node. @throws GraftError NODE_STOPPED */
 export type NodeRequester = (request: ClientRequest) => Promise<ClientResponse>;

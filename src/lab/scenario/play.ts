@@ -5,6 +5,7 @@
  * the expectation and the actual state. A scenario that the backend cannot play is refused before it starts.
  */
 
+import type { Fault } from "../faults/fault.ts";
 import {
   type Backend,
   type ClusterView,
@@ -19,16 +20,7 @@ import type { ClientView } from "./clients/named-client.ts";
 import { NamedClients } from "./clients/named-clients.ts";
 import { type Bindings, type ClusterCondition, holds, leaderOf, UnresolvedName } from "./conditions.ts";
 import type { ClientOperation } from "./language/client-syntax.ts";
-import type {
-  Action,
-  Fault,
-  NodeName,
-  Operate,
-  Scenario,
-  ScenarioCondition,
-  Statement,
-  Unfit,
-} from "./language/syntax.ts";
+import type { Action, NodeName, Operate, Scenario, ScenarioCondition, Statement, Unfit } from "./language/syntax.ts";
 import { type NodeRoster, oneIn, resolvedFault, severalIn } from "./resolve.ts";
 import { WriteHistory } from "./write-history.ts";
 

@@ -1,5 +1,7 @@
 /** Replaces the node names in a fault with ids. Names are resolved at the moment when the fault is due. */
-import type { Fault, FaultLink, NodeName } from "./language/syntax.ts";
+
+import type { Fault, FaultLink } from "../faults/fault.ts";
+import type { NodeName } from "./language/syntax.ts";
 
 type IdOf = (name: NodeName) => string;
 type IdsOf = (name: NodeName) => readonly string[];

@@ -1,6 +1,7 @@
-/** Records a scenario's writes, to compute the values that each key may hold (see `chaos/last-values.ts`). */
-import { lastValues } from "../chaos/last-values.ts";
+/** Records a scenario's writes, to compute the values that each key may hold (see `checkers/last-values.ts`). */
+
 import { KvHistory, type KvOutcome } from "../checkers/history.ts";
+import { lastValues } from "../checkers/last-values.ts";
 import type { ScenarioAnswer } from "./backend.ts";
 
 export class WriteHistory {

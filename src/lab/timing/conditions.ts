@@ -1,6 +1,6 @@
 /** The network, disks and hosts on which a timing is tried. The simulator and a live cluster get them as the same faults. */
 import type { NodeId, Timing } from "../../lib/raft/core/types.ts";
-import type { Fault, LinkCondition } from "../scenario/language/syntax.ts";
+import type { Fault, LinkCondition } from "../faults/fault.ts";
 
 export interface TimingConditions {
   /** From one node through NATS to another, and back. */

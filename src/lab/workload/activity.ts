@@ -8,8 +8,8 @@ import type { Graft } from "../../lib/client/graft.ts";
 import type { ErrorCode } from "../../lib/errors.ts";
 import type { CoordinationEvent, PutCalled, SeenChange } from "../checkers/coordination/events.ts";
 import type { KvOutcome } from "../checkers/history.ts";
-import { outcomeOfError } from "../scenario/client-call.ts";
-import type { Rng } from "../scenario/rng.ts";
+import type { Rng } from "../rng.ts";
+import { outcomeOfError } from "./client-call.ts";
 
 export interface WorkloadProcess {
   /** Unique in a run. The client gives it to its leases. */

@@ -9,7 +9,7 @@ import type { LockOptions } from "../../lib/client/claims/lock-arguments.ts";
 import type { Grant } from "../../lib/client/claims/work.ts";
 import { isLevelRefusal } from "../../lib/client/versions/refusals.ts";
 import { SEMAPHORE_LIMIT_MAX } from "../../lib/store/limits.ts";
-import type { Rng } from "../scenario/rng.ts";
+import type { Rng } from "../rng.ts";
 import { type ActivityDeps, acrossDeletions, type CreateActivity, failed, GIVEN_UP, recordedPut } from "./activity.ts";
 
 const ELECTION = "election";

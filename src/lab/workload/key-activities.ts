@@ -1,7 +1,7 @@
 /** The activities that write and watch keys: TTLs, pipelined puts, transfers and watches. */
 import { applyChanges, type SeenChange } from "../checkers/coordination/events.ts";
-import { changesOf } from "../scenario/clients/recorder.ts";
 import { type ActivityDeps, acrossDeletions, type CreateActivity, failed, GIVEN_UP, recordedPut } from "./activity.ts";
+import { changesOf } from "./clients/recorder.ts";
 
 export const BANK_PREFIX = "bank/";
 const ACCOUNTS = ["bank/a", "bank/b", "bank/c"];

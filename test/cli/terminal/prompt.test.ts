@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test } from "vitest";
 import { inputLineOf } from "../../../src/cli/terminal/prompt-line.ts";
+import { spansText, spansWidth } from "../../../src/lab/cluster/text/span.ts";
 import { POLL_PERIOD_MS } from "../../../src/lab/console/node-watch.ts";
-import { spansText, spansWidth } from "../../../src/lab/console/span.ts";
 import { type ErrorValues, GraftError } from "../../../src/lib/errors.ts";
 import { runClusterCommand } from "../commands.ts";
 import { FakeEnvironment, reportOf } from "../fake-environment.ts";

@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { connectOperator } from "../../../src/index.ts";
 import { CoordinationLoad } from "../../../src/lab/chaos/coordination-load.ts";
 import { startCluster } from "../../../src/lab/cluster/cluster.ts";
-import { Rng } from "../../../src/lab/scenario/rng.ts";
+import { Rng } from "../../../src/lab/rng.ts";
 import { eventually } from "../../support/eventually.ts";
 import { STEADY } from "../../support/live-cluster.ts";
 

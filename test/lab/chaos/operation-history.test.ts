@@ -1,9 +1,9 @@
 /** The history of client operations, which is checked while chaos runs. */
 import { describe, expect, test } from "vitest";
 import { historyLine } from "../../../src/lab/chaos/history-line.ts";
-import { lastValues } from "../../../src/lab/chaos/last-values.ts";
 import { OperationHistory } from "../../../src/lab/chaos/operation-history.ts";
 import type { Call, KvOperation, KvOutcome } from "../../../src/lab/checkers/history.ts";
+import { lastValues } from "../../../src/lab/checkers/last-values.ts";
 import { operation } from "../scenario/operations.ts";
 
 const put = (value: string): Call => ({ type: "put", value });

@@ -2,8 +2,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { chaosPlan, type Planned, type PlannedLevel } from "../../../src/lab/chaos/plan.ts";
-import type { Fault } from "../../../src/lab/scenario/language/syntax.ts";
-import { Rng } from "../../../src/lab/scenario/rng.ts";
+import type { Fault } from "../../../src/lab/faults/fault.ts";
+import { Rng } from "../../../src/lab/rng.ts";
 
 const ELECTION_MS = 1_000;
 const idsOf = (size: number): string[] => Array.from({ length: size }, (_, at) => `n${at + 1}`);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { translatorFor } from "../../../src/i18n/messages.ts";
+import { spansText, spansWidth } from "../../../src/lab/cluster/text/span.ts";
 import { type NodeRow, nodeTableLines } from "../../../src/lab/console/node-table.ts";
-import { spansText, spansWidth } from "../../../src/lab/console/span.ts";
 import { reportOf } from "../../cli/fake-environment.ts";
 
 const LOG = { commitIndex: 1_204_518, appliedIndex: 1_204_517, logBytes: 35_651_584, snapshotIndex: 1_200_000 };

@@ -2,8 +2,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { Screen } from "../../../src/cli/terminal/screen.ts";
-import { eventLine } from "../../../src/lab/console/event-line.ts";
-import { span, spansText, spansWidth } from "../../../src/lab/console/span.ts";
+import { eventLine } from "../../../src/lab/cluster/text/event-line.ts";
+import { span, spansText, spansWidth } from "../../../src/lab/cluster/text/span.ts";
 import { wrapSpans } from "../../../src/lab/console/wrap.ts";
 import { isFirstPreVote } from "../../../src/lib/operations/diagnostics/first-pre-vote.ts";
 

@@ -6,10 +6,10 @@ import { faultyCluster } from "../../../src/lab/cluster/faults/faulty-cluster.ts
 import { shortageOf } from "../../../src/lab/cluster/faults/quorum.ts";
 import { FreezeCell, newFreezeBuffer } from "../../../src/lab/cluster/freeze-cell.ts";
 import { LabWorker } from "../../../src/lab/cluster/lab-worker.ts";
+import type { Fault } from "../../../src/lab/faults/fault.ts";
 import type { NodeFaults } from "../../../src/lab/faults/node-faults.ts";
+import { faultText } from "../../../src/lab/faults/write-fault.ts";
 import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
-import type { Fault } from "../../../src/lab/scenario/language/syntax.ts";
-import { faultText } from "../../../src/lab/scenario/language/write-fault.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
 import type { NodeReport } from "../../../src/lib/raft/driver/report.ts";
 import { STEADY, testFolder, workerOptions } from "../../support/live-cluster.ts";

@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { translatorFor } from "../../../src/i18n/messages.ts";
 import { failureText } from "../../../src/lab/console/scenario-text.ts";
 import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
-import { simulateScenario } from "../../../src/lab/simulator/script.ts";
+import { simulateScenario } from "../../../src/lab/simulator/scenario/backend.ts";
 
 const START = ["cluster of 1", "wait leader", "client alice, ttl 1s", "client bob"];
 

@@ -2,6 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { translatorFor } from "../../../src/i18n/messages.ts";
 import { failureText } from "../../../src/lab/console/scenario-text.ts";
+import type { Fault } from "../../../src/lab/faults/fault.ts";
 import type {
   Backend,
   ClusterView,
@@ -10,11 +11,10 @@ import type {
   ScenarioNode,
   ScenarioRequest,
 } from "../../../src/lab/scenario/backend.ts";
-import type { ClientHost } from "../../../src/lab/scenario/clients/process.ts";
 import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
-import type { Fault } from "../../../src/lab/scenario/language/syntax.ts";
 import { play } from "../../../src/lab/scenario/play.ts";
 import { WriteHistory } from "../../../src/lab/scenario/write-history.ts";
+import type { ClientHost } from "../../../src/lab/workload/clients/process.ts";
 
 const viewed = (id: string, more: Partial<ScenarioNode> = {}): ScenarioNode => ({
   id,

@@ -1,8 +1,8 @@
 /** The simulated measurement of a timing follows the network that it is given, and the rule picks from the results. */
 import { expect, test } from "vitest";
-import { simulateTiming } from "../../../src/lab/simulator/timing-run.ts";
 import { recommendForClients, recommendTiming, searchSettings } from "../../../src/lab/timing/choice.ts";
 import type { TimingConditions } from "../../../src/lab/timing/conditions.ts";
+import { simulateTiming } from "../../../src/lab/timing/simulated.ts";
 
 const setting = { electionTimeoutMinMs: 500, electionTimeoutMaxMs: 1000, heartbeatMs: 100, leaseMs: 300 };
 const PERFECT = { rttMs: 0, jitterMs: 0, loss: 0, syncMs: 0, pauseMs: 0, pauseEveryMs: 3000 };

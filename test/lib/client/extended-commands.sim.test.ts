@@ -1,7 +1,7 @@
 /** The way of a command or query of feature level 3 from a client to the store, and its refusal by older clusters. */
 import { deepStrictEqual } from "node:assert";
 import { expect, test } from "vitest";
-import { CLUSTER_NAME } from "../../../src/lab/simulator/script-environment.ts";
+import { CLUSTER_NAME } from "../../../src/lab/simulator/scenario/environment.ts";
 import { StoreAccess } from "../../../src/lib/client/calls/store-access.ts";
 import { commandsOver } from "../../../src/lib/client/session/connect.ts";
 import { extendedCall } from "../../../src/lib/client/versions/refusals.ts";

@@ -1,7 +1,7 @@
 /** A client whose own calls are many or large, on a slow line. */
 import { expect, test } from "vitest";
-import { newLine } from "../../../src/lab/simulator/line.ts";
-import { CLUSTER_NAME } from "../../../src/lab/simulator/script-environment.ts";
+import { newLine } from "../../../src/lab/simulator/environment/line.ts";
+import { CLUSTER_NAME } from "../../../src/lab/simulator/scenario/environment.ts";
 import { QUEUE_BYTES_MAX } from "../../../src/lib/client/session/send-limits.ts";
 import { follow, hold, simulated } from "./simulated.ts";
 

@@ -1,11 +1,11 @@
 /** A simulated cluster with coordination clients, in virtual time. The simulator's Raft checkers run throughout. */
 import { expect } from "vitest";
 import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
-import { Checkers } from "../../../src/lab/simulator/checkers.ts";
-import { Host } from "../../../src/lab/simulator/host.ts";
-import type { Line } from "../../../src/lab/simulator/line.ts";
-import { cutLink } from "../../../src/lab/simulator/link-conditions.ts";
-import { CLUSTER_NAME, ScriptEnvironment } from "../../../src/lab/simulator/script-environment.ts";
+import { Checkers } from "../../../src/lab/simulator/environment/checkers.ts";
+import { Host } from "../../../src/lab/simulator/environment/host.ts";
+import type { Line } from "../../../src/lab/simulator/environment/line.ts";
+import { cutLink } from "../../../src/lab/simulator/environment/link-conditions.ts";
+import { CLUSTER_NAME, ScriptEnvironment } from "../../../src/lab/simulator/scenario/environment.ts";
 import type { LockOptions } from "../../../src/lib/client/claims/lock-arguments.ts";
 import { type GraftOverDeps, graftOver } from "../../../src/lib/client/graft.ts";
 import { DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";

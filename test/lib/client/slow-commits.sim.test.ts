@@ -1,7 +1,7 @@
 /** A client tells slow commits from a slow line. */
 import { expect, test } from "vitest";
-import { times } from "../../../src/lab/greedy/load-client.ts";
-import { newLine } from "../../../src/lab/simulator/line.ts";
+import { newLine } from "../../../src/lab/simulator/environment/line.ts";
+import { times } from "../../../src/lab/workload/greedy/load-client.ts";
 import { hold, simulated } from "./simulated.ts";
 
 test.each([1200, 3000, 4500])(

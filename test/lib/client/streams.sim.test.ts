@@ -1,6 +1,6 @@
 /** Pushed changes and grants: how many messages they take, and what happens when one is lost, repeated or late. */
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { cutLink, type LinkRule } from "../../../src/lab/simulator/link-conditions.ts";
+import { cutLink, type LinkRule } from "../../../src/lab/simulator/environment/link-conditions.ts";
 import { HOLD_MS, StoreAccess } from "../../../src/lib/client/calls/store-access.ts";
 import { CREDIT_BYTES } from "../../../src/lib/client/session/stream.ts";
 import { aborted, type Client, deferred, follow, hold, type Simulation, simulated } from "./simulated.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Rng } from "../../../src/lab/scenario/rng.ts";
+import { Rng } from "../../../src/lab/rng.ts";
 import { Fifo } from "../../../src/lib/platform/fifo.ts";
 import { BATCHED_PATH, type Flight, FlowWindow } from "../../../src/lib/platform/flow-window.ts";
 

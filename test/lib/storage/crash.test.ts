@@ -3,7 +3,7 @@
  * one that was appended, no older than the last acknowledged one, and must accept further writes.
  */
 import { describe, expect, test } from "vitest";
-import { type Choose, MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
+import { type Choose, MemoryFileSystem } from "../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import { isGraftError } from "../../../src/lib/errors.ts";
 import { configurationOfVoters } from "../../../src/lib/raft/core/types.ts";
 import type { Recovered, StorageBatch } from "../../../src/lib/raft/ports/storage.ts";

@@ -1,7 +1,7 @@
 /** The formation file, which durably records the proposal that a node has accepted. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { type Choose, MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
+import { type Choose, MemoryFileSystem } from "../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import type { FormationRecord } from "../../../src/lib/raft/ports/formation.ts";
 import { FORMATION_FILE, openFormationFile } from "../../../src/lib/storage/formation-file.ts";
 import { FOLDER, INCARNATION, member, open } from "./support.ts";

@@ -4,7 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
+import { MemoryFileSystem } from "../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import type { Entry } from "../../../src/lib/raft/core/entry.ts";
 import { FEATURE_LEVEL_MAX } from "../../../src/lib/raft/core/types.ts";
 import {

@@ -8,7 +8,7 @@ import {
   type FileOperation,
   MemoryFileSystem,
   type OperationType,
-} from "../../../src/lab/memory/memory-file-system.ts";
+} from "../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import { isGraftError } from "../../../src/lib/errors.ts";
 import type { Entry } from "../../../src/lib/raft/core/entry.ts";
 import type { LogPosition } from "../../../src/lib/raft/core/types.ts";

@@ -1,7 +1,7 @@
 /** Compares the log's entries with a naive model: an array, and how much of it was acknowledged. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
+import { MemoryFileSystem } from "../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import type { Entry } from "../../../src/lib/raft/core/entry.ts";
 import type { LogPosition } from "../../../src/lib/raft/core/types.ts";
 import type { Wal } from "../../../src/lib/storage/wal.ts";

@@ -1,7 +1,7 @@
 /** How entries are stored, replaced, compacted and reset, across many segments. */
 import { normalize } from "node:path";
 import { describe, expect, test } from "vitest";
-import { MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
+import { MemoryFileSystem } from "../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import type { Entry } from "../../../src/lib/raft/core/entry.ts";
 import type { Storage } from "../../../src/lib/raft/ports/storage.ts";
 import { decodeSegmentHeader, findBatches } from "../../../src/lib/storage/segment.ts";

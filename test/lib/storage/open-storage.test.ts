@@ -1,6 +1,6 @@
 import { normalize } from "node:path";
 import { describe, expect, test } from "vitest";
-import { MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
+import { MemoryFileSystem } from "../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import { encodeSegmentHeader, findBatches } from "../../../src/lib/storage/segment.ts";
 import { append, encodeBatch, FOLDER, INCARNATION, loseAll, open, refusal, reopen, vote } from "./support.ts";
 

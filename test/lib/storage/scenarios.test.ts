@@ -1,7 +1,7 @@
 /** Bugs that real systems shipped, replayed against the log alone. */
 import { normalize } from "node:path";
 import { describe, expect, test } from "vitest";
-import { MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
+import { MemoryFileSystem } from "../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import type { HardState } from "../../../src/lib/raft/core/types.ts";
 import type { Storage } from "../../../src/lib/raft/ports/storage.ts";
 import { batchAt, findBatches } from "../../../src/lib/storage/segment.ts";

@@ -1,7 +1,7 @@
 /** Snapshot files, and how the log is recovered with them. */
 import { normalize } from "node:path";
 import { describe, expect, test } from "vitest";
-import { MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
+import { MemoryFileSystem } from "../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import type { Storage } from "../../../src/lib/raft/ports/storage.ts";
 import {
   append,

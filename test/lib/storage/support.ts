@@ -1,6 +1,6 @@
 /** What the storage tests share: a folder in memory, states that cannot be mistaken for each other, and seeded choices. */
 
-import type { Choose } from "../../../src/lab/memory/memory-file-system.ts";
+import type { Choose } from "../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import { isGraftError } from "../../../src/lib/errors.ts";
 import type { Entry } from "../../../src/lib/raft/core/entry.ts";
 import { configurationOfVoters, type LogPosition } from "../../../src/lib/raft/core/types.ts";

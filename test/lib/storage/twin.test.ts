@@ -1,7 +1,7 @@
 /** Compares the log with a naive model: a list of everything appended, and how much of it was acknowledged. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
+import { MemoryFileSystem } from "../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import { configurationOfVoters, type HardState } from "../../../src/lib/raft/core/types.ts";
 import type { Formation, Storage, StorageBatch } from "../../../src/lib/raft/ports/storage.ts";
 import { append, chooser, formation, member, NOTHING, open, vote } from "./support.ts";

@@ -1,6 +1,6 @@
 /** A wrong id or cluster name can be corrected on the same folder, for as long as the node has promised nothing. */
 import { expect, test } from "vitest";
-import { MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
+import { MemoryFileSystem } from "../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import { openFormationFile } from "../../../src/lib/storage/formation-file.ts";
 import { append, chooser, FOLDER, formation, INCARNATION, NOTHING, open, refusal, reopen, vote } from "./support.ts";
 

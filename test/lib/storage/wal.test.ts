@@ -1,5 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { type FileOperation, MemoryFileSystem } from "../../../src/lab/memory/memory-file-system.ts";
+import {
+  type FileOperation,
+  MemoryFileSystem,
+} from "../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import { configurationOfVoters } from "../../../src/lib/raft/core/types.ts";
 import type { StorageBatch } from "../../../src/lib/raft/ports/storage.ts";
 import { append, FOLDER, formation, INCARNATION, loseAll, NOTHING, open, refusal, reopen, vote } from "./support.ts";

@@ -10,7 +10,7 @@ import {
   failureStory,
   toldEvents,
 } from "../../../lab/simulator/application/story.ts";
-import { simulationPool } from "../../../lab/simulator/pool.ts";
+import { simulationPool } from "../../../lab/simulator/search/pool.ts";
 import { reasonOf } from "../../../lib/errors.ts";
 import {
   describeSimulatorMisuse,

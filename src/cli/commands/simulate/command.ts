@@ -9,10 +9,10 @@ import { writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { type Translate, translatorFor } from "../../../i18n/messages.ts";
 import { FIRST_SEED_MAX, SEEDS_MAX } from "../../../lab/simulator/application/options.ts";
-import { runCampaign, type SeedsTask } from "../../../lab/simulator/campaign.ts";
 import { PROFILE_NAMES } from "../../../lab/simulator/faults/profiles.ts";
-import { simulate, type Verdict } from "../../../lab/simulator/run.ts";
-import { parseRanges, type Recipe, replayCommand, runRecipe } from "../../../lab/simulator/shrink.ts";
+import { runCampaign, type SeedsTask } from "../../../lab/simulator/search/campaign.ts";
+import { simulate, type Verdict } from "../../../lab/simulator/search/run.ts";
+import { parseRanges, type Recipe, replayCommand, runRecipe } from "../../../lab/simulator/search/shrink.ts";
 import {
   describeSimulatorMisuse,
   durationOption,

@@ -8,8 +8,8 @@
 
 import type { Language } from "../../../i18n/language.ts";
 import { translatorFor } from "../../../i18n/messages.ts";
-import { CoreText, messageText } from "../../../lab/simulator/core-text.ts";
-import { checkModel, type ModelVerdict, type PathStep } from "../../../lab/simulator/model-check.ts";
+import { CoreText, messageText } from "../../../lab/simulator/environment/core-text.ts";
+import { checkModel, type ModelVerdict, type PathStep } from "../../../lab/simulator/model/check.ts";
 import {
   describeSimulatorMisuse,
   SIMULATE_PROGRAM,

@@ -8,8 +8,8 @@
 import { readFile, stat } from "node:fs/promises";
 import type { Language } from "../../../i18n/language.ts";
 import { translatorFor } from "../../../i18n/messages.ts";
-import { CoreText } from "../../../lab/simulator/core-text.ts";
-import { type Replayed, type ReplayedStep, replay } from "../../../lab/simulator/replay.ts";
+import { CoreText } from "../../../lab/simulator/environment/core-text.ts";
+import { type Replayed, type ReplayedStep, replay } from "../../../lab/simulator/search/replay.ts";
 import { GraftError, isGraftError, reasonOf } from "../../../lib/errors.ts";
 import {
   decodeRecording,

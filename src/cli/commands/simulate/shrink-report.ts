@@ -4,7 +4,7 @@
  */
 
 import { type Translate, translatorFor } from "../../../i18n/messages.ts";
-import { rangesText, replayCommand, runRecipe, type Shrunk, shrink } from "../../../lab/simulator/shrink.ts";
+import { rangesText, replayCommand, runRecipe, type Shrunk, shrink } from "../../../lab/simulator/search/shrink.ts";
 
 export interface ShrinkReportEnvironment {
   readonly stderr: { write(text: string): unknown; readonly isTTY?: boolean };

@@ -4,8 +4,8 @@
  * hashes in seed order. No seed may count twice.
  */
 import { createHash } from "node:crypto";
-import type { Campaign } from "../../../lab/simulator/campaign.ts";
-import { addedUp } from "../../../lab/simulator/fault-counts.ts";
+import { addedUp } from "../../../lab/simulator/faults/fault-counts.ts";
+import type { Campaign } from "../../../lab/simulator/search/campaign.ts";
 
 export interface Summary {
   readonly seeds: number;

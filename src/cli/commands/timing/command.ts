@@ -230,7 +230,7 @@ async function simulateAll(
   const isListed = ["election-timeout", "heartbeat", "lease"].some((name) => given.has(name));
   const always = including(including(isListed ? settings : [], DEFAULT_SETTING), measured?.setting ?? null);
   const all = including(settings, DEFAULT_SETTING);
-  const { simulationPool } = await import("../../../lab/simulator/pool.ts");
+  const { simulationPool } = await import("../../../lab/simulator/search/pool.ts");
   const pool = simulationPool<TimingTask, TimingResult>(Math.min(threads, always.length + 1));
   const results: TimingResult[] = [];
   const beganMs = performance.now();

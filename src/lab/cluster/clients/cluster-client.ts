@@ -1,7 +1,7 @@
 /** The methods with which a test breaks a client of its application. */
 import { invalidOption, isRecord } from "../../../lib/errors.ts";
 import { checkOptionNames } from "../../../lib/platform/unknown-options.ts";
-import type { LastingClientFault } from "../../scenario/language/syntax.ts";
+import type { LastingClientFault } from "../../faults/fault.ts";
 import type { Inject } from "../cluster-node.ts";
 import { asOptions, type Duration, durationOf, type FaultOptions, injectOptions } from "../faults/fault-api.ts";
 

@@ -5,11 +5,11 @@ import { unknownNode } from "../../../lib/node/worker/node-handle.ts";
 import { DURATION_MS_MAX } from "../../../lib/platform/timer-duration.ts";
 import { checkOptionNames } from "../../../lib/platform/unknown-options.ts";
 import { DRIFT_MAX, type NodeId } from "../../../lib/raft/core/types.ts";
-import { MESSAGE_KINDS } from "../../scenario/language/kinds.ts";
-import type { Fault, LinkCondition } from "../../scenario/language/syntax.ts";
-import type { InjectOptions } from "./active-fault.ts";
+import type { InjectOptions } from "../../faults/active-fault.ts";
+import type { Fault, LinkCondition } from "../../faults/fault.ts";
+import { isOfBroker, isOfNetwork, isRefused, nodesOf } from "../../faults/kinds-of-fault.ts";
+import { MESSAGE_KINDS } from "../../faults/message-kinds.ts";
 import { checkFaultShape } from "./fault-shape.ts";
-import { isOfBroker, isOfNetwork, isRefused, nodesOf } from "./kinds-of-fault.ts";
 
 /** The longest period of a `slowLoop` fault. */
 const EVERY_MS_MAX = 60_000;

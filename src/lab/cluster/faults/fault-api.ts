@@ -4,8 +4,8 @@ import { invalidOption, isRecord, optionalOptions } from "../../../lib/errors.ts
 import { type DurationRange, parseDurationRange } from "../../../lib/platform/duration.ts";
 import { parseDuration } from "../../../lib/platform/timer-duration.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
-import { type Fault, type LinkCondition, reorderingOf } from "../../scenario/language/syntax.ts";
-import type { InjectOptions } from "./active-fault.ts";
+import type { InjectOptions } from "../../faults/active-fault.ts";
+import { type Fault, type LinkCondition, reorderingOf } from "../../faults/fault.ts";
 import { checkedFaultOptions } from "./check-fault.ts";
 
 /** A number of ms, or a text such as "500ms", "3s" or "2m". */

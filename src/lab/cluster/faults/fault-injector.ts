@@ -11,10 +11,20 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { type ErrorCode, GraftError, isGraftError } from "../../../lib/errors.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
-import { type Fault, isDoneOnce } from "../../scenario/language/syntax.ts";
-import { faultText } from "../../scenario/language/write-fault.ts";
+import type { ActiveFault, InjectOptions } from "../../faults/active-fault.ts";
+import { type Fault, isDoneOnce } from "../../faults/fault.ts";
+import {
+  isOfBroker,
+  isOfNetwork,
+  lifetimeOf,
+  mayTakeDown,
+  nodesOf,
+  split,
+  takesDown,
+} from "../../faults/kinds-of-fault.ts";
+import { planFor } from "../../faults/node-plan.ts";
+import { faultText } from "../../faults/write-fault.ts";
 import { allOrFirstError } from "../all.ts";
-import type { ActiveFault, InjectOptions } from "./active-fault.ts";
 import {
   checkedFaultOptions,
   checkFault,
@@ -23,9 +33,7 @@ import {
   refuseUnsignedCorruption,
 } from "./check-fault.ts";
 import type { FaultyCluster, FaultyNode } from "./faulty-cluster.ts";
-import { isOfBroker, isOfNetwork, lifetimeOf, mayTakeDown, nodesOf, split, takesDown } from "./kinds-of-fault.ts";
 import { LogCopies } from "./log-copies.ts";
-import { planFor } from "./node-plan.ts";
 import { type QuorumShortage, shortageOf } from "./quorum.ts";
 import { FaultRestarts } from "./restarts.ts";
 

@@ -5,7 +5,7 @@
 
 import { invalidOption, isRecord } from "../../../lib/errors.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
-import type { DiskFault, Fault, LinkCondition } from "../../scenario/language/syntax.ts";
+import type { DiskFault, Fault, LinkCondition } from "../../faults/fault.ts";
 
 /** Throws INVALID_OPTION, naming `option`, if the value has the wrong shape. */
 type Check = (option: string, value: unknown) => void;

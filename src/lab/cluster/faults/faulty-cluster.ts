@@ -7,13 +7,13 @@ import { plainError } from "../../../lib/node/worker/error-transfer.ts";
 import type { NodeHandle } from "../../../lib/node/worker/node-handle.ts";
 import { within } from "../../../lib/platform/deadline.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
+import type { ActiveFault } from "../../faults/active-fault.ts";
+import type { Fault } from "../../faults/fault.ts";
 import type { NodeFaults } from "../../faults/node-faults.ts";
-import type { Fault } from "../../scenario/language/syntax.ts";
-import { faultText } from "../../scenario/language/write-fault.ts";
+import { faultText } from "../../faults/write-fault.ts";
 import type { DataFolder } from "../data-folder.ts";
 import type { ClusterEvent } from "../events.ts";
 import type { CheckedOptions } from "../options.ts";
-import type { ActiveFault } from "./active-fault.ts";
 import { notOurBroker } from "./check-fault.ts";
 import { flipBit } from "./flip-bit.ts";
 

@@ -5,9 +5,9 @@
  * A fault is judged over its whole duration, and a node with a new disk counts as lost until it votes.
  */
 import type { NodeId } from "../../../lib/raft/core/types.ts";
-import type { Fault } from "../../scenario/language/syntax.ts";
-import { isOfBroker } from "./kinds-of-fault.ts";
-import { covers, isBroken, linkFaults } from "./links.ts";
+import type { Fault } from "../../faults/fault.ts";
+import { isOfBroker } from "../../faults/kinds-of-fault.ts";
+import { covers, isBroken, linkFaults } from "../../faults/links.ts";
 
 export interface ClusterHealth {
   readonly nodes: readonly NodeId[];

@@ -2,11 +2,11 @@
 import { onAbort } from "../../../lib/client/calls/signals.ts";
 import type { WatchBatch } from "../../../lib/client/watch/watch.ts";
 import { isGraftError } from "../../../lib/errors.ts";
+import { outcomeOfError } from "../../workload/client-call.ts";
+import type { ClaimWork, HeldClaim, RecordedClient } from "../../workload/clients/recorded-client.ts";
 import { DONE, refusedAnswer, type ScenarioAnswer, UnsupportedAction } from "../backend.ts";
-import { outcomeOfError } from "../client-call.ts";
 import type { ClientCall, ExpectedChange } from "../language/client-syntax.ts";
 import { answerOf } from "../node-call.ts";
-import type { ClaimWork, HeldClaim, RecordedClient } from "./recorded-client.ts";
 
 /** A request for a lock, or a campaign. */
 interface ClaimRequest {

@@ -6,12 +6,12 @@
 
 import { abortablePause } from "../../../lib/client/calls/signals.ts";
 import type { LockState } from "../../../lib/client/claims/locks.ts";
+import { outcomeOfError } from "../../workload/client-call.ts";
+import { RecordedClient, type RecordedClientOptions } from "../../workload/clients/recorded-client.ts";
+import { Recorder } from "../../workload/clients/recorder.ts";
 import { type Backend, type Finding, type ScenarioAnswer, UnsupportedAction } from "../backend.ts";
-import { outcomeOfError } from "../client-call.ts";
 import type { ClientCondition, ClientFaultStep, ClientOperation, ClientStart } from "../language/client-syntax.ts";
 import { type ClientView, NamedClient } from "./named-client.ts";
-import { RecordedClient, type RecordedClientOptions } from "./recorded-client.ts";
-import { Recorder } from "./recorder.ts";
 
 const CALL_TIMEOUT_MS = 9_000;
 /** The default duration of a clog or a disconnect. */

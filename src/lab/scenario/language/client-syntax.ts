@@ -2,6 +2,7 @@
  * The part of a scenario's syntax tree that concerns named clients. A named client is a process without a disk that
  * uses locks, elections, keys with a TTL, transactions and watches.
  */
+import type { KeyValue } from "../../workload/clients/recorded-client.ts";
 
 /** `client alice, ttl 2s` starts the process. */
 export interface ClientStart {
@@ -10,12 +11,6 @@ export interface ClientStart {
   /** The TTL of the client's lease, or null for the default. */
   readonly ttlMs: number | null;
   readonly releaseOnDisconnect: boolean;
-}
-
-/** A key with its value. A value of null means that the key is absent. */
-export interface KeyValue {
-  readonly key: string;
-  readonly value: string | null;
 }
 
 /** A claim is a lock or an election, identified by its name. */

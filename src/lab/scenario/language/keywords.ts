@@ -3,10 +3,11 @@
  * its id, by its role (`leader`, `follower`), or by a name that an earlier line defined.
  */
 import { parseDurationRange } from "../../../lib/platform/duration.ts";
+import type { FaultLink, Filter } from "../../faults/fault.ts";
+import { MESSAGE_KINDS } from "../../faults/message-kinds.ts";
 import type { TokenCursor } from "./cursor.ts";
-import { MESSAGE_KINDS } from "./kinds.ts";
 import type { RangeName } from "./limits.ts";
-import type { FaultLink, Filter, NodeName } from "./syntax.ts";
+import type { NodeName } from "./syntax.ts";
 
 export const NODE_ID = /^n[1-9]\d?$/;
 

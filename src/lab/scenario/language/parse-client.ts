@@ -2,6 +2,8 @@
  * Parses the statements and conditions of named clients. Except for `client` itself, each of them is recognised by the
  * name of a client that an earlier line has started, so none of their words is reserved in other statements.
  */
+
+import type { KeyValue } from "../../workload/clients/recorded-client.ts";
 import {
   CLIENT_FATES,
   CLIENT_INTERRUPTIONS,
@@ -10,7 +12,6 @@ import {
   type ClientFaultStep,
   type ClientOperation,
   type ClientStart,
-  type KeyValue,
 } from "./client-syntax.ts";
 import type { TokenCursor } from "./cursor.ts";
 import { type ClaimKind, type Names, needNewValue, needNumber, needText, needTime, takeLifetime } from "./keywords.ts";

@@ -1,4 +1,14 @@
 /** Parses fault statements, and the statements that undo them: `heal`, `release`, `resume`, `disk n2 well`. */
+
+import {
+  type DiskFault,
+  type Fault,
+  isDoneOnce,
+  isSimulatedOnly,
+  type LinkCondition,
+  NODE_FAULTS,
+  reorderingOf,
+} from "../../faults/fault.ts";
 import type { TokenCursor } from "./cursor.ts";
 import {
   type Names,
@@ -13,16 +23,7 @@ import {
   needTimes,
   takeLifetime,
 } from "./keywords.ts";
-import {
-  type DiskFault,
-  type Fault,
-  isDoneOnce,
-  isSimulatedOnly,
-  type LinkCondition,
-  NODE_FAULTS,
-  type NodeName,
-  reorderingOf,
-} from "./syntax.ts";
+import type { NodeName } from "./syntax.ts";
 
 type Rule = (cursor: TokenCursor, names: Names) => Fault<NodeName>;
 

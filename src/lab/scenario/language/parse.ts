@@ -14,6 +14,8 @@
  * A syntax error names the line, the column and what was expected there. A scenario with a syntax error does not run at
  * all. `cluster of` must be the first statement and may appear only once.
  */
+
+import { isSimulatedOnly } from "../../faults/fault.ts";
 import { TokenCursor } from "./cursor.ts";
 import { Names, needTime, takeTimeAfter } from "./keywords.ts";
 import { needClientStart, takeClientFault } from "./parse-client.ts";
@@ -21,15 +23,7 @@ import { needClusterOptions } from "./parse-cluster.ts";
 import { needCondition } from "./parse-condition.ts";
 import { FAULT_KEYWORDS, takeFault, takeFaultEnding } from "./parse-fault.ts";
 import { OPERATION_KEYWORDS, takeOperate } from "./parse-operation.ts";
-import {
-  type Action,
-  isSimulatedOnly,
-  type Scenario,
-  type ScenarioCluster,
-  type ScenarioCondition,
-  type Statement,
-  type Unfit,
-} from "./syntax.ts";
+import type { Action, Scenario, ScenarioCluster, ScenarioCondition, Statement, Unfit } from "./syntax.ts";
 
 const WAIT_MS = 10_000;
 

@@ -9,7 +9,7 @@ import type { Clock, Timer, WallClock } from "../../../lib/raft/ports/clock.ts";
 import type { NatsLink } from "../../../lib/raft/ports/nats-link.ts";
 import { FaultyLink } from "../../faults/faulty-link.ts";
 import { GatedLink } from "../../faults/gated-link.ts";
-import type { ScenarioProcess } from "../clients/process.ts";
+import type { ScenarioProcess } from "../../workload/clients/process.ts";
 
 export interface LiveProcessOptions {
   readonly cluster: string;

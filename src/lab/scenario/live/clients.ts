@@ -10,9 +10,9 @@ import { isGraftError } from "../../../lib/errors.ts";
 import { realClock } from "../../../lib/platform/real-clock.ts";
 import type { NatsSecurity } from "../../../lib/raft/ports/nats.ts";
 import type { Call, KvHistory, KvOutcome } from "../../checkers/history.ts";
+import { callKv, outcomeOfError } from "../../workload/client-call.ts";
+import type { ClientHost } from "../../workload/clients/process.ts";
 import { type Finding, type ScenarioAnswer, UnsupportedAction } from "../backend.ts";
-import { callKv, outcomeOfError } from "../client-call.ts";
-import type { ClientHost } from "../clients/process.ts";
 import { answerOf, callNode, type NodeRequester } from "../node-call.ts";
 import { LiveClientProcess } from "./client-process.ts";
 

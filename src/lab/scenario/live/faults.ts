@@ -10,8 +10,8 @@ import { within } from "../../../lib/platform/deadline.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { Formation } from "../../../lib/raft/ports/storage.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
+import type { Fault } from "../../faults/fault.ts";
 import { UnsupportedAction } from "../backend.ts";
-import type { Fault } from "../language/syntax.ts";
 import type { LiveClients } from "./clients.ts";
 import type { LiveView } from "./view.ts";
 

@@ -8,7 +8,7 @@
 import type { RoleName } from "../../../lib/raft/core/effect.ts";
 import type { Index, NodeId, Term } from "../../../lib/raft/core/types.ts";
 import type { NodeReport } from "../../../lib/raft/driver/report.ts";
-import { LeaseWatch } from "../../chaos/lease-watch.ts";
+import { LeaseWatch } from "../../checkers/lease-watch.ts";
 import type { ClusterEvent } from "../../cluster/events.ts";
 import type { ClusterView, Finding, GrantedVote, ScenarioNode } from "../backend.ts";
 

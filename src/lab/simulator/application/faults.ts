@@ -7,9 +7,9 @@
  * Invariant: every fault ends, no disk is lost, and all clocks agree.
  */
 import { CALL_TIMEOUT_MS } from "../../../lib/client/session/session-client.ts";
-import { Rng } from "../../scenario/rng.ts";
-import type { SimulatedEnvironment } from "../environment.ts";
-import { cutLink, type LinkRule } from "../link-conditions.ts";
+import { Rng } from "../../rng.ts";
+import type { SimulatedEnvironment } from "../environment/environment.ts";
+import { cutLink, type LinkRule } from "../environment/link-conditions.ts";
 import type { SimulatedFault, SimulateSettings } from "./options.ts";
 import type { RunRecord } from "./record.ts";
 import { MOMENTS, type ReplicaMoment, type ReplicaProcess } from "./replica.ts";

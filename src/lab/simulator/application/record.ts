@@ -2,8 +2,8 @@
 import { crc32 } from "node:zlib";
 import type { ClaimRequest } from "../../../lib/client/versions/claim-commands.ts";
 import { LockKind } from "../../../lib/wire/store-messages.ts";
-import type { Rng } from "../../scenario/rng.ts";
-import type { SimulatedEnvironment } from "../environment.ts";
+import type { Rng } from "../../rng.ts";
+import type { SimulatedEnvironment } from "../environment/environment.ts";
 import type { SimulateSettings } from "./options.ts";
 import type { FailureReason, StoryEvent } from "./story.ts";
 

@@ -10,7 +10,7 @@ import { isGraftError } from "../../../lib/errors.ts";
 import type { Logger } from "../../../lib/raft/ports/log.ts";
 import { LockKind } from "../../../lib/wire/store-messages.ts";
 import { isExplainedByFaults } from "../../workload/activity.ts";
-import { SimulatedProcess } from "../process.ts";
+import { SimulatedProcess } from "../environment/process.ts";
 import type { RequestChain } from "./deadlocks.ts";
 import type { ReplicaContext, SimulatedApplication } from "./options.ts";
 import type { RunRecord } from "./record.ts";

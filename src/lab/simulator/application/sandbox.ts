@@ -8,7 +8,7 @@ import { AsyncLocalStorage, AsyncResource, createHook, executionAsyncResource } 
 import { channel } from "node:diagnostics_channel";
 import { runInThisContext } from "node:vm";
 import type { TracedCall } from "../../../lib/client/monitor/call-tracer.ts";
-import type { EventLoop } from "../event-loop.ts";
+import type { EventLoop } from "../environment/event-loop.ts";
 import { pendingPart, type RequestChain } from "./deadlocks.ts";
 import { VirtualTimers } from "./timers.ts";
 import { replaceGlobals, type VirtualProcess } from "./virtual-globals.ts";

@@ -1,7 +1,7 @@
 /** Searches the seeds of an application for a failure, and reduces that failure to the faults that it needs. */
 import { stripVTControlCharacters } from "node:util";
 import { GraftError, reasonOf } from "../../../lib/errors.ts";
-import { fewerFaults } from "../shrink.ts";
+import { fewerFaults } from "../search/shrink.ts";
 import { type ApplicationFault, drawApplicationFaults } from "./faults.ts";
 import type { CreateApplication, SimulateOptions, SimulateReport, SimulateSettings } from "./options.ts";
 import { simulateSettings } from "./options.ts";

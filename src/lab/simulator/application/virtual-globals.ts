@@ -8,8 +8,8 @@ import timerPromises from "node:timers/promises";
 import * as realGlobals from "../../../lib/platform/bundled-globals.ts";
 import { "AbortSignal.timeout" as timeoutSignal } from "../../../lib/platform/bundled-globals.ts";
 import * as realPromises from "../../../lib/platform/bundled-timer-promises.ts";
-import type { Rng } from "../../scenario/rng.ts";
-import type { Host } from "../host.ts";
+import type { Rng } from "../../rng.ts";
+import type { Host } from "../environment/host.ts";
 
 export interface VirtualProcess {
   readonly host: Host;

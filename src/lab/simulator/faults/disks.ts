@@ -5,8 +5,8 @@
  */
 import { decodeSegmentHeader, findBatches } from "../../../lib/storage/segment.ts";
 import { isSegmentName } from "../../../lib/storage/segment-file.ts";
-import { diskError } from "../disk.ts";
-import type { SimulatedNode } from "../node.ts";
+import { diskError } from "../environment/disk.ts";
+import type { SimulatedNode } from "../environment/node.ts";
 import { type FaultTable, type FaultTools, mendDisk } from "./tools.ts";
 
 interface Place {

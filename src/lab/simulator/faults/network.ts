@@ -1,6 +1,6 @@
 /** Network and broker faults. Every cut ends after a while, and every lost connection is re-established. */
-import { cutBothWays, cutLink } from "../link-conditions.ts";
-import type { SimulatedNode } from "../node.ts";
+import { cutBothWays, cutLink } from "../environment/link-conditions.ts";
+import type { SimulatedNode } from "../environment/node.ts";
 import type { FaultTable, FaultTools } from "./tools.ts";
 
 /** These size limits let heartbeats, votes and responses pass, but not a batch of entries. */

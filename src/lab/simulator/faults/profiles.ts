@@ -3,7 +3,7 @@
  * have only a few kinds and others have all, because each mix finds bugs that the other hides (swarm testing, Groce et
  * al., 2012).
  */
-import type { Rng } from "../../scenario/rng.ts";
+import type { Rng } from "../../rng.ts";
 
 /** The chance that a mixed seed has each workload. The loads are drawn only in `LOADED_SHARE` of the seeds, so that they meet often. */
 const SHARES = { bystander: 1, keys: 1, locks: 0.03, watches: 0.06, machine: 0.15, schedules: 0.07, shards: 0.07 };

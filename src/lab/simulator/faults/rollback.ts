@@ -9,11 +9,10 @@
 
 import { featureLevelOf } from "../../../lib/raft/core/types.ts";
 import { RANDOM_IDS_LEVEL } from "../../../lib/raft/driver/requests/client-ids.ts";
-import { Checkers } from "../checkers.ts";
-import type { Workload } from "../workload.ts";
-import { type FaultTable, type FaultTools, mendDisk } from "./tools.ts";
+import { Checkers } from "../environment/checkers.ts";
+import { type FaultTable, type FaultTarget, type FaultTools, mendDisk } from "./tools.ts";
 
-export function rollbackFaults(tools: FaultTools, workloads: readonly Workload[]): FaultTable {
+export function rollbackFaults(tools: FaultTools, workloads: readonly FaultTarget[]): FaultTable {
   const { cluster, rng, loop, timing } = tools;
 
   function rollBack(): string | null {

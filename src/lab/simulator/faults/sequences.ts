@@ -4,8 +4,8 @@
  */
 import type { Body } from "../../../lib/raft/core/message.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
-import { cutBothWays, type LinkRule } from "../link-conditions.ts";
-import type { SimulatedNode } from "../node.ts";
+import { cutBothWays, type LinkRule } from "../environment/link-conditions.ts";
+import type { SimulatedNode } from "../environment/node.ts";
 import type { FaultTable, FaultTools } from "./tools.ts";
 
 const MESSAGE_TYPES: readonly Body["type"][] = [

@@ -5,19 +5,29 @@
 
 import type { Body, Message } from "../../../lib/raft/core/message.ts";
 import { leaseMarginMs, type NodeId, type Timing } from "../../../lib/raft/core/types.ts";
-import type { Rng } from "../../scenario/rng.ts";
-import type { SimulatedBroker } from "../broker.ts";
-import type { SimulatedCluster } from "../cluster.ts";
-import type { SimulatedEnvironment } from "../environment.ts";
-import type { EventLoop } from "../event-loop.ts";
-import type { LinkConditions, LinkRule } from "../link-conditions.ts";
-import type { SimulatedNode } from "../node.ts";
+import type { Rng } from "../../rng.ts";
+import type { SimulatedBroker } from "../environment/broker.ts";
+import type { SimulatedCluster } from "../environment/cluster.ts";
+import type { SimulatedEnvironment } from "../environment/environment.ts";
+import type { EventLoop } from "../environment/event-loop.ts";
+import type { LinkConditions, LinkRule } from "../environment/link-conditions.ts";
+import type { SimulatedNode } from "../environment/node.ts";
 
 /**
  * The faults by kind. Each function injects its fault and describes it, or returns null if there was no suitable
  * target.
  */
 export type FaultTable = Readonly<Record<string, () => string | null>>;
+
+/** What the faults need to know of a workload. */
+export interface FaultTarget {
+  /** Set if its checks do not allow for a restore from a backup. */
+  readonly forbidsRollback?: boolean;
+  /** The faults that strike its own processes. */
+  faults?(tools: FaultTools): FaultTable;
+  /** Called when all folders are copied. The result is called when they are put back. */
+  onBackup?(rng: Rng): () => void;
+}
 
 /** An action that runs shortly after a node next sends a message of the given type. */
 export interface Trap {

@@ -5,8 +5,8 @@ import { LEASE_TTL_MS } from "../../../lib/client/claims/lease-ttl.ts";
 import { type Grant, remainingMsOf } from "../../../lib/client/claims/work.ts";
 import type { Graft } from "../../../lib/client/graft.ts";
 import { waitBounds } from "../../checkers/progress.ts";
-import { CLIENT_HOST, delaysOf, FULL_SPEED, patientTimeoutMs } from "../episodes.ts";
-import { Loops, type Workload } from "../workload.ts";
+import { CLIENT_HOST, delaysOf, FULL_SPEED, patientTimeoutMs } from "../faults/episodes.ts";
+import { Loops, type Workload } from "./workload.ts";
 
 export const BYSTANDER = "bystander";
 /** A short lease is lost in less virtual time than the default one. */

@@ -1,10 +1,10 @@
 /** One client asks for as much as it can at once. It must finish, and if nothing else is wrong the leader must keep its lease. */
 import { sharedController } from "../../../lib/client/calls/signals.ts";
-import { isStatedLimit, prepareGreedy } from "../../greedy/greedy-client.ts";
-import { type LoadClient, loadClientOf } from "../../greedy/load-client.ts";
 import { isExplainedByFaults } from "../../workload/activity.ts";
-import { newLine } from "../line.ts";
-import { Loops, type Workload } from "../workload.ts";
+import { isStatedLimit, prepareGreedy } from "../../workload/greedy/greedy-client.ts";
+import { type LoadClient, loadClientOf } from "../../workload/greedy/load-client.ts";
+import { newLine } from "../environment/line.ts";
+import { Loops, type Workload } from "./workload.ts";
 
 const HOST = "greedy";
 

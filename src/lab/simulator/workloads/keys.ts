@@ -3,10 +3,10 @@
 import { byteStringOf } from "../../../lib/store/keys/bytes.ts";
 import { encodeQuery } from "../../../lib/store/keys/format.ts";
 import { KvHistory } from "../../checkers/history.ts";
-import { times } from "../../greedy/load-client.ts";
-import type { Rng } from "../../scenario/rng.ts";
-import { pickNode, SimulatedClient } from "../key-client.ts";
-import { Loops, type Workload } from "../workload.ts";
+import type { Rng } from "../../rng.ts";
+import { times } from "../../workload/greedy/load-client.ts";
+import { pickNode, SimulatedClient } from "./key-client.ts";
+import { Loops, type Workload } from "./workload.ts";
 
 const QUERY = encodeQuery({ type: "get", key: byteStringOf("k0") });
 

@@ -1,9 +1,9 @@
 /** Loads that ordinary applications make. Their sizes are scaled down together with the lines and the CPUs, so that a run is cheap. */
 import { EXPIRED_KEYS_MAX } from "../../../lib/store/state.ts";
-import { times } from "../../greedy/load-client.ts";
-import { CLIENT_HOST, patientTimeoutMs } from "../episodes.ts";
-import { COST_MS } from "../host.ts";
-import { Loops, type Workload } from "../workload.ts";
+import { times } from "../../workload/greedy/load-client.ts";
+import { COST_MS } from "../environment/host.ts";
+import { CLIENT_HOST, patientTimeoutMs } from "../faults/episodes.ts";
+import { Loops, type Workload } from "./workload.ts";
 
 /** Several loops read one large value, and keep the leader's line full. */
 export class LargeReads extends Loops implements Workload {

@@ -6,8 +6,8 @@ import type { Graft } from "../../../lib/client/graft.ts";
 import { codeOf } from "../../../lib/errors.ts";
 import { defineMachine } from "../../../lib/store/machine/definition.ts";
 import { TypedMachine } from "../../../lib/store/machine/typed-machine.ts";
-import { times } from "../../greedy/load-client.ts";
-import { Loops, type Workload, type WorkloadDeps } from "../workload.ts";
+import { times } from "../../workload/greedy/load-client.ts";
+import { Loops, type Workload, type WorkloadDeps } from "./workload.ts";
 
 /** A fragile command overflows the stack if the count is a multiple of this. */
 const PERIOD = 4;

@@ -4,10 +4,10 @@
  */
 import type { Graft } from "../../../lib/client/graft.ts";
 import type { StoredEntry } from "../../../lib/client/kv/kv-entry.ts";
-import type { Rng } from "../../scenario/rng.ts";
+import type { Rng } from "../../rng.ts";
+import { cutLink, type LinkRule } from "../environment/link-conditions.ts";
 import type { FaultTable, FaultTools } from "../faults/tools.ts";
-import { cutLink, type LinkRule } from "../link-conditions.ts";
-import { Loops, type Workload } from "../workload.ts";
+import { Loops, type Workload } from "./workload.ts";
 
 const COUNTER = "counter";
 const ONCE_EVERY_MS = 2000;

@@ -7,7 +7,7 @@ import {
   summaryText,
   summed,
 } from "../../../../src/cli/commands/simulate/summary.ts";
-import { runCampaign } from "../../../../src/lab/simulator/campaign.ts";
+import { runCampaign } from "../../../../src/lab/simulator/search/campaign.ts";
 import { runSumCommand } from "../../commands.ts";
 
 const campaign = (from: number, count: number) =>

@@ -1,7 +1,7 @@
 /** What a client adds to the reason of a signal that times out while it waits. */
 import { setMaxListeners } from "node:events";
 import { expect, test } from "vitest";
-import { CLUSTER_NAME } from "../../../../src/lab/simulator/script-environment.ts";
+import { CLUSTER_NAME } from "../../../../src/lab/simulator/scenario/environment.ts";
 import { hold, type Simulation, simulated } from "../simulated.ts";
 
 /** Works like `AbortSignal.timeout`, in virtual time. */

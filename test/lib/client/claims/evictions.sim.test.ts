@@ -1,7 +1,7 @@
 /** The operator evicts the holder of a lock, on a simulated cluster. */
 import { describe, expect, test } from "vitest";
-import { sendOperatorCommand } from "../../../../src/lab/simulator/coordination/namespace-operator.ts";
-import { StoreRecorder } from "../../../../src/lab/simulator/coordination/store-record.ts";
+import { sendOperatorCommand } from "../../../../src/lab/simulator/workloads/coordination/namespace-operator.ts";
+import { StoreRecorder } from "../../../../src/lab/simulator/workloads/coordination/store-record.ts";
 import { aborted, hold, present, type Simulation, simulated, TTL_MS } from "../simulated.ts";
 
 /** Evicts a holder that does not stop its work, just after `before`. Returns the times since the eviction was applied. */

@@ -1,6 +1,6 @@
 /** Leases, TTLs and ephemeral keys. The numbered tests are faults that other systems have shipped. */
 import { expect, test } from "vitest";
-import { CLUSTER_NAME } from "../../../../src/lab/simulator/script-environment.ts";
+import { CLUSTER_NAME } from "../../../../src/lab/simulator/scenario/environment.ts";
 import { commandsOver } from "../../../../src/lib/client/session/connect.ts";
 import { storeClientOf } from "../../../../src/lib/client/session/session-client.ts";
 import { storeCommands } from "../../../../src/lib/wire/store-codec.ts";

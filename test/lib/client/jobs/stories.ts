@@ -4,7 +4,7 @@
  */
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { Rng } from "../../../../src/lab/scenario/rng.ts";
+import { Rng } from "../../../../src/lab/rng.ts";
 
 export const STORY_OPTIONS = { replicas: 1, faults: false, forMs: 0, calmMs: 0, startAt: "2030-01-01T12:00:00Z" };
 

@@ -1,7 +1,7 @@
 /** Requests that go to a former leader or to its dead connections, which stay subscribed until NATS drops them. */
 
 import { expect, test } from "vitest";
-import { CLUSTER_NAME } from "../../../../src/lab/simulator/environment.ts";
+import { CLUSTER_NAME } from "../../../../src/lab/simulator/environment/environment.ts";
 import { directSubject, events, LEADERS, proposals, reads } from "../../../../src/lib/nats/subjects.ts";
 import { encodeListensEvent } from "../../../../src/lib/wire/listener-events.ts";
 import { follow, simulated } from "../simulated.ts";

@@ -1,6 +1,6 @@
 /** Watches of one key, mirrors, and typed JSON keys, on a simulated cluster. */
 import { describe, expect, expectTypeOf, onTestFinished, test, vi } from "vitest";
-import { newLine } from "../../../../src/lab/simulator/line.ts";
+import { newLine } from "../../../../src/lab/simulator/environment/line.ts";
 import { HOLD_MS } from "../../../../src/lib/client/calls/store-access.ts";
 import type { JsonBatch } from "../../../../src/lib/client/kv/json-kv.ts";
 import type { InputSchema } from "../../../../src/lib/store/machine/definition.ts";

@@ -3,7 +3,7 @@ import { chmod, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promis
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { MemoryFileSystem } from "../../../../src/lab/memory/memory-file-system.ts";
+import { MemoryFileSystem } from "../../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import { isGraftError } from "../../../../src/lib/errors.ts";
 import {
   type ElectionFolderOptions,

@@ -3,7 +3,7 @@
 import { createHash } from "node:crypto";
 import { normalize } from "node:path";
 import { afterEach, describe, expect, test } from "vitest";
-import type { MemoryFileSystem } from "../../../../src/lab/memory/memory-file-system.ts";
+import type { MemoryFileSystem } from "../../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import { decodeBallot, encodeBallot } from "../../../../src/lib/node/compat/state-file.ts";
 import { FOLDER, Rig, STATE_PATH } from "./rig.ts";
 

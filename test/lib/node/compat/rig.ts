@@ -3,7 +3,7 @@
  * everything that was said can be looked at afterwards.
  */
 
-import { MemoryFileSystem } from "../../../../src/lab/memory/memory-file-system.ts";
+import { MemoryFileSystem } from "../../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import type { GraftError } from "../../../../src/lib/errors.ts";
 import {
   type GraftEnvironment,

@@ -1,6 +1,6 @@
 /** A restore and a rescue are cut off after each of their file operations, by a kill or by a loss of power. */
 import { describe, expect, test } from "vitest";
-import { type Choose, MemoryFileSystem } from "../../../../src/lab/memory/memory-file-system.ts";
+import { type Choose, MemoryFileSystem } from "../../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import { isRestored } from "../../../../src/lib/node/bootstrap/lineage.ts";
 import { rescueFolder } from "../../../../src/lib/node/restore/rescue.ts";
 import { restoreBackup } from "../../../../src/lib/node/restore/restore.ts";

@@ -1,6 +1,6 @@
 /** Backups, restore and rescue of a cluster that has namespaces. */
 import { expect, test } from "vitest";
-import { MemoryFileSystem } from "../../../../src/lab/memory/memory-file-system.ts";
+import { MemoryFileSystem } from "../../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import { rescueFolder } from "../../../../src/lib/node/restore/rescue.ts";
 import { restoreBackup } from "../../../../src/lib/node/restore/restore.ts";
 import { verify } from "../../../../src/lib/operations/backup/verify.ts";

@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { crc32, gunzipSync } from "node:zlib";
-import { MemoryFileSystem } from "../../../../src/lab/memory/memory-file-system.ts";
+import { MemoryFileSystem } from "../../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import type { RestoreEnvironment } from "../../../../src/lib/node/restore/successor-folder.ts";
 import { createBackup } from "../../../../src/lib/operations/backup/backup-file.ts";
 import { configurationOfVoters, type LogPosition } from "../../../../src/lib/raft/core/types.ts";

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { MemoryFileSystem } from "../../../../src/lab/memory/memory-file-system.ts";
+import type { MemoryFileSystem } from "../../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import { supersedes } from "../../../../src/lib/node/bootstrap/lineage.ts";
 import { type RescueOptions, rescueFolder } from "../../../../src/lib/node/restore/rescue.ts";
 import { loadMachine, machineUrl } from "../../../../src/lib/node/state-machine-module.ts";

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
-import { MemoryFileSystem } from "../../../../src/lab/memory/memory-file-system.ts";
+import { MemoryFileSystem } from "../../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import { supersedes } from "../../../../src/lib/node/bootstrap/lineage.ts";
 import { type RestoreOptions, restoreBackup } from "../../../../src/lib/node/restore/restore.ts";
 import { loadMachine, machineUrl } from "../../../../src/lib/node/state-machine-module.ts";

@@ -1,7 +1,7 @@
 /** How a node pins a snapshot: in its storage, and as a member of a cluster on a virtual clock. */
 import { crc32 } from "node:zlib";
 import { describe, expect, test } from "vitest";
-import { MemoryFileSystem } from "../../../../src/lab/memory/memory-file-system.ts";
+import { MemoryFileSystem } from "../../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import type { PinnedSnapshot } from "../../../../src/lib/raft/ports/snapshots.ts";
 import type { Storage } from "../../../../src/lib/raft/ports/storage.ts";
 import { newDisk } from "../../raft/driver/fake-storage.ts";

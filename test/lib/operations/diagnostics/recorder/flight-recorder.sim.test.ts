@@ -4,7 +4,7 @@
  */
 import fc from "fast-check";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { replay } from "../../../../../src/lab/simulator/replay.ts";
+import { replay } from "../../../../../src/lab/simulator/search/replay.ts";
 import { GraftError } from "../../../../../src/lib/errors.ts";
 import { FlightRecorder } from "../../../../../src/lib/operations/diagnostics/recorder/flight-recorder.ts";
 import { decodeRecording, hashOfState } from "../../../../../src/lib/operations/diagnostics/recorder/recording.ts";
@@ -142,7 +142,7 @@ describe("the replay of a changed core", () => {
       ...(await original<object>()),
       isUpToDate: () => true,
     }));
-    const { replay: replayChanged } = await import("../../../../../src/lab/simulator/replay.ts");
+    const { replay: replayChanged } = await import("../../../../../src/lab/simulator/search/replay.ts");
     const { difference } = replayChanged(recording);
     expect(difference?.kind).toBe("effects");
     expect(difference?.step?.number).toBe(instance.taken.findIndex(isRefusal) + 1);

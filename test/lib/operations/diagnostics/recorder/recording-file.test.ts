@@ -1,7 +1,7 @@
 /** Recording files get numbered names, are limited in number, and never overwrite an existing file. */
 import { normalize } from "node:path";
 import { describe, expect, test } from "vitest";
-import { MemoryFileSystem } from "../../../../../src/lab/memory/memory-file-system.ts";
+import { MemoryFileSystem } from "../../../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import { saveAs, saveInFolder } from "../../../../../src/lib/operations/diagnostics/recorder/recording-file.ts";
 import type { FileSystem } from "../../../../../src/lib/raft/ports/file-system.ts";
 

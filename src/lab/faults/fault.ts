@@ -1,0 +1,119 @@
+/**
+ * What a fault is, as plain data. Scenarios, chaos runs, the prompt and `Cluster.inject` all describe faults with these
+ * types, and both backends inject them. `Node` is a node's id, or its name in a scenario.
+ */
+import type { DurationRange } from "../../lib/platform/duration.ts";
+
+/** Selects messages. A field of null matches anything. */
+export interface Filter<Node> {
+  /** A message name as scenarios write it, such as `AppendEntries` or `RequestVote`. */
+  readonly kind: string | null;
+  readonly from: Node | null;
+  readonly to: Node | null;
+}
+
+export const NODE_FAULTS = ["crash", "restart", "stop", "wipe", "resume"] as const;
+
+/** A fault to inject. Where `forMs` is null, the fault sets no duration of its own. */
+export type Fault<Node> =
+  /** "crash" kills the process, "stop" closes it gracefully, and "wipe" kills it and erases its disk. */
+  | { readonly type: (typeof NODE_FAULTS)[number]; readonly nodes: readonly Node[] }
+  | {
+      readonly type: "pause" | "suspend" | "clog" | "disconnect";
+      readonly nodes: readonly Node[];
+      readonly forMs: number | null;
+    }
+  /** The node's event loop is blocked for `busyMs` out of every `everyMs`. */
+  | {
+      readonly type: "slowLoop";
+      readonly nodes: readonly Node[];
+      readonly busyMs: number;
+      readonly everyMs: number;
+      readonly forMs: number | null;
+    }
+  /** The node crashes during its next log write, and half of that write reaches the disk. */
+  | { readonly type: "tornWrite"; readonly nodes: readonly Node[] }
+  /** The host loses power, and with it all data that was not synced. */
+  | { readonly type: "powerLoss"; readonly nodes: readonly Node[] }
+  /** Starts a second process with the same id on a copy of the node's data folder. */
+  | { readonly type: "copy"; readonly node: Node; readonly as: string }
+  /** Starts another cluster with the same name and ids on the same NATS. `as` names its processes. */
+  | { readonly type: "rival"; readonly as: readonly string[] }
+  | { readonly type: "cut"; readonly links: readonly FaultLink<Node>[] }
+  /** Separates the sides from each other. In a scenario, a single side is separated from all other nodes. */
+  | { readonly type: "partition"; readonly sides: readonly (readonly Node[])[] }
+  /** Separates each of the nodes from all others. */
+  | { readonly type: "isolate"; readonly nodes: readonly Node[] }
+  /** Removes all cuts, partitions, link conditions and blocks. Held messages stay held. */
+  | { readonly type: "heal" }
+  | { readonly type: "link"; readonly links: readonly FaultLink<Node>[]; readonly weather: LinkCondition }
+  /** Drops matching messages until `heal`. */
+  | { readonly type: "block"; readonly filter: Filter<Node> }
+  /** Holds matching messages in transit until `release`. */
+  | { readonly type: "hold"; readonly filter: Filter<Node> }
+  /** Stops holding messages and delivers those that are held. */
+  | { readonly type: "release" }
+  | { readonly type: "deliver" | "drop" | "duplicate"; readonly filter: Filter<Node> }
+  | { readonly type: "drift"; readonly node: Node; readonly rate: number }
+  | { readonly type: "jump"; readonly node: Node; readonly ms: number }
+  | { readonly type: "disk"; readonly nodes: readonly Node[]; readonly how: DiskFault }
+  /** Flips one bit of the file while the node is down. */
+  | { readonly type: "corrupt"; readonly nodes: readonly Node[]; readonly file: "log" | "snapshot" }
+  | { readonly type: "broker"; readonly downMs: number }
+  /** "brokerStop" closes the connections and the port. "brokerPause" leaves them open but forwards nothing. */
+  | { readonly type: "brokerStop" | "brokerPause"; readonly forMs: number | null }
+  /** Hits the application's clients of this name on a live cluster. */
+  | { readonly type: "ofClient"; readonly client: string; readonly how: LastingClientFault }
+  /** Runs `count` clients that write and read until the scenario ends or the count changes. */
+  | { readonly type: "clients"; readonly count: number };
+
+/** Holding messages and suspending a host need virtual time, and a second process with one id needs a second host. */
+const SIMULATED: readonly Fault<string>["type"][] = [
+  ...(["hold", "release", "deliver", "drop", "duplicate"] as const),
+  ...(["suspend", "copy", "rival"] as const),
+];
+
+/** The keywords that begin a statement that only the simulator can play. */
+export const SIMULATED_KEYWORDS: readonly string[] = SIMULATED;
+
+export const isSimulatedOnly = ({ type }: Fault<string>): boolean => SIMULATED.includes(type);
+
+const ONCE: readonly Fault<string>["type"][] = ["restart", "resume", "heal", "corrupt", "broker"];
+
+/** Returns whether the fault is a single action, which does not last. */
+export const isDoneOnce = (fault: Fault<string>): boolean =>
+  ONCE.includes(fault.type) || (fault.type === "disk" && fault.how.type === "well");
+
+/** The two ends of a link. */
+export interface FaultLink<Node> {
+  /** An end of null matches any node. */
+  readonly from: Node | null;
+  readonly to: Node | null;
+}
+
+/** What a faulty link does to its messages. */
+export type LinkCondition =
+  | { readonly type: "drop"; readonly chance: number }
+  | { readonly type: "duplicate"; readonly chance: number }
+  /** Flips one bit of the frame. */
+  | { readonly type: "corrupt"; readonly chance: number }
+  | { readonly type: "delay"; readonly minMs: number; readonly maxMs: number }
+  | { readonly type: "reorder"; readonly minMs: number; readonly maxMs: number };
+
+/** A single time is the longest delay, because equal delays would reorder nothing. */
+export const reorderingOf = ({ minMs, maxMs }: DurationRange, isOneValue: boolean): LinkCondition => ({
+  type: "reorder",
+  minMs: isOneValue && minMs === maxMs ? 0 : minMs,
+  maxMs,
+});
+
+/** A fault of a disk, with its parameters. */
+export type DiskFault =
+  | { readonly type: "slow"; readonly ms: number }
+  /** "stuck" never responds, "full" refuses writes, "failsFsync" fails each sync, and "well" ends any disk fault. */
+  | { readonly type: "stuck" | "full" | "failsFsync" | "well" };
+
+/** A lasting fault of a client. `ClusterClient` describes each. */
+export type LastingClientFault =
+  | { readonly type: "isolate" | "pause" }
+  | { readonly type: "delay"; readonly ms: number };

@@ -1,0 +1,44 @@
+/** Translates a network fault into rules for links. A link has one direction, and an end of null matches any node. */
+import type { NodeId } from "../../lib/raft/core/types.ts";
+import type { Fault, FaultLink } from "./fault.ts";
+import { MESSAGE_KINDS } from "./message-kinds.ts";
+import type { LinkFault } from "./node-faults.ts";
+
+const cut = ({ from, to }: FaultLink<NodeId>): LinkFault => ({ from, to, types: null, effect: { type: "cut" } });
+
+const between = (sides: readonly (readonly NodeId[])[]): FaultLink<NodeId>[] =>
+  sides.flatMap((side) =>
+    sides.flatMap((other) => (side === other ? [] : side.flatMap((from) => other.map((to) => ({ from, to }))))),
+  );
+
+export function linkFaults(fault: Fault<NodeId>): readonly LinkFault[] {
+  switch (fault.type) {
+    case "cut":
+      return fault.links.map(cut);
+    case "partition":
+      return between(fault.sides).map(cut);
+    case "isolate":
+      return fault.nodes.flatMap((one) => [cut({ from: one, to: null }), cut({ from: null, to: one })]);
+    case "link":
+      return fault.links.map((link, at, all) => ({
+        ...link,
+        except: all.slice(0, at),
+        types: null,
+        effect: fault.weather,
+      }));
+    case "block": {
+      const { kind, from, to } = fault.filter;
+      const types = kind === null ? null : (MESSAGE_KINDS[kind] ?? []);
+      return [{ from, to, types, effect: { type: "cut" } }];
+    }
+    default:
+      return [];
+  }
+}
+
+/** Returns whether the link is unusable. Losing all messages of one kind counts the same as losing all messages. */
+export const isBroken = ({ effect }: LinkFault): boolean =>
+  effect.type === "cut" || ((effect.type === "drop" || effect.type === "corrupt") && effect.chance >= 1);
+
+export const covers = ({ from, to }: FaultLink<NodeId>, one: NodeId, other: NodeId): boolean =>
+  (from === null || from === one) && (to === null || to === other);

@@ -1,0 +1,194 @@
+/**
+ * A simulated NATS server with the features that a cluster uses: subscriptions, queue groups, "no responders" and
+ * reconnects.
+ *
+ * It behaves like the real server. Each connection's operations are processed in order, so a subscription takes effect
+ * when it arrives. A message goes at most once to each current subscriber, to one member of each queue group, and never
+ * back to its sender. A request without subscribers gets a "no responders" reply. Messages in transit are lost when
+ * their connection ends.
+ *
+ * The broker knows the source and destination host of each frame, so that links can be cut individually, as between the
+ * servers of a NATS cluster.
+ */
+import type { LinkFrame } from "../../../lib/raft/ports/nats-link.ts";
+import type { Rng } from "../../rng.ts";
+import type { EventLoop } from "./event-loop.ts";
+import type { Host } from "./host.ts";
+import { type Line, wireBytesOf } from "./line.ts";
+import { type LinkServer, SimulatedLink, type SimulatedSubscription } from "./link.ts";
+import type { LinkConditions } from "./link-conditions.ts";
+import { Subscriptions } from "./subscriptions.ts";
+
+export interface SimulatedBrokerOptions {
+  readonly loop: EventLoop;
+  readonly rng: Rng;
+  readonly conditions: LinkConditions;
+  /** Called for each frame that is delivered. */
+  readonly onDelivery: (from: string, to: string, bytes: Uint8Array) => void;
+  /**
+   * Called for each frame in transit. If it returns true, the broker does not deliver the frame. Default: nothing is
+   * intercepted.
+   */
+  readonly intercept?: (transit: InTransit) => boolean;
+  /** The lines of the hosts, by the name of their connections. The bandwidth of any other host has no limit. */
+  readonly lines?: ReadonlyMap<string, Line>;
+}
+
+/** A frame in transit between two named connections. */
+export interface InTransit {
+  readonly from: string;
+  readonly to: string;
+  readonly frame: LinkFrame;
+}
+
+const EMPTY = new Uint8Array();
+
+/** Whether and how late the server publishes disconnect events. Not every server publishes them. */
+export interface EndedEvents {
+  readonly areSent: boolean;
+  readonly lateMs: number;
+}
+
+const SERVER_ID = "SIM";
+const DISCONNECTS = "graft.disconnect";
+
+export class SimulatedBroker implements LinkServer {
+  readonly options: SimulatedBrokerOptions;
+  readonly #subscriptions = new Subscriptions<SimulatedSubscription>();
+  readonly #links = new Set<SimulatedLink>();
+  disconnectEvents: EndedEvents;
+  #inboxes = 0;
+  #connections = 0;
+  #isUp = true;
+
+  constructor(options: SimulatedBrokerOptions) {
+    this.options = options;
+    const { rng } = options;
+    this.disconnectEvents = { areSent: !rng.chance(0.2), lateMs: rng.chance(0.2) ? 2_000 : 2 };
+  }
+
+  get isUp(): boolean {
+    return this.#isUp;
+  }
+
+  /** Returns an established connection for the process on `host`. */
+  connect(name: string, host: Host, line: Line | null = this.options.lines?.get(name) ?? null): SimulatedLink {
+    const link = new SimulatedLink(this, name, host, line);
+    this.#links.add(link);
+    return link;
+  }
+
+  /** Returns the id for a new connection. */
+  newConnection(): string {
+    this.#connections += 1;
+    return `${SERVER_ID}/${this.#connections}`;
+  }
+
+  /** Publishes a disconnect event for `connection` after a delay, whether or not the connection has really ended. */
+  emitDisconnect(connection: string): void {
+    const { loop, rng } = this.options;
+    if (!this.disconnectEvents.areSent) return;
+    const event = { server: { id: SERVER_ID }, client: { id: Number(connection.slice(SERVER_ID.length + 1)) } };
+    const bytes = new TextEncoder().encode(JSON.stringify(event));
+    loop.after(rng.scaled(0.1, this.disconnectEvents.lateMs), () => {
+      for (const { link, onFrame } of this.#subscriptions.to(DISCONNECTS).all)
+        link.deliver(null, () => onFrame({ subject: DISCONNECTS, bytes, reply: "", isNoResponders: false }));
+    });
+  }
+
+  newInbox(): string {
+    this.#inboxes += 1;
+    return `_INBOX.${this.#inboxes}`;
+  }
+
+  linksOf(name: string): SimulatedLink[] {
+    return [...this.#links].filter((link) => link.name === name);
+  }
+
+  /** Drops all connections. Clients can reconnect after `downMs`. */
+  restart(downMs: number): void {
+    const { loop, rng } = this.options;
+    this.#isUp = false;
+    for (const link of this.#links) link.lose(rng.scaled(0.1, 50), downMs + rng.scaled(1, 500));
+    loop.after(downMs, () => {
+      this.#isUp = true;
+    });
+  }
+
+  /** Called when a client's subscription reaches the broker. */
+  subscribe(subscription: SimulatedSubscription): void {
+    this.#subscriptions.add(subscription);
+  }
+
+  unsubscribe(subscription: SimulatedSubscription): void {
+    this.#subscriptions.remove((one) => one === subscription);
+  }
+
+  /** Drops the subscriptions of a connection until it reconnects. */
+  forget(link: SimulatedLink): void {
+    this.#subscriptions.remove((one) => one.link === link);
+  }
+
+  /** Removes a connection permanently. */
+  remove(link: SimulatedLink): void {
+    this.forget(link);
+    if (this.#links.has(link)) this.emitDisconnect(link.connection);
+    this.#links.delete(link);
+  }
+
+  publish(from: SimulatedLink, subject: string, bytes: Uint8Array, reply: string): void {
+    const { subject: known, all } = this.#subscriptions.to(subject);
+    const frame = { subject: known, bytes, reply, isNoResponders: false };
+    let receivers = 0;
+    for (const receiver of all.some(({ queue }) => queue !== null) ? this.#chosen(all, from) : all) {
+      if (receiver.link === from) continue;
+      receivers += 1;
+      this.#route(from, receiver, frame);
+    }
+    if (receivers === 0 && reply !== "") this.#noResponders(from, reply);
+  }
+
+  /** Selects all plain subscribers and one member of each queue group. */
+  #chosen(all: readonly SimulatedSubscription[], from: SimulatedLink): readonly SimulatedSubscription[] {
+    const matching = all.filter((one) => one.link !== from);
+    const chosen = matching.filter(({ queue }) => queue === null);
+    for (const { queue } of matching)
+      if (!chosen.some((one) => one.queue === queue))
+        chosen.push(this.options.rng.pick(matching.filter((one) => one.queue === queue)));
+    return chosen;
+  }
+
+  #route({ name: from }: SimulatedLink, receiver: SimulatedSubscription, frame: LinkFrame): void {
+    if (this.options.intercept?.({ from, to: receiver.link.name, frame }) !== true) this.#carry(from, receiver, frame);
+  }
+
+  /** Sends a delayed frame on. Unlike with `pass`, the link may still lose, duplicate or reorder it. */
+  forward({ from, to, frame }: InTransit): void {
+    for (const receiver of this.#subscriptions.to(frame.subject).all)
+      if (receiver.link.name === to) this.#carry(from, receiver, frame);
+  }
+
+  #carry(from: string, { link, onFrame }: SimulatedSubscription, frame: LinkFrame): void {
+    const receive = (): void => {
+      this.options.onDelivery(from, link.name, frame.bytes);
+      onFrame(frame);
+    };
+    for (const { extraMs } of this.options.conditions.copies(from, link.name, frame.bytes.length))
+      link.deliver(extraMs, receive, wireBytesOf(frame.subject, frame.reply, frame.bytes));
+  }
+
+  /** Delivers an intercepted frame to the connections that now have the receiver's name and a matching subscription. */
+  pass({ from, to, frame }: InTransit): void {
+    for (const { link, onFrame } of this.#subscriptions.to(frame.subject).all.filter((one) => one.link.name === to))
+      link.deliver(null, () => {
+        this.options.onDelivery(from, to, frame.bytes);
+        onFrame(frame);
+      });
+  }
+
+  #noResponders(to: SimulatedLink, reply: string): void {
+    for (const { link, onFrame } of this.#subscriptions.to(reply).all)
+      if (link === to)
+        link.deliver(null, () => onFrame({ subject: reply, bytes: EMPTY, reply: "", isNoResponders: true }));
+  }
+}

@@ -1,0 +1,212 @@
+/**
+ * A simulated process on a host, with its own monotonic clock and wall clock. The process runs one callback at a time.
+ * While it is paused, both clocks advance. While its host is suspended, only the wall clock advances.
+ *
+ * Callbacks that become due during a pause run on resumption, in the order of Node's event loop: expired timers, then
+ * input, then `afterInput` callbacks. A dead process never runs another callback.
+ *
+ * Work moves the process's clocks ahead of true time. Its messages and its next callback wait until true time has caught up.
+ */
+import type { Clock, Timer, WallClock } from "../../../lib/raft/ports/clock.ts";
+import type { EventLoop, Scheduled } from "./event-loop.ts";
+
+/** A monotonic clock begins at an arbitrary number. */
+const CLOCK_BEGINS_MS = 1_000;
+const WALL_BEGAN_MS = 1_700_000_000_000;
+
+/**
+ * The time that a node's work takes. A `call` applies a command, answers a query or encodes a message, and each of its bytes costs extra.
+ * A `key` is one step of a long scan. It stands for dozens of real keys, so that a small store keeps a node as busy as a large one does.
+ */
+export const COST_MS = { call: 0.005, byte: 0.000_002, key: 0.1 };
+/** Less work than this does not delay the next callback, which saves most of the events. */
+const BUSY_MS_MIN = 0.1;
+
+const PHASES = ["timer", "input", "afterInput"] as const;
+type Phase = (typeof PHASES)[number];
+
+export interface HostOptions {
+  readonly loop: EventLoop;
+  /** The speed of the monotonic clock relative to true time: 1 plus or minus the drift. Default: 1. */
+  readonly clockRate?: number;
+  /** Multiplies the cost of calls. Default: no work takes any time. */
+  readonly cpuFactor?: number | undefined;
+  /**
+   * Called after each timer or `afterInput` callback, possibly before promises have settled. It is not called after
+   * input, which is only queued and does not change the server's state.
+   */
+  readonly onTurn?: () => void;
+  /** Calls each callback of the process, for example in an asynchronous context. */
+  readonly enter?: (callback: () => void) => void;
+}
+
+export class Host {
+  readonly #options: HostOptions;
+  /** The moment at which the current clock rate took effect, in true time minus suspensions and in clock time. */
+  #rateFrom: { readonly trueTimeMs: number; readonly clockMs: number };
+  #clockRate: number;
+  readonly #waiting: Record<Phase, (() => void)[]> = { timer: [], input: [], afterInput: [] };
+  #isAlive = true;
+  #isPaused = false;
+  /** The true time at which the host was suspended, or null if it is awake. */
+  #asleepSinceMs: number | null = null;
+  /** The total duration of past suspensions. */
+  #sleptMs = 0;
+  /** The offset of the wall clock from true time. */
+  #wallOffMs = 0;
+  /** The end of the work so far, in true time minus suspensions, and the callbacks that wait for it. */
+  #busyUntilMs = 0;
+  readonly #queued: (readonly [Phase, () => void])[] = [];
+
+  constructor(options: HostOptions) {
+    this.#options = options;
+    this.#rateFrom = { trueTimeMs: options.loop.nowMs, clockMs: CLOCK_BEGINS_MS };
+    this.#clockRate = options.clockRate ?? 1;
+  }
+
+  readonly clock: Clock & WallClock = {
+    nowMs: () => this.#nowMs(),
+    wallMs: () => Math.floor(WALL_BEGAN_MS + this.#options.loop.nowMs + this.busyMs + this.#wallOffMs),
+    at: (atMs, callback) => this.#timer(atMs, callback),
+    afterInput: (callback) => {
+      const { loop } = this.#options;
+      const run = (): void => this.#run("afterInput", callback);
+      loop.at(loop.nowMs, () => (this.busyMs < BUSY_MS_MIN ? run() : loop.after(this.busyMs, run)));
+    },
+  };
+
+  get isAlive(): boolean {
+    return this.#isAlive;
+  }
+
+  get isPaused(): boolean {
+    return this.#isPaused;
+  }
+
+  /** How far the process's work reaches beyond the true time. */
+  get busyMs(): number {
+    return Math.max(0, this.#busyUntilMs - this.#awakeMs());
+  }
+
+  /** Accounts for one call that handles `bytes` and scans `keys`. */
+  work(bytes: number, keys = 0): void {
+    const { cpuFactor } = this.#options;
+    if (cpuFactor === undefined) return;
+    const costMs = cpuFactor * (COST_MS.call + bytes * COST_MS.byte) + keys * COST_MS.key;
+    this.#busyUntilMs = Math.max(this.#busyUntilMs, this.#awakeMs()) + costMs;
+  }
+
+  /** Delivers external input, such as a frame or a disk completion. */
+  input(callback: () => void): void {
+    this.#run("input", callback);
+  }
+
+  /** Delivers external input after `delayMs`. */
+  inputAfter(delayMs: number, callback: () => void): void {
+    this.#options.loop.after(delayMs, () => this.#run("input", callback));
+  }
+
+  get isSuspended(): boolean {
+    return this.#asleepSinceMs !== null;
+  }
+
+  pause(): void {
+    this.#isPaused = true;
+  }
+
+  /** Suspends the whole host, which also stops the monotonic clock. */
+  suspend(): void {
+    this.#isPaused = true;
+    this.#asleepSinceMs ??= this.#options.loop.nowMs;
+  }
+
+  /** Moves the wall clock ahead by `aheadMs`. */
+  setWall(aheadMs: number): void {
+    this.#wallOffMs += aheadMs;
+  }
+
+  /** Returns the true time at which the monotonic clock shows `atMs`, assuming no further suspension. */
+  trueTimeMs(atMs: number): number {
+    return this.#rateFrom.trueTimeMs + this.#sleptMs + (atMs - this.#rateFrom.clockMs) / this.#clockRate;
+  }
+
+  /** Changes the clock's speed from now on. Timers that are already set may fire late if the clock becomes faster. */
+  setClockRate(clockRate: number): void {
+    const clockMs = this.#nowMs();
+    this.#rateFrom = { trueTimeMs: this.#awakeMs(), clockMs };
+    this.#clockRate = clockRate;
+  }
+
+  /** Ends a pause or a suspension. */
+  resume(): void {
+    if (!this.#isPaused) return;
+    if (this.#asleepSinceMs !== null) this.#sleptMs += this.#options.loop.nowMs - this.#asleepSinceMs;
+    this.#asleepSinceMs = null;
+    this.#isPaused = false;
+    const { loop } = this.#options;
+    for (const phase of PHASES)
+      for (const callback of this.#waiting[phase].splice(0)) loop.at(loop.nowMs, () => this.#run(phase, callback));
+  }
+
+  die(): void {
+    this.#isAlive = false;
+    for (const phase of PHASES) this.#waiting[phase].length = 0;
+  }
+
+  #run(phase: Phase, callback: () => void): void {
+    if (this.#queued.length === 0 && (this.#isPaused || this.busyMs < BUSY_MS_MIN)) this.#call(phase, callback);
+    else if (this.#queued.push([phase, callback]) === 1) this.#runQueued();
+  }
+
+  #runQueued(): void {
+    this.#options.loop.after(this.#isPaused ? 0 : this.busyMs, () => {
+      const [next] = this.#queued;
+      if (next !== undefined) this.#call(...next);
+      this.#queued.shift();
+      if (this.#queued.length > 0) this.#runQueued();
+    });
+  }
+
+  #call(phase: Phase, callback: () => void): void {
+    if (!this.#isAlive) return;
+    if (this.#isPaused) {
+      this.#waiting[phase].push(callback);
+      return;
+    }
+    if (this.#options.enter) this.#options.enter(callback);
+    else callback();
+    if (phase !== "input") this.#options.onTurn?.();
+  }
+
+  #nowMs(): number {
+    const awakeMs = Math.max(this.#busyUntilMs, this.#awakeMs());
+    return this.#rateFrom.clockMs + (awakeMs - this.#rateFrom.trueTimeMs) * this.#clockRate;
+  }
+
+  /** Returns the current true time minus all suspensions. */
+  #awakeMs(): number {
+    return (this.#asleepSinceMs ?? this.#options.loop.nowMs) - this.#sleptMs;
+  }
+
+  #timer(atMs: number, callback: () => void): Timer {
+    let isCancelled = false;
+    const fire = (): void => {
+      if (isCancelled) return;
+      if (this.#nowMs() < atMs) arm();
+      else callback();
+    };
+    // Rounding or a suspension can make the event come before `atMs`. A timer must never fire early, so `fire` then
+    // re-arms it.
+    let scheduled: Scheduled | null = null;
+    const arm = (): void => {
+      scheduled = this.#options.loop.at(this.trueTimeMs(atMs) + 1e-6, () => this.#run("timer", fire));
+    };
+    arm();
+    return {
+      cancel: () => {
+        isCancelled = true;
+        if (scheduled !== null) scheduled.run = null;
+      },
+    };
+  }
+}

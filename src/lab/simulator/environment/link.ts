@@ -1,0 +1,200 @@
+/**
+ * A client's connection to the simulated NATS.
+ *
+ * Frames keep their order in each direction unless a link rule reorders them. When a connection is lost, its frames in
+ * transit are lost too. The client notices only after a delay, and whatever it publishes meanwhile is lost. On a
+ * connection that is merely clogged, frames arrive late and in one burst. Once the client has noticed a loss, it sends
+ * nothing until it has reconnected and subscribed again.
+ */
+import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../../lib/raft/ports/nats-link.ts";
+import type { Rng } from "../../rng.ts";
+import type { EventLoop } from "./event-loop.ts";
+import type { Host } from "./host.ts";
+import { type Line, wireBytesOf } from "./line.ts";
+import type { LinkConditions } from "./link-conditions.ts";
+
+export interface SimulatedSubscription {
+  readonly link: SimulatedLink;
+  readonly subject: readonly string[];
+  readonly queue: string | null;
+  readonly onFrame: (frame: LinkFrame) => void;
+}
+
+/** What a connection needs from the server. `broker.ts` implements and documents these members. */
+export interface LinkServer {
+  readonly options: { readonly loop: EventLoop; readonly rng: Rng; readonly conditions: LinkConditions };
+  readonly isUp: boolean;
+  newConnection(): string;
+  newInbox(): string;
+  publish(from: SimulatedLink, subject: string, bytes: Uint8Array, reply: string): void;
+  subscribe(subscription: SimulatedSubscription): void;
+  unsubscribe(subscription: SimulatedSubscription): void;
+  forget(link: SimulatedLink): void;
+  remove(link: SimulatedLink): void;
+  emitDisconnect(connection: string): void;
+}
+
+const PAYLOAD_BYTES_MAX = 1024 * 1024;
+
+export class SimulatedLink implements NatsLink {
+  readonly servers = ["nats://simulated"];
+  readonly payloadBytesMax = PAYLOAD_BYTES_MAX;
+  readonly name: string;
+  readonly #broker: LinkServer;
+  readonly #host: Host;
+  /** Null if the bandwidth has no limit. */
+  readonly #line: Line | null;
+  readonly #watchers: LinkWatcher[] = [];
+  readonly #subscriptions = new Set<SimulatedSubscription>();
+  connection: string;
+  /** Incremented when the connection is lost or re-established, so that frames of an earlier connection are dropped. */
+  #era = 1;
+  #isUp = true;
+  /** Whether the connection is really dead, even if the client has not noticed yet. */
+  #isLost = false;
+  #isClosed = false;
+  #cloggedUntilMs = 0;
+  #lastToBrokerMs = 0;
+  #lastToClientMs = 0;
+
+  constructor(broker: LinkServer, name: string, host: Host, line: Line | null) {
+    this.#broker = broker;
+    this.name = name;
+    this.#host = host;
+    this.#line = line;
+    this.connection = broker.newConnection();
+  }
+
+  get isUp(): boolean {
+    return this.#isUp;
+  }
+
+  publish(subject: string, bytes: Uint8Array, reply = ""): boolean {
+    if (!this.#isUp) return false;
+    if (this.#isLost) return true;
+    const { loop } = this.#broker.options;
+    const era = this.#era;
+    this.#host.work(bytes.length);
+    // The bytes are not copied. A publisher must not modify them afterwards, and the simulation exposes one that does.
+    loop.hop(this.#arrivalMs(wireBytesOf(subject, reply, bytes)), () => {
+      if (this.#era === era) this.#broker.publish(this, subject, bytes, reply);
+    });
+    return true;
+  }
+
+  subscribe(
+    subject: string,
+    onFrame: (frame: LinkFrame) => void,
+    _onRefused: (reason: string) => void,
+    queue: string | null = null,
+  ): LinkSubscription {
+    const subscription = { link: this, subject: subject.split("."), queue, onFrame };
+    this.#subscriptions.add(subscription);
+    if (this.#isUp) this.#sendToBroker(() => this.#broker.subscribe(subscription));
+    return {
+      drain: () => {
+        this.#subscriptions.delete(subscription);
+        if (this.#isUp) this.#sendToBroker(() => this.#broker.unsubscribe(subscription));
+      },
+    };
+  }
+
+  newInbox(): string {
+    return this.#broker.newInbox();
+  }
+
+  flush(): Promise<void> {
+    return new Promise((resolve) => {
+      if (this.#isUp) this.#sendToBroker(() => this.deliver(null, resolve));
+    });
+  }
+
+  watch(watcher: LinkWatcher): void {
+    this.#watchers.push(watcher);
+  }
+
+  async close(): Promise<void> {
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    if (this.#isUp) this.#sendToBroker(() => this.#broker.remove(this));
+    else this.#broker.remove(this);
+    this.#isUp = false;
+  }
+
+  /**
+   * Called when the client's process has died. The broker notices after `noticedMs`. After a kill, the kernel still
+   * sends the published frames. After a power loss (`isSilent`), they are lost.
+   */
+  abandon(noticedMs: number, isSilent: boolean): void {
+    if (isSilent) this.#era += 1;
+    this.#broker.options.loop.after(noticedMs, () => this.#broker.remove(this));
+  }
+
+  /**
+   * Delivers something from the broker to the client, which takes `wireBytes` of the line. With `extraMs`, it arrives that much later and
+   * out of order.
+   */
+  deliver(extraMs: number | null, receive: () => void, wireBytes = 0): void {
+    if (this.#isLost) return;
+    const { loop, conditions } = this.#broker.options;
+    const era = this.#era;
+    const onArrival = (): void => {
+      if (this.#era === era) receive();
+    };
+    const arrived = (): void => this.#host.input(onArrival);
+    const readyMs = Math.max(loop.nowMs, this.#cloggedUntilMs);
+    const earliestMs = (this.#line?.toClient.carry(readyMs, wireBytes) ?? readyMs) + conditions.hopMs(this.name);
+    if (extraMs !== null) return void loop.at(earliestMs + extraMs, arrived);
+    this.#lastToClientMs = Math.max(this.#lastToClientMs, earliestMs);
+    loop.at(this.#lastToClientMs, arrived);
+  }
+
+  /** Delays all traffic in both directions until `forMs` has passed. */
+  clog(forMs: number): void {
+    this.#cloggedUntilMs = this.#broker.options.loop.nowMs + forMs;
+  }
+
+  /** Breaks the connection now. The client notices after `noticedMs` and reconnects `downMs` later. */
+  lose(noticedMs: number, downMs: number): void {
+    if (this.#isLost || this.#isClosed) return;
+    this.#isLost = true;
+    this.#era += 1;
+    this.#broker.forget(this);
+    this.#broker.emitDisconnect(this.connection);
+    this.#host.inputAfter(noticedMs, () => {
+      this.#isUp = false;
+      for (const { onDown } of this.#watchers) onDown?.("the connection was lost");
+    });
+    this.#host.inputAfter(noticedMs + downMs, () => this.#reconnect());
+  }
+
+  #reconnect(): void {
+    if (this.#isClosed) return;
+    if (!this.#broker.isUp)
+      return this.#host.inputAfter(this.#broker.options.rng.scaled(1, 100), () => this.#reconnect());
+    this.#isLost = false;
+    this.#isUp = true;
+    this.#era += 1;
+    this.#cloggedUntilMs = 0;
+    this.connection = this.#broker.newConnection();
+    for (const subscription of this.#subscriptions) this.#sendToBroker(() => this.#broker.subscribe(subscription));
+    for (const { onUp } of this.#watchers) onUp?.();
+  }
+
+  #sendToBroker(onArrival: () => void): void {
+    if (this.#isLost) return;
+    const era = this.#era;
+    this.#broker.options.loop.at(this.#arrivalMs(), () => {
+      if (this.#era === era) onArrival();
+    });
+  }
+
+  /** Returns the time at which something sent now reaches the broker. */
+  #arrivalMs(wireBytes = 0): number {
+    const { loop, conditions } = this.#broker.options;
+    const readyMs = Math.max(loop.nowMs + this.#host.busyMs, this.#cloggedUntilMs);
+    const earliestMs = (this.#line?.toBroker.carry(readyMs, wireBytes) ?? readyMs) + conditions.hopMs(this.name);
+    this.#lastToBrokerMs = Math.max(this.#lastToBrokerMs, earliestMs);
+    return this.#lastToBrokerMs;
+  }
+}

@@ -1,0 +1,383 @@
+/**
+ * One simulated node across all its instances: the production core, driver, storage and codec on a simulated host.
+ *
+ * Only the disk survives an instance, in the condition in which the crash left it. A node may stop by itself only
+ * because of an injected fault. Any other stop is reported as a violation.
+ */
+
+import { isGraftError } from "../../../lib/errors.ts";
+import { type OpenNode, openNode } from "../../../lib/node/open-node.ts";
+import type { Message } from "../../../lib/raft/core/message.ts";
+import type { ServerState } from "../../../lib/raft/core/state.ts";
+import { FEATURE_LEVEL_MAX, type Member, type Preferences, sameMember } from "../../../lib/raft/core/types.ts";
+import type { Driver } from "../../../lib/raft/driver/driver.ts";
+import type { Announcement } from "../../../lib/raft/driver/driver-deps.ts";
+import type { ClientRequest, Consistency, Respond } from "../../../lib/raft/ports/client-listener.ts";
+import type { FormationWait } from "../../../lib/raft/ports/formation.ts";
+import type { Logger } from "../../../lib/raft/ports/log.ts";
+import type { StateMachineFactory } from "../../../lib/raft/ports/state-machine.ts";
+import type { Formation } from "../../../lib/raft/ports/storage.ts";
+import type { Rng } from "../../rng.ts";
+import type { Checkers } from "./checkers.ts";
+import type { DiskState } from "./disk.ts";
+import type { Host } from "./host.ts";
+import { createInstance, environmentOf, type NodeInstance, type SharedEnvironment } from "./instance.ts";
+import type { SimulatedLink } from "./link.ts";
+import { type Choose, MemoryFileSystem } from "./memory/memory-file-system.ts";
+
+/** What all nodes of a simulation share. */
+export interface NodeSurroundings extends SharedEnvironment {
+  readonly onSend: (node: SimulatedNode, message: Message) => void;
+  /** Set when a scenario drives the simulation. */
+  readonly scripted?: Scripted;
+}
+
+/** A scenario's settings for what would otherwise be random or count as a violation. */
+export interface Scripted {
+  readonly priorityOf: (id: string) => number;
+  /** The error codes with which a node may stop or refuse to start. */
+  readonly mayStopWith: ReadonlySet<string>;
+}
+
+/** "kill" ends the process. "power" also stops the host, which may lose data that was not synced. */
+export type CrashKind = "kill" | "power";
+
+const QUIET: Logger = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
+
+export class SimulatedNode {
+  readonly id: string;
+  /** The name of the process. It differs from `id` when two processes share one id. */
+  readonly name: string;
+  readonly disk: DiskState;
+  /** The node's leadership priority. */
+  readonly priority: number;
+  /** The number of entries between two snapshots, which may differ between nodes. */
+  readonly #snapshotEvery: number;
+  files = new MemoryFileSystem();
+  /** The share of its host's memory that the node takes. From 0.8 on it causes the memory alarm. */
+  memoryShare = 0;
+  readonly #rng: Rng;
+  #surroundings: NodeSurroundings;
+  /** What `runOnCopy` has set aside. */
+  #original: { readonly files: MemoryFileSystem; readonly surroundings: NodeSurroundings } | null = null;
+  #preferences: Preferences = { featureLevel: FEATURE_LEVEL_MAX, leaseMs: 0 };
+  #instanceCount = 0;
+  #instance: NodeInstance | null = null;
+  /** The incarnation in the folder that the node opened last, or null. */
+  member: Member | null = null;
+  /** Whether a disk failure was injected into this instance, which allows the node to stop. */
+  mayFail = false;
+  /** Whether this instance found its disk full, which allows the node to refuse to start, but not to stop. */
+  metFullDisk = false;
+  /**
+   * Whether the disk was damaged while the node was down, which allows the node to refuse to start. A successful start
+   * clears the flag.
+   */
+  isDamaged = false;
+  /** While this is set, the operator does not restart the node. */
+  staysDown = false;
+  createStateMachine: StateMachineFactory | null = null;
+  /** Whether the node has refused to start. */
+  hasRefused = false;
+  /** The error code with which the latest instance stopped or refused to start, or null. */
+  stopCode: string | null = null;
+
+  constructor(id: string, rng: Rng, surroundings: NodeSurroundings, disk: DiskState, name = id) {
+    this.id = id;
+    this.name = name;
+    this.#rng = rng;
+    this.#surroundings = surroundings;
+    this.disk = disk;
+    const { scripted, snapshotEvery } = surroundings;
+    this.priority = scripted?.priorityOf(id) ?? rng.fork("priority").pick([0, 0, 1, 2]);
+    const times = scripted === undefined ? rng.fork("snapshots").pick([0.5, 1, 1, 3]) : 1;
+    this.#snapshotEvery = Math.ceil(snapshotEvery * times);
+  }
+
+  get hasStarted(): boolean {
+    return this.#instanceCount > 0;
+  }
+
+  get isUp(): boolean {
+    return this.#instance !== null;
+  }
+
+  /** Whether the node's current incarnation is one of `members`. */
+  isAmong(members: readonly Member[]): boolean {
+    return members.some((one) => this.member !== null && sameMember(one, this.member));
+  }
+
+  /** null unless the node is running as part of a formed cluster. */
+  get driver(): Driver | null {
+    return this.#instance?.driver ?? null;
+  }
+
+  get host(): Host | null {
+    return this.#instance?.host ?? null;
+  }
+
+  get state(): ServerState | null {
+    return this.#instance?.state ?? null;
+  }
+
+  get instance(): string {
+    return this.#instance?.name ?? `${this.name}#none`;
+  }
+
+  get isLeader(): boolean {
+    return this.state?.role.name === "leader";
+  }
+
+  get holdsLease(): boolean {
+    return this.#instance?.lease.isHeld === true;
+  }
+
+  get link(): SimulatedLink | null {
+    return this.#instance?.link ?? null;
+  }
+
+  /**
+   * Sets the lease duration that the node requests. A running node adopts it at once, which spares a rolling restart.
+   */
+  preferLease(leaseMs: number): void {
+    this.#preferences = { ...this.#preferences, leaseMs };
+    if (this.state !== null) this.state.preferences = this.#preferences;
+  }
+
+  /** Sets the highest feature level that the node announces from its next start on. */
+  preferFeatureLevel(featureLevel: number): void {
+    this.#preferences = { ...this.#preferences, featureLevel };
+  }
+
+  /** Starts a new instance and opens its folder and connection. Rejects if the folder is refused. */
+  async open(): Promise<OpenNode> {
+    this.#instanceCount += 1;
+    this.mayFail = false;
+    this.metFullDisk = false;
+    const { clusterName, timing, sizes, trace, onSend } = this.#surroundings;
+    const rng = this.#rng.fork(this.#instanceCount);
+    const name = `${this.name}#${this.#instanceCount}`;
+    this.stopCode = null;
+    const instance: NodeInstance = createInstance(name, rng, this.#surroundings, () => {
+      if (instance === this.#instance) this.onTurn();
+    });
+    this.#instance = instance;
+    trace.write(`${name} starts`);
+    const node = await openNode(
+      {
+        nodeId: this.id,
+        clusterName,
+        folder: `/data/${this.id}`,
+        natsServers: [],
+        timing,
+        snapshotEvery: this.#snapshotEvery,
+        priority: this.priority,
+        preferences: this.#preferences,
+        sizes,
+        ...(this.createStateMachine && { createStateMachine: this.createStateMachine }),
+        log: QUIET,
+        observer: {
+          onLease: (given) => instance.lease.set(given),
+          onAnnounce: (announcement) => this.#announced(instance, announcement),
+          onStopped: (error) => this.#stopped(instance, error),
+        },
+      },
+      environmentOf(instance, this, rng, this.#surroundings, (message) => onSend(this, message)),
+    );
+    if (instance === this.#instance) this.isDamaged = false;
+    this.member = { id: node.identity.nodeId, incarnation: node.identity.incarnation };
+    return node;
+  }
+
+  /**
+   * Opens the node and joins the cluster. `formation` initializes a new folder. Errors are reported to the checkers.
+   */
+  async start(formation: Formation | null): Promise<void> {
+    const opening = this.open();
+    const instance = this.#instance;
+    try {
+      const node = await opening;
+      if (node.formation === null && formation !== null) await node.form(formation);
+      await this.join(node);
+    } catch (error) {
+      if (instance !== null && instance === this.#instance) this.#refused(instance, error);
+    }
+  }
+
+  /** Like `start`, but runs the formation protocol. `onFormed` is called once the node belongs to a cluster. */
+  async startAmongOthers(size: number, leaseMs: number, onFormed: (formation: Formation) => void): Promise<void> {
+    const opening = this.open();
+    const instance = this.#instance;
+    if (instance === null) return;
+    try {
+      const node = await opening;
+      const onWait = (on: FormationWait): void => void Object.assign(instance, { waitsOn: on });
+      instance.forming = await node.openFormation({ aim: "form", size, leaseMs, onWait });
+      const formation = await instance.forming.run();
+      instance.waitsOn = null;
+      if (instance === this.#instance) onFormed(formation);
+      await this.join(node);
+    } catch (error) {
+      if (instance === this.#instance) this.#refused(instance, error);
+    }
+  }
+
+  /** What the node's formation is waiting for, or null. */
+  get waitsOn(): FormationWait | null {
+    return this.#instance?.waitsOn ?? null;
+  }
+
+  /** Reads as a program on the node's host would, whether or not the node leads. Returns false if the node is down. */
+  read(consistency: Consistency, query: Uint8Array, respond: Respond): boolean {
+    const instance = this.#instance;
+    if (instance === null || instance.driver === null) return false;
+    const { driver, host, name } = instance;
+    host.input(() => {
+      const served = this.#surroundings.checkers.reads.begin(name);
+      const target = this.createStateMachine && { store: { waitMs: 0 } };
+      driver.request({ type: "read", consistency, query, ...target }, (response) => {
+        if (response.type === "ok" && consistency === "linearizable") served(response.index);
+        respond(response);
+      });
+    });
+    return true;
+  }
+
+  /** Hands a request to the node. A node that is down, or dies meanwhile, never responds. */
+  request(request: ClientRequest, respond: Respond = () => undefined): void {
+    this.host?.input(() => this.driver?.request(request, respond));
+  }
+
+  /** Asks the node to hand over, and ignores the outcome. With null, it chooses its successor. */
+  transferLeadership(to: string | null): void {
+    this.host?.input(() => void this.driver?.transferLeadership(to).catch(() => undefined));
+  }
+
+  async join(node: OpenNode): Promise<void> {
+    const instance = this.#instance;
+    const driver = await node.start();
+    if (instance !== null && instance === this.#instance) instance.driver = driver;
+  }
+
+  /** Stops the node gracefully. It announces its departure and starts no new sync. */
+  close(): void {
+    const instance = this.#instance;
+    if (instance === null || instance.driver === null) return;
+    const { driver } = instance;
+    instance.forming?.close();
+    instance.host.input(() => void driver.close());
+  }
+
+  /** Suspends the host, which stops its monotonic clock. */
+  suspend(): void {
+    this.#instance?.lease.pause();
+    this.#instance?.host.suspend();
+  }
+
+  resume(): void {
+    this.#instance?.host.resume();
+    this.#instance?.lease.resume();
+  }
+
+  setWall(aheadMs: number): void {
+    this.#instance?.lease.pause();
+    this.#instance?.host.setWall(aheadMs);
+    this.#instance?.lease.resume();
+  }
+
+  setClockRate(rate: number): void {
+    this.#instance?.lease.pause();
+    this.#instance?.host.setClockRate(rate);
+    this.#instance?.lease.resume();
+  }
+
+  /** Reports the current lease interval to the checkers, at the end of a simulation. */
+  reportLease(): void {
+    this.#instance?.lease.pause();
+  }
+
+  /** `survives` chooses how much of the unsynced data survives a power loss. Default: a random amount. */
+  die(kind: CrashKind, survives: Choose = (bound) => this.#rng.below(bound)): void {
+    const instance = this.#instance;
+    if (instance === null) return;
+    this.#surroundings.trace.write(`${instance.name} dies: ${kind}`);
+    if (kind === "kill") this.#end(instance, 0.1);
+    else this.#end(instance, this.#rng.scaled(100, 5_000), true);
+    if (kind === "power") this.files.crash(survives);
+    else this.files.kill();
+  }
+
+  /** Installs an empty disk, so that the next instance is a new incarnation. */
+  replaceDisk(): void {
+    this.files = new MemoryFileSystem();
+    this.isDamaged = false;
+    this.hasRefused = false;
+  }
+
+  /**
+   * Sets the disk aside. Until `discardCopy`, the node runs on a copy of it and reports to `checkers`. The node must be
+   * down.
+   */
+  runOnCopy(checkers: Checkers): void {
+    this.#original = { files: this.files, surroundings: this.#surroundings };
+    this.files = this.files.copy();
+    this.#surroundings = { ...this.#surroundings, checkers };
+  }
+
+  /** Returns to the disk and the checkers that `runOnCopy` set aside. The node must be down. */
+  discardCopy(): void {
+    if (this.#original === null) return;
+    this.files = this.#original.files;
+    this.#surroundings = this.#original.surroundings;
+    this.#original = null;
+  }
+
+  /** Called after each event of the process, once its promises have settled. */
+  check(): void {
+    const instance = this.#instance;
+    if (instance === null || instance.state === null || this.member === null) return;
+    instance.view ??= { instance: instance.name, ...this.member, state: instance.state };
+    this.#surroundings.checkers.check(instance.view);
+  }
+
+  onTurn: () => void = () => undefined;
+
+  #announced(instance: NodeInstance, { to, cause }: Announcement): void {
+    const { trace, checkers } = this.#surroundings;
+    trace.write(`${instance.name} is ${to.role} in term ${to.term}: ${cause}`);
+    if (to.role === "leader") checkers.election.leads(instance.name, to.term);
+  }
+
+  #stopped(instance: NodeInstance, error: unknown): void {
+    const { trace, checkers } = this.#surroundings;
+    const code = isGraftError(error) ? error.code : "none";
+    trace.write(`${instance.name} has stopped: ${code}`);
+    if (instance === this.#instance && error !== null) this.stopCode = code;
+    const isExpected = error === null || (code === "STORAGE_FAILED" && this.mayFail);
+    if (!isExpected && this.#surroundings.scripted?.mayStopWith.has(code) !== true)
+      checkers.report("stopped", `${instance.name} stops: ${String(error)}`);
+    if (instance !== this.#instance) return;
+    this.#end(instance, 0.1);
+    this.files.kill();
+  }
+
+  #refused(instance: NodeInstance, error: unknown): void {
+    const { trace, checkers } = this.#surroundings;
+    const code = isGraftError(error) ? error.code : "none";
+    trace.write(`${instance.name} does not start: ${code}`);
+    this.stopCode = code;
+    if (this.isDamaged && code === "LOG_DAMAGED") this.hasRefused = true;
+    else if (this.#surroundings.scripted?.mayStopWith.has(code) === true) this.hasRefused = true;
+    else if (!this.mayFail && !this.metFullDisk)
+      checkers.report("start", `${instance.name} does not start: ${String(error)}`);
+    this.#end(instance, 0.1);
+    this.files.kill();
+  }
+
+  #end(instance: NodeInstance, noticedMs: number, isSilent = false): void {
+    if (!instance.host.isSuspended) instance.lease.pause();
+    instance.host.die();
+    instance.link?.abandon(noticedMs, isSilent);
+    this.#instance = null;
+  }
+}

@@ -1,0 +1,138 @@
+/**
+ * Wrappers around a node's storage, codec and state machine that report each call to the checkers. They do not change
+ * behaviour. The checkers learn of a confirmed write before the node does.
+ */
+
+import type { Message } from "../../../lib/raft/core/message.ts";
+import type { LogPosition, Member } from "../../../lib/raft/core/types.ts";
+import type { Codec } from "../../../lib/raft/ports/codec.ts";
+import type { SnapshotStore } from "../../../lib/raft/ports/snapshots.ts";
+import type { StateMachine } from "../../../lib/raft/ports/state-machine.ts";
+import type { Storage, StorageBatch } from "../../../lib/raft/ports/storage.ts";
+import type { StoreBacklog } from "../../../lib/raft/ports/store.ts";
+import { SLICE_STEPS } from "../../../lib/store/backlog.ts";
+import { Store } from "../../../lib/store/store.ts";
+import type { Checkers, CommandKind } from "./checkers.ts";
+import type { Host } from "./host.ts";
+
+export function observedStorage(storage: Storage, instance: string, checkers: Checkers): Storage {
+  const { nodeId, incarnation } = storage.recovered.identity;
+  const member: Member = { id: nodeId, incarnation };
+  checkers.found(instance, member, storage.recovered, storage.snapshots.latest?.last ?? { index: 0, term: 0 });
+  const append = (batch: StorageBatch, done: (error: Error | null) => void): void => {
+    checkers.durable.writing(member, batch);
+    storage.append(batch, (error) => {
+      if (error === null) checkers.durable.written(member, batch);
+      done(error);
+    });
+  };
+  return {
+    get recovered() {
+      return storage.recovered;
+    },
+    get full() {
+      return storage.full;
+    },
+    get bytesOnDisk() {
+      return storage.bytesOnDisk;
+    },
+    snapshots: observedSnapshots(storage.snapshots, (last) => checkers.durable.snapshot(member, last)),
+    append,
+    forget: (base) => storage.forget(base),
+    recheckSpace: () => storage.recheckSpace(),
+    close: () => storage.close(),
+  };
+}
+
+const observedSnapshots = (store: SnapshotStore, onCommitted: (last: LogPosition) => void): SnapshotStore => ({
+  get latest() {
+    return store.latest;
+  },
+  read: (offset, length) => store.read(offset, length),
+  pin: () => store.pin(),
+  begin: async (last, configuration) => {
+    const sink = await store.begin(last, configuration);
+    return {
+      get offset() {
+        return sink.offset;
+      },
+      write: (chunk) => sink.write(chunk),
+      abort: () => sink.abort(),
+      commit: async () => {
+        const snapshot = await sink.commit();
+        onCommitted(snapshot.last);
+        return snapshot;
+      },
+    };
+  },
+});
+
+/** `onSend` is called for every message as it is encoded. */
+export const observedCodec = (codec: Codec, onSend: (message: Message) => void): Codec => ({
+  decode: (bytes) => codec.decode(bytes),
+  encode: (frame) => {
+    if (frame.message !== null) onSend(frame.message);
+    return codec.encode(frame);
+  },
+});
+
+/** The production store, whose work also takes virtual time. As a subclass, it cannot hide a method of the store from the node. */
+export class ObservedStore extends Store {
+  declare readonly kv: StateMachine;
+  readonly #instance: string;
+  readonly #host: Host;
+  readonly #checkers: Checkers;
+
+  constructor(instance: string, host: Host, checkers: Checkers) {
+    super();
+    [this.#instance, this.#host, this.#checkers] = [instance, host, checkers];
+    const { kv } = this as Store;
+    this.kv = {
+      ...kv,
+      apply: (command, index) => this.#executed(index, command, kv.apply(command, index)),
+      restore: (chunks) => kv.restore(chunks).then(() => checkers.machines.restored(instance)),
+    };
+  }
+
+  override apply(command: Uint8Array, index: number): Uint8Array {
+    return this.#executed(index, command, super.apply(command, index));
+  }
+
+  override applyExtendedCommand(command: Uint8Array, index: number, name?: string): Uint8Array {
+    return this.#executed(index, command, super.applyExtendedCommand(command, index, name), "extended", name);
+  }
+
+  override applyLeaderCommand(command: Uint8Array, index: number): void {
+    super.applyLeaderCommand(command, index);
+    this.#executed(index, command, new Uint8Array(), "leader");
+  }
+
+  override applyLoggedCommand(command: Uint8Array, index: number): Uint8Array {
+    return this.#executed(index, command, super.applyLoggedCommand(command, index), "logged");
+  }
+
+  override query(...query: Parameters<Store["query"]>): Uint8Array {
+    const result = super.query(...query);
+    this.#host.work(result.length);
+    return result;
+  }
+
+  override deferLongWork(): StoreBacklog {
+    const backlog = super.deferLongWork();
+    const runSlice = (): void => {
+      backlog.runSlice();
+      this.#host.work(0, SLICE_STEPS);
+    };
+    return { ...backlog, runSlice };
+  }
+
+  override restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
+    return super.restore(chunks).then(() => this.#checkers.machines.restored(this.#instance));
+  }
+
+  #executed(index: number, command: Uint8Array, result: Uint8Array, kind?: CommandKind, name?: string): Uint8Array {
+    this.#host.work(command.length);
+    this.#checkers.executes(this.#instance, index, command, result, kind, name);
+    return result;
+  }
+}

@@ -1,0 +1,113 @@
+/**
+ * The simulator as a backend for scenarios. A scenario runs with the same components and checkers as a seed does. Two
+ * runs of a scenario with the same seed have the same trace.
+ */
+
+import type { Fault } from "../../faults/fault.ts";
+import type { Backend, ClusterView, Finding, ScenarioAnswer, ScenarioRequest } from "../../scenario/backend.ts";
+import type { Scenario } from "../../scenario/language/syntax.ts";
+import { type PlayHandlers, play, type ScenarioFailure } from "../../scenario/play.ts";
+import { dispatchRequest } from "../../scenario/requests.ts";
+import type { ClientHost } from "../../workload/clients/process.ts";
+import { forbidNondeterminism } from "../environment/determinism-guard.ts";
+import { scriptClientHost } from "./clients.ts";
+import { ScriptEnvironment } from "./environment.ts";
+import { ScriptFaults } from "./faults.ts";
+import { ScriptRequests } from "./requests.ts";
+
+export interface ScriptOptions extends PlayHandlers {
+  readonly seed: number;
+  /** Receives every line of the trace. */
+  readonly onLine?: (line: string) => void;
+}
+
+export interface ScriptVerdict {
+  readonly seed: number;
+  /** null if the scenario passed. */
+  readonly failure: ScenarioFailure | null;
+  readonly simulatedMs: number;
+  readonly events: number;
+  readonly traceHash: string;
+}
+
+/** Plays `scenario` in a new simulated environment. */
+export async function simulateScenario(scenario: Scenario, options: ScriptOptions): Promise<ScriptVerdict> {
+  const guard = forbidNondeterminism();
+  try {
+    const backend = new SimulatedBackend(scenario, options);
+    const failure = await play(scenario, backend, options);
+    return { seed: options.seed, failure: failure ?? reached(guard.caught, scenario), ...backend.measured() };
+  } finally {
+    guard.lift();
+  }
+}
+
+function reached(caught: readonly string[], { statements }: Scenario): ScenarioFailure | null {
+  const [name] = caught;
+  const last = statements.at(-1);
+  if (name === undefined) return null;
+  const where = { line: last?.line ?? 1, text: last?.text ?? "", atMs: 0 };
+  return { ...where, type: "found", checker: "real world", what: `${name} was called` };
+}
+
+class SimulatedBackend implements Backend {
+  readonly kind = "simulator";
+  readonly #environment: ScriptEnvironment;
+  readonly #requests: ScriptRequests;
+  readonly #faults: ScriptFaults;
+  #clientHost: ClientHost | null = null;
+  #beganMs = 0;
+
+  constructor({ cluster, nodes }: Scenario, { seed, onLine }: ScriptOptions) {
+    this.#environment = new ScriptEnvironment(cluster, nodes, seed, onLine ?? null);
+    this.#requests = new ScriptRequests(this.#environment);
+    this.#faults = new ScriptFaults(this.#environment, this.#requests);
+  }
+
+  get nowMs(): number {
+    return this.#environment.loop.nowMs - this.#beganMs;
+  }
+
+  get found(): readonly Finding[] {
+    return this.#environment.violations;
+  }
+
+  get clientHost(): ClientHost {
+    this.#clientHost ??= scriptClientHost(this.#environment);
+    return this.#clientHost;
+  }
+
+  async begin(): Promise<void> {
+    await this.#environment.form();
+    this.#beganMs = this.#environment.loop.nowMs;
+  }
+
+  currentView(): ClusterView {
+    return this.#environment.view();
+  }
+
+  async until(check: (view: ClusterView) => boolean, withinMs: number): Promise<boolean> {
+    const environment = this.#environment;
+    await environment.pass(withinMs, () => check(environment.view()));
+    return check(environment.view());
+  }
+
+  request(request: ScenarioRequest): Promise<ScenarioAnswer> {
+    return dispatchRequest(this.#requests, request);
+  }
+
+  async fault(fault: Fault<string>, forMs?: number): Promise<void> {
+    await this.#faults.perform(fault, forMs);
+  }
+
+  async end(uncheckedKeys: ReadonlySet<string>): Promise<void> {
+    const { nodes, checkers, history } = this.#environment;
+    for (const node of nodes) node.reportLease();
+    checkers.finish(history.operations().filter(({ key }) => !uncheckedKeys.has(key)));
+  }
+
+  measured(): Pick<ScriptVerdict, "simulatedMs" | "events" | "traceHash"> {
+    const { loop, trace } = this.#environment;
+    return { simulatedMs: loop.nowMs, events: loop.events, traceHash: trace.digest() };
+  }
+}

@@ -1,0 +1,34 @@
+/** Provides the processes of a scenario's named clients in the simulator. Each has its own host and its own connection. */
+import type { ClientHost, ScenarioProcess } from "../../workload/clients/process.ts";
+import { Host } from "../environment/host.ts";
+import { SimulatedProcess } from "../environment/process.ts";
+import type { ScriptEnvironment } from "./environment.ts";
+
+/** The time until one end of a connection notices that the other is gone. */
+const NOTICED_MS = 1;
+
+export function scriptClientHost({ loop, broker, rng, trace }: ScriptEnvironment): ClientHost {
+  const start = async (client: string): Promise<ScenarioProcess> => {
+    // The prefix keeps the name apart from those of nodes and of other clients.
+    const name = `client:${client}`;
+    const process = new SimulatedProcess(broker, name, rng.fork(name));
+    const { host, link } = process;
+    const traced = (what: string, perform: () => void): void => {
+      trace.write(`scenario: ${name} ${what}`);
+      perform();
+    };
+    return {
+      ...process.clientDeps,
+      input: (callback) => host.input(callback),
+      pause: () => traced("is paused", () => host.pause()),
+      suspend: () => traced("is suspended", () => host.suspend()),
+      resume: () => traced("resumes", () => host.resume()),
+      clog: (forMs) => traced(`is clogged for ${forMs} ms`, () => link.clog(forMs)),
+      disconnect: (forMs) => traced(`is disconnected for ${forMs} ms`, () => link.lose(NOTICED_MS, forMs)),
+      kill: async () => {
+        if (host.isAlive) traced("is killed", () => process.kill(NOTICED_MS));
+      },
+    };
+  };
+  return { clock: new Host({ loop }).clock, start };
+}

@@ -1,0 +1,38 @@
+/** The lease watch reports two simultaneous leases only when the overlap is certain. */
+import { expect, test } from "vitest";
+import { LeaseWatch } from "../../../src/lab/checkers/lease-watch.ts";
+
+/** Says one after another what it holds, then the last for ever. */
+const holder = (id: string, ...answers: readonly boolean[]) => {
+  let requested = 0;
+  return {
+    id,
+    isLeader() {
+      const answer = answers[Math.min(requested, answers.length - 1)] ?? false;
+      requested += 1;
+      return answer;
+    },
+  };
+};
+
+function watched(...nodes: readonly ReturnType<typeof holder>[]) {
+  const found: string[] = [];
+  const watch = new LeaseWatch((what) => found.push(what));
+  watch.poll(nodes);
+  watch.poll(nodes);
+  return { found, samples: watch.samples, held: watch.held };
+}
+
+test("a single lease holder is no violation", () => {
+  expect(watched(holder("n1", true), holder("n2", false))).toEqual({ found: [], samples: 2, held: 2 });
+});
+
+test("two simultaneous lease holders are reported once", () => {
+  expect(watched(holder("n1", true), holder("n2", true), holder("n3", false)).found).toEqual([
+    "n1 and n2 both hold a lease",
+  ]);
+});
+
+test("a lease that ended between two polls is not reported as an overlap", () => {
+  expect(watched(holder("n1", true, false), holder("n2", true)).found).toEqual([]);
+});

@@ -1,0 +1,31 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { Subscriptions } from "../../../../src/lab/simulator/environment/subscriptions.ts";
+import { matches } from "../../../../src/lib/wire/subject-pattern.ts";
+
+const SUBJECTS = ["graft.a", "graft.b", "graft.a.b", "_INBOX.a"];
+const PATTERNS = [...SUBJECTS, "graft.*", "graft.>", "_INBOX.*", "*.a", ">"];
+
+const step = fc.record({
+  pattern: fc.constantFrom(...PATTERNS),
+  goes: fc.nat(20),
+  requested: fc.constantFrom(...SUBJECTS),
+});
+
+test("the simulated subscriptions match like a linear search, in order, after any adds and removals", () => {
+  fc.assert(
+    fc.property(fc.array(step, { minLength: 20 }), (steps) => {
+      let all: { id: number; subject: string[] }[] = [];
+      const subscriptions = new Subscriptions<(typeof all)[number]>();
+      for (const [id, { pattern, goes, requested }] of steps.entries()) {
+        const comes = { id, subject: pattern.split(".") };
+        subscriptions.add(comes);
+        subscriptions.remove((one) => one.id === goes);
+        all = [...all, comes].filter((one) => one.id !== goes);
+        expect(subscriptions.to(requested).all).toEqual(
+          all.filter(({ subject }) => matches(subject, requested.split("."))),
+        );
+      }
+    }),
+  );
+});

@@ -1,0 +1,55 @@
+/** The drills measure every promised time, and report a delay that their bounds do not know of. */
+import { expect, test } from "vitest";
+import { Rng } from "../../../../src/lab/rng.ts";
+import { SimulatedEnvironment } from "../../../../src/lab/simulator/environment/environment.ts";
+import { DRILL_NAMES, type DrillName, runDrills } from "../../../../src/lab/simulator/workloads/drills/drills.ts";
+import { drawSetup, type Setup } from "../../../../src/lab/simulator/workloads/setup.ts";
+import { SEED } from "../../../support/seed.ts";
+
+const PROMISES: Readonly<Record<DrillName, string>> = {
+  crash: "failover after a crash",
+  freeze: "after a freeze",
+  leaderTransfer: "a transfer of leadership",
+  calls: "a small write",
+  lockHandOver: "the hand-over of a contended lock",
+  deadLease: "the end of a dead client's lease",
+  disconnect: "the end of a lease with releaseOnDisconnect",
+  keyTtl: "the expiry of a key",
+  ticks: "the start of a due tick",
+  laggingFollower: "a follower's catching up",
+  largeWrites: "a queued large write",
+};
+
+/** The preset has the default timeouts and equal priorities. */
+const SITE: Setup = {
+  ...drawSetup({ seed: 1, nodes: 3, profile: "degraded" }, new Rng("site")),
+  ...{ network: "machine", syncMs: [0.1, 1] },
+};
+
+/** Runs one drill. Each sync takes `slowMs` longer than the bounds assume. */
+async function run(name: DrillName, slowMs: number, seed = SEED) {
+  const lines: string[] = [];
+  const environment = new SimulatedEnvironment(SITE, new Rng(`drill ${seed}`), (line) => lines.push(line));
+  await environment.awaitFormation(environment.cluster.form(SITE.voters, SITE.leaseMs));
+  for (const { disk } of environment.cluster.nodes) disk.slowMs = slowMs;
+  await runDrills(environment, SITE, [name]);
+  return { violations: environment.violations, timed: lines.filter((line) => line.includes(" timed: ")).join("\n") };
+}
+
+test.each(DRILL_NAMES)("the drill %s measures its promise in a sound cluster", async (name) => {
+  expect(await run(name, 0)).toEqual({ violations: [], timed: expect.stringContaining(PROMISES[name]) });
+});
+
+test.each(DRILL_NAMES)("the drill %s names its promise and its bound when the cluster is too slow", async (name) => {
+  const what = expect.stringMatching(`${PROMISES[name]}.* took longer than [\\d.]+ ms \\([\\d.]+ ms for `);
+  // A lease that was renewed long before its holder died may hide the delay.
+  const found: object[] = [];
+  for (let seed = SEED; seed < SEED + 20 && found.length === 0; seed++)
+    found.push(...(await run(name, 450, seed)).violations);
+  expect(found).toMatchObject([{ checker: "promised time", what }]);
+});
+
+test("each drill occurs in a third of the mixed seeds or more", () => {
+  const drawn = Array.from({ length: 1500 }, (_, seed) => drawSetup({ seed, nodes: null }, new Rng(`${seed}`)).drills);
+  expect(DRILL_NAMES.filter((name) => drawn.filter((all) => all.includes(name)).length < 500)).toEqual([]);
+});

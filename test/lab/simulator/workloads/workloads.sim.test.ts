@@ -1,0 +1,62 @@
+/** What mixed seeds draw, the time that work takes, and that a run notices a lack of progress. */
+import { expect, test } from "vitest";
+import { Rng } from "../../../../src/lab/rng.ts";
+import { EventLoop } from "../../../../src/lab/simulator/environment/event-loop.ts";
+import { COST_MS, Host } from "../../../../src/lab/simulator/environment/host.ts";
+import { FULL_SPEED } from "../../../../src/lab/simulator/faults/episodes.ts";
+import { simulate } from "../../../../src/lab/simulator/search/run.ts";
+import { isPossible } from "../../../../src/lab/simulator/workloads/machine.ts";
+import { drawSetup } from "../../../../src/lab/simulator/workloads/setup.ts";
+
+test("every two workloads meet in 2,000 mixed seeds, and each seed has the bystander", () => {
+  const drawn = Array.from(
+    { length: 2000 },
+    (_, seed) => drawSetup({ seed, nodes: null }, new Rng(`${seed}`)).workloads,
+  );
+  const names = new Set(drawn.flat());
+  expect(names.size).toBeGreaterThanOrEqual(11);
+  expect(new Set(drawn.flatMap((all) => all.flatMap((a) => all.map((b) => a + b)))).size).toBe(names.size ** 2);
+  expect(drawn.filter((all) => !all.includes("bystander"))).toEqual([]);
+});
+
+test.each([
+  [[4, null, 5], 5, true],
+  [[3, null, 5], 5, true],
+  [[3, null, 4], 5, false],
+  [[3, null], 3, false],
+  [[4, 3], 4, false],
+  [[2], 4, false],
+])("the typed results %j between the counts 2 and %i are possible: %s", (results, after, expected) => {
+  expect(isPossible(2, results, after)).toBe(expected);
+});
+
+test("work moves the clock of its process, whose input then waits and keeps its order", async () => {
+  const loop = new EventLoop();
+  const host = new Host({ loop, clockRate: 1, cpuFactor: 1, onTurn: () => undefined });
+  const [seen, startMs] = [[] as string[], host.clock.nowMs()];
+  const note = (name: string) => () => seen.push(`${name} at ${Math.round(loop.nowMs)}`);
+  host.clock.afterInput(note("afterInput"));
+  host.work(0, 10 / COST_MS.key);
+  expect(host.clock.nowMs() - startMs).toBeCloseTo(10, 1);
+  for (const atMs of [1, 2, 20]) host.inputAfter(atMs, note(`input ${atMs}`));
+  await loop.run(30);
+  expect(seen).toEqual(["input 1 at 10", "input 2 at 10", "afterInput at 10", "input 20 at 20"]);
+});
+
+test("a leader that stays down is replaced, and returns only after the bystander was served", async () => {
+  const lines: string[] = [];
+  const options = { seed: 1, nodes: 3, profile: "degraded", onLine: (line: string) => lines.push(line) };
+  const { violations } = await simulate(options, {
+    mayFail: true,
+    episodes: [{ ...FULL_SPEED, minority: "down", hitsLeader: true }],
+  });
+  expect(violations).toEqual([]);
+  const steps = lines.join("\n").match(/stays down|bystander is served|minority is repaired|#2 starts/g);
+  expect(steps).toEqual(["stays down", "bystander is served", "minority is repaired", "#2 starts"]);
+});
+
+test("a delay that the bounds do not know of violates `progress`", async () => {
+  const changes = { mayFail: true, episodes: [FULL_SPEED], cpuFactor: 2000 };
+  const { violations } = await simulate({ seed: 1, nodes: 3, profile: "degraded" }, changes);
+  expect(violations).toMatchObject([{ checker: "progress" }]);
+});

@@ -1,0 +1,20 @@
+/** The workload must not report a holder that knows of its loss as one that still relies on its claim. */
+import { expect, test } from "vitest";
+import { Rng } from "../../../src/lab/rng.ts";
+import type { ActivityDeps } from "../../../src/lab/workload/activity.ts";
+import { work } from "../../../src/lab/workload/claim-activities.ts";
+import type { Grant } from "../../../src/lib/client/claims/work.ts";
+
+test("a claim that is lost before its work starts is recorded as ended, although the work goes on", () => {
+  const events: string[] = [];
+  const process = { rng: new Rng("work"), working: 0, busyUntilMs: 0, sleep: () => new Promise(() => {}) };
+  const deps = {
+    process,
+    calm: AbortSignal.abort(),
+    nowMs: () => 0,
+    record: ({ type }: { type: string }) => events.push(type),
+  };
+  const grant = { fencingToken: 1, lost: AbortSignal.abort() } as Grant;
+  void work(deps as unknown as ActivityDeps, "claim", grant, { lastStepMs: () => 1000 });
+  expect([process.working, events]).toEqual([1, ["granted", "ended"]]);
+});
