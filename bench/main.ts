@@ -1,5 +1,5 @@
 /**
- * The entry point of `npm run bench`. It connects `command.ts` to the process.
+ * The entry point of `npm run bench`. It connects `harness/command.ts` to the process.
  *
  * `--cpu-prof DIR` writes a profile of each thread and prints the most expensive functions. Profiling costs about a
  * tenth of the speed. Some benchmarks start this file again as a subprocess (`BENCH_PROCESSES`).
@@ -14,9 +14,9 @@ import { VERSION } from "../src/cli/version.ts";
 import { environmentLanguage } from "../src/i18n/language.ts";
 import { tuneGarbageCollection } from "../src/lab/cluster/memory.ts";
 import { reasonOf } from "../src/lib/errors.ts";
-import { type BenchRequest, normalizeBenchArguments } from "./arguments.ts";
-import { runBenchCommand } from "./command.ts";
-import { profilesIn, topOfProfiles } from "./profiles.ts";
+import { type BenchRequest, normalizeBenchArguments } from "./harness/arguments.ts";
+import { runBenchCommand } from "./harness/command.ts";
+import { profilesIn, topOfProfiles } from "./harness/profiles.ts";
 import { BENCH_PROCESSES, BENCHES } from "./registry.ts";
 
 const TOP = 15;

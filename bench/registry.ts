@@ -1,29 +1,30 @@
 /** Lists the benchmarks by name. Add a new benchmark here and to the help text in `src/i18n`. */
-import type { Bench } from "./bench.ts";
-import { commit } from "./commit.ts";
-import { coordination } from "./coordination.ts";
-import { REPLICA, runReplica } from "./coordination-replica.ts";
-import { DEGRADED_TURN, serveDegradedTurn } from "./degraded/turn.ts";
-import { degraded } from "./degraded.ts";
-import { FLOOR_MEMBER, runFloorMember } from "./deployed/floor-member.ts";
-import { DEPLOYED_TURN, serveTurn } from "./deployed/turn.ts";
-import { deployed } from "./deployed.ts";
-import { electionBench } from "./election.ts";
-import { endurance } from "./endurance.ts";
-import { serve } from "./endurance-cluster.ts";
-import { failover } from "./failover.ts";
-import { figure16 } from "./figure16.ts";
-import { GROWTH, serveGrowth } from "./growth.ts";
-import { heartbeat } from "./heartbeat.ts";
-import { FAN_OUT_TURN, serveFanOut } from "./neighbours/fan-out.ts";
-import { GREEDY_PROCESS, serveGreedy } from "./neighbours/greedy-process.ts";
-import { NEIGHBOURS_TURN, serveNeighboursTurn } from "./neighbours/turn.ts";
-import { neighbours } from "./neighbours.ts";
-import { runOwnNode } from "./own-node.ts";
-import { quickBench } from "./quick.ts";
-import { scale } from "./scale.ts";
-import { SCALE_CLUSTER, serveScale } from "./scale-cluster.ts";
-import { transferBench } from "./transfer.ts";
+
+import { runOwnNode } from "./clusters/own-node.ts";
+import { coordination } from "./elections/coordination.ts";
+import { REPLICA, runReplica } from "./elections/coordination-replica.ts";
+import { electionBench } from "./elections/election.ts";
+import { failover } from "./elections/failover.ts";
+import { figure16 } from "./elections/figure16.ts";
+import { heartbeat } from "./elections/heartbeat.ts";
+import { quickBench } from "./elections/quick.ts";
+import { transferBench } from "./elections/transfer.ts";
+import type { Bench } from "./harness/bench.ts";
+import { DEGRADED_TURN, serveDegradedTurn } from "./systems/degraded/turn.ts";
+import { degraded } from "./systems/degraded.ts";
+import { FLOOR_MEMBER, runFloorMember } from "./systems/deployed/floor-member.ts";
+import { DEPLOYED_TURN, serveTurn } from "./systems/deployed/turn.ts";
+import { deployed } from "./systems/deployed.ts";
+import { FAN_OUT_TURN, serveFanOut } from "./systems/neighbours/fan-out.ts";
+import { GREEDY_PROCESS, serveGreedy } from "./systems/neighbours/greedy-process.ts";
+import { NEIGHBOURS_TURN, serveNeighboursTurn } from "./systems/neighbours/turn.ts";
+import { neighbours } from "./systems/neighbours.ts";
+import { commit } from "./throughput/commit.ts";
+import { endurance } from "./throughput/endurance.ts";
+import { serve } from "./throughput/endurance-cluster.ts";
+import { GROWTH, serveGrowth } from "./throughput/growth.ts";
+import { scale } from "./throughput/scale.ts";
+import { SCALE_CLUSTER, serveScale } from "./throughput/scale-cluster.ts";
 
 export const BENCHES: Readonly<Record<string, Bench>> = {
   election: electionBench,

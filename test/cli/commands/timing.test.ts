@@ -1,6 +1,6 @@
 /** The flags of `graft timing`, and those that it shares with three benchmarks. */
 import { expect, test } from "vitest";
-import { parse } from "../../../bench/arguments.ts";
+import { parse } from "../../../bench/harness/arguments.ts";
 import { BENCHES } from "../../../bench/registry.ts";
 import { TIMING_COMMAND } from "../../../src/cli/commands/timing/command.ts";
 

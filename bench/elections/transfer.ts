@@ -1,0 +1,78 @@
+/**
+ * Measures a leadership transfer: its duration, and the longest wait of a client that writes continuously. That wait
+ * includes one ordinary write, so the client's usual wait is recorded too. `clusters/trial.ts` defines a trial.
+ */
+import { isGraftError } from "../../src/lib/errors.ts";
+import { runTrial } from "../clusters/trial.ts";
+import { WorkerCluster } from "../clusters/worker-cluster.ts";
+import { WritingClient } from "../clusters/writing-client.ts";
+import { sizeOf } from "../harness/arguments.ts";
+import type { Bench, BenchRun } from "../harness/bench.ts";
+import { rowsUnder } from "../harness/label.ts";
+import { benchText } from "../harness/messages.ts";
+import { distributions } from "../harness/picture.ts";
+
+export const transferBench: Bench = {
+  trials: 100,
+  nodes: [3],
+  nodesMin: 2,
+  acceptsManySizes: false,
+  cases: [],
+  sync: "fdatasync of each batch on every node",
+  hasTable: true,
+  run: benchTransfer,
+  picture: (recorded) => ({
+    type: "distribution",
+    title: "A planned hand-over, default timeouts",
+    unit: "ms",
+    curves: distributions(recorded, "ms"),
+  }),
+};
+
+async function benchTransfer({ options, record, signal, progress }: BenchRun): Promise<void> {
+  const nodes = sizeOf(options);
+  const trialCluster = await WorkerCluster.open({ nodes, broker: options.broker });
+  const writer = await WritingClient.open(trialCluster.servers);
+  const { cluster } = trialCluster;
+  const handOver = {
+    do: (leader: string) => untilTaken(() => cluster.node(leader).transferLeadership(), signal),
+    heal: async () => undefined,
+  };
+  const which = `${nodes} nodes, ${options.broker}`;
+  const row = rowsUnder(benchText("title.transfer"), options);
+  const led = record.spread(`hand-over to the new leader, ${which}`, "ms", row("row.leader"));
+  const gap = record.spread(`longest wait of a client for an answer meanwhile, ${which}`, "ms", row("row.longestWait"));
+  const usual = record.spread("its usual wait", "ms", row("row.usualWait"));
+  const added = record.spread("the longest less the usual", "ms", row("row.addedWait"));
+  try {
+    await runTrial(trialCluster, writer, handOver, signal);
+    for (let trial = 1; trial <= options.trials && !signal.aborted; trial += 1) {
+      const { ledMs, writes } = await runTrial(trialCluster, writer, handOver, signal);
+      led.add(ledMs);
+      if (writes === null) continue;
+      gap.add(writes.gapMs);
+      usual.add(writes.usualGapMs);
+      added.add(Math.max(0, writes.gapMs - writes.usualGapMs));
+      progress(trial, options.trials);
+    }
+  } finally {
+    await writer.close();
+    await trialCluster.close();
+  }
+}
+
+/**
+ * On a busy host the successor may be late, and the transfer times out. The transfer is then requested again within the
+ * same trial, because skipping the trial would hide the slowest results.
+ */
+export async function untilTaken(handOver: () => Promise<void>, signal: AbortSignal): Promise<void> {
+  while (!signal.aborted) {
+    try {
+      return await handOver();
+    } catch (error) {
+      if (!isGraftError(error)) throw error;
+      if (error.code === "NOT_LEADER") return; // The late successor has won after all.
+      if (error.code !== "TIMED_OUT") throw error;
+    }
+  }
+}

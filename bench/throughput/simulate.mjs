@@ -1,0 +1,21 @@
+// Measures the CPU time of one seed of `simulate`, for the corrected examples/simulated-payments.js. Disks are simulated, so nothing syncs.
+//   node bench/throughput/simulate.mjs
+import { simulate } from "../../dist/lab.js";
+import payments from "../../examples/simulated-payments.js";
+
+const [WARM_UP_RUNS, RUNS] = [20, 100];
+
+process.env.FIXED = "1";
+// The application is created once in each run, at the same point of it.
+const marksMs = [];
+const measured = () => {
+  const { user, system } = process.cpuUsage();
+  marksMs.push((user + system) / 1000);
+  return payments();
+};
+await simulate(measured, { seeds: WARM_UP_RUNS + RUNS });
+
+const runsMs = marksMs.slice(1).map((ms, at) => Math.round(ms - marksMs[at]));
+const sorted = runsMs.slice(WARM_UP_RUNS, WARM_UP_RUNS + RUNS).sort((a, b) => a - b);
+const [p50, p99] = [0.5, 0.99].map((share) => sorted[Math.ceil(share * RUNS) - 1]);
+process.stdout.write(`CPU time of a seed: n ${RUNS}, p50 ${p50} ms, p99 ${p99} ms; the first took ${runsMs[0]} ms\n`);

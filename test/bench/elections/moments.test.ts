@@ -1,0 +1,154 @@
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { ProcessCluster } from "../../../bench/clusters/process-cluster.ts";
+import { runTrial, type TrialCluster, withDeadline } from "../../../bench/clusters/trial.ts";
+import { WorkerCluster } from "../../../bench/clusters/worker-cluster.ts";
+import { longestGap, type WritingClient } from "../../../bench/clusters/writing-client.ts";
+import { gapsOf } from "../../../bench/elections/heartbeat.ts";
+import { untilTaken } from "../../../bench/elections/transfer.ts";
+import { type ErrorCode, GraftError } from "../../../src/lib/errors.ts";
+import type { RecordedStep } from "../../../src/lib/operations/diagnostics/recorder/recording.ts";
+import type { Message } from "../../../src/lib/raft/core/message.ts";
+
+describe("the longest wait of a client", () => {
+  test("is the longest gap between two responses that ends after the fault, even if it began before", () => {
+    expect(longestGap([0, 10, 11, 12, 20, 21], 11.5, 12)).toEqual({ beganMs: 12, endedMs: 20 });
+    expect(longestGap([0, 1, 9, 10], 5, 7)).toEqual({ beganMs: 1, endedMs: 9 });
+  });
+
+  test("ignores a gap that began after the new leader was elected", () => {
+    expect(longestGap([0, 10, 20, 29, 120], 11, 25)).toEqual({ beganMs: 10, endedMs: 20 });
+  });
+
+  test("is null if no gap ends after the fault, or if there is only one response", () => {
+    expect(longestGap([0, 10, 11], 12, 13)).toBeNull();
+    expect(longestGap([5], 0, 1)).toBeNull();
+  });
+});
+
+describe("a wait in a trial", () => {
+  const never = new Promise<never>(() => undefined);
+
+  test("rejects when the run is stopped, even if it was stopped before the wait", async () => {
+    const stop = new AbortController();
+    const waiting = withDeadline("nothing", never, stop.signal);
+    stop.abort(new Error("stopped"));
+    await expect(waiting).rejects.toThrow("stopped");
+    await expect(withDeadline("nothing", never, stop.signal)).rejects.toThrow("stopped");
+  });
+
+  test("times out after a minute, and names what it waited for", async () => {
+    vi.useFakeTimers();
+    const waiting = withDeadline("a new leader", never, new AbortController().signal);
+    const refused = expect(waiting).rejects.toThrow("waited 60000 ms for a new leader");
+    await vi.advanceTimersByTimeAsync(60_000);
+    await refused;
+    vi.useRealTimers();
+  });
+});
+
+describe("a trial", () => {
+  const never = new Promise<never>(() => undefined);
+
+  test("fails with the fault's error if the fault cannot be injected", async () => {
+    const leader = { node: "n1", term: 1 };
+    const trialCluster: TrialCluster = {
+      ...{ servers: [], heartbeatMs: 0, healthy: async () => leader, isStillLeader: () => true },
+      next: () => ({ campaignsAtMs: new Map(), led: never, leased: never, close: () => undefined }),
+      close: async () => undefined,
+    };
+    const writer = { next: async () => undefined, resume: () => undefined } as unknown as WritingClient;
+    const fault = { do: () => Promise.reject(new Error("refused")), heal: async () => undefined };
+    await expect(runTrial(trialCluster, writer, fault, new AbortController().signal)).rejects.toThrow("refused");
+  });
+
+  test("counts the fault as noticed when the first follower campaigns, and not when the old leader does", async () => {
+    const atMs = performance.now() + 1e6;
+    const led = Promise.resolve({ node: "n3", term: 2, atMs });
+    const campaignsAtMs = new Map(Object.entries({ n1: atMs - 90, n2: atMs - 30, n3: atMs - 10 }));
+    const trialCluster: TrialCluster = {
+      ...{ servers: [], heartbeatMs: 0, healthy: async () => ({ node: "n1", term: 1 }), isStillLeader: () => true },
+      next: () => ({ campaignsAtMs, led, leased: led, close: () => undefined }),
+      close: async () => undefined,
+    };
+    const nothing = async (): Promise<void> => undefined;
+    const writer = { next: nothing, rest: nothing, resume: nothing } as unknown as WritingClient;
+    const trial = await runTrial(
+      trialCluster,
+      writer,
+      { isIdle: true, do: nothing, heal: nothing },
+      new AbortController().signal,
+    );
+    expect(trial.ledMs - trial.noticedMs).toBeCloseTo(30);
+  });
+});
+
+describe("a benchmark cluster", () => {
+  test("reports a process that exits unexpectedly, and can still be closed", async () => {
+    const { execPath } = process;
+    process.execPath = "/bin/false";
+    onTestFinished(() => void Object.assign(process, { execPath }));
+    const trialCluster = await ProcessCluster.open(1, "embedded");
+    await expect(trialCluster.healthy()).rejects.toThrow("n1 exited unexpectedly with code 1");
+    await trialCluster.close();
+  });
+
+  test("does not count a leader that was re-elected after a crash as still leading", async () => {
+    const trialCluster = await WorkerCluster.open({ nodes: 1, broker: "embedded" });
+    onTestFinished(() => trialCluster.close());
+    const leader = await trialCluster.healthy();
+    expect(trialCluster.isStillLeader(leader)).toBe(true);
+    await trialCluster.cluster.node(leader.node).crash();
+    await trialCluster.cluster.node(leader.node).restart();
+    expect((await trialCluster.healthy()).node).toBe(leader.node);
+    expect(trialCluster.isStillLeader(leader)).toBe(false);
+  });
+});
+
+describe("a measured leadership transfer", () => {
+  const failing = (...codes: readonly ErrorCode[]): (() => Promise<void>) => {
+    const left = [...codes];
+    return async () => {
+      const code = left.shift();
+      if (code !== undefined) throw new GraftError(code, code);
+    };
+  };
+  const { signal } = new AbortController();
+
+  test("is retried after a timeout until another node leads", async () => {
+    const handOver = vi.fn(failing("TIMED_OUT", "TIMED_OUT"));
+    await untilTaken(handOver, signal);
+    expect(handOver).toHaveBeenCalledTimes(3);
+    await untilTaken(failing("TIMED_OUT", "NOT_LEADER"), signal);
+  });
+
+  test("fails on any other error, and is not attempted after the run is stopped", async () => {
+    await expect(untilTaken(failing("TIMED_OUT", "NODE_STOPPED"), signal)).rejects.toThrow("NODE_STOPPED");
+    const handOver = vi.fn(failing());
+    await untilTaken(handOver, AbortSignal.abort());
+    expect(handOver).not.toHaveBeenCalled();
+  });
+});
+
+describe("gaps between heartbeats", () => {
+  const received = (type: Message["body"]["type"], id: string, nowMs: number): RecordedStep => ({
+    nowMs,
+    effects: 0,
+    event: {
+      type: "receive",
+      message: { from: { id, incarnation: "a" }, body: { type } } as Message,
+    } as RecordedStep["event"],
+  });
+
+  test("are measured only between heartbeats of the same leader, after the given time", () => {
+    const steps = [
+      received("heartbeat", "n1", 100),
+      received("heartbeat", "n1", 200),
+      received("appendEntries", "n1", 250),
+      received("heartbeat", "n1", 305),
+      { nowMs: 310, effects: 0, event: { type: "wake" } } as RecordedStep,
+      received("heartbeat", "n2", 400),
+      received("heartbeat", "n2", 501),
+    ];
+    expect(gapsOf(steps, 150)).toEqual([105, 101]);
+  });
+});

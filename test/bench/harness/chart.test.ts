@@ -1,0 +1,96 @@
+import { describe, expect, test } from "vitest";
+import { draw } from "../../../bench/harness/chart.ts";
+import { distributionOf, linesOf, type Picture } from "../../../bench/harness/picture.ts";
+import { BenchRecorder } from "../../../bench/harness/record.ts";
+
+const PNG = [0x89, 0x50, 0x4e, 0x47];
+const many = Array.from({ length: 10_000 }, (_, place) => 1 + place / 100);
+
+const PICTURES: readonly Picture[] = [
+  {
+    type: "distribution",
+    title: "Ten thousand",
+    unit: "ms",
+    curves: Array.from({ length: 10 }, (_, curve) => distributionOf(`curve ${curve}`, many)),
+    marks: [{ name: "printed", x: 35, y: 50 }],
+  },
+  {
+    type: "lines",
+    title: "Rate by size",
+    xName: "outstanding",
+    yName: "commits/s",
+    xLog: true,
+    curves: [
+      {
+        name: "3 nodes",
+        points: [
+          [1, 1000],
+          [16, 9000],
+          [1024, 70_000],
+        ],
+      },
+    ],
+  },
+  { type: "bars", title: "CPU", unit: "% of a core", bars: [{ name: "idle", value: 2.5 }] },
+];
+
+describe("a chart", () => {
+  test("of many bars has a label for each", async () => {
+    const bars = Array.from({ length: 40 }, (_, at) => ({ name: `bar ${at}`, value: at }));
+    const { svg } = await draw({ type: "bars", title: "Many", unit: "ms", bars });
+    expect(svg.match(/>bar \d+</g)).toHaveLength(40);
+  });
+
+  test.each(PICTURES)("of type $type is drawn as an SVG with its labels, and as a PNG", async (picture) => {
+    const { svg, png } = await draw(picture);
+    expect(svg.startsWith("<svg ")).toBe(true);
+    expect(svg).toContain(picture.title);
+    for (const { name } of picture.type === "bars" ? picture.bars : picture.curves) expect(svg).toContain(`>${name}<`);
+    expect(svg).not.toContain("NaN");
+    expect(svg.length).toBeLessThan(60_000);
+    expect([...png.slice(0, 4)]).toEqual(PNG);
+    expect(png.length).toBeGreaterThan(5_000);
+  });
+
+  test("gives the same SVG when it is drawn twice", async () => {
+    const [picture] = PICTURES;
+    if (picture === undefined) throw new Error("none");
+    const ids = /zr\d+|-?cls-\d+/g;
+    const [one, other] = [await draw(picture), await draw(picture)];
+    expect(other.svg.replace(ids, "")).toBe(one.svg.replace(ids, ""));
+  });
+});
+
+describe("the points of a chart", () => {
+  test("for a distribution are few, rise from the minimum to 100%, and include the tail", () => {
+    const { points } = distributionOf("x", many);
+    expect(points.length).toBeLessThan(130);
+    expect(points[0]).toEqual([1, 0.01]);
+    expect(points.at(-1)).toEqual([100.99, 100]);
+    expect(points.at(-2)?.[0]).toBeCloseTo(100.98, 2);
+    for (const [place, [x, y]] of points.entries()) {
+      expect(x).toBeGreaterThanOrEqual(points[place - 1]?.[0] ?? 0);
+      expect(y).toBeGreaterThan(points[place - 1]?.[1] ?? 0);
+    }
+  });
+
+  test("for a single sample are one point at 100%", () => {
+    expect(distributionOf("x", [5]).points).toEqual([[5, 100]]);
+  });
+
+  test("for cases with an x position form lines, sorted by x", () => {
+    const record = new BenchRecorder();
+    for (const x of [16, 1]) record.rate(`r${x}`, "c/s", x * 10, { better: "more", place: { line: "3", x } });
+    record.rate("elsewhere", "c/s", 7, { better: "more" });
+    const curves = linesOf(record.recorded, (one) => ("rate" in one ? one.rate : null));
+    expect(curves).toEqual([
+      {
+        name: "3",
+        points: [
+          [1, 10],
+          [16, 160],
+        ],
+      },
+    ]);
+  });
+});
