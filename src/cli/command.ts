@@ -4,7 +4,7 @@ import type { Language } from "../i18n/language.ts";
 import { type Text, type Translate, translatorFor } from "../i18n/messages.ts";
 import type { Invocation } from "./args/arguments.ts";
 import type { EnvVars } from "./args/env-vars.ts";
-import { type CommandSyntax, type UsageProblem, usageMessage } from "./args/usage.ts";
+import { type CommandSyntax, usageMessage } from "./args/usage.ts";
 import type { CommandEnvironment } from "./environment.ts";
 import { GuardedOutput } from "./terminal/guarded-output.ts";
 import { failureJson, misuseJson } from "./terminal/json-lines.ts";
@@ -29,12 +29,6 @@ export interface CommandRequest<Settings> {
   readonly stderr: GuardedOutput;
 }
 
-/** The report of wrong usage: a message for stderr, and a line for stdout that is written only with `--json`. */
-export interface Misuse {
-  readonly text: string;
-  readonly json: string;
-}
-
 export interface CliCommand<Settings = unknown, Environment extends CommandEnvironment = CommandEnvironment>
   extends CommandSyntax {
   /** The name by which messages refer to the command, unless it was called by another. */
@@ -43,11 +37,13 @@ export interface CliCommand<Settings = unknown, Environment extends CommandEnvir
   readonly summary?: Text;
   /** The operands in the usage line. Completion offers paths if they mention FILE or DIR. */
   readonly operands?: string;
+  /** The option that selects this command, with its value, such as `--replay FILE`. */
+  readonly mode?: string;
   /** Checks the arguments against the command's flags. */
   parse(args: readonly string[], env: EnvVars): Invocation<Settings>;
   help(translate: Translate, program: string): string;
-  /** Replaces the standard report of wrong usage. */
-  describeMisuse?(translate: Translate, problem: UsageProblem, program: string): Misuse;
+  /** Replaces the standard JSON line for wrong usage. */
+  misuseLine?(message: string): string;
   /** Resolves when everything that the command started has ended. Its output may not be flushed yet. */
   run(request: CommandRequest<Settings>, environment: Environment): Promise<ExitCode>;
   /** Connects the command to the real process, files and network. Tests pass their own environment instead. */
@@ -81,12 +77,11 @@ export async function runCommand<Settings, Environment extends CommandEnvironmen
       return 0;
     case "misused": {
       const { problem } = invocation;
-      const misuse = command.describeMisuse?.(translate, problem, program) ?? {
-        text: `${program}: ${usageMessage(translate, problem, program, command)}`,
-        json: misuseJson(problem, environment.nowMs(), program, command),
-      };
-      if (invocation.json) stdout.write(misuse.json);
-      stderr.write(`${misuse.text}\n`);
+      const helpCommand = command.mode === undefined ? program : `${program} ${command.mode.split(" ")[0]}`;
+      const message = usageMessage(translate, problem, helpCommand, command);
+      if (invocation.json)
+        stdout.write(command.misuseLine?.(message) ?? misuseJson(problem, environment.nowMs(), helpCommand, command));
+      stderr.write(`${program}: ${message}\n`);
       return 2;
     }
     case "run":

@@ -53,13 +53,17 @@ export interface CommandRun extends Omit<CommandRequest<unknown>, "settings"> {
 export interface CommandDefinition<Settings, Environment extends CommandEnvironment> extends HelpPage {
   /** The full name, such as `graft status`. */
   readonly name: string;
-  /** The command's line in `graft --help`. */
-  readonly summary: Text;
+  /** The command's line in `graft --help`. A command with a `mode` has none. */
+  readonly summary?: Text;
   readonly examples: NonNullable<HelpPage["examples"]>;
   /** The subcommand that runs if none is typed. */
   readonly defaultSubcommand?: string;
   /** For each flag that only some subcommands accept, the names of those subcommands. */
   readonly takenBy?: Readonly<Record<string, readonly string[]>>;
+  /** If true, a stray operand is reported by its value (`unexpectedArgument`), and not by the command's syntax (`badArguments`). */
+  readonly namesStrayOperand?: boolean;
+  /** Replaces the standard JSON line for wrong usage, where a command has published another format. */
+  misuseLine?(message: string): string;
   /** @throws UsageError */
   settingsOf(typed: TypedCommand): Settings;
   /** Does the work. If it throws, the error is reported in the user's language, and as JSON with `--json`. */
@@ -79,7 +83,11 @@ export function defineCommand<Settings, Environment extends CommandEnvironment>(
       const settingsOf = (given: GivenValues, _: EnvVars, every: TypedCommand["every"]): Settings =>
         page.settingsOf({ ...typedCommand(page, positionals, given), afterDashes, env, every });
       const names = page.subcommands?.map(({ name }) => name);
-      return parseCommandLine(args, env, page.flags, settingsOf, (token) => positionals.push(token), names);
+      const onPositional = (value: string): void => {
+        if (page.namesStrayOperand) throw new UsageError({ type: "unexpectedArgument", value });
+        positionals.push(value);
+      };
+      return parseCommandLine(args, env, page.flags, settingsOf, onPositional, names);
     },
     help: (translate, program) => helpText(translate, page, program),
     async run(request, environment) {

@@ -4,10 +4,7 @@
  * A command, with its flags and its help, is loaded only when it is selected. `graft kv`, for example, loads nothing
  * of the lab.
  */
-import { plainArguments } from "./args/arguments.ts";
 import { hasOption } from "./args/command-line.ts";
-import { FLAGS } from "./args/flags.ts";
-import { plainSimulateArguments } from "./args/simulate-arguments.ts";
 import type { CliCommand, LoadedSubcommand } from "./command.ts";
 
 type LoadCommand = () => Promise<CliCommand>;
@@ -17,8 +14,6 @@ interface Subcommand {
   readonly load: LoadCommand;
   /** Other commands, by the option that selects each. The first option in this list that is given wins. */
   readonly modes?: Readonly<Record<string, LoadCommand>>;
-  /** Converts full-width characters, so that those options are recognised. */
-  readonly normalize?: (args: readonly string[]) => readonly string[];
 }
 
 /** The order of the rows is the order of `graft --help`. */
@@ -29,7 +24,6 @@ const SUBCOMMANDS = {
       sentinel: async () => (await import("./commands/sentinel.ts")).SENTINEL_COMMAND,
       scenario: async () => (await import("./commands/scenario.ts")).scenarioCommand("live"),
     },
-    normalize: (args) => plainArguments(args, FLAGS),
   },
   node: { load: async () => (await import("./commands/node.ts")).NODE_COMMAND },
   status: { load: async () => (await import("./commands/status.ts")).STATUS_COMMAND },
@@ -61,7 +55,6 @@ const SUBCOMMANDS = {
       sum: async () => (await import("./commands/simulate/sum-command.ts")).SUM_COMMAND,
       scenario: async () => (await import("./commands/scenario.ts")).scenarioCommand("simulator"),
     },
-    normalize: plainSimulateArguments,
   },
   bench: { load: async () => (await import("../../bench/subcommand.ts")).BENCH_COMMAND },
   timing: { load: async () => (await import("./commands/timing/command.ts")).TIMING_COMMAND },
@@ -72,9 +65,8 @@ export type SubcommandName = keyof typeof SUBCOMMANDS;
 
 /** Loads the command of a subcommand that the arguments select. */
 export function loadCommand(name: SubcommandName, args: readonly string[]): Promise<CliCommand> {
-  const { load, modes = {}, normalize }: Subcommand = SUBCOMMANDS[name];
-  const normalized = normalize?.(args) ?? args;
-  const [, loadSelected = load] = Object.entries(modes).find(([option]) => hasOption(normalized, option)) ?? [];
+  const { load, modes = {} }: Subcommand = SUBCOMMANDS[name];
+  const [, loadSelected = load] = Object.entries(modes).find(([option]) => hasOption(args, option)) ?? [];
   return loadSelected();
 }
 

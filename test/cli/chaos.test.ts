@@ -1,6 +1,6 @@
 /** `--chaos`: the options that it passes to the cluster, its output, and its exit code. */
 import { describe, expect, test } from "vitest";
-import { parseArguments } from "../../src/cli/args/cluster-arguments.ts";
+import { CLUSTER_COMMAND } from "../../src/cli/commands/cluster.ts";
 import type { ChaosReport } from "../../src/lab/chaos/report.ts";
 import type { ChaosOptions } from "../../src/lab/chaos/run-chaos.ts";
 import { GraftError } from "../../src/lib/errors.ts";
@@ -143,7 +143,7 @@ describe("--chaos", () => {
     [["--history", "f"], "needsChaos"],
     [["--chaos", "rough", "--seed", "-1"], "badValue"],
   ])("%j is a usage error: %s", (args, problem) => {
-    expect(parseArguments(args, {})).toMatchObject({ type: "misused", problem: { type: problem } });
+    expect(CLUSTER_COMMAND.parse(args, {})).toMatchObject({ type: "misused", problem: { type: problem } });
   });
 
   test.each([

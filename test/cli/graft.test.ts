@@ -40,10 +40,8 @@ describe.each(subcommands)("graft $name", ({ name, command }) => {
       const { code, out } = await graft(`${name} --help --lang ${language}`);
       expect([code, HAN.test(out)]).toEqual([0, language === "zh"]);
       expect(out).not.toMatch(/undefined|\{[a-z]+\}|graft-(node|kv|members|cluster)/);
-      // The simulator's help is short, and leaves these two to the overview.
+      for (const flag of command.flags ?? []) expect(out).toContain(`--${flag.name}`);
       for (const flag of command.flags ?? [])
-        if (name !== "simulate" || !["help", "version"].includes(flag.name)) expect(out).toContain(`--${flag.name}`);
-      for (const flag of name === "simulate" ? [] : (command.flags ?? []))
         if (flag.value !== null) expect(allowedText(translate, flag.name, command.flags), flag.name).toMatch(/./);
 
       const examples = out.split(`${translate("help.examples")}\n`)[1]?.split("\n\n")[0] ?? "";
@@ -55,6 +53,41 @@ describe.each(subcommands)("graft $name", ({ name, command }) => {
       }
     },
   );
+});
+
+const modes = subcommands.flatMap(({ name, modes }) => modes.map((command) => ({ name, mode: command.mode, command })));
+
+describe.each(modes)("graft $name $mode", ({ name, mode, command }) => {
+  const option = mode?.split(" ")[0];
+
+  test.each(LANGUAGES)("has help with every flag and an example that selects it, in %s", async (language) => {
+    const translate = translatorFor(language);
+    const { code, out } = await graft(`${name} --lang ${language} ${option} --help`);
+    expect([code, HAN.test(out)]).toEqual([0, language === "zh"]);
+    expect(out).not.toMatch(/undefined|\{[a-z]+\}/);
+    for (const flag of command.flags ?? []) expect(out).toContain(`--${flag.name}`);
+    const example = out.split(`${translate("help.examples")}\n  graft `)[1]?.split("  ")[0] ?? "";
+    expect((await select(example.split(" "))).command.mode).toBe(mode);
+    expect(await parse(example)).toMatchObject({ type: "run" });
+  });
+
+  test("points to its own help after wrong usage", async () => {
+    const { code, errors } = await graft(`${name} --bogus=1 ${option}`);
+    expect([code, errors]).toEqual([2, expect.stringContaining(`See graft ${name} ${option} --help.`)]);
+  });
+});
+
+test.each([
+  ["cluster 5", { values: { problem: "unexpectedArgument", value: "5" } }],
+  ["node --data d 5", { values: { problem: "unexpectedArgument", value: "5" } }],
+  ["status 5", { values: { problem: "badArguments" } }],
+  ["simulate --scenario a b", { error: { code: "INVALID_OPTION" } }],
+])("%s reports its stray operand in the JSON format that it has published", async (line, json) => {
+  expect(jsonLines((await graft(`${line} --json`)).out)).toMatchObject([json]);
+});
+
+test("graft simulate takes a seed of more than ten digits", async () => {
+  expect(await parse("simulate --seed 1700000000000")).toMatchObject({ settings: { seed: 1_700_000_000_000 } });
 });
 
 describe("the selection of a subcommand", () => {
@@ -147,7 +180,7 @@ describe("flags from the environment", () => {
     ["node", { ...DATA, GRAFT_SIZE: "many" }, 'GRAFT_SIZE cannot be "many"; allowed: a whole number from 1 to 99'],
     ["node", { ...DATA, GRAFT_JOIN: "maybe" }, 'GRAFT_JOIN cannot be "maybe"; allowed: 1, true'],
     ["locks", { GRAFT_LANG: "xx" }, 'GRAFT_LANG cannot be "xx"'],
-    ["simulate", { GRAFT_NODES: "9" }, "GRAFT_NODES 9: expected a whole number from 3 to 7"],
+    ["simulate", { GRAFT_NODES: "9" }, 'GRAFT_NODES cannot be "9"; allowed: a whole number from 3 to 7'],
     ["locks", { GRAFT_NATS: "http://me:s3cret@h" }, "GRAFT_NATS cannot be"],
   ])("a bad value names the variable: %s with %j", async (line, env, message) => {
     const { code, errors } = await graft(line, env);

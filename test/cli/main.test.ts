@@ -25,9 +25,11 @@ describe.each<[SubcommandName, string[], string]>([
   ["kv", [], "graft-kv COMMAND"],
   ["members", [], "graft-members COMMAND"],
   ["simulate", [], "--no-shrink"],
-  ["simulate", ["--model"], "--depth D   maximum"],
-  ["simulate", ["--replay", "a"], "--replay FILE  replay"],
-  ["simulate", ["--sum"], "print the total"],
+  ["simulate", ["--model"], "Usage: npm run simulate -- --model [options]"],
+  ["simulate", ["--replay", "a"], "Usage: npm run simulate -- --replay FILE [options]"],
+  ["simulate", ["--sum"], "Usage: npm run simulate -- --sum [options] FILE..."],
+  ["simulate", ["--app", "a"], "Usage: npm run simulate -- --app FILE [options]"],
+  ["simulate", ["--mutants"], "Usage: npm run simulate -- --mutants [options]"],
   ["simulate", ["--scenario", "a"], "Usage: npm run simulate -- --scenario"],
 ])("%s %j", (program, args, helpFragment) => {
   test("prints its help in both languages", async () => {
@@ -54,6 +56,7 @@ describe.each<[SubcommandName, string[], string]>([
 
 test("an option with full-width characters selects its command", async () => {
   expect(await loadCommand("cluster", ["－－sentinel"])).toBe(SENTINEL_COMMAND);
+  expect(await loadCommand("cluster", ["--name", "a", "--duration　1s　--sentinel"])).toBe(SENTINEL_COMMAND);
   expect(await loadCommand("cluster", ["--size＝３"])).toBe(CLUSTER_COMMAND);
 });
 

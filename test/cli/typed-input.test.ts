@@ -1,16 +1,11 @@
 /** Durations, letter case, full-width characters and NATS_URL, as people type them. These tests only parse; nothing connects. */
 import { describe, expect, test, vi } from "vitest";
-import { parseArguments } from "../../src/cli/args/cluster-arguments.ts";
 import { parseNatsUrls } from "../../src/cli/args/nats-url.ts";
-import { parseNodeArguments } from "../../src/cli/args/node-arguments.ts";
-import {
-  describeSimulatorMisuse,
-  durationOption,
-  plainSimulateArguments,
-} from "../../src/cli/args/simulate-arguments.ts";
 import { usageMessage } from "../../src/cli/args/usage.ts";
+import { CLUSTER_COMMAND } from "../../src/cli/commands/cluster.ts";
 import { KV_COMMAND } from "../../src/cli/commands/kv.ts";
 import { MEMBERS_COMMAND } from "../../src/cli/commands/members.ts";
+import { NODE_COMMAND } from "../../src/cli/commands/node.ts";
 import { CAMPAIGN_COMMAND } from "../../src/cli/commands/simulate/command.ts";
 import { translatorFor } from "../../src/i18n/messages.ts";
 import { durationOf, LinkFaults, signedDurationOf } from "../../src/lab/cluster/faults/fault-api.ts";
@@ -18,7 +13,8 @@ import { parsePromptLine } from "../../src/lab/console/prompt-grammar.ts";
 import { parseScenario } from "../../src/lab/scenario/language/parse.ts";
 
 const IDS = ["n1", "n2", "n3"];
-const cluster = (line: string) => parseArguments(line.split(" "), {});
+const cluster = (line: string) => CLUSTER_COMMAND.parse(line.split(" "), {});
+const simulate = (line: string) => CAMPAIGN_COMMAND.parse(line.split(" "), {});
 const kv = (...args: string[]) => KV_COMMAND.parse(args, {});
 const statementOf = (line: string) => parseScenario(`cluster of 3\n${line}`).statements[0]?.action;
 
@@ -37,7 +33,7 @@ describe("a duration", () => {
     expect(parsePromptLine(`pause n1 ${text}`, IDS)).toMatchObject({ command: { fault: { forMs: ms } } });
     expect(statementOf(`wait ${text}`)).toEqual({ type: "pass", forMs: ms });
     expect(durationOf("forMs", text)).toBe(ms);
-    expect(durationOption("minutes", text, "m", 1, 100)).toBe(ms);
+    expect(simulate(`--minutes ${text}`)).toMatchObject({ settings: { limitMs: ms } });
   });
 
   test.each(["150ms-300ms", "150ms..300ms", "150-300ms", "0.15s-0.3s", "１５０ms～３００ms"])(
@@ -62,9 +58,9 @@ describe("a duration", () => {
   });
 
   test("without a unit is accepted only by options that have a default unit", () => {
-    expect([durationOption("minutes", "2", "m", 1, 100), durationOption("fault-ms", "2", "ms", 0, 100)]).toEqual([
-      120_000, 2,
-    ]);
+    expect(simulate("--minutes 2 --fault-ms 2 --trace t")).toMatchObject({
+      settings: { limitMs: 120_000, faultMs: 2 },
+    });
     for (const line of ["--duration 10", "--election-timeout 1-2s"]) expect(cluster(line).type).toBe("misused");
     for (const line of ["pause n1 10", "pause n1 30s1m", "link n1>n2 delay 1-2s"])
       expect(parsePromptLine(line, IDS).type).toBe("problem");
@@ -102,21 +98,19 @@ describe("a command line", () => {
   });
 
   test("of the simulator accepts full-width characters too", () => {
-    expect(plainSimulateArguments(["--skip　１－３，７", "--trace＝１，２"])).toEqual([
-      "--skip",
-      "1-3,7",
-      "--trace=１，２",
-    ]);
+    expect(simulate("--skip　１－３，７ --trace＝１，２")).toMatchObject({
+      settings: { skip: [1, 2, 3, 7], trace: "１，２" },
+    });
   });
 
   test.each([
     [["--sedes", "3"], "there is no option --sedes; did you mean --seeds?"],
-    [["--seeds"], "--seeds needs a value: N."],
-    [["--lang", "de"], "--lang de: expected one of en, zh"],
+    [["--seeds"], "--seeds needs a value: a whole number from 1 to 10000000."],
+    [["--lang", "de"], '--lang cannot be "de"; allowed: en or zh'],
   ])("of the simulator is refused in the project's own words: %j", (args, text) => {
     const invocation = CAMPAIGN_COMMAND.parse(args, {});
     if (invocation.type !== "misused") throw new Error("the arguments were accepted");
-    expect(describeSimulatorMisuse(translatorFor("en"), invocation.problem).text).toBe(text);
+    expect(usageMessage(translatorFor("en"), invocation.problem, "graft simulate", CAMPAIGN_COMMAND)).toContain(text);
   });
 });
 
@@ -143,10 +137,10 @@ describe("NATS_URL", () => {
   const servers = ["nats://a:1", "nats://b:2"];
 
   test("is read by node, kv and members, and not by cluster", () => {
-    expect(parseNodeArguments(["--data", "d"], env)).toMatchObject({ settings: { nats: { servers } } });
+    expect(NODE_COMMAND.parse(["--data", "d"], env)).toMatchObject({ settings: { nats: { servers } } });
     expect(KV_COMMAND.parse(["list"], env)).toMatchObject({ settings: { nats: servers } });
     expect(MEMBERS_COMMAND.parse(["list"], env)).toMatchObject({ settings: { nats: servers } });
-    expect(parseArguments([], env)).toMatchObject({ settings: { nats: null, broker: "embedded" } });
+    expect(CLUSTER_COMMAND.parse([], env)).toMatchObject({ settings: { nats: null, broker: "embedded" } });
   });
 
   test("gives way to --nats, and counts as unset when it is empty", () => {

@@ -203,8 +203,8 @@ export function serversOf(given: GivenValues, env: EnvVars): readonly string[] {
 export const wholeNumber =
   (least: number, most: number) =>
   (text: string): number | null => {
-    const value = parseWholeNumber(text);
-    return value !== null && value >= least && value <= most ? value : null;
+    const value = parseWholeNumber(text, most);
+    return value !== null && value >= least ? value : null;
   };
 
 export const parseOneOf =

@@ -8,9 +8,7 @@ import type { Timing } from "../../lib/raft/core/types.ts";
 import {
   fileName,
   type GivenValues,
-  type Invocation,
   optionalFlag,
-  parseCommandLine,
   parseName,
   parseOneOf,
   required,
@@ -19,7 +17,7 @@ import {
 } from "./arguments.ts";
 import { parseDuration } from "./duration.ts";
 import type { EnvVars } from "./env-vars.ts";
-import { CLUSTER_SIZE_MAX, FLAGS } from "./flags.ts";
+import { CLUSTER_SIZE_MAX } from "./flags.ts";
 import { isNatsFlag } from "./nats-flags.ts";
 import { natsSecurityOf } from "./nats-security.ts";
 import { parseNatsUrls } from "./nats-url.ts";
@@ -61,11 +59,7 @@ export interface ChaosFlags {
   readonly historyFile: string | null;
 }
 
-/** Parses the arguments of `graft-cluster`, without the program name. */
-export const parseArguments = (args: readonly string[], env: EnvVars): Invocation<ClusterCommandSettings> =>
-  parseCommandLine(args, env, FLAGS, settingsOf);
-
-function settingsOf(all: GivenValues, env: EnvVars): ClusterCommandSettings {
+export function clusterSettingsOf(all: GivenValues, env: EnvVars): ClusterCommandSettings {
   const given = all.exclusive("nats", "port");
   if (given.has("nats") && given.has("port")) throw new UsageError({ type: "natsAndPort" });
   return {

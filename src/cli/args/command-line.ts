@@ -61,9 +61,9 @@ const SPACE_AFTER_COMMA = /([,，、])\u3000+/g;
 
 const tokensOf = (text: string): string[] => text.split(FULL_WIDTH_SPACE).filter((token) => token !== "");
 
-/** Reports whether normalized arguments have the option, as `--name` or as `--name=value`. */
+/** Reports whether the arguments have the option, as `--name` or as `--name=value`, also in full-width characters. */
 export const hasOption = (args: readonly string[], name: string): boolean =>
-  args.some((arg) => arg === `--${name}` || arg.startsWith(`--${name}=`));
+  args.flatMap(tokensOf).some((token) => toHalfWidth(token).split("=", 1)[0] === `--${name}`);
 
 /** Reports whether the argument is a short form of `--version`. */
 export const isShortVersionOption = (arg: string | undefined): boolean => arg === "-v" || arg === "-V";

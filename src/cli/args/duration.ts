@@ -22,13 +22,14 @@ export function parseTimeoutRange(text: string): DurationRange | null {
   return [minMs, maxMs].every((ms) => ms >= TIMEOUT_MS_MIN && ms <= WAIT_MS_MAX) ? { minMs, maxMs } : null;
 }
 
-/** Returns a parser for durations such as `10s`, in whole milliseconds within the limits. */
+/** Returns a parser for durations such as `10s`, in whole milliseconds within the limits. With `bareUnitMs`, the unit may be left out. */
 export const durationWithin =
-  (minMs: number, maxMs: number) =>
+  (minMs: number, maxMs: number, bareUnitMs?: number) =>
   (text: string): number | null => {
-    const ms = Math.round(parseDurationMs(text) ?? Number.NaN);
+    const ms = Math.round(parseDurationMs(text, bareUnitMs) ?? Number.NaN);
     return ms >= minMs && ms <= maxMs ? ms : null;
   };
 
 /** Accepts digits only. `Number` would also accept "", " 3", "3.0", "0x3" and "3e0". */
-export const parseWholeNumber = (text: string): number | null => (/^\d{1,10}$/.test(text) ? Number(text) : null);
+export const parseWholeNumber = (text: string, max = 9_999_999_999): number | null =>
+  /^\d+$/.test(text) && Number(text) <= max ? Number(text) : null;

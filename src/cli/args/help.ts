@@ -6,8 +6,8 @@ import type { CommandForm } from "./usage.ts";
 
 export interface HelpPage {
   readonly intro: Text;
-  /** Replaces the standard usage line. */
-  readonly usage?: "scenario.usage" | "sentinel.usage";
+  /** If an option selects this command instead of its subcommand's usual one, the usage line begins with this, such as `--replay FILE`. */
+  readonly mode?: string;
   /** The operands in the usage line, such as `NAME -- COMMAND [ARG...]`. */
   readonly operands?: string;
   readonly subcommands?: readonly (CommandForm & { readonly help: Text })[];
@@ -29,9 +29,10 @@ function flagRow(translate: Translate, flag: Flag, { flagHelp }: HelpPage): [str
   return [signature(flag), flag.default === null ? text : text + translate("help.default", { value: flag.default })];
 }
 
-function usageLine(translate: Translate, { usage, operands, subcommands }: HelpPage, program: string): string {
+function usageLine(translate: Translate, { mode, operands, subcommands }: HelpPage, name: string): string {
+  const program = mode === undefined ? name : `${name} ${mode}`;
   if (operands !== undefined) return translate("help.usageWithOperands", { program, operands });
-  return translate(usage ?? (subcommands === undefined ? "help.usage" : "command.help.usage"), { program });
+  return translate(subcommands === undefined ? "help.usage" : "command.help.usage", { program });
 }
 
 /** `program` is the name by which the command was called, such as `graft kv` or `graft-kv`. */

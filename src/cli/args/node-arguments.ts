@@ -7,9 +7,7 @@ import {
   clusterNameOf,
   fileName,
   type GivenValues,
-  type Invocation,
   optionalFlag,
-  parseCommandLine,
   parseName,
   parseOneOf,
   required,
@@ -56,8 +54,6 @@ export interface RaftSettings extends SharedRaftSettings {
   readonly priority?: number;
 }
 
-export type NodeInvocation = Invocation<NodeCommandSettings>;
-
 const PRIORITY_MAX = 1_000_000;
 
 const JOIN: Flag = { name: "join", value: null, default: null };
@@ -81,14 +77,10 @@ export const NODE_FLAGS: readonly Flag[] = [
   ...NATS_FLAGS,
   ...sharedFlags("election-timeout", "heartbeat"),
   ...RAFT_FLAGS,
-  ...sharedFlags("duration", "json", "lang", "help", "version"),
+  ...sharedFlags("duration"),
 ];
 
-/** Parses the arguments of `graft-node`, without the program name. */
-export const parseNodeArguments = (args: readonly string[], env: EnvVars): NodeInvocation =>
-  parseCommandLine(args, env, NODE_FLAGS, settingsOf);
-
-function settingsOf(given: GivenValues, env: EnvVars): NodeCommandSettings {
+export function nodeSettingsOf(given: GivenValues, env: EnvVars): NodeCommandSettings {
   const of = <T>(option: string, parse: (text: string) => T | null): T => required(given, option, parse);
   if (!given.has("data")) throw new UsageError({ type: "missingValue", option: "data" });
   const servers = serversOf(given, env);

@@ -2,11 +2,11 @@
 
 import { failureExitCode } from "../../i18n/error-message.ts";
 import type { ConsoleView } from "../../lab/console/view.ts";
-import { type ClusterCommandSettings, parseArguments } from "../args/cluster-arguments.ts";
+import { type ClusterCommandSettings, clusterSettingsOf } from "../args/cluster-arguments.ts";
 import type { EnvVars } from "../args/env-vars.ts";
-import { FLAGS, PROGRAM } from "../args/flags.ts";
-import { type HelpPage, helpText } from "../args/help.ts";
-import type { CliCommand, CommandRequest, ExitCode } from "../command.ts";
+import { COMMON_FLAGS, FLAGS, PROGRAM } from "../args/flags.ts";
+import type { CommandRequest, ExitCode } from "../command.ts";
+import { defineCommand } from "../define-command.ts";
 import type { ClusterCommandEnvironment } from "../environment.ts";
 import { bothViews } from "../terminal/both-views.ts";
 import type { GuardedOutput } from "../terminal/guarded-output.ts";
@@ -16,31 +16,28 @@ import { liveView } from "../terminal/live-view.ts";
 import { clusterEnvironment } from "./cluster-environment.ts";
 import { ClusterRun } from "./cluster-run.ts";
 
-const HELP: HelpPage = {
+export const CLUSTER_COMMAND = defineCommand<ClusterCommandSettings, ClusterCommandEnvironment>({
+  name: PROGRAM,
+  summary: "summary.cluster",
   intro: "help.intro",
-  flags: FLAGS,
+  flags: FLAGS.filter((flag) => !COMMON_FLAGS.some(({ name }) => name === flag.name)),
+  flagHelp: { json: "help.json" },
   examples: [
     ["--size 5", "help.exampleLive"],
     ["--size 3 --json --duration 10s", "help.exampleJson"],
     ["--nats nats://127.0.0.1:4222 --data ./data", "help.exampleNats"],
   ],
   exit: "help.exit",
-};
-
-export const CLUSTER_COMMAND: CliCommand<ClusterCommandSettings, ClusterCommandEnvironment> = {
-  name: PROGRAM,
-  summary: "summary.cluster",
-  flags: FLAGS,
-  parse: parseArguments,
-  help: (translate, program) => helpText(translate, HELP, program),
-  run,
+  namesStrayOperand: true,
+  settingsOf: ({ given, env }) => clusterSettingsOf(given, env),
+  perform: (request, settings, environment) => run({ ...request, settings }, environment),
   processEnvironment: clusterEnvironment,
-};
+});
 
 type Request = CommandRequest<ClusterCommandSettings>;
 
 async function run(request: Request, environment: ClusterCommandEnvironment): Promise<ExitCode> {
-  const { settings, language, translate, stdout, stderr } = request;
+  const { settings, language, stdout } = request;
   const own = viewFor(request, environment);
   const requests: { stop: () => void } = { stop: () => undefined };
   // A signal may arrive at once. Without a dashboard nothing is awaited, so the handlers are installed in this tick.
@@ -49,11 +46,7 @@ async function run(request: Request, environment: ClusterCommandEnvironment): Pr
   const run = new ClusterRun(environment, view, settings, language);
   requests.stop = () => run.requestStop();
   stdout.whenBroken(() => run.requestStop());
-  const exitCode = await run.exitCode();
-  if (stdout.failure === null) return exitCode;
-  const message = stdout.failure.message;
-  stderr.write(`${request.program}: ${translate("error.output", { message })}\n`);
-  return 1;
+  return run.exitCode();
 }
 
 /** Opens the dashboard before the cluster starts, because the port may be in use. Returns an exit code in that case. */

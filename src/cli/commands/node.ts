@@ -25,9 +25,9 @@ import type { Why } from "../../lib/operations/diagnostics/leader-change/explain
 import type { Probes } from "../../lib/operations/probes/probes.ts";
 import type { Cause, RoleName } from "../../lib/raft/core/effect.ts";
 import type { NodeReport } from "../../lib/raft/driver/report.ts";
-import { type HelpPage, helpText } from "../args/help.ts";
-import { NODE_FLAGS, NODE_PROGRAM, type NodeCommandSettings, parseNodeArguments } from "../args/node-arguments.ts";
-import type { CliCommand, CommandRequest, ExitCode } from "../command.ts";
+import { NODE_FLAGS, NODE_PROGRAM, type NodeCommandSettings, nodeSettingsOf } from "../args/node-arguments.ts";
+import type { CommandRequest, ExitCode } from "../command.ts";
+import { defineCommand } from "../define-command.ts";
 import type { StoppableEnvironment, WallClockSource } from "../environment.ts";
 import type { GuardedOutput } from "../terminal/guarded-output.ts";
 import { failureFields, objectLine } from "../terminal/json-lines.ts";
@@ -72,21 +72,17 @@ export interface NodeStart {
   onWhy(event: { readonly why: Why; readonly refined: boolean }): void;
 }
 
-const HELP: HelpPage = {
-  intro: "node.help.intro",
-  flags: NODE_FLAGS,
-  flagHelp: { size: "node.help.size", nats: "node.help.nats", data: "node.help.data" },
-  examples: [["--data ./n1 --size 3", "example.node"]],
-  exit: "node.help.exit",
-};
-
-export const NODE_COMMAND: CliCommand<NodeCommandSettings, NodeCommandEnvironment> = {
+export const NODE_COMMAND = defineCommand<NodeCommandSettings, NodeCommandEnvironment>({
   name: NODE_PROGRAM,
   summary: "summary.node",
+  intro: "node.help.intro",
   flags: NODE_FLAGS,
-  parse: parseNodeArguments,
-  help: (translate, program) => helpText(translate, HELP, program),
-  run: (request, environment) => new NodeRun(environment, request).exitCode(),
+  flagHelp: { size: "node.help.size", nats: "node.help.nats", data: "node.help.data", json: "help.json" },
+  examples: [["--data ./n1 --size 3", "example.node"]],
+  exit: "node.help.exit",
+  namesStrayOperand: true,
+  settingsOf: ({ given, env }) => nodeSettingsOf(given, env),
+  perform: (run, settings, environment) => new NodeRun(environment, { ...run, settings }).exitCode(),
   processEnvironment: () => ({
     ...thisProcess,
     async startNode({ raft, name, size, isSizeGiven, nats, dataDir, id, timing }, { onWhy, ...start }) {
@@ -106,7 +102,7 @@ export const NODE_COMMAND: CliCommand<NodeCommandSettings, NodeCommandEnvironmen
       return node.on("why", onWhy);
     },
   }),
-};
+});
 
 class NodeRun {
   readonly #environment: NodeCommandEnvironment;

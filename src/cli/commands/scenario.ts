@@ -18,17 +18,16 @@ import type { Scenario, Statement } from "../../lab/scenario/language/syntax.ts"
 import { type ScenarioFailure, unfitFor } from "../../lab/scenario/play.ts";
 import { type ErrorCode, isGraftError } from "../../lib/errors.ts";
 import { readTextFile, unreadableReason } from "../../lib/platform/text-file.ts";
-import { fileName, type GivenValues, optionalFlag, parseCommandLine, wholeNumber } from "../args/arguments.ts";
+import { fileName, optionalFlag, required, wholeNumber } from "../args/arguments.ts";
 import { type ClusterServers, natsSourceOf } from "../args/cluster-arguments.ts";
-import type { EnvVars } from "../args/env-vars.ts";
-import { type Flag, PROGRAM, sharedFlags, valueFlag } from "../args/flags.ts";
-import { type HelpPage, helpText } from "../args/help.ts";
+import { PROGRAM, sharedFlags, valueFlag } from "../args/flags.ts";
 import { NATS_FLAGS } from "../args/nats-flags.ts";
-import { SIMULATE_PROGRAM, simulatorBeside } from "../args/simulate-arguments.ts";
-import { UsageError, usageMessage } from "../args/usage.ts";
+import { UsageError } from "../args/usage.ts";
 import type { CliCommand, CommandRequest, ExitCode } from "../command.ts";
+import { defineCommand, type TypedCommand } from "../define-command.ts";
 import type { CommandEnvironment } from "../environment.ts";
 import { exitWith, thisProcess } from "../this-process.ts";
+import { SIMULATE_PROGRAM, simulatorBeside } from "./simulate/program.ts";
 
 export type ScenarioVerdict = {
   readonly seed: number;
@@ -65,26 +64,26 @@ interface ScenarioFile {
 /** A file cannot be read, written or parsed. `message` is already translated for the user. */
 class UnusableFileError extends Error {}
 
-const flagsOf = (backend: ScenarioCommandEnvironment["backend"]): readonly Flag[] => [
-  ...sharedFlags("scenario"),
-  valueFlag("seed", "N", "1"),
-  ...(backend === "live" ? [...sharedFlags("nats", "broker"), ...NATS_FLAGS] : [valueFlag("trace", "FILE")]),
-  ...sharedFlags("json", "lang", "help", "version"),
-];
-
 export function scenarioCommand(
   backend: ScenarioCommandEnvironment["backend"],
 ): CliCommand<ScenarioSettings, ScenarioCommandEnvironment> {
-  return {
-    name: backend === "live" ? PROGRAM : SIMULATE_PROGRAM,
-    parse: (args, env) => parseCommandLine(args, env, flagsOf(backend), settingsOf),
-    flags: flagsOf(backend),
-    help: (translate, program) => helpText(translate, helpOf(backend), `${program} --scenario`),
-    describeMisuse(translate, problem, program) {
-      const text = usageMessage(translate, problem, `${program} --scenario`);
-      return { text, json: errorJson("INVALID_OPTION", text) };
-    },
-    run: (request, environment) => readAndPlay(environment, request),
+  const isLive = backend === "live";
+  return defineCommand<ScenarioSettings, ScenarioCommandEnvironment>({
+    name: isLive ? PROGRAM : SIMULATE_PROGRAM,
+    mode: "--scenario FILE [--scenario FILE ...]",
+    intro: isLive ? "scenario.introLive" : "scenario.intro",
+    flags: [
+      ...sharedFlags("scenario"),
+      valueFlag("seed", "N", "1", { help: isLive ? "scenario.seedLive" : "scenario.seed" }),
+      ...(isLive ? [...sharedFlags("nats", "broker"), ...NATS_FLAGS] : [valueFlag("trace", "FILE")]),
+    ],
+    flagHelp: { scenario: "scenario.file", json: "scenario.json" },
+    examples: [["--scenario failover.scenario --seed 7", "scenario.example"]],
+    exit: isLive ? "scenario.exitLive" : "scenario.exit",
+    namesStrayOperand: true,
+    misuseLine: (message) => errorJson("INVALID_OPTION", message),
+    settingsOf,
+    perform: (run, settings, environment) => readAndPlay(environment, { ...run, settings }),
     processEnvironment: async () => ({
       ...thisProcess,
       backend,
@@ -92,7 +91,7 @@ export function scenarioCommand(
       writeFile: (path, text) => writeFile(path, text),
       play: await loadPlayer(backend),
     }),
-  };
+  });
 }
 
 async function loadPlayer(backend: ScenarioCommandEnvironment["backend"]): Promise<ScenarioCommandEnvironment["play"]> {
@@ -102,26 +101,11 @@ async function loadPlayer(backend: ScenarioCommandEnvironment["backend"]): Promi
   return (await import("../../lab/scenario/live/backend.ts")).playLive;
 }
 
-function helpOf(backend: ScenarioCommandEnvironment["backend"]): HelpPage {
-  const isLive = backend === "live";
-  return {
-    intro: isLive ? "scenario.introLive" : "scenario.intro",
-    usage: "scenario.usage",
-    flags: flagsOf(backend),
-    flagHelp: {
-      scenario: "scenario.file",
-      seed: isLive ? "scenario.seedLive" : "scenario.seed",
-      json: "scenario.json",
-    },
-    exit: isLive ? "scenario.exitLive" : "scenario.exit",
-  };
-}
-
-function settingsOf(given: GivenValues, env: EnvVars, every: (option: string) => readonly string[]): ScenarioSettings {
+function settingsOf({ given, env, every }: TypedCommand): ScenarioSettings {
   const files = every("scenario");
   const trace = optionalFlag(given, "trace", fileName);
   if (trace !== null && files.length > 1) throw new UsageError({ type: "traceOfMany" });
-  const seed = optionalFlag(given, "seed", wholeNumber(0, SEED_MAX)) ?? 1;
+  const seed = required(given, "seed", wholeNumber(0, SEED_MAX));
   return { ...natsSourceOf(given, env), files, seed, trace };
 }
 

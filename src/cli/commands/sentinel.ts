@@ -16,37 +16,20 @@ import {
   watchCluster,
 } from "../../lab/checkers/sentinel/watch.ts";
 import { withoutCredentials } from "../../lib/errors.ts";
-import {
-  clusterNameOf,
-  fileName,
-  type GivenValues,
-  optionalFlag,
-  parseCommandLine,
-  parseOneOf,
-  required,
-} from "../args/arguments.ts";
+import { clusterNameOf, fileName, optionalFlag, parseOneOf, required } from "../args/arguments.ts";
 import { parseDuration } from "../args/duration.ts";
-import type { EnvVars } from "../args/env-vars.ts";
-import { type Flag, PROGRAM, sharedFlags, valueFlag } from "../args/flags.ts";
-import { type HelpPage, helpText } from "../args/help.ts";
+import { PROGRAM, sharedFlags, valueFlag } from "../args/flags.ts";
 import { NATS_FLAGS } from "../args/nats-flags.ts";
 import { natsSecurityOf } from "../args/nats-security.ts";
 import { parseNatsUrls } from "../args/nats-url.ts";
 import { UsageError } from "../args/usage.ts";
-import { type CliCommand, type CommandRequest, type ExitCode, reportFailure } from "../command.ts";
+import type { ExitCode } from "../command.ts";
+import { type CommandRun, defineCommand, type TypedCommand } from "../define-command.ts";
 import type { StoppableEnvironment, WallClockSource } from "../environment.ts";
-import type { GuardedOutput } from "../terminal/guarded-output.ts";
-import { objectLine } from "../terminal/json-lines.ts";
 import { StopSignals } from "../terminal/stop-signals.ts";
 import { thisProcess } from "../this-process.ts";
 
 const PROTOCOLS = ["raft", "graft"] as const;
-const SENTINEL_FLAGS: readonly Flag[] = [
-  ...sharedFlags("name", "nats"),
-  ...NATS_FLAGS,
-  ...sharedFlags("cluster-key-file", "sentinel", "duration", "json", "lang", "help", "version"),
-  valueFlag("protocol", PROTOCOLS.join("|"), "raft"),
-];
 
 interface SentinelSettings {
   readonly watch: SentinelWatchOptions;
@@ -55,24 +38,25 @@ interface SentinelSettings {
 
 export type SentinelCommandEnvironment = StoppableEnvironment & WallClockSource;
 
-const HELP: HelpPage = {
-  intro: "sentinel.intro",
-  usage: "sentinel.usage",
-  flags: SENTINEL_FLAGS,
-  flagHelp: { protocol: "sentinel.protocol" },
-  exit: "sentinel.exit",
-};
-
-export const SENTINEL_COMMAND: CliCommand<SentinelSettings, SentinelCommandEnvironment> = {
+export const SENTINEL_COMMAND = defineCommand<SentinelSettings, SentinelCommandEnvironment>({
   name: PROGRAM,
-  parse: (args, env) => parseCommandLine(args, env, SENTINEL_FLAGS, settingsOf),
-  flags: SENTINEL_FLAGS,
-  help: (translate, program) => helpText(translate, HELP, program),
-  run: listen,
+  mode: "--sentinel --nats URL",
+  intro: "sentinel.intro",
+  flags: [
+    ...sharedFlags("name", "nats"),
+    ...NATS_FLAGS,
+    ...sharedFlags("cluster-key-file", "sentinel", "duration"),
+    valueFlag("protocol", PROTOCOLS.join("|"), "raft", { help: "sentinel.protocol" }),
+  ],
+  examples: [["--sentinel --nats nats://127.0.0.1:4222 --duration 1h", "sentinel.example"]],
+  exit: "sentinel.exit",
+  namesStrayOperand: true,
+  settingsOf,
+  perform: listen,
   processEnvironment: () => thisProcess,
-};
+});
 
-function settingsOf(given: GivenValues, env: EnvVars): SentinelSettings {
+function settingsOf({ given, env }: TypedCommand): SentinelSettings {
   const servers = optionalFlag(given, "nats", parseNatsUrls);
   if (servers === null) throw new UsageError({ type: "missingOption", option: "nats" });
   const clusterKeyFile = optionalFlag(given, "cluster-key-file", fileName);
@@ -93,66 +77,41 @@ function settingsOf(given: GivenValues, env: EnvVars): SentinelSettings {
 }
 
 async function listen(
-  request: CommandRequest<SentinelSettings>,
+  run: CommandRun,
+  settings: SentinelSettings,
   environment: SentinelCommandEnvironment,
 ): Promise<ExitCode> {
-  const { json, translate, settings, stdout, stderr } = request;
+  const { translate } = run;
   const stops = new StopSignals(environment, () => {});
-  stdout.whenBroken(() => stops.readerLeft());
+  run.stdout.whenBroken(() => stops.readerLeft());
   let breaches = 0;
   const onBreach = (breach: SentinelViolation): void => {
     breaches += 1;
     const wallMs = environment.wallMs();
-    stdout.write(
-      json
-        ? objectLine(environment.nowMs(), "lawBroken", { time: new Date(wallMs).toISOString(), ...breach })
-        : `${formatTime(wallMs)}  ${translate("sentinel.breach", { ...breach })}\n`,
-    );
+    run.emitJson("lawBroken", { time: new Date(wallMs).toISOString(), ...breach });
+    run.print(`${formatTime(wallMs)}  ${translate("sentinel.breach", { ...breach })}`);
   };
   try {
     const watch = await watchCluster(settings.watch, onBreach);
-    printListening(settings.watch, json, translate, environment, stdout);
+    printListening(run, settings.watch);
     await untilStopped(settings, stops, environment);
     const { sighted } = watch;
     await closed(watch);
-    stdout.write(
-      json
-        ? objectLine(environment.nowMs(), "sentinelEnded", { breaches, ...sighted })
-        : `${summary(translate, breaches, sighted)}\n`,
-    );
-    const problem = outputProblem(translate, stdout, stops);
-    if (problem !== null) stderr.write(`${PROGRAM}: ${problem}\n`);
-    return breaches === 0 && problem === null ? 0 : 1;
-  } catch (error) {
-    return reportFailure(request, error, environment.nowMs());
+    run.emitJson("sentinelEnded", { breaches, ...sighted });
+    run.print(summary(translate, breaches, sighted));
+    if (!stops.stoppedForLackOfReader) return breaches === 0 ? 0 : 1;
+    // `defineCommand` reports an output that has failed, such as a full disk.
+    if (run.stdout.failure === null) run.printError(translate("sentinel.noReader"));
+    return 1;
   } finally {
     stops.close();
   }
 }
 
-/** Returns the reason why some output could not be written, or null if all of it was. */
-function outputProblem(
-  translate: Translate,
-  { failure }: GuardedOutput,
-  { stoppedForLackOfReader: isUnheard }: StopSignals,
-): string | null {
-  if (failure !== null) return translate("error.output", { message: failure.message });
-  return isUnheard ? translate("sentinel.noReader") : null;
-}
-
-function printListening(
-  { cluster, servers }: SentinelWatchOptions,
-  json: boolean,
-  translate: Translate,
-  { nowMs }: SentinelCommandEnvironment,
-  stdout: GuardedOutput,
-): void {
+function printListening(run: CommandRun, { cluster, servers }: SentinelWatchOptions): void {
   const nats = [servers].flat().map(withoutCredentials).join(",");
-  stdout.write(
-    json
-      ? objectLine(nowMs(), "listening", { name: cluster, nats })
-      : `${translate("sentinel.listens", { name: cluster, nats })}\n`,
-  );
+  run.emitJson("listening", { name: cluster, nats });
+  run.print(run.translate("sentinel.listens", { name: cluster, nats }));
 }
 
 async function untilStopped(

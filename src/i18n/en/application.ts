@@ -50,18 +50,14 @@ export const APPLICATION_EN = {
   "picture.fault": "fault",
   "picture.log": "log line",
 
-  help: `{program} --app FILE [--seeds N] [--seed S] [--threads T] [--picture FILE] [--json] [--lang en|zh]
-
-  --app FILE      a module whose default export creates your application, as for simulate (docs/testing.md);
-                  its export "options" holds the options of simulate
-  --seeds N       number of seeds (default 50, or 1 with --seed)
-  --seed S        first seed (default 1)
-  --threads T     number of worker threads (default: one per core)
-  --picture FILE  where a failure is drawn (default: seed-S.svg)
-  --json          print the result as one line of JSON
-
-The exit code is 0 if all seeds pass, 1 if one fails, 2 for wrong usage, and 130 after Ctrl-C.
-`,
+  "help.intro": "Searches for faults that break your own application, in virtual time (docs/testing.md).",
+  "help.app":
+    'a module whose default export creates your application; its export "options" holds the options of simulate',
+  "help.seeds": "number of seeds (default 50, or 1 with --seed)",
+  "help.seed": "first seed (default 1)",
+  "help.picture": "where a failure is drawn (default: seed-S.svg)",
+  "help.example": "try 500 seeds",
+  "help.exit": "Exit codes: 0 all seeds passed, 1 one failed, 2 wrong usage, 130 stopped by Ctrl-C.",
   progress: "seeds:",
   passed:
     "{seeds} {seeds|seed|seeds} passed, with {faults} {faults|fault|faults}, {lostClaims} lost {lostClaims|claim|claims} and {uncertainWrites} uncertain {uncertainWrites|write|writes}.",

@@ -25,7 +25,7 @@ export const CHAOS_EN = {
 
   "sentinel.intro":
     "Listens to a cluster on NATS without joining it, and reports violations of Raft's safety properties: two leaders in one term, two votes by one node, a term or commit index that decreases, and committed entries that differ.",
-  "sentinel.usage": "Usage: {program} --sentinel --nats URL [options]",
+  "sentinel.example": "check a running cluster for an hour",
   "sentinel.exit":
     "Runs until Ctrl-C, or for --duration. Exit codes: 0 no violation, 1 a violation or failure, 2 wrong usage.",
   "sentinel.protocol": "protocol of the cluster; graft is the election-only protocol of the Go library",

@@ -79,7 +79,7 @@ export const SCENARIO_EN = {
   "scenario.intro": "Plays scenarios in virtual time. docs/reference/scenarios.md describes their language.",
   "scenario.introLive":
     "Plays scenarios one after another, each on a new live cluster. docs/reference/scenarios.md describes their language.",
-  "scenario.usage": "Usage: {program} FILE [--scenario FILE ...] [options]",
+  "scenario.example": "play one scenario with another seed",
   "scenario.file": "the scenario to play; may be given several times",
   "scenario.seed": "seed for the delays of messages and disks",
   "scenario.seedLive": "seed for the random requests of clients",

@@ -1,49 +1,37 @@
-/** English messages of `npm run simulate`. Each help lists the same options, in the same order, in every language. */
+/** English messages of `graft simulate`. */
 export const SIMULATE_COMMAND_EN = {
-  "simulate.help": `{program} [--seeds N] [--seed S] [--nodes 3..7] [--faults PROFILE] [--minutes M] [--threads T]
-  [--trace FILE] [--json] [--lang en|zh]
-{program} --app FILE [--picture FILE] [options]     (see --app --help)
-{program} --sum FILE FILE ... [--json]
-{program} --mutants [options]     (see --mutants --help)
-{program} --replay FILE [--trace] [--json] [--lang en|zh]
-{program} --model [--depth D] [--states N] [--json] [--lang en|zh]
-{program} --scenario FILE [--seed S] [--trace FILE] [--json] [--lang en|zh]     (see --scenario --help)
-
-  --seeds N     number of simulations to run (default 100)
-  --seed S      seed of the first simulation (default 1)
-  --nodes N     initial number of voters, 3 to 7 (default: chosen by each seed)
-  --faults NAME main kind of faults: {profiles} (default: chosen by each seed)
-  --minutes M   start no simulation after M minutes, or a time such as 1m30s; without --seeds, run as many as fit
-  --threads T   number of worker threads (default: one per core)
-  --trace FILE  run only the first seed, and write every event to this file
-  --skip 1-3,7  leave out these faults; --fault-ms N: end all faults after N ms, or a time such as 2s (both need --trace)
-  --no-shrink   do not shrink a failing run
-  --json        print the summary as one line of JSON
-  --sum         add up the JSON summaries at the end of these files, so that a large campaign can be split
-  --lang LANG   language of the messages: en or zh (default: from the locale)
-  --app FILE    search for faults that break your own application (docs/testing.md)
-  --mutants     put known bugs into the code, one at a time, and check that each is caught; needs a checkout
-  --replay FILE replay the recording of a node, and compare each step
-  --model       check every state that an election among three servers can reach
-  --scenario F  play a scenario (docs/reference/scenarios.md)
-
-Examples:
-  {program} --seeds 1000 --nodes 5    a thousand runs with five voters
-
-Ctrl-C finishes the running simulations, prints a summary and the seed to resume from, and exits with code 130.
-`,
-  "simulate.sumHelp": `{program} --sum FILE FILE ... [--json]
-
-  --sum   add up the JSON summaries at the end of these files
-  --json  print the total as one line of JSON
-`,
-  "simulate.notOneOf": "--{option} {value}: expected one of {allowed}",
-  "simulate.notWholeNumber": "--{option} {value}: expected a whole number from {min} to {max}",
-  "simulate.notDuration.ms":
-    "--{option} {value}: expected a time from {min} to {max}, such as 1m30s; a whole number alone is in ms",
-  "simulate.notDuration.m":
-    "--{option} {value}: expected a time from {min} to {max}, such as 1m30s; a whole number alone is in minutes",
-  "simulate.needsTrace": "--skip and --fault-ms go with --trace FILE",
+  "simulate.intro":
+    "Runs Raft clusters in virtual time under random faults, and checks every run. A seed always gives the same run.",
+  "simulate.help.seeds": "number of simulations to run",
+  "simulate.help.seed": "seed of the first simulation",
+  "simulate.help.nodes": "initial number of voters, 3 to 7 (default: chosen by each seed)",
+  "simulate.help.faults": "main kind of faults: {profiles} (default: chosen by each seed)",
+  "simulate.help.minutes":
+    "start no simulation after this many minutes, or a time such as 1m30s; without --seeds, run as many as fit",
+  "simulate.help.threads": "number of worker threads (default: one per core)",
+  "simulate.help.trace": "run only the first seed, and write every event to this file",
+  "simulate.help.skip": "with --trace, leave out these faults, such as 1-3,7",
+  "simulate.help.fault-ms": "with --trace, end all faults after this time, such as 2s; a number alone is ms",
+  "simulate.help.no-shrink": "do not shrink a failing run",
+  "simulate.help.app": "search for faults that break your own application instead; see --app --help",
+  "simulate.help.scenario": "play a scenario instead; see --scenario --help",
+  "simulate.help.replay": "replay the recording of a node instead; see --replay --help",
+  "simulate.help.model": "check every state of an election among three servers instead; see --model --help",
+  "simulate.help.sum": "add up the JSON summaries of several campaigns instead; see --sum --help",
+  "simulate.help.mutants": "check that known bugs are caught instead, in a checkout; see --mutants --help",
+  "simulate.help.json": "print the result as one line of JSON",
+  "simulate.example.seeds": "a thousand runs with five voters",
+  "simulate.example.trace": "every event of seed 7",
+  "simulate.exit":
+    "Ctrl-C finishes the running simulations, and prints a summary and the seed to resume from.\nExit codes: 0 all seeds passed, 1 one failed, 2 wrong usage, 130 stopped early.",
+  "simulate.allowed.number": "a whole number from {min} to {max}",
+  "simulate.allowed.faults": "one of {profiles}",
+  "simulate.allowed.minutes": "a time from 1ms to {max}m, such as 1m30s; a whole number alone is in minutes",
+  "simulate.allowed.fault-ms": "a time from 0ms to 24h, such as 1m30s; a whole number alone is in ms",
+  "simulate.allowed.skip": "numbers and ranges of numbers, such as 1-3,7",
+  "simulate.allowed.app": "a JavaScript or TypeScript module",
+  "simulate.allowed.replay": "the file of a node's recording",
+  "simulate.needsTrace": "--skip and --fault-ms go with --trace FILE.",
   "simulate.needsCheckout":
     "--mutants needs a checkout of the repository, because it rebuilds the sources. Clone graft-ts, run npm ci, and run the command there.",
   "simulate.noSummary": "{path} does not end with the summary of a campaign",
@@ -60,14 +48,38 @@ Ctrl-C finishes the running simulations, prints a summary and the seed to resume
   "shrink.violations": "violations in the shrunk run:",
   "shrink.files": "the full trace is in {name}.trace.txt and {name}.json",
 
-  "model.help": `{program} --model [--depth D] [--states N] [--json] [--lang en|zh]
+  "sum.intro": "Adds up the summaries of several campaigns, so that a large campaign can be split.",
+  "sum.help.sum": "read the JSON summary in the last line of each file",
+  "sum.example": "the total of two campaigns that ran with --json",
+  "sum.exit": "Exit codes: 0 all seeds passed, 1 one failed, 2 a file or an option is invalid.",
 
-  --model     check every state that an election among three servers can reach, with two terms, lost,
-              duplicated and reordered messages, timeouts at any moment, and one crash of each server
-  --depth D   maximum number of events from the initial state (default 10)
-  --states N  stop after this many states (default 20000000)
-  --json      print the summary as one line of JSON
-`,
+  "mutants.intro":
+    "Puts known bugs into the code, one at a time, and checks that each is caught. It needs a checkout.\nWords select the mutants whose area, name or description contains all of them.",
+  "mutants.help.mutants": "search for each mutant with the simulator's seeds",
+  "mutants.help.only": "select mutants by name",
+  "mutants.help.kind": "search in these ways instead: unit, seeds, scenario, chaos",
+  "mutants.help.seeds": "number of seeds to search (default: each mutant's own budget)",
+  "mutants.help.seed": "first seed to search",
+  "mutants.help.faults": "search with this kind of faults",
+  "mutants.help.duration": "length of a chaos run",
+  "mutants.help.depth": "with --model, the maximum number of events from the initial state",
+  "mutants.help.jobs": "number of searches at a time (default: one per core)",
+  "mutants.help.scenarios": "the same as --kind scenario",
+  "mutants.help.model": "with --only, search with the model check, and print the shortest path to the bug",
+  "mutants.help.check": "only check that the mutants fit the code",
+  "mutants.help.write-seeds": "deprecated, because every run remembers the seeds that caught a mutant",
+  "mutants.help.write-docs": "deprecated, like --write-seeds",
+  "mutants.example": "check that the scenarios catch their mutants",
+  "mutants.exit":
+    "Exit codes: 0 all mutants were caught, 1 one survived or does not fit the code, 2 wrong usage or no checkout.",
+
+  "model.intro":
+    "Checks every state that an election among three servers can reach, with two terms, timeouts at any moment,\none crash of each server, and messages that are lost, duplicated and reordered.",
+  "model.help.model": "run the model check",
+  "model.help.depth": "maximum number of events from the initial state",
+  "model.help.states": "stop after this many states",
+  "model.example": "every state within twelve events",
+  "model.exit": "Exit codes: 0 all states are sound, 1 an invariant is violated, 2 wrong usage, 3 stopped at --states.",
   "model.level": "{depth} {depth|event|events}: {states} {states|state|states}",
   "model.done":
     "all {states} {states|state|states} within {depth} {depth|event|events} are sound ({transitions} {transitions|event|events} tried, {seconds} s)",
@@ -83,12 +95,11 @@ Ctrl-C finishes the running simulations, prints a summary and the seed to resume
   "model.stale": " (it has had no recent message from its leader)",
   "model.threw": "throws an exception",
 
-  "replay.help": `{program} --replay FILE [--trace] [--json] [--lang en|zh]
-
-  --replay FILE  replay the steps of a recording, and compare each one
-  --trace        print each event and its effects
-  --json         print the summary as one line of JSON
-`,
+  "replay.intro": "Replays the recording of a node, and compares each step with the recorded one.",
+  "replay.help.replay": "the recording to replay",
+  "replay.help.trace": "print each event and its effects",
+  "replay.example": "show every step of a recording",
+  "replay.exit": "Exit codes: 0 the replay is the same, 1 it differs, 2 the file or an option is invalid.",
   "replay.unreadable": "{file} cannot be replayed: {reason}",
   "replay.header": "{node} of {cluster}: steps {first} to {last}, {seconds} s, written at {at}",
   "replay.fault": "the node had stopped: {code}, {message}",

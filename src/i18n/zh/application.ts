@@ -46,18 +46,13 @@ export const APPLICATION_ZH: Readonly<Record<keyof typeof APPLICATION_EN, string
   "picture.fault": "故障",
   "picture.log": "日志",
 
-  help: `{program} --app FILE [--seeds N] [--seed S] [--threads T] [--picture FILE] [--json] [--lang en|zh]
-
-  --app FILE      一个模块，其默认导出用于创建应用，写法与 simulate 相同（docs/zh/testing.md）；
-                  它导出的 options 即 simulate 的选项
-  --seeds N       种子数量（默认 50，指定 --seed 时为 1）
-  --seed S        第一个种子（默认 1）
-  --threads T     工作线程数（默认每核一个）
-  --picture FILE  失败时把图写到这个文件（默认 seed-S.svg）
-  --json          以一行 JSON 输出结果
-
-全部种子通过时退出码为 0，有种子失败为 1，用法错误为 2，按 Ctrl-C 后为 130。
-`,
+  "help.intro": "在虚拟时间中搜索能让你的应用出错的故障（docs/zh/testing.md）。",
+  "help.app": "一个模块，其默认导出用于创建应用；它导出的 options 即 simulate 的选项",
+  "help.seeds": "种子数量（默认 50，指定 --seed 时为 1）",
+  "help.seed": "第一个种子（默认 1）",
+  "help.picture": "失败时把图写到这个文件（默认 seed-S.svg）",
+  "help.example": "尝试 500 个种子",
+  "help.exit": "退出码：0 全部种子通过，1 有种子失败，2 用法有误，130 被 Ctrl-C 停止。",
   progress: "种子：",
   passed:
     "{seeds} 个种子通过，其间注入故障 {faults} 次，占位失效 {lostClaims} 次，结果不确定的写入 {uncertainWrites} 次。",

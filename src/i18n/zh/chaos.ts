@@ -24,7 +24,7 @@ export const CHAOS_ZH = {
 
   "sentinel.intro":
     "在 NATS 上旁听一个集群而不参与其中，指出违反 Raft 规则之处：同一任期有两个领导者、重复投票、任期或提交位置倒退、已提交的日志不一致。",
-  "sentinel.usage": "用法：{program} --sentinel --nats URL [选项]",
+  "sentinel.example": "对运行中的集群检查一小时",
   "sentinel.exit": "直到 Ctrl-C，或到 --duration 为止。退出码：0 没有违规，1 有违规，2 用法有误。",
   "sentinel.protocol": "集群所用的协议；graft：Go 库的协议，只有选举",
   "sentinel.listens": "正在 {nats} 上旁听 {name}",

@@ -77,7 +77,7 @@ export const SCENARIO_ZH: Readonly<Record<keyof typeof SCENARIO_EN, string>> = {
   "scenario.unwritable": "无法写入 {file}：{reason}。",
   "scenario.intro": "在虚拟时间里运行场景；脚本语言见 docs/zh/reference/scenarios.md。",
   "scenario.introLive": "在真实集群上逐个运行场景，每个都用新集群；脚本语言见 docs/zh/reference/scenarios.md。",
-  "scenario.usage": "用法：{program} 文件 [--scenario 文件 ...] [选项]",
+  "scenario.example": "换一个种子运行场景",
   "scenario.file": "要运行的场景；可以写多次",
   "scenario.seed": "决定消息和磁盘的延迟",
   "scenario.seedLive": "决定客户端随机发出哪些请求",

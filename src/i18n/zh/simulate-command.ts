@@ -1,49 +1,38 @@
-/** Chinese messages of `npm run simulate`. */
+/** Chinese messages of `graft simulate`. */
 import type { SIMULATE_COMMAND_EN } from "../en/simulate-command.ts";
 
 export const SIMULATE_COMMAND_ZH: Readonly<Record<keyof typeof SIMULATE_COMMAND_EN, string>> = {
-  "simulate.help": `{program} [--seeds 数目] [--seed 种子] [--nodes 3..7] [--faults 类别] [--minutes 分钟] [--threads 线程数]
-  [--trace 文件] [--json] [--lang en|zh]
-{program} --app 文件 [--picture 文件] [选项]     （详见 --app --help）
-{program} --sum 文件 文件 ... [--json]
-{program} --mutants [选项]     （详见 --mutants --help）
-{program} --replay 文件 [--trace] [--json] [--lang en|zh]
-{program} --model [--depth 步数] [--states 数目] [--json] [--lang en|zh]
-{program} --scenario 文件 [--seed 种子] [--trace 文件] [--json] [--lang en|zh]     （详见 --scenario --help）
-
-  --seeds 数目     模拟的次数（默认 100）
-  --seed 种子      第一次模拟的种子（默认 1）
-  --nodes 数目     初始的投票成员数，3 到 7（默认由种子决定）
-  --faults 类别    以哪类故障为主：{profiles}（默认由种子决定）
-  --minutes 分钟   到时间后不再开始新的模拟（也可写成 1m30s 这样的时长）；不写 --seeds 时，能跑多少就跑多少
-  --threads 线程数 工作线程数（默认每核一个）
-  --trace 文件     只运行第一个种子，并把所有事件写入文件
-  --skip 1-3,7     去掉这几个故障；--fault-ms 毫秒：此后不再出故障（也可写成 2s 这样的时长；两者都需要 --trace）
-  --no-shrink      失败后不缩减用例
-  --json           只输出一行 JSON 摘要
-  --sum            汇总各文件末行的 JSON 摘要，便于把大批种子分几次运行
-  --lang 语言      界面语言：en 或 zh（默认取自环境变量）
-  --app 文件       搜索能让你的应用出错的故障（docs/zh/testing.md）
-  --mutants        每次往代码里植入一个已知缺陷，检查能否被发现；需要源码仓库
-  --replay 文件    回放节点的运行记录，逐步比对
-  --model          穷举三个节点的选举所能到达的每个状态
-  --scenario 文件  运行场景（docs/zh/reference/scenarios.md）
-
-示例：
-  {program} --seeds 1000 --nodes 5    用五个投票成员运行一千次
-
-按 Ctrl-C：完成正在进行的模拟后停止，输出摘要和下次继续的种子，退出码为 130。
-`,
-  "simulate.sumHelp": `{program} --sum 文件 文件 ... [--json]
-
-  --sum   汇总各文件末行的 JSON 摘要
-  --json  以一行 JSON 输出汇总结果
-`,
-  "simulate.notOneOf": "--{option} {value}：应为 {allowed} 之一",
-  "simulate.notWholeNumber": "--{option} {value}：应为 {min} 到 {max} 的整数",
-  "simulate.notDuration.ms": "--{option} {value}：应为 {min} 到 {max} 之间的时长，例如 1m30s；不带单位的整数按毫秒计",
-  "simulate.notDuration.m": "--{option} {value}：应为 {min} 到 {max} 之间的时长，例如 1m30s；不带单位的整数按分钟计",
-  "simulate.needsTrace": "--skip 和 --fault-ms 必须与 --trace 文件 同用",
+  "simulate.intro": "在虚拟时间中运行 Raft 集群，随机注入故障，并检查每次运行。同一个种子总是得到同样的运行过程。",
+  "simulate.help.seeds": "模拟的次数",
+  "simulate.help.seed": "第一次模拟的种子",
+  "simulate.help.nodes": "初始的投票成员数，3 到 7（默认由种子决定）",
+  "simulate.help.faults": "以哪类故障为主：{profiles}（默认由种子决定）",
+  "simulate.help.minutes":
+    "经过这么多分钟后不再开始新的模拟（也可写成 1m30s 这样的时长）；不写 --seeds 时，能运行多少次就运行多少次",
+  "simulate.help.threads": "工作线程数（默认每核一个）",
+  "simulate.help.trace": "只运行第一个种子，并把所有事件写入此文件",
+  "simulate.help.skip": "配合 --trace：去掉这些故障，例如 1-3,7",
+  "simulate.help.fault-ms": "配合 --trace：经过这段时间后解除所有故障，例如 2s；不带单位的整数按毫秒计",
+  "simulate.help.no-shrink": "失败后不缩减用例",
+  "simulate.help.app": "改为搜索能让你的应用出错的故障；详见 --app --help",
+  "simulate.help.scenario": "改为运行场景；详见 --scenario --help",
+  "simulate.help.replay": "改为回放节点的运行记录；详见 --replay --help",
+  "simulate.help.model": "改为穷举三个节点的选举所能到达的每个状态；详见 --model --help",
+  "simulate.help.sum": "改为汇总多次运行的 JSON 摘要；详见 --sum --help",
+  "simulate.help.mutants": "改为检查已知缺陷能否被发现，需要源码仓库；详见 --mutants --help",
+  "simulate.help.json": "以一行 JSON 输出结果",
+  "simulate.example.seeds": "用五个投票成员运行一千次",
+  "simulate.example.trace": "记录种子 7 的每个事件",
+  "simulate.exit":
+    "按 Ctrl-C：完成正在进行的模拟后停止，输出摘要和下次继续的种子。\n退出码：0 全部种子通过，1 有种子失败，2 用法有误，130 提前停止。",
+  "simulate.allowed.number": " {min} 到 {max} 的整数",
+  "simulate.allowed.faults": " {profiles} 之一",
+  "simulate.allowed.minutes": " 1ms 到 {max}m 之间的时长，例如 1m30s；不带单位的整数按分钟计",
+  "simulate.allowed.fault-ms": " 0ms 到 24h 之间的时长，例如 1m30s；不带单位的整数按毫秒计",
+  "simulate.allowed.skip": "编号或编号范围，例如 1-3,7",
+  "simulate.allowed.app": "一个 JavaScript 或 TypeScript 模块",
+  "simulate.allowed.replay": "节点的运行记录文件",
+  "simulate.needsTrace": "--skip 和 --fault-ms 必须与 --trace 同用。",
   "simulate.needsCheckout":
     "--mutants 需要重新构建源码，只能在源码仓库中使用。请克隆 graft-ts，执行 npm ci，然后在仓库中运行此命令。",
   "simulate.noSummary": "{path} 的末行不是模拟结果的摘要",
@@ -59,14 +48,37 @@ export const SIMULATE_COMMAND_ZH: Readonly<Record<keyof typeof SIMULATE_COMMAND_
   "shrink.violations": "缩减后仍然存在的违规：",
   "shrink.files": "完整轨迹见 {name}.trace.txt 和 {name}.json",
 
-  "model.help": `{program} --model [--depth 步数] [--states 数目] [--json] [--lang en|zh]
+  "sum.intro": "汇总多次运行的摘要，便于把大批种子分几次运行。",
+  "sum.help.sum": "读取各文件末行的 JSON 摘要",
+  "sum.example": "汇总两次带 --json 的运行",
+  "sum.exit": "退出码：0 全部种子通过，1 有种子失败，2 文件或选项有误。",
 
-  --model        穷举三个节点的选举所能到达的每个状态：两个任期，消息可丢失、重复、乱序，
-                 定时器随时可触发，每个节点可崩溃一次
-  --depth 步数   从初始状态起最多经过多少个事件（默认 10）
-  --states 数目  状态数超过此值就停止（默认 20000000）
-  --json         只输出一行 JSON 摘要
-`,
+  "mutants.intro":
+    "每次往代码里植入一个已知缺陷，检查能否被发现。需要源码仓库。\n给出关键词时，只选择所属领域、名称或说明包含全部关键词的变异。",
+  "mutants.help.mutants": "用模拟器的种子搜索每个变异",
+  "mutants.help.only": "按名称选择变异",
+  "mutants.help.kind": "改用这些方式搜索：unit、seeds、scenario、chaos",
+  "mutants.help.seeds": "搜索的种子数（默认取各变异自己的预算）",
+  "mutants.help.seed": "从这个种子开始搜索",
+  "mutants.help.faults": "用这类故障搜索",
+  "mutants.help.duration": "每次混沌测试的时长",
+  "mutants.help.depth": "配合 --model：从初始状态起最多经过多少个事件",
+  "mutants.help.jobs": "同时进行的搜索数（默认每核一个）",
+  "mutants.help.scenarios": "等同于 --kind scenario",
+  "mutants.help.model": "配合 --only：用模型检查搜索，并输出触发缺陷的最短路径",
+  "mutants.help.check": "只检查各变异是否仍适用于当前代码",
+  "mutants.help.write-seeds": "已弃用：每次运行都会记住发现变异的种子",
+  "mutants.help.write-docs": "已弃用，同 --write-seeds",
+  "mutants.example": "检查各场景能否发现对应的变异",
+  "mutants.exit": "退出码：0 全部变异都被发现，1 有变异未被发现或不再适用，2 用法有误或不在源码仓库中。",
+
+  "model.intro":
+    "穷举三个节点的选举所能到达的每个状态：共两个任期，定时器随时可触发，\n每个节点可崩溃一次，消息可丢失、重复、乱序。",
+  "model.help.model": "运行模型检查",
+  "model.help.depth": "从初始状态起最多经过多少个事件",
+  "model.help.states": "状态数超过此值就停止",
+  "model.example": "检查十二个事件以内的每个状态",
+  "model.exit": "退出码：0 所有状态都没有问题，1 违反不变式，2 用法有误，3 因达到 --states 而停止。",
   "model.level": "{depth} 个事件：{states} 个状态",
   "model.done": "{depth} 个事件以内的全部 {states} 个状态都没有问题（共试了 {transitions} 个事件，用时 {seconds} 秒）",
   "model.complete": "此外再无可到达的状态",
@@ -80,12 +92,11 @@ export const SIMULATE_COMMAND_ZH: Readonly<Record<keyof typeof SIMULATE_COMMAND_
   "model.stale": "（它已很久没有收到领导者的消息）",
   "model.threw": "抛出异常",
 
-  "replay.help": `{program} --replay 文件 [--trace] [--json] [--lang en|zh]
-
-  --replay 文件  回放运行记录里的每一步，并逐步比对
-  --trace        打印每个事件及其产生的动作
-  --json         只输出一行 JSON 摘要
-`,
+  "replay.intro": "回放节点的运行记录，并与记录逐步比对。",
+  "replay.help.replay": "要回放的运行记录",
+  "replay.help.trace": "打印每个事件及其产生的动作",
+  "replay.example": "显示运行记录的每一步",
+  "replay.exit": "退出码：0 回放一致，1 回放不一致，2 文件或选项有误。",
   "replay.unreadable": "{file} 无法回放：{reason}",
   "replay.header": "集群 {cluster} 的 {node}：第 {first} 到 {last} 步，共 {seconds} 秒，写于 {at}",
   "replay.fault": "当时节点已停止：{code}，{message}",

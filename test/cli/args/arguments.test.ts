@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { parseArguments } from "../../../src/cli/args/cluster-arguments.ts";
 import { FLAGS } from "../../../src/cli/args/flags.ts";
 import { type UsageProblem, usageMessage } from "../../../src/cli/args/usage.ts";
+import { CLUSTER_COMMAND } from "../../../src/cli/commands/cluster.ts";
 import { translatorFor } from "../../../src/i18n/messages.ts";
 import { DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
 import { runSentinelCommand } from "../commands.ts";
@@ -12,20 +12,20 @@ const ENGLISH = { LANG: "en_US.UTF-8" };
 const CHINESE = { LANG: "zh_CN.UTF-8" };
 
 function settingsOf(...args: string[]) {
-  const invocation = parseArguments(args, ENGLISH);
+  const invocation = CLUSTER_COMMAND.parse(args, ENGLISH);
   if (invocation.type !== "run") throw new Error(JSON.stringify(invocation));
   return invocation.settings;
 }
 
 function misuseOf(args: readonly string[], env = ENGLISH) {
-  const invocation = parseArguments(args, env);
+  const invocation = CLUSTER_COMMAND.parse(args, env);
   if (invocation.type !== "misused") throw new Error(`understood: ${JSON.stringify(invocation)}`);
   return invocation;
 }
 
 describe("valid arguments", () => {
   test("no options means the default cluster named graft on the embedded broker, with no time limit", () => {
-    expect(parseArguments([], ENGLISH)).toEqual({
+    expect(CLUSTER_COMMAND.parse([], ENGLISH)).toEqual({
       type: "run",
       language: "en",
       json: false,
@@ -54,7 +54,7 @@ describe("valid arguments", () => {
     const args =
       "--size 5 --name zy_cluster --broker nats-server --port 4333 --data ./d --election-timeout 150-300 --heartbeat 30 " +
       "--snapshot-every 500 --feature-level 1 --record --chaos rough --seed 7 --history h.jsonl --duration 2m --json --log-level debug --no-prompt --dashboard 8080 --lang zh";
-    expect(parseArguments(args.split(" "), ENGLISH)).toEqual({
+    expect(CLUSTER_COMMAND.parse(args.split(" "), ENGLISH)).toEqual({
       type: "run",
       language: "zh",
       json: true,
@@ -107,10 +107,12 @@ describe("valid arguments", () => {
     [["--nonsense", "--help"]],
     [["--size", "--help"]],
     [["--version", "--help"]],
-  ])("%j asks for help", (args) => expect(parseArguments(args, CHINESE)).toEqual({ type: "help", language: "zh" }));
+  ])("%j asks for help", (args) =>
+    expect(CLUSTER_COMMAND.parse(args, CHINESE)).toEqual({ type: "help", language: "zh" }),
+  );
 
   test("--version takes precedence over invalid arguments", () =>
-    expect(parseArguments(["--size", "0", "--version"], ENGLISH)).toEqual({ type: "version" }));
+    expect(CLUSTER_COMMAND.parse(["--size", "0", "--version"], ENGLISH)).toEqual({ type: "version" }));
 });
 
 const badValues: [string, string[]][] = [
@@ -247,7 +249,7 @@ describe("invalid arguments", () => {
     );
     fc.assert(
       fc.property(fc.array(word, { maxLength: 6 }), (args) => {
-        const invocation = parseArguments(args, ENGLISH);
+        const invocation = CLUSTER_COMMAND.parse(args, ENGLISH);
         if (invocation.type === "run") expect(invocation.settings.size ?? 1).toBeGreaterThanOrEqual(1);
         if (invocation.type === "misused") expect(usageMessage(translatorFor("zh"), invocation.problem)).not.toBe("");
       }),

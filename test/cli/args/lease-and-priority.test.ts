@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { parseNodeArguments } from "../../../src/cli/args/node-arguments.ts";
+import { NODE_COMMAND } from "../../../src/cli/commands/node.ts";
 
-const parse = (line: string) => parseNodeArguments(`--data d ${line}`.split(" "), {});
+const parse = (line: string) => NODE_COMMAND.parse(`--data d ${line}`.split(" "), {});
 
 test.each([
   ["--lease 0.6s --election-timeout 900-1800 --priority 5", { leaseMs: 600, priority: 5 }],

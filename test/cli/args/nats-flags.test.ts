@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { parseArguments } from "../../../src/cli/args/cluster-arguments.ts";
 import type { EnvVars } from "../../../src/cli/args/env-vars.ts";
 import { usageMessage } from "../../../src/cli/args/usage.ts";
+import { CLUSTER_COMMAND } from "../../../src/cli/commands/cluster.ts";
 import { KV_COMMAND } from "../../../src/cli/commands/kv.ts";
 import { translatorFor } from "../../../src/i18n/messages.ts";
 
@@ -9,7 +9,7 @@ const NATS = ["--nats", "nats://h:1"];
 
 /** Both commands must understand the same. */
 function securityOf(args: readonly string[], env: EnvVars = {}): object | null {
-  const [cluster, kv] = [parseArguments(args, env), KV_COMMAND.parse(["get", "k", ...args], env)];
+  const [cluster, kv] = [CLUSTER_COMMAND.parse(args, env), KV_COMMAND.parse(["get", "k", ...args], env)];
   if (cluster.type !== "run" || kv.type !== "run") throw new Error(JSON.stringify([cluster, kv]));
   if (cluster.settings.nats === null) return null;
   const { servers, ...security } = cluster.settings.nats;
@@ -78,7 +78,7 @@ describe("NATS credentials and TLS settings", () => {
     [NATS, { NATS_CA: "ca.pem" }],
     [["--nats", "tls://h"], {}],
   ])("--no-tls is refused together with %j and %j", (args, env) => {
-    const misuse = parseArguments([...args, "--no-tls"], env);
+    const misuse = CLUSTER_COMMAND.parse([...args, "--no-tls"], env);
     if (misuse.type !== "misused") throw new Error("it was understood");
     expect(usageMessage(translatorFor("en"), misuse.problem)).toMatch(/^--no-tls cannot/);
   });
@@ -86,7 +86,7 @@ describe("NATS credentials and TLS settings", () => {
   test("without --nats the cluster ignores the variables and refuses the options", () => {
     expect(securityOf([], { NATS_TOKEN: "t" })).toBeNull();
     for (const language of ["en", "zh"] as const) {
-      const misuse = parseArguments(["--creds", "c"], {});
+      const misuse = CLUSTER_COMMAND.parse(["--creds", "c"], {});
       if (misuse.type !== "misused") throw new Error("it was understood");
       expect(usageMessage(translatorFor(language), misuse.problem)).toMatch(/--creds.*--nats/);
     }
@@ -96,7 +96,10 @@ describe("NATS credentials and TLS settings", () => {
 test.each(["nats://me:s3cret@h/x", "nats://me:s3cret@h:99999", "http://s3cret@h", "nats://a:s3cret@h,b c"])(
   "the error for the invalid address %j does not repeat its password",
   (url) => {
-    const [cluster, kv] = [parseArguments(["--nats", url], {}), KV_COMMAND.parse(["get", "k", "--nats", url], {})];
+    const [cluster, kv] = [
+      CLUSTER_COMMAND.parse(["--nats", url], {}),
+      KV_COMMAND.parse(["get", "k", "--nats", url], {}),
+    ];
     if (cluster.type !== "misused" || kv.type !== "misused") throw new Error("it was understood");
     const reported = [JSON.stringify([cluster, kv]), usageMessage(translatorFor("en"), cluster.problem)];
     expect([...reported, usageMessage(translatorFor("en"), kv.problem)].join()).not.toContain("s3cret");
@@ -114,7 +117,7 @@ test.each([
   [["--json=nats://me:s3cret@h"], "s3cret"],
   [["--pasword=s3cret"], "s3cret"],
 ])("the message about the misplaced secret in %j does not repeat it", (args, secret) => {
-  const misuse = parseArguments([...NATS, ...args], {});
+  const misuse = CLUSTER_COMMAND.parse([...NATS, ...args], {});
   if (misuse.type !== "misused") throw new Error("it was understood");
   expect(usageMessage(translatorFor("en"), misuse.problem)).not.toContain(secret);
 });

@@ -1,7 +1,8 @@
 import { EventEmitter } from "node:events";
 import { describe, expect, test } from "vitest";
-import { NODE_FLAGS, type NodeCommandSettings, parseNodeArguments } from "../../../src/cli/args/node-arguments.ts";
+import { NODE_FLAGS, type NodeCommandSettings } from "../../../src/cli/args/node-arguments.ts";
 import type { NodeCommandEnvironment, NodeStart, RunningNode } from "../../../src/cli/commands/node.ts";
+import { NODE_COMMAND } from "../../../src/cli/commands/node.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
 import type { FormationWait } from "../../../src/lib/node/worker/protocol.ts";
 import { runNodeCommand } from "../commands.ts";
@@ -324,7 +325,7 @@ describe("graft-node", () => {
     const words =
       "--size 5 --name zy --id n2 --nats nats://h:1,nats://i:2 --election-timeout 50-90 --heartbeat 9 --user u-{node} --tlsca ca.pem";
     expect(
-      parseNodeArguments([...GOOD, ...words.split(" "), "--duration", "2s"], { NATS_PASSWORD: "secret" }),
+      NODE_COMMAND.parse([...GOOD, ...words.split(" "), "--duration", "2s"], { NATS_PASSWORD: "secret" }),
     ).toMatchObject({
       type: "run",
       settings: {
@@ -342,10 +343,10 @@ describe("graft-node", () => {
 
   test("accepts a cluster name with dots for protocol graft, but not for protocol raft", () => {
     const words = ["--data", "d", "--name", "health.manager"];
-    expect(parseNodeArguments([...words, "--protocol", "graft"], {})).toMatchObject({
+    expect(NODE_COMMAND.parse([...words, "--protocol", "graft"], {})).toMatchObject({
       settings: { name: "health.manager" },
     });
-    expect(parseNodeArguments(words, {})).toMatchObject({ problem: { type: "badValue", option: "name" } });
+    expect(NODE_COMMAND.parse(words, {})).toMatchObject({ problem: { type: "badValue", option: "name" } });
   });
 
   test("prints the leader at once if it is already known when the node has started", async () => {

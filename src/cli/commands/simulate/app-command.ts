@@ -1,8 +1,9 @@
 /** `graft simulate --app FILE`: runs the seeds of a user's application on all cores, and tells and draws the lowest one that fails. */
 
 import type { ModuleTask } from "../../../../workers/application-tasks.ts";
+import { textsOf } from "../../../i18n/messages.ts";
 import { printable, printableJson } from "../../../i18n/text-width.ts";
-import { FIRST_SEED_MAX, SEEDS_MAX } from "../../../lab/simulator/application/options.ts";
+import { SEEDS_MAX } from "../../../lab/simulator/application/options.ts";
 import { NOTHING_TRIED, type SeedOutcome, sumOfReports } from "../../../lab/simulator/application/search.ts";
 import {
   applicationTranslator,
@@ -12,17 +13,15 @@ import {
 } from "../../../lab/simulator/application/story.ts";
 import { simulationPool } from "../../../lab/simulator/search/pool.ts";
 import { reasonOf } from "../../../lib/errors.ts";
-import {
-  describeSimulatorMisuse,
-  SIMULATE_FLAGS,
-  SIMULATE_PROGRAM,
-  simulatorParser,
-  wholeNumberOption,
-} from "../../args/simulate-arguments.ts";
-import type { CliCommand, CommandRequest, ExitCode } from "../../command.ts";
+import { fileName, optionalFlag, required } from "../../args/arguments.ts";
+import { valueFlag } from "../../args/flags.ts";
+import type { CommandRequest, ExitCode } from "../../command.ts";
+import { defineCommand } from "../../define-command.ts";
 import { ProgressBar } from "../../terminal/progress-bar.ts";
 import { CAMPAIGN_COMMAND, type CampaignCommandEnvironment as Environment } from "./command.ts";
+import { numberOf, optionalNumberOf, SEED_FLAG, SEEDS_FLAG, THREADS_FLAG } from "./flags.ts";
 import { failurePicture } from "./picture.ts";
+import { SIMULATE_PROGRAM } from "./program.ts";
 
 interface AppSettings extends ModuleTask {
   readonly threads: number | null;
@@ -31,26 +30,36 @@ interface AppSettings extends ModuleTask {
 
 type Request = CommandRequest<AppSettings>;
 
-const TEXT = { type: "string" } as const;
-const OPTIONS = { app: TEXT, seeds: TEXT, seed: TEXT, threads: TEXT, picture: TEXT };
+const text = textsOf(applicationTranslator);
 
-export const APP_COMMAND: CliCommand<AppSettings, Environment> = {
+export const APP_COMMAND = defineCommand<AppSettings, Environment>({
   name: SIMULATE_PROGRAM,
-  parse: simulatorParser({ options: OPTIONS }, ({ app = "", seed, seeds, threads, picture = null }) => ({
-    file: app,
+  mode: "--app FILE",
+  intro: text("help.intro"),
+  flags: [
+    valueFlag("app", "FILE", null, { help: text("help.app"), allowed: "simulate.allowed.app" }),
+    // The module's own options come before the defaults.
+    { ...SEEDS_FLAG, default: null, help: text("help.seeds") },
+    { ...SEED_FLAG, default: null, help: text("help.seed") },
+    THREADS_FLAG,
+    valueFlag("picture", "FILE", null, { help: text("help.picture"), allowed: "allowed.trace" }),
+  ],
+  flagHelp: { json: "simulate.help.json" },
+  examples: [["--app app.mjs --seeds 500", text("help.example")]],
+  exit: text("help.exit"),
+  namesStrayOperand: true,
+  settingsOf: ({ given }) => ({
+    file: required(given, "app", fileName),
     range: {
-      ...(seed !== undefined && { seed: wholeNumberOption("seed", seed, 0, FIRST_SEED_MAX), seeds: 1 }),
-      ...(seeds !== undefined && { seeds: wholeNumberOption("seeds", seeds, 1, SEEDS_MAX) }),
+      ...(given.has("seed") && { seed: numberOf(given, SEED_FLAG), seeds: 1 }),
+      ...(given.has("seeds") && { seeds: numberOf(given, SEEDS_FLAG) }),
     },
-    threads: threads === undefined ? null : wholeNumberOption("threads", threads, 1, 256),
-    picture,
-  })),
-  flags: SIMULATE_FLAGS,
-  help: ({ language }, program) => applicationTranslator(language)("help", { program }),
-  describeMisuse: describeSimulatorMisuse,
+    threads: optionalNumberOf(given, THREADS_FLAG),
+    picture: optionalFlag(given, "picture", fileName),
+  }),
+  perform: (request, settings, environment) => run({ ...request, settings }, environment),
   processEnvironment: CAMPAIGN_COMMAND.processEnvironment,
-  run,
-};
+});
 
 async function run(request: Request, environment: Environment): Promise<ExitCode> {
   const { settings, language, json, stdout, stderr } = request;
@@ -81,7 +90,7 @@ async function search(
   for (const { stdout: printed } of pool.threads) {
     printed.unpipe().setEncoding("utf8");
     printed.on("data", () => progress.clear());
-    printed.on("data", (text: string) => (json ? stderr : stdout).write(text)).resume();
+    printed.on("data", (output: string) => (json ? stderr : stdout).write(output)).resume();
   }
   try {
     const { seed: first, seeds }: Required<ModuleTask["range"]> = await pool.run(settings, { name: "seedsOfModule" });

@@ -8,24 +8,21 @@
 import { writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { type Translate, translatorFor } from "../../../i18n/messages.ts";
-import { FIRST_SEED_MAX, SEEDS_MAX } from "../../../lab/simulator/application/options.ts";
+import { SEEDS_MAX } from "../../../lab/simulator/application/options.ts";
 import { PROFILE_NAMES } from "../../../lab/simulator/faults/profiles.ts";
 import { runCampaign, type SeedsTask } from "../../../lab/simulator/search/campaign.ts";
 import { simulate, type Verdict } from "../../../lab/simulator/search/run.ts";
 import { parseRanges, type Recipe, replayCommand, runRecipe } from "../../../lab/simulator/search/shrink.ts";
-import {
-  describeSimulatorMisuse,
-  durationOption,
-  type OptionValues,
-  optionError,
-  SIMULATE_FLAGS,
-  SIMULATE_PROGRAM,
-  simulatorParser,
-  wholeNumberOption,
-} from "../../args/simulate-arguments.ts";
-import type { CliCommand, CommandRequest, ExitCode } from "../../command.ts";
+import { fileName, optionalFlag, parseOneOf } from "../../args/arguments.ts";
+import { durationWithin } from "../../args/duration.ts";
+import { type Flag, switchFlag, valueFlag } from "../../args/flags.ts";
+import { usageError } from "../../args/usage.ts";
+import type { ExitCode } from "../../command.ts";
+import { type CommandRun, defineCommand, type TypedCommand } from "../../define-command.ts";
 import type { CommandEnvironment } from "../../environment.ts";
 import { stopSignal, thisProcess } from "../../this-process.ts";
+import { numberFlag, numberOf, optionalNumberOf, SEED_FLAG, SEEDS_FLAG, THREADS_FLAG, text } from "./flags.ts";
+import { SIMULATE_PROGRAM } from "./program.ts";
 import { shrinkAndReport, violationText } from "./shrink-report.ts";
 import { summaryOf, summaryText } from "./summary.ts";
 
@@ -59,34 +56,56 @@ interface CampaignSettings {
   readonly shrink: boolean;
 }
 
-const SEEDS = 100;
+const MINUTE_MS = 60_000;
+const MINUTES_MAX = 100_000;
+const FAULT_MS_MAX = 86_400_000;
 
-const OPTIONS = {
-  seeds: { type: "string" },
-  seed: { type: "string" },
-  nodes: { type: "string" },
-  faults: { type: "string" },
-  minutes: { type: "string" },
-  threads: { type: "string" },
-  trace: { type: "string" },
-  skip: { type: "string" },
-  "fault-ms": { type: "string" },
-  "no-shrink": { type: "boolean" },
-} as const;
+const NODES_FLAG = numberFlag("nodes", 3, 7, "simulate.help.nodes");
+const profiles = PROFILE_NAMES.join(", ");
 
-const PROFILE_LIST = PROFILE_NAMES.join(", ");
+/** These options select the other commands of this folder (see subcommands.ts). They stand here for the help. */
+const MODE_FLAGS: readonly Flag[] = [
+  valueFlag("app", "FILE", null, { help: "simulate.help.app", allowed: "simulate.allowed.app" }),
+  valueFlag("scenario", "FILE", null, { help: "simulate.help.scenario" }),
+  valueFlag("replay", "FILE", null, { help: "simulate.help.replay", allowed: "simulate.allowed.replay" }),
+  switchFlag("model", { help: "simulate.help.model" }),
+  switchFlag("sum", { help: "simulate.help.sum" }),
+  switchFlag("mutants", { help: "simulate.help.mutants" }),
+];
 
-export const CAMPAIGN_COMMAND: CliCommand<CampaignSettings, CampaignCommandEnvironment> = {
+export const CAMPAIGN_COMMAND = defineCommand<CampaignSettings, CampaignCommandEnvironment>({
   name: SIMULATE_PROGRAM,
   summary: "summary.simulate",
-  parse: simulatorParser({ options: OPTIONS }, settingsOf),
-  flags: SIMULATE_FLAGS,
-  help: (translate, program) => translate("simulate.help", { program, profiles: PROFILE_LIST }),
-  describeMisuse: describeSimulatorMisuse,
-  run: (request, environment) =>
-    request.settings.trace === null
-      ? runAll(request, environment)
-      : traceOne(request, environment, request.settings.trace),
+  intro: "simulate.intro",
+  flags: [
+    SEEDS_FLAG,
+    SEED_FLAG,
+    NODES_FLAG,
+    valueFlag("faults", "PROFILE", null, {
+      help: text("simulate.help.faults", { profiles }),
+      allowed: text("simulate.allowed.faults", { profiles }),
+    }),
+    valueFlag("minutes", "TIME", null, {
+      help: "simulate.help.minutes",
+      allowed: text("simulate.allowed.minutes", { max: MINUTES_MAX }),
+    }),
+    THREADS_FLAG,
+    valueFlag("trace", "FILE", null, { help: "simulate.help.trace" }),
+    valueFlag("skip", "RANGES", null, { help: "simulate.help.skip", allowed: "simulate.allowed.skip" }),
+    valueFlag("fault-ms", "TIME", null, { help: "simulate.help.fault-ms", allowed: "simulate.allowed.fault-ms" }),
+    switchFlag("no-shrink", { help: "simulate.help.no-shrink" }),
+    ...MODE_FLAGS,
+  ],
+  flagHelp: { json: "simulate.help.json" },
+  examples: [
+    ["--seeds 1000 --nodes 5", "simulate.example.seeds"],
+    ["--seed 7 --trace trace.txt", "simulate.example.trace"],
+  ],
+  exit: "simulate.exit",
+  namesStrayOperand: true,
+  settingsOf,
+  perform: (run, settings, environment) =>
+    settings.trace === null ? runAll(run, settings, environment) : traceOne(run, settings, environment, settings.trace),
   processEnvironment() {
     const stop = stopSignal();
     return {
@@ -100,39 +119,30 @@ export const CAMPAIGN_COMMAND: CliCommand<CampaignSettings, CampaignCommandEnvir
       writeFile: (path, text) => writeFile(path, text),
     };
   },
-};
+});
 
-function settingsOf(values: OptionValues<typeof OPTIONS>): CampaignSettings {
-  const { seed = "1", nodes, faults, minutes, threads, trace = null, skip, "fault-ms": faultMs } = values;
-  const { seeds = String(minutes === undefined ? SEEDS : SEEDS_MAX) } = values;
-  if ((skip !== undefined || faultMs !== undefined) && trace === null)
-    throw optionError((translate) => translate("simulate.needsTrace"));
+function settingsOf({ given }: TypedCommand): CampaignSettings {
+  const trace = optionalFlag(given, "trace", fileName);
+  if ((given.has("skip") || given.has("fault-ms")) && trace === null) throw usageError("simulate.needsTrace");
   return {
-    seeds: wholeNumberOption("seeds", seeds, 1, SEEDS_MAX),
-    seed: wholeNumberOption("seed", seed, 0, FIRST_SEED_MAX),
-    nodes: nodes === undefined ? null : wholeNumberOption("nodes", nodes, 3, 7),
-    profile: faults === undefined ? null : profileOf(faults),
-    limitMs: minutes === undefined ? null : durationOption("minutes", minutes, "m", 1, 100_000),
-    threads: threads === undefined ? null : wholeNumberOption("threads", threads, 1, 256),
+    seeds: given.has("minutes") && !given.has("seeds") ? SEEDS_MAX : numberOf(given, SEEDS_FLAG),
+    seed: numberOf(given, SEED_FLAG),
+    nodes: optionalNumberOf(given, NODES_FLAG),
+    profile: optionalFlag(given, "faults", parseOneOf(PROFILE_NAMES)),
+    limitMs: optionalFlag(given, "minutes", durationWithin(1, MINUTES_MAX * MINUTE_MS, MINUTE_MS)),
+    threads: optionalNumberOf(given, THREADS_FLAG),
     trace,
-    skip: skip === undefined ? [] : parseRanges(skip),
-    faultMs: faultMs === undefined ? null : durationOption("fault-ms", faultMs, "ms", 0, 86_400_000),
-    shrink: values["no-shrink"] !== true,
+    skip: optionalFlag(given, "skip", parseRanges) ?? [],
+    faultMs: optionalFlag(given, "fault-ms", durationWithin(0, FAULT_MS_MAX, 1)),
+    shrink: !given.has("no-shrink"),
   };
 }
 
-function profileOf(name: string): string {
-  if (PROFILE_NAMES.includes(name)) return name;
-  throw optionError((translate) =>
-    translate("simulate.notOneOf", { option: "faults", value: name, allowed: PROFILE_LIST }),
-  );
-}
-
 async function runAll(
-  request: CommandRequest<CampaignSettings>,
+  { program, json, translate, stdout, stderr }: CommandRun,
+  settings: CampaignSettings,
   environment: CampaignCommandEnvironment,
 ): Promise<ExitCode> {
-  const { settings, json, translate, stdout, stderr } = request;
   const { seeds, seed, nodes, profile, limitMs, threads } = settings;
   const { nowMs, cpuMs, cores, writeFile, isStopped = () => false } = environment;
   const startedMs = nowMs();
@@ -156,12 +166,9 @@ async function runAll(
   if (stderr.isTTY) stderr.write("\n");
   const { failed } = campaign;
   if (failed !== null) {
-    stderr.write(`${seedFailureText(failed, settings, translate, request.program)}\n`);
+    stderr.write(`${seedFailureText(failed, settings, translate, program)}\n`);
     if (settings.shrink)
-      await shrinkAndReport(
-        { stderr, writeFile, translate, program: request.program },
-        { seed: failed.seed, nodes, profile },
-      );
+      await shrinkAndReport({ stderr, writeFile, translate, program }, { seed: failed.seed, nodes, profile });
   }
   const summary = summaryOf(campaign, nowMs() - startedMs, cpuMs() - usedBeforeMs);
   stdout.write(json ? `${JSON.stringify(summary)}\n` : summaryText(summary));
@@ -174,7 +181,8 @@ async function runAll(
 }
 
 async function traceOne(
-  { program, settings, json, translate, stdout, stderr }: CommandRequest<CampaignSettings>,
+  { program, json, translate, stdout, stderr }: CommandRun,
+  settings: CampaignSettings,
   { writeFile }: CampaignCommandEnvironment,
   path: string,
 ): Promise<ExitCode> {

@@ -10,18 +10,16 @@ import type { Language } from "../../../i18n/language.ts";
 import { translatorFor } from "../../../i18n/messages.ts";
 import { CoreText, messageText } from "../../../lab/simulator/environment/core-text.ts";
 import { checkModel, type ModelVerdict, type PathStep } from "../../../lab/simulator/model/check.ts";
-import {
-  describeSimulatorMisuse,
-  SIMULATE_PROGRAM,
-  simulatorParser,
-  wholeNumberOption,
-} from "../../args/simulate-arguments.ts";
-import type { CliCommand, CommandRequest, ExitCode } from "../../command.ts";
+import { switchFlag } from "../../args/flags.ts";
+import type { ExitCode } from "../../command.ts";
+import { type CommandRun, defineCommand } from "../../define-command.ts";
 import type { CommandEnvironment } from "../../environment.ts";
 import { thisProcess } from "../../this-process.ts";
+import { numberFlag, numberOf } from "./flags.ts";
+import { SIMULATE_PROGRAM } from "./program.ts";
 
-const DEPTH_DEFAULT = 10;
-const STATES_DEFAULT = 20_000_000;
+const DEPTH_FLAG = numberFlag("depth", 1, 1_000, "model.help.depth", 10);
+const STATES_FLAG = numberFlag("states", 1, 50_000_000, "model.help.states", 20_000_000);
 /** Two terms let two elections overlap, so that a vote from the first can arrive during the second. */
 const TERM_MAX = 2;
 const CRASHES = 1;
@@ -31,23 +29,23 @@ interface ModelSettings {
   readonly states: number;
 }
 
-export const MODEL_COMMAND: CliCommand<ModelSettings> = {
+export const MODEL_COMMAND = defineCommand<ModelSettings, CommandEnvironment>({
   name: SIMULATE_PROGRAM,
-  parse: simulatorParser(
-    { options: { model: { type: "boolean" }, depth: { type: "string" }, states: { type: "string" } } },
-    ({ depth = String(DEPTH_DEFAULT), states = String(STATES_DEFAULT) }) => ({
-      depth: wholeNumberOption("depth", depth, 1, 1_000),
-      states: wholeNumberOption("states", states, 1, 50_000_000),
-    }),
-  ),
-  help: (translate, program) => translate("model.help", { program }),
-  describeMisuse: describeSimulatorMisuse,
-  run,
+  mode: "--model",
+  intro: "model.intro",
+  flags: [switchFlag("model", { help: "model.help.model" }), DEPTH_FLAG, STATES_FLAG],
+  flagHelp: { json: "simulate.help.json" },
+  examples: [["--model --depth 12", "model.example"]],
+  exit: "model.exit",
+  namesStrayOperand: true,
+  settingsOf: ({ given }) => ({ depth: numberOf(given, DEPTH_FLAG), states: numberOf(given, STATES_FLAG) }),
+  perform,
   processEnvironment: () => thisProcess,
-};
+});
 
-async function run(
-  { settings, json, language, translate, stdout }: CommandRequest<ModelSettings>,
+async function perform(
+  { json, language, translate, stdout }: CommandRun,
+  settings: ModelSettings,
   { nowMs }: CommandEnvironment,
 ): Promise<ExitCode> {
   const { depth, states: statesMax } = settings;

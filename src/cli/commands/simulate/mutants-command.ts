@@ -5,30 +5,49 @@
 
 import { once } from "node:events";
 import { existsSync } from "node:fs";
-import { environmentLanguage } from "../../../i18n/language.ts";
-import { parseLanguageTag } from "../../../i18n/language-tag.ts";
-import { hasVersionOption, plainSimulateArguments } from "../../args/simulate-arguments.ts";
-import type { CliCommand } from "../../command.ts";
+import { type Flag, switchFlag, valueFlag } from "../../args/flags.ts";
+import { defineCommand } from "../../define-command.ts";
 import type { CommandEnvironment } from "../../environment.ts";
 import { exitWith, thisProcess } from "../../this-process.ts";
+import { SIMULATE_PROGRAM } from "./program.ts";
 
 export interface MutantsCommandEnvironment extends CommandEnvironment {
   /** The runner's module, which reads its flags from `process.argv` and sets the exit code itself. */
   readonly runner: URL;
 }
 
-export const MUTANTS_COMMAND: CliCommand<null, MutantsCommandEnvironment> = {
-  name: "npm run simulate -- --mutants",
-  // Every other flag, including --help, is left to the runner.
-  parse(typed, env) {
-    const args = plainSimulateArguments(typed);
-    if (hasVersionOption(args)) return { type: "version" };
-    const tags = args.map((arg, index) => (arg === "--lang" ? args[index + 1] : /^--lang=(.*)/.exec(arg)?.[1]));
-    const language = parseLanguageTag(tags.findLast((tag) => tag !== undefined) ?? "") ?? environmentLanguage(env);
-    return { type: "run", language, json: false, settings: null };
-  },
-  help: () => "",
-  async run({ translate, stderr }, { runner }) {
+const VALUES = {
+  only: "NAME,...",
+  kind: "KIND,...",
+  seeds: "N",
+  seed: "N",
+  faults: "PROFILE",
+  duration: "TIME",
+  depth: "N",
+  jobs: "N",
+} as const;
+const SWITCHES = ["scenarios", "model", "check", "write-seeds", "write-docs"] as const;
+
+/** The runner checks the values itself, and reads no environment variables. */
+const FLAGS: readonly Flag[] = [
+  switchFlag("mutants", { help: "mutants.help.mutants" }),
+  ...(Object.keys(VALUES) as (keyof typeof VALUES)[]).map((name) =>
+    valueFlag(name, VALUES[name], null, { help: `mutants.help.${name}`, allowed: () => VALUES[name], variable: null }),
+  ),
+  ...SWITCHES.map((name) => switchFlag(name, { help: `mutants.help.${name}`, variable: null })),
+];
+
+export const MUTANTS_COMMAND = defineCommand<null, MutantsCommandEnvironment>({
+  name: SIMULATE_PROGRAM,
+  mode: "--mutants",
+  operands: "[WORD...]",
+  intro: "mutants.intro",
+  flags: FLAGS,
+  flagHelp: { json: "simulate.help.json" },
+  examples: [["--mutants --scenarios", "mutants.example"]],
+  exit: "mutants.exit",
+  settingsOf: () => null,
+  async perform({ translate, stderr }, _settings, { runner }) {
     if (!existsSync(runner)) {
       stderr.write(`${translate("simulate.needsCheckout")}\n`);
       return 2;
@@ -40,4 +59,4 @@ export const MUTANTS_COMMAND: CliCommand<null, MutantsCommandEnvironment> = {
   },
   // This code runs from a bundle directly in dist/, so the path is relative to that folder.
   processEnvironment: () => ({ ...thisProcess, runner: new URL("../test/mutants/run.mjs", import.meta.url) }),
-};
+});

@@ -17,15 +17,13 @@ import {
   type Recording,
   type RecordingHeader,
 } from "../../../lib/operations/diagnostics/recorder/recording.ts";
-import {
-  describeSimulatorMisuse,
-  optionError,
-  SIMULATE_PROGRAM,
-  simulatorParser,
-} from "../../args/simulate-arguments.ts";
-import type { CliCommand, CommandRequest, ExitCode } from "../../command.ts";
+import { fileName, required } from "../../args/arguments.ts";
+import { switchFlag, valueFlag } from "../../args/flags.ts";
+import type { ExitCode } from "../../command.ts";
+import { type CommandRun, defineCommand } from "../../define-command.ts";
 import type { CommandEnvironment } from "../../environment.ts";
 import { thisProcess } from "../../this-process.ts";
+import { SIMULATE_PROGRAM } from "./program.ts";
 
 export interface ReplayCommandEnvironment extends CommandEnvironment {
   /** Rejects if the file is larger than `bytesMax` or cannot be read. */
@@ -37,20 +35,22 @@ interface ReplaySettings {
   readonly trace: boolean;
 }
 
-export const REPLAY_COMMAND: CliCommand<ReplaySettings, ReplayCommandEnvironment> = {
+export const REPLAY_COMMAND = defineCommand<ReplaySettings, ReplayCommandEnvironment>({
   name: SIMULATE_PROGRAM,
-  parse: simulatorParser(
-    { options: { replay: { type: "string" }, trace: { type: "boolean" } } },
-    ({ replay: file = "", trace = false }) => {
-      if (file === "") throw optionError((translate) => translate("replay.help", { program: "graft simulate" }));
-      return { file, trace };
-    },
-  ),
-  help: (translate, program) => translate("replay.help", { program }),
-  describeMisuse: describeSimulatorMisuse,
-  run,
+  mode: "--replay FILE",
+  intro: "replay.intro",
+  flags: [
+    valueFlag("replay", "FILE", null, { help: "replay.help.replay", allowed: "simulate.allowed.replay" }),
+    switchFlag("trace", { help: "replay.help.trace" }),
+  ],
+  flagHelp: { json: "simulate.help.json" },
+  examples: [["--replay n1.graft --trace", "replay.example"]],
+  exit: "replay.exit",
+  namesStrayOperand: true,
+  settingsOf: ({ given }) => ({ file: required(given, "replay", fileName), trace: given.has("trace") }),
+  perform,
   processEnvironment: () => ({ ...thisProcess, readFile: readAtMost }),
-};
+});
 
 async function readAtMost(path: string, bytesMax: number): Promise<Buffer> {
   const { size } = await stat(path);
@@ -58,12 +58,16 @@ async function readAtMost(path: string, bytesMax: number): Promise<Buffer> {
   return readFile(path);
 }
 
-async function run(request: CommandRequest<ReplaySettings>, environment: ReplayCommandEnvironment): Promise<ExitCode> {
-  const { settings, json, language, stdout, stderr } = request;
+async function perform(
+  run: CommandRun,
+  settings: ReplaySettings,
+  environment: ReplayCommandEnvironment,
+): Promise<ExitCode> {
+  const { json, language, stdout, stderr } = run;
   const { file } = settings;
   try {
     const recording = decodeRecording(await environment.readFile(file, RECORDING_BYTES_MAX));
-    return show(request, recording);
+    return show(run, settings, recording);
   } catch (error) {
     stderr.write(`${translatorFor(language)("replay.unreadable", { file, reason: bareReasonOf(error) })}\n`);
     const code = isGraftError(error) ? error.code : "RECORDING_UNREADABLE";
@@ -74,7 +78,8 @@ async function run(request: CommandRequest<ReplaySettings>, environment: ReplayC
 
 /** Replays the recording and prints the result. The trace goes to stdout, or to stderr with `--json`. */
 function show(
-  { settings, json, language, stdout, stderr }: CommandRequest<ReplaySettings>,
+  { json, language, stdout, stderr }: CommandRun,
+  settings: ReplaySettings,
   recording: Recording,
 ): ExitCode {
   const { file } = settings;

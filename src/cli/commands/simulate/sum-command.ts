@@ -7,22 +7,28 @@
 import type { Translate } from "../../../i18n/messages.ts";
 import { reasonOf } from "../../../lib/errors.ts";
 import { RESULT_FILE_BYTES_MAX, readTextFile } from "../../../lib/platform/text-file.ts";
-import { describeSimulatorMisuse, SIMULATE_PROGRAM, simulatorParser } from "../../args/simulate-arguments.ts";
-import type { CliCommand } from "../../command.ts";
+import { switchFlag } from "../../args/flags.ts";
+import { defineCommand } from "../../define-command.ts";
 import type { CommandEnvironment } from "../../environment.ts";
 import { thisProcess } from "../../this-process.ts";
+import { SIMULATE_PROGRAM } from "./program.ts";
 import { parseSummary, type Summary, summaryText, summed } from "./summary.ts";
 
 export interface SumCommandEnvironment extends CommandEnvironment {
   readonly readFile: (path: string) => Promise<string>;
 }
 
-export const SUM_COMMAND: CliCommand<readonly string[], SumCommandEnvironment> = {
+export const SUM_COMMAND = defineCommand<readonly string[], SumCommandEnvironment>({
   name: SIMULATE_PROGRAM,
-  parse: simulatorParser({ options: { sum: { type: "boolean" } }, allowPositionals: true }, (_values, paths) => paths),
-  help: (translate, program) => translate("simulate.sumHelp", { program }),
-  describeMisuse: describeSimulatorMisuse,
-  async run({ settings: paths, json, translate, stdout, stderr }, { readFile }) {
+  mode: "--sum",
+  operands: "FILE...",
+  intro: "sum.intro",
+  flags: [switchFlag("sum", { help: "sum.help.sum" })],
+  flagHelp: { json: "simulate.help.json" },
+  examples: [["--sum first.json second.json", "sum.example"]],
+  exit: "sum.exit",
+  settingsOf: ({ operands }) => operands,
+  async perform({ json, translate, stdout, stderr }, paths, { readFile }) {
     try {
       const sum = summed(await Promise.all(paths.map((path) => read(path, readFile, translate))));
       stdout.write(json ? `${JSON.stringify(sum)}\n` : summaryText(sum));
@@ -36,7 +42,7 @@ export const SUM_COMMAND: CliCommand<readonly string[], SumCommandEnvironment> =
     ...thisProcess,
     readFile: async (path) => readTextFile("--sum", path, RESULT_FILE_BYTES_MAX),
   }),
-};
+});
 
 async function read(path: string, readFile: SumCommandEnvironment["readFile"], translate: Translate): Promise<Summary> {
   const text = await readFile(path);

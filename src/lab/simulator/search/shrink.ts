@@ -182,14 +182,17 @@ export function rangesText(numbers: readonly number[]): string {
 
 const RANGE = /^(\d{1,6})(?:-(\d{1,6}))?$/;
 
-/** @throws RangeError if `text` is not a list of numbers and ranges */
-export function parseRanges(text: string): number[] {
-  return text.split(",").flatMap((range) => {
-    const [, first, last = first] = RANGE.exec(range) ?? [];
-    const [from, to] = [Number(first), Number(last)];
-    if (first === undefined || to < from) throw new RangeError(`--skip ${text}: its form is 1-3,7`);
-    return Array.from({ length: to - from + 1 }, (_, at) => from + at);
-  });
+/** Returns null if `text` is not a list of numbers and ranges. */
+export function parseRanges(text: string): number[] | null {
+  const ranges = text.split(",").map(parseRange);
+  return ranges.every((numbers) => numbers !== null) ? ranges.flat() : null;
+}
+
+function parseRange(text: string): number[] | null {
+  const [, first, last = first] = RANGE.exec(text) ?? [];
+  const from = Number(first);
+  const to = Number(last);
+  return first === undefined || to < from ? null : Array.from({ length: to - from + 1 }, (_, at) => from + at);
 }
 
 export const replayCommand = (

@@ -237,7 +237,7 @@ describe("the command", () => {
     });
     expect((await run("--depth", "0")).code).toBe(2);
     expect((await run("--bogus")).code).toBe(2);
-    expect(await run("--help")).toMatchObject({ code: 0, out: expect.stringContaining("--depth D") });
-    expect((await run("--help", "--lang", "zh")).out).toContain("--depth 步数");
+    expect(await run("--help")).toMatchObject({ code: 0, out: expect.stringContaining("--depth N") });
+    expect((await run("--help", "--lang", "zh")).out).toContain("从初始状态起");
   });
 });

@@ -133,15 +133,15 @@ describe("the simulate command", () => {
   });
 
   test.each([
-    [["--seeds", "0"], /--seeds 0: expected/],
-    [["--minutes", "0.5"], /--minutes 0.5: expected a time from/],
-    [["--nodes", "9"], /--nodes 9: expected a whole number from 3 to 7/],
-    [["--faults", "weather"], /--faults weather: expected one of any, crashes/],
+    [["--seeds", "0"], /--seeds cannot be "0"; allowed:/],
+    [["--minutes", "0.5"], /--minutes cannot be "0.5"; allowed: a time from/],
+    [["--nodes", "9"], /--nodes cannot be "9"; allowed: a whole number from 3 to 7/],
+    [["--faults", "weather"], /--faults cannot be "weather"; allowed: one of any, crashes/],
     [["--sedes", "9"], /sedes/],
-    [["--lang", "fr"], /--lang fr: expected one of en, zh/],
+    [["--lang", "fr"], /--lang cannot be "fr"; allowed: en or zh/],
     [["--skip", "1-3"], /--skip and --fault-ms go with --trace/],
-    [["--skip", "x", "--trace", "t"], /--skip x: its form is 1-3,7/],
-    [["--fault-ms", "soon", "--trace", "t"], /--fault-ms soon: expected a time from/],
+    [["--skip", "x", "--trace", "t"], /--skip cannot be "x"; allowed: .* 1-3,7/],
+    [["--fault-ms", "soon", "--trace", "t"], /--fault-ms cannot be "soon"; allowed: a time from/],
   ])("refuses %s", async (args, message) => {
     const requested = setup(...args);
     expect(await runSimulateCommand(requested)).toBe(2);

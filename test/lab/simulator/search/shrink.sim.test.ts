@@ -158,6 +158,6 @@ describe("a list of fault numbers", () => {
   });
 
   test.each(["", "a", "3-1", "1,,2", "-3"])("%j is refused", (text) => {
-    expect(() => parseRanges(text)).toThrow(/--skip/);
+    expect(parseRanges(text)).toBeNull();
   });
 });
