@@ -198,9 +198,9 @@ export class Admission {
   }
 
   #wouldBeTriedLate(request: WriteRequest): boolean {
-    const { trials, requests, clock } = this.#deps;
-    if (trials === null || request.type !== "propose" || !isTyped(request) || !this.#proposals[0]) return false;
-    return clock.nowMs() - (requests.openSinceMs(this.#proposals[0].requestId) ?? Infinity) > EXECUTED_WITHIN_MS;
+    const { trials, clock } = this.#deps;
+    if (trials === null || request.type !== "propose" || !isTyped(request)) return false;
+    return trials.wouldBeLate(request.clientId, this.#proposals, clock.nowMs() - EXECUTED_WITHIN_MS);
   }
 
   #admitRead(request: ReadRequest, respond: Respond, enqueue: Enqueue): void {
@@ -300,8 +300,12 @@ export class Admission {
 
   /** Only a leader tries commands, because the core of any other node refuses them. */
   #takeProposals(): Proposal[] {
-    const { trials, state } = this.#deps;
-    return trials === null || state.role.name !== "leader" ? this.#proposals.splice(0) : trials.take(this.#proposals);
+    const { trials, state, requests, clock } = this.#deps;
+    if (trials === null || state.role.name !== "leader") return this.#proposals.splice(0);
+    const proposals = trials.take(this.#proposals);
+    const nowMs = clock.nowMs();
+    for (const { requestId } of proposals) requests.leftTrials(requestId, nowMs);
+    return proposals;
   }
 
   beforeDrain(): void {

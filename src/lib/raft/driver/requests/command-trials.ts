@@ -23,6 +23,7 @@ import { NOT_NEXT, SESSION_EXPIRED, type Sessions } from "../apply/sessions.ts";
 import type { StateMachineHost } from "../apply/state-machine-host.ts";
 import { commandIn, LogForecast, type ProposeRequest } from "./log-forecast.ts";
 import type { PendingProposals } from "./pending-proposals.ts";
+import { TrialOrder } from "./trial-order.ts";
 
 /** Trials run for about this long in one turn of the event loop. */
 const SLICE_MS = 10;
@@ -48,6 +49,7 @@ export class CommandTrials {
   readonly #deps: TrialDeps;
   /** By client id and sequence. Without these, each retry of a slow command would block the leader again, and might depose it. */
   readonly #verdicts = new Map<string, ClientResponse | "passed">();
+  readonly #order = new TrialOrder();
   #forecast: LogForecast | null = null;
   /** The proposals that the current call of `take` will return. */
   readonly #passed: Proposal[] = [];
@@ -83,33 +85,45 @@ export class CommandTrials {
     if (role.name !== "leader" || this.#isCaughtUp) this.#forecast = null;
   }
 
-  /** Returns the proposals that the leader must append at once. Those that cannot be decided yet stay in `waiting`. */
+  /** Returns the proposals that the leader must append at once. Those that cannot be decided yet stay in `waiting`, oldest first. */
   take(waiting: Proposal[]): Proposal[] {
     const { clock, host, requests } = this.#deps;
     const yields = !this.#hasTurn && host.needsTurn;
     const endsMs = clock.nowMs() + SLICE_MS;
     const heldClients = new Set<number>();
-    // The client whose trial ends the turn goes to the back, so that no client times out behind the bursts of others.
-    let lastClient: number | null = null;
-    const back: Proposal[] = [];
-    for (const proposal of waiting.splice(0)) {
+    const decoded = waiting.splice(0).map((proposal) => ({ proposal, envelope: decodeEnvelope(proposal.command) }));
+    let isTurnOver = false;
+    for (const { proposal, envelope } of this.#order.beginTurn(decoded, (one) => commandIn(one.envelope)?.clientId)) {
       // A request that has expired meanwhile was answered as not executed.
       if (requests.openSinceMs(proposal.requestId) === null) continue;
-      const envelope = decodeEnvelope(proposal.command);
       const command = commandIn(envelope);
       if (command === null || !(isTyped(command) || heldClients.has(command.clientId))) this.#pass(proposal, envelope);
-      else if (lastClient !== null || yields || this.isWaiting) {
-        (command.clientId === lastClient ? back : waiting).push(proposal);
+      else if (isTurnOver || yields || this.isWaiting) {
+        waiting.push(proposal);
         if (command.clientId !== 0) heldClients.add(command.clientId);
       } else {
         this.#decide(proposal, command);
-        if (clock.nowMs() >= endsMs) lastClient = command.clientId;
+        isTurnOver = clock.nowMs() >= endsMs;
       }
     }
-    for (const proposal of back) waiting.push(proposal);
-    if (lastClient !== null) host.endTurn();
+    waiting.sort((one, other) => one.requestId - other.requestId);
+    if (waiting.length === 0) this.#order.reset();
+    if (isTurnOver) host.endTurn();
     this.#isOwedTurn = yields && waiting.length > 0 && !this.isWaiting;
     return this.#passed.splice(0);
+  }
+
+  /** Returns whether a new command of `clientId` would queue behind commands that have been held up since before `cutoffMs`. */
+  wouldBeLate(clientId: number, waiting: readonly Proposal[], cutoffMs: number): boolean {
+    for (const { requestId, command: bytes } of waiting) {
+      const sinceMs = this.#deps.requests.openSinceMs(requestId);
+      if (sinceMs === null) continue;
+      if (sinceMs >= cutoffMs) return false;
+      const command = commandIn(decodeEnvelope(bytes));
+      if (command === null) continue;
+      if (this.#order.heldUpSinceMs(clientId, { clientId: command.clientId, sinceMs }) < cutoffMs) return true;
+    }
+    return false;
   }
 
   get #isCaughtUp(): boolean {
@@ -141,8 +155,10 @@ export class CommandTrials {
     const { clock, host, requests, state } = this.#deps;
     const startMs = clock.nowMs();
     const outcome = forecast.run(command.command);
+    const endMs = clock.nowMs();
+    this.#order.charge(command.clientId, startMs, endMs);
     // A slow trial may cost this node its leadership, and each successor too, so the entry that follows it may never commit.
-    const isSlow = clock.nowMs() - startMs > state.timing.heartbeatMs;
+    const isSlow = endMs - startMs > state.timing.heartbeatMs;
     if ("problem" in outcome || outcome.isUnchecked) {
       const response: ClientResponse =
         "problem" in outcome

@@ -27,7 +27,8 @@ interface WaitingRead {
  * A request keeps one object for its whole wait. Thousands wait at once, and long-lived objects are costly to collect.
  */
 interface Pending {
-  readonly openedMs: number;
+  /** When the request arrived. `leftTrials` moves this time forward. */
+  openedMs: number;
   respond: Respond;
   /** Serves the request if it is a read. Null for a command. */
   readonly serve: (() => void) | null;
@@ -119,6 +120,12 @@ export class PendingProposals {
     return this.#pending.get(requestId)?.openedMs ?? null;
   }
 
+  /** Restarts the age of a command that goes to the core now. Its wait behind other trials says nothing about the backlog of the log. */
+  leftTrials(requestId: number, nowMs: number): void {
+    const pending = this.#pending.get(requestId);
+    if (pending !== undefined) pending.openedMs = nowMs;
+  }
+
   /** Lets `observer` see the answer to an open command, before its client does. */
   observe(requestId: number, observer: Respond): void {
     const pending = this.#pending.get(requestId);
@@ -184,7 +191,7 @@ export class PendingProposals {
     for (const { serve } of ready) serve();
   }
 
-  /** The arrival time of the accepted command that will be executed next, or Infinity if there is none. */
+  /** Since when the accepted command that will be executed next has waited, or Infinity if there is none. */
   get oldestCommandMs(): number {
     return this.#accepted.first?.openedMs ?? Number.POSITIVE_INFINITY;
   }

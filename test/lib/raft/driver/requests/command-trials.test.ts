@@ -14,6 +14,7 @@ const OK = { type: "ok" };
 const INVALID = { code: "INVALID_REQUEST", mayHaveExecuted: false };
 const OUT_OF_ORDER = { code: "OUT_OF_ORDER", mayHaveExecuted: false };
 const NOT_LEADER = { code: "NOT_LEADER", mayHaveExecuted: false };
+const OVERLOADED = { code: "OVERLOADED", mayHaveExecuted: false };
 const EXPIRED = { code: "SESSION_EXPIRED" };
 
 const spread = (count: number): number => Math.max(0, ...Array(count).fill(0));
@@ -237,7 +238,7 @@ describe("a trial", () => {
     commit();
     answers.push(call("setSize", 4));
     commit();
-    expect(answers.flat()).toMatchObject([OK, OK, { code: "OVERLOADED", mayHaveExecuted: false }, OK, OK]);
+    expect(answers.flat()).toMatchObject([OK, OK, OVERLOADED, OK, OK]);
   });
 
   test("is left out for a command that expires while it waits", async () => {
@@ -246,6 +247,70 @@ describe("a trial", () => {
     commit();
     expect(late).toMatchObject([{ mayHaveExecuted: false }]);
     expect(runs).not.toContain("2 to 3");
+  });
+});
+
+describe("clients that share the trials", () => {
+  /** Each of `busyCount` clients sends `burst` commands of 180 ms. `whenPassed` runs an action between two turns, once the time has come. */
+  async function withBursts(busyCount: number, burst: number) {
+    const leader = await leaderWith({ commandMs: 180, size: 1 });
+    const { rig, call, register } = leader;
+    const [modest = 0, ...busy] = Array.from({ length: 1 + busyCount }, register);
+    const beganMs = rig.clock.nowMs();
+    for (const client of busy)
+      for (let sequence = 1; sequence <= burst; sequence += 1) call("setSize", 1, client, sequence);
+    const whenPassed = (ms: number, action: () => void): void =>
+      rig.clock.afterInput(() => (rig.clock.nowMs() >= beganMs + ms ? action() : whenPassed(ms, action)));
+    return { ...leader, modest, busy, whenPassed };
+  }
+
+  test.each([1, 4])("a new client's command passes the long bursts of %i other clients", async (count) => {
+    const { runs, call, commit, modest, whenPassed } = await withBursts(count, 24 / count);
+    let answers = [];
+    whenPassed(1700, () => {
+      runs.length = 0;
+      answers = call("setSize", 9, modest, 1);
+    });
+    commit();
+    expect(answers).toMatchObject([OK]);
+    // The others that are level with the new client may take one turn each.
+    expect(runs.indexOf("1 to 9")).toBeLessThanOrEqual(2 * count - 1);
+  });
+
+  test("a client whose own commands have waited for a second is refused", async () => {
+    const { call, commit, busy, whenPassed } = await withBursts(1, 24);
+    let answers = [];
+    whenPassed(1100, () => {
+      answers = call("setSize", 9, busy[0], 25);
+    });
+    commit();
+    expect(answers).toMatchObject([OVERLOADED]);
+  });
+
+  test("a new client is refused while other clients have waited a second for their first turn", async () => {
+    const { call, commit, modest, whenPassed } = await withBursts(20, 1);
+    let answers = [];
+    whenPassed(1100, () => {
+      answers = call("setSize", 9, modest, 1);
+    });
+    commit();
+    expect(answers).toMatchObject([OVERLOADED]);
+  });
+
+  test("a command that has waited long for its trial does not make the state machine count as behind", async () => {
+    const { rig, call, write, append, register } = await leaderWith({ commandMs: 180 });
+    const [busy, modest] = [register(), register()];
+    for (let sequence = 1; sequence <= 3; sequence += 1) call("setSize", 1, busy, sequence);
+    rig.clock.freeze(600);
+    const index = append();
+    let answers = [];
+    rig.arrive("n2", rig.state.term, { type: "appendAck", matchIndex: index });
+    rig.clock.afterInput(() => {
+      answers = write(modest, 1);
+    });
+    append();
+    rig.acknowledge("n2", rig.state.term, append());
+    expect(answers).toMatchObject([OK]);
   });
 });
 
