@@ -15,7 +15,7 @@
  * - A command with an unanswered copy is never sent in a new session, and never reported as not executed.
  * - An aborted command is not sent again. Its last attempt keeps its place in the window, so aborting lets nobody send faster.
  */
-import { reasonOf } from "../../errors.ts";
+import { type ErrorCode, reasonOf } from "../../errors.ts";
 import type { Flight } from "../../platform/flow-window.ts";
 import type { Target } from "../../raft/ports/client-listener.ts";
 import type { ClientProposal } from "../../wire/proposal.ts";
@@ -105,6 +105,8 @@ export class Pipeline {
   #burstSinceMs: number | null = null;
   /** When the cluster last answered a command with a result or the oldest one as invalid, or a burst last kept it from doing so. */
   #answeredAtMs: number;
+  /** Why a command last failed by itself. The commands that the cluster turned back behind it count as retries for that reason. */
+  #setbackCode: ErrorCode = OUT_OF_ORDER.code;
   #session: Session | null = null;
   #round: Round | null = null;
   #isRunning = false;
@@ -270,7 +272,8 @@ export class Pipeline {
     if (call.announcements !== transport.leaderAnnouncements) this.#abandonFlight(call);
     call.announcements = transport.leaderAnnouncements;
     call.isInFlight = true;
-    if (call.failure !== NOT_SENT) this.#deps.activity?.countRetry(call.failure.code);
+    if (call.failure !== NOT_SENT)
+      this.#deps.activity?.countRetry(call.failure === OUT_OF_ORDER ? this.#setbackCode : call.failure.code);
     round.inFlight += 1;
     const sentBytes = bytes.length + REQUEST_OVERHEAD_BYTES;
     const sentAtMs = clock.nowMs();
@@ -308,6 +311,7 @@ export class Pipeline {
   #handleFailure(call: Call, failure: Failure, round: Round, isOldForm: boolean): void {
     call.failure = failure;
     call.inDoubt ||= failure.inDoubt;
+    if (failure !== OUT_OF_ORDER) this.#setbackCode = failure.code;
     // The commands behind a refused one need another round, so many refusals in a row would use up their time.
     if (failure.code === "INVALID_REQUEST" && call === this.#queue.first) this.#answeredAtMs = this.#deps.clock.nowMs();
     if (failure.code === "SESSION_EXPIRED") round.session.expiry = failure;

@@ -13,11 +13,21 @@ export interface CommandResult {
   readonly isUnchecked?: boolean;
 }
 
+/** A command without effect, which is logged in place of an unchecked one. */
+export interface Placeholder {
+  readonly command: Uint8Array;
+  /** What applying the placeholder returns. No client's command has this result. */
+  readonly storedResult: Uint8Array;
+  /** What the client is told instead. */
+  readonly reportedResult: Uint8Array;
+}
+
 export interface CommandNames {
   /** The names that this node knows, in the short form that its heartbeat acknowledgements carry. */
   readonly announcement: string;
   /** The names that this node knows, and that are not in use yet. */
   readonly unused: readonly string[];
+  readonly placeholder: Placeholder;
   /** Returns the name of a client's command, or the reason why the bytes are not a command. */
   nameOf(command: Uint8Array): { readonly name: string } | { readonly problem: string };
   /** Begins a trial at the applied state, which the trial never changes. */

@@ -22,6 +22,10 @@ const REASON_CHARACTERS_MAX = 1024;
 /** `canonical` freezes its own copy. Immer would also freeze the application's objects that a handler puts into the state. */
 const immer = new Immer({ autoFreeze: false });
 
+const promised = (source: string): string => `the ${source} returned a promise, but it must be synchronous`;
+
+export const VALIDATOR_PROMISED = promised("validator");
+
 class Rejected extends Error {
   readonly why: RejectionCause;
 
@@ -53,7 +57,7 @@ export function runMachineCommand(
     const cause = hostErrorIn(error);
     if (cause !== null) throw cause;
     const rejection = rejectionOf(error);
-    const isUnchecked = rejection.cause === "async" && rejection.reason.startsWith("the validator");
+    const isUnchecked = rejection.cause === "async" && rejection.reason === VALIDATOR_PROMISED;
     return { state, result: encodeMachineResult(rejection), isUnchecked };
   }
 }
@@ -77,7 +81,7 @@ function synchronous<T>(source: "handler" | "validator", value: T | Promise<T>):
   if (typeof (value as Partial<Promise<T>> | null | undefined)?.then !== "function") return value as T;
   // Nothing awaits the promise, and its rejection must not end the process.
   Promise.resolve(value).catch(() => undefined);
-  throw new Rejected("async", `the ${source} returned a promise, but it must be synchronous`);
+  throw new Rejected("async", promised(source));
 }
 
 function validated(schema: InputSchema, input: unknown): unknown {

@@ -6,6 +6,7 @@
  *     result    {"ok": true, "value": VALUE}           "value" may be absent
  *               {"ok": false, "cause": CAUSE, "reason": TEXT, "errorCode": TEXT}
  *     in use    {"inUse": [NAME, ...]}                 a command that only a leader makes
+ *     rejected  {"rejected": "async"}                  likewise (`placeholder.ts`)
  *
  * Invariant: what counts as a command never changes. Otherwise nodes of two versions would apply one log differently.
  */
@@ -59,12 +60,15 @@ function decode(bytes: Uint8Array): Readonly<Record<string, unknown>> | null {
 export const encodeCall = (kind: CallKind, name: string, input: unknown): Uint8Array =>
   encode({ [kind]: name, input: canonicalOrAbsent("input", input) });
 
+/** Returns why bytes that lack the form of a call are refused. Sessions store this text, so it must be the same in all versions. */
+export function malformedCall(kind: CallKind): Problem {
+  const form = `{"${kind}": NAME, "input": VALUE}, with a name of 1 to ${NAME_CHARACTERS_MAX} characters`;
+  return { problem: `the cluster runs a typed state machine, and a ${kind} must be the JSON ${form}` };
+}
+
 export function decodeCall(kind: CallKind, bytes: Uint8Array): MachineCall | Problem {
   const { [kind]: name, input, ...others } = decode(bytes) ?? {};
-  if (!isHandlerName(name) || Object.keys(others).length > 0) {
-    const form = `{"${kind}": NAME, "input": VALUE}, with a name of 1 to ${NAME_CHARACTERS_MAX} characters`;
-    return { problem: `the cluster runs a typed state machine, and a ${kind} must be the JSON ${form}` };
-  }
+  if (!isHandlerName(name) || Object.keys(others).length > 0) return malformedCall(kind);
   try {
     // JSON.parse accepts any depth, and turns 1e999 into Infinity.
     canonicalOrAbsent("input", input);

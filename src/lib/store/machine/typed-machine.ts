@@ -11,6 +11,7 @@ import { type Handler, runMachineCommand, runQuery } from "./calls.ts";
 import type { InputSchema, MachineDefinition } from "./definition.ts";
 import { decodeCall, decodeInUse, encodeInUse, encodeMachineResult } from "./format.ts";
 import { canonicalJson, type Json } from "./json.ts";
+import { PLACEHOLDER } from "./placeholder.ts";
 import { readSnapshot, writeSnapshot } from "./snapshot.ts";
 
 /** Unused arguments that take 128 KiB of the stack during a trial, so that a command which passes has room to spare when it is applied. */
@@ -25,6 +26,7 @@ const hostFailure = (name: string, cause: unknown): string =>
 export class TypedMachine implements NamedStateMachine, CommandNames {
   readonly announcement: string;
   readonly hasCanonicalSnapshots = true;
+  readonly placeholder = PLACEHOLDER;
   readonly #commands: ReadonlyMap<string, Handler>;
   readonly #queries: ReadonlyMap<string, Handler>;
   readonly #schemas: ReadonlyMap<string, InputSchema>;
@@ -133,7 +135,7 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
     return encodeInUse(names);
   }
 
-  /** Applies bytes that are not a call: the leader's list of names, or something malformed. */
+  /** Applies bytes that are not a call: the leader's list of names, its placeholder, or something malformed. */
   #applyOther(command: Uint8Array, problem: string): Uint8Array {
     const names = decodeInUse(command);
     if (names === null) return encodeMachineResult({ ok: false, cause: "malformed", reason: problem });

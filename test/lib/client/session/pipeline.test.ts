@@ -1,5 +1,6 @@
 /** The client's side of a pipelined session, against a cluster whose answers the test decides. */
 import { expect, test } from "vitest";
+import { SessionActivity } from "../../../../src/lib/client/session/activity.ts";
 import { SessionClient, storeClientOf } from "../../../../src/lib/client/session/session-client.ts";
 import type { Reply } from "../../../../src/lib/client/session/transport.ts";
 import type { ClientErrorCode, ClientRequest } from "../../../../src/lib/raft/ports/client-listener.ts";
@@ -268,6 +269,17 @@ test("a command does not time out while the invalid commands before it are refus
     return line === "1/21 from 21" ? ok() : refusal("INVALID_REQUEST");
   });
   expect(await outcomes(execute(21))).toEqual([...Array(20).fill("INVALID_REQUEST"), "ok"]);
+});
+
+test("commands that are sent again behind a refused one count as retries for that refusal, not as timeouts", async () => {
+  const activity = new SessionActivity("graft", new VirtualClock());
+  const answer = (line: string): Reply => {
+    if (line === "1/1 from 1") return refusal("INVALID_REQUEST");
+    return line.endsWith("from 1") ? refusal("OUT_OF_ORDER") : ok();
+  };
+  const { outcomes, execute } = rig(answer, { activity });
+  expect(await outcomes(execute(3))).toEqual(["INVALID_REQUEST", "ok", "ok"]);
+  expect(activity.retries).toEqual({ INVALID_REQUEST: 2 });
 });
 
 test("the refusal of a later command does not extend the time limit of an unanswered one", async () => {

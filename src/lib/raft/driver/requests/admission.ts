@@ -129,7 +129,7 @@ export class Admission {
 
   /** Handles a client request. `respond` gets exactly one last response, possibly synchronously. */
   request(request: ClientRequest, respond: Respond, enqueue: Enqueue): void {
-    const { clientIds, state, clock } = this.#deps;
+    const { clientIds, state, clock, trials } = this.#deps;
     const level = levelOf(request);
     const refusal = level > 1 ? levelRefusal(state, level, clock.nowMs()) : null;
     if (refusal !== null) return respond(refusal);
@@ -137,10 +137,11 @@ export class Admission {
       return this.#refuseNamespace(request.namespace, respond);
     if (request.type === "read") return this.#admitRead(request, respond, enqueue);
     if (request.type === "register") return this.#register(request, respond);
-    if (request.clientId === 0) return this.#admitCommand(request, respond);
+    const answer = trials !== null && isTyped(request) ? trials.explaining(respond) : respond;
+    if (request.clientId === 0) return this.#admitCommand(request, answer);
     const clientId = clientIds.sessionIdOf(request.clientId);
     if (clientId === null) return respond(SESSION_EXPIRED);
-    this.#admitCommand(clientId === request.clientId ? request : { ...request, clientId }, respond);
+    this.#admitCommand(clientId === request.clientId ? request : { ...request, clientId }, answer);
   }
 
   /** A new leader may not have applied the creation of the namespace yet, and a deposed one never will. So the refusal is a read. */

@@ -126,6 +126,15 @@ export class CommandTrials {
     return false;
   }
 
+  /** Wraps the `respond` of a typed command, so that the client learns why a placeholder took the command's place. */
+  explaining(respond: Respond): Respond {
+    const { storedResult, reportedResult } = this.#deps.names.placeholder;
+    return (response) => {
+      const isPlaceholder = response.type === "ok" && Buffer.compare(response.result, storedResult) === 0;
+      respond(isPlaceholder ? { ...response, result: reportedResult } : response);
+    };
+  }
+
   get #isCaughtUp(): boolean {
     return this.#deps.host.appliedIndex >= this.#typedIndex;
   }
@@ -152,27 +161,42 @@ export class CommandTrials {
   }
 
   #try(proposal: Proposal, command: ProposeRequest, forecast: LogForecast): void {
-    const { clock, host, requests, state } = this.#deps;
+    const { clock, requests, state } = this.#deps;
     const startMs = clock.nowMs();
     const outcome = forecast.run(command.command);
     const endMs = clock.nowMs();
     this.#order.charge(command.clientId, startMs, endMs);
     // A slow trial may cost this node its leadership, and each successor too, so the entry that follows it may never commit.
     const isSlow = endMs - startMs > state.timing.heartbeatMs;
-    if ("problem" in outcome || outcome.isUnchecked) {
-      const response: ClientResponse =
-        "problem" in outcome
-          ? failureResponse("INVALID_REQUEST", `${outcome.problem}. The leader has not logged it`)
-          : { type: "ok", index: host.appliedIndex, result: outcome.result };
+    if ("problem" in outcome) {
+      const response = failureResponse("INVALID_REQUEST", `${outcome.problem}. The leader has not logged it`);
       const refusal = (): ClientResponse => this.#remember(command, response);
       if (isSlow) return requests.refuse(proposal.requestId, refusal());
       return this.#refuseOnceConfirmed(proposal, forecast, refusal);
     }
+    if (outcome.isUnchecked) return this.#rejectUnchecked(proposal, command, isSlow);
     if (isSlow) this.#remember(command, "passed");
-    this.#pass(proposal, command, outcome.result);
+    this.#passTried(proposal, command, outcome.result);
+  }
+
+  /** A placeholder takes the command's place in its session, so the commands behind it go on. */
+  #rejectUnchecked({ requestId }: Proposal, original: ProposeRequest, isSlow: boolean): void {
+    const { host, names, requests } = this.#deps;
+    const { placeholder } = names;
+    if (isSlow) {
+      const rejection = { type: "ok", index: host.appliedIndex, result: placeholder.reportedResult } as const;
+      return requests.refuse(requestId, this.#remember(original, rejection));
+    }
+    const command = { ...original, command: placeholder.command };
+    this.#passTried({ requestId, command: encodeEnvelope(command) }, command, placeholder.storedResult);
+  }
+
+  #passTried(proposal: Proposal, command: ProposeRequest, result: Uint8Array): void {
+    const { host } = this.#deps;
+    this.#pass(proposal, command, result);
     this.#typedIndex = this.#lastIndex;
     if (host.appliedIndex < this.#operatorIndex) this.#forecast = null;
-    if (forecast.mayExpire(command, this.#lastIndex, host.appliedIndex)) this.#forecast = null;
+    if (this.#forecast?.mayExpire(command, this.#lastIndex, host.appliedIndex)) this.#forecast = null;
   }
 
   #passUntried(proposal: Proposal): void {

@@ -16,6 +16,9 @@ const OUT_OF_ORDER = { code: "OUT_OF_ORDER", mayHaveExecuted: false };
 const NOT_LEADER = { code: "NOT_LEADER", mayHaveExecuted: false };
 const OVERLOADED = { code: "OVERLOADED", mayHaveExecuted: false };
 const EXPIRED = { code: "SESSION_EXPIRED" };
+const PROMISED = { ok: false, cause: "async", reason: expect.stringContaining("the validator returned a promise") };
+
+const resultsIn = (answers) => answers.map((answer) => answer.type === "ok" && decodeMachineResult(answer.result));
 
 const spread = (count: number): number => Math.max(0, ...Array(count).fill(0));
 const pages = (items: number, size: number): number => (items <= 0 ? 0 : 1 + pages(items - size, size));
@@ -35,7 +38,12 @@ async function leaderWith({ commandMs = 0, size = 3 } = {}) {
       schemas: {
         validated: { "~standard": { validate: (count) => ({ value: spread(Number(count)) }) } },
         promised: {
-          "~standard": { validate: (value) => (runs.push("validate") === 1 ? Promise.resolve({ value }) : { value }) },
+          "~standard": {
+            validate(value) {
+              note("validate");
+              return runs.length === 1 ? Promise.resolve({ value }) : { value };
+            },
+          },
         },
       },
       commands: {
@@ -194,8 +202,34 @@ describe("a trial", () => {
     const { rig, runs, call, commit } = await leaderWith();
     const answers = call("promised", 1);
     commit();
-    const results = answers.map((answer) => answer.type === "ok" && decodeMachineResult(answer.result));
-    expect([results, runs, rig.stopped]).toMatchObject([[{ ok: false, cause: "async" }], ["validate"], []]);
+    expect([resultsIn(answers), runs, rig.stopped]).toMatchObject([[PROMISED], ["validate"], []]);
+  });
+
+  test("whose validator returns a promise does not turn back the client's later commands", async () => {
+    const { call, commit, register } = await leaderWith();
+    const client = register();
+    const answers = [call("promised", 1, client, 1), call("setSize", 5, client, 2), call("split", 10, client, 3)];
+    commit();
+    expect(resultsIn(answers.flat())).toMatchObject([PROMISED, { ok: true }, { ok: true, value: 2 }]);
+  });
+
+  test("whose validator returned a promise gives a retry in a later term the same rejection", async () => {
+    const { runs, call, append, commit, register, depose, elect } = await leaderWith();
+    const client = register();
+    call("promised", 1, client, 1);
+    append();
+    depose();
+    elect();
+    const answers = call("promised", 1, client, 1);
+    commit();
+    expect([resultsIn(answers), runs]).toMatchObject([[PROMISED], ["validate"]]);
+  });
+
+  test("whose validator returns a promise slowly rejects the command without waiting for a majority", async () => {
+    const { call, append } = await leaderWith({ commandMs: TIMING.heartbeatMs + 1 });
+    const answers = call("promised", 1);
+    append();
+    expect(resultsIn(answers)).toMatchObject([PROMISED]);
   });
 
   test.each([

@@ -1,0 +1,16 @@
+/** Nodes of every version must apply the placeholder of an unchecked command alike. */
+import { expect, test } from "vitest";
+import { defineMachine } from "../../../../src/lib/store/machine/definition.ts";
+import { PLACEHOLDER } from "../../../../src/lib/store/machine/placeholder.ts";
+import { TypedMachine } from "../../../../src/lib/store/machine/typed-machine.ts";
+
+test("the placeholder changes nothing, and has the result that versions 0.2 to 0.6 give it", () => {
+  const machine = new TypedMachine(
+    defineMachine({ initial: () => ({ n: 0 }), commands: { add: (state) => ++state.n } }),
+  );
+  const result = machine.apply(PLACEHOLDER.command);
+  expect([result, machine.state]).toEqual([PLACEHOLDER.storedResult, { n: 0 }]);
+  const form = '{"command": NAME, "input": VALUE}, with a name of 1 to 128 characters';
+  const reason = `the cluster runs a typed state machine, and a command must be the JSON ${form}`;
+  expect(Buffer.from(result).toString()).toBe(JSON.stringify({ ok: false, cause: "malformed", reason }));
+});
