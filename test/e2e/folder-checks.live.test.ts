@@ -4,6 +4,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { DiskFileSystem } from "../../src/lib/storage/file-system.ts";
 import { poolIo } from "../../src/lib/storage/io-pool.ts";
 import { scratchFolder } from "../lib/storage/scratch.ts";
+import { useFakeHostTime } from "../support/fake-timers.ts";
 
 test("a locked folder is checked once a second while idle, and within 250 ms of a write", async () => {
   let checks = 0;
@@ -15,9 +16,8 @@ test("a locked folder is checked once a second while idle, and within 250 ms of 
   const folder = scratchFolder();
   const lock = await fileSystem.lock(folder);
   const file = await fileSystem.open(join(folder, "file"), "create");
-  vi.useFakeTimers();
+  useFakeHostTime();
   onTestFinished(async () => {
-    vi.useRealTimers();
     await Promise.all([file.close(), lock.release()]);
   });
   checks = 0;

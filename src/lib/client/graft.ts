@@ -3,6 +3,7 @@
 import { isRecord } from "../errors.ts";
 import { type Listener, listenersFor } from "../platform/listeners.ts";
 import { closedForCaller } from "../platform/running-jobs.ts";
+import { hostWallMs } from "../platform/timers.ts";
 import { checkOptionNames } from "../platform/unknown-options.ts";
 import { nextTurn } from "../raft/ports/clock.ts";
 import type { LinkWatcher } from "../raft/ports/nats-link.ts";
@@ -92,7 +93,7 @@ export class Graft {
       writerOf: (claim) => new KeyWriter(kvDeps, claim),
       locks: this.locks,
       clientName: deps.name,
-      wallMs: () => clock.wallMs?.() ?? Date.now(),
+      wallMs: () => clock.wallMs?.() ?? hostWallMs(),
       maxRuns: deps.maxRuns,
       logger: deps.logger,
     };

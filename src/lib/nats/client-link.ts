@@ -8,6 +8,7 @@
 import { randomBytes } from "node:crypto";
 import { within } from "../platform/deadline.ts";
 import { throwUncaught } from "../platform/isolated-callback.ts";
+import { clearTimeout, hostNowMs, queueMicrotask, setImmediate, setTimeout } from "../platform/timers.ts";
 import type { NatsClientConnection, NatsMessage, NatsSubscription } from "../raft/ports/nats-connection.ts";
 import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../raft/ports/nats-link.ts";
 import { connectionName } from "../raft/ports/nats-link.ts";
@@ -148,7 +149,7 @@ export abstract class ClientLink implements NatsLink {
     if (!this.#isUp) return;
     this.#isUp = false;
     const error = this.#lastError;
-    const isExplained = error !== null && performance.now() - error.atMs < ERROR_EXPLAINS_MS;
+    const isExplained = error !== null && hostNowMs() - error.atMs < ERROR_EXPLAINS_MS;
     const text = isExplained ? `${this.shown} ended the connection: ${error.reason}` : reason;
     this.emit((watcher) => watcher.onDown?.(text));
   }
@@ -165,7 +166,7 @@ export abstract class ClientLink implements NatsLink {
       for (const interest of [...this.#interests]) this.#refuseSubscription(interest, reason);
       return;
     }
-    this.#lastError = { reason, atMs: performance.now() };
+    this.#lastError = { reason, atMs: hostNowMs() };
     if (!this.#isUp) this.emit((watcher) => watcher.onKeptOut?.(reason));
   }
 

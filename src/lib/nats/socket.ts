@@ -12,6 +12,7 @@ import {
   type TLSSocket,
 } from "node:tls";
 import { codeOf, reasonOf } from "../errors.ts";
+import { clearTimeout, hostNowMs, setTimeout } from "../platform/timers.ts";
 import { objectIn } from "../wire/json.ts";
 import { isFlag, isNumber, optional, shaped } from "../wire/json-checks.ts";
 import { isTlsCode, LoginRefused, MAY_DECLINE_TLS, serverErrorIn, tlsReason, WANTS_TLS_FIRST } from "./diagnosis.ts";
@@ -138,13 +139,13 @@ function startTls(
  * Returns a function that stops the test.
  */
 function testForTlsFirst(waiting: Socket, address: ServerAddress, tls: SocketTls): () => void {
-  const giveUpAtMs = performance.now() + tls.fallbackWaitMs;
+  const giveUpAtMs = hostNowMs() + tls.fallbackWaitMs;
   let test: Socket | undefined;
   let timer: NodeJS.Timeout | undefined;
   const onHandshake = (): void => {
     test?.destroy();
     const refuse = (): void => void waiting.destroy(new LoginRefused(WANTS_TLS_FIRST));
-    timer = setTimeout(refuse, Math.max(0, giveUpAtMs - performance.now()));
+    timer = setTimeout(refuse, Math.max(0, giveUpAtMs - hostNowMs()));
   };
   const startTest = (): void => {
     test = dial(address);

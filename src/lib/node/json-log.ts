@@ -1,4 +1,6 @@
 /** A logger for the main thread that writes the same lines of JSON as the workers' loggers. */
+
+import { hostWallMs } from "../platform/timers.ts";
 import type { Logger } from "../raft/ports/log.ts";
 import { LOG_LEVELS, type LogLevel } from "./worker/protocol.ts";
 
@@ -12,7 +14,7 @@ export function jsonLog(base: object, level: LogLevel, write: (line: string) => 
       if (LOG_LEVELS.indexOf(name) < LOG_LEVELS.indexOf(level)) return;
       const { err, ...rest }: { err?: unknown } = values;
       const errorFields = err instanceof Error ? { err: { message: err.message, stack: err.stack } } : {};
-      write(JSON.stringify({ level: number, time: Date.now(), ...base, ...rest, ...errorFields, msg }));
+      write(JSON.stringify({ level: number, time: hostWallMs(), ...base, ...rest, ...errorFields, msg }));
     };
   };
   return { debug: at("debug"), info: at("info"), warn: at("warn"), error: at("error") };

@@ -8,6 +8,8 @@
  * Deadlines use `hrtime`, because the threads of a process share that clock but not the origin of `performance.now`.
  * Any delay during the conversion only shortens the lease.
  */
+
+import { hostMonotonicNs, hostWallMs } from "../platform/timers.ts";
 import type { Lease } from "../raft/core/effect.ts";
 import type { LeaderWork } from "../raft/driver/driver-deps.ts";
 
@@ -43,7 +45,7 @@ export interface SharedClocks {
   wallMs(): number;
 }
 
-const CLOCKS: SharedClocks = { monotonicNs: () => process.hrtime.bigint(), wallMs: () => Date.now() };
+const CLOCKS: SharedClocks = { monotonicNs: hostMonotonicNs, wallMs: hostWallMs };
 
 export const newLeaseBuffer = (): SharedArrayBuffer =>
   new SharedArrayBuffer(SLOT_COUNT * BigInt64Array.BYTES_PER_ELEMENT);

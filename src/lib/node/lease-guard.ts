@@ -11,6 +11,7 @@ import { GraftError } from "../errors.ts";
 import { awaitersAmong, callInFrame } from "../platform/call-chain.ts";
 import { within } from "../platform/deadline.ts";
 import { newRunningJob, type RunningJob, workFailure } from "../platform/running-jobs.ts";
+import { clearTimeout, setImmediate, setTimeout } from "../platform/timers.ts";
 import type { MemberChange } from "../raft/core/event.ts";
 import { signalOf } from "./arguments.ts";
 import type { LeaseCell, LeaseReading } from "./lease-cell.ts";
@@ -63,7 +64,7 @@ interface Job extends RunningJob {
   exemptions: number;
 }
 
-const nextTurn = (): Promise<void> => new Promise((resolve) => void setImmediate(resolve));
+const nextTurn = (): Promise<void> => new Promise((resolve) => void setImmediate(() => resolve()));
 
 export class LeaseGuard {
   readonly #nodeId: string;

@@ -1,5 +1,6 @@
 /** The waits of `startNode` after the node has started, which let a resolved start serve as a readiness signal. */
-import { setTimeout as sleep } from "node:timers/promises";
+
+import { hostNowMs, sleep } from "../platform/timers.ts";
 import { sameMember } from "../raft/core/types.ts";
 import type { NodeReport } from "../raft/driver/report.ts";
 import type { FormationWait } from "../raft/ports/formation.ts";
@@ -40,21 +41,20 @@ export async function untilVoter(node: StartingNode): Promise<void> {
  */
 export async function untilReplayed(node: StartingNode, heartbeatMs: number): Promise<void> {
   const { commitIndex } = await firstContact(node, Math.max(CONTACT_MS_MIN, CONTACT_HEARTBEATS * heartbeatMs));
-  for (let reportAtMs = performance.now() + PROGRESS_MS; ; await pause(node, POLL_MS)) {
+  for (let reportAtMs = hostNowMs() + PROGRESS_MS; ; await pause(node, POLL_MS)) {
     const { appliedIndex } = await node.report();
     if (appliedIndex >= commitIndex) return;
-    if (performance.now() < reportAtMs) continue;
-    reportAtMs = performance.now() + PROGRESS_MS;
+    if (hostNowMs() < reportAtMs) continue;
+    reportAtMs = hostNowMs() + PROGRESS_MS;
     node.onWait({ type: "replay", appliedIndex, commitIndex });
   }
 }
 
 /** Returns the first report in which the node leads or knows of committed entries, or the last one within `timeoutMs`. */
 async function firstContact(node: StartingNode, timeoutMs: number): Promise<NodeReport> {
-  for (const endMs = performance.now() + timeoutMs; ; await pause(node, POLL_MS)) {
+  for (const endMs = hostNowMs() + timeoutMs; ; await pause(node, POLL_MS)) {
     const report = await node.report();
-    if (report.role === "leader" || report.commitIndex > report.snapshotIndex || performance.now() >= endMs)
-      return report;
+    if (report.role === "leader" || report.commitIndex > report.snapshotIndex || hostNowMs() >= endMs) return report;
   }
 }
 

@@ -4,10 +4,10 @@
  *
  * `close` may be called at any moment. A resource that finishes opening after that is closed at once.
  */
-import { setTimeout as sleep } from "node:timers/promises";
 import { GraftError } from "../errors.ts";
 import type { TransferBy } from "../operations/diagnostics/leader-change/observation.ts";
 import type { NodeSample } from "../operations/probes/sample.ts";
+import { sleep } from "../platform/timers.ts";
 import type { MemberChange } from "../raft/core/event.ts";
 import type { StateHash } from "../raft/driver/apply/state-hash.ts";
 import type { Driver } from "../raft/driver/driver.ts";

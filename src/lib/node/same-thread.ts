@@ -5,6 +5,7 @@
 
 import type { NodeSample } from "../operations/probes/sample.ts";
 import { within } from "../platform/deadline.ts";
+import { queueMicrotask } from "../platform/timers.ts";
 import type { MemberChange } from "../raft/core/event.ts";
 import type { StateHash } from "../raft/driver/apply/state-hash.ts";
 import type { NodeReport } from "../raft/driver/report.ts";

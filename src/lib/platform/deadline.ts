@@ -1,5 +1,6 @@
 /** Puts a time limit on waiting for a promise. */
 import type { Clock, Timer } from "../raft/ports/clock.ts";
+import { clearTimeout, setTimeout } from "./timers.ts";
 
 /** Node.js fires a timer with a longer delay at once. */
 const NODE_MS_MAX = 2 ** 31 - 1;

@@ -2,8 +2,8 @@
  * The host's real timers and clocks, even while a test replaces them with fakes.
  *
  * Leases are a contract with other threads and processes, whose time goes on. A client on a fake clock would stop renewing its lease
- * and still believe that it holds its locks. The build therefore routes every timer and clock of the package, and of its bundled
- * dependencies, through `hostTime` (see `bundled-globals.ts`).
+ * and still believe that it holds its locks. Every timer and clock of the package therefore goes through `hostTime`. The
+ * library imports them from `timers.ts`, and the build gives them to all other bundled code (see `bundled-globals.ts`).
  *
  * The functions are captured when this module loads. If they are already faked then, the real ones are recovered.
  */

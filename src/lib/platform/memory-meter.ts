@@ -5,6 +5,7 @@ import { getHeapSpaceStatistics, getHeapStatistics } from "node:v8";
 import { resourceLimits } from "node:worker_threads";
 import type { OpenMemoryMeter } from "../raft/ports/memory.ts";
 import { cgroupLimitBytes } from "./cgroup-limit.ts";
+import { hostNowMs } from "./timers.ts";
 
 const MIB = 2 ** 20;
 /** A container's limit can be changed while it runs, and reading it takes several system calls. */
@@ -21,7 +22,7 @@ export const openMemoryMeter: OpenMemoryMeter = (onCollection, limitBytes) => {
   const observer = new PerformanceObserver((list) => {
     for (const entry of list.getEntries())
       onCollection({
-        agoMs: performance.now() - entry.startTime,
+        agoMs: hostNowMs() - entry.startTime,
         forMs: entry.duration,
         liveBytes: isFull(entry) ? oldSpaceBytes() : null,
       });
@@ -29,7 +30,7 @@ export const openMemoryMeter: OpenMemoryMeter = (onCollection, limitBytes) => {
   observer.observe({ entryTypes: ["gc"] });
   return {
     read() {
-      const nowMs = performance.now();
+      const nowMs = hostNowMs();
       if (nowMs >= limit.untilMs)
         limit = { bytes: limitBytes ?? Math.min(cgroupLimitBytes(), totalmem()), untilMs: nowMs + LIMIT_KEPT_MS };
       const residentBytes = process.memoryUsage.rss();

@@ -5,15 +5,14 @@
  * late after a pause can therefore wait until the frames that arrived during the pause have been read.
  */
 import type { Clock, WallClock } from "../raft/ports/clock.ts";
-import { hostTime } from "./host-time.ts";
 import { SharedTimer } from "./shared-timer.ts";
+import { hostNowMs, hostWallMs, setImmediate } from "./timers.ts";
 
-const nowMs = (): number => hostTime.nowMs();
-const timer = new SharedTimer(nowMs);
+const timer = new SharedTimer(hostNowMs);
 
 export const realClock: Clock & WallClock = {
-  nowMs,
-  wallMs: () => Date.now(),
+  nowMs: hostNowMs,
+  wallMs: hostWallMs,
   at: (atMs, callback) => timer.at(atMs, callback),
   afterInput(callback) {
     setImmediate(callback);

@@ -9,6 +9,7 @@
  */
 import { AsyncResource } from "node:async_hooks";
 import type { Timer } from "../raft/ports/clock.ts";
+import { clearTimeout, setTimeout } from "./timers.ts";
 
 /** From this duration on, one more millisecond does not matter. */
 const LONG_MS = 50;

@@ -9,6 +9,7 @@
  */
 import { basename } from "node:path";
 import type { GraftError } from "../errors.ts";
+import { clearTimeout, setTimeout } from "../platform/timers.ts";
 import type { FileStatus, Io } from "./io-calls.ts";
 import { folderLost } from "./storage-errors.ts";
 

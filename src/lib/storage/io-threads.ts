@@ -13,6 +13,7 @@
  */
 import { Worker } from "node:worker_threads";
 import { freeIfLarge } from "../platform/large-buffers.ts";
+import { clearTimeout, setTimeout } from "../platform/timers.ts";
 import { COPIED_BYTES_MAX, IO_PROGRAM, type Io, type IoCalls, type IoReply, type WriteReply } from "./io-calls.ts";
 
 /** The log, a spare segment, a snapshot and the check of the folder can each have one call in progress. */

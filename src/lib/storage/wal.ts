@@ -26,6 +26,7 @@
  */
 
 import { type GraftError, isGraftError } from "../errors.ts";
+import { queueMicrotask } from "../platform/timers.ts";
 import type { LogPosition } from "../raft/core/types.ts";
 import type { FileLock } from "../raft/ports/file-system.ts";
 import type { Recovered, Storage, StorageBatch } from "../raft/ports/storage.ts";

@@ -1,17 +1,17 @@
 /** The application's side of a drain, and the `run()` loop. Time is virtual. */
 
 import { AsyncResource } from "node:async_hooks";
-import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { beforeEach, describe, expect, test, vi } from "vitest";
 import { GraftError } from "../../../src/lib/errors.ts";
 import { LeaseCell, newLeaseBuffer } from "../../../src/lib/node/lease-cell.ts";
 import { type Lead, LeaseGuard } from "../../../src/lib/node/lease-guard.ts";
 import { closedForCaller } from "../../../src/lib/platform/running-jobs.ts";
+import { useFakeHostTime } from "../../support/fake-timers.ts";
 
 const CLOCKS = { monotonicNs: () => BigInt(Date.now()) * 1_000_000n, wallMs: () => Date.now() };
 const DRAIN_MS = 1_000;
 
-beforeEach(() => void vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "Date"] }));
-afterEach(() => void vi.useRealTimers());
+beforeEach(() => useFakeHostTime({ toFake: ["setTimeout", "clearTimeout", "Date"] }));
 
 async function settle(): Promise<void> {
   for (let turns = 0; turns < 3; turns += 1) await new Promise(setImmediate);

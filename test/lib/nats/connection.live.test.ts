@@ -14,6 +14,7 @@ import { createAppliedPublisher } from "../../../src/lib/operations/diagnostics/
 import { realClock } from "../../../src/lib/platform/real-clock.ts";
 import type { TransportIdentity } from "../../../src/lib/raft/ports/transport.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
+import { useFakeHostTime } from "../../support/fake-timers.ts";
 import { heartbeat, identityOf, Recorder } from "../node/transport/node.ts";
 import { WeakLine } from "../node/transport/weak-line.ts";
 
@@ -244,8 +245,7 @@ test("a refused subscription is retried until the server accepts it", async () =
   );
   const link = await connectNats({ servers: [await listening(server)], name: "n1", pingIntervalMs: 3_600_000 });
   cleanups.push(() => link.close());
-  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
-  cleanups.push(async () => void vi.useRealTimers());
+  useFakeHostTime({ toFake: ["setTimeout", "clearTimeout"] });
   const onRefused = (): void => void reported.emit("refused");
   const refusedOnce = once(reported, "refused");
   link.subscribe("a", () => {}, onRefused);

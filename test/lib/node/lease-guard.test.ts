@@ -1,6 +1,7 @@
-import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { beforeEach, describe, expect, test, vi } from "vitest";
 import { LeaseCell, newLeaseBuffer } from "../../../src/lib/node/lease-cell.ts";
 import { LeaseGuard } from "../../../src/lib/node/lease-guard.ts";
+import { useFakeHostTime } from "../../support/fake-timers.ts";
 
 /** The clocks are those of the fake timers, so that a lease passes as timers fire. */
 const CLOCKS = { monotonicNs: () => BigInt(Date.now()) * 1_000_000n, wallMs: () => Date.now() };
@@ -63,8 +64,7 @@ async function roundsInATurn(call: () => Promise<void>): Promise<number> {
   return rounds;
 }
 
-beforeEach(() => void vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "Date"] }));
-afterEach(() => void vi.useRealTimers());
+beforeEach(() => useFakeHostTime({ toFake: ["setTimeout", "clearTimeout", "Date"] }));
 
 describe("lead()", () => {
   test("starts the work at once if the lease is held, passes the fencing token, and returns the work's result", async () => {

@@ -11,6 +11,7 @@ import { natsRefused } from "../../nats/errors.ts";
 import { members } from "../../nats/subjects.ts";
 import { within } from "../../platform/deadline.ts";
 import { namingCluster } from "../../platform/timeouts.ts";
+import { hostNowMs, setTimeout } from "../../platform/timers.ts";
 import { withResolvers } from "../../platform/with-resolvers.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import type { MembersReport, MembersRequest } from "../../raft/ports/members.ts";
@@ -109,7 +110,7 @@ export class MembersClient {
   async #request(request: MembersRequest): Promise<Done> {
     if (this.#isClosed) throw clientClosed();
     const { link, cluster, timeoutMs } = this.#options;
-    const call = new Call(performance.now() + timeoutMs);
+    const call = new Call(hostNowMs() + timeoutMs);
     const newInbox = await this.#inbox.choose(Math.min(LIST_WAIT_MS, timeoutMs / 4));
     if (this.#isClosed) throw clientClosed();
     const inbox = newInbox();
@@ -190,12 +191,12 @@ class Call {
   }
 
   get leftMs(): number {
-    return this.#endsAtMs - performance.now();
+    return this.#endsAtMs - hostNowMs();
   }
 
   /** Moves the deadline to `ms` from now. Only the first call has an effect. */
   extend(ms: number): void {
-    if (!this.isExtended) this.#endsAtMs = performance.now() + ms;
+    if (!this.isExtended) this.#endsAtMs = hostNowMs() + ms;
     this.isExtended = true;
   }
 

@@ -3,6 +3,7 @@
  * sent once, and never waits for the response to another request.
  */
 import { freeIfLarge } from "../../platform/large-buffers.ts";
+import { queueMicrotask } from "../../platform/timers.ts";
 import type { BatchAnswer } from "../../wire/client-batches.ts";
 import { ANSWER_OVERHEAD_BYTES, encodeAnswers, RESPONSE_OVERHEAD_BYTES } from "../../wire/listener-codec.ts";
 

@@ -9,6 +9,7 @@ import { MessageChannel, type MessagePort, Worker } from "node:worker_threads";
 import { type Remote, wrap } from "comlink";
 import nodeEndpoint from "comlink/dist/umd/node-adapter.js";
 import { GraftError } from "../../errors.ts";
+import { hostWallMs, setTimeout } from "../../platform/timers.ts";
 import { LeaseCell, newLeaseBuffer } from "../lease-cell.ts";
 import { DRAIN_MS_DEFAULT, LeaseGuard } from "../lease-guard.ts";
 import { thrownByWorker } from "./error-transfer.ts";
@@ -149,7 +150,7 @@ export class NodeWorker<Api extends NodeApi = NodeApi> {
     // `once` cannot be used, because it rejects when the worker dies of an error.
     const exited = new Promise<void>((resolve) =>
       this.#worker.once("exit", (exitCode) => {
-        this.#exitedAtMs = Date.now();
+        this.#exitedAtMs = hostWallMs();
         if (!this.#isTerminated && !this.#hasReportedStop) this.#error ??= exitError(this.#nodeId, exitCode);
         resolve();
       }),

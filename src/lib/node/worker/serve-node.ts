@@ -7,6 +7,7 @@ import { parentPort } from "node:worker_threads";
 import { expose } from "comlink";
 import nodeEndpoint from "comlink/dist/umd/node-adapter.js";
 import { pino } from "pino";
+import { queueMicrotask } from "../../platform/timers.ts";
 import { useThreadPool } from "../../storage/io.ts";
 import type { NodeEnvironment } from "../environment.ts";
 import { LeaseCell } from "../lease-cell.ts";

@@ -2,9 +2,9 @@
 import { constants, openSync } from "node:fs";
 import { Socket } from "node:net";
 import type { Writable } from "node:stream";
-import { setTimeout as sleep } from "node:timers/promises";
 import { codeOf } from "../../errors.ts";
 import type { NamedStream } from "../../platform/named-stream.ts";
+import { sleep } from "../../platform/timers.ts";
 import { backupNotWritten } from "./backup-errors.ts";
 import { type BackupWriter, encodeBackup } from "./backup-format.ts";
 

@@ -7,6 +7,7 @@
 
 import { causedError, reasonError } from "../../errors.ts";
 import { within } from "../../platform/deadline.ts";
+import { clearTimeout, setTimeout } from "../../platform/timers.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import type { WallClock } from "../../raft/ports/clock.ts";
 import type { Logger } from "../../raft/ports/log.ts";

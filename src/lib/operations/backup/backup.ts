@@ -6,10 +6,10 @@
 
 import { stat } from "node:fs/promises";
 import type { Writable } from "node:stream";
-import { setTimeout as sleep } from "node:timers/promises";
 import { type ErrorCode, type GraftError, isGraftError } from "../../errors.ts";
 import { NamedStream, nameOf } from "../../platform/named-stream.ts";
 import { explainTimeout } from "../../platform/timeouts.ts";
+import { hostNowMs, sleep } from "../../platform/timers.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import type { StoreCounts } from "../../store/namespaces.ts";
 import { type OperatorChannel, type OperatorOptions, openOperatorChannel } from "../operator/channel.ts";
@@ -92,7 +92,7 @@ async function copyFromAnyNode(
   const { callTimeoutMs: timeoutMs = BACKUP_TIMEOUT_MS, signal } = settings;
   const failures = new Map<NodeId, GraftError>();
   const isUntried = ({ id }: MemberStatus): boolean => !failures.has(id);
-  for (let endsAtMs = performance.now() + timeoutMs; ; await sleep(RETRY_PAUSE_MS)) {
+  for (let endsAtMs = hostNowMs() + timeoutMs; ; await sleep(RETRY_PAUSE_MS)) {
     signal?.throwIfAborted();
     const status = await requestStatus(channel, STATUS_MS);
     onStep(`its state is ${status.state}`);
@@ -105,12 +105,12 @@ async function copyFromAnyNode(
         if (!writer.canStartOver) throw nodesFailed(channel.cluster, failures.set(node, error));
         if (error.code === "NOT_LEADER") continue;
         failures.set(node, error);
-        endsAtMs = performance.now() + timeoutMs;
+        endsAtMs = hostNowMs() + timeoutMs;
       }
     }
     const isWorthWaiting =
       status.state === "noAnswer" || status.nodes.some((node) => isUntried(node) && mayServe(node));
-    if (!isWorthWaiting || performance.now() >= endsAtMs) throw failureOf(status, failures);
+    if (!isWorthWaiting || hostNowMs() >= endsAtMs) throw failureOf(status, failures);
   }
 }
 

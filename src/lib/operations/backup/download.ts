@@ -5,9 +5,9 @@
  * on the node's disk therefore never gets a valid checksum in the backup.
  */
 import { randomBytes } from "node:crypto";
-import { setTimeout as sleep } from "node:timers/promises";
 import { crc32 } from "node:zlib";
 import { type ErrorCode, GraftError, isGraftError, reasonError } from "../../errors.ts";
+import { clearInterval, hostNowMs, setInterval, sleep } from "../../platform/timers.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import type { OperatorChannel } from "../operator/channel.ts";
 import type { ProgressOptions } from "./arguments.ts";
@@ -56,14 +56,14 @@ export class Download {
   /** Resolves when the node has a snapshot that holds every write that was acknowledged before this call. */
   async open(): Promise<ReadyReply> {
     const timeoutMs = Math.max(PREPARATION_STALL_MS, this.#options.timeoutMs);
-    let grown = { bytes: 0, atMs: performance.now() };
+    let grown = { bytes: 0, atMs: hostNowMs() };
     for (;;) {
       const reply = await this.#request({ type: "open" });
       if (reply?.type === "ready") return reply;
       if (reply?.type !== "preparing") throw unusable("the reply is malformed, or comes from a newer version");
       this.#options.onProgress?.({ bytes: reply.bytes, totalBytes: null });
-      if (reply.bytes !== grown.bytes) grown = { bytes: reply.bytes, atMs: performance.now() };
-      if (performance.now() - grown.atMs > timeoutMs)
+      if (reply.bytes !== grown.bytes) grown = { bytes: reply.bytes, atMs: hostNowMs() };
+      if (hostNowMs() - grown.atMs > timeoutMs)
         throw new GraftError("TIMED_OUT", `the snapshot has not grown for ${timeoutMs} ms`, { timeoutMs });
     }
   }
@@ -107,17 +107,17 @@ export class Download {
   }
 
   async #read(offset: number, length: number): Promise<Uint8Array> {
-    const sentAtMs = performance.now();
+    const sentAtMs = hostNowMs();
     const reply = await this.#request({ type: "read", offset, length });
     if (reply?.type !== "data" || reply.data.length !== length)
       throw unusable("the node sent other data than was requested");
-    this.#readSize.replied(length, performance.now() - sentAtMs);
+    this.#readSize.replied(length, hostNowMs() - sentAtMs);
     return reply.data;
   }
 
   async #request(step: TransferStep): Promise<TransferReply | null> {
     const { channel, node, timeoutMs, signal } = this.#options;
-    const endsAtMs = performance.now() + timeoutMs;
+    const endsAtMs = hostNowMs() + timeoutMs;
     for (let unheard = 0; ; await sleep(RETRY_PAUSE_MS)) {
       signal?.throwIfAborted();
       if (this.#isClosed) return null;
@@ -127,7 +127,7 @@ export class Download {
       } catch (error) {
         if (!isGraftError(error) || !WORTH_REPEATING.includes(error.code)) throw error;
         if (error.code === "NODE_STOPPED") unheard += 1;
-        if (unheard >= UNHEARD_MAX || performance.now() >= endsAtMs) throw error;
+        if (unheard >= UNHEARD_MAX || hostNowMs() >= endsAtMs) throw error;
       }
     }
   }

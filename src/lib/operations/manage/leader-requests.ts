@@ -9,6 +9,7 @@ import { abortablePause } from "../../client/calls/signals.ts";
 import { clientClosed, GraftError, isGraftError } from "../../errors.ts";
 import { within } from "../../platform/deadline.ts";
 import { realClock } from "../../platform/real-clock.ts";
+import { hostNowMs } from "../../platform/timers.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import type { LinkFrame } from "../../raft/ports/nats-link.ts";
 import type { OperatorChannel } from "../operator/channel.ts";
@@ -43,8 +44,8 @@ export class LeaderRequests {
    * NATS_UNREACHABLE, CLIENT_CLOSED or the leader's error
    */
   async send(bytes: Uint8Array, kind: "read" | "change"): Promise<Uint8Array> {
-    const endsAtMs = performance.now() + this.#timeoutMs;
-    const leftMs = (): number => Math.max(1, Math.ceil(endsAtMs - performance.now()));
+    const endsAtMs = hostNowMs() + this.#timeoutMs;
+    const leftMs = (): number => Math.max(1, Math.ceil(endsAtMs - hostNowMs()));
     let isInDoubt = false;
     for (let attemptMs = FIRST_ATTEMPT_MS; ; ) {
       let isSent = false;

@@ -6,6 +6,7 @@ import { adoptNats, connectNats, type NatsOptions } from "../../nats/connection.
 import { natsRefused, natsUnreachable } from "../../nats/errors.ts";
 import { operatorInbox, operatorRequest } from "../../nats/subjects.ts";
 import { within } from "../../platform/deadline.ts";
+import { queueMicrotask } from "../../platform/timers.ts";
 import type { NatsClientConnection } from "../../raft/ports/nats-connection.ts";
 import type { LinkFrame, NatsLink } from "../../raft/ports/nats-link.ts";
 import { answerFrom, membersErrorOf } from "../../wire/members-messages.ts";

@@ -1,5 +1,6 @@
 /** `checkDeterminism`, a helper for an application's tests. It needs no cluster. */
 import { GraftError, invalidOption, isRecord, reasonOf } from "../../errors.ts";
+import { setTimeout } from "../../platform/timers.ts";
 import { type CommandInput, isMachineDefinition, type MachineDefinition } from "./definition.ts";
 import { decodeMachineResult, encodeCall, valueIn } from "./format.ts";
 import { JSON_ALLOWED, NotJson } from "./json.ts";

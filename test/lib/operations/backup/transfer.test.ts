@@ -1,7 +1,7 @@
 /** One transfer between a node's `BackupSource` and a client's `Download`, over an in-memory NATS server. */
 import { randomBytes } from "node:crypto";
 import { crc32 } from "node:zlib";
-import { afterEach, describe, expect, test, vi } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import {
   BACKUP_READS_MAX,
   BackupSource,
@@ -15,11 +15,10 @@ import { OperatorChannel } from "../../../../src/lib/operations/operator/channel
 import { listenToOperator } from "../../../../src/lib/operations/operator/listener.ts";
 import { configurationOfVoters } from "../../../../src/lib/raft/core/types.ts";
 import type { PinnedSnapshot } from "../../../../src/lib/raft/ports/snapshots.ts";
+import { useFakeHostTime } from "../../../support/fake-timers.ts";
 import { MemoryNats } from "../../../support/memory-nats.ts";
 
 const QUIET = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
-
-afterEach(() => void vi.useRealTimers());
 
 function fixture(bytes = 300_000) {
   const data = randomBytes(bytes);
@@ -62,7 +61,7 @@ async function copy(download: Download): Promise<Buffer> {
 }
 
 const settled = (): Promise<void> => new Promise(setImmediate);
-const fakeTimers = () => vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] });
+const fakeTimers = () => useFakeHostTime({ toFake: ["setTimeout", "clearTimeout", "performance"] });
 
 test("the data arrives whole, and closing releases the snapshot", async () => {
   const { data, node, download } = fixture();
@@ -108,7 +107,7 @@ test("a lost reply is requested again", async () => {
   await one.open();
   const publish = vi.spyOn(link, "publish").mockReturnValueOnce(true);
   const copying = copy(one);
-  await vi.advanceTimersByTimeAsync(2000);
+  await vi.advanceTimersByTimeAsync(3000);
   expect((await copying).equals(data)).toBe(true);
   expect(publish).toHaveBeenCalledTimes(3);
 });
@@ -150,7 +149,7 @@ describe("the node", () => {
   });
 
   test("keeps the snapshot of a client whose pipe is full, until that client closes the transfer", async () => {
-    vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "setInterval", "clearInterval", "performance"] });
+    useFakeHostTime({ toFake: ["setTimeout", "clearTimeout", "setInterval", "clearInterval", "performance"] });
     const { node, download } = fixture();
     const one = download();
     await one.chunks(await one.open()).next();

@@ -1,15 +1,14 @@
 /** The probes and the metrics, over a made-up Raft thread and in virtual time. */
 import { readFileSync } from "node:fs";
-import { afterEach, expect, test, vi } from "vitest";
+import { expect, test, vi } from "vitest";
 import { GraftError } from "../../../../src/lib/errors.ts";
 import type { Why } from "../../../../src/lib/operations/diagnostics/leader-change/explain.ts";
 import { NodeMetrics } from "../../../../src/lib/operations/diagnostics/metrics/node-metrics.ts";
 import type { NodeStatus } from "../../../../src/lib/operations/operator/node-status.ts";
 import { NodeProbes, ProbedNode } from "../../../../src/lib/operations/probes/probes.ts";
 import type { NodeSample } from "../../../../src/lib/operations/probes/sample.ts";
+import { useFakeHostTime } from "../../../support/fake-timers.ts";
 import { statusOf } from "../operator/statuses.ts";
-
-afterEach(() => void vi.useRealTimers());
 
 const MEMORY = { heapBytes: 1, heapLimitBytes: 2, residentBytes: 3, residentLimitBytes: 4, budgetPercent: 93 };
 
@@ -48,7 +47,7 @@ test("a node without a leader is live but not ready, and other paths and methods
 });
 
 test("a thread that hangs is not live until it answers again, and gets only one request", async () => {
-  vi.useFakeTimers();
+  useFakeHostTime();
   const answers: ((sample: NodeSample) => void)[] = [];
   const probes = probesOver(() => new Promise((resolve) => answers.push(resolve)));
   const waiting = Promise.all([probes.health(), probes.health()]);
