@@ -1,4 +1,4 @@
-/** Lists the benchmarks by name. Add a new benchmark here and to the help text in `src/i18n`. */
+/** Lists the benchmarks by name. A new benchmark also needs the message `about.NAME` in `src/i18n`. */
 
 import { runOwnNode } from "./clusters/own-node.ts";
 import { coordination } from "./elections/coordination.ts";
@@ -9,7 +9,7 @@ import { figure16 } from "./elections/figure16.ts";
 import { heartbeat } from "./elections/heartbeat.ts";
 import { quickBench } from "./elections/quick.ts";
 import { transferBench } from "./elections/transfer.ts";
-import type { Bench } from "./harness/bench.ts";
+import type { Benches } from "./harness/command.ts";
 import { DEGRADED_TURN, serveDegradedTurn } from "./systems/degraded/turn.ts";
 import { degraded } from "./systems/degraded.ts";
 import { FLOOR_MEMBER, runFloorMember } from "./systems/deployed/floor-member.ts";
@@ -26,7 +26,7 @@ import { GROWTH, serveGrowth } from "./throughput/growth.ts";
 import { scale } from "./throughput/scale.ts";
 import { SCALE_CLUSTER, serveScale } from "./throughput/scale-cluster.ts";
 
-export const BENCHES: Readonly<Record<string, Bench>> = {
+export const BENCHES: Benches = {
   election: electionBench,
   failover,
   transfer: transferBench,

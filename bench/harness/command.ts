@@ -1,102 +1,92 @@
 /**
- * Runs `npm run bench -- NAME [options]`. The exit code is 0 after a complete or interrupted run, 2 for an invalid
- * command line, and 1 for any other failure. The results so far are printed even after a failure.
+ * What `graft bench` and `npm run bench` share: their syntax, and the run of one benchmark from its options to its
+ * output. The results so far are printed even after an interruption or a failure.
  */
 import { loadavg } from "node:os";
-import type { Language } from "../../src/i18n/language.ts";
-import { type BenchRequest, BenchUsageError, type Parsed, parse } from "./arguments.ts";
+import type { ExitCode } from "../../src/cli/command.ts";
+import type { CommandDefinition, CommandRun } from "../../src/cli/define-command.ts";
+import type { CommandEnvironment } from "../../src/cli/environment.ts";
+import type { BENCH_EN } from "../../src/i18n/en/bench.ts";
+import { tuneGarbageCollection } from "../../src/lab/cluster/memory.ts";
+import { type BenchRequest, benchRequestOf } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
-import { benchTranslatorFor } from "./messages.ts";
-import { ProgressLine, type ProgressStream } from "./progress.ts";
+import { OWNERS } from "./flags.ts";
+import { benchText, benchTranslatorFor } from "./messages.ts";
+import { ProgressLine } from "./progress.ts";
 import { BenchRecorder } from "./record.ts";
 import { type BenchOutput, benchSummaryOf, print, printComparison, readEarlier, writeFiles } from "./report.ts";
 import { FORMAT, type ResultFile } from "./result-file.ts";
 import { type BenchSummary, machineInfo } from "./summary.ts";
 
-export interface BenchEnvironment {
-  readonly args: readonly string[];
-  readonly stdout: { write(text: string): unknown };
-  readonly stderr: ProgressStream;
-  readonly language: Language;
-  readonly benches: Readonly<Record<string, Bench>>;
-  /** The first Ctrl-C aborts this signal. */
-  readonly signal: AbortSignal;
-  /** Runs the same command in a process that profiles its threads, and returns its exit code. */
-  readonly profile: (wanted: BenchRequest) => number;
-  /** Called before any thread or process is started. */
-  readonly prepare: (wanted: BenchRequest) => void;
+/** The name of a benchmark, which has a line in the help. */
+export type BenchName<Key = keyof typeof BENCH_EN> = Key extends `about.${infer Name}` ? Name : never;
+export type Benches = Readonly<Partial<Record<BenchName, Bench>>>;
+
+export interface BenchTask extends BenchRequest {
+  readonly bench: Bench;
 }
 
-export async function runBenchCommand(environment: BenchEnvironment): Promise<number> {
-  const parsed = parseOrReport(environment);
-  if (parsed === null) return 2;
-  const translate = benchTranslatorFor(parsed.language);
-  if (parsed.help) {
-    environment.stdout.write(translate("help"));
-    return 0;
-  }
-  const bench = environment.benches[parsed.name];
-  if (bench === undefined) throw new Error(`no benchmark ${parsed.name}`);
-  if (parsed.cpuProf !== null) return environment.profile(parsed);
-  environment.prepare(parsed);
-  return measureAndReport(environment, parsed, bench, (summary) =>
-    environment.stdout.write(`${JSON.stringify(summary)}\n`),
-  );
-}
+type BenchSyntax = Required<
+  Pick<CommandDefinition<BenchTask, CommandEnvironment>, "subcommands" | "flagHelp" | "takenBy" | "settingsOf">
+>;
 
-type RunEnvironment = Pick<BenchEnvironment, "stdout" | "stderr" | "signal">;
+/** Returns the parts of a command's definition that follow from its benchmarks. `others` are only listed in the help. */
+export function benchSyntax(benches: Benches, others: readonly BenchName[] = []): BenchSyntax {
+  const names = Object.keys(benches) as BenchName[];
+  return {
+    subcommands: [...names, ...others].map((name) => ({ name, synopsis: name, help: benchText(`about.${name}`) })),
+    flagHelp: {
+      "election-timeout": benchText("help.election-timeout"),
+      heartbeat: benchText("help.heartbeat"),
+      lang: benchText("help.lang"),
+      lease: benchText("help.lease"),
+      pause: benchText("help.pause"),
+      rtt: benchText("help.rtt"),
+    },
+    takenBy: { ...OWNERS, case: names.filter((name) => benches[name]?.cases.length !== 0) },
+    settingsOf({ command, operands, given, badArguments }) {
+      const bench = benches[command as BenchName];
+      if (bench === undefined || operands.length > 0) throw badArguments();
+      return { ...benchRequestOf(command, bench, given.typed), bench };
+    },
+  };
+}
 
 /** These variables configure the user's own cluster. Without them here, no thread or child process can inherit them. */
 function clearClusterVariables(): void {
   for (const name of Object.keys(process.env)) if (/^(GRAFT|NATS)_/i.test(name)) delete process.env[name];
 }
 
-/** Runs one benchmark, for `graft bench` too, and returns the exit code. With `--json`, the results go to `emit`. */
+/** Runs one benchmark until it ends or `signal` is aborted. With `--json`, the results go to `emit`. */
 export async function measureAndReport(
-  environment: RunEnvironment,
-  parsed: BenchRequest,
-  bench: Bench,
+  run: CommandRun,
+  task: BenchTask,
+  signal: AbortSignal,
   emit: (summary: BenchSummary) => void,
-): Promise<number> {
-  const translate = benchTranslatorFor(parsed.language);
-  const output: BenchOutput = { out: environment.stdout, err: environment.stderr, translate };
-  const earlier = parsed.against === null ? null : readEarlier(output, parsed.against, parsed.name);
-  if (parsed.against !== null && earlier === null) return 2;
+): Promise<ExitCode> {
+  const { name, options, bench, against, out } = task;
+  const output: BenchOutput = { out: run.stdout, err: run.stderr, translate: benchTranslatorFor(run.language) };
+  const earlier = against === null ? null : readEarlier(output, against, name);
+  if (against !== null && earlier === null) return 2;
   clearClusterVariables();
-  const { result, error } = await measure(environment, parsed, bench);
-  if (parsed.json) emit(benchSummaryOf(result));
+  tuneGarbageCollection(Math.max(...options.nodes));
+  const { result, error } = await measure(run, task, signal);
+  if (run.json) emit(benchSummaryOf(result));
   else print(output, result, bench);
   // With `--json`, stdout holds only the JSON line, so the comparison goes to stderr.
-  const comparing = parsed.json ? { ...output, out: environment.stderr } : output;
-  if (parsed.against !== null && earlier !== null) printComparison(comparing, parsed.against, result, earlier, bench);
+  const comparing = run.json ? { ...output, out: run.stderr } : output;
+  if (against !== null && earlier !== null) printComparison(comparing, against, result, earlier, bench);
   // An empty result must not overwrite the files of an earlier run.
-  const isWritten =
-    parsed.out === null || result.cases.length === 0 || (await writeFiles(output, parsed.out, result, bench));
+  const isWritten = out === null || result.cases.length === 0 || (await writeFiles(output, out, result, bench));
   if (error !== null) throw error;
   return isWritten ? 0 : 1;
 }
 
-function parseOrReport({ args, benches, language, stderr }: BenchEnvironment): Parsed | null {
-  try {
-    return parse(args, benches, language);
-  } catch (error) {
-    if (!(error instanceof BenchUsageError)) throw error;
-    stderr.write(`${error.describe(benchTranslatorFor(requestedLanguage(args, language)))}\n`);
-    return null;
-  }
-}
-
-/** Finds `--lang` even in a command line that cannot be parsed. */
-function requestedLanguage(args: readonly string[], language: Language): Language {
-  const text = args.join(" ");
-  return /--lang[= ]zh\b/.test(text) ? "zh" : /--lang[= ]en\b/.test(text) ? "en" : language;
-}
-
 /** An error ends the run, but the results measured before it are kept. */
 async function measure(
-  { signal, stderr }: RunEnvironment,
-  { name, options, language }: BenchRequest,
-  bench: Bench,
+  { stderr, language }: CommandRun,
+  { name, options, bench }: BenchTask,
+  signal: AbortSignal,
 ): Promise<{ result: ResultFile; error: unknown }> {
   const record = new BenchRecorder();
   const progress = new ProgressLine(stderr, benchTranslatorFor(language)("measuring"));

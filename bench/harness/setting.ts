@@ -21,8 +21,8 @@ export const SETTING_FLAGS: readonly Flag[] = [
 ];
 
 /** Returns null if none of the flags is given. @throws UsageError */
-export function benchSettingOf(values: Readonly<Record<string, string>>): BenchSetting | null {
-  const typed = Object.entries(values).filter(([option]) => SETTING_FLAGS.some(({ name }) => name === option));
+export function benchSettingOf(values: ReadonlyMap<string, string>): BenchSetting | null {
+  const typed = [...values].filter(([option]) => SETTING_FLAGS.some(({ name }) => name === option));
   if (typed.length === 0) return null;
   const given = new GivenValues(new Map(typed), SETTING_FLAGS, {});
   const timing = timingOf(given);

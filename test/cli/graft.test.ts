@@ -103,7 +103,7 @@ describe("the selection of a subcommand", () => {
     ["lock a --ttl 2s --grace 1001ms -- job", '--grace cannot be "1001ms"; allowed: a time from 0 to half of --ttl'],
     ["elect a --ttl 10 -- job", '--ttl cannot be "10"; allowed: a time from 1s to 24h'],
     ["bench failvoer", "did you mean failover?"],
-    ["bench failover --case crush", '--case "crush": expected crash, kill'],
+    ["bench failover --case crush", '--case cannot be "crush"; allowed: one or more of crash, kill'],
     ["bench transfer --rtt 5ms", "--rtt has no meaning for transfer"],
     ["bench --lease 1s", "See graft bench --help."],
     ["kv get a --ttl 1s", "--ttl has no meaning for get"],

@@ -1,71 +1,9 @@
 /** The English messages of the benchmark command. */
 export const BENCH_EN = {
-  help: `npm run bench -- NAME [options]
-
-  deployed      three processes and the public client, beside etcd, JetStream and redlock
-  neighbours    a modest client beside a greedy one, compared with etcd; one change to 256 watches
-  degraded      steady writes while disks or links become slow, compared with etcd
-  timing        which election timeout and heartbeat suit a network (has its own --help)
-  quick         a first result for crash, freeze and heartbeats (takes the options of election)
-  election      time from the start of the process to the first leader
-  failover      time from a fault to the next leader, its lease, and the first acknowledged write
-  transfer      duration of a leadership transfer, and the gap in a client's writes
-  heartbeat     heartbeat jitter, and CPU use of an idle cluster
-  commit        latency and throughput of commits and reads
-  coordination  hand-over of a job between replicas
-  scale         cost of many nodes, keys and clients, and of long logs
-  figure16      the ten curves of the Raft paper's Figure 16
-  endurance     memory and disk use over millions of commits
-
-Common options:
-  --trials N          trials per case (the defaults take one to six minutes; endurance uses --commits)
-  --nodes N           cluster size; commit and scale accept a comma-separated list
-  --case NAME,NAME    run only these cases
-  --out DIR           write NAME.json with the samples, and a chart as NAME.svg and NAME.png
-  --against FILE      compare each case with the JSON file of an earlier run
-  --json              print a one-line summary
-  --cpu-prof DIR      write a profile of each thread to DIR, and print the most expensive functions
-  --lang en|zh        language of messages (default: from the environment)
-  --help
-
-Options of some benchmarks:
-  --broker embedded|nats-server      election, failover, transfer, heartbeat, commit, coordination (embedded)
-  --peers NAME,NAME                  also measure, in turns: graft (failover); etcd (commit, deployed, scale);
-                                     jetstream, floor (commit, deployed); redlock (deployed)
-  --rtt, --jitter, --loss, --sync, --pause, --pause-every, --election-timeout, --heartbeat, --lease
-                                     election, failover, heartbeat: one setting on one network (see timing --help)
-  --seconds N                        deployed (3), neighbours (5), degraded (8): time for each figure
-  --runs N                           deployed, neighbours, degraded, scale (keys, clients): runs to combine (1)
-  --keys N,N                         scale: sizes of the store (100000,1000000)
-  --systems NAME,NAME                neighbours: graft-ts, released, etcd, jetstream (all)
-  --lines loopback,100mbit           neighbours: the link of each member (both)
-  --released DIR                     deployed: also measure the built package in DIR; neighbours: its greedy client
-  --outstanding N,N                  commit: concurrent requests (1,16,128,256,1024)
-  --connections N,N                  commit: client connections (1,8)
-  --value-bytes N,N                  commit: value sizes (256)
-  --commits N, --snapshot-every N    endurance
-
-Ctrl-C stops the run cleanly and prints the results so far.
-Results include the host's load, because other work on the host distorts them.
-See docs/reference/benchmarks.md for details.
-`,
-  "usage.noBench": "name a benchmark. Available: {known}",
-  "usage.unknownBench": "there is no benchmark {value}. Available: {known}",
-  "usage.unknownBenchNear": "there is no benchmark {value}. Did you mean {suggestion}?",
-  "usage.extra": "unexpected argument {value}: run one benchmark at a time",
-  "usage.unknownOption": "there is no option {value}. Available: {known}",
-  "usage.unknownOptionNear": "there is no option {value}. Did you mean {suggestion}?",
-  "usage.noValue": "{option} needs a value",
-  "usage.noValueWanted": "{option} takes no value",
-  "usage.badValue": "{option} {value}: expected {allowed}",
-  "usage.badPath": "{option} is empty: a path is needed",
-  "usage.oneNumber": "{option} {value}: this benchmark takes one number",
-  "usage.notBesidePeers": "{option} cannot be combined with --peers",
-  "usage.oneBesidePeers": "{option} {value}: with --peers it takes one number",
-  "usage.noPackage": "--released needs the folder of a built graft-ts package, but there is no {file}",
-  "usage.releasedTogether": "the system released in --systems and --released DIR go together",
-  "usage.sentence": "{problem}.",
-  "usage.foreign": "{option} does not apply to {bench}, only to {owners}",
+  "usage.notBesidePeers": "{option} cannot be combined with --peers.",
+  "usage.oneBesidePeers": "{option} {value}: with --peers it takes one number.",
+  "usage.noPackage": "--released needs the folder of a built graft-ts package, but there is no {file}.",
+  "usage.releasedTogether": "the system released in --systems and --released DIR go together.",
   "against.unreadable": "--against {file}: {reason}",
   "against.otherBench": "--against {file} holds results of {found}, not of {bench}",
   "against.otherMachine": "the earlier run used another host or version ({before}; now {now}): compare with care",
@@ -138,17 +76,25 @@ See docs/reference/benchmarks.md for details.
   "against.new": "not in the earlier run",
   summary: "measure elections, failover and heartbeats on this host",
   intro:
-    "Measures elections and heartbeats on a cluster that it starts on this host.\nIt connects to no server of yours. docs/reference/running-benchmarks.md lists the cases.",
-  "about.quick": "a first result for crash, freeze and heartbeats in about half a minute (the default)",
+    "Measures elections and heartbeats on a cluster that it starts on this host. The default is quick.\nIt connects to no server of yours. docs/reference/running-benchmarks.md lists the cases.",
+  "about.quick": "a first result for crash, freeze and heartbeats in about half a minute",
   "about.failover": "election latency: from a fault to a new leader, its lease, and the first write",
   "about.election": "a cold start: from the start of the process to the first leader",
   "about.heartbeat": "the gaps between heartbeats, and the CPU use of an idle cluster",
   "about.transfer": "a leadership transfer, and the gap in a client's writes",
   "about.figure16": "the ten curves of the Raft paper's Figure 16",
+  "about.commit": "latency and throughput of commits and reads",
+  "about.coordination": "the hand-over of a job between replicas",
+  "about.scale": "the cost of many nodes, keys and clients, and of long logs",
+  "about.endurance": "memory and disk use over millions of commits",
+  "about.deployed": "three processes and the public client, beside etcd, JetStream and redlock",
+  "about.neighbours": "a modest client beside a greedy one, compared with etcd; one change to 256 watches",
+  "about.degraded": "steady writes while disks or links become slow, compared with etcd",
+  "about.timing": "which election timeout and heartbeat suit a network (has its own --help)",
   "help.trials": "the trials of each case; for heartbeats, the seconds",
   "help.nodes": "the number of nodes (default: 3, and 5 for figure16)",
-  "help.case": "run only these cases of failover, heartbeat or figure16",
-  "help.broker": "the NATS server to start (default: embedded)",
+  "help.case": "run only these cases",
+  "help.broker": "the NATS server to start",
   "help.out": "write NAME.json with the samples to this folder",
   "help.against": "compare with the JSON file of an earlier run",
   "help.election-timeout": "the range of election timeouts",
@@ -157,13 +103,32 @@ See docs/reference/benchmarks.md for details.
   "help.lease": "the leader's lease (default: 60% of the shortest timeout)",
   "help.pause": "how long each node stands still now and then",
   "help.rtt": "the round trip that is added between nodes",
-  "allowed.trials": "a whole number from 1 to 1000000",
-  "allowed.nodes": "a whole number up to 99, from 3 for a failover",
+  "help.cpu-prof": "write a profile of each thread, and print the costliest functions",
+  "help.peers":
+    "also measure graft (failover), etcd (commit, deployed, scale), jetstream and floor (commit, deployed), or redlock (deployed)",
+  "help.seconds": "the time for each figure (deployed: 3, neighbours: 5, degraded: 8)",
+  "help.runs": "deployed, neighbours, degraded, scale: runs to combine",
+  "help.keys": "scale: the sizes of the store",
+  "help.systems": "neighbours: graft-ts, released, etcd, jetstream (default: all)",
+  "help.lines": "neighbours: each member's link, loopback or 100mbit (default: both)",
+  "help.released": "deployed, neighbours: also measure the built package in this folder",
+  "help.outstanding": "commit: concurrent requests",
+  "help.connections": "commit: client connections",
+  "help.value-bytes": "commit: the sizes of the values",
+  "help.commits": "endurance: the number of commits",
+  "help.snapshot-every": "endurance: the entries between two snapshots",
+  "allowed.number": "a whole number from {min} to {max}",
+  "allowed.numbers": "whole numbers from {min} to {max}, separated by commas",
+  "allowed.names": "one or more of {names}",
+  "allowed.folder": "the path of a folder",
   "allowed.case": "names of cases, such as crash,pause",
   "allowed.broker": "embedded or nats-server",
-  "allowed.out": "the path of a folder",
   "allowed.against": "a JSON file that --out has written",
   "example.trials": "enough failovers for a p99",
   "example.network": "your timeouts on a slower network",
+  "example.peers": "graft-ts beside etcd, with a chart",
+  "all.intro":
+    "Runs a benchmark on this host, which should be otherwise idle. The defaults take up to six minutes.\nSee docs/reference/running-benchmarks.md.",
+  "all.exit": "Exit codes: 0 measured, or interrupted with the results so far, 1 failure, 2 wrong usage.",
   exit: "Exit codes: 0 measured, 1 failure, 2 wrong usage, 130 interrupted, with the results so far.",
 } as const;

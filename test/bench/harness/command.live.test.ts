@@ -3,9 +3,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { Bench, BenchRun } from "../../../bench/harness/bench.ts";
-import { runBenchCommand } from "../../../bench/harness/command.ts";
 import { distributions } from "../../../bench/harness/picture.ts";
 import { profilesIn, topOfProfiles } from "../../../bench/harness/profiles.ts";
+import { npmBenchCommand } from "../../../bench/npm-command.ts";
+import { runCommand } from "../../../src/cli/command.ts";
 
 let folder = "";
 beforeEach(() => {
@@ -37,16 +38,12 @@ async function command(
   { isTTY = false, stop = new AbortController() } = {},
 ) {
   const [out, err]: [string[], string[]] = [[], []];
-  const code = await runBenchCommand({
-    args,
-    stdout: { write: (text) => out.push(text) },
-    stderr: { isTTY, write: (text) => err.push(text) },
-    language: "en",
-    benches: { transfer: bench },
-    signal: stop.signal,
-    profile: () => 0,
-    prepare: () => undefined,
-  });
+  const streamTo = (texts: string[]) => ({ isTTY, write: (text: string) => texts.push(text), on: () => undefined });
+  const environment = { args, env: { LANG: "en" }, stdout: streamTo(out), stderr: streamTo(err), nowMs: () => 0 };
+  const code = await runCommand(
+    npmBenchCommand({ transfer: bench }, () => stop.signal),
+    environment,
+  );
   return { code, out: out.join(""), err: err.join("") };
 }
 
@@ -127,7 +124,7 @@ describe("the benchmark command", () => {
       ["tranfser"],
     ])
       expect((await command(args, started)).code).toBe(2);
-    expect((await command(["tranfser", "--lang", "zh"])).err).toContain("是不是 transfer");
+    expect((await command(["tranfser", "--lang", "zh"])).err).toContain("是不是想写 transfer");
   });
 
   test("reports the samples so far when it is stopped", async () => {
@@ -146,19 +143,10 @@ describe("the benchmark command", () => {
     const failing = counting((_, trial) => {
       if (trial === 3) throw new Error("the cluster is gone");
     });
-    const out: string[] = [];
-    const run = runBenchCommand({
-      args: ["transfer"],
-      stdout: { write: (text) => out.push(text) },
-      stderr: { write: () => undefined },
-      language: "en",
-      benches: { transfer: failing },
-      signal: new AbortController().signal,
-      profile: () => 0,
-      prepare: () => undefined,
-    });
-    await expect(run).rejects.toThrow("the cluster is gone");
-    expect(out.join("")).toContain("wait: n 3,");
+    const { code, out, err } = await command(["transfer"], failing);
+    expect(code).toBe(1);
+    expect(err).toContain("the cluster is gone");
+    expect(out).toContain("wait: n 3,");
   });
 
   test("exits with 1 and names the folder if --out cannot be written", async () => {
@@ -168,8 +156,8 @@ describe("the benchmark command", () => {
   });
 
   test("prints its help in both languages", async () => {
-    expect((await command(["--help"])).out).toContain("Common options:");
-    expect((await command(["transfer", "--help", "--lang=zh"])).out).toContain("通用选项");
+    expect((await command(["--help"])).out).toContain("Usage: npm run bench --");
+    expect((await command(["transfer", "--help", "--lang=zh"])).out).toContain("领导权移交");
   });
 });
 

@@ -1,13 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { parse } from "../../../bench/harness/arguments.ts";
-import { BENCHES } from "../../../bench/registry.ts";
 import { operationCountOf, pressures, titleOf } from "../../../bench/systems/peers/contest.ts";
+import { requestOf } from "../request.ts";
 
-function optionsOf(...words: readonly string[]) {
-  const parsed = parse(["commit", ...words], BENCHES, "en");
-  if (parsed.help) throw new Error("help");
-  return parsed.options;
-}
+const optionsOf = (...words: readonly string[]) => requestOf("commit", ...words).options;
 
 describe("the load settings of a benchmark client", () => {
   test("default to 1 to 1024 outstanding requests, from 128 up also on 8 connections", () => {

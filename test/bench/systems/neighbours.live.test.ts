@@ -4,13 +4,12 @@ import { type AddressInfo, connect, createServer } from "node:net";
 import { buffer } from "node:stream/consumers";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { runJob } from "../../../bench/clusters/job-process.ts";
-import { parse } from "../../../bench/harness/arguments.ts";
 import { BenchRecorder } from "../../../bench/harness/record.ts";
-import { BENCHES } from "../../../bench/registry.ts";
 import { SYSTEMS } from "../../../bench/systems/deployed/turn.ts";
 import { recordNeighbours } from "../../../bench/systems/neighbours/figures.ts";
 import { SharedLine } from "../../../bench/systems/neighbours/line.ts";
 import { NEIGHBOURS_TURN, type NeighboursJob, type NeighboursResult } from "../../../bench/systems/neighbours/turn.ts";
+import { requestOf } from "../request.ts";
 
 test("two connections over one line get all their bytes, and together take at least the line's time", async () => {
   const sent = Buffer.from(Array.from({ length: 100_000 }, (_, at) => at % 251));
@@ -51,7 +50,7 @@ test("the figures pool the runs, count a written value once for each follower, a
 });
 
 describe("the option --released", () => {
-  const parsed = (...args: string[]) => parse(["neighbours", ...args], BENCHES, "en");
+  const parsed = (...args: string[]) => requestOf("neighbours", ...args);
 
   test("adds the system `released`", () => {
     expect(parsed()).toMatchObject({ options: { systems: ["graft-ts", "etcd", "jetstream"], released: null } });

@@ -1,11 +1,10 @@
 /** The flags of `graft timing`, and those that it shares with three benchmarks. */
 import { expect, test } from "vitest";
-import { parse } from "../../../bench/harness/arguments.ts";
-import { BENCHES } from "../../../bench/registry.ts";
 import { TIMING_COMMAND } from "../../../src/cli/commands/timing/command.ts";
+import { requestOf } from "../../bench/request.ts";
 
 const timing = (line: string) => TIMING_COMMAND.parse(line.split(" "), { GRAFT_HEARTBEAT: "1ms" });
-const bench = (line: string) => parse(line.split(" "), BENCHES, "en");
+const bench = (line: string) => requestOf(...line.split(" "));
 
 test("lists give every combination that a node accepts", () => {
   const settings = [
@@ -48,5 +47,5 @@ test("failover takes one setting, and refuses it where it would have no effect",
   expect(() => bench("failover --rtt 80ms --case kill")).toThrow("kill");
   expect(() => bench("failover --rtt 80ms --peers graft")).toThrow("--peers");
   expect(() => bench("failover --lease 1s")).toThrow("below the shortest election timeout");
-  expect(() => bench("commit --rtt 80ms")).toThrow("does not apply");
+  expect(() => bench("commit --rtt 80ms")).toThrow("has no meaning");
 });
