@@ -32,6 +32,7 @@ export const SCENARIO_EN = {
   "scenario.expected.lease": "a lease shorter than the shortest election timeout",
   "scenario.expected.size": "a number of nodes from 1 to 9",
   "scenario.expected.safeNumber": "a whole number below 2^53",
+  "scenario.expected.seed": "a seed from 0 to 999999999",
   "scenario.expected.duration": "a time of at most 500h",
   "scenario.expected.heartbeatInterval":
     "a heartbeat of at least 1ms, and at most a third of the shortest election timeout",

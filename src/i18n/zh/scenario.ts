@@ -33,6 +33,7 @@ export const SCENARIO_ZH: Readonly<Record<keyof typeof SCENARIO_EN, string>> = {
   "scenario.expected.lease": "短于最短选举超时的租约",
   "scenario.expected.size": "1 到 9 之间的节点数",
   "scenario.expected.safeNumber": "小于 2^53 的整数",
+  "scenario.expected.seed": "0 到 999999999 之间的种子",
   "scenario.expected.duration": "不超过 500h 的时间",
   "scenario.expected.heartbeatInterval": "不短于 1ms、不超过最短选举超时三分之一的心跳间隔",
   "scenario.expected.clockJump": "不超过 876000h（100 年）的跳变",

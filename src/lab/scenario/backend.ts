@@ -59,6 +59,8 @@ export interface ClusterView {
   /** All votes granted since the scenario began. */
   readonly votes: readonly GrantedVote[];
   readonly held: readonly HeldMessage[];
+  /** Returns the term of an entry, or null if the node is down or its log lacks the entry. Only the simulator reads logs. */
+  termAt?(node: string, index: number): number | null;
 }
 
 export type ScenarioAnswer =

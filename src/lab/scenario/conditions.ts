@@ -55,6 +55,10 @@ function isTrue(condition: ClusterCondition, view: ClusterView, bindings: Bindin
       return plays(nodeOf(condition.node), condition.role) === condition.is;
     case "applied":
       return condition.node === null ? allApplied(view) : hasApplied(view, nodeOf(condition.node));
+    case "commit":
+      return hasCommitted(nodeOf(condition.node), condition.compare, condition.index);
+    case "entry":
+      return hasEntry(nodeOf(condition.node), condition, view, bindings);
     case "stopped":
       return isStopped(nodeOf(condition.node), condition.code);
     case "member":
@@ -129,6 +133,21 @@ const isForming = ({ boundTo, waitsFor }: ScenarioNode, how: "bound" | "waits", 
 
 const hasApplied = ({ committedIndex }: ClusterView, { isRunning, appliedIndex }: ScenarioNode): boolean =>
   isRunning && appliedIndex >= committedIndex;
+
+const hasCommitted = ({ isRunning, commitIndex }: ScenarioNode, compare: Compare, index: number): boolean =>
+  isRunning && compares(commitIndex, compare, index);
+
+/** The log of a node that is down cannot be read, so both `has entry` and `has no entry` are false. */
+function hasEntry(
+  { id, isRunning }: ScenarioNode,
+  { index, term, is }: Extract<ScenarioCondition, { type: "entry" }>,
+  view: ClusterView,
+  bindings: Bindings,
+): boolean {
+  const actual = view.termAt?.(id, index) ?? null;
+  const isThere = actual !== null && (term === null || actual === bindings.term(term));
+  return isRunning && isThere === is;
+}
 
 function allApplied(view: ClusterView): boolean {
   const voters = view.nodes.filter(({ isRunning, membership }) => isRunning && membership === "voter");

@@ -124,7 +124,7 @@ export function assembleDriver(
       openMeter: (onCollection) => openMemoryMeter(onCollection, node.options.memoryLimitBytes),
       store: node.store,
     },
-    tracer: tracing,
+    tracer: environment.createTracer?.(viewer) ?? tracing,
     afterDrain: (nowMs, isDiskFull) => {
       slowness.poll(nowMs, isDiskFull);
       node.inspector.delays?.poll(nowMs);

@@ -27,6 +27,7 @@ import type { NatsLink } from "../raft/ports/nats-link.ts";
 import type { StateMachineFactory } from "../raft/ports/state-machine.ts";
 import type { Storage } from "../raft/ports/storage.ts";
 import type { ThreadMeter } from "../raft/ports/thread-meter.ts";
+import type { StepTracer, Viewer } from "../raft/ports/trace.ts";
 import type { HintSources } from "../raft/ports/transport.ts";
 import { realFileSystem } from "../storage/file-system.ts";
 import type { Store } from "../store/store.ts";
@@ -67,6 +68,8 @@ export interface NodeEnvironment {
   onState?(state: ServerState): void;
   /** Receives the object through which the node can be traced, before its first step. */
   onTracing?(tracing: Tracing): void;
+  /** Creates a tracer that sees every step and message, in place of the dashboard's, which samples them. */
+  createTracer?(viewer: Viewer): StepTracer | undefined;
 }
 
 /** The bundler defines this constant. */

@@ -188,7 +188,7 @@ describe("the cluster statement", () => {
   test("sets the given options, and leaves the others at their defaults", () => {
     const text =
       "cluster of 5, election timeout 150ms..300ms, heartbeat 50ms, lease 100ms, snapshot every 20 entries, keep 0 entries," +
-      " batches of 1 entries, segments of 4096 bytes, pieces of 100 bytes, network wan, priority n2 5\nadd n7";
+      " batches of 1 entries, segments of 4096 bytes, pieces of 100 bytes, network wan, seed 7, priority n2 5\nadd n7";
     expect(parseScenario(text)).toMatchObject({
       nodes: 7,
       cluster: {
@@ -202,6 +202,7 @@ describe("the cluster statement", () => {
         segmentBytes: 4_096,
         chunkBytes: 100,
         network: "wan",
+        seed: 7,
         priorities: new Map([["n2", 5]]),
       },
     });

@@ -8,6 +8,7 @@ const CENTURY_MS = 876_000 * 3_600_000;
 export const RANGES = {
   size: [1, 9],
   safeNumber: [0, Number.MAX_SAFE_INTEGER],
+  seed: [0, 999_999_999],
   duration: [0, DURATION_MS_MAX],
   heartbeatInterval: [1, DURATION_MS_MAX],
   clockJump: [-CENTURY_MS, CENTURY_MS],

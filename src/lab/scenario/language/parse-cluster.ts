@@ -27,6 +27,7 @@ const draftOf = (size: number): Draft => ({
   segmentBytes: null,
   chunkBytes: null,
   network: "lan",
+  seed: null,
   priorities: new Map(),
 });
 
@@ -44,6 +45,7 @@ function needOption(cursor: TokenCursor, names: Names, draft: Draft): void {
   else if (cursor.take("heartbeat")) draft.heartbeatMs = needTime(cursor, "heartbeatInterval");
   else if (cursor.take("lease")) needLease(cursor, draft);
   else if (cursor.take("network")) draft.network = cursor.needOneOf(NETWORKS);
+  else if (cursor.take("seed")) draft.seed = needNumber(cursor, "seed");
   else if (cursor.takeAll("formed", "by", "themselves")) draft.isSelfFormed = true;
   else if (cursor.take("priority")) needPriority(cursor, names, draft);
   else needSize(cursor, draft);

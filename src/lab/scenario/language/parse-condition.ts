@@ -1,6 +1,6 @@
 /**
  * Parses the conditions of `wait` and `expect`. A condition refers only to what is observable from outside a node,
- * including the node's report, so it means the same on every backend.
+ * including the node's report, so it means the same on every backend that can check it.
  */
 import type { TokenCursor } from "./cursor.ts";
 import { type Names, needFilter, needNode, needNumber, needText, takeNode } from "./keywords.ts";
@@ -85,6 +85,8 @@ function takeMember(cursor: TokenCursor, node: NodeName): ScenarioCondition | nu
 function takeDoing(cursor: TokenCursor, names: Names, node: NodeName): ScenarioCondition | null {
   if (cursor.take("applied")) return { type: "applied", node };
   if (cursor.take("term")) return { type: "term", node, ...needTermCompared(cursor, names) };
+  if (cursor.take("commit"))
+    return { type: "commit", node, compare: cursor.takeOneOf(COMPARISONS) ?? "=", index: needNumber(cursor) };
   if (cursor.take("stopped"))
     return { type: "stopped", node, code: cursor.take("with") ? needText(cursor, "code") : null };
   if (cursor.take("votes")) return votes(cursor, names, node);
@@ -94,9 +96,16 @@ function takeDoing(cursor: TokenCursor, names: Names, node: NodeName): ScenarioC
   if (cursor.take("crossed")) return { type: "crossed", node, is: true };
   if (!cursor.take("has")) return null;
   const is = !cursor.take("no");
+  if (cursor.take("entry")) return entry(cursor, names, node, is);
   if (is) cursor.take("a");
   const what = cursor.needOneOf(["lease", "snapshot"] as const);
   return { type: what, node, is };
+}
+
+/** `n2 has entry 4`, `n2 has no entry 4 of term 1` */
+function entry(cursor: TokenCursor, names: Names, node: NodeName, is: boolean): ScenarioCondition {
+  const index = needNumber(cursor);
+  return { type: "entry", node, index, term: cursor.takeAll("of", "term") ? needTerm(cursor, names) : null, is };
 }
 
 function votes(cursor: TokenCursor, names: Names, voter: NodeName): ScenarioCondition {

@@ -129,8 +129,8 @@ function give(cursor: TokenCursor, names: Names): Action {
   return { type: "let", name, value: cursor.needType("node", "word").text };
 }
 
-/** A live cluster cannot hold messages, and is already formed when its scenario begins. */
-const SIMULATED_CONDITIONS: readonly ScenarioCondition["type"][] = ["held", "forming"];
+/** A live cluster cannot hold messages or show its logs, and is already formed when its scenario begins. */
+const SIMULATED_CONDITIONS: readonly ScenarioCondition["type"][] = ["held", "entry", "forming"];
 
 function onlyOf(action: Action): Statement["only"] {
   switch (action.type) {

@@ -58,6 +58,8 @@ export interface ScenarioCluster {
   /** The size of a snapshot chunk, or null for the default. */
   readonly chunkBytes: number | null;
   readonly network: Network;
+  /** The seed to use if the command line gives none, or null for the default. */
+  readonly seed: number | null;
   /** The leadership priority of each node. Unlisted nodes have priority 0. */
   readonly priorities: ReadonlyMap<NodeName, number>;
 }
@@ -129,6 +131,16 @@ export type ScenarioCondition =
   | { readonly type: "role"; readonly node: NodeName; readonly role: ScenarioRole; readonly is: boolean }
   /** All committed entries are applied on `node` or, if `node` is null, on all running voters. */
   | { readonly type: "applied"; readonly node: NodeName | null }
+  /** Compares the commit index of `node`. */
+  | { readonly type: "commit"; readonly node: NodeName; readonly compare: Compare; readonly index: number }
+  /** Whether the log of `node` has an entry at `index`, which must be of `term` unless that is null. */
+  | {
+      readonly type: "entry";
+      readonly node: NodeName;
+      readonly index: number;
+      readonly term: TermName | null;
+      readonly is: boolean;
+    }
   | { readonly type: "stopped"; readonly node: NodeName; readonly code: string | null }
   | {
       readonly type: "member";

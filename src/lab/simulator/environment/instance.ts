@@ -10,6 +10,7 @@ import type { ServerState } from "../../../lib/raft/core/state.ts";
 import type { Timing } from "../../../lib/raft/core/types.ts";
 import type { Driver } from "../../../lib/raft/driver/driver.ts";
 import type { FormationWait } from "../../../lib/raft/ports/formation.ts";
+import type { StepTracer, Viewer } from "../../../lib/raft/ports/trace.ts";
 import { createCodec } from "../../../lib/wire/codec.ts";
 import type { ServerView } from "../../checkers/server-view.ts";
 import type { Rng } from "../../rng.ts";
@@ -23,6 +24,13 @@ import type { SimulatedLink } from "./link.ts";
 import type { MemoryFileSystem } from "./memory/memory-file-system.ts";
 import { ObservedStore, observedCodec, observedStorage } from "./observers.ts";
 import type { Trace } from "./trace.ts";
+
+/** Watches every step of every node. `name` is the name of a process, which two processes with one `id` do not share. */
+export interface NodeObserver {
+  /** Called for each instance before its first step. */
+  nodeStarted(name: string, id: string, viewer: Viewer): StepTracer;
+  nodeEnded(name: string): void;
+}
 
 /** What all instances of a simulation share. */
 export interface SharedEnvironment {
@@ -40,6 +48,7 @@ export interface SharedEnvironment {
   readonly cpuFactor?: number;
   /** Whether a node also runs all that only observes it, as a real node does. This makes a run slower. */
   readonly hasDiagnostics?: boolean;
+  readonly observer?: NodeObserver | undefined;
 }
 
 export interface NodeInstance {
@@ -73,6 +82,7 @@ export function createInstance(name: string, rng: Rng, shared: SharedEnvironment
 }
 
 export interface SimulatedMachine {
+  readonly id: string;
   /** The name of the process and of its connection. */
   readonly name: string;
   readonly files: MemoryFileSystem;
@@ -91,7 +101,7 @@ export function environmentOf(
   instance: NodeInstance,
   machine: SimulatedMachine,
   rng: Rng,
-  { loop, broker, checkers, hasDiagnostics }: SharedEnvironment,
+  { loop, broker, checkers, hasDiagnostics, observer }: SharedEnvironment,
   onSend: (message: Message) => void,
 ): NodeEnvironment {
   const { host, name } = instance;
@@ -120,6 +130,7 @@ export function environmentOf(
     randomHex: () => rng.hex(),
     randomSeed: () => rng.bits(),
     watchStorage: (storage) => observedStorage(storage, name, checkers),
+    createTracer: (viewer) => observer?.nodeStarted(machine.name, machine.id, viewer),
     onState: (state) => {
       instance.state = state;
       checkers.restartMemory.starts(name, state);

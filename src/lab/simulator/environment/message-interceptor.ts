@@ -6,6 +6,7 @@
  * blocked.
  */
 
+import type { Message } from "../../../lib/raft/core/message.ts";
 import { createCodec } from "../../../lib/wire/codec.ts";
 import type { Filter } from "../../faults/fault.ts";
 import type { Rng } from "../../rng.ts";
@@ -23,6 +24,7 @@ export interface LinkDelay {
 
 interface Held extends HeldMessage {
   readonly transit: InTransit;
+  readonly content: Message;
 }
 
 export class MessageInterceptor {
@@ -36,6 +38,8 @@ export class MessageInterceptor {
   /** The due time of the last delayed frame on each link. */
   readonly #lateUntilMs = new Map<string, number>();
   broker: SimulatedBroker | null = null;
+  /** Called when a message is held, and again when it is delivered or dropped. */
+  onHold: (message: Message, to: string, isHeld: boolean) => void = () => undefined;
 
   constructor(loop: EventLoop, rng: Rng) {
     this.#loop = loop;
@@ -84,6 +88,7 @@ export class MessageInterceptor {
 
   drop(filter: Filter<string>): number {
     const before = this.#held.length;
+    for (const held of this.#held) if (passes(filter, held)) this.onHold(held.content, held.to, false);
     this.#held = this.#held.filter((held) => !passes(filter, held));
     return before - this.#held.length;
   }
@@ -102,17 +107,18 @@ export class MessageInterceptor {
       if (message !== null && this.#blocks.some((filter) => passes(filter, message))) return true;
       if (message !== null && this.#holds.some((filter) => passes(filter, message))) {
         this.#held.push({ ...message, transit });
+        this.onHold(message.content, message.to, true);
         return true;
       }
     }
     return this.#isLate(transit);
   }
 
-  #read({ from, to, frame }: InTransit): HeldMessage | null {
+  #read({ from, to, frame }: InTransit): Omit<Held, "transit"> | null {
     if (!frame.subject.startsWith("graft.")) return null;
     const decoded = this.#codec.decode(frame.bytes);
     if (!decoded.ok || decoded.frame.message === null) return null;
-    return { type: decoded.frame.message.body.type, from, to };
+    return { type: decoded.frame.message.body.type, from, to, content: decoded.frame.message };
   }
 
   #isLate(transit: InTransit): boolean {

@@ -379,5 +379,6 @@ export class SimulatedNode {
     instance.host.die();
     instance.link?.abandon(noticedMs, isSilent);
     this.#instance = null;
+    this.#surroundings.observer?.nodeEnded(this.name);
   }
 }

@@ -13,12 +13,14 @@ import { forbidNondeterminism } from "../environment/determinism-guard.ts";
 import { scriptClientHost } from "./clients.ts";
 import { ScriptEnvironment } from "./environment.ts";
 import { ScriptFaults } from "./faults.ts";
+import type { ScenarioObserver } from "./observer.ts";
 import { ScriptRequests } from "./requests.ts";
 
 export interface ScriptOptions extends PlayHandlers {
   readonly seed: number;
   /** Receives every line of the trace. */
   readonly onLine?: (line: string) => void;
+  readonly observer?: ScenarioObserver;
 }
 
 export interface ScriptVerdict {
@@ -55,11 +57,13 @@ class SimulatedBackend implements Backend {
   readonly #environment: ScriptEnvironment;
   readonly #requests: ScriptRequests;
   readonly #faults: ScriptFaults;
+  readonly #observer: ScenarioObserver | undefined;
   #clientHost: ClientHost | null = null;
   #beganMs = 0;
 
-  constructor({ cluster, nodes }: Scenario, { seed, onLine }: ScriptOptions) {
-    this.#environment = new ScriptEnvironment(cluster, nodes, seed, onLine ?? null);
+  constructor({ cluster, nodes }: Scenario, { seed, onLine, observer }: ScriptOptions) {
+    this.#environment = new ScriptEnvironment(cluster, nodes, seed, onLine ?? null, observer);
+    this.#observer = observer;
     this.#requests = new ScriptRequests(this.#environment);
     this.#faults = new ScriptFaults(this.#environment, this.#requests);
   }
@@ -93,10 +97,14 @@ class SimulatedBackend implements Backend {
   }
 
   request(request: ScenarioRequest): Promise<ScenarioAnswer> {
-    return dispatchRequest(this.#requests, request);
+    const onAnswer = this.#observer?.request(request);
+    const answer = dispatchRequest(this.#requests, request);
+    if (onAnswer !== undefined) void answer.then(onAnswer);
+    return answer;
   }
 
   async fault(fault: Fault<string>, forMs?: number): Promise<void> {
+    this.#observer?.fault(fault, forMs ?? null);
     await this.#faults.perform(fault, forMs);
   }
 

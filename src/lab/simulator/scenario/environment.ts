@@ -3,6 +3,7 @@
  * are random. The scenario, its options and its seed determine everything.
  */
 
+import { termAt } from "../../../lib/raft/core/log.ts";
 import { BATCH_ENTRIES_MAX, TRAILING_ENTRIES } from "../../../lib/raft/core/state.ts";
 import { DEFAULT_TIMING, FEATURE_LEVEL_MAX } from "../../../lib/raft/core/types.ts";
 import { SNAPSHOT_CHUNK_BYTES } from "../../../lib/raft/driver/snapshots/snapshot-manager.ts";
@@ -16,6 +17,7 @@ import { SimulatedCluster } from "../environment/cluster.ts";
 import { CLUSTER_NAME, SimulatedEnvironment, type Site } from "../environment/environment.ts";
 import { MessageInterceptor } from "../environment/message-interceptor.ts";
 import { SimulatedNode } from "../environment/node.ts";
+import type { ScenarioObserver } from "./observer.ts";
 
 export { CLUSTER_NAME };
 
@@ -62,10 +64,18 @@ export class ScriptEnvironment extends SimulatedEnvironment {
   readonly #votes: GrantedVote[] = [];
 
   /** Creates nodes up to number `nodes`. `onLine` receives every line of the trace. */
-  constructor(options: ScenarioCluster, nodes: number, seed: number, onLine: ((line: string) => void) | null) {
-    super(siteOf(options, nodes), new Rng(`script ${seed}`), onLine);
+  constructor(
+    options: ScenarioCluster,
+    nodes: number,
+    seed: number,
+    onLine: ((line: string) => void) | null,
+    observer?: ScenarioObserver,
+  ) {
+    super({ ...siteOf(options, nodes), observer }, new Rng(`script ${seed}`), onLine);
     this.options = options;
     this.interceptor.broker = this.broker;
+    this.interceptor.onHold = (message, to, isHeld) => observer?.hold(message, to, isHeld);
+    observer?.begin(() => this.loop.nowMs);
     this.intercept = (transit) => this.interceptor.intercept(transit);
     this.onSend = ({ name: voter }, { to, term, body }) => {
       if (body.type === "voteResponse" && body.granted && to !== null) this.#votes.push({ voter, candidate: to, term });
@@ -146,6 +156,10 @@ export class ScriptEnvironment extends SimulatedEnvironment {
       committedIndex: this.checkers.ledger.lastIndex,
       votes: this.#votes,
       held: this.interceptor.held,
+      termAt: (name, index) => {
+        const log = this.node(name)?.state?.log;
+        return log === undefined ? null : termAt(log, index);
+      },
     };
   }
 
