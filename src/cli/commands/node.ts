@@ -16,6 +16,7 @@ import type { Language } from "../../i18n/language.ts";
 import { type Translate, translatorFor } from "../../i18n/messages.ts";
 import { WhyLineFilter, whySentence } from "../../i18n/why-sentence.ts";
 import { tuneGarbageCollection } from "../../lab/cluster/memory.ts";
+import { CampaignFilter } from "../../lab/cluster/text/campaign-filter.ts";
 import type { GraftError } from "../../lib/errors.ts";
 import type { GraftReport } from "../../lib/node/compat/election-report.ts";
 import { startRaftNode } from "../../lib/node/start-raft-node.ts";
@@ -259,9 +260,15 @@ class NodeRun {
   #watch(node: RunningNode): void {
     const { id } = node;
     let lastCause: Cause | null = node.leader === null ? null : "heardLeader";
+    const campaigns = new CampaignFilter();
     node.on("stateChange", ({ from, to, term, cause }) => {
       const isFirst = to === "preCandidate" && isFirstPreVote(cause, lastCause);
       lastCause = cause;
+      const verdict = this.#json
+        ? "show"
+        : campaigns.verdictOn({ node: id, from, to, cause }, this.#environment.nowMs());
+      if (verdict === "announce") this.#line(translatorFor(this.#language)("line.keepsCampaigning", { node: id }));
+      if (verdict !== "show") return;
       this.#report("stateChange", { node: id, from, to, term, cause }, (translate) =>
         translate("line.stateChange", {
           node: id,
@@ -275,6 +282,7 @@ class NodeRun {
     const follows = ({ leader, term }: Pick<RunningNode, "leader" | "term">): void => {
       if (leader === null) return;
       lastCause = "heardLeader";
+      campaigns.reset();
       this.#report("leaderChange", { node: leader, term }, (translate) =>
         translate("line.followsLeader", { leader, term }),
       );

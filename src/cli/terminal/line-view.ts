@@ -5,8 +5,8 @@
 import { failureMessage } from "../../i18n/error-message.ts";
 import type { Language } from "../../i18n/language.ts";
 import { translatorFor } from "../../i18n/messages.ts";
-import { WhyLineFilter } from "../../i18n/why-sentence.ts";
-import { connectLine, eventLine, noteLine, summaryLine } from "../../lab/cluster/text/event-line.ts";
+import { connectLine, noteLine, summaryLine } from "../../lab/cluster/text/event-line.ts";
+import { EventLines } from "../../lab/cluster/text/event-lines.ts";
 import { type Span, spansText } from "../../lab/cluster/text/span.ts";
 import { chaosLines } from "../../lab/console/chaos-text.ts";
 import type { ConsoleView } from "../../lab/console/view.ts";
@@ -22,12 +22,13 @@ export function lineView(
   program = PROGRAM,
 ): ConsoleView {
   const translate = translatorFor(language);
-  const whys = new WhyLineFilter(translate);
+  const eventLines = new EventLines();
   const print = (spans: readonly Span[]) => stdout.write(`${spansText(spans, false)}\n`);
   return {
     promptArea: null,
     event: (event, atMs) => {
-      if (!quiet && (event.type !== "why" || whys.shouldPrint(event))) print(eventLine(language, event, atMs));
+      const line = quiet ? null : eventLines.lineFor(event, atMs);
+      if (line !== null) print(line(language));
       if (event.type === "clusterStarted") print(connectLine(translate, event, atMs));
     },
     chaos: (note, atMs) => {

@@ -9,8 +9,8 @@
 import { failureMessage } from "../../i18n/error-message.ts";
 import type { Language } from "../../i18n/language.ts";
 import { translatorFor } from "../../i18n/messages.ts";
-import { WhyLineFilter } from "../../i18n/why-sentence.ts";
-import { connectLine, eventLine, noteLine, summaryLine } from "../../lab/cluster/text/event-line.ts";
+import { connectLine, noteLine, summaryLine } from "../../lab/cluster/text/event-line.ts";
+import { EventLines } from "../../lab/cluster/text/event-lines.ts";
 import { clipSpans, type Span, span } from "../../lab/cluster/text/span.ts";
 import { chaosLines } from "../../lab/console/chaos-text.ts";
 import { FaultWatch, faultsLine } from "../../lab/console/fault-watch.ts";
@@ -39,7 +39,7 @@ export function liveView(
   const screen = new Screen(stdout, colours);
   const nodes = new NodeWatch();
   const faults = new FaultWatch();
-  const whys = new WhyLineFilter(translate);
+  const eventLines = new EventLines();
   let typed: { readonly line: TypedLine; readonly hint: string } | null = null;
   let cluster: { readonly name: string; readonly nats: string; readonly startedAtMs: number } | null = null;
   let stopPolling = () => {};
@@ -92,8 +92,9 @@ export function liveView(
       nodes.observe(event);
       faults.observe(event, atMs);
       if (event.type === "clusterStarted") cluster = { name: event.name, nats: event.nats, startedAtMs: atMs };
-      if (isAlreadyShown || (event.type === "why" && !whys.shouldPrint(event))) redraw();
-      else screen.print(eventLine(language, event, atMs), table());
+      const line = eventLines.lineFor(event, atMs);
+      if (isAlreadyShown || line === null) redraw();
+      else screen.print(line(language), table());
       if (event.type === "clusterStarted") screen.print(connectLine(translate, event, atMs), table());
     },
     chaos(note, atMs) {

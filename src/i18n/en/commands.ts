@@ -117,6 +117,7 @@ export const EN = {
   "line.nodeStarted": "{node} started",
   "line.firstPreVote": "just connected, and knows no leader",
   "line.stateChange": "{node} {from} → {to}, term {term} ({cause})",
+  "line.keepsCampaigning": "{node} keeps campaigning without winning; repeated attempts are not shown",
   "line.leaderChange": "{node} leads term {term}",
   "line.nodeStopped": "{node} stopped",
   "line.nodeFailed": "{node} stopped: {error}",
@@ -166,7 +167,8 @@ export const EN = {
   "cause.electionLost": "lost the election",
   "cause.heardLeader": "contacted by a leader",
   "cause.heardHigherTerm": "saw a higher term",
-  "cause.votedForOther": "voted for another node",
+  // A pre-candidate also steps back for a rival pre-candidate, and then nobody has voted.
+  "cause.votedForOther": "gave way to a rival",
   "cause.lostQuorum": "lost contact with the majority",
   "cause.timeoutNow": "leadership transfer",
   "cause.diskFailed": "disk failed",

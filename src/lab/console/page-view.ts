@@ -10,8 +10,8 @@ import { failureMessage } from "../../i18n/error-message.ts";
 import type { Language } from "../../i18n/language.ts";
 import { type Translate, translatorFor } from "../../i18n/messages.ts";
 import { printable } from "../../i18n/text-width.ts";
-import { WhyLineFilter } from "../../i18n/why-sentence.ts";
-import { eventLine, momentSpan, noteLine, summaryLine } from "../cluster/text/event-line.ts";
+import { momentSpan, noteLine, summaryLine } from "../cluster/text/event-line.ts";
+import { EventLines } from "../cluster/text/event-lines.ts";
 import { type Span, type Style, span } from "../cluster/text/span.ts";
 import type { CancellableTimers } from "../dashboard/cancellable-timers.ts";
 import { inBothLanguages } from "../dashboard/feed.ts";
@@ -93,7 +93,7 @@ class PageView implements ConsoleView {
   readonly #translate: Translate;
   readonly #nodes = new NodeWatch();
   readonly #faults = new FaultWatch();
-  readonly #whys: WhyLineFilter;
+  readonly #eventLines = new EventLines();
   #about: { readonly name: string; readonly nats: string; readonly startedAtMs: number } | null = null;
   #running: { readonly cluster: RunningCluster; readonly executors: Record<Language, PromptExecutor> } | null = null;
   #stopPolling: (() => void) | null = null;
@@ -104,7 +104,6 @@ class PageView implements ConsoleView {
     this.#options = options;
     this.#translate = translatorFor(options.language);
     this.session = new LabSession(environment, (message) => page.trace(message), options.takesCommands);
-    this.#whys = new WhyLineFilter(this.#translate);
   }
 
   event(event: WatchedEvent, atMs: number): void {
@@ -113,8 +112,8 @@ class PageView implements ConsoleView {
     this.session.event(event, atMs);
     for (const executor of this.#executors) executor.observe(event);
     if (event.type === "clusterStarted") this.#about = { name: event.name, nats: event.nats, startedAtMs: atMs };
-    if (event.type !== "why" || this.#whys.shouldPrint(event))
-      this.#printTranslated((language) => eventLine(language, event, atMs));
+    const line = this.#eventLines.lineFor(event, atMs);
+    if (line !== null) this.#printTranslated(line);
   }
 
   chaos(note: ChaosNote, atMs: number): void {

@@ -96,6 +96,21 @@ const act = (node: FakeNode): void => {
 
 describe("graft-node", () => {
   test.each([
+    [[], 2],
+    [["--json"], 40],
+  ])("with %j prints %i of the 40 role changes of a campaign that repeats", async (flags, count) => {
+    const environment = new FakeEnvironment("--data", "d", ...flags);
+    await run(environment, (node) => {
+      for (let round = 0; round < 20; round += 1) {
+        node.emit("stateChange", { from: "follower", to: "preCandidate", term: 3, cause: "electionTimeout" });
+        node.emit("stateChange", { from: "preCandidate", to: "follower", term: 3, cause: "votedForOther" });
+      }
+    });
+    expect(environment.stdout.lines.filter((line) => /→|stateChange/.test(line))).toHaveLength(count);
+    expect(environment.stdout.text.includes("n1 keeps campaigning")).toBe(flags.length === 0);
+  });
+
+  test.each([
     ["en", /^graft-node: warning: .* 8 voters.*graft-members remove/],
     ["zh", /^graft-node: 警告.* 8 个投票成员.*graft-members remove/],
   ])("warns once on stderr, in %s, when its join makes more than seven voters", async (language, warning) => {
