@@ -1,0 +1,84 @@
+/** Records what the users of a service would feel, and sums it up. All times are true wall-clock times. */
+
+/**
+ * The measures, in the order of the report. `slack` is a difference that does not matter however small the figures are, and a higher
+ * figure is worse unless `moreIsBetter`.
+ */
+export const MEASURES = {
+  completed: { label: "ticks completed", slack: 0.5, moreIsBetter: true },
+  repeated: { label: "ticks repeated", slack: 0.5 },
+  givenUp: { label: "ticks given up", slack: 0.1 },
+  meanLateMs: { label: "mean lateness, ms", slack: 100 },
+  maxLateMs: { label: "worst lateness, ms", slack: 500 },
+  runShare: { label: "largest share of the runs, %", slack: 5 },
+  shardShare: { label: "largest share of the shards, %", slack: 2 },
+  unserved: { label: "unserved shard-seconds", slack: 3 },
+  deaths: { label: "deaths", slack: 0.5 },
+  messages: { label: "messages from the replicas", slack: 50 },
+};
+
+export const mean = (values: number[]) => values.reduce((sum, value) => sum + value, 0) / values.length;
+
+export class Ledger {
+  deaths = 0;
+  messages = 0;
+  readonly #fromMs: number;
+  readonly #runs = [];
+  readonly #lateMs = [];
+  readonly #shardShares = [];
+  readonly #ticks = { completed: 0, repeated: 0, givenUp: 0 };
+  #unservedMs = 0;
+
+  constructor(fromMs: number) {
+    this.#fromMs = fromMs;
+  }
+
+  beginRun(job: string, dueMs: number, replica: string, atMs: number) {
+    const run = { job, dueMs, replica, atMs, isComplete: false };
+    this.#runs.push(run);
+    return run;
+  }
+
+  sampleShards(shards: number, shares: number[], forMs: number) {
+    const served = shares.reduce((sum, share) => sum + share, 0);
+    this.#unservedMs += Math.max(0, shards - served) * forMs;
+    this.#shardShares.push((100 * Math.max(0, ...shares)) / shards);
+  }
+
+  /**
+   * Counts the ticks of a job at the end of the story. A tick was given up if it was begun, and the schedule has moved past it to
+   * `nextMs` without a success. A tick is late until the job begins it or a later tick, so a job that stands still counts too.
+   */
+  endJob(job: string, ticks: number[], nextMs: number, endMs: number) {
+    const ofJob = this.#runs.filter((run) => run.job === job);
+    for (const dueMs of ticks.filter((ms) => ms >= this.#fromMs)) {
+      const runs = ofJob.filter((run) => run.dueMs === dueMs);
+      if (runs.some(({ isComplete }) => isComplete)) this.#ticks.completed += 1;
+      else if (runs.length > 0 && dueMs < nextMs) this.#ticks.givenUp += 1;
+      this.#ticks.repeated += Math.max(0, runs.length - 1);
+      const begunMs = ofJob.find((run) => run.dueMs >= dueMs)?.atMs ?? endMs;
+      this.#lateMs.push(Math.max(0, begunMs - dueMs));
+    }
+  }
+
+  /** Leaves out the measures of schedules or of shards if the story has none. */
+  measures() {
+    const ofSchedules = this.#lateMs.length > 0 && {
+      ...this.#ticks,
+      meanLateMs: mean(this.#lateMs),
+      maxLateMs: Math.max(...this.#lateMs),
+      runShare: this.#largestRunShare(),
+    };
+    const ofShards = this.#shardShares.length > 0 && {
+      shardShare: mean(this.#shardShares),
+      unserved: this.#unservedMs / 1000,
+    };
+    return { ...ofSchedules, ...ofShards, deaths: this.deaths, messages: this.messages };
+  }
+
+  #largestRunShare() {
+    const counts = new Map();
+    for (const { replica } of this.#runs) counts.set(replica, (counts.get(replica) ?? 0) + 1);
+    return (100 * Math.max(0, ...counts.values())) / Math.max(1, this.#runs.length);
+  }
+}
