@@ -1,4 +1,5 @@
 /** Reads one schedule from a node's own store. */
+import { runStateOf } from "../../client/jobs/schedules/run-state.ts";
 import {
   CONTROLS_PREFIX,
   outcomesOf,
@@ -8,6 +9,7 @@ import {
   runOf,
   runsPrefixOf,
   SCHEDULES_PREFIX,
+  type ScheduleState,
   storedRunsOf,
 } from "../../client/jobs/schedules/state.ts";
 import type { Namespace } from "../../store/namespaces.ts";
@@ -35,10 +37,7 @@ export function* readSchedule(
   const { paused: isPaused, resumedMs, triggers } = control;
   const tickMs = isPaused ? nowMs : Math.max(state.nextMs + (state.jitterMs ?? 0), resumedMs ?? 0);
   const dueMs = Math.min(tickMs, triggers[0]?.askedMs ?? nowMs);
-  // The wait for a retry is in order, and so is a long run of a live replica until it holds up the following tick.
-  const { outcome, followingMs, notBeforeMs } = state.lastRun ?? {};
-  const excusedUntilMs = (isHeld && outcome === "running" ? followingMs : notBeforeMs) ?? 0;
-  const overdueMs = Math.max(0, nowMs - Math.max(dueMs, excusedUntilMs));
+  const overdueMs = Math.max(0, nowMs - Math.max(dueMs, excusedUntilMs(state, isHeld)));
   return {
     namespace,
     name,
@@ -49,6 +48,16 @@ export function* readSchedule(
     failures: failures ?? 0,
     failedMs: failedMs ?? undefined,
   };
+}
+
+/** The wait for a retry is in order, and so is a long run of a live replica until it holds up the following tick. */
+function excusedUntilMs({ lastRun, nextMs }: ScheduleState, isHeld: boolean): number {
+  if (lastRun === null) return 0;
+  const runState = runStateOf(lastRun, nextMs);
+  if (runState.type === "final") return 0;
+  const isUnderWay = runState.type === "running" || runState.result === "interrupted";
+  if (isUnderWay && isHeld) return lastRun.followingMs ?? 0;
+  return runState.type === "waiting" ? runState.untilMs : 0;
 }
 
 /** Returns null if a record is damaged. */

@@ -122,10 +122,12 @@ export abstract class ScheduleCheck {
     if (this.unread.size > 0) this.run.onNews();
     const ending = await this.run.perform();
     // If more is due now, the other replicas do not know that. Only short runs that succeed follow each other on one replica.
-    const { lastRun, nextMs } = record.state ?? state;
+    const latest = record.state ?? state;
+    const { nextMs } = latest;
+    const isFinal = core.lastRunOf(latest)?.type === "final";
     const mayFollow = ending.type === "succeeded" && deps.wallMs() - run.startedMs < nextMs - run.dueMs;
     const isTickDue = nextMs + core.jitterOf(settings) <= deps.wallMs();
-    if ((!lastRun?.isFinal || (isTickDue && !mayFollow)) && !this.job.isAlone) {
+    if ((!isFinal || (isTickDue && !mayFollow)) && !this.job.isAlone) {
       void Promise.all([claim.release(), record.announce()]);
       this.unread.add("state");
     }

@@ -5,6 +5,7 @@ import { type JobDeps, newJobLog } from "../job.ts";
 import { marksOf } from "../roster.ts";
 import { newScheduleState, type ScheduleSettings, unfinishedRun } from "./core.ts";
 import { ScheduleRecord } from "./record.ts";
+import { runStateOf } from "./run-state.ts";
 import type { ScheduleControl, ScheduleRun, ScheduleState, ScheduleStatus, StoredRun } from "./state.ts";
 import { pausesOf, runOf, SCHEDULES_PREFIX, scheduleStateOf, scheduleStatusOf, storedRunsOf } from "./state.ts";
 
@@ -47,7 +48,7 @@ export class ScheduleControls extends ScheduleRecord {
   /** Waits for the final run of a trigger, through any outage. */
   async runOfTrigger(id: string): Promise<ScheduleRun> {
     const { kv, context, wallMs } = this.deps;
-    const isWanted = (run: StoredRun | null): boolean => run?.trigger === id && run.isFinal === true;
+    const isWanted = (run: StoredRun | null): boolean => run?.trigger === id && runStateOf(run).type === "final";
     const lookUp = async (): Promise<ScheduleRun | undefined> => {
       await this.read(this.signal);
       if (this.control.triggers.some((trigger) => trigger.id === id)) return undefined;
@@ -85,8 +86,8 @@ export class ScheduleControls extends ScheduleRecord {
 
   cancel(): Promise<boolean> {
     return this.#change((control, state) => {
-      const run = unfinishedRun({ state, control });
-      if (run === null) return null;
+      const run = unfinishedRun({ state, control })?.run;
+      if (run === undefined) return null;
       if (run.token !== undefined) return { cancel: run.token };
       const reason = `the runner ${run.runner} has version 0.4.0, which cannot cancel a run`;
       throw new GraftError("INVALID_REQUEST", reason, { reason, runner: run.runner });

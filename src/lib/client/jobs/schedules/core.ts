@@ -2,15 +2,15 @@
  * The scheduler as pure functions: from the records of a schedule, its settings and the time, they give the next records and what to
  * do. `check.ts` performs the steps.
  *
- * A run has three states. It is *running* from its start until its end is recorded. It is then *final*, or *waiting* for another
- * start: after a failure with retries left, or after an interruption. A final run takes its tick or its trigger with it.
+ * `nextStep` decides what a replica does next. `begun` and `ended` give the records after the start and the end of a run.
  */
 import { crc32 } from "node:zlib";
 import { FAILURES_MAX, pauseMsAfter } from "../job.ts";
 import type { Timetable } from "../timetable.ts";
-import type { ScheduleControl, ScheduleRecords, ScheduleState, StoredRun, TickProgress } from "./state.ts";
+import { type EndedState, endedRun, type RunState, runStateOf } from "./run-state.ts";
+import type { ScheduleControl, ScheduleRecords, ScheduleState, StoredRun, TickProgress, Trigger } from "./state.ts";
 import { outcomesOf, pausesOf, SKEW_MS_MAX } from "./state.ts";
-import { type CatchUp, decideTicks, followingTick, hasTimesOf, isTickOwed } from "./ticks.ts";
+import { type CatchUp, decideTicks, followingTick, hasTimesOf, isTickOwed, type TickRules } from "./ticks.ts";
 
 export interface ScheduleSettings {
   readonly name: string;
@@ -24,6 +24,7 @@ export interface ScheduleSettings {
 }
 
 export type RecordChange = Partial<ScheduleRecords>;
+type NewRun = TickProgress & Pick<StoredRun, "trigger" | "isRerun">;
 type Runner = Pick<StoredRun, "runner" | "startedMs" | "token">;
 
 /** What a replica knows besides the records. The times are on its wall clock. */
@@ -47,7 +48,7 @@ export interface StartStep {
   /** The state before the start, with its ticks decided. */
   readonly state: ScheduleState;
   readonly missed: number;
-  readonly run: TickProgress & Pick<StoredRun, "trigger" | "isRerun">;
+  readonly run: NewRun;
   readonly kind: StartKind;
   /** When the run became due. */
   readonly readyMs: number;
@@ -66,6 +67,12 @@ export type ScheduleStep =
 export interface Ending {
   readonly type: "succeeded" | "failed" | "cancelled" | "interrupted" | "excused";
   readonly error: string | null;
+}
+
+interface EndMoment {
+  readonly endedMs: number;
+  /** A random number in [0, 1). */
+  readonly random: number;
 }
 
 export const CANCELLED = { type: "cancelled", error: "the run was cancelled" } as const;
@@ -88,32 +95,43 @@ export function newScheduleState({ timetable, jitterMs, timeoutMs }: ScheduleSet
   return { times: timetable.times, nextMs, decidedMs: nowMs, skipped: 0, lastRun: null, jitterMs, timeoutMs };
 }
 
-/** Returns the last run if it is running or waiting. A run of 0.4.0 has no `isFinal`. */
-export function unfinishedRun({ state: { lastRun, nextMs }, control }: ScheduleRecords): StoredRun | null {
-  if (lastRun === null || lastRun.isFinal) return null;
-  const isOwed = lastRun.trigger === undefined ? lastRun.dueMs === nextMs : lastRun.trigger === control.triggers[0]?.id;
-  return isOwed ? lastRun : null;
+/** The last run of a schedule, with its state decoded. */
+type LastRun = RunState & { readonly run: StoredRun };
+type WaitingRun = Extract<LastRun, { readonly type: "waiting" }>;
+
+export const lastRunOf = ({ lastRun, nextMs }: ScheduleState): LastRun | null =>
+  lastRun && { ...runStateOf(lastRun, nextMs), run: lastRun };
+
+/** Returns the last run if it is running or waiting, and its tick or its trigger is still the next one. */
+export function unfinishedRun({ state, control }: ScheduleRecords): LastRun | null {
+  const last = lastRunOf(state);
+  if (last === null || last.type === "final") return null;
+  const { trigger, dueMs } = last.run;
+  const isOwed = trigger === undefined ? dueMs === state.nextMs : trigger === control.triggers[0]?.id;
+  return isOwed ? last : null;
+}
+
+function waitingRun(records: ScheduleRecords): WaitingRun | null {
+  const unfinished = unfinishedRun(records);
+  return unfinished?.type === "waiting" ? unfinished : null;
 }
 
 export function nextStep(records: ScheduleRecords, settings: ScheduleSettings, view: ReplicaView): ScheduleStep {
   const { state: stored, control } = records;
-  const { lastRun } = stored;
-  if (lastRun?.outcome === "running" && !lastRun.isInterrupted) return { type: "running", run: lastRun };
+  const last = lastRunOf(stored);
+  if (last?.type === "running") return { type: "running", run: last.run };
   const change = requestedChange(records, settings.timetable, view.nowMs);
   if (change !== null) return { type: "update", change, missed: 0 };
 
-  const { timetable, catchUp } = settings;
-  const jitterMs = jitterOf(settings);
-  const [nowMs, startedMs] = [view.nowMs - jitterMs, view.startedMs - jitterMs];
-  const lastTickEndedMs = lastRun?.trigger === undefined ? (lastRun?.endedMs ?? 0) : 0;
-  const missedUntilMs = Math.max(view.startedMs, view.connectedMs, lastTickEndedMs) - jitterMs;
-  const rules = { timetable, catchUp, pauses: pausesOf(control), nowMs, startedMs, missedUntilMs };
+  const rules = tickRulesOf(records, settings, view);
   const { state, missed } = control.paused ? { state: stored, missed: 0 } : decideTicks(stored, rules);
-
   const start = nextStart({ state, control }, settings, view);
   if (start !== null) return start.type === "start" ? { ...start, missed } : start;
   if (control.paused) return { type: "paused" };
-  // A stored tick may lie too far ahead, until somebody resets the schedule.
+
+  // Nothing is due. A stored tick may lie too far ahead, until somebody resets the schedule.
+  const { timetable, nowMs } = rules;
+  const jitterMs = jitterOf(settings);
   const wakeMs = Math.min(state.nextMs, timetable.after(nowMs));
   if (state === stored) return { type: "sleep", untilMs: wakeMs + jitterMs };
   // Another replica may still run the stored tick, because it has not missed that tick, or because it has the stored times.
@@ -122,101 +140,155 @@ export function nextStep(records: ScheduleRecords, settings: ScheduleSettings, v
   return { type: "sleep", untilMs: Math.min(wakeMs, stored.nextMs + SPREAD_MS) + jitterMs };
 }
 
+/** Jitter delays all ticks alike, so the rules see a clock that is behind by the jitter. */
+function tickRulesOf({ state, control }: ScheduleRecords, settings: ScheduleSettings, view: ReplicaView): TickRules {
+  const jitterMs = jitterOf(settings);
+  const lastTickEndedMs = state.lastRun?.trigger === undefined ? (state.lastRun?.endedMs ?? 0) : 0;
+  return {
+    timetable: settings.timetable,
+    catchUp: settings.catchUp,
+    pauses: pausesOf(control),
+    nowMs: view.nowMs - jitterMs,
+    startedMs: view.startedMs - jitterMs,
+    missedUntilMs: Math.max(view.startedMs, view.connectedMs, lastTickEndedMs) - jitterMs,
+  };
+}
+
 /** Returns what the operator's requests change while nothing runs. */
 function requestedChange(records: ScheduleRecords, timetable: Timetable, nowMs: number): RecordChange | null {
   const { state, control } = records;
-  const [waiting, { lastRun }] = [unfinishedRun(records), state];
-  if (waiting?.token === control.cancel)
-    return withFinalRun(records, timetable, { ...waiting, outcome: "failed", isFinal: true, notBeforeMs: undefined });
+  const waiting = waitingRun(records);
+  if (waiting?.run.token === control.cancel) {
+    const { run, result } = waiting;
+    return withFinalRun(records, timetable, endedRun(run, { type: "final", result }, run.number));
+  }
   // Under a low limit of operations, a final run and the removal of its trigger are separate writes.
-  if (lastRun?.isFinal && control.triggers.some(({ id }) => id === lastRun.trigger))
-    return { control: withoutTrigger(control, lastRun) };
+  const last = lastRunOf(state);
+  if (last?.type === "final" && control.triggers.some(({ id }) => id === last.run.trigger))
+    return { control: withoutTrigger(control, last.run) };
   // An operator whose clock is ahead must not make ticks after the pause count as skipped.
   const { pausedMs, resumedMs } = control;
   if (resumedMs === null || resumedMs < Math.max(state.nextMs, nowMs + SKEW_MS_MAX)) return null;
   return { control: { ...control, resumedMs: nowMs, pausedMs: pausedMs && pausedMs + nowMs - resumedMs } };
 }
 
-/** A waiting run goes first. Otherwise ticks and triggers alternate. */
+/** Returns the next start, or a sleep until it may begin. Returns null if no tick is due and no trigger waits. */
 function nextStart(records: ScheduleRecords, settings: ScheduleSettings, view: ReplicaView): ScheduleStep | null {
-  const { state, control } = records;
-  const waiting = unfinishedRun(records);
-  const isTickDue = !control.paused && isTickOwed(state);
-  const wasTriggered = state.lastRun?.trigger !== undefined;
-  const prefersTick = waiting === null ? wasTriggered : !wasTriggered;
-  const trigger = isTickDue && prefersTick ? undefined : control.triggers[0];
-  if (trigger === undefined && !isTickDue) return null;
-
+  const { state } = records;
+  const next = nextToRun(records);
+  if (next === null) return null;
+  const trigger = next === "tick" ? undefined : next;
   const dueMs = trigger?.dueMs ?? state.nextMs;
-  const earlier = waiting?.trigger === trigger?.id ? waiting : null;
-  const held = trigger === undefined && state.heldTick?.dueMs === dueMs ? state.heldTick : { dueMs, attempt: 1 };
-  const progress: TickProgress = earlier === null ? held : progressAfter(earlier);
-  // The wait was stored by another clock, so its length limits it too.
-  const { notBeforeMs = 0, endedMs } = earlier ?? {};
-  const waitEndsMs = Math.min(notBeforeMs, view.seenMs + notBeforeMs - (endedMs ?? 0));
+
+  const waiting = waitingRun(records);
+  const earlier = waiting?.run.trigger === trigger?.id ? waiting : null;
+  const waitEndsMs = earlier === null ? 0 : endOfWait(earlier, view.seenMs);
   if (waitEndsMs > view.nowMs) return { type: "sleep", untilMs: waitEndsMs };
 
+  const held = next === "tick" && state.heldTick?.dueMs === dueMs ? state.heldTick : { dueMs, attempt: 1 };
+  const progress: TickProgress = earlier === null ? held : progressAfter(earlier);
   const isRerun = trigger?.dueMs !== trigger?.askedMs || undefined;
   const run = { ...progress, trigger: trigger?.id, isRerun };
-  // A last start may wait for as long as other jobs run, so it gives that up once it has held a later tick up for a while.
-  const waitsUntilMs = (): number => Math.max(view.seenMs, settings.timetable.after(state.nextMs)) + SPREAD_MS;
-  const isLast = (): boolean => isLastStart(state, settings, run, view.nowMs) && view.nowMs <= waitsUntilMs();
-  const kind = !run.interruptions ? "first" : isLast() ? "last" : "repeated";
-  const readyMs = Math.max(waitEndsMs, trigger === undefined ? dueMs + jitterOf(settings) : 0);
-  return { type: "start", state, missed: 0, run, kind, readyMs };
+  const readyMs = Math.max(waitEndsMs, next === "tick" ? dueMs + jitterOf(settings) : 0);
+  return { type: "start", state, missed: 0, run, kind: startKindOf(state, settings, run, view), readyMs };
 }
 
-const progressAfter = ({ dueMs, attempt, outcome, interruptions }: StoredRun): TickProgress => ({
-  dueMs,
-  attempt: outcome === "failed" ? attempt + 1 : attempt,
-  interruptions,
+/** If a tick and a trigger are both due, a waiting run is repeated first. Otherwise ticks and triggers alternate. */
+function nextToRun(records: ScheduleRecords): "tick" | Trigger | null {
+  const { state, control } = records;
+  const [trigger] = control.triggers;
+  if (control.paused || !isTickOwed(state)) return trigger ?? null;
+  if (trigger === undefined) return "tick";
+  const wasTriggered = state.lastRun?.trigger !== undefined;
+  if (waitingRun(records) !== null) return wasTriggered ? trigger : "tick";
+  return wasTriggered ? "tick" : trigger;
+}
+
+/** The wait was stored by another clock. If that clock is ahead, the wait still lasts no longer than its length from `seenMs`. */
+function endOfWait({ untilMs, run }: WaitingRun, seenMs: number): number {
+  const lengthMs = untilMs - (run.endedMs ?? 0);
+  return Math.min(untilMs, seenMs + lengthMs);
+}
+
+/** Only a failure uses up an attempt. */
+const progressAfter = ({ run, result }: WaitingRun): TickProgress => ({
+  dueMs: run.dueMs,
+  attempt: result === "failed" ? run.attempt + 1 : run.attempt,
+  interruptions: run.interruptions,
 });
 
+function startKindOf(state: ScheduleState, settings: ScheduleSettings, run: NewRun, view: ReplicaView): StartKind {
+  if (!run.interruptions) return "first";
+  if (!isLastStart(state, settings, run, view.nowMs)) return "repeated";
+  // A last start may wait for as long as other jobs run, so it gives that up once it has held a later tick up for a while.
+  const waitsUntilMs = Math.max(view.seenMs, settings.timetable.after(state.nextMs)) + SPREAD_MS;
+  return view.nowMs <= waitsUntilMs ? "last" : "repeated";
+}
+
 /** By default a tick is given up sooner if a later one is due that can stand in for it. */
-function isLastStart(state: ScheduleState, settings: ScheduleSettings, run: StartStep["run"], atMs: number): boolean {
+function isLastStart(state: ScheduleState, settings: ScheduleSettings, run: NewRun, atMs: number): boolean {
   const { timetable, catchUp, maxStarts } = settings;
   const isOutdated = run.trigger === undefined && catchUp !== "all" && timetable.after(state.nextMs) <= atMs;
-  return (run.interruptions ?? 0) + 1 >= (maxStarts ?? (isOutdated ? FAILURES_MAX : STARTS_BY_DEFAULT));
+  const startsByDefault = isOutdated ? FAILURES_MAX : STARTS_BY_DEFAULT;
+  return (run.interruptions ?? 0) + 1 >= (maxStarts ?? startsByDefault);
 }
 
 export function begun({ state, run }: StartStep, settings: ScheduleSettings, by: Runner): ScheduleState {
   const { timetable, jitterMs, timeoutMs } = settings;
   const followingMs = timetable.after(by.startedMs);
   const lastRun: StoredRun = { ...run, ...by, followingMs, endedMs: null, outcome: "running", error: null };
-  // In a pause, a trigger passes a tick that is waiting.
-  const passed = state.lastRun?.dueMs === state.nextMs && state.lastRun.trigger === undefined ? state.lastRun : null;
-  const heldTick = run.trigger === undefined ? undefined : passed === null ? state.heldTick : progressAfter(passed);
+  const heldTick = run.trigger === undefined ? undefined : heldTickOf(state);
   return { ...state, ...outcomesOf(state), lastRun, heldTick, jitterMs, timeoutMs };
 }
 
-/** Ends the running run. `random` is a number in [0, 1). */
+/** In a pause, a triggered run replaces the last run of a tick that is waiting. Returns what that tick must remember. */
+function heldTickOf(state: ScheduleState): TickProgress | undefined {
+  const last = lastRunOf(state);
+  const isTickWaiting = last?.type === "waiting" && last.run.trigger === undefined && last.run.dueMs === state.nextMs;
+  return isTickWaiting ? progressAfter(last) : state.heldTick;
+}
+
+/** Ends the running run. */
 export function ended(
   { state, control }: ScheduleRecords,
   settings: ScheduleSettings,
   { type, error }: Ending,
-  { endedMs, random }: { readonly endedMs: number; readonly random: number },
+  moment: EndMoment,
 ): RecordChange {
   const run = state.lastRun;
   if (run === null) return {};
-  const interruptions = (run.interruptions ?? 0) + (type === "interrupted" ? 1 : 0);
-  const isInterrupted = type === "interrupted" || type === "excused";
-  const isFinal = {
-    succeeded: true,
-    cancelled: true,
-    failed: run.attempt > settings.retries,
-    interrupted: isLastStart(state, settings, run, run.startedMs),
-    excused: false,
-  }[type];
-  const outcome = type === "succeeded" ? type : isInterrupted && !isFinal ? "running" : "failed";
   const runs = (state.runs ?? 0) + 1;
-  const lastRun: StoredRun = { ...run, endedMs, outcome, error, interruptions, isInterrupted, isFinal, number: runs };
-  if (isFinal) return withFinalRun({ state: { ...state, runs }, control }, settings.timetable, lastRun);
-  // A random wait parts a job that crashes its process from the jobs that it has interrupted.
-  const spreadMs = interruptions > 1 ? Math.min(SPREAD_MS, settings.timetable.after(endedMs) - endedMs) : 0;
-  const waitMs = type === "failed" ? pauseMsAfter(run.attempt, settings.retryDelayMs) : Math.floor(spreadMs * random);
-  return { state: { ...state, runs, lastRun: { ...lastRun, notBeforeMs: endedMs + waitMs } } };
+  const interruptions = (run.interruptions ?? 0) + (type === "interrupted" ? 1 : 0);
+  const runState = stateAfter(type, { state, settings, run, interruptions }, moment);
+  const lastRun = endedRun({ ...run, endedMs: moment.endedMs, error, interruptions }, runState, runs);
+  if (runState.type === "waiting") return { state: { ...state, runs, lastRun } };
+  return withFinalRun({ state: { ...state, runs }, control }, settings.timetable, lastRun);
 }
 
+interface EndingRun {
+  readonly state: ScheduleState;
+  readonly settings: ScheduleSettings;
+  readonly run: StoredRun;
+  /** The interruptions of the tick, including this ending. */
+  readonly interruptions: number;
+}
+
+function stateAfter(type: Ending["type"], ending: EndingRun, { endedMs, random }: EndMoment): EndedState {
+  const { state, settings, run, interruptions } = ending;
+  if (type === "succeeded") return { type: "final", result: "succeeded" };
+  if (type === "cancelled") return { type: "final", result: "failed" };
+  if (type === "failed") {
+    if (run.attempt > settings.retries) return { type: "final", result: "failed" };
+    return { type: "waiting", result: "failed", untilMs: endedMs + pauseMsAfter(run.attempt, settings.retryDelayMs) };
+  }
+  if (type === "interrupted" && isLastStart(state, settings, run, run.startedMs))
+    return { type: "final", result: "interrupted" };
+  // A random wait parts a job that crashes its process from the jobs that it has interrupted.
+  const spreadMs = interruptions > 1 ? Math.min(SPREAD_MS, settings.timetable.after(endedMs) - endedMs) : 0;
+  return { type: "waiting", result: "interrupted", untilMs: endedMs + Math.floor(spreadMs * random) };
+}
+
+/** A final run takes its trigger or its tick with it. */
 function withFinalRun({ state, control }: ScheduleRecords, timetable: Timetable, lastRun: StoredRun): RecordChange {
   if (lastRun.trigger !== undefined) return { state: { ...state, lastRun }, control: withoutTrigger(control, lastRun) };
   const nextMs = Math.max(state.nextMs, followingTick(state, timetable, lastRun.dueMs));

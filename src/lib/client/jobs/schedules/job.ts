@@ -2,7 +2,7 @@
 import type { Grant } from "../../claims/work.ts";
 import type { KvCondition } from "../../kv/transactions.ts";
 import { type JobDeps, type JobOptions, JobRun } from "../job.ts";
-import { type Ending, ended, type RecordChange, type ScheduleSettings } from "./core.ts";
+import { type Ending, ended, lastRunOf, type RecordChange, type ScheduleSettings } from "./core.ts";
 import { Dispatcher, dispatchers } from "./dispatcher.ts";
 import { ScheduleRecord, type WriteOptions } from "./record.ts";
 import type { ScheduleState } from "./state.ts";
@@ -48,29 +48,39 @@ export class ScheduleJob extends JobRun<TickGrant> {
   async store(change: RecordChange, expect: KvCondition[], options?: WriteOptions): Promise<boolean> {
     const before = this.record.state;
     const isDone = await this.record.write(change, expect, { ...options, hasRoom: this.dispatcher.hasRoom });
-    if (isDone && before && change.state) this.#report(before, change.state);
+    if (isDone && before && change.state) {
+      this.#reportTicks(before, change.state);
+      if (change.state.runs !== before.runs) this.#reportInterruption(change.state);
+    }
     return isDone;
   }
 
-  /** Tells the operator, and the peers, what they should know of a stored change. */
-  #report(before: ScheduleState, { nextMs, decidedMs, lastRun, runs, times }: ScheduleState): void {
+  /** Tells the operator, and the peers, what a stored change has done to the ticks. */
+  #reportTicks(before: ScheduleState, { nextMs, decidedMs, times }: ScheduleState): void {
     const warn = (message: string, values: object): void => this.log("warn", values, message);
     const { timetable } = this.settings;
-    const [nextAt, replacedAt, hasDecided] = [new Date(nextMs), new Date(before.nextMs), decidedMs > before.decidedMs];
+    const nextAt = new Date(nextMs);
+    const hasDecided = decidedMs > before.decidedMs;
     if (hasDecided && timetable.after(nextMs) <= decidedMs)
       warn("a schedule is behind, and runs the ticks that it has missed", { behindMs: decidedMs - nextMs });
-    const isChanged = !hasTimesOf(before, { times });
-    if (isChanged) warn("the times of a schedule have changed", { from: before.times, to: times, replacedAt, nextAt });
+    const hasNewTimes = !hasTimesOf(before, { times });
+    const replacedAt = new Date(before.nextMs);
+    if (hasNewTimes)
+      warn("the times of a schedule have changed", { from: before.times, to: times, replacedAt, nextAt });
     const misfit = "a stored tick does not fit this replica's times; the replicas may differ in their time zone data";
     if (hasDecided && hasTimesOf(before, timetable) && !isTickOf(timetable, before.nextMs)) warn(misfit, { nextAt });
+    if (!hasNewTimes) return;
     // A peer that thinks it is alone would store its own times again.
-    if (isChanged) this.dispatcher.publishNames();
-    if (isChanged && !this.isAlone) void this.record.announce();
-    if (!lastRun?.isInterrupted || runs === before.runs) return;
-    const { dueMs, runner, interruptions, error: reason, isFinal } = lastRun;
+    this.dispatcher.publishNames();
+    if (!this.isAlone) void this.record.announce();
+  }
+
+  #reportInterruption(state: ScheduleState): void {
+    const last = lastRunOf(state);
+    if (last === null || last.type === "running" || last.result !== "interrupted") return;
+    const { dueMs, runner, interruptions, error: reason } = last.run;
     const values = { dueAt: new Date(dueMs), runner, interruptions, reason };
-    if (isFinal)
-      this.log("error", values, "a tick has failed, because it was interrupted as often as maxStarts allows");
-    else warn("a run was interrupted, and its tick will run again", values);
+    if (last.type === "waiting") this.log("warn", values, "a run was interrupted, and its tick will run again");
+    else this.log("error", values, "a tick has failed, because it was interrupted as often as maxStarts allows");
   }
 }

@@ -9,6 +9,7 @@ import { jsonOrUndefined } from "../../../platform/json.ts";
 import type { StoredEntry } from "../../kv/kv-entry.ts";
 import { escapedName, isTime, JOBS_PREFIX } from "../records.ts";
 import type { ScheduleTimes } from "../timetable.ts";
+import { runStateOf } from "./run-state.ts";
 
 export const SCHEDULES_PREFIX = `${JOBS_PREFIX}schedules/`;
 export const CONTROLS_PREFIX = `${JOBS_PREFIX}schedules-control/`;
@@ -56,7 +57,10 @@ export interface ScheduleStatus extends ScheduleTimes {
   readonly pendingTriggers: number;
 }
 
-/** A run by a replica of 0.4.0 has none of the optional fields. */
+/**
+ * A run by a replica of 0.4.0 has none of the optional fields. `runStateOf` decodes `outcome`, `isInterrupted`, `isFinal` and
+ * `notBeforeMs`.
+ */
 export interface StoredRun extends Pick<ScheduleRun, "runner" | "outcome" | "attempt" | "error"> {
   readonly dueMs: number;
   readonly startedMs: number;
@@ -71,13 +75,10 @@ export interface StoredRun extends Pick<ScheduleRun, "runner" | "outcome" | "att
   readonly isRerun?: boolean | undefined;
   /** How many starts of this tick have counted towards `maxStarts`. */
   readonly interruptions?: number | undefined;
-  /** Unless such a run is final, its outcome stays "running", so that it uses up no retry. */
   readonly isInterrupted?: boolean;
-  /** No further attempt follows. */
   readonly isFinal?: boolean;
   /** The position of an ended run in the history, from 1. */
-  readonly number?: number;
-  /** The earliest time of the next attempt. */
+  readonly number?: number | undefined;
   readonly notBeforeMs?: number | undefined;
 }
 
@@ -206,15 +207,17 @@ export function outcomesOf(state: ScheduleState): Outcomes {
   const { lastRun: run, lastSuccessMs = null, lastOutcome = null, lastError = null, failures, failedMs } = state;
   const owedMs = lastOutcome === "failed" ? state.owedMs : undefined;
   const before = { lastSuccessMs, lastOutcome, lastError, failures, failedMs, owedMs };
-  if (run === null || run.outcome === "running") return before;
-  if (run.outcome === "succeeded") {
+  if (run === null) return before;
+  const runState = runStateOf(run, state.nextMs);
+  if (runState.type === "running") return before;
+  if (runState.result === "succeeded") {
     const after = { ...before, lastSuccessMs: run.endedMs ?? null };
     if (run.isRerun && owedMs !== undefined && owedMs !== run.dueMs) return after;
     const stillFailedMs = failedMs === run.dueMs ? undefined : failedMs;
     return { ...after, lastOutcome: "succeeded", lastError: null, failedMs: stillFailedMs };
   }
   const after = { ...before, lastError: run.error ?? null };
-  if (!(run.isFinal ?? run.dueMs !== state.nextMs)) return after;
+  if (runState.type === "waiting") return runState.result === "interrupted" ? before : after;
   const failed: Outcomes = { ...after, lastOutcome: "failed", failures: (failures ?? 0) + 1 };
   return run.trigger === undefined ? { ...failed, failedMs: run.dueMs, owedMs: run.dueMs } : failed;
 }
@@ -245,15 +248,19 @@ export function storedRunsOf({ lastRun, runs = 0 }: ScheduleState, slots: readon
   return lastRun === null ? [] : [lastRun, ...earlier].slice(0, RUNS_KEPT);
 }
 
-export const runOf = (run: StoredRun, nowMs: number): ScheduleRun => ({
-  dueAt: new Date(run.dueMs),
-  startedAt: new Date(run.startedMs),
-  endedAt: typeof run.endedMs === "number" ? new Date(run.endedMs) : null,
-  runner: run.runner,
-  outcome: run.isInterrupted ? "failed" : run.outcome,
-  attempt: run.attempt,
-  error: run.error ?? null,
-  triggered: run.trigger !== undefined,
-  interrupted: run.isInterrupted === true,
-  isInFuture: run.trigger === undefined && run.dueMs > nowMs + SKEW_MS_MAX,
-});
+export function runOf(run: StoredRun, nowMs: number): ScheduleRun {
+  const runState = runStateOf(run);
+  const result = runState.type === "running" ? "running" : runState.result;
+  return {
+    dueAt: new Date(run.dueMs),
+    startedAt: new Date(run.startedMs),
+    endedAt: typeof run.endedMs === "number" ? new Date(run.endedMs) : null,
+    runner: run.runner,
+    outcome: result === "interrupted" ? "failed" : result,
+    attempt: run.attempt,
+    error: run.error ?? null,
+    triggered: run.trigger !== undefined,
+    interrupted: result === "interrupted",
+    isInFuture: run.trigger === undefined && run.dueMs > nowMs + SKEW_MS_MAX,
+  };
+}

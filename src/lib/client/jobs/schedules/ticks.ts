@@ -16,7 +16,7 @@ export const MISSED_TICKS_KEPT: Readonly<Record<CatchUp, number>> = { latest: 1,
 /** Two versions of the time zone data differ by at most this much. */
 const ZONE_SHIFT_MS_MAX = 3_600_000;
 
-interface TickRules {
+export interface TickRules {
   readonly timetable: Timetable;
   readonly catchUp: CatchUp;
   readonly pauses: readonly Pause[];

@@ -1,0 +1,46 @@
+/**
+ * The three states of a run, and how they are stored. The stored form is spread over four fields, because replicas of 0.4.0 must still
+ * understand it. Only this file interprets or sets those fields.
+ *
+ *   running ──▶ waiting   The tick will begin again, as a new run.
+ *      │           │
+ *      └──▶ final ◀┘      The tick or the trigger is over. A waiting run becomes final only if it is cancelled.
+ */
+import type { StoredRun } from "./state.ts";
+
+export type RunResult = "succeeded" | "failed" | "interrupted";
+
+export type RunState =
+  /** The start is stored, and the end is not. The runner may have died. */
+  | { readonly type: "running" }
+  /** The run has failed with retries left, or was interrupted. The next one may begin at `untilMs`. */
+  | { readonly type: "waiting"; readonly result: RunResult; readonly untilMs: number }
+  | { readonly type: "final"; readonly result: RunResult };
+
+export type EndedState = Exclude<RunState, { readonly type: "running" }>;
+
+/** Version 0.4.0 stores no `isFinal`. Its run is final once the schedule's `nextMs` has moved on from the run's tick. */
+export function runStateOf(run: StoredRun, nextMs?: number): RunState {
+  const result = run.isInterrupted ? "interrupted" : run.outcome;
+  if (result === "running") return { type: "running" };
+  const isFinal = run.isFinal ?? run.dueMs !== nextMs;
+  return isFinal ? { type: "final", result } : { type: "waiting", result, untilMs: run.notBeforeMs ?? 0 };
+}
+
+/** Returns the stored form of a run that has ended. `number` is its position in the history. */
+export function endedRun(run: StoredRun, state: EndedState, number: number | undefined): StoredRun {
+  return {
+    ...run,
+    outcome: storedOutcomeOf(state),
+    isInterrupted: state.result === "interrupted",
+    isFinal: state.type === "final",
+    number,
+    notBeforeMs: state.type === "waiting" ? state.untilMs : undefined,
+  };
+}
+
+/** An interrupted run that will be repeated stays "running", so that a replica of 0.4.0 uses up no retry for it. */
+function storedOutcomeOf({ type, result }: EndedState): StoredRun["outcome"] {
+  if (result !== "interrupted") return result;
+  return type === "waiting" ? "running" : "failed";
+}
