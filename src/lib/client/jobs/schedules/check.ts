@@ -1,6 +1,6 @@
 /**
- * A check of a schedule reads the state, and performs the steps of `core.ts` until it must wait or has made one run. It takes the claim
- * only to begin a run or to end an interrupted one.
+ * Checks a schedule: it reads the records, and performs the steps of `core.ts` until it must wait or has made one run. It takes the claim
+ * only to begin a run or to end an interrupted one. `replica.ts` decides when to check, and what to do with the result.
  *
  * Invariant: a run begins by a fenced write that expects both keys to be unchanged. It therefore follows neither a late completion of
  * the same tick nor a pause.
@@ -10,47 +10,79 @@ import * as core from "./core.ts";
 import type { ScheduleJob } from "./job.ts";
 import type { RecordPart } from "./record.ts";
 import { TickRun } from "./run.ts";
+import type { PlaceOwner } from "./run-places.ts";
 import { RUNS_KEPT, type ScheduleState, SKEW_MS_MAX, type StoredRun } from "./state.ts";
 import { hasTimesOf } from "./ticks.ts";
 
-type CheckResult =
+/** The replica's turn, in which a check is made. */
+export interface CheckTurn {
+  /** The turn covers what was due by this time on the wall clock. Anything later needs a new turn. */
+  readonly wokenMs: number;
+  /** The replica has let others go first, so one of them may have the claim. */
+  readonly hasYielded: boolean;
+  /** A tick has just fallen due, and the replica is the first in its order. */
+  readonly isFirst: boolean;
+}
+
+export type CheckResult =
+  /** Nothing is due in this turn. */
   | { readonly type: "sleep"; readonly untilMs: number }
   | { readonly type: "ran"; readonly ending: core.Ending }
+  /** A run is due, and waits for a place among this client's runs. */
   | { readonly type: "noPlace"; readonly kind: core.StartKind }
-  /** "taken": another replica has the claim. "outdated": the check must be repeated. */
-  | { readonly type: "paused" | "taken" | "outdated" };
+  | { readonly type: "paused" }
+  /** Another replica has the claim. */
+  | { readonly type: "taken" }
+  /** The claim was lost or the job has stopped, so the check has decided nothing. */
+  | { readonly type: "outdated" };
 
-export abstract class ScheduleCheck {
-  readonly job: ScheduleJob;
+export class ScheduleCheck {
+  readonly #job: ScheduleJob;
+  /** The replica, in whose name the check takes places among the starts and the runs. */
+  readonly #owner: PlaceOwner;
   /** The keys that may have changed since they were read. */
-  protected readonly unread = new Set<RecordPart>();
-  /** The replica has let the others go first for what was due by this time. */
-  protected wokenMs = 0;
-  protected hasYielded = false;
+  readonly #stale = new Set<RecordPart>();
   /** When the watch last reported a change, such as a removal. */
-  protected newsMs = 0;
-  protected run: TickRun | undefined;
+  #newsMs = 0;
   /** A replica stores its times once, so that the status shows them. After that, replicas with different times leave them alone. */
   #hasStoredTimes = false;
   #claim: ClientClaim | null = null;
   #released: Promise<void> | undefined;
+  #run: TickRun | undefined;
 
-  constructor(job: ScheduleJob) {
-    this.job = job;
+  constructor(job: ScheduleJob, owner: PlaceOwner) {
+    this.#job = job;
+    this.#owner = owner;
   }
 
-  abstract checkSoon(): void;
+  /** Whether a key may have changed since the last check read it. */
+  get hasStaleKeys(): boolean {
+    return this.#stale.size > 0;
+  }
 
-  /** A replica that is first for a tick asks for the claim while it reads, which saves a round trip. */
-  protected async check(isFirst: boolean): Promise<CheckResult> {
-    const read = this.#read(...this.unread);
+  /** Makes the next check read the state. */
+  markStateStale(): void {
+    this.#stale.add("state");
+  }
+
+  /** Either key may have changed. A run that is under way finds out at once whether it is still wanted. */
+  onNews(): void {
+    this.#newsMs = this.#job.deps.wallMs();
+    this.#stale.add("control").add("state");
+    this.#run?.onNews();
+  }
+
+  /** Makes one check. The caller waits for its end before it makes another. */
+  async perform(turn: CheckTurn): Promise<CheckResult> {
+    const read = this.#read(...this.#stale);
     read.catch(() => undefined);
-    this.unread.clear();
+    this.#stale.clear();
     try {
-      if (isFirst && this.job.dispatcher.runs.take(this)) await this.#takeClaim(true);
+      // The first replica asks for the claim while it reads, which saves a round trip.
+      if (turn.isFirst && this.#job.dispatcher.runs.take(this.#owner)) await this.#takeClaim(true);
       await read;
       for (;;) {
-        const result = await this.#step();
+        const result = await this.#step(turn);
         if (result !== null) return result;
       }
     } catch (error) {
@@ -59,43 +91,54 @@ export abstract class ScheduleCheck {
     } finally {
       // Commands keep their order, so only a read of the holder must wait for the release.
       this.#released = this.#claim?.release() ?? this.#released;
-      [this.#claim, this.run] = [null, undefined];
-      if (this.job.stop.aborted) await this.#released;
+      this.#claim = null;
+      this.#run = undefined;
+      if (this.#job.stop.aborted) await this.#released;
     }
   }
 
   get #isOver(): boolean {
-    return this.job.stop.aborted || this.#claim?.lost.aborted === true;
+    return this.#job.stop.aborted || this.#claim?.lost.aborted === true;
   }
 
-  /** Returns null if another step follows. */
-  async #step(): Promise<CheckResult | null> {
-    const { deps, record, settings, startedMs, isAlone } = this.job;
-    const [{ state, control }, nowMs] = [record, deps.wallMs()];
-    // If the key was deleted unannounced while this replica slept, the tick that has woken it counts.
-    const newSinceMs = Math.min(nowMs, Math.max(this.newsMs, this.wokenMs - core.jitterOf(settings) - 1));
-    if (state === null) return await this.#write({ state: core.newScheduleState(settings, newSinceMs) });
+  /** This method and those that it calls return null if another step follows. */
+  async #step(turn: CheckTurn): Promise<CheckResult | null> {
+    const { deps, record, settings } = this.#job;
+    const { state, control } = record;
+    const nowMs = deps.wallMs();
+    if (state === null) {
+      // If the key was deleted unannounced while this replica slept, the tick that has woken it counts.
+      const beforeTickMs = turn.wokenMs - core.jitterOf(settings) - 1;
+      const newSinceMs = Math.min(nowMs, Math.max(this.#newsMs, beforeTickMs));
+      return await this.#write({ state: core.newScheduleState(settings, newSinceMs) });
+    }
     this.#hasStoredTimes ||= hasTimesOf(state, settings.timetable);
-    const connectedMs = Math.floor(nowMs - deps.context.lease().validForMs);
-    const seenMs = Math.floor(nowMs - (deps.context.clock.nowMs() - record.changedAtMs));
-    const view = { nowMs, startedMs, connectedMs, seenMs, decidesAtOnce: isAlone || !this.#hasStoredTimes };
-    const step = core.nextStep({ state, control }, settings, view);
+    const step = core.nextStep({ state, control }, settings, this.#viewAt(nowMs));
     if (step.type === "update") return await this.#write(step.change, step.missed);
-    if (step.type === "start") return await this.#begin(step, nowMs);
-    if (step.type === "running") return await this.#handleRunning(state, step.run);
+    if (step.type === "start") return await this.#begin(step, turn, nowMs);
+    if (step.type === "running") return await this.#handleRunning(state, step.run, turn);
     const aheadMs = state.decidedMs - nowMs;
-    if (aheadMs > SKEW_MS_MAX) this.job.log("warn", { aheadMs }, "a schedule is ahead of this replica's clock");
+    if (aheadMs > SKEW_MS_MAX) this.#job.log("warn", { aheadMs }, "a schedule is ahead of this replica's clock");
     return step;
   }
 
-  async #begin(step: core.StartStep, nowMs: number): Promise<CheckResult | null> {
-    const { deps, dispatcher, record, settings } = this.job;
+  #viewAt(nowMs: number): core.ReplicaView {
+    const { deps, record, startedMs, isAlone } = this.#job;
+    const connectedMs = Math.floor(nowMs - deps.context.lease().validForMs);
+    const seenMs = Math.floor(nowMs - (deps.context.clock.nowMs() - record.changedAtMs));
+    return { nowMs, startedMs, connectedMs, seenMs, decidesAtOnce: isAlone || !this.#hasStoredTimes };
+  }
+
+  /** A start takes a place, then the claim, and is then stored. The next step finds the run under this claim, and calls the work. */
+  async #begin(step: core.StartStep, turn: CheckTurn, nowMs: number): Promise<CheckResult | null> {
+    const { deps, dispatcher, record, settings } = this.#job;
     const { state, kind, missed, readyMs } = step;
-    if (this.#claim === null && this.wokenMs < readyMs && readyMs <= nowMs) return { type: "sleep", untilMs: readyMs };
+    const needsNewTurn = this.#claim === null && turn.wokenMs < readyMs && readyMs <= nowMs;
+    if (needsNewTurn) return { type: "sleep", untilMs: readyMs };
     // A tick that must wait for a place is stored as owed, so that no later replica takes it for missed.
-    if (!dispatcher.runs.take(this, kind))
+    if (!dispatcher.runs.take(this.#owner, kind))
       return state === record.state ? { type: "noPlace", kind } : await this.#write({ state }, missed);
-    if (this.#claim === null) return await this.#acquire(false);
+    if (this.#claim === null) return await this.#acquire(turn, { isRunning: false });
     if (this.#isOver) return { type: "outdated" };
     const begun = core.begun(step, settings, { runner: deps.clientName, startedMs: nowMs, token: this.#claim.token });
     return await this.#write({ state: begun }, missed).catch((error: unknown) => {
@@ -104,48 +147,55 @@ export abstract class ScheduleCheck {
     });
   }
 
-  async #handleRunning(state: ScheduleState, run: StoredRun): Promise<CheckResult | null> {
-    const { deps, record } = this.job;
-    if (this.#claim === null) return await this.#acquire(true);
-    if (run.token === this.#claim.token) return await this.#perform(this.#claim, state, run);
+  /** A run that is stored as running was interrupted if this replica can get the claim, and has not begun that run itself. */
+  async #handleRunning(state: ScheduleState, run: StoredRun, turn: CheckTurn): Promise<CheckResult | null> {
+    const { deps, record } = this.#job;
+    if (this.#claim === null) return await this.#acquire(turn, { isRunning: true });
+    if (run.token === this.#claim.token) return await this.#runWork(this.#claim, state, run);
     // A run that began as the cluster failed may have been seen only after the outage.
     const cause = deps.context.outageAtMs > record.changedAtMs - deps.context.ttlMs ? core.OUTAGE : core.RUNNER_GONE;
-    return await this.#write(this.job.ended(state, run.token === record.control.cancel ? core.CANCELLED : cause));
+    return await this.#write(this.#job.ended(state, run.token === record.control.cancel ? core.CANCELLED : cause));
   }
 
-  async #perform(claim: ClientClaim, state: ScheduleState, run: StoredRun): Promise<CheckResult> {
-    const { deps, dispatcher, record, settings } = this.job;
+  async #runWork(claim: ClientClaim, state: ScheduleState, run: StoredRun): Promise<CheckResult> {
+    const { dispatcher, record } = this.#job;
     await dispatcher.pace();
-    dispatcher.starts.leave(this);
+    dispatcher.starts.leave(this.#owner);
     if (this.#isOver || claim.remainingMs === 0) return this.#withdraw(state);
-    this.run = new TickRun(this.job, claim, state, run);
-    if (this.unread.size > 0) this.run.onNews();
-    const ending = await this.run.perform();
-    // If more is due now, the other replicas do not know that. Only short runs that succeed follow each other on one replica.
-    const latest = record.state ?? state;
-    const { nextMs } = latest;
-    const isFinal = core.lastRunOf(latest)?.type === "final";
-    const mayFollow = ending.type === "succeeded" && deps.wallMs() - run.startedMs < nextMs - run.dueMs;
-    const isTickDue = nextMs + core.jitterOf(settings) <= deps.wallMs();
-    if ((!isFinal || (isTickDue && !mayFollow)) && !this.job.isAlone) {
+    this.#run = new TickRun(this.#job, claim, state, run);
+    if (this.hasStaleKeys) this.#run.onNews();
+    const ending = await this.#run.perform();
+    if (this.#leavesWorkForPeers(record.state ?? state, run, ending) && !this.#job.isAlone) {
       void Promise.all([claim.release(), record.announce()]);
-      this.unread.add("state");
+      this.markStateStale();
     }
     return { type: "ran", ending };
   }
 
-  /** A refused request costs a log entry, so a claim that may be held is read first. Returns null if the check can go on. */
-  async #acquire(isRunning: boolean): Promise<CheckResult | null> {
-    const { dispatcher, record, stop } = this.job;
+  /**
+   * Whether the other replicas must learn that `run` has ended, because it will be repeated or the next tick is due already. After a
+   * success that was shorter than the interval, this replica runs the next tick itself.
+   */
+  #leavesWorkForPeers(state: ScheduleState, run: StoredRun, ending: core.Ending): boolean {
+    if (core.lastRunOf(state)?.type !== "final") return true;
+    const nowMs = this.#job.deps.wallMs();
+    const isTickDue = state.nextMs + core.jitterOf(this.#job.settings) <= nowMs;
+    const wasShort = nowMs - run.startedMs < state.nextMs - run.dueMs;
+    return isTickDue && !(ending.type === "succeeded" && wasShort);
+  }
+
+  /** A refused request costs a log entry, so the holder of a claim that may be held is read first. */
+  async #acquire(turn: CheckTurn, { isRunning }: { readonly isRunning: boolean }): Promise<CheckResult | null> {
+    const { dispatcher, record, stop } = this.#job;
     const revision = record.revisions.state;
     const hasTrigger = record.control.triggers.length > 0;
-    const mayBeHeld = isRunning || hasTrigger || this.hasYielded;
+    const mayBeHeld = isRunning || hasTrigger || turn.hasYielded;
     if (mayBeHeld) await this.#released;
     const holder = mayBeHeld ? await this.#persist(() => record.readHolder(stop)) : null;
     if (holder !== null) {
-      // A replica of 0.4.0 knows no triggers, and never leaves the claim free, so a trigger queues behind it.
+      // A replica of 0.4.0, whose claim has no value, knows no triggers and never leaves the claim free. A trigger queues behind it.
       if (holder.value.length > 0 || !hasTrigger) return { type: "taken" };
-      for (const places of [dispatcher.starts, dispatcher.runs]) places.leave(this);
+      dispatcher.leavePlaces(this.#owner);
     } else if (isRunning) await this.#read("state");
     if (record.revisions.state !== revision) return null;
     await this.#takeClaim(holder === null);
@@ -153,38 +203,39 @@ export abstract class ScheduleCheck {
   }
 
   async #takeClaim(ifAvailable: boolean): Promise<void> {
-    const { dispatcher, record, stop } = this.job;
+    const { dispatcher, record, stop } = this.#job;
     const quotaRead = record.state?.kept === RUNS_KEPT ? null : dispatcher.readQuota();
-    this.#claim = await this.job.acquire(record.keys.state, stop, ifAvailable);
+    this.#claim = await this.#job.acquire(record.keys.state, stop, ifAvailable);
     if (this.#claim !== null) await quotaRead;
   }
 
   /** Makes a change if the records are still as they are known now, and otherwise reads them. */
   async #write(change: core.RecordChange, skipped = 0): Promise<null> {
-    const { dispatcher, record, stop: signal } = this.job;
-    const [expect, kv] = [record.unchanged("state", "control"), dispatcher.batcher.writerOf(this.#claim)];
-    const isDone = await this.#persist(() => this.job.store(change, expect, { kv, signal }));
+    const { dispatcher, record, stop: signal } = this.#job;
+    const expect = record.unchanged("state", "control");
+    const kv = dispatcher.batcher.writerOf(this.#claim);
+    const isDone = await this.#persist(() => this.#job.store(change, expect, { kv, signal }));
     if (!isDone) await this.#read("state", "control");
-    else if (skipped > 0) this.job.log("warn", { skipped }, "a schedule has skipped ticks that it had missed");
+    else if (skipped > 0) this.#job.log("warn", { skipped }, "a schedule has skipped ticks that it had missed");
     return null;
   }
 
   /** Takes back a start that may have been stored, but whose work was never called. It would otherwise count as a crash. */
   #withdraw(state: ScheduleState): CheckResult {
-    const { dispatcher, record, stop } = this.job;
+    const { dispatcher, record, stop } = this.#job;
     const isKnown = record.state === state;
     const expect = isKnown ? record.unchanged("state") : [{ key: record.keys.state, value: record.textOf(state) }];
-    const change = this.job.ended(state, stop.aborted ? core.SHUT_DOWN : core.OUTAGE);
+    const change = this.#job.ended(state, stop.aborted ? core.SHUT_DOWN : core.OUTAGE);
     record.write(change, expect, { hasRoom: dispatcher.hasRoom }).catch(() => undefined);
     return { type: "outdated" };
   }
 
   #read(...parts: RecordPart[]): Promise<void> {
-    return this.#persist(() => this.job.record.read(this.job.stop, parts));
+    return this.#persist(() => this.#job.record.read(this.#job.stop, parts));
   }
 
   /** A schedule that waits for a limit, as a new one does in a full store, must not hold the others up. */
   #persist<T>(call: () => Promise<T>): Promise<T> {
-    return this.job.persist(call, this.job.stop, () => this.job.dispatcher.starts.leave(this));
+    return this.#job.persist(call, this.#job.stop, () => this.#job.dispatcher.starts.leave(this.#owner));
   }
 }

@@ -10,7 +10,7 @@ import { limitsOf } from "../../limits.ts";
 import { type JobDeps, JobTask } from "../job.ts";
 import type { ScheduleSettings } from "./core.ts";
 import { SchedulePeers } from "./peers.ts";
-import { RunPlaces } from "./run-places.ts";
+import { type PlaceOwner, RunPlaces } from "./run-places.ts";
 import { CHANGED_KEY, CONTROLS_PREFIX, SCHEDULES_PREFIX, SKEW_MS_MAX } from "./state.ts";
 
 /** A start that waits in the session takes far more memory than a place in the queue. */
@@ -25,6 +25,7 @@ export interface Dispatched {
   readonly job: JobTask & { readonly settings: ScheduleSettings };
   /** The records may have changed. `event` is a number that all replicas have for the cause. */
   onNews(event: number): void;
+  /** Another client has stopped running schedules, or has died. */
   onDeparture(): void;
   onClockJump(): void;
 }
@@ -34,7 +35,9 @@ export const dispatchers = new WeakMap<JobDeps, Dispatcher>();
 
 export class Dispatcher extends JobTask {
   readonly peers = new SchedulePeers(this, SCHEDULES_PREFIX);
+  /** A schedule has a place here from the beginning of a check until the check ends or calls the work. */
   readonly starts = new RunPlaces(STARTS_UNDER_WAY_MAX);
+  /** A schedule has a place here from before it takes the claim until its run has ended. */
   readonly runs = new RunPlaces(this.deps.maxRuns);
   readonly batcher = new WriteBatcher(this.deps);
   /** True if the store was under half of its quota at the last `readQuota`. */
@@ -73,6 +76,11 @@ export class Dispatcher extends JobTask {
     this.#mustPublish = true;
     if (others.length > 0) this.#schedules.set(name, others);
     else if (this.#schedules.delete(name) && this.#schedules.size === 0) this.end();
+  }
+
+  leavePlaces(owner: PlaceOwner): void {
+    this.starts.leave(owner);
+    this.runs.leave(owner);
   }
 
   publishNames(): void {

@@ -6,31 +6,51 @@
  */
 import { CallbackScope } from "../../../platform/shared-timer.ts";
 import type { Timer } from "../../../raft/ports/clock.ts";
-import { ScheduleCheck } from "./check.ts";
+import { type CheckResult, type CheckTurn, ScheduleCheck } from "./check.ts";
 import { type Ending, jitterOf } from "./core.ts";
+import type { Dispatched } from "./dispatcher.ts";
+import type { ScheduleJob } from "./job.ts";
+import type { PlaceOwner } from "./run-places.ts";
 
-/**
- * A replica is "waiting" for news or for a place among the runs, "sleeping" until something is due, "following" another replica's run,
- * "yielding" to those before it in the order, or "queued" for a place among the starts.
- */
-type Phase = "waiting" | "sleeping" | "following" | "yielding" | "queued" | "checking";
+type Phase =
+  /** It waits, without a timer, for news or for a place among the runs. */
+  | "waiting"
+  /** It waits until something is due. */
+  | "sleeping"
+  /** It waits for the end of another replica's run. */
+  | "following"
+  /** Something is due, and it leaves time for the replicas before it in the order. */
+  | "yielding"
+  /** Its turn has come, and it waits for a place among the starts. */
+  | "queued"
+  /** It checks the records, which may include a run. */
+  | "checking";
 
 /** The first replica has this long to store its start, or a tenth of the interval if that is less. */
 const HEAD_START_MS_MAX = 200;
 /** A replica that has failed goes last for this many intervals, unless it succeeds. */
 const INTERVALS_AS_LAST = 64;
 
-export class ScheduleReplica extends ScheduleCheck {
+export class ScheduleReplica implements Dispatched, PlaceOwner {
+  readonly job: ScheduleJob;
+  readonly #check: ScheduleCheck;
   /** The work runs in the asynchronous context of the call of `run`. */
   readonly #scope = new CallbackScope("graft-ts schedule");
-  readonly #firstTickMs = this.job.settings.timetable.after(this.job.startedMs);
-  readonly #intervalMs = this.job.settings.timetable.after(this.#firstTickMs) - this.#firstTickMs;
+  readonly #intervalMs: number;
   #phase: Phase = "waiting";
   #timer: Timer | undefined;
+  #turn: CheckTurn = { wokenMs: 0, hasYielded: false, isFirst: false };
   #sleepsUntilMs = 0;
   #goesLastUntilMs = 0;
-  #isFirst = false;
   #checked: Promise<void> | undefined;
+
+  constructor(job: ScheduleJob) {
+    const { timetable } = job.settings;
+    const firstTickMs = timetable.after(job.startedMs);
+    this.job = job;
+    this.#check = new ScheduleCheck(job, this);
+    this.#intervalMs = timetable.after(firstTickMs) - firstTickMs;
+  }
 
   /** Resolves when the job has stopped, and its work is drained. */
   serve(): Promise<void> {
@@ -39,16 +59,14 @@ export class ScheduleReplica extends ScheduleCheck {
     return this.job.untilDrained(async () => {
       await this.#checked;
       this.#enter("waiting");
-      for (const places of [dispatcher.starts, dispatcher.runs]) places.leave(this);
+      dispatcher.leavePlaces(this);
       dispatcher.remove(this);
     });
   }
 
   onNews(event: number): void {
-    this.newsMs = this.job.deps.wallMs();
-    this.unread.add("control");
+    this.#check.onNews();
     this.#wake(event);
-    this.run?.onNews();
   }
 
   onDeparture(): void {
@@ -68,42 +86,57 @@ export class ScheduleReplica extends ScheduleCheck {
 
   async #performCheck(): Promise<void> {
     const { dispatcher, record } = this.job;
-    const result = await this.check(this.#isFirst);
-    this.#isFirst = false;
+    const result = await this.#check.perform(this.#turn);
+    this.#turn = { ...this.#turn, isFirst: false };
     this.#enter("waiting");
     dispatcher.starts.leave(this);
     if (result.type !== "noPlace") dispatcher.runs.leave(this);
     if (result.type === "ran") this.#noteRun(result.ending);
-    if (this.unread.size > 0 || result.type === "outdated") this.#wake(record.revisions.state);
-    else if (result.type === "ran") this.checkSoon();
-    else if (result.type === "sleep") this.#sleep(result.untilMs);
-    // A wait to run apart from other interrupted ticks also ends with time.
-    else if (result.type === "taken" || (result.type === "noPlace" && result.kind === "last")) this.#follow();
-    else this.unread.add("state");
+    if (this.#check.hasStaleKeys) this.#wake(record.revisions.state);
+    else this.#continueAfter(result);
     // A place may have become free while the check was ending.
     if (result.type === "noPlace" && dispatcher.runs.take(this, result.kind)) this.checkSoon();
+  }
+
+  #continueAfter(result: CheckResult): void {
+    switch (result.type) {
+      case "outdated":
+        return this.#wake(this.job.record.revisions.state);
+      case "ran":
+        return this.checkSoon();
+      case "sleep":
+        return this.#sleep(result.untilMs);
+      case "taken":
+        return this.#follow();
+      case "noPlace":
+        // A wait to run apart from other interrupted ticks also ends with time.
+        return result.kind === "last" ? this.#follow() : this.#check.markStateStale();
+      case "paused":
+        return this.#check.markStateStale();
+    }
   }
 
   #noteRun({ type }: Ending): void {
     const untilMs = this.job.deps.context.clock.nowMs() + INTERVALS_AS_LAST * this.#intervalMs;
     if (type !== "cancelled") this.#goesLastUntilMs = type === "succeeded" ? 0 : untilMs;
-    this.wokenMs = this.job.deps.wallMs();
-    this.hasYielded = false;
+    this.#turn = { wokenMs: this.job.deps.wallMs(), hasYielded: false, isFirst: false };
   }
 
-  /** Checks the state after this replica's delay. */
-  #wake(event: number, atMs = this.job.deps.wallMs(), isTick = false): void {
-    this.unread.add("state");
+  /**
+   * Begins a turn, unless one has begun already. The replica checks the state after its delay in the order for `event`, which is a number
+   * that all replicas have for the cause. `isDue` says that the cause is the time of a tick or of a retry.
+   */
+  #wake(event: number, wokenMs = this.job.deps.wallMs(), { isDue = false } = {}): void {
+    this.#check.markStateStale();
     if (this.#phase === "yielding" || this.#phase === "queued" || this.#phase === "checking") return;
-    this.wokenMs = atMs;
     const delayMs = this.#delayMs(event);
-    this.hasYielded = delayMs > 0;
-    this.#isFirst = isTick && delayMs === 0 && Number(this.job.record.state?.nextMs) <= atMs;
+    const isTickDue = isDue && Number(this.job.record.state?.nextMs) <= wokenMs;
+    this.#turn = { wokenMs, hasYielded: delayMs > 0, isFirst: isTickDue && delayMs === 0 };
     if (delayMs === 0) this.checkSoon();
     else this.#enter("yielding", delayMs, () => this.checkSoon());
   }
 
-  /** The others follow after one to two head starts, and the last ones after three to four. */
+  /** The first replica has no delay. The others follow after one to two head starts, and the last ones after three to four. */
   #delayMs(event: number): number {
     const { peers, deps } = this.job.dispatcher;
     if (this.job.isAlone) return 0;
@@ -113,22 +146,30 @@ export class ScheduleReplica extends ScheduleCheck {
     return position === 0 ? 0 : (1 + position) * headStartMs;
   }
 
+  /** The timer runs on the monotonic clock, so the wall clock is read again when it fires. */
   #sleep(untilMs: number): void {
     const leftMs = untilMs - this.job.deps.wallMs();
     this.#sleepsUntilMs = untilMs;
-    if (leftMs <= 0) this.#wake(untilMs, untilMs, true);
+    if (leftMs <= 0) this.#wake(untilMs, untilMs, { isDue: true });
     else this.#enter("sleeping", Math.ceil(leftMs), () => this.#sleep(untilMs));
   }
 
   /** The run usually ends before the next tick. If it does not, it is checked as often as its runner's lease may end. */
   #follow(): void {
-    const { context, wallMs } = this.job.deps;
-    const [nowMs, jitterMs] = [wallMs(), jitterOf(this.job.settings)];
-    const seenMs = nowMs - (context.clock.nowMs() - this.job.record.changedAtMs);
-    const begunMs = Math.min(this.job.record.state?.nextMs ?? 0, nowMs - jitterMs);
-    const tickMs = this.job.settings.timetable.after(Math.max(begunMs, seenMs - jitterMs)) + jitterMs;
-    const untilMs = tickMs > nowMs ? Math.min(tickMs, nowMs + context.ttlMs) : nowMs + context.ttlMs;
-    this.#enter("following", untilMs - nowMs, () => this.#wake(untilMs, untilMs, untilMs === tickMs));
+    const nowMs = this.job.deps.wallMs();
+    const tickMs = this.#tickAfterRun(nowMs);
+    const pollMs = nowMs + this.job.deps.context.ttlMs;
+    const untilMs = tickMs > nowMs ? Math.min(tickMs, pollMs) : pollMs;
+    this.#enter("following", untilMs - nowMs, () => this.#wake(untilMs, untilMs, { isDue: untilMs === tickMs }));
+  }
+
+  /** Returns when the first tick falls due after the run that this replica has seen. */
+  #tickAfterRun(nowMs: number): number {
+    const { deps, record, settings } = this.job;
+    const jitterMs = jitterOf(settings);
+    const seenMs = nowMs - (deps.context.clock.nowMs() - record.changedAtMs);
+    const begunMs = Math.min(record.state?.nextMs ?? 0, nowMs - jitterMs);
+    return settings.timetable.after(Math.max(begunMs, seenMs - jitterMs)) + jitterMs;
   }
 
   #enter(phase: Phase, waitMs = 0, afterWait?: () => void): void {

@@ -4,23 +4,23 @@
  */
 import type { StartKind } from "./core.ts";
 
-interface Owner {
+export interface PlaceOwner {
   /** Is called when a place has been reserved for a waiting owner. */
   checkSoon(): void;
 }
 
 export class RunPlaces {
   readonly #limit: number;
-  readonly #taken = new Set<Owner>();
-  readonly #interrupted = new Map<Owner, StartKind>();
-  readonly #waiting = new Map<Owner, StartKind>();
+  readonly #taken = new Set<PlaceOwner>();
+  readonly #interrupted = new Map<PlaceOwner, StartKind>();
+  readonly #waiting = new Map<PlaceOwner, StartKind>();
 
   constructor(limit = Number.POSITIVE_INFINITY) {
     this.#limit = limit;
   }
 
   /** Returns false if `owner` must wait. */
-  take(owner: Owner, kind: StartKind = "first"): boolean {
+  take(owner: PlaceOwner, kind: StartKind = "first"): boolean {
     if (this.#taken.has(owner)) {
       if ((this.#interrupted.get(owner) ?? "first") === kind) return true;
       this.leave(owner);
@@ -38,7 +38,7 @@ export class RunPlaces {
   }
 
   /** Gives up the place of `owner`, or its wait. */
-  leave(owner: Owner): void {
+  leave(owner: PlaceOwner): void {
     this.#waiting.delete(owner);
     this.#interrupted.delete(owner);
     if (!this.#taken.delete(owner)) return;
