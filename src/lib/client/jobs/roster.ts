@@ -37,9 +37,11 @@ export class ReplicaRoster {
 
   /** Leaves the marks of this replica until it stops. */
   async join(): Promise<void> {
-    const [{ context, kv, clientName }, stop] = [this.task.deps, this.task.stop];
+    const { deps, stop } = this.task;
+    const { context, kv, clientName } = deps;
     const { store, clock } = context;
-    const [alive, young] = [this.#keyOf("alive"), this.#keyOf("young")];
+    const alive = this.#keyOf("alive");
+    const young = this.#keyOf("young");
     const marks = await store.persist(() => textsUnder(kv, this.#prefix, stop), stop);
     const mark = async (): Promise<void> => {
       await store.persist(() => kv.put(alive, clientName, { ephemeral: true }), stop);

@@ -76,7 +76,8 @@ export const tickBefore = (rule: CronRule, ms: number): number =>
 export function countTicks(rule: CronRule, fromMs: number, untilMs: number): number {
   const pattern = new CronPattern(rule.pattern, undefined, syntaxOf(rule));
   const count = (from: number, until: number): number => {
-    const [first, last] = [offsetAt(rule, from), offsetAt(rule, until)];
+    const first = offsetAt(rule, from);
+    const last = offsetAt(rule, until);
     // A fixed time of day is due once, also on a day whose clocks skip or repeat it.
     if (pattern.isFixedTime || (first === last && until - from <= STEADY_OFFSET_MS))
       return countLocalTicks(pattern, from + first, until + last);
@@ -107,7 +108,8 @@ function countLocalTicks(pattern: CronPattern, fromMs: number, untilMs: number):
 function ticksOfDayUntil({ hour, minute, second }: CronPattern, sinceMidnightMs: number): number {
   if (sinceMidnightMs < 0) return 0;
   const time = new Date(Math.min(sinceMidnightMs, DAY_MS - 1));
-  const [hours, minutes] = [time.getUTCHours(), time.getUTCMinutes()];
+  const hours = time.getUTCHours();
+  const minutes = time.getUTCMinutes();
   const below = (field: readonly number[], end: number): number => field.slice(0, end).filter(Boolean).length;
   const perMinute = below(second, 60);
   const inLastMinute = minute[minutes] ? below(second, time.getUTCSeconds() + 1) : 0;

@@ -117,7 +117,8 @@ export class ScheduleControls extends ScheduleRecord {
 
   /** A replica of 0.4.0 is always in the queue. It has no mark, and its claim has no value, which can be seen only of the holder. */
   async #oldReplicas(): Promise<string[]> {
-    const [key, signal] = [this.keys.state, this.signal];
+    const key = this.keys.state;
+    const signal = this.signal;
     const [queues, holder, marked] = await Promise.all([
       this.deps.locks.queues("election", key, signal),
       this.readHolder(signal),

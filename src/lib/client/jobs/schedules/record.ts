@@ -67,8 +67,11 @@ export class ScheduleRecord {
     for (const [at, part] of parts.entries()) {
       const entry = entries[at] ?? null;
       if (part === "control") this.control = undamaged(this.keys.control, parseScheduleControl(entry?.string()));
-      else [this.state, this.#stateBytes] = [entry && scheduleStateOf(entry), entry?.value.length ?? 0];
-      if (part === "state" && entry?.revision !== this.revisions.state) this.changedAtMs = clock.nowMs();
+      else {
+        this.state = entry && scheduleStateOf(entry);
+        this.#stateBytes = entry?.value.length ?? 0;
+        if (entry?.revision !== this.revisions.state) this.changedAtMs = clock.nowMs();
+      }
       this.revisions[part] = entry?.revision ?? 0;
     }
   }
@@ -91,7 +94,8 @@ export class ScheduleRecord {
   /** Returns the conditions that these keys are still as they are known now. */
   unchanged(...parts: RecordPart[]): KvCondition[] {
     return parts.map((part) => {
-      const [key, revision] = [this.keys[part], this.revisions[part]];
+      const key = this.keys[part];
+      const revision = this.revisions[part];
       return revision === 0 ? { key, absent: true } : { key, revision };
     });
   }
@@ -134,7 +138,8 @@ export class ScheduleRecord {
 
   /** Without room for another key, a run takes the place of the oldest one. */
   #withHistory(state: ScheduleState, hasRoom: boolean): { state: ScheduleState; history: KvWrite[] } {
-    const [run, earlier] = [state.lastRun, this.state?.lastRun];
+    const run = state.lastRun;
+    const earlier = this.state?.lastRun;
     if (run?.number === undefined || run === earlier) return { state, history: [] };
     const keyOf = (number: number): string => runsPrefixOf(this.name) + (number % RUNS_KEPT);
     const put = { put: keyOf(run.number), value: JSON.stringify(run) };
@@ -153,17 +158,25 @@ export class ScheduleRecord {
     if (state !== undefined) write.unshift({ put: this.keys.state, value: text });
     try {
       const { done, revision } = await kv.transact({ expect, write }, { signal });
-      if (done && control) [this.control, this.revisions.control] = [control, revision];
-      if (done && state)
-        [this.state, this.revisions.state, this.#stateBytes] = [state, revision, Buffer.byteLength(text)];
-      if (done && state) this.changedAtMs = this.deps.context.clock.nowMs();
+      if (done && control) {
+        this.control = control;
+        this.revisions.control = revision;
+      }
+      if (done && state) {
+        this.state = state;
+        this.revisions.state = revision;
+        this.#stateBytes = Buffer.byteLength(text);
+        this.changedAtMs = this.deps.context.clock.nowMs();
+      }
       return done;
     } catch (error) {
       if (!isGraftError(error) || error.values.limit !== "transactionOperations") throw error;
     }
     // The lowest limit allows one write with one condition. The condition on the other key is then checked by a read.
-    if (expect.length > 1) await this.read(signal);
-    if (expect.length > 1 && JSON.stringify(expect) !== JSON.stringify(this.unchanged(...PARTS))) return false;
+    if (expect.length > 1) {
+      await this.read(signal);
+      if (JSON.stringify(expect) !== JSON.stringify(this.unchanged(...PARTS))) return false;
+    }
     for (const one of write) {
       const own = expect.filter(({ key }) => "put" in one && key === one.put);
       if (!(await kv.transact({ expect: own, write: [one] }, { signal })).done) return false;

@@ -166,7 +166,8 @@ export class TickRun {
 
   /** At a shutdown the first try is sent in this turn of the event loop, so that it precedes the release of the claim. */
   #record(ending: Ending): Promise<void> {
-    const [job, endedMs] = [this.#job, this.#job.deps.wallMs()];
+    const job = this.#job;
+    const endedMs = this.#job.deps.wallMs();
     const { deps, dispatcher, record } = job;
     const asAtStart = { key: record.keys.state, revision: this.#revision };
     const onFull = (): void => job.log("warn", {}, "the store is full, so a run is left out of the history");

@@ -1,4 +1,27 @@
-/** Schedules: their options and their public calls. */
+/**
+ * Schedules: their options and their public calls. This comment is also the map of the folder.
+ *
+ * A schedule is two keys and a claim. The *state* holds the next tick and the last run, and only replicas write it. The *control* holds
+ * what operators have asked for: a pause, triggers and a cancellation. The *claim* is an election that a replica holds for one run.
+ * A *tick* is a due time, a *run* is one call of the work, and a *replica* is one call of `Schedule.run`.
+ *
+ * The life of one tick:
+ *
+ * 1. Every replica sleeps until the tick is due. All then draw the same order (`peers.ts`). The first one goes on at once, and the
+ *    others after a short delay (`replica.ts`).
+ * 2. The replica checks the schedule (`check.ts`). It reads the state (`record.ts`), and asks `core.ts` for the next step. `ticks.ts`
+ *    decides there whether the tick is owed, or is skipped because it was missed or fell into a pause.
+ * 3. The replica takes a place among its client's runs (`run-places.ts`) and the claim, and stores the run as *running*. The others
+ *    find the claim taken or the tick done, and wait for the next tick.
+ * 4. `run.ts` calls the work, watches its time limit and the control, and stores how it has ended (`run-state.ts`).
+ * 5. After a success, or a failure without a retry, the run is *final*, and the same write moves the state to the next tick. Otherwise
+ *    the run is *waiting*, and the tick returns to step 1 after a pause. In both cases the replica releases the claim.
+ * 6. If the runner dies instead, the run stays stored as running, and its claim ends with the runner's lease. The replica that gets the
+ *    claim next stores the run as interrupted. The tick then returns to step 1, unless it has used up `maxStarts`.
+ *
+ * `state.ts` has the JSON of both keys, and `controls.ts` the operators' calls. `job.ts` holds what the steps above share for one replica,
+ * and `dispatcher.ts` what all schedules of one client share.
+ */
 
 import { types } from "node:util";
 import { invalidOption } from "../../../errors.ts";
@@ -135,7 +158,8 @@ export class Schedule {
       const { dueAt, wait, ...rest } = checkedOptions("options", options, ["dueAt", "wait", "signal"]);
       if (dueAt !== undefined && (!types.isDate(dueAt) || Number.isNaN(dueAt.getTime())))
         throw invalidOption("dueAt", dueAt, "a valid Date");
-      const [waits, controls] = [checkedFlag("wait", wait), this.#controls(rest)];
+      const waits = checkedFlag("wait", wait);
+      const controls = this.#controls(rest);
       const id = await controls.trigger(dueAt);
       return waits ? await controls.runOfTrigger(id) : undefined;
     });

@@ -38,7 +38,8 @@ export const hasTimesOf = ({ times }: ScheduleState, { times: own }: Pick<Timeta
 export function decideTicks(stored: ScheduleState, rules: TickRules): { state: ScheduleState; missed: number } {
   const { timetable, catchUp, pauses, nowMs, startedMs, missedUntilMs } = rules;
   const keep = MISSED_TICKS_KEPT[catchUp];
-  let [state, skippedInPauses] = [stored, 0];
+  let state = stored;
+  let skippedInPauses = 0;
   while (!isTickOwed(state)) {
     const { nextMs, skipped } = state;
     const times = storedTimetable(state, timetable);

@@ -45,7 +45,10 @@ export class ShardOffer<Shard> extends ReplicaRoster {
 
   #noteTrouble(): void {
     const nowMs = this.task.deps.context.clock.nowMs();
-    if (nowMs - this.#lastTroubleMs > 2 * REST.maxMs) [this.#rests, this.#blocks] = [0, 0];
+    if (nowMs - this.#lastTroubleMs > 2 * REST.maxMs) {
+      this.#rests = 0;
+      this.#blocks = 0;
+    }
     this.#lastTroubleMs = nowMs;
   }
 

@@ -109,7 +109,8 @@ export class ShardPlan<Shard> {
     const plan: Record<string, number[]> = {};
     for (const [id, { listed, assigned }] of shares) plan[id] = positionsOf(assigned, [...listed]);
     if (JSON.stringify(plan) !== this.#keys.get(`${this.#prefix}plan`)?.string()) await this.#writePlan(plan);
-    const [listKey, list] = [`${this.#prefix}list`, JSON.stringify(this.offer.list)];
+    const listKey = `${this.#prefix}list`;
+    const list = JSON.stringify(this.offer.list);
     if (list === this.#keys.get(listKey)?.string()) return;
     // Only monitoring reads the list, so a full store must not hold the plan up for it.
     const written = this.#write([{ put: listKey, value: list }]);
@@ -171,7 +172,8 @@ export class ShardPlan<Shard> {
     // Most replicas have the same offer, which is parsed once.
     const lists = new Map<string, ReadonlySet<string>>();
     for (const entry of this.#replicas) {
-      const [id, text] = [idOf(entry), entry.string()];
+      const id = idOf(entry);
+      const text = entry.string();
       const listed = lists.get(text) ?? new Set(parseShardList(text));
       lists.set(text, listed);
       const isProven = entry.key === this.#offerKey(true, id);

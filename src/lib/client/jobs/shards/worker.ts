@@ -59,7 +59,8 @@ export class ShardWorker<Shard> {
   async #serve(claim: ClientClaim, stop: AbortSignal): Promise<void> {
     const { signal: over, unlink } = linkSignals(stop, claim.lost.signal);
     const { job, name, plan } = this.#group;
-    const [shard, startedMs] = [this.#shard, job.deps.context.clock.nowMs()];
+    const shard = this.#shard;
+    const startedMs = job.deps.context.clock.nowMs();
     let hasReturned = false;
     const work = async (grant: Grant): Promise<void> => {
       await this.#repeat(Object.assign(grant, { name, shard }), over);
