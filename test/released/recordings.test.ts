@@ -20,6 +20,14 @@ test.each([
   expect(replay(recording)).toMatchObject({ steps: recording.header.steps, difference: null, broken: null });
 });
 
+test("what version 0.6.0 recorded of a preferred node that loses transfers replays bit for bit", () => {
+  const recording = decodeRecording(fixturesOf("303142b4").unzipped("lost-transfer-preferred.graft.gz"));
+  const events = recording.chunks.flatMap(({ steps }) => steps.map(({ event }) => event));
+  const offers = events.filter((event) => event.type === "receive" && event.message.body.type === "timeoutNow");
+  expect(offers.length).toBeGreaterThan(2);
+  expect(replay(recording)).toMatchObject({ steps: recording.header.steps, difference: null, broken: null });
+});
+
 test.each([
   ["0.4.0", "ad1ceb3b"],
   ["0.5.0", "849bcbbb"],

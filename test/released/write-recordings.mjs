@@ -1,9 +1,9 @@
 /**
  * Writes recordings of a release under write load, while its disks and links are slow. Each holds all steps of one node.
  *
- *     node test/released/write-recordings.mjs DIST_OF_THE_RELEASE test/released/fixtures/COMMIT
+ *     node test/released/write-recordings.mjs DIST_OF_THE_RELEASE test/released/fixtures/COMMIT [NAME...]
  *
- * Run it once for each release. Never write the fixtures of a release again with later code.
+ * Names select some of the situations. Run it once for each release. Never write the fixtures of a release again with later code.
  */
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -12,13 +12,17 @@ import { setTimeout as pause } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { copyZipped } from "./capture.mjs";
 
-const [dist, target] = process.argv.slice(2);
+const [dist, target, ...names] = process.argv.slice(2);
 const release = await import(pathToFileURL(resolve(dist, "index.js")));
 const scratch = mkdtempSync(join(tmpdir(), "graft-fixtures-"));
 mkdirSync(target, { recursive: true });
 
-/** Runs `situation` on a new cluster, and saves the recordings of the first leader and of one of its followers. */
+/**
+ * Runs `situation` on a new cluster. Saves the recordings of the nodes that it returns by their roles, or else those of the first leader
+ * and of one of its followers.
+ */
 async function record(name, options, situation) {
+  if (names.length > 0 && !names.includes(name)) return;
   const cluster = await release.startCluster({ size: 3, record: { bytes: 16 * 2 ** 20 }, ...options });
   const { kv } = await cluster.connect({ callTimeoutMs: 60_000 });
   const write = (count, bytes) =>
@@ -26,8 +30,8 @@ async function record(name, options, situation) {
   await write(1, 1);
   const leader = await cluster.waitForLeader();
   const follower = cluster.nodeIds.find((id) => id !== leader);
-  await situation({ cluster, leader, follower, kv, write });
-  for (const [role, id] of Object.entries({ leader, follower })) {
+  const chosen = await situation({ cluster, leader, follower, kv, write });
+  for (const [role, id] of Object.entries(chosen ?? { leader, follower })) {
     const file = `${name}-${role}.graft`;
     copyZipped(await cluster.node(id).dumpRecording(join(scratch, file)), join(target, file));
   }
@@ -72,6 +76,12 @@ await record("priorities", { priorities: { n3: 5 } }, async ({ cluster, write })
   await cluster.node("n3").pause(2500);
   await write(5, 256);
   await preferredLeads();
+});
+
+await record("lost-transfer", { size: 5, priorities: { n1: 10, n2: 5 } }, async ({ cluster }) => {
+  for (const id of ["n3", "n4", "n5"]) await cluster.links("n1", id).cut({ forMs: null });
+  await pause(12_000);
+  return { preferred: "n1" };
 });
 
 rmSync(scratch, { recursive: true });

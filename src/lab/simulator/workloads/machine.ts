@@ -1,9 +1,10 @@
 /**
  * Clients send commands to a typed state machine without waiting in between. Each must be applied in its order, and on one state
- * only, on which a leader has tried it. Some overflow the stack on some states, and may be refused only there.
+ * only, on which a leader has tried it. Some overflow the stack on some states, and may be refused only there. For
+ * others the validator returns a promise in the trial alone, as Zod does if only the leader lacks the stack. These must never be applied.
  */
 import type { Graft } from "../../../lib/client/graft.ts";
-import { codeOf } from "../../../lib/errors.ts";
+import { codeOf, isGraftError } from "../../../lib/errors.ts";
 import { defineMachine } from "../../../lib/store/machine/definition.ts";
 import { TypedMachine } from "../../../lib/store/machine/typed-machine.ts";
 import { times } from "../../workload/greedy/load-client.ts";
@@ -16,11 +17,27 @@ const pages = (items: number, size: number): number => (items <= 0 ? 0 : 1 + pag
 
 type OnRun = (id: number, count: number) => void;
 
-const counter = (onRun: OnRun) =>
+interface Input {
+  readonly id: number;
+  readonly isFragile?: boolean;
+  readonly isPromised?: boolean;
+}
+
+const counter = (onRun: OnRun, isApplying: () => boolean) =>
   defineMachine({
     initial: () => ({ count: 0 }),
+    schemas: {
+      next: {
+        "~standard": {
+          validate(input: unknown) {
+            const result = { value: input as Input };
+            return result.value.isPromised && !isApplying() ? Promise.resolve(result) : result;
+          },
+        },
+      },
+    },
     commands: {
-      next(state, { id, isFragile }: { id: number; isFragile: boolean }) {
+      next(state, { id, isFragile }: Input) {
         if (isFragile) pages(1, state.count % PERIOD);
         onRun(id, state.count);
         return ++state.count;
@@ -34,7 +51,12 @@ class ObservedCounter extends TypedMachine {
   #isApplying = false;
 
   constructor(onTried: OnRun, onApplied: OnRun) {
-    super(counter((id, count) => (this.#isApplying ? onApplied : onTried)(id, count)));
+    super(
+      counter(
+        (id, count) => (this.#isApplying ? onApplied : onTried)(id, count),
+        () => this.#isApplying,
+      ),
+    );
   }
 
   override apply(command: Uint8Array): Uint8Array {
@@ -91,8 +113,16 @@ export class MachineWorkload extends Loops implements Workload {
         if (isFragile && codeOf(error) === "INVALID_REQUEST") return null;
         throw error;
       });
+    const promised = (): Promise<unknown> =>
+      commands.next({ id: ++this.#ids, isPromised: true }).catch((error: unknown) => {
+        if (!isGraftError(error) || error.code !== "MACHINE_REJECTED") throw error;
+        if (error.values.cause !== "async") this.#report(`a promised validation was reported as: ${error.message}`);
+      });
     const before = this.#count;
-    const results = await Promise.all(times(2 + rng.below(3), () => next(rng.chance(0.4))));
+    const [, results] = await Promise.all([
+      rng.chance(0.3) ? promised() : null,
+      Promise.all(times(2 + rng.below(3), () => next(rng.chance(0.4)))),
+    ]);
     const after = await queries.count();
     this.#count = Math.max(this.#count, after);
     if (!isPossible(before, results, after))

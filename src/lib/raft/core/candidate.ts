@@ -20,7 +20,7 @@
 import type { Cause } from "./effect.ts";
 import { isEarly } from "./extensions/lease.ts";
 import { replaysVersion03 } from "./extensions/old-recordings.ts";
-import { suspendPriority } from "./extensions/priority.ts";
+import { suspendPriority } from "./extensions/priority-suspension.ts";
 import { diskIsStalled } from "./extensions/sync-time.ts";
 import { becomeFollower, drawElectionDeadlineMs, enterTerm, resetElectionTimer } from "./follower.ts";
 import { becomeLeader } from "./leader.ts";

@@ -9,12 +9,13 @@
 import type { Cause } from "./effect.ts";
 import { isReplaying } from "./extensions/apply-lag.ts";
 import { raiseLastAck } from "./extensions/lease.ts";
-import { replaysVersion01 } from "./extensions/old-recordings.ts";
+import { replaysVersion01, replaysVersion06 } from "./extensions/old-recordings.ts";
+import { suspendPriority } from "./extensions/priority-suspension.ts";
 import { probeDueMs } from "./extensions/probe.ts";
 import { broken } from "./invariants.ts";
 import type { Message } from "./message.ts";
 import { nextBetween } from "./random.ts";
-import { type Follower, isCampaigning, isElectable, newFollower, type ServerState } from "./state.ts";
+import { candidacyOf, type Follower, isCampaigning, isElectable, newFollower, type ServerState } from "./state.ts";
 import type { Turn } from "./turn.ts";
 import { type Index, type Member, sameMember, type Term } from "./types.ts";
 
@@ -41,6 +42,8 @@ export function enterTerm(turn: Turn, term: Term, votedFor: Member | null): void
 /** Becomes a follower of `leader`, or of no leader yet if `leader` is null. */
 export function becomeFollower(turn: Turn, cause: Cause, leader: Member | null = null): Follower {
   const { state } = turn;
+  const hasLostTransfer = candidacyOf(state.role)?.transfer === true;
+  if (hasLostTransfer && !replaysVersion06(state)) suspendPriority(state, turn.nowMs);
   const follower = newFollower(leader, drawElectionDeadlineMs(turn));
   if (leader !== null) state.leaderContactAtMs = turn.nowMs;
   if (leader !== null) follower.probeAtMs = probeDueMs(turn);

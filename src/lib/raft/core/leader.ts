@@ -10,7 +10,8 @@
  */
 import { entryBytes } from "./entry.ts";
 import { heartbeatIntervalMs, leaseFromMs, renewLease } from "./extensions/lease.ts";
-import { offerLeadership, suspendPriority } from "./extensions/priority.ts";
+import { offerLeadership } from "./extensions/priority.ts";
+import { suspendPriority } from "./extensions/priority-suspension.ts";
 import { leaderDiskHangs } from "./extensions/slow-leader.ts";
 import { successorOf } from "./extensions/succession.ts";
 import { becomeFollower } from "./follower.ts";

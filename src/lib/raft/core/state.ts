@@ -274,6 +274,7 @@ export function initialState(options: ServerOptions): ServerState {
     trailingEntries: options.trailingEntries ?? TRAILING_ENTRIES,
     batchEntries: options.batchEntries ?? BATCH_ENTRIES_MAX,
     sizesWindows: true,
+    remembersLostTransfers: true,
     snapshot,
     commitIndex: appliedIndex,
     verifiedIndex: 0,

@@ -38,7 +38,7 @@ import { connectionEnded, peerGone } from "./extensions/hint.ts";
 import { initializeLastAck, isEarly, suspended } from "./extensions/lease.ts";
 import { acceptWaiver } from "./extensions/lease-waiver.ts";
 import { replaysVersion01, replaysVersion03 } from "./extensions/old-recordings.ts";
-import { currentPriority } from "./extensions/priority.ts";
+import { currentPriority } from "./extensions/priority-suspension.ts";
 import { probeLeader } from "./extensions/probe.ts";
 import { compareSync } from "./extensions/slow-leader.ts";
 import { measureSync, ownSyncMs } from "./extensions/sync-time.ts";

@@ -18,6 +18,7 @@ const PROMISES: Readonly<Record<DrillName, string>> = {
   ticks: "the start of a due tick",
   laggingFollower: "a follower's catching up",
   largeWrites: "a queued large write",
+  lastingCuts: "settling under lasting cuts",
 };
 
 /** The preset has the default timeouts and equal priorities. */
@@ -40,7 +41,10 @@ test.each(DRILL_NAMES)("the drill %s measures its promise in a sound cluster", a
   expect(await run(name, 0)).toEqual({ violations: [], timed: expect.stringContaining(PROMISES[name]) });
 });
 
-test.each(DRILL_NAMES)("the drill %s names its promise and its bound when the cluster is too slow", async (name) => {
+/** The drill of lasting cuts counts terms, not milliseconds. Mutants show that it fails when it should. */
+const TIMED_DRILLS = DRILL_NAMES.filter((name) => name !== "lastingCuts");
+
+test.each(TIMED_DRILLS)("the drill %s names its promise and its bound when the cluster is too slow", async (name) => {
   const what = expect.stringMatching(`${PROMISES[name]}.* took longer than [\\d.]+ ms \\([\\d.]+ ms for `);
   // A lease that was renewed long before its holder died may hide the delay.
   const found: object[] = [];

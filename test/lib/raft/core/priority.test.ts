@@ -141,6 +141,38 @@ describe("priority", () => {
     }
   });
 
+  test("a preferred server that reaches only the leader unseats it ever more rarely, and leads once its links heal", () => {
+    const lab = new Lab({ ids: ["n1", "n2", "n3", "n4", "n5"], seed: 1, priorities: { n1: 10, n2: 5 } });
+    for (const id of ["n3", "n4", "n5"]) {
+      lab.network.cut("n1", id);
+      lab.network.cut(id, "n1");
+    }
+    lab.connectAll();
+    const nextOfferMs = (): number => {
+      const { term } = lab.state("n1");
+      const hasCampaigned = (): boolean => lab.state("n1").term > term && lab.state("n1").votedFor?.id === "n1";
+      expect(lab.runUntil(hasCampaigned, 100 * LIMIT_MS)).toBe(true);
+      return lab.nowMs;
+    };
+    const [first, second, third] = [nextOfferMs(), nextOfferMs(), nextOfferMs()];
+    expect(second - first).toBeGreaterThan(30 * LIMIT_MS);
+    expect(third - second).toBeGreaterThan(60 * LIMIT_MS);
+    lab.run(5 * LIMIT_MS);
+    lab.network.heal();
+    expect(lab.runUntil(() => lab.leading().includes("n1"), 125 * LIMIT_MS)).toBe(true);
+  });
+
+  test("a server that wins the election of a transfer keeps its priority", () => {
+    const lab = new Lab({ ids: ["n1", "n2", "n3"], seed: 1, priorities: { n3: 7 } });
+    lab.connectAll();
+    for (const to of ["n1", "n2"]) {
+      expect(lab.runUntil(() => lab.leading().includes("n3"), 5 * LIMIT_MS)).toBe(true);
+      lab.transfer("n3", to);
+      expect(lab.runUntil(() => lab.leading().includes(to), LIMIT_MS)).toBe(true);
+    }
+    expect(lab.runUntil(() => lab.leading().includes("n3"), 5 * LIMIT_MS)).toBe(true);
+  });
+
   test("the leader does not transfer to a server that has not caught up, however high its priority", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);

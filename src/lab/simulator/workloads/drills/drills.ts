@@ -10,10 +10,11 @@ import { laggingFollower } from "./catch-up.ts";
 import { deadLease, disconnect, lockHandOver } from "./claims.ts";
 import { Drill } from "./drill.ts";
 import { calls, keyTtl, largeWrites } from "./keys.ts";
+import { lastingCuts } from "./lasting-cuts.ts";
 import { crash, freeze, leaderTransfer } from "./leadership.ts";
 import { ticks } from "./ticks.ts";
 
-/** The large values come last, because they would lengthen every later snapshot. */
+/** The large values come late, because they would lengthen every later snapshot. The cuts leave priorities suspended, so they come last. */
 const DRILLS = {
   crash,
   freeze,
@@ -26,13 +27,20 @@ const DRILLS = {
   ticks,
   laggingFollower,
   largeWrites,
+  lastingCuts,
 };
 
 export type DrillName = keyof typeof DRILLS;
 export const DRILL_NAMES = Object.keys(DRILLS) as readonly DrillName[];
 
 /** The faults may have removed so many members that none can be spared. */
-const VOTERS_MIN: Partial<Record<DrillName, number>> = { crash: 3, freeze: 3, laggingFollower: 3, leaderTransfer: 2 };
+const VOTERS_MIN: Partial<Record<DrillName, number>> = {
+  crash: 3,
+  freeze: 3,
+  laggingFollower: 3,
+  leaderTransfer: 2,
+  lastingCuts: 3,
+};
 /** The chance that a mixed seed has each drill. */
 const SHARE = 0.4;
 

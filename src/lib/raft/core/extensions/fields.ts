@@ -29,12 +29,12 @@ export interface ServerExtensions extends RecordingMarks {
   disk?: DiskHistory;
 }
 
-/** What a server remembers about the speed of its disk (`sync-time.ts`, `priority.ts`). */
+/** What a server remembers about the speed of its disk (`sync-time.ts`, `priority-suspension.ts`). */
 interface DiskHistory {
   /** How long the last sync took, and when it ended. */
   lastSyncMs: number;
   lastSyncAtMs: number;
-  /** The length and the end of the latest suspension of this server's priority. */
+  /** The length and the end of the latest suspension of this server's priority, whatever its cause. */
   suspendedForMs: number;
   suspendedUntilMs: number;
 }

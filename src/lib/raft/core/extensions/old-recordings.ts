@@ -1,6 +1,6 @@
 /**
  * What the core keeps only so that recordings of earlier versions replay bit for bit. No running node behaves this way, and
- * a reader can skip every branch that calls `replaysVersion01` or `replaysVersion03`.
+ * a reader can skip every branch that calls one of the functions `replaysVersion…`.
  *
  * A server of version 0.1 has no preferences and stays at feature level 1. It differs in these ways:
  * - Its heartbeat acknowledgements carry no status, so it promotes a learner without waiting for one.
@@ -12,6 +12,8 @@
  * - It gives up leadership or a candidacy whenever its disk is stalled, and a candidacy for any rival.
  * - As the leader it applies only entries that are on its own disk, and it expects a learner to store uncommitted ones.
  * - Its send windows count entries until the follower has stored them, and do not probe.
+ *
+ * A server of version 0.6 or earlier keeps its priority after it has lost the election of a transfer.
  */
 import type { Preferences } from "../types.ts";
 
@@ -22,12 +24,16 @@ export const replaysVersion01 = (state: { readonly preferences: Preferences }): 
 
 export const replaysVersion03 = (state: { readonly disk?: object }): boolean => state.disk === undefined;
 
+export const replaysVersion06 = (state: RecordingMarks): boolean => state.remembersLostTransfers === undefined;
+
 /** Marks a recorded state that has no preferences. The property is not enumerable, so the state's hash stays the same. */
 export function markIfVersion01(recorded: object): void {
   if (!("preferences" in recorded)) Object.defineProperty(recorded, "preferences", { value: VERSION_0_1 });
 }
 
-/** A field that no code reads. Version 0.2 needs it to replay a newer recording with send windows that adapt. */
+/** Fields whose presence tells which versions may have made a recording. */
 export interface RecordingMarks {
+  /** No code reads this. Version 0.2 needs it to replay a newer recording with send windows that adapt. */
   readonly sizesWindows?: true;
+  readonly remembersLostTransfers?: true;
 }

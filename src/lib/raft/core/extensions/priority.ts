@@ -1,21 +1,18 @@
 /**
  * Moves leadership to a better voter, by an ordinary transfer (`../transfer.ts`): away from a slow disk
- * (`slow-leader.ts`), or else to the highest priority.
+ * (`slow-leader.ts`), or else to the highest priority. `priority-suspension.ts` keeps this from being repeated in vain.
  */
 import type { Progress } from "../progress.ts";
-import { configurationIn, type Leader, progressOf, type ServerState } from "../state.ts";
+import { configurationIn, type Leader, progressOf } from "../state.ts";
 import { newTransfer } from "../transfer.ts";
 import type { Turn } from "../turn.ts";
 import { canServe } from "./apply-lag.ts";
+import { suspendPriority } from "./priority-suspension.ts";
 import { isOutpaced } from "./slow-leader.ts";
 import { isMuchSlower, ownSyncMs, reportedSyncMs } from "./sync-time.ts";
 
 /** The number of election timeouts between two offers of leadership. */
 const OFFER_PAUSE_TIMEOUTS = 5;
-
-/** The bounds of the time for which a slow disk suspends its server's priority, in election timeouts. */
-const SUSPENSION_TIMEOUTS_MIN = 30;
-const SUSPENSION_TIMEOUTS_MAX = 960;
 
 /** Offers leadership to a better voter that keeps up. If the transfer fails, the offer is repeated after a pause. */
 export function offerLeadership(turn: Turn, leader: Leader): void {
@@ -42,24 +39,6 @@ function isBetterLeader({ state, nowMs }: Turn, leader: Leader, progress: Progre
   if (progress.priority <= state.priority) return false;
   return syncMs < state.timing.electionTimeoutMinMs && !isMuchSlower(syncMs, ownSyncMs(state, nowMs));
 }
-
-/**
- * Stops a server whose disk was too slow for leadership from asking for it again soon. A throttled volume often looks
- * fast after a rest. The suspension doubles each time, until the disk has been well for as long as the longest one.
- */
-export function suspendPriority({ disk, timing }: ServerState, nowMs: number): void {
-  if (disk === undefined || nowMs < disk.suspendedUntilMs) return;
-  const longestMs = SUSPENSION_TIMEOUTS_MAX * timing.electionTimeoutMaxMs;
-  const isRepeated = nowMs - disk.suspendedUntilMs < longestMs;
-  disk.suspendedForMs = isRepeated
-    ? Math.min(2 * disk.suspendedForMs, longestMs)
-    : SUSPENSION_TIMEOUTS_MIN * timing.electionTimeoutMaxMs;
-  disk.suspendedUntilMs = nowMs + disk.suspendedForMs;
-}
-
-/** Returns the priority that this server reports to its leader. */
-export const currentPriority = ({ disk, priority }: ServerState, nowMs: number): number =>
-  disk !== undefined && nowMs < disk.suspendedUntilMs ? 0 : priority;
 
 /**
  * Returns true if the follower responded within an election timeout and has the entries that the log held that long
