@@ -2,7 +2,7 @@
  * Runs the embedded broker in a worker of its own, so that no node's work delays the messages of another node.
  * `src/lab/broker/protocol.ts` defines the messages between this worker and its parent.
  */
-import { type MessagePort, parentPort, workerData } from "node:worker_threads";
+import { type MessagePort, workerData } from "node:worker_threads";
 import type {
   BrokerMessage,
   BrokerRequest,
@@ -25,7 +25,7 @@ function serveLines(broker: Broker, first: LineDelays, port: MessagePort): void 
   port.unref();
 }
 
-async function run(port: MessagePort, { options, freeze, lines }: BrokerWorkerData): Promise<void> {
+async function run({ control: port, options, freeze, lines }: BrokerWorkerData): Promise<void> {
   const emit = (message: BrokerMessage): void => port.postMessage(message);
   try {
     const broker = await startBroker(options);
@@ -46,5 +46,4 @@ async function run(port: MessagePort, { options, freeze, lines }: BrokerWorkerDa
   }
 }
 
-if (parentPort === null) throw new Error("this file must run in a worker thread");
-void run(parentPort, workerData);
+void run(workerData);

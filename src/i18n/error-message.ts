@@ -23,7 +23,10 @@ export function operatingErrorMessage(language: Language, { code, message, value
   const printed = Object.fromEntries(Object.entries(allValues).map(([key, value]) => [key, printable(String(value))]));
   const catalog = CATALOGS[language];
   const key = keyOf(code, values);
-  return (Object.hasOwn(catalog, key) ? fill(catalog[key], printed) : null) ?? firstLine(message);
+  const text = Object.hasOwn(catalog, key) ? fill(catalog[key], printed) : null;
+  if (text === null) return firstLine(message);
+  // Only an error of a thread's start has the values for this note.
+  return text + (fill(catalog["error.preloads"], printed) ?? "");
 }
 
 /** The command-line flags that correspond to options of the library. */
@@ -94,11 +97,12 @@ const BY_REASON = new Map<string, MessageKey>([
 ]);
 
 /** NODE_STOPPED has a `reason` when it reports a crashed worker, and none when it rejects a call. */
-function keyOf(code: ErrorCode, { reason, limit, operation, counter, namespace }: ErrorValues): MessageKey {
+function keyOf(code: ErrorCode, { reason, limit, operation, counter, namespace, thread }: ErrorValues): MessageKey {
   if (code === "LIMIT_EXCEEDED" && limit === "memory") return "error.memoryAlarm";
   if (code === "INVALID_VALUE" && counter !== undefined) return "error.notACounter";
   if (code === "LIMIT_EXCEEDED" && limit === "namespaces") return "error.tooManyNamespaces";
   if (code === "NO_LEADER" && namespace !== undefined) return "error.namespaceUnserved";
+  if (code === "BROKER_FAILED" && thread !== undefined) return "error.threadFailed";
   if (code === "NODE_STOPPED" && reason !== undefined) return "error.nodeCrashed";
   if (code === "NATS_REFUSED" && namespace !== undefined) return "error.namespacePermission";
   if (code === "NATS_REFUSED" && operation !== undefined)

@@ -4,7 +4,7 @@
  */
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";
-import { Worker } from "node:worker_threads";
+import { MessageChannel, Worker } from "node:worker_threads";
 import { expect, test } from "vitest";
 import type { BrokerMessage } from "../../src/lab/broker/protocol.ts";
 import { CONNECT, RawClient } from "../conformance/raw-client.ts";
@@ -48,10 +48,12 @@ class Counter {
 test(`${MESSAGES} messages of 128 bytes all arrive through the broker, with bounded memory`, {
   timeout: 600_000,
 }, async () => {
+  const { port1: control, port2 } = new MessageChannel();
   const worker = new Worker(fileURLToPath(new URL("../../dist/workers/broker.cjs", import.meta.url)), {
-    workerData: { options: {} },
+    workerData: { options: {}, control: port2 },
+    transferList: [port2],
   });
-  const [message]: BrokerMessage[] = await once(worker, "message");
+  const [message]: BrokerMessage[] = await once(control, "message");
   if (message?.type !== "ready") throw new Error("the broker did not come up");
   const port = Number(new URL(message.url).port);
   const [reader, writer] = [await RawClient.connect(port), await RawClient.connect(port)];

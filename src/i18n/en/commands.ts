@@ -419,6 +419,9 @@ export const EN = {
   ...SIMULATE_COMMAND_EN,
 
   "error.owner": "{node} of cluster {cluster}",
+  "error.threadFailed": "the thread {thread} failed to start: {reason}",
+  "error.preloads":
+    " (Node.js runs preloads in the thread {thread} too: {preloads}. A preload that must run only once can check isMainThread.)",
   "error.nodeCrashed": "its worker failed: {reason}",
   "error.noSuccessor": "no other voter is responding, so leadership cannot be transferred; nothing was changed.",
   "error.notTakenOver": "no other node took over leadership in time; the leader may not have changed.",

@@ -11,6 +11,8 @@ import type { BrokerSettings } from "./options.ts";
 
 export interface BrokerWorkerData {
   readonly options: BrokerSettings;
+  /** Carries the requests and their replies. `parentPort` would also carry messages of Node.js and of preloads. */
+  readonly control: MessagePort;
   /** The shared cell that freezes the thread. Without it, the thread cannot be frozen. */
   readonly freeze?: SharedArrayBuffer;
   /** The first delays, and the port on which the worker receives later ones and sends `LineMessage`s. */

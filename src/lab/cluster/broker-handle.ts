@@ -5,9 +5,10 @@
  * was stopped by a fault is not.
  */
 import { once } from "node:events";
-import { Worker } from "node:worker_threads";
+import { MessageChannel, type MessagePort, type Worker } from "node:worker_threads";
 import { codeOf, GraftError, reasonOf } from "../../lib/errors.ts";
-import { WORKER_LIMITS, workerFile } from "../../lib/node/worker/worker-file.ts";
+import { startWorker } from "../../lib/node/worker/start-worker.ts";
+import { withPreloads } from "../../lib/node/worker/thread-flags.ts";
 import { within } from "../../lib/platform/deadline.ts";
 import { type NatsServer, startNatsServer } from "../broker/nats-server.ts";
 import type { BrokerMessage, BrokerRequest, BrokerWorkerData } from "../broker/protocol.ts";
@@ -53,36 +54,34 @@ export interface RunningBroker {
   kill(): Promise<void>;
 }
 
-/** Returns the worker's next message, or throws if the worker exits first. */
-async function nextMessage(worker: Worker): Promise<BrokerMessage> {
-  const settled = new AbortController();
-  const { signal } = settled;
-  const ended = once(worker, "exit", { signal }).then(() => {
-    throw new Error("the broker has exited");
+/** Resolves to null if the port closes first, which it does when the broker closes or its thread ends. */
+async function nextMessage(port: MessagePort, closed: Promise<unknown>): Promise<BrokerMessage | null> {
+  const [message = null] = await Promise.race([once(port, "message"), closed.then(() => [])]);
+  return message;
+}
+
+function threadFailed(reason: string): GraftError {
+  const thread = "broker";
+  const { message, values } = withPreloads(thread, {
+    message: `the thread ${thread} failed to start: ${reason}`,
+    values: { thread, reason },
   });
-  try {
-    const [message] = await Promise.race([once(worker, "message", { signal }) as Promise<[BrokerMessage]>, ended]);
-    return message;
-  } finally {
-    settled.abort();
-  }
+  return new GraftError("BROKER_FAILED", message, values);
 }
 
 async function startEmbedded(port: number, brokerLines: BrokerLines): Promise<RunningBroker> {
   const freeze = newFreezeBuffer();
   const cell = new FreezeCell(freeze);
   const lines = brokerLines.attach();
-  const workerData: BrokerWorkerData = { options: { port }, freeze, lines };
+  const { port1: control, port2 } = new MessageChannel();
+  const workerData: BrokerWorkerData = { options: { port }, control: port2, freeze, lines };
   const hasStarted = threadStarts();
-  const worker = new Worker(workerFile("broker.cjs"), {
-    workerData,
-    transferList: [lines.port],
-    name: "broker",
-    resourceLimits: WORKER_LIMITS,
-  });
+  const worker = startWorker("broker.cjs", { workerData, transferList: [port2, lines.port], name: "broker" });
   const ended = endOf(worker);
-  const send = (type: BrokerRequest["type"]): void => worker.postMessage({ type } satisfies BrokerRequest);
-  const message = await nextMessage(worker).finally(hasStarted);
+  const closed = once(control, "close");
+  const send = (type: BrokerRequest["type"]): void => control.postMessage({ type } satisfies BrokerRequest);
+  const message = await nextMessage(control, closed).finally(hasStarted);
+  if (message === null) throw threadFailed(await ended);
   if (message.type === "failed") {
     await worker.terminate();
     const { code, message: text, values } = message.error;
@@ -97,16 +96,17 @@ async function startEmbedded(port: number, brokerLines: BrokerLines): Promise<Ru
       const isFrozen = cell.isFrozen;
       cell.set(forMs);
       if (isFrozen) return;
-      const frozen = nextMessage(worker);
+      const frozen = nextMessage(control, closed);
       send("freeze");
-      await frozen.catch(() => undefined); // The broker was stopped meanwhile.
+      await frozen;
     },
     thaw: () => cell.thaw(),
     async close() {
       cell.thaw();
-      const exited = once(worker, "exit");
       send("close");
-      if ((await within(exited, CLOSE_MS)) === "late") await worker.terminate();
+      await within(closed, CLOSE_MS);
+      // A timer or a server of a preload would keep the thread alive.
+      await worker.terminate();
     },
     kill: async () => void (await worker.terminate()),
   };
@@ -255,7 +255,7 @@ export class ManagedBroker implements BrokerHandle, FaultyBroker {
 /**
  * Uses `servers` if there are any, and otherwise starts a broker. `onDied` is called when that broker dies, and again
  * if it cannot be restarted.
- * @throws GraftError NATS_SERVER_NOT_FOUND; INVALID_OPTION or BROKER_FAILED if the port is in use
+ * @throws GraftError NATS_SERVER_NOT_FOUND; INVALID_OPTION or BROKER_FAILED if the port is in use; BROKER_FAILED if the broker does not start
  */
 export async function openBroker(
   servers: readonly string[],

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Worker } from "node:worker_threads";
+import { MessageChannel, Worker } from "node:worker_threads";
 import { build } from "esbuild";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { BrokerMessage, BrokerWorkerData } from "../../../src/lab/broker/protocol.ts";
@@ -20,29 +20,28 @@ describe("the broker in a worker", () => {
   });
   afterAll(() => rm(folder, { recursive: true }));
 
-  async function started(workerData: BrokerWorkerData): Promise<{ worker: Worker; message: BrokerMessage }> {
-    const worker = new Worker(file, { workerData });
-    const [message]: BrokerMessage[] = await once(worker, "message");
+  async function started(options: BrokerWorkerData["options"]) {
+    const { port1: control, port2 } = new MessageChannel();
+    const worker = new Worker(file, { workerData: { options, control: port2 }, transferList: [port2] });
+    const exited = once(worker, "exit");
+    const [message]: BrokerMessage[] = await once(control, "message");
     if (message === undefined) throw new Error("unreachable");
-    return { worker, message };
+    return { control, exited, message };
   }
 
   test("reports its URL, serves clients, and exits when it is closed", async () => {
-    const { worker, message } = await started({ options: {} });
+    const { control, exited, message } = await started({});
     if (message.type !== "ready") throw new Error(JSON.stringify(message));
     const client = await RawClient.connect(Number(new URL(message.url).port));
     expect(await client.exchange(`${CONNECT}SUB a 1\r\nPUB a 1\r\nx\r\n`)).toBe("MSG a 1 1\r\nx\r\n");
-    const exited = once(worker, "exit");
-    worker.postMessage({ type: "close" });
+    control.postMessage({ type: "close" });
     expect(await exited).toEqual([0]);
     await client.untilClosed();
   });
 
   test("reports that its port is in use, and exits", async () => {
     const holder = await startBroker();
-    const worker = new Worker(file, { workerData: { options: { port: holder.port } } satisfies BrokerWorkerData });
-    const exited = once(worker, "exit");
-    const [message]: BrokerMessage[] = await once(worker, "message");
+    const { exited, message } = await started({ port: holder.port });
     expect(message).toMatchObject({ type: "failed", error: { code: "INVALID_OPTION", values: { option: "port" } } });
     expect(await exited).toEqual([0]);
     await holder.close();

@@ -1,5 +1,6 @@
 /** The threads on which simulations run. They load workers/simulation.ts. */
 import { Piscina } from "piscina";
+import { withThreadFlags } from "../../../lib/node/worker/thread-flags.ts";
 
 /**
  * The young generation of each thread. A run lasts a few hundred ms, so with this size most objects die before they are
@@ -15,9 +16,13 @@ function workerFile(): string {
 }
 
 export const simulationPool = <Task, Result>(threads: number): Piscina<Task, Result> =>
-  new Piscina<Task, Result>({
-    filename: workerFile(),
-    minThreads: threads,
-    maxThreads: threads,
-    resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB },
-  });
+  withThreadFlags(
+    (flags) =>
+      new Piscina<Task, Result>({
+        ...flags,
+        filename: workerFile(),
+        minThreads: threads,
+        maxThreads: threads,
+        resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB },
+      }),
+  );

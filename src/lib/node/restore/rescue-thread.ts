@@ -2,15 +2,15 @@
  * Chooses the thread in which a rescue runs. A node's worker has about four times the stack of the main thread, so a state machine
  * module is run in a worker with a node's limits. The rescue can then apply every command that the node could.
  */
-import { Worker } from "node:worker_threads";
 import { proxy, wrap } from "comlink";
 import nodeEndpoint from "comlink/dist/umd/node-adapter.js";
-import { causedError, type GraftError } from "../../errors.ts";
+import { causedError, GraftError } from "../../errors.ts";
 import type { BackupProgress } from "../../operations/backup/arguments.ts";
 import { isMachineDefinition } from "../../store/machine/definition.ts";
 import { machineUrl } from "../state-machine-module.ts";
 import { thrownByWorker } from "../worker/error-transfer.ts";
-import { WORKER_LIMITS, workerFile } from "../worker/worker-file.ts";
+import { startWorker } from "../worker/start-worker.ts";
+import { withPreloads } from "../worker/thread-flags.ts";
 import {
   checkedRescueOptions,
   isConfirmed,
@@ -41,11 +41,13 @@ export async function runRescue(dataDir: string, given?: RescueOptions): Promise
 
 /** A callback that throws ends the worker wherever it is. That is safe, because a rescue may be cut off at any time. */
 async function rescueInWorker(job: RescueJob, options: RescueOptions): Promise<RescueOutcome> {
-  const worker = new Worker(workerFile("rescue.js"), { name: "rescue", resourceLimits: WORKER_LIMITS });
+  const worker = startWorker("rescue.js", { name: "rescue" });
   try {
     return await new Promise<RescueOutcome>((resolve, reject) => {
-      worker.on("error", (error) => reject(workerDied(job, error)));
-      worker.on("exit", (code) => reject(workerDied(job, `its thread exited with code ${code}`)));
+      let hasStarted = false;
+      const die = (cause: unknown): void => reject(workerDied(job, cause, hasStarted));
+      worker.on("error", die);
+      worker.on("exit", (code) => die(`its thread exited with code ${code}`));
       let hasFailed = false;
       const fail = (error: unknown): false => {
         hasFailed = true;
@@ -55,6 +57,7 @@ async function rescueInWorker(job: RescueJob, options: RescueOptions): Promise<R
       const caller: Caller = {
         confirm: async (plan) => !hasFailed && isConfirmed(options, plan).catch(fail),
         async onProgress(progress) {
+          hasStarted = true;
           try {
             if (!hasFailed) options.onProgress?.(progress);
           } catch (error) {
@@ -70,9 +73,13 @@ async function rescueInWorker(job: RescueJob, options: RescueOptions): Promise<R
   }
 }
 
-/** The worker ran out of memory, or the module ended it. */
-const workerDied = ({ stateMachine: file }: RescueJob, cause: unknown): GraftError =>
-  causedError("MACHINE_UNUSABLE", `the rescue with ${file} stopped`, cause, { file });
+/** The worker ran out of memory, or the module or a preload ended it. */
+function workerDied({ stateMachine: file }: RescueJob, cause: unknown, hasStarted: boolean): GraftError {
+  const error = causedError("MACHINE_UNUSABLE", `the rescue with ${file} stopped`, cause, { file });
+  if (hasStarted) return error;
+  const { message, values } = withPreloads("rescue", error);
+  return new GraftError(error.code, message, values, { cause });
+}
 
 /** Runs in the worker. It returns after the caller has seen the last progress. */
 export async function performRescue({ dataDir, ...options }: RescueJob, caller: Caller): Promise<RescueOutcome> {

@@ -5,7 +5,7 @@
  * exit is reported only after all events that the worker sent have been delivered.
  */
 import { once } from "node:events";
-import { MessageChannel, type MessagePort, Worker } from "node:worker_threads";
+import { MessageChannel, type MessagePort, type Worker } from "node:worker_threads";
 import { type Remote, wrap } from "comlink";
 import nodeEndpoint from "comlink/dist/umd/node-adapter.js";
 import { GraftError } from "../../errors.ts";
@@ -14,7 +14,8 @@ import { LeaseCell, newLeaseBuffer } from "../lease-cell.ts";
 import { DRAIN_MS_DEFAULT, LeaseGuard } from "../lease-guard.ts";
 import { thrownByWorker } from "./error-transfer.ts";
 import type { LogLevel, NodeApi, NodeEvent, NodeSettings, NodeWorkerData, PlainError } from "./protocol.ts";
-import { WORKER_LIMITS, workerFile } from "./worker-file.ts";
+import { startWorker } from "./start-worker.ts";
+import { withPreloads } from "./thread-flags.ts";
 
 export interface NodeWorkerOptions extends Omit<NodeSettings, "drainMs"> {
   /** Default 10,000. */
@@ -54,6 +55,7 @@ export class NodeWorker<Api extends NodeApi = NodeApi> {
   readonly guard: LeaseGuard;
   readonly #onEvent: (event: NodeEvent) => void;
   #error: PlainError | null = null;
+  #hasStarted = false;
   #hasExited = false;
   #hasAnnouncedStop = false;
   #hasReportedStop = false;
@@ -77,17 +79,12 @@ export class NodeWorker<Api extends NodeApi = NodeApi> {
     const lease = newLeaseBuffer();
     this.guard = new LeaseGuard(nodeId, new LeaseCell(lease), drainMs);
     const workerData: NodeWorkerData = { ...options, ...script.data, drainMs, lease, events: port2 };
-    this.#worker = new Worker(workerFile(script.file), {
-      workerData,
-      transferList: [port2],
-      name: nodeId,
-      resourceLimits: WORKER_LIMITS,
-    });
+    this.#worker = startWorker(script.file, { workerData, transferList: [port2], name: nodeId });
     this.#api = wrap<Api>(nodeEndpoint(this.#worker));
     port1.on("message", (event: NodeEvent) => this.handle(event));
     this.#worker.on("error", (error: unknown) => {
       // Once the node has reported its stop, errors from leftovers of the state machine are ignored.
-      if (!this.#hasReportedStop) this.#error = uncaughtError(this.#nodeId, error);
+      if (!this.#hasReportedStop) this.#error = this.#deathOf(uncaughtError(this.#nodeId, error));
     });
     this.ended = this.#end(port1);
     // Calls are rejected after the exit has been reported, because a rejected caller may restart the node at once.
@@ -136,6 +133,7 @@ export class NodeWorker<Api extends NodeApi = NodeApi> {
   }
 
   protected handle(event: NodeEvent): void {
+    if (event.type === "started") this.#hasStarted = true;
     if (event.type === "announce" && event.announcement.to.role === "stopped") this.#hasAnnouncedStop = true;
     if (event.type === "stopped") {
       this.#error = event.error;
@@ -151,7 +149,8 @@ export class NodeWorker<Api extends NodeApi = NodeApi> {
     const exited = new Promise<void>((resolve) =>
       this.#worker.once("exit", (exitCode) => {
         this.#exitedAtMs = hostWallMs();
-        if (!this.#isTerminated && !this.#hasReportedStop) this.#error ??= exitError(this.#nodeId, exitCode);
+        if (!this.#isTerminated && !this.#hasReportedStop)
+          this.#error ??= this.#deathOf(exitError(this.#nodeId, exitCode));
         resolve();
       }),
     );
@@ -159,6 +158,10 @@ export class NodeWorker<Api extends NodeApi = NodeApi> {
     this.#hasExited = true;
     this.guard.close(this.#error === null ? null : errorFrom(this.#error));
     return this.#error;
+  }
+
+  #deathOf(error: PlainError): PlainError {
+    return this.#hasStarted ? error : { ...error, ...withPreloads(this.#nodeId, error) };
   }
 
   #rejectCalls(): void {
@@ -169,9 +172,13 @@ export class NodeWorker<Api extends NodeApi = NodeApi> {
   /** The error includes the cause of death, because nothing else reports a worker that dies during its start. */
   #stopped(): GraftError {
     const node = this.#nodeId;
-    const reason = this.#error?.code === "NODE_STOPPED" ? this.#error.message : null;
-    if (reason === null) return new GraftError("NODE_STOPPED", `${node} is not running`, { node });
-    return new GraftError("NODE_STOPPED", `${node} is not running, its worker failed: ${reason}`, { node, reason });
+    if (this.#error?.code !== "NODE_STOPPED") return new GraftError("NODE_STOPPED", `${node} is not running`, { node });
+    const { message, values } = this.#error;
+    return new GraftError("NODE_STOPPED", `${node} is not running, its worker failed: ${message}`, {
+      node,
+      reason: message,
+      ...values,
+    });
   }
 }
 

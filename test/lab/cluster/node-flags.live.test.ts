@@ -1,0 +1,63 @@
+/** A cluster starts under the flags and preloads with which developers run Node.js. */
+import { execFile, spawn } from "node:child_process";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { expect, onTestFinished, test } from "vitest";
+import { freePort } from "../../support/free-port.ts";
+import { testFolder } from "../../support/live-cluster.ts";
+
+const PROGRAM = `import { startCluster } from "${new URL("../../../dist/lab.js", import.meta.url)}";
+  try {
+    const cluster = await startCluster({ size: 1 });
+    await (await cluster.connect()).kv.put("key", "value");
+    await cluster.broker.pause({ forMs: 10, force: true });
+    await cluster.close();
+    console.log(JSON.stringify({ served: true }));
+  } catch ({ code, message, values }) {
+    console.log(JSON.stringify({ code, message, values }));
+  }`;
+
+/** Runs the program with a preload whose `code` runs in every thread but the main one. */
+async function outcomeWithPreload(code: string): Promise<unknown> {
+  const preload = join(await testFolder(), "preload.cjs");
+  writeFileSync(
+    preload,
+    `const { parentPort, workerData } = require("node:worker_threads"); if (parentPort) { ${code} }`,
+  );
+  const args = ["--require", preload, "--input-type=module", "--eval", PROGRAM];
+  return JSON.parse((await promisify(execFile)(process.execPath, args)).stdout);
+}
+
+test("a cluster serves and closes while its threads post foreign messages to their parent, as under --watch", async () => {
+  const post = `for (const message of [{ "watch:require": [] }, null, "ready", { type: "failed" }]) parentPort.postMessage(message);`;
+  expect(await outcomeWithPreload(`${post} setInterval(() => { ${post} }, 20);`)).toEqual({ served: true });
+});
+
+test.each([
+  ["broker", "BROKER_FAILED", "throw new Error('boom')", "boom"],
+  ["broker", "BROKER_FAILED", "process.exit(1)", "its thread has ended"],
+  ["n1", "NODE_STOPPED", "if (workerData.nodeId) throw new Error('boom')", "boom"],
+])(
+  "a preload that fails in the thread %s gives %s, which names the thread and the preload: %s",
+  async (thread, code, preload, reason) => {
+    expect(await outcomeWithPreload(preload)).toMatchObject({
+      code,
+      message: expect.stringMatching(new RegExp(`${reason}.* preloads in the thread ${thread} too .*preload\\.cjs`)),
+      values: { thread, reason },
+    });
+  },
+);
+
+test("a cluster starts under the debugger, once the program has been continued", async () => {
+  const file = join(await testFolder(), "program.mjs");
+  writeFileSync(file, PROGRAM);
+  const child = spawn(process.execPath, ["inspect", `--port=${await freePort()}`, file]);
+  // The debugger kills the program when it ends.
+  onTestFinished(() => void child.kill());
+  let output = "";
+  child.stdout.on("data", (data) => (output += data));
+  await expect.poll(() => output).toMatch(/break on start.*debug> /is);
+  child.stdin.write("cont\n");
+  await expect.poll(() => output).toContain('{"served":true}');
+});
