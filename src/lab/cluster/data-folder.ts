@@ -2,43 +2,15 @@
  * The folder that holds the data folders of a cluster's nodes.
  *
  * A folder that the user named is never removed, nor is any data that a member kept in it. A temporary folder is
- * removed at the latest when the process exits, unless an unhandled signal ends the process.
+ * removed when its cluster is closed, or as `temporary-folders.ts` describes.
  */
-import { existsSync, readdirSync, renameSync, rmSync } from "node:fs";
-import { mkdtemp, rm } from "node:fs/promises";
+import { existsSync, readdirSync, renameSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { GraftError, reasonOf } from "../../lib/errors.ts";
-
-/** Removal is retried, because workers that are being terminated may still be writing. */
-const REMOVAL = { recursive: true, force: true, maxRetries: 10, retryDelay: 20 } as const;
+import { keepFolder, makeTemporaryFolder, removeAbandonedFolders, removeFolder } from "./temporary-folders.ts";
 
 const NODE_NAME = /^n[1-9][0-9]*$/;
-
-/**
- * The temporary folders that exist. They share one exit listener, because Node warns of a leak from eleven listeners
- * on.
- */
-const temporary = new Set<string>();
-
-function removeTemporary(): void {
-  for (const path of temporary)
-    try {
-      rmSync(path, REMOVAL);
-    } catch {
-      // The remaining folders are still removed.
-    }
-}
-
-function willGo(path: string): void {
-  if (temporary.size === 0) process.once("exit", removeTemporary);
-  temporary.add(path);
-}
-
-function hasGone(path: string): void {
-  temporary.delete(path);
-  if (temporary.size === 0) process.off("exit", removeTemporary);
-}
 
 export class DataFolder {
   readonly path: string;
@@ -47,7 +19,6 @@ export class DataFolder {
   constructor(path: string, isTemporary: boolean) {
     this.path = path;
     this.#isTemporary = isTemporary;
-    if (isTemporary) willGo(path);
   }
 
   /** Returns the ids of the nodes that have a folder here, or none if this folder cannot be read. */
@@ -89,24 +60,24 @@ export class DataFolder {
 
   /** Removes the folder of a node that never became a member. */
   async removeNode(node: string): Promise<void> {
-    await rm(join(this.path, node), REMOVAL);
+    await removeFolder(join(this.path, node));
   }
 
   /** Removes this folder if it is temporary. */
   async remove(): Promise<void> {
-    if (!this.#isTemporary) return;
-    await rm(this.path, REMOVAL);
-    hasGone(this.path);
+    if (this.#isTemporary) await removeFolder(this.path);
   }
 }
 
 /**
- * Returns the folder that the user named, or a new temporary folder.
+ * Returns the folder that the user named, or a new temporary folder. It first removes what interrupted runs have left.
  * @throws GraftError DATA_FOLDER_UNREADABLE if no temporary folder can be created
  */
 export async function openDataFolder(named: string | undefined): Promise<DataFolder> {
+  if (named !== undefined) await keepFolder(named);
+  await removeAbandonedFolders();
   if (named !== undefined) return new DataFolder(named, false);
-  const made = await mkdtemp(join(tmpdir(), "graft-")).catch((error: unknown) => {
+  const made = await makeTemporaryFolder().catch((error: unknown) => {
     throw unusable(tmpdir(), error);
   });
   return new DataFolder(made, true);
