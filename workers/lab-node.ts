@@ -34,6 +34,7 @@ let tracing: Tracing | null = null;
 const traceApi: TraceApi = {
   trace: (request) => tracing?.collect(SUPERVISOR, request) ?? null,
   stopTrace: () => tracing?.stop(SUPERVISOR),
+  inspect: () => tracing?.inspect() ?? null,
 };
 
 const environment: NodeEnvironment = {

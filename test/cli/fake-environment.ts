@@ -125,6 +125,7 @@ export class FakeNode implements RunningClusterNode {
   running = true;
   transferLeadership = (): Promise<void> => Promise.resolve();
   report: () => Promise<NodeReport>;
+  inspect = (): Promise<null> => Promise.resolve(null);
 
   constructor(id: string) {
     this.report = () => Promise.resolve(reportOf(id));

@@ -134,6 +134,28 @@ describe("faults", () => {
     expect((await did("why all")).split("\n")).toHaveLength(cluster.whys.length);
   });
 
+  test("`show` and `log` print a node's state and its last entries, also while it is isolated", async () => {
+    const leader = await settledLeader(cluster);
+    await did("put inspected yes");
+    expect(await did("log leader")).toMatch(/^\d+ +\d+ +applied +put inspected$/m);
+    expect(await did("show leader")).toMatch(new RegExp(`^${leader}: leader in term \\d+\n.*\nvoted for +${leader}\n`));
+    const follower = cluster.nodeIds.find((id) => id !== leader);
+    await did(`isolate ${follower}`);
+    await did("put missed yes");
+    expect(await did(`log ${follower}`)).not.toContain("missed");
+    expect(await did(`show ${follower}`)).toMatch(/^election timeout in +\d/m);
+  });
+
+  test("`show` and `log` say why a paused or crashed node cannot be inspected", async () => {
+    const leader = await settledLeader(cluster);
+    const follower = cluster.nodeIds.find((id) => id !== leader);
+    const refusal = (text: string) => ({ ok: false, lines: [expect.stringContaining(`${follower} ${text}`)] });
+    await did(`pause ${follower}`);
+    expect(await executor.execute(commandOf(`show ${follower}`))).toEqual(refusal("does not answer"));
+    await did(`crash ${follower}`);
+    expect(await executor.execute(commandOf(`log ${follower}`))).toEqual(refusal("is down"));
+  });
+
   test("a crashed leader stays down until all is healed", async () => {
     const leader = await cluster.waitForLeader();
     expect(await did("crash leader")).toBe(`${leader} has crashed, until heal`);

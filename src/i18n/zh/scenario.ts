@@ -27,7 +27,7 @@ export const SCENARIO_ZH: Readonly<Record<keyof typeof SCENARIO_EN, string>> = {
   "scenario.expected.end": "行尾",
   "scenario.expected.clusterFirst": "cluster of 加节点数，而且要写在最前面",
   "scenario.expected.noSecondCluster": "一条语句；集群前面已经描述过了",
-  "scenario.expected.noPromptCommand": "一条语句（status、why、chaos、help 和 quit 只能在提示符下使用）",
+  "scenario.expected.noPromptCommand": "一条语句（status、show、log、why、chaos、help 和 quit 只能在提示符下使用）",
   "scenario.expected.timeouts": "选举超时的范围，最短值须小于最长值，例如 500ms..1s",
   "scenario.expected.heartbeat": "不超过最短选举超时三分之一的心跳间隔",
   "scenario.expected.lease": "短于最短选举超时的租约",

@@ -9,6 +9,7 @@ import { GraftError, invalidOption, isGraftError, isRecord } from "../../lib/err
 import { NodeHandle, type NodeHooks } from "../../lib/node/worker/node-handle.ts";
 import type { NodeWorkerOptions } from "../../lib/node/worker/node-worker.ts";
 import type { NodeTrace, TraceRequest } from "../../lib/operations/diagnostics/trace/node-tracer.ts";
+import type { NodeInspection } from "../../lib/operations/diagnostics/trace/tracing.ts";
 import { within } from "../../lib/platform/deadline.ts";
 import type { Index, NodeId } from "../../lib/raft/core/types.ts";
 import type { ClientResponse } from "../../lib/raft/ports/client-listener.ts";
@@ -219,6 +220,11 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
    */
   corrupt(file: "log" | "snapshot", options?: Pick<FaultOptions, "force">): Promise<void> {
     return this.#do({ type: "corrupt", nodes: [this.id], file }, undefined, options);
+  }
+
+  /** For the prompt. @internal */
+  inspect(): Promise<NodeInspection | null> {
+    return this.worker.call((api) => api.inspect());
   }
 
   /** For the dashboard. @internal */

@@ -2,6 +2,7 @@
 
 import type { NodeEvent, NodeWorkerData } from "../../lib/node/worker/protocol.ts";
 import type { NodeTrace, TraceRequest } from "../../lib/operations/diagnostics/trace/node-tracer.ts";
+import type { NodeInspection } from "../../lib/operations/diagnostics/trace/tracing.ts";
 import type { NodeFaults } from "../faults/node-faults.ts";
 
 export interface LabWorkerData extends NodeWorkerData {
@@ -20,6 +21,8 @@ export interface TraceApi {
   /** Turns the tracer on, and returns what it has recorded. Returns null if the node has not started. */
   trace(request: TraceRequest): NodeTrace | null;
   stopTrace(): void;
+  /** Returns null if the node has not started. */
+  inspect(): NodeInspection | null;
 }
 
 export type LabEvent =

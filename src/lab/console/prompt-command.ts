@@ -11,6 +11,8 @@ export type PromptCommand =
   | { readonly type: "status" | "heal" | "quit" }
   /** With `all`, every retained explanation is shown instead of only the latest. */
   | { readonly type: "why"; readonly all: boolean }
+  /** `show` prints the state of a node, and `log` the end of its log. */
+  | { readonly type: "show" | "log"; readonly node: NodeName }
   /** A null `about` selects the overview of all commands. */
   | { readonly type: "help"; readonly about: string | null }
   | {

@@ -20,11 +20,12 @@ import type { NodeName } from "../scenario/language/syntax.ts";
 import { type NodeRoster, oneIn, resolvedFault, severalIn } from "../scenario/resolve.ts";
 import { faultAnswer } from "./fault-answer.ts";
 import type { SeenFault } from "./fault-watch.ts";
+import { logLines, stateLines } from "./inspection-text.ts";
 import type { ChaosControl } from "./prompt-chaos.ts";
 import type { PromptCommand } from "./prompt-command.ts";
 import { commandHelpLines, promptHelpLines } from "./prompt-text.ts";
 import { isPromptKeyword } from "./prompt-tokens.ts";
-import type { RunningCluster } from "./running-cluster.ts";
+import type { RunningCluster, RunningClusterNode } from "./running-cluster.ts";
 
 export interface PromptAnswer {
   readonly ok: boolean;
@@ -88,6 +89,9 @@ export class PromptExecutor {
     switch (command.type) {
       case "status":
         return this.#status();
+      case "show":
+      case "log":
+        return this.#inspect(command.type, this.#idOf(command.node));
       case "why":
         return this.#why(command.all);
       case "help":
@@ -158,7 +162,9 @@ export class PromptExecutor {
     const { cluster, faults, chaos } = this.#deps;
     const translate = this.#translate;
     const { nodeIds, leader } = cluster;
-    const reports = await Promise.all(nodeIds.map(async (id) => ({ id, report: await this.#report(id) })));
+    const reports = await Promise.all(
+      nodeIds.map(async (id) => ({ id, report: await this.#request(id, (node) => node.report()) })),
+    );
     const silent = reports.filter(({ report }) => report === null).map(({ id }) => id);
     const term = reports.find(({ id }) => id === leader)?.report?.term;
     const leaderLine =
@@ -178,15 +184,24 @@ export class PromptExecutor {
     ];
   }
 
+  async #inspect(type: "show" | "log", id: string): Promise<string[]> {
+    const translate = this.#translate;
+    const answer = await this.#request(id, (node) => Promise.all([node.report(), node.inspect()]));
+    const [report, inspection] = answer ?? [];
+    if (report && inspection)
+      return type === "show" ? stateLines(translate, report, inspection.view) : logLines(translate, id, inspection);
+    const { running } = this.#deps.cluster.node(id);
+    throw new RefusedError(translate(running ? "prompt.nodeSilent" : "prompt.nodeDown", { node: id }));
+  }
+
   /** Resolves to null if the node is down or does not answer in time. */
-  async #report(id: string) {
+  async #request<T>(id: string, call: (node: RunningClusterNode) => Promise<T>): Promise<T | null> {
     const { cluster, timers } = this.#deps;
     const node = cluster.node(id);
     if (!node.running) return null;
-    return new Promise<Awaited<ReturnType<typeof node.report>> | null>((resolve) => {
+    return new Promise<T | null>((resolve) => {
       const cancel = timers.after(REPORT_MS, () => resolve(null));
-      node
-        .report()
+      call(node)
         .then(resolve, () => resolve(null))
         .finally(cancel);
     });

@@ -65,6 +65,8 @@ const RULES: Readonly<Partial<Record<PromptKeyword, Rule>>> = {
   heal: () => ({ type: "heal" }),
   quit: () => ({ type: "quit" }),
   why: (cursor) => ({ type: "why", all: cursor.take("all") }),
+  show: (cursor, names) => ({ type: "show", node: needNode(cursor, names) }),
+  log: (cursor, names) => ({ type: "log", node: needNode(cursor, names) }),
   help: (cursor) => ({ type: "help", about: cursor.takeOneOf(PROMPT_KEYWORDS) }),
   transfer: (cursor, names) => ({ type: "transfer", node: takeNode(cursor, names) }),
   add,

@@ -92,6 +92,8 @@ function wrapped(items: readonly string[], between: string, width: number): stri
 /** Examples of each command. Faults are written as in a scenario. */
 const FORMS: Readonly<Record<PromptKeyword, readonly string[]>> = {
   status: ["status"],
+  show: ["show n1", "show leader"],
+  log: ["log n1", "log leader"],
   heal: ["heal"],
   why: ["why", "why all"],
   help: ["help", "help pause"],

@@ -8,7 +8,7 @@ import type { ClusterNode } from "../cluster/cluster-node.ts";
 import type { InjectOptions } from "../faults/active-fault.ts";
 import type { Fault } from "../faults/fault.ts";
 
-export type RunningClusterNode = Pick<ClusterNode, "running" | "report" | "transferLeadership">;
+export type RunningClusterNode = Pick<ClusterNode, "running" | "report" | "inspect" | "transferLeadership">;
 
 /** The subset of the key-value client that the prompt needs. */
 export type PromptKvClient = Pick<KvClient, "put" | "delete" | "get">;

@@ -89,6 +89,8 @@ describe("a line at the prompt", () => {
     ["chaos on rough seed 7 30s", { type: "chaosOn", level: "rough", seed: 7, forMs: 30_000 }],
     ["chaos off", { type: "chaosOff" }],
     ["why", { type: "why", all: false }],
+    ["show n1", { type: "show", node: "n1" }],
+    ["log leader", { type: "log", node: "leader" }],
     ["why all", { type: "why", all: true }],
     ["help", { type: "help", about: null }],
     ["? pause", { type: "help", about: "pause" }],

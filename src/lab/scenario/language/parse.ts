@@ -28,7 +28,7 @@ import type { Action, Scenario, ScenarioCluster, ScenarioCondition, Statement, U
 const WAIT_MS = 10_000;
 
 /** These commands operate the terminal of a running cluster. */
-const PROMPT_ONLY = ["status", "why", "help", "quit", "exit", "chaos"];
+const PROMPT_ONLY = ["status", "show", "log", "why", "help", "quit", "exit", "chaos"];
 
 /** The keywords that can begin a statement, used to suggest corrections. */
 export const STATEMENT_KEYWORDS: readonly string[] = [

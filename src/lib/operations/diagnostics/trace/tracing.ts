@@ -7,7 +7,7 @@
 import type { Event } from "../../../raft/core/event.ts";
 import type { Message } from "../../../raft/core/message.ts";
 import type { ServerState } from "../../../raft/core/state.ts";
-import type { StepTracer, Viewer } from "../../../raft/ports/trace.ts";
+import type { EntryView, NodeView, StepTracer, Viewer } from "../../../raft/ports/trace.ts";
 import { type NodeTrace, NodeTracer, type TraceRequest } from "./node-tracer.ts";
 
 export interface TraceObserver {
@@ -16,6 +16,12 @@ export interface TraceObserver {
   readonly nowMs: () => number;
   /** The tracer ends if the observer has not collected for this long. */
   readonly keepMs: number;
+}
+
+/** A node's state and the last entries of its log, at one moment. */
+export interface NodeInspection {
+  readonly view: NodeView;
+  readonly entries: readonly EntryView[];
 }
 
 interface Running {
@@ -70,6 +76,11 @@ export class Tracing implements StepTracer {
     this.#finished.delete(id);
     this.#running.set(id, { tracer, isOver: () => nowMs() > untilMs });
     return tracer.collect(request);
+  }
+
+  /** Unlike `collect`, this starts no tracer and takes no records from one. */
+  inspect(): NodeInspection {
+    return { view: this.#viewer.view(), entries: this.#viewer.entries() };
   }
 
   stop({ id }: TraceObserver): void {
