@@ -29,7 +29,7 @@ export type ErrorCode =
   /** There is no nats-server on PATH. Install it, or use the embedded broker. */
   | "NATS_SERVER_NOT_FOUND"
   /**
-   * The nats-server process did not start. `values.reason` holds its last output; correct the problem reported there.
+   * The nats-server process or the thread of the embedded broker did not start. Correct the problem in `values.reason`.
    */
   | "BROKER_FAILED"
   /** The file of a worker thread is missing, because the program has bundled graft-ts. Leave the package out of the bundle. */

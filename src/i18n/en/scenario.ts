@@ -26,7 +26,8 @@ export const SCENARIO_EN = {
   "scenario.expected.end": "the end of the line",
   "scenario.expected.clusterFirst": '"cluster of" and a number of nodes as the first statement',
   "scenario.expected.noSecondCluster": "a statement; the cluster has been described already",
-  "scenario.expected.noPromptCommand": "a statement (status, show, log, why, chaos, help and quit work only at the prompt)",
+  "scenario.expected.noPromptCommand":
+    "a statement (status, show, log, why, chaos, help and quit work only at the prompt)",
   "scenario.expected.timeouts": "an election timeout range whose minimum is below its maximum, such as 500ms..1s",
   "scenario.expected.heartbeat": "a heartbeat of at most a third of the shortest election timeout",
   "scenario.expected.lease": "a lease shorter than the shortest election timeout",
