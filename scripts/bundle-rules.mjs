@@ -56,7 +56,7 @@ const misplacedFiles = (outputs) =>
     .filter(([file]) => posix.dirname(file) !== "dist")
     .flatMap(([file, { inputs }]) =>
       Object.keys(inputs)
-        .filter((source) => source.startsWith("src/"))
+        .filter((source) => /^src\/.*\.ts$/.test(source))
         .filter((source) => readFileSync(join(ROOT, source), "utf8").includes("import.meta.url"))
         .map(
           (source) => `${source} uses import.meta.url, but was bundled into ${file}, which is not directly in dist/.`,
@@ -81,13 +81,12 @@ function unlistedCopies(outputs) {
 /** Returns one sentence for each violation. */
 export const bundleViolations = (outputs) => [
   ...labFilesIn(outputs, "dist/workers/raft-node.cjs", []),
-  ...labFilesIn(outputs, "dist/workers/node-library.cjs", []),
   ...labFilesIn(outputs, "dist/index.js", ["import-statement"]),
   ...nodeFilesInClient(outputs),
   ...clientInNodeCommand(outputs),
   ...eagerImmer(outputs),
   ...eagerPromClient(outputs, "dist/index.js", ["import-statement"]),
-  ...eagerPromClient(outputs, "dist/workers/node-library.cjs", []),
+  ...eagerPromClient(outputs, "dist/workers/raft-node.cjs", []),
   ...misplacedFiles(outputs),
   ...unlistedCopies(outputs),
 ];

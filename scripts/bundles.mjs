@@ -1,7 +1,6 @@
 // The esbuild configuration. The build uses it, and so does the mutant runner, which adds a plugin that changes the sources.
 import { join } from "node:path";
 import { build } from "esbuild";
-import { fromNodeLibrary, libraryModules, librarySource, NODE_LIBRARY, NODE_WORKERS } from "./node-library.mjs";
 import { ROOT, readJson } from "./project.mjs";
 
 /** The entries of the package: the file name in dist/, without its extension, and the source file. */
@@ -143,35 +142,24 @@ export function bundleModules(version, { plugins = [], ...options }) {
 }
 
 /**
- * Bundles the workers of a cluster as CommonJS into the folder `workers` of `outdir`. Returns a list of esbuild's results.
+ * Bundles each worker of a cluster as one CommonJS file into the folder `workers` of `outdir`. Returns esbuild's result.
  *
  * Node reads ES modules through libuv's thread pool, so an ES module could not start while the application keeps that pool busy.
  * One CommonJS file also loads in about half the time of the chunks.
  */
-export async function bundleClusterWorkers(version, { plugins = [], outdir, ...options }) {
-  const bundle = (input, ...morePlugins) =>
-    build({
-      ...moduleOptions(version, [...plugins, ...morePlugins]),
-      ...COMPACT,
-      ...MAPPED,
-      format: "cjs",
-      banner: { js: '"use strict";' },
-      metafile: true,
-      ...input,
-      ...options,
-    });
-  const folder = join(outdir, "workers");
-  const workers = (entryPoints) => ({ entryPoints, outdir: folder, outExtension: { ".js": ".cjs" } });
-  const modules = await libraryModules(moduleOptions(version, plugins));
-  return [
-    await bundle({
-      stdin: { contents: librarySource(modules), resolveDir: ROOT },
-      outfile: join(folder, NODE_LIBRARY),
-    }),
-    await bundle(workers(["workers/broker.ts"])),
-    await bundle(workers(NODE_WORKERS), fromNodeLibrary(modules, `./${NODE_LIBRARY}`)),
-  ];
-}
+export const bundleClusterWorkers = (version, { plugins = [], outdir, ...options }) =>
+  build({
+    ...moduleOptions(version, plugins),
+    entryPoints: ["workers/raft-node.ts", "workers/lab-node.ts", "workers/broker.ts"],
+    outdir: join(outdir, "workers"),
+    outExtension: { ".js": ".cjs" },
+    format: "cjs",
+    ...COMPACT,
+    ...MAPPED,
+    banner: { js: '"use strict";' },
+    metafile: true,
+    ...options,
+  });
 
 /** Bundles the dashboard's script and style sheet for browsers, and copies its HTML. */
 export const bundlePage = (options) =>
@@ -192,12 +180,10 @@ export const bundlePage = (options) =>
 
 /**
  * Bundles the package entries for require(), which cannot load an ES module before Node 20.19. esbuild cannot split CommonJS, so
- * all entries are in one file, apart from what the node library holds.
- * That file exports one function for each entry, which evaluates the entry's code and returns it.
+ * all entries are in one file. That file exports one function for each entry, which evaluates the entry's code and returns it.
  */
-export async function bundleCommonJs(version, options) {
-  const modules = await libraryModules(moduleOptions(version));
-  const shared = moduleOptions(version, [fromNodeLibrary(modules, `./workers/${NODE_LIBRARY}`)]);
+export function bundleCommonJs(version, options) {
+  const shared = moduleOptions(version);
   const entries = Object.entries(PACKAGE_ENTRIES).map(
     ([name, file]) => `exports.${name} = () => require("./${file}");`,
   );

@@ -29,8 +29,9 @@ const failure = (detail, fields = {}) => ({
 
 function mutatingPlugin(mutant) {
   const { sources } = applyEdits(mutant);
-  const load = ({ path }) => (sources.has(path) ? { contents: sources.get(path), loader: "ts" } : undefined);
-  return { name: "mutant", setup: (bundler) => bundler.onLoad({ filter: /\.ts$/ }, load) };
+  const load = ({ path, with: { type = "ts" } }) =>
+    sources.has(path) ? { contents: sources.get(path), loader: type } : undefined;
+  return { name: "mutant", setup: (bundler) => bundler.onLoad({ filter: /\.(ts|cjs)$/ }, load) };
 }
 
 export class Catchers {

@@ -1,9 +1,4 @@
-/**
- * The file system calls that an I/O thread makes, and the program that it runs.
- *
- * The program is a string rather than a file. It therefore runs the same from the sources, from our bundles, and from a bundle that
- * an application makes of this package.
- */
+/** The file system calls that an I/O thread makes, and its replies. The thread itself runs `io-program.cjs`. */
 
 /** The fields of `fs.BigIntStats` that the storage reads. Its methods cannot be passed between threads. */
 export interface FileStatus {
@@ -59,68 +54,3 @@ export type Io = <Name extends keyof IoCalls>(
 export type IoReply = "ready" | null | { readonly value: unknown } | { readonly error: { readonly message: string } };
 
 export type WriteReply = undefined | "unreachable" | { readonly count: number; readonly syncError?: object };
-
-export const IO_PROGRAM = `
-const fs = require("node:fs");
-const { parentPort, workerData: shared } = require("node:worker_threads");
-
-const status = (stat) => (target) => {
-  const found = stat(target, { bigint: true });
-  return { dev: found.dev, ino: found.ino, size: found.size, isFolder: found.isDirectory() };
-};
-const plain = (error) => ({ ...error, message: error.message });
-
-function reopen(descriptor, path) {
-  let own = null;
-  try {
-    own = fs.openSync(path, "r+");
-    const [found, wanted] = [calls.fstat(own), calls.fstat(descriptor)];
-    if (found.dev === wanted.dev && found.ino === wanted.ino) return own;
-  } catch {}
-  if (own !== null) fs.closeSync(own);
-  return null;
-}
-
-const calls = {
-  write(descriptor, length, position, maySync, path) {
-    const own = path === null ? descriptor : reopen(descriptor, path);
-    if (own === null) return "unreachable";
-    try {
-      const count = fs.writeSync(own, shared, 0, length, position);
-      if (count < length) return { count };
-    } finally {
-      if (path !== null) fs.closeSync(own);
-    }
-    try {
-      if (maySync) fs.fdatasyncSync(descriptor);
-    } catch (error) {
-      return { count: length, syncError: plain(error) };
-    }
-  },
-  read(descriptor, length, position) {
-    const bytes = new Uint8Array(length);
-    return bytes.subarray(0, fs.readSync(descriptor, bytes, 0, length, position));
-  },
-  fstat: status(fs.fstatSync),
-  stat: status(fs.statSync),
-  lstat: status(fs.lstatSync),
-  statAll: (paths) =>
-    paths.map((path) => {
-      try {
-        return calls.stat(path);
-      } catch (error) {
-        return String(error.code);
-      }
-    }),
-};
-
-parentPort.on("message", ([name, ...args]) => {
-  try {
-    const value = (calls[name] ?? fs[name + "Sync"])(...args);
-    parentPort.postMessage(value === undefined ? null : { value }, name === "read" ? [value.buffer] : undefined);
-  } catch (error) {
-    parentPort.postMessage({ error: plain(error) });
-  }
-});
-parentPort.postMessage("ready");
-`;

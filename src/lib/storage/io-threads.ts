@@ -14,7 +14,9 @@
 import { Worker } from "node:worker_threads";
 import { freeIfLarge } from "../platform/large-buffers.ts";
 import { clearTimeout, setTimeout } from "../platform/timers.ts";
-import { COPIED_BYTES_MAX, IO_PROGRAM, type Io, type IoCalls, type IoReply, type WriteReply } from "./io-calls.ts";
+import { COPIED_BYTES_MAX, type Io, type IoCalls, type IoReply, type WriteReply } from "./io-calls.ts";
+// The suffix asks Vitest for the file's text, and the attribute asks esbuild.
+import IO_PROGRAM from "./io-program.cjs?raw" with { type: "text" };
 
 /** The log, a spare segment, a snapshot and the check of the folder can each have one call in progress. */
 const THREADS_MAX = 4;
