@@ -11,7 +11,9 @@ import { Socket } from "node:net";
 import { performance } from "node:perf_hooks";
 import timers from "node:timers";
 import timerPromises from "node:timers/promises";
+import { promisify } from "node:util";
 import { runInNewContext } from "node:vm";
+import { privateFieldsChanged } from "./private-fields.ts";
 
 type StartTimer = (callback: (...args: unknown[]) => void, ms?: number, ...args: unknown[]) => NodeJS.Timeout;
 
@@ -37,6 +39,8 @@ type TimeoutClass = new (
   isRefed: boolean,
 ) => NodeJS.Timeout;
 
+const SAMPLE_MS = 1234;
+
 const ignore = (): void => {};
 
 /** The fakes of Vitest, Jest and Sinon come from `@sinonjs/fake-timers`. Each points to its clock, which keeps the original. */
@@ -46,19 +50,37 @@ function original<Owner, Name extends keyof Owner & string>(owner: Owner, name: 
   return current;
 }
 
-/** `node:test` keeps the original out of reach. The idle timer of a socket is a real one, and reveals the class of real timers. */
+/** Returns Node's own function, or a substitute for it if `node:test` has replaced it, which keeps the original out of reach. */
 function realTimer(name: "setTimeout" | "setInterval"): StartTimer {
   const start: StartTimer = original(timers, name);
   const sample = start(ignore, 1);
   original(timers, name === "setTimeout" ? "clearTimeout" : "clearInterval")(sample);
   if (isRealTimeout(sample)) return start;
+  const Timeout = timeoutClass();
+  if (Timeout !== null)
+    return (callback, ms, ...args) => new Timeout(callback, ms, args, name === "setInterval", true).refresh();
+  // The private fields have changed. That must not stop a program without fakes, whose `setTimeout` has this documented property.
+  if (promisify.custom in original(timers, "setTimeout")) return start;
+  return () => {
+    throw privateFieldsChanged("stay on real time under these fake timers");
+  };
+}
+
+/** The idle timer of a socket is a real one, and reveals its class. Returns null unless that class works as `TimeoutClass` says. */
+function timeoutClass(): TimeoutClass | null {
   const socket = new Socket().setTimeout(1);
   const idleTimer = Reflect.ownKeys(socket)
     .map((key): unknown => Reflect.get(socket, key))
     .find(isRealTimeout);
-  if (idleTimer === undefined) return start;
-  const Timeout = idleTimer.close().constructor as TimeoutClass;
-  return (callback, ms, ...args) => new Timeout(callback, ms, args, name === "setInterval", true).refresh();
+  socket.setTimeout(0);
+  if (idleTimer === undefined) return null;
+  const Timeout = idleTimer.constructor as TimeoutClass;
+  const args = ["argument"];
+  const sample = new Timeout(ignore, SAMPLE_MS, args, true, true);
+  const expected = { _onTimeout: ignore, _idleTimeout: SAMPLE_MS, _timerArgs: args, _repeat: SAMPLE_MS };
+  const isKnown = Object.entries(expected).every(([field, value]) => Reflect.get(sample, field) === value);
+  sample.refresh().close();
+  return isKnown ? Timeout : null;
 }
 
 const isRealTimeout = (value: unknown): value is NodeJS.Timeout => "_onTimeout" in Object(value);

@@ -10,6 +10,7 @@ import { runInThisContext } from "node:vm";
 import type { TracedCall } from "../../../lib/client/monitor/call-tracer.ts";
 import type { EventLoop } from "../environment/event-loop.ts";
 import { pendingPart, type RequestChain } from "./deadlocks.ts";
+import { checkTimerFields } from "./timer-fields.ts";
 import { VirtualTimers } from "./timers.ts";
 import { replaceGlobals, type VirtualProcess } from "./virtual-globals.ts";
 
@@ -43,6 +44,7 @@ const realProcess: NodeJS.EventEmitter = runInThisContext("process");
 
 /** Only one sandbox may be open at a time. Everything is restored when `run` has ended. */
 export async function inSandbox(loop: EventLoop, run: () => Promise<unknown>): Promise<void> {
+  checkTimerFields();
   // Node loads this class on its first use and then compiles WebAssembly, which would count as real I/O.
   Reflect.get(globalThis, "Response");
   const timers = new VirtualTimers();

@@ -1,0 +1,69 @@
+/** What the built package does on a version of Node.js whose timers have other private fields. */
+import { execFile } from "node:child_process";
+import { promisify } from "node:util";
+import { expect, test } from "vitest";
+
+/** Imitates such a version: a socket hides its idle timer, and the timer functions return objects with only the public methods. */
+const OTHER_FIELDS = `
+  import { Socket } from "node:net";
+  import timers from "node:timers";
+  import { promisify } from "node:util";
+  Socket.prototype.setTimeout = function () { return this; };
+  for (const name of ["setTimeout", "setInterval"]) {
+    const start = timers[name];
+    timers[name] = (...args) => {
+      const timer = start(...args);
+      const handle = { [Symbol.toPrimitive]: () => Number(timer) };
+      for (const method of ["close", "ref", "unref", "refresh"]) handle[method] = () => timer[method]() && handle;
+      return handle;
+    };
+    if (promisify.custom in start) timers[name][promisify.custom] = start[promisify.custom];
+  }
+  timers.clearTimeout = timers.clearInterval = (handle) => handle.close();
+`;
+
+const FAKE_TIMERS = `(await import("node:test")).mock.timers.enable();`;
+
+const printedBy = async (...parts: string[]): Promise<string> =>
+  (await promisify(execFile)(process.execPath, ["--input-type=module", "--eval", parts.join("\n")])).stdout.trim();
+
+const printOutcome = (call: string): string => `
+  const graft = await import("./dist/index.js");
+  try {
+    console.log(await ${call}.then(() => "done"));
+  } catch (error) {
+    console.log(error.message);
+  }
+`;
+
+/** `checkDeterminism` waits for a timer. */
+const USE_A_TIMER = printOutcome(
+  `graft.checkDeterminism(graft.defineMachine({ initial: () => ({}), commands: { touch() {} } }), [["touch"]])`,
+);
+
+test("a program without fake timers keeps working", async () => {
+  expect(await printedBy(OTHER_FIELDS, USE_A_TIMER)).toBe("done");
+});
+
+test("under the fake timers of node:test, the first timer fails and names the version of Node.js", async () => {
+  expect(await printedBy(OTHER_FIELDS, FAKE_TIMERS, USE_A_TIMER)).toContain(
+    `cannot stay on real time under these fake timers on Node.js ${process.version}`,
+  );
+});
+
+test("simulate fails before it runs the application, and names the version of Node.js", async () => {
+  const otherIntervals = `
+    import { AsyncResource } from "node:async_hooks";
+    import timers from "node:timers";
+    const start = timers.setInterval;
+    timers.setInterval = (...args) => {
+      const timer = start(...args);
+      new AsyncResource("Timeout");
+      return timer;
+    };
+  `;
+  const simulate = printOutcome(`graft.simulate(() => ({ replica: () => console.log("ran") }), { seeds: 1 })`);
+  const printed = await printedBy(otherIntervals, simulate);
+  expect(printed).toContain(`cannot simulate an application on Node.js ${process.version}`);
+  expect(printed).not.toMatch(/^ran$/m);
+});
