@@ -3,15 +3,14 @@ import { cp, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { connect } from "nats";
-import { describe, expect, expectTypeOf, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { startBroker } from "../../src/lab/broker/server.ts";
 import { startCluster } from "../../src/lab/cluster/cluster.ts";
 import { KvClient } from "../../src/lib/client/kv/kv-client.ts";
 import { GraftError } from "../../src/lib/errors.ts";
-import type { GraftNode } from "../../src/lib/node/compat/graft-node.ts";
 import { NodeClient } from "../../src/lib/node/node-client.ts";
 import { type NodeEngine, RaftNode } from "../../src/lib/node/raft-node.ts";
-import { type ElectedNode, startNode } from "../../src/lib/node/start-node.ts";
+import { startNode } from "../../src/lib/node/start-node.ts";
 import type { RaftNodeOptions } from "../../src/lib/node/start-raft-node.ts";
 import type { FormationWait } from "../../src/lib/raft/ports/formation.ts";
 import { UNFINISHED_SNAPSHOT_NAME } from "../../src/lib/storage/snapshots.ts";
@@ -158,11 +157,6 @@ test("a leader whose thread dies emits the change to stopped and the loss of its
   await stopped;
   expect(reported).toEqual(["leader", "n2", "stopped", null]);
   expect([node.state, node.leader, node.term]).toEqual(["stopped", null, 3]);
-});
-
-test("a node of either protocol is an ElectedNode", () => {
-  expectTypeOf<RaftNode>().toExtend<ElectedNode>();
-  expectTypeOf<GraftNode>().toExtend<ElectedNode>();
 });
 
 describe("an unsupervised node", () => {

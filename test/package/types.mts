@@ -2,11 +2,14 @@
 import {
   type Cluster,
   defineMachine,
+  type ElectedNode,
   type Graft,
   GraftError,
+  type GraftNode,
   type InputSchema,
   type MachineClient,
   type NatsConnection,
+  type RaftNode,
   runChaos,
   startNode,
 } from "graft-ts";
@@ -44,4 +47,22 @@ export async function useTypedMachine({ commands, queries }: MachineClient<typeo
   // @ts-expect-error Handlers are synchronous.
   defineMachine({ initial: () => ({}), commands: { async late() {} } });
   return [await commands.add(1), await commands.parse("1"), await queries.sum(undefined, { consistency: "stale" })];
+}
+
+/** A node of either protocol is an `ElectedNode`. */
+export const asElected = (node: RaftNode | GraftNode): ElectedNode => node;
+
+/** JSON keys take the input of their schema, and return its output. */
+export async function useJsonKeys(
+  { kv }: Graft,
+  schema: InputSchema<{ n: string }, number>,
+): Promise<number | undefined> {
+  const typed = kv.json("settings/", schema);
+  await typed.put("a", { n: "7" });
+  const entry = await typed.get("a");
+  // @ts-expect-error The value is a number. This fails if it has decayed to `any`.
+  entry?.value satisfies string | undefined;
+  // @ts-expect-error The key may be missing.
+  entry.value;
+  return entry?.value;
 }

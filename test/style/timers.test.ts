@@ -11,7 +11,7 @@ const IMPORT_OF_TIMERS = /import \{([^}]*)\} from "(?:\.|[./]+\/platform)\/timer
 
 function globalsUsed(source: Source): string[] {
   const code = bareCode(source.text).replaceAll("globalThis.", "");
-  const imported = IMPORT_OF_TIMERS.exec(withoutComments(source.text))?.[1]?.match(/\w+/g) ?? [];
+  const imported: string[] = IMPORT_OF_TIMERS.exec(withoutComments(source.text))?.[1]?.match(/\w+/g) ?? [];
   const timers = (code.match(TIMER) ?? []).filter((name) => !imported.includes(name));
   const modules = importsOf(source).filter(({ specifier }) => specifier.startsWith("node:timers"));
   const used = new Set([...timers, ...(code.match(CLOCK) ?? []), ...modules.map(({ specifier }) => specifier)]);

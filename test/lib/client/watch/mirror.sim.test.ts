@@ -1,5 +1,5 @@
 /** Watches of one key, mirrors, and typed JSON keys, on a simulated cluster. */
-import { describe, expect, expectTypeOf, onTestFinished, test, vi } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { newLine } from "../../../../src/lab/simulator/environment/line.ts";
 import { HOLD_MS } from "../../../../src/lib/client/calls/store-access.ts";
 import type { JsonBatch } from "../../../../src/lib/client/kv/json-kv.ts";
@@ -178,7 +178,6 @@ describe.each(Object.entries({ sync, async }))("JSON keys with a schema that is 
       const revision = await typed.put("a", { n: "7" });
       expect((await kv.get("配置/a"))?.string()).toBe('{"n":"7"}');
       expect([await typed.get("a"), await typed.get("b")]).toEqual([{ key: "a", revision, value: 7 }, null]);
-      expectTypeOf((await typed.get("a"))?.value).toEqualTypeOf<number | undefined>();
       for (const key of ["a", "b"]) await typed.update(key, (entry) => ({ n: String((entry?.value ?? 0) + 1) }));
       expect(await typed.list({ limit: 1 })).toMatchObject({ items: [{ key: "a", value: 8 }], next: "a" });
       expect(await typed.list({ after: "a" })).toMatchObject({ items: [{ key: "b", value: 1 }], next: null });

@@ -14,7 +14,7 @@ import { REMOVED_KEYS_MAX } from "../../../../src/lib/store/namespaces.ts";
 import {
   ClaimState,
   LockKind,
-  type LoggedCommand,
+  type LoggedStoreCommand,
   loggedCommands,
   RefusalCode,
   storeCommands,
@@ -35,7 +35,7 @@ const stateOfClaim = (leader: StoreLeader, namespace: string, client: string) =>
 
 describe("the operator's commands", () => {
   const limit = (name: string, value: number) => ({ namespace: "shop", limits: [{ name, value }] });
-  test.each<[string, LoggedCommand, RefusalCode]>([
+  test.each<[string, LoggedStoreCommand, RefusalCode]>([
     ["a name with a dot", { createNamespace: { namespace: "a.b" } }, RefusalCode.INVALID],
     ["an empty name", { createNamespace: {} }, RefusalCode.INVALID],
     ["a second default", { createNamespace: { namespace: "default" } }, RefusalCode.NAMESPACE_EXISTS],

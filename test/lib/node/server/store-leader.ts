@@ -9,7 +9,7 @@ import {
   type Decoded,
   type ExtendedCommand,
   extendedCommands,
-  type LoggedCommand,
+  type LoggedStoreCommand,
   loggedCommands,
   type StoreQuery,
   type StoreResult,
@@ -79,7 +79,7 @@ export class StoreLeader {
     });
   }
 
-  operator(command: LoggedCommand): Decoded<StoreResult> | null {
+  operator(command: LoggedStoreCommand): Decoded<StoreResult> | null {
     const result = this.store.applyLoggedCommand(loggedCommands.encode(command), ++this.index);
     this.settle();
     return storeResults.decode(result);
