@@ -104,9 +104,10 @@ export const moduleOptions = (version, plugins = []) => ({
     "process.env.NODE_ENV": '"development"',
   },
   // `nats` is a CommonJS module and loads Node's modules with require(). Any absolute path serves for those, whereas
-  // import.meta.url is undefined in a program that bundles the package to CommonJS.
+  // import.meta.url is undefined in a program that bundles the package to CommonJS. The call goes through the default export,
+  // because webpack drops a call of the named export whose argument it cannot evaluate.
   banner: {
-    js: 'import { createRequire as __createRequire } from "node:module"; const require = __createRequire(process.execPath);',
+    js: 'import __nodeModule from "node:module"; const require = __nodeModule.createRequire(process.execPath);',
   },
   inject: [join(PLATFORM, "bundled-globals.ts")],
   plugins: [...plugins, withoutUnusedModules, lazyStringWidth, realTimerPromises],
@@ -179,6 +180,14 @@ export const bundlePage = (options) =>
   });
 
 /**
+ * Defines the substitute for `import.meta.url`. The last line has no effect when it runs. It shows the folder of the workers to tools
+ * that collect a program's files, such as @vercel/nft, which cannot evaluate `workersFolder` once it is converted to CommonJS.
+ */
+const COMMONJS_BANNER = `"use strict";
+const __url = require("node:url").pathToFileURL(__filename).href;
+require("node:path").join(__dirname, "workers");`;
+
+/**
  * Bundles the package entries for require(), which cannot load an ES module before Node 20.19. esbuild cannot split CommonJS, so
  * all entries are in one file. That file exports one function for each entry, which evaluates the entry's code and returns it.
  */
@@ -193,7 +202,7 @@ export function bundleCommonJs(version, options) {
     format: "cjs",
     ...COMPACT,
     define: { ...shared.define, "import.meta.url": "__url" },
-    banner: { js: '"use strict"; const __url = require("node:url").pathToFileURL(__filename).href;' },
+    banner: { js: COMMONJS_BANNER },
     metafile: true,
     ...options,
   });

@@ -1,7 +1,8 @@
-// Part of check-package.mjs: runs a program that is only a client as a bundle, and on Bun and Deno.
+// Part of check-package.mjs: runs a program that is only a client as a bundle of esbuild and of webpack, and on Bun and Deno.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { readFileSync, statSync } from "node:fs";
+import { createRequire } from "node:module";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
@@ -12,7 +13,7 @@ const CLIENT_BYTES_MAX = 650_000;
 const PROGRAM = "client-program.mjs";
 
 /** Only this check needs these, so they are installed into the project that uses the package. */
-export const RUNTIMES = ["bun@1.5.0", "deno@2.9.6"];
+export const CLIENT_TOOLS = ["bun@1.5.0", "deno@2.9.6", "webpack@5.114.5"];
 
 /** Bundles `contents` as a program of `project`, and calls `work` with the file. */
 const withBundle = (project, contents, format, work) =>
@@ -22,6 +23,22 @@ const withBundle = (project, contents, format, work) =>
     const { warnings } = await build({ stdin, outfile, format, bundle: true, minify: true, platform: "node" });
     assert.deepEqual(warnings, []);
     return work(outfile);
+  });
+
+/** Bundles the program with webpack's defaults for Node.js, and calls `work` with the file. Minifying would only take time. */
+const withWebpackBundle = (project, work) =>
+  withScratchFolder(async (folder) => {
+    const webpack = createRequire(join(project, "package.json"))("webpack");
+    const stats = await promisify(webpack)({
+      mode: "production",
+      target: "node",
+      context: project,
+      entry: `./${PROGRAM}`,
+      output: { path: folder, filename: "program.cjs" },
+      optimization: { minimize: false },
+    });
+    assert(!stats.hasErrors() && !stats.hasWarnings(), stats.toString("errors-warnings"));
+    return work(join(folder, "program.cjs"));
   });
 
 export async function checkClient(project, step) {
@@ -49,6 +66,8 @@ export async function checkClient(project, step) {
         assert.equal(await run(process.execPath, file), "WORKER_NOT_FOUND"),
       );
     }
+    step("graft-ts/client, bundled by webpack");
+    await withWebpackBundle(project, (file) => works(process.execPath, file));
     step("Bun");
     await works(join(project, "node_modules/.bin/bun"), "--no-install", PROGRAM);
     step("Deno");

@@ -5,11 +5,13 @@ import { spawnSync } from "node:child_process";
 import { copyFileSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { checkClient, RUNTIMES } from "./check-client.mjs";
+import { CLIENT_TOOLS, checkClient } from "./check-client.mjs";
+import { checkTracedFiles, FILE_TRACER } from "./check-traced.mjs";
 import { newProject, node, npm, pack, step, TIMEOUT_MS } from "./packed.mjs";
 import { ROOT, readJson, runTool } from "./project.mjs";
 
 const PACKED_BYTES_MAX = 4_000_000;
+const INSTALL_SCRIPTS = ["preinstall", "install", "postinstall", "prepare"];
 /** Only this check needs Jest, so it is installed into the project that uses the package. */
 const JEST = ["jest@30.5.2", "jest-environment-jsdom@30.5.2"];
 
@@ -20,6 +22,9 @@ function checkedTarball(folder) {
   assert(size < PACKED_BYTES_MAX, `The tarball must be smaller than ${PACKED_BYTES_MAX} bytes.`);
   const paths = files.map(({ path }) => path);
   assert(paths.includes("dist/THIRD-PARTY-NOTICES.txt"), "The licence notices are missing.");
+  const { scripts } = readJson(join(ROOT, "package.json"));
+  const installScripts = INSTALL_SCRIPTS.filter((name) => name in scripts);
+  assert.deepEqual(installScripts, [], "npm 12 warns about these scripts when it installs the tarball.");
   const mapped = paths.filter((path) => path.endsWith(".map")).flatMap((path) => readJson(join(ROOT, path)).sources);
   const dependencies = mapped.filter((source) => source.includes("node_modules"));
   assert.deepEqual(dependencies, [], "The source maps must not cover dependencies.");
@@ -28,7 +33,7 @@ function checkedTarball(folder) {
 
 function installInto(project, tarball) {
   const nodeTypes = `@types/node@${readJson(join(ROOT, "node_modules/@types/node/package.json")).version}`;
-  newProject(project, [tarball, nodeTypes, ...JEST, ...RUNTIMES]);
+  newProject(project, [tarball, nodeTypes, ...JEST, ...CLIENT_TOOLS, FILE_TRACER]);
 }
 
 function useFromJavaScript(project) {
@@ -107,6 +112,7 @@ try {
   runGraft(project);
   runCronExample(project);
   await checkClient(project, step);
+  await checkTracedFiles(project);
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }

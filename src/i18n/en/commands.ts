@@ -291,7 +291,7 @@ export const EN = {
     "NATS at {servers} accepts messages of at most {allowedBytes} bytes, but a node sends up to {neededBytes}; raise its max_payload.",
   "error.NATS_SERVER_NOT_FOUND": "there is no nats-server on PATH; install it, or use --broker embedded.",
   "error.WORKER_NOT_FOUND":
-    "the worker file {file} is missing. A bundled program can be a client; to run nodes, leave graft-ts out of the bundle.",
+    "the worker file {file} is missing. To run nodes, keep graft-ts out of the program's bundle (external in esbuild, externals in webpack, serverExternalPackages in Next.js), and deploy all of node_modules/graft-ts/dist.",
   "error.BROKER_FAILED": "nats-server failed to start: {reason}.",
   "error.CLUSTER_SIZE_DIFFERS":
     "the data folder {folder} holds a cluster of {found} {found|node|nodes}, not of {size}; use --size {found}.",

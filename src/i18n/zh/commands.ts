@@ -275,7 +275,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
     "NATS 服务器 {servers} 的单条消息上限为 {allowedBytes} 字节，而节点最多要发送 {neededBytes} 字节；请调大其 max_payload。",
   "error.NATS_SERVER_NOT_FOUND": "PATH 上找不到 nats-server；请先安装，或改用 --broker embedded。",
   "error.WORKER_NOT_FOUND":
-    "找不到工作线程文件 {file}。打包后的程序可以作为客户端；要运行节点，请不要把 graft-ts 打进包里。",
+    "找不到工作线程文件 {file}。要运行节点，请在打包时排除 graft-ts（esbuild 用 external，webpack 用 externals，Next.js 用 serverExternalPackages），并完整部署 node_modules/graft-ts/dist。",
   "error.BROKER_FAILED": "nats-server 未能启动：{reason}。",
   "error.CLUSTER_SIZE_DIFFERS":
     "数据目录 {folder} 中的集群有 {found} 个节点，而不是 {size} 个；请使用 --size {found}。",

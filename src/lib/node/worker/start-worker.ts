@@ -5,6 +5,8 @@
  * port, because it ignores messages that do not answer one of its calls. All other messages need a `MessageChannel` of their own.
  */
 import { existsSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { type ResourceLimits, Worker, type WorkerOptions } from "node:worker_threads";
 import { GraftError } from "../../errors.ts";
 import { withThreadFlags } from "./thread-flags.ts";
@@ -17,19 +19,28 @@ export function startWorker(
   file: string,
   options: Pick<WorkerOptions, "name" | "workerData" | "transferList">,
 ): Worker {
-  const url = workerFile(file);
-  return withThreadFlags((flags) => new Worker(url, { ...options, ...flags, resourceLimits: WORKER_LIMITS }));
+  const path = workerFile(file);
+  return withThreadFlags((flags) => new Worker(path, { ...options, ...flags, resourceLimits: WORKER_LIMITS }));
 }
 
 /**
- * Returns the URL of a built worker. Its folder lies beside the running bundle, or in dist/ when tests run the sources.
+ * Returns the path of a built worker.
  * @throws GraftError WORKER_NOT_FOUND
  */
-function workerFile(file: string): URL {
-  // A program that bundles the package to CommonJS has no such URL.
-  const here: string | undefined = import.meta.url;
-  const url = here && new URL(here.endsWith(".ts") ? `../../../../dist/workers/${file}` : `./workers/${file}`, here);
-  if (url && existsSync(url)) return url;
-  const message = `the worker file ${file} is missing; a program that runs nodes must leave graft-ts out of its bundle`;
+function workerFile(file: string): string {
+  const folder = workersFolder();
+  if (folder !== null && existsSync(join(folder, file))) return join(folder, file);
+  const message =
+    `the worker file ${file} is missing. To run nodes, keep graft-ts out of the program's bundle ("external" in esbuild, ` +
+    '"externals" in webpack, "serverExternalPackages" in Next.js), and deploy all of node_modules/graft-ts/dist';
   throw new GraftError("WORKER_NOT_FOUND", message, { file });
+}
+
+/** The folder lies beside the running bundle, or in dist/ when tests run the sources. */
+function workersFolder(): string | null {
+  // A program that bundles the package to CommonJS has no such URL.
+  if (import.meta.url === undefined) return null;
+  if (import.meta.url.endsWith(".ts")) return join(fileURLToPath(import.meta.url), "../../../../../dist/workers");
+  // Tools that collect a program's files for deployment, such as @vercel/nft, evaluate this expression to find the workers.
+  return join(dirname(fileURLToPath(import.meta.url)), "workers");
 }
