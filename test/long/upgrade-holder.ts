@@ -4,6 +4,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { expect } from "vitest";
 import type { ConnectOptions, Graft, Grant, KvChange } from "../../src/index.ts";
 import { eventually } from "../support/eventually.ts";
+import type { Release } from "./released.ts";
 import type { MixedCluster } from "./upgrade-cluster.ts";
 
 /** No pause of a busy machine costs a holder this lease. */
@@ -14,7 +15,7 @@ const SHORT_TTLS_MS = [600, 2_500, 10_000];
 /** Checks that the leader understands the renewals of both versions: a client of each holds a lock for longer than its TTL. */
 export const expectRenewals = (
   cluster: MixedCluster,
-  release: "0.2.0" | "0.3.0" | "0.4.0" | "0.5.0",
+  release: Exclude<Release, "0.1.0">,
   options: Partial<ConnectOptions> = {},
 ): Promise<unknown> =>
   Promise.all(

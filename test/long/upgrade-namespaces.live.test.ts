@@ -1,5 +1,5 @@
 /**
- * A cluster of version 0.3.0, 0.4.0 or 0.5.0, under their server configuration, is upgraded one node at a time. Meanwhile clients of both
+ * A cluster of version 0.3.0 or later, under its server configuration, is upgraded one node at a time. Meanwhile clients of both
  * versions share a lock, a counter and mirrors in a namespace, and operators of both versions create and delete other namespaces.
  */
 import { join } from "node:path";
@@ -85,7 +85,7 @@ const expectSameState = (cluster: MixedCluster): Promise<void> =>
     expect(hashes).toEqual(IDS.map(() => hashes[0]));
   });
 
-const eachRelease = describe.skipIf(releasedMissing).each(["0.3.0", "0.4.0", "0.5.0"] as const);
+const eachRelease = describe.skipIf(releasedMissing).each(["0.3.0", "0.4.0", "0.5.0", "0.6.0"] as const);
 
 eachRelease(`an upgrade from version %s${releasedSkipNote}`, { timeout: 360_000 }, (release) => {
   beforeAll(() => distOf(release));

@@ -30,12 +30,15 @@ const TYPES = words(`
 type Names = Record<"values" | "types", Record<string, string>> & { errorCodes: string };
 
 /** The names of the later versions, from their modules and their API reports. */
-const LATER = Object.entries({ "0.3.0": "93c15a27", "0.4.0": "ad1ceb3b", "0.5.0": "849bcbbb" }).map(
-  ([version, commit]): [string, Names] => [
-    version,
-    JSON.parse(readFileSync(new URL(`fixtures/${commit}/exports.json`, import.meta.url), "utf8")),
-  ],
-);
+const LATER = Object.entries({
+  "0.3.0": "93c15a27",
+  "0.4.0": "ad1ceb3b",
+  "0.5.0": "849bcbbb",
+  "0.6.0": "303142b4",
+}).map(([version, commit]): [string, Names] => [
+  version,
+  JSON.parse(readFileSync(new URL(`fixtures/${commit}/exports.json`, import.meta.url), "utf8")),
+]);
 
 const reportOf = (name: string): string =>
   readFileSync(new URL(`../../scripts/api/${name}.api.md`, import.meta.url), "utf8");

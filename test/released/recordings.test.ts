@@ -31,6 +31,7 @@ test("what version 0.6.0 recorded of a preferred node that loses transfers repla
 test.each([
   ["0.4.0", "ad1ceb3b"],
   ["0.5.0", "849bcbbb"],
+  ["0.6.0", "303142b4"],
 ])("what version %s recorded of a leader replays bit for bit", (_, commit) => {
   const recording = decodeRecording(fixturesOf(commit).unzipped("recording.graft.gz"));
   expect(replay(recording)).toMatchObject({ steps: recording.header.steps, difference: null, broken: null });
