@@ -154,7 +154,7 @@ function waitForDisk(turn: Turn, role: Campaigner): void {
     becomeFollower(turn, "diskStalled");
     return;
   }
-  suspendPriority(turn.state, turn.nowMs);
+  suspendPriority(turn.state, turn.nowMs, "slowDisk");
   role.electionDeadlineMs = drawElectionDeadlineMs(turn);
   planNextRequest(turn, role);
 }

@@ -43,7 +43,7 @@ export function enterTerm(turn: Turn, term: Term, votedFor: Member | null): void
 export function becomeFollower(turn: Turn, cause: Cause, leader: Member | null = null): Follower {
   const { state } = turn;
   const hasLostTransfer = candidacyOf(state.role)?.transfer === true;
-  if (hasLostTransfer && !replaysVersion06(state)) suspendPriority(state, turn.nowMs);
+  if (hasLostTransfer && !replaysVersion06(state)) suspendPriority(state, turn.nowMs, "lostTransfer");
   const follower = newFollower(leader, drawElectionDeadlineMs(turn));
   if (leader !== null) state.leaderContactAtMs = turn.nowMs;
   if (leader !== null) follower.probeAtMs = probeDueMs(turn);

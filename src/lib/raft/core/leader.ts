@@ -102,7 +102,7 @@ export function wakeLeader(turn: Turn, leader: Leader): void {
 }
 
 function stepDownForDisk(turn: Turn, leader: Leader): void {
-  suspendPriority(turn.state, turn.nowMs);
+  suspendPriority(turn.state, turn.nowMs, "slowDisk");
   stepDown(turn, leader, "diskStalled");
 }
 

@@ -9,10 +9,15 @@ import { cutLink, type LinkRule } from "../../environment/link-conditions.ts";
 import type { SimulatedNode } from "../../environment/node.ts";
 import type { Drill } from "./drill.ts";
 
-/** In election timeouts. This is longer than the first pause between two failed hand-overs, so only pauses that grow reach it. */
-const QUIET_TIMEOUTS = 40;
-/** In election timeouts. Pauses that double from 30 leave a quiet time within this much for each node outside the majority. */
-const PATIENCE_TIMEOUTS = 400;
+/** A failover and one hand-over begin this many terms. */
+const USUAL_TERMS = 2;
+/**
+ * How many election timeouts a leader must stay. After more than the usual terms, this is longer than the first pause between two failed
+ * hand-overs, so only pauses that grow reach it.
+ */
+const QUIET_TIMEOUTS = { usual: 20, troubled: 70 };
+/** In election timeouts. Pauses that double from 60 leave such a quiet time within this much for each node outside the majority. */
+const PATIENCE_TIMEOUTS = 500;
 
 export async function lastingCuts(drill: Drill): Promise<void> {
   const { cluster, conditions, trace } = drill.environment;
@@ -21,14 +26,16 @@ export async function lastingCuts(drill: Drill): Promise<void> {
   const patience = PATIENCE_TIMEOUTS * minority.length;
   const untilMs = drill.nowMs + patience * timeoutMs;
   const firstTerm = cluster.term;
+  const newTerms = (): number => cluster.term - firstTerm;
+  const quiet = (): number => (newTerms() <= USUAL_TERMS ? QUIET_TIMEOUTS.usual : QUIET_TIMEOUTS.troubled);
   trace.write(`lasting cuts: ${cuts.map(({ from, to }) => `${from} > ${to}`).join(", ")}`);
   for (const cut of cuts) conditions.begin(cut);
-  while (!(await staysInOffice(drill, QUIET_TIMEOUTS, timeoutMs)))
+  while (!(await staysInOffice(drill, quiet(), timeoutMs)))
     if (drill.nowMs > untilMs)
       throw new Error(
-        `under lasting cuts, ${cluster.term - firstTerm} terms began in ${patience} election timeouts, and no leader stayed for ${QUIET_TIMEOUTS}`,
+        `under lasting cuts, ${newTerms()} terms began in ${patience} election timeouts, and no leader stayed for ${quiet()}`,
       );
-  trace.write(`timed: settling under lasting cuts took ${cluster.term - firstTerm} terms`);
+  trace.write(`timed: settling under lasting cuts took ${newTerms()} terms`);
   for (const cut of cuts) conditions.end(cut);
 }
 

@@ -6,21 +6,24 @@
  */
 import type { ServerState } from "../state.ts";
 
-/** The bounds of a suspension, in election timeouts. */
-const SUSPENSION_TIMEOUTS_MIN = 30;
+/** The first suspension, in election timeouts. A lost transfer gets a longer one, because each leaves the cluster without a leader. */
+const SUSPENSION_TIMEOUTS_MIN = { slowDisk: 30, lostTransfer: 60 };
 const SUSPENSION_TIMEOUTS_MAX = 960;
 
 /**
  * The server cannot tell whether the cause has ended: a throttled volume, for instance, looks fast after a rest. So the
  * suspension doubles each time, until none has been needed for as long as the longest one.
  */
-export function suspendPriority({ disk, timing }: ServerState, nowMs: number): void {
+export function suspendPriority(
+  { disk, timing }: ServerState,
+  nowMs: number,
+  cause: keyof typeof SUSPENSION_TIMEOUTS_MIN,
+): void {
   if (disk === undefined || nowMs < disk.suspendedUntilMs) return;
   const longestMs = SUSPENSION_TIMEOUTS_MAX * timing.electionTimeoutMaxMs;
   const isRepeated = nowMs - disk.suspendedUntilMs < longestMs;
-  disk.suspendedForMs = isRepeated
-    ? Math.min(2 * disk.suspendedForMs, longestMs)
-    : SUSPENSION_TIMEOUTS_MIN * timing.electionTimeoutMaxMs;
+  const shortestMs = SUSPENSION_TIMEOUTS_MIN[cause] * timing.electionTimeoutMaxMs;
+  disk.suspendedForMs = isRepeated ? Math.min(2 * disk.suspendedForMs, longestMs) : shortestMs;
   disk.suspendedUntilMs = nowMs + disk.suspendedForMs;
 }
 

@@ -26,7 +26,7 @@ export function offerLeadership(turn: Turn, leader: Leader): void {
     if (keepsUp(turn, leader, progress) && canServe(progress)) successor = progress;
   }
   if (successor === null) return;
-  if (isOutpaced(leader)) suspendPriority(state, nowMs);
+  if (isOutpaced(leader)) suspendPriority(state, nowMs, "slowDisk");
   if (state.defersOffers === true) leader.offeredTo = successor.member.id;
   else leader.transfer = newTransfer(state, leader, successor.member.id, nowMs);
   leader.offerAtMs = nowMs + OFFER_PAUSE_TIMEOUTS * state.timing.electionTimeoutMaxMs;
