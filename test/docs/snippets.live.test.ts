@@ -17,6 +17,8 @@ const VARIABLES = {
   z: `{
     number(): { int(): { positive(): import("graft-ts").InputSchema<number> } };
     boolean(): boolean;
+    string(): { transform(convert: (text: string, context: any) => unknown): unknown };
+    NEVER: never;
     object<Shape>(shape: Shape): import("graft-ts").InputSchema<Shape>;
   }`,
   cluster: 'import("graft-ts").Cluster',
