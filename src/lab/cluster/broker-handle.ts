@@ -60,13 +60,14 @@ async function nextMessage(port: MessagePort, closed: Promise<unknown>): Promise
   return message;
 }
 
-function threadFailed(reason: string): GraftError {
+function threadFailed(cause: unknown): GraftError {
+  const reason = reasonOf(cause);
   const thread = "broker";
   const { message, values } = withPreloads(thread, {
     message: `the thread ${thread} failed to start: ${reason}`,
     values: { thread, reason },
   });
-  return new GraftError("BROKER_FAILED", message, values);
+  return new GraftError("BROKER_FAILED", message, values, { cause });
 }
 
 async function startEmbedded(port: number, brokerLines: BrokerLines): Promise<RunningBroker> {
@@ -91,7 +92,7 @@ async function startEmbedded(port: number, brokerLines: BrokerLines): Promise<Ru
   return {
     url: message.url,
     port: message.port,
-    ended,
+    ended: ended.then(reasonOf),
     async freeze(forMs) {
       const isFrozen = cell.isFrozen;
       cell.set(forMs);
@@ -113,14 +114,14 @@ async function startEmbedded(port: number, brokerLines: BrokerLines): Promise<Ru
 }
 
 /**
- * Resolves to the reason of the worker's exit. It also handles the `error` event, which would otherwise end the
+ * Resolves to the cause of the worker's exit. It also handles the `error` event, which would otherwise end the
  * application.
  */
-const endOf = (worker: Worker): Promise<string> =>
+const endOf = (worker: Worker): Promise<unknown> =>
   new Promise((resolve) => {
-    let reason = "its thread has ended";
-    worker.on("error", (error: unknown) => (reason = reasonOf(error)));
-    worker.once("exit", () => resolve(reason));
+    let cause: unknown = "its thread has ended";
+    worker.on("error", (error: unknown) => (cause = error));
+    worker.once("exit", () => resolve(cause));
   });
 
 async function startReal(port: number): Promise<RunningBroker> {
