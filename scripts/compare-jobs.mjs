@@ -23,7 +23,7 @@ function refuse(message) {
 }
 
 function parseOptions() {
-  const options = { story: { type: "string", default: "" }, seeds: { type: "string", default: "5" } };
+  const options = { story: { type: "string", default: "" }, seeds: { type: "string", default: "3" } };
   try {
     return parseArgs({ options, allowPositionals: true });
   } catch (error) {

@@ -17,6 +17,9 @@ export const MEASURES = {
   messages: { label: "messages from the replicas", slack: 50 },
 };
 
+/** With fewer ticks, the shares of the hosts are a matter of luck. */
+const TICKS_FOR_SHARE_MIN = 30;
+
 export const mean = (values: number[]) => values.reduce((sum, value) => sum + value, 0) / values.length;
 
 export class Ledger {
@@ -33,8 +36,8 @@ export class Ledger {
     this.#fromMs = fromMs;
   }
 
-  beginRun(job: string, dueMs: number, replica: string, atMs: number) {
-    const run = { job, dueMs, replica, atMs, isComplete: false };
+  beginRun(job: string, dueMs: number, host: string, atMs: number) {
+    const run = { job, dueMs, host, atMs, isComplete: false };
     this.#runs.push(run);
     return run;
   }
@@ -67,7 +70,7 @@ export class Ledger {
       ...this.#ticks,
       meanLateMs: mean(this.#lateMs),
       maxLateMs: Math.max(...this.#lateMs),
-      runShare: this.#largestRunShare(),
+      ...(this.#lateMs.length >= TICKS_FOR_SHARE_MIN && { runShare: this.#largestRunShare() }),
     };
     const ofShards = this.#shardShares.length > 0 && {
       shardShare: mean(this.#shardShares),
@@ -78,7 +81,7 @@ export class Ledger {
 
   #largestRunShare() {
     const counts = new Map();
-    for (const { replica } of this.#runs) counts.set(replica, (counts.get(replica) ?? 0) + 1);
+    for (const { host } of this.#runs) counts.set(host, (counts.get(host) ?? 0) + 1);
     return (100 * Math.max(0, ...counts.values())) / Math.max(1, this.#runs.length);
   }
 }

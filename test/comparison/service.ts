@@ -35,9 +35,10 @@ class Replica extends SimulatedProcess {
   readonly shards = new Set();
   isWanted = true;
 
-  constructor(service: Service, name: string, program: Program) {
+  /** A process that is restarted has a new `name`, and the same `hostName`. */
+  constructor(service: Service, name: string, hostName: string, program: Program) {
     super(service.environment.broker, name, service.environment.rng.fork(name));
-    Object.assign(this, { service, name, program });
+    Object.assign(this, { service, hostName, program });
     this.host.setWall(service.wallMs + (program.clockAheadMs ?? 0) - this.host.clock.wallMs());
     this.#countMessages();
     this.graft = service.graftOver({ ...this.clientDeps, name, logger: SILENT });
@@ -56,7 +57,7 @@ class Replica extends SimulatedProcess {
     if (!this.isAlive) return;
     this.#end();
     this.service.ledger.deaths += 1;
-    void this.service.sleep(RESTART_MS).then(() => this.isWanted && this.service.start(this.program));
+    void this.service.sleep(RESTART_MS).then(() => this.isWanted && this.service.start(this.program, this.hostName));
   }
 
   /** Ends the process for good, as SIGKILL does. */
@@ -79,7 +80,7 @@ class Replica extends SimulatedProcess {
 
   async #runTick(job: Job, { dueAt, signal }) {
     if (!this.isAlive) return;
-    const run = this.service.ledger.beginRun(job.name, dueAt.getTime(), this.name, this.service.wallMs);
+    const run = this.service.ledger.beginRun(job.name, dueAt.getTime(), this.hostName, this.service.wallMs);
     await job.work(this, signal);
     run.isComplete = this.isAlive;
   }
@@ -134,10 +135,10 @@ export class Service {
     return measures;
   }
 
-  start(program: Program) {
+  start(program: Program, hostName = `host-${this.#replicas.length + 1}`) {
     for (const job of program.jobs ?? []) this.#jobs.set(job.name, job);
     this.#shards = program.shards ?? this.#shards;
-    const replica = new Replica(this, `replica-${this.#replicas.length + 1}`, program);
+    const replica = new Replica(this, `replica-${this.#replicas.length + 1}`, hostName, program);
     this.#replicas.push(replica);
     return replica;
   }
