@@ -210,7 +210,7 @@ export class LeaseGuard {
     try {
       return await callInFrame(job.frame, work.bind(undefined, job));
     } catch (error) {
-      job.stop.abort(workFailure(error));
+      job.stop.abort(workFailure("the leader's lease", error));
       throw error;
     } finally {
       this.#unregister(job);

@@ -31,6 +31,9 @@ export async function closedForCaller(closed: Promise<void>, jobs: readonly Runn
   );
 }
 
-/** The reason with which the signal of work aborts when the work has thrown, so that the parts which it has left running stop too. */
-export const workFailure = (cause: unknown): Error =>
-  Object.assign(new DOMException("the work has failed", "AbortError"), { cause });
+/**
+ * The reason with which the signal of work aborts when the work has thrown, so that the parts which it has left running stop too. If one
+ * of them ends the process, this message is all that the user sees. `claim` is a phrase such as `the schedule "report"`.
+ */
+export const workFailure = (claim: string, cause: unknown): Error =>
+  Object.assign(new DOMException(`the work of ${claim} threw: ${reasonOf(cause)}`, "AbortError"), { cause });

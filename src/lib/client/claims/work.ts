@@ -170,7 +170,7 @@ export class RunningWork<T> implements RunningJob {
       return value;
     } catch (error) {
       this.hasFailed = !this.signal.aborted;
-      if (!hasReturned) this.signal.abort(() => workFailure(error));
+      if (!hasReturned) this.signal.abort(() => workFailure(`the claim "${name}"`, error));
       throw error;
     } finally {
       unlinkLost();

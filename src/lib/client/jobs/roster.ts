@@ -35,8 +35,8 @@ export class ReplicaRoster {
     this.#prefix = marksOf(jobPrefix);
   }
 
-  /** Leaves the marks of this replica until it stops. */
-  async join(): Promise<void> {
+  /** Leaves the marks of this replica until it stops. Returns the number of early deaths that it has found. */
+  async join(): Promise<number> {
     const { deps, stop } = this.task;
     const { context, kv, clientName } = deps;
     const { store, clock } = context;
@@ -52,7 +52,9 @@ export class ReplicaRoster {
     // A full store refuses the marks, and the job goes on without them.
     mark().catch(() => undefined);
     onAbort(stop, () => this.task.cleanUp(young, alive));
-    this.beginProof([...marks.keys()].filter((key) => !marks.has(this.#keyOf("alive", key.split("/").at(-1)))).length);
+    const deaths = [...marks.keys()].filter((key) => !marks.has(this.#keyOf("alive", key.split("/").at(-1)))).length;
+    this.beginProof(deaths);
+    return deaths;
   }
 
   /** Makes this replica unproven, for a time that grows with the number of early `deaths`. */

@@ -138,22 +138,22 @@ test(
     const cause = new AggregateError([new Error("refused")]);
     const [a, b] = await pair(sim, EVERY_2_S, () => Promise.reject(new Error("x".repeat(999), { cause })));
     await untilSecond(sim, 41);
-    expect([a.ticks.length, b.ticks.length]).toEqual([1, 19]);
+    expect([a.ticks.length, b.ticks.length]).toEqual([2, 18]);
     expect((await a.schedule.history()).at(-1)?.error).toMatch(/^x+: refused$/);
   }),
 );
 
 test(
-  "a replica that has failed once competes again after 64 intervals, although its peer numbers no runs, as in version 0.4.0",
+  "a replica that has failed once competes again after 4 intervals, although its peer numbers no runs, as in version 0.4.0",
   onOneNode(async (sim) => {
     let runs = 0;
     const [a] = await pair(sim, { everyMs: 1000 }, () => (++runs === 3 ? Promise.reject(new Error("once")) : null));
     const { kv } = sim.client();
-    for (let second = 3.6; second < 99; second += 1) {
+    for (let second = 3.6; second < 40; second += 1) {
       await untilSecond(sim, second);
       await kv.put(KEY, JSON.stringify({ ...(await kv.get(KEY)).json(), runs: undefined }));
     }
-    expect(a.ticks[3] - a.ticks[2]).toBeGreaterThan(64);
+    expect(a.ticks[3] - a.ticks[2]).toBeGreaterThan(4);
     expect(a.ticks.length).toBeGreaterThan(5);
   }),
 );

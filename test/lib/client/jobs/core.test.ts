@@ -205,21 +205,21 @@ test.each([
 ])("%s is given up after its default number of starts, of which only the last is alone", (_, cron, catchUp, starts) => {
   const driver = new Driver({ cron }, { catchUp });
   const kinds = [];
-  for (driver.nowMs = driver.state.nextMs; !driver.state.lastRun?.isFinal; driver.nowMs += 20_000) {
+  for (driver.nowMs = driver.state.nextMs; !driver.state.lastRun?.isFinal; driver.nowMs += 10_000) {
     kinds.push(driver.check().kind);
     driver.end("interrupted");
   }
   expect(kinds).toEqual(["first", ...Array(starts - 2).fill("repeated"), "last"]);
 });
 
-test("a start that has held later ticks up for long still counts as interrupted, and so waits for another job's last start", () => {
+test("a last start that has held later ticks up for long is overdue", () => {
   const driver = new Driver({ cron: "* * * * * *" });
   const kinds = [];
   for (driver.nowMs = driver.state.nextMs; !driver.state.lastRun?.isFinal; driver.nowMs += 60_000) {
     kinds.push(driver.check().kind);
     driver.end("interrupted");
   }
-  expect(kinds).toEqual(["first", "repeated", "repeated"]);
+  expect(kinds).toEqual(["first", "repeated", "overdue"]);
 });
 
 test("a newcomer leaves a tick that it has missed to the other replicas for 20 s, and then skips it", () => {

@@ -1,6 +1,6 @@
 /** Work that has thrown is told to stop, under every kind of claim. */
 import { expect, test } from "vitest";
-import { onOneNode } from "./schedule-replicas.ts";
+import { onOneNode, pair, replica, untilSecond } from "./schedule-replicas.ts";
 
 const KINDS = {
   "a lock": (client, work) => client.locks.request("x", work),
@@ -25,8 +25,79 @@ for (const [kind, start] of Object.entries(KINDS))
         expect(reported).toEqual(throws ? [error] : []);
         expect(signals.filter(({ aborted }) => aborted).map(({ reason }) => reason.cause)).toEqual(reported);
         expect(signals[0].aborted).toBe(throws);
+        if (throws) expect(signals[0].reason.message).toMatch(/^the work of the .*"x" threw: bad$/);
       }),
     );
+
+test(
+  "the failure of a tick is recorded before its signal aborts, so an abort that ends the process does not repeat the tick",
+  onOneNode(async (sim) => {
+    const [a, b] = await pair(sim, { everyMs: 20_000 }, ({ signal }) => {
+      signal.addEventListener("abort", () => a.client.kill());
+      throw new Error("no orders today");
+    });
+    await untilSecond(sim, 30);
+    expect([a.client.host.isAlive, a.ticks, b.ticks]).toEqual([false, [20], []]);
+    expect(await b.schedule.history()).toMatchObject([{ error: "no orders today", interrupted: false }]);
+  }),
+);
+
+/** Returns the abort of a tick's signal, whose work throws `afterMs` after `disturb` has kept its failure from being recorded. */
+async function abortOfUnrecordedFailure(sim, options, disturb, afterMs = 0) {
+  let abort = null;
+  replica(sim, { everyMs: 10_000, ...options }, async ({ signal, lost }) => {
+    disturb();
+    await sim.sleep(afterMs);
+    const thrownMs = sim.now;
+    signal.addEventListener("abort", () => {
+      abort = { afterMs: sim.now - thrownMs, message: signal.reason.message, isLost: signal.reason === lost.reason };
+    });
+    throw new Error("bad");
+  });
+  await sim.until(() => abort !== null);
+  return abort;
+}
+
+test(
+  "the signal of a tick whose failure cannot be recorded aborts after a second",
+  onOneNode(async (sim) => {
+    const abort = await abortOfUnrecordedFailure(sim, {}, () => sim.isolate("c1"));
+    expect(abort).toMatchObject({ afterMs: expect.closeTo(1000, -1), message: expect.stringContaining("threw") });
+  }),
+);
+
+test(
+  "timeoutMs aborts the signal at once while a failure waits to be recorded",
+  onOneNode(async (sim) => {
+    const abort = await abortOfUnrecordedFailure(sim, { timeoutMs: 300 }, () => sim.isolate("c1"));
+    expect(abort).toMatchObject({ afterMs: expect.closeTo(300, -1), message: expect.stringContaining("time limit") });
+  }),
+);
+
+test(
+  "a lost claim aborts the signal at once while a failure waits to be recorded",
+  onOneNode(async (sim) => {
+    const abort = await abortOfUnrecordedFailure(sim, {}, () => sim.isolate("c1"), 1200);
+    expect(abort.isLost).toBe(true);
+    expect(abort.afterMs).toBeLessThan(900);
+  }),
+);
+
+test(
+  "cancel aborts the signal at once while a failure waits to be recorded",
+  onOneNode(async (sim) => {
+    const operator = sim.client();
+    await operator.kv.put("session", "");
+    // The cancellation is half way through its sync when the work throws.
+    const cancelOnSlowDisk = () => {
+      sim.nodes[0].disk.slowMs = 600;
+      void operator.schedule("job").cancel();
+    };
+    const abort = await abortOfUnrecordedFailure(sim, {}, cancelOnSlowDisk, 300);
+    expect(abort.message).toContain("cancelled");
+    expect(abort.afterMs).toBeLessThan(400);
+  }),
+);
 
 test(
   "the signal of a once does not abort when only its completion fails",

@@ -70,7 +70,7 @@ test(
 );
 
 test(
-  "the last start of a frequent job waits for a long interrupted run, but holds its later ticks up for only 20 s",
+  "the last start of a frequent job waits for a long interrupted run, but holds its later ticks up for only 15 s",
   onOneNode(async (sim) => {
     const polls = [];
     const start = (poll) => {
@@ -84,12 +84,37 @@ test(
     await untilSecond(sim, 5).then(first.kill);
     await untilSecond(sim, 10);
     start(() => polls.push(sim.now));
-    await untilSecond(sim, 29);
+    await untilSecond(sim, 24.9);
     expect(polls).toEqual([]);
-    await untilSecond(sim, 41);
+    await untilSecond(sim, 25.2);
+    expect(polls).not.toEqual([]);
+    await untilSecond(sim, 35);
     expect(polls.length).toBeGreaterThanOrEqual(5);
   }),
 );
+
+for (const maxStarts of [10, 2])
+  test(
+    `a frequent job with maxStarts ${maxStarts} waits for the last starts of three long jobs for only 15 s`,
+    onOneNode(async (sim) => {
+      const polls = [];
+      const exports = ["a", "b", "c"];
+      const start = async (poll) => {
+        const client = recordingClient(sim);
+        for (const name of exports) void client.schedule(name, { cron: "@yearly", maxStarts: 2 }).run(hang);
+        await sim.sleep(100);
+        void client.schedule("poll", { everyMs: 2000, maxStarts }).run(poll);
+        return client;
+      };
+      const first = await start(hang);
+      for (const name of exports) await first.schedule(name).trigger();
+      await untilSecond(sim, 5).then(first.kill);
+      await untilSecond(sim, 10);
+      await start(() => polls.push(sim.now));
+      await sim.until(() => polls.length > 0);
+      expect(polls[0] / 1000).toBeCloseTo(25, 0);
+    }),
+  );
 
 test(
   "triggers that wait run one after another, although a read can overtake the release of the claim",

@@ -307,13 +307,51 @@ test(
     for (let life = 0; life < 4; life++) await sim.sleep(300).then(replica(sim, 12).client.kill);
     await sim.sleep(3000);
     const young = [replica(sim, 12)];
-    const shares = () => sim.sleep(2000).then(() => [...old, ...young].map(({ owned }) => owned.size));
+    const shares = () => sim.sleep(5500).then(() => [...old, ...young].map(({ owned }) => owned.size));
     expect(await shares()).toEqual([6, 6, 0]);
     old[0].stop();
     expect(await shares()).toEqual([0, 6, 6]);
     young.push(replica(sim, 12));
     expect(await shares()).toEqual([0, 6, 3, 3]);
     young[0].client.kill();
-    expect((await sim.sleep(1000).then(shares))[1]).toBe(9);
+    expect((await shares())[1]).toBe(9);
+  }),
+);
+
+test(
+  "during a deployment, a host in a crash loop takes no shards from the new replicas, which share them evenly",
+  onOneNode(async (sim) => {
+    const old = [1, 2, 3].map(() => replica(sim, 12));
+    const bad = [];
+    const crashLoop = async () => {
+      while (sim.now < 30_000) {
+        bad.push(replica(sim, 12));
+        await sim.sleep(700).then(bad.at(-1).client.kill);
+        await sim.sleep(1000);
+      }
+    };
+    await sim.sleep(2000);
+    void crashLoop();
+    await sim.sleep(10_000);
+    const young = [];
+    for (const { client } of old) {
+      young.push(replica(sim, 12));
+      await sim.sleep(3000);
+      await client.close();
+    }
+    await sim.sleep(5000);
+    expect(bad.flatMap(({ startedMs }) => startedMs)).toEqual([]);
+    expect(young.map(({ owned }) => owned.size)).toEqual([4, 4, 4]);
+  }),
+);
+
+test(
+  "after early deaths, replicas that start together and find no other serve all shards at once",
+  onOneNode(async (sim) => {
+    for (let life = 0; life < 3; life++) await sim.sleep(300).then(replica(sim, 12).client.kill);
+    await sim.sleep(3000);
+    const young = [1, 2, 3].map(() => replica(sim, 12));
+    await sim.until(() => young.reduce((sum, { owned }) => sum + owned.size, 0) === 12, 500);
+    await sim.until(() => young.every(({ owned }) => owned.size === 4), 5500);
   }),
 );

@@ -15,6 +15,9 @@ const TICK_MS = BEGAN_MS + 5000;
 const RECOVERY_MS = 32_000;
 /** A replica is proven after 40 s at the latest, and a dead one keeps its shards for a lease. */
 const IDLE_MS_MAX = 47_000;
+/** A last start runs apart for this long. After that, a job that kills its process can make it fail. */
+const APART_MS = 15_000;
+const STARTS_MAX = 10;
 const SHARDS = 20;
 
 const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
@@ -73,7 +76,8 @@ class Story {
         ? { everyMs: rng.pick([1000, 5000]), catchUp: at === 1 ? "all" : "latest" }
         : { cron: rng.pick(["5 0 * * * *", "5 0 12 * * *", "5 0 12 1 * *"]) };
       const durations = at === 0 ? [4000, 15_000, 15_000, 30_000, 30_000, 120_000] : [5, 300, 4000];
-      return { name: `job ${at}`, times, workMs: rng.pick(isFrequent ? [5, 300] : durations), done: new Set() };
+      const workMs = rng.pick(isFrequent ? [5, 300] : durations);
+      return { name: `job ${at}`, times, workMs, starts: 0, done: new Set() };
     });
   }
 
@@ -91,6 +95,7 @@ class Story {
     };
     const work = async (job, { dueAt, triggered }) => {
       if (job.times.cron) this.begun.set(name, (this.begun.get(name) ?? 0) + 1);
+      job.starts += 1;
       await sleep(job.workMs);
       // The service closes its database when it is asked to stop.
       signal.throwIfAborted();
@@ -135,8 +140,10 @@ class Story {
       assert(Date.now() < endMs, `after ${this.disturbance}, ${withinMs} ms were not enough for ${what}`);
   }
 
-  hasCompleted({ times: { everyMs, catchUp }, done }, untilMs) {
-    if (!everyMs) return done.has(TICK_MS);
+  hasCompleted({ times: { everyMs, catchUp }, workMs, starts, done }, untilMs) {
+    const mayHaveFailed =
+      this.disturbance === "a job that kills its process" && workMs >= APART_MS && starts >= STARTS_MAX;
+    if (!everyMs) return done.has(TICK_MS) || mayHaveFailed;
     if (catchUp !== "all") return Math.max(...done) >= untilMs;
     const ticks = Array.from({ length: (untilMs - TICK_MS) / everyMs + 1 }, (_, at) => TICK_MS + at * everyMs);
     return ticks.every((ms) => done.has(ms) || (ms >= this.pause.fromMs && ms <= this.pause.untilMs));

@@ -14,6 +14,12 @@ import type { PlaceOwner } from "./run-places.ts";
 import { RUNS_KEPT, type ScheduleState, SKEW_MS_MAX, type StoredRun } from "./state.ts";
 import { hasTimesOf } from "./ticks.ts";
 
+/** The replica, as its check sees it. The check takes places among the starts and the runs in its name. */
+export interface CheckOwner extends PlaceOwner {
+  /** Returns when the replica may begin a run that became due at `readyMs`, given the records that it has just read. */
+  earliestStartMs(readyMs: number): number;
+}
+
 /** The replica's turn, in which a check is made. */
 export interface CheckTurn {
   /** The turn covers what was due by this time on the wall clock. Anything later needs a new turn. */
@@ -29,7 +35,9 @@ export type CheckResult =
   | { readonly type: "sleep"; readonly untilMs: number }
   | { readonly type: "ran"; readonly ending: core.Ending }
   /** A run is due, and waits for a place among this client's runs. */
-  | { readonly type: "noPlace"; readonly kind: core.StartKind }
+  | { readonly type: "noPlace"; readonly kind: core.StartKind; readonly overdueMs: number }
+  /** A run is due, and the replica must still leave it to the others. */
+  | { readonly type: "tooEarly"; readonly untilMs: number }
   | { readonly type: "paused" }
   /** Another replica has the claim. */
   | { readonly type: "taken" }
@@ -38,8 +46,7 @@ export type CheckResult =
 
 export class ScheduleCheck {
   readonly #job: ScheduleJob;
-  /** The replica, in whose name the check takes places among the starts and the runs. */
-  readonly #owner: PlaceOwner;
+  readonly #owner: CheckOwner;
   /** The keys that may have changed since they were read. */
   readonly #stale = new Set<RecordPart>();
   /** When the watch last reported a change, such as a removal. */
@@ -50,7 +57,7 @@ export class ScheduleCheck {
   #released: Promise<void> | undefined;
   #run: TickRun | undefined;
 
-  constructor(job: ScheduleJob, owner: PlaceOwner) {
+  constructor(job: ScheduleJob, owner: CheckOwner) {
     this.#job = job;
     this.#owner = owner;
   }
@@ -132,12 +139,15 @@ export class ScheduleCheck {
   /** A start takes a place, then the claim, and is then stored. The next step finds the run under this claim, and calls the work. */
   async #begin(step: core.StartStep, turn: CheckTurn, nowMs: number): Promise<CheckResult | null> {
     const { deps, dispatcher, record, settings } = this.#job;
-    const { state, kind, missed, readyMs } = step;
-    const needsNewTurn = this.#claim === null && turn.wokenMs < readyMs && readyMs <= nowMs;
-    if (needsNewTurn) return { type: "sleep", untilMs: readyMs };
+    const { state, kind, missed, readyMs, overdueMs } = step;
+    if (this.#claim === null && readyMs <= nowMs) {
+      if (turn.wokenMs < readyMs) return { type: "sleep", untilMs: readyMs };
+      const earliestMs = this.#owner.earliestStartMs(readyMs);
+      if (nowMs < earliestMs) return { type: "tooEarly", untilMs: earliestMs };
+    }
     // A tick that must wait for a place is stored as owed, so that no later replica takes it for missed.
     if (!dispatcher.runs.take(this.#owner, kind))
-      return state === record.state ? { type: "noPlace", kind } : await this.#write({ state }, missed);
+      return state === record.state ? { type: "noPlace", kind, overdueMs } : await this.#write({ state }, missed);
     if (this.#claim === null) return await this.#acquire(turn, { isRunning: false });
     if (this.#isOver) return { type: "outdated" };
     const begun = core.begun(step, settings, { runner: deps.clientName, startedMs: nowMs, token: this.#claim.token });

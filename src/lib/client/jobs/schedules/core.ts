@@ -40,8 +40,18 @@ export interface ReplicaView {
   readonly decidesAtOnce: boolean;
 }
 
-/** Whether a tick has been interrupted before, and if so, whether this is its last permitted start and must run apart. */
-export type StartKind = "first" | "repeated" | "last";
+/**
+ * How a start relates to the other interrupted ticks of its process, any of which may be the one that crashes it. `run-places.ts` keeps
+ * them apart.
+ */
+export type StartKind =
+  /** The tick has not been interrupted. */
+  | "first"
+  | "repeated"
+  /** Another interruption would make the tick fail, so it runs apart from the other interrupted ticks. */
+  | "last"
+  /** A last start that has held up a later tick of its schedule for too long, and so waits for nobody. */
+  | "overdue";
 
 export interface StartStep {
   readonly type: "start";
@@ -50,6 +60,8 @@ export interface StartStep {
   readonly missed: number;
   readonly run: NewRun;
   readonly kind: StartKind;
+  /** When a last start becomes overdue. */
+  readonly overdueMs: number;
   /** When the run became due. */
   readonly readyMs: number;
 }
@@ -85,6 +97,8 @@ export const RUNNER_GONE = { type: "interrupted", error: `the run was interrupte
 const STARTS_BY_DEFAULT = 10;
 /** Runs that are due together begin within this time: those of a burst, and those that a crash has interrupted. */
 const SPREAD_MS = 20_000;
+/** No tick waits longer than this for a last start. */
+export const APART_MS_MAX = 15_000;
 
 /** Returns this schedule's part of `jitterMs`, which is the same on every replica. */
 export const jitterOf = ({ name, jitterMs = 0 }: ScheduleSettings): number =>
@@ -190,7 +204,7 @@ function nextStart(records: ScheduleRecords, settings: ScheduleSettings, view: R
   const isRerun = trigger?.dueMs !== trigger?.askedMs || undefined;
   const run = { ...progress, trigger: trigger?.id, isRerun };
   const readyMs = Math.max(waitEndsMs, next === "tick" ? dueMs + jitterOf(settings) : 0);
-  return { type: "start", state, missed: 0, run, kind: startKindOf(state, settings, run, view), readyMs };
+  return { type: "start", state, missed: 0, run, readyMs, ...startKindOf(state, settings, run, view) };
 }
 
 /** If a tick and a trigger are both due, a waiting run is repeated first. Otherwise ticks and triggers alternate. */
@@ -217,12 +231,18 @@ const progressAfter = ({ run, result }: WaitingRun): TickProgress => ({
   interruptions: run.interruptions,
 });
 
-function startKindOf(state: ScheduleState, settings: ScheduleSettings, run: NewRun, view: ReplicaView): StartKind {
-  if (!run.interruptions) return "first";
-  if (!isLastStart(state, settings, run, view.nowMs)) return "repeated";
-  // A last start may wait for as long as other jobs run, so it gives that up once it has held a later tick up for a while.
-  const waitsUntilMs = Math.max(view.seenMs, settings.timetable.after(state.nextMs)) + SPREAD_MS;
-  return view.nowMs <= waitsUntilMs ? "last" : "repeated";
+function startKindOf(
+  state: ScheduleState,
+  settings: ScheduleSettings,
+  run: NewRun,
+  { nowMs, seenMs }: ReplicaView,
+): Pick<StartStep, "kind" | "overdueMs"> {
+  const never = Number.POSITIVE_INFINITY;
+  if (!run.interruptions) return { kind: "first", overdueMs: never };
+  if (!isLastStart(state, settings, run, nowMs)) return { kind: "repeated", overdueMs: never };
+  const laterTickMs = settings.timetable.after(state.nextMs) + jitterOf(settings);
+  const overdueMs = Math.max(seenMs, laterTickMs) + APART_MS_MAX;
+  return { kind: nowMs < overdueMs ? "last" : "overdue", overdueMs };
 }
 
 /** By default a tick is given up sooner if a later one is due that can stand in for it. */

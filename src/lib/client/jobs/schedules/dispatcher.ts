@@ -36,9 +36,9 @@ export const dispatchers = new WeakMap<JobDeps, Dispatcher>();
 export class Dispatcher extends JobTask {
   readonly peers = new SchedulePeers(this, SCHEDULES_PREFIX);
   /** A schedule has a place here from the beginning of a check until the check ends or calls the work. */
-  readonly starts = new RunPlaces(STARTS_UNDER_WAY_MAX);
+  readonly starts = new RunPlaces(this.deps.context.clock, STARTS_UNDER_WAY_MAX);
   /** A schedule has a place here from before it takes the claim until its run has ended. */
-  readonly runs = new RunPlaces(this.deps.maxRuns);
+  readonly runs = new RunPlaces(this.deps.context.clock, this.deps.maxRuns);
   readonly batcher = new WriteBatcher(this.deps);
   /** True if the store was under half of its quota at the last `readQuota`. */
   hasRoom = false;

@@ -2,15 +2,17 @@
  * One schedule in one client: it decides when to check the records. Only the spread and the punctuality of the runs rest on this.
  *
  * Whenever something falls due, all replicas draw the same order. The first one checks at once, and the others a
- * little later, when they usually find the run begun. A replica that is unproven, or that has failed at this schedule, checks last.
+ * little later, when they usually find the run begun. A replica that is unproven, or that has failed at this schedule
+ * (`last-place.ts`), checks last.
  */
 import { CallbackScope } from "../../../platform/shared-timer.ts";
 import type { Timer } from "../../../raft/ports/clock.ts";
-import { type CheckResult, type CheckTurn, ScheduleCheck } from "./check.ts";
+import { type CheckOwner, type CheckResult, type CheckTurn, ScheduleCheck } from "./check.ts";
 import { type Ending, jitterOf } from "./core.ts";
 import type { Dispatched } from "./dispatcher.ts";
 import type { ScheduleJob } from "./job.ts";
-import type { PlaceOwner } from "./run-places.ts";
+import { LastPlace } from "./last-place.ts";
+import { SKEW_MS_MAX } from "./state.ts";
 
 type Phase =
   /** It waits, without a timer, for news or for a place among the runs. */
@@ -28,28 +30,30 @@ type Phase =
 
 /** The first replica has this long to store its start, or a tenth of the interval if that is less. */
 const HEAD_START_MS_MAX = 200;
-/** A replica that has failed goes last for this many intervals, unless it succeeds. */
-const INTERVALS_AS_LAST = 64;
+/** Every replica has had its turn after this many head starts. */
+const HEAD_STARTS_OF_ALL = 4;
 
-export class ScheduleReplica implements Dispatched, PlaceOwner {
+export class ScheduleReplica implements Dispatched, CheckOwner {
   readonly job: ScheduleJob;
   readonly #check: ScheduleCheck;
   /** The work runs in the asynchronous context of the call of `run`. */
   readonly #scope = new CallbackScope("graft-ts schedule");
-  readonly #intervalMs: number;
+  readonly #lastPlace: LastPlace;
+  readonly #headStartMs: number;
   #phase: Phase = "waiting";
   #timer: Timer | undefined;
   #turn: CheckTurn = { wokenMs: 0, hasYielded: false, isFirst: false };
   #sleepsUntilMs = 0;
-  #goesLastUntilMs = 0;
   #checked: Promise<void> | undefined;
 
   constructor(job: ScheduleJob) {
     const { timetable } = job.settings;
     const firstTickMs = timetable.after(job.startedMs);
+    const intervalMs = timetable.after(firstTickMs) - firstTickMs;
     this.job = job;
     this.#check = new ScheduleCheck(job, this);
-    this.#intervalMs = timetable.after(firstTickMs) - firstTickMs;
+    this.#lastPlace = new LastPlace(job, intervalMs);
+    this.#headStartMs = Math.min(HEAD_START_MS_MAX, intervalMs / 10);
   }
 
   /** Resolves when the job has stopped, and its work is drained. */
@@ -84,13 +88,19 @@ export class ScheduleReplica implements Dispatched, PlaceOwner {
     this.#checked = this.#scope.runInAsyncScope(() => this.#performCheck()).catch(this.job.fail);
   }
 
+  earliestStartMs(readyMs: number): number {
+    return this.#lastPlace.mustAllowForSkew ? readyMs + SKEW_MS_MAX + HEAD_STARTS_OF_ALL * this.#headStartMs : readyMs;
+  }
+
   async #performCheck(): Promise<void> {
     const { dispatcher, record } = this.job;
     const result = await this.#check.perform(this.#turn);
     this.#turn = { ...this.#turn, isFirst: false };
     this.#enter("waiting");
     dispatcher.starts.leave(this);
-    if (result.type !== "noPlace") dispatcher.runs.leave(this);
+    // A run that waits for a place has had its turn. If it needed another when the place is free, it would lose the place.
+    if (result.type === "noPlace") this.#turn = { ...this.#turn, wokenMs: this.job.deps.wallMs() };
+    else dispatcher.runs.leave(this);
     if (result.type === "ran") this.#noteRun(result.ending);
     if (this.#check.hasStaleKeys) this.#wake(record.revisions.state);
     else this.#continueAfter(result);
@@ -106,19 +116,20 @@ export class ScheduleReplica implements Dispatched, PlaceOwner {
         return this.checkSoon();
       case "sleep":
         return this.#sleep(result.untilMs);
+      case "tooEarly":
+        return this.#yieldAgain(result.untilMs);
       case "taken":
         return this.#follow();
       case "noPlace":
-        // A wait to run apart from other interrupted ticks also ends with time.
-        return result.kind === "last" ? this.#follow() : this.#check.markStateStale();
+        // A last start also stops waiting for other interrupted ticks when it becomes overdue.
+        return result.kind === "last" ? this.#follow(result.overdueMs) : this.#check.markStateStale();
       case "paused":
         return this.#check.markStateStale();
     }
   }
 
-  #noteRun({ type }: Ending): void {
-    const untilMs = this.job.deps.context.clock.nowMs() + INTERVALS_AS_LAST * this.#intervalMs;
-    if (type !== "cancelled") this.#goesLastUntilMs = type === "succeeded" ? 0 : untilMs;
+  #noteRun(ending: Ending): void {
+    this.#lastPlace.noteRun(ending);
     this.#turn = { wokenMs: this.job.deps.wallMs(), hasYielded: false, isFirst: false };
   }
 
@@ -136,14 +147,21 @@ export class ScheduleReplica implements Dispatched, PlaceOwner {
     else this.#enter("yielding", delayMs, () => this.checkSoon());
   }
 
+  /** The replica checks again before `untilMs`, because a failure of another replica may end its wait. */
+  #yieldAgain(untilMs: number): void {
+    const waitMs = Math.min(untilMs - this.job.deps.wallMs(), HEAD_STARTS_OF_ALL * this.#headStartMs);
+    this.#check.markStateStale();
+    this.#turn = { ...this.#turn, hasYielded: true };
+    this.#enter("yielding", waitMs, () => this.checkSoon());
+  }
+
   /** The first replica has no delay. The others follow after one to two head starts, and the last ones after three to four. */
   #delayMs(event: number): number {
-    const { peers, deps } = this.job.dispatcher;
+    const { peers } = this.job.dispatcher;
     if (this.job.isAlone) return 0;
-    const headStartMs = Math.min(HEAD_START_MS_MAX, this.#intervalMs / 10);
     const position = peers.positionFor(this.job.settings.name, event);
-    if (!peers.isProven || deps.context.clock.nowMs() < this.#goesLastUntilMs) return (3 + position) * headStartMs;
-    return position === 0 ? 0 : (1 + position) * headStartMs;
+    if (!peers.isProven || this.#lastPlace.applies) return (3 + position) * this.#headStartMs;
+    return position === 0 ? 0 : (1 + position) * this.#headStartMs;
   }
 
   /** The timer runs on the monotonic clock, so the wall clock is read again when it fires. */
@@ -155,10 +173,10 @@ export class ScheduleReplica implements Dispatched, PlaceOwner {
   }
 
   /** The run usually ends before the next tick. If it does not, it is checked as often as its runner's lease may end. */
-  #follow(): void {
+  #follow(latestMs = Number.POSITIVE_INFINITY): void {
     const nowMs = this.job.deps.wallMs();
     const tickMs = this.#tickAfterRun(nowMs);
-    const pollMs = nowMs + this.job.deps.context.ttlMs;
+    const pollMs = Math.min(nowMs + this.job.deps.context.ttlMs, latestMs);
     const untilMs = tickMs > nowMs ? Math.min(tickMs, pollMs) : pollMs;
     this.#enter("following", untilMs - nowMs, () => this.#wake(untilMs, untilMs, { isDue: untilMs === tickMs }));
   }

@@ -1,8 +1,12 @@
 /**
- * A limited number of places, which those who must wait get in order. The last permitted start of an interrupted tick has its place
- * beside no other interrupted tick.
+ * A limited number of places, which those who must wait get in order.
+ *
+ * The last permitted start of an interrupted tick runs apart: it gets its place when no other interrupted tick has one, and keeps them
+ * away. A job that crashes its process therefore does not use up the last starts of its neighbours. It keeps them away only for
+ * `APART_MS_MAX`, because a long run would otherwise stop them for hours.
  */
-import type { StartKind } from "./core.ts";
+import type { Clock, Timer } from "../../../raft/ports/clock.ts";
+import { APART_MS_MAX, type StartKind } from "./core.ts";
 
 export interface PlaceOwner {
   /** Is called when a place has been reserved for a waiting owner. */
@@ -10,39 +14,60 @@ export interface PlaceOwner {
 }
 
 export class RunPlaces {
+  readonly #clock: Clock;
   readonly #limit: number;
-  readonly #taken = new Set<PlaceOwner>();
-  readonly #interrupted = new Map<PlaceOwner, StartKind>();
+  readonly #taken = new Map<PlaceOwner, StartKind>();
   readonly #waiting = new Map<PlaceOwner, StartKind>();
+  /** The owners that have a place for a repeated start. */
+  readonly #repeating = new Set<PlaceOwner>();
+  /** The last start that keeps the other interrupted ticks away. */
+  #apart: { readonly owner: PlaceOwner; readonly timer: Timer } | null = null;
 
-  constructor(limit = Number.POSITIVE_INFINITY) {
+  constructor(clock: Clock, limit = Number.POSITIVE_INFINITY) {
+    this.#clock = clock;
     this.#limit = limit;
   }
 
   /** Returns false if `owner` must wait. */
   take(owner: PlaceOwner, kind: StartKind = "first"): boolean {
-    if (this.#taken.has(owner)) {
-      if ((this.#interrupted.get(owner) ?? "first") === kind) return true;
-      this.leave(owner);
-    }
-    const [other] = this.#interrupted.values();
-    const mayShare = kind === "first" || other === undefined || (kind !== "last" && other !== "last");
-    if (!mayShare || this.#taken.size >= this.#limit) {
+    if (this.#taken.get(owner) === kind) return true;
+    if (this.#taken.has(owner)) this.leave(owner);
+    if (this.#taken.size >= this.#limit || this.#mustStayAway(kind)) {
       this.#waiting.set(owner, kind);
       return false;
     }
     this.#waiting.delete(owner);
-    this.#taken.add(owner);
-    if (kind !== "first") this.#interrupted.set(owner, kind);
+    this.#taken.set(owner, kind);
+    if (kind === "repeated") this.#repeating.add(owner);
+    if (kind === "last")
+      this.#apart = { owner, timer: this.#clock.at(this.#clock.nowMs() + APART_MS_MAX, () => this.#endApart()) };
     return true;
   }
 
   /** Gives up the place of `owner`, or its wait. */
   leave(owner: PlaceOwner): void {
     this.#waiting.delete(owner);
-    this.#interrupted.delete(owner);
+    this.#repeating.delete(owner);
     if (!this.#taken.delete(owner)) return;
-    for (const [next, kind] of this.#waiting) {
+    if (this.#apart?.owner === owner) this.#endApart();
+    else this.#admit(this.#waiting);
+  }
+
+  #mustStayAway(kind: StartKind): boolean {
+    if (kind === "last") return this.#apart !== null || this.#repeating.size > 0;
+    return kind === "repeated" && this.#apart !== null;
+  }
+
+  /** The repeated starts go first, so that they do not wait for one last start after another. */
+  #endApart(): void {
+    this.#apart?.timer.cancel();
+    this.#apart = null;
+    this.#admit([...this.#waiting].filter(([, kind]) => kind === "repeated"));
+    this.#admit(this.#waiting);
+  }
+
+  #admit(waiting: Iterable<readonly [PlaceOwner, StartKind]>): void {
+    for (const [next, kind] of waiting) {
       if (this.#taken.size >= this.#limit) return;
       if (this.take(next, kind)) next.checkSoon();
     }

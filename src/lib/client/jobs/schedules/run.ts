@@ -5,6 +5,8 @@
  * - Work that may have stopped early for its signal is never recorded as a success.
  * - The end is recorded only while the state is still that of the start. It has no fence, so that it outlasts an outage or a blocked
  *   event loop in which the lease lapses. Otherwise the tick would run again.
+ * - The signal of work that has thrown aborts before the claim ends, but if possible after the failure is recorded. The abort may end the
+ *   process, through a promise that the work has left behind. An unrecorded failure would then look like a crash, and be repeated.
  */
 import { GraftError } from "../../../errors.ts";
 import { workFailure } from "../../../platform/running-jobs.ts";
@@ -21,6 +23,9 @@ import { type ScheduleState, SKEW_MS_MAX, type StoredRun } from "./state.ts";
 /** Work throws this to leave its tick to the next run, as a shutdown does. A message is recorded as the cause. */
 export class TickInterrupted extends Error {}
 
+/** The signal of work that has thrown waits at most this long for the failure to be recorded. */
+const RECORD_WAIT_MS_MAX = 1000;
+
 export class TickRun {
   readonly #job: ScheduleJob;
   readonly #claim: ClientClaim;
@@ -34,6 +39,7 @@ export class TickRun {
   /** The first cause of the end counts. */
   #ending: Ending | undefined;
   #recorded: Promise<void> | undefined;
+  #hasThrown = false;
 
   constructor(job: ScheduleJob, claim: ClientClaim, state: ScheduleState, run: StoredRun) {
     this.#job = job;
@@ -68,17 +74,23 @@ export class TickRun {
       else if (lost.aborted && latest.revisions.state !== this.#revision) this.#halt(OUTAGE, this.#claim.loss);
       else if (latest.state?.lastRun?.token !== token) cancel("the schedule was removed, or the run was taken over");
     };
-    if (this.#ending === undefined) latest.read().then(haltIfUnwanted, () => undefined);
+    if (this.#mayBeAtWork) latest.read().then(haltIfUnwanted, () => undefined);
+  }
+
+  /** True until the work has returned or was told to stop. Work that has thrown may have left parts of itself running. */
+  get #mayBeAtWork(): boolean {
+    return this.#ending === undefined || (this.#hasThrown && this.#work?.signal.aborted === false);
   }
 
   async #call(grant: Grant): Promise<void> {
-    const { work, settings, stop, onError } = this.#job;
+    const { deps, work, settings, stop, onError } = this.#job;
     const triggered = this.#state.lastRun?.trigger !== undefined;
     const dueAt = new Date(this.#values.dueAt); // The work may change its copy.
     const tick = Object.assign(grant, this.#values, { name: settings.name, triggered, dueAt });
     this.#tick = tick;
     // Work that throws at once is handled only when `#work` is set.
     const call = async (): Promise<unknown> => await work(tick);
+    let abortIfThrown = (): void => {};
     try {
       await call();
       const mayBeIncomplete = this.#claim.lost.aborted && this.#work?.mayKnowOfLoss !== false;
@@ -86,11 +98,13 @@ export class TickRun {
     } catch (error) {
       if (this.#work?.signal.aborted || (stop.aborted && !onError)) this.#job.workDropped(error, tick);
       this.#ending ??= this.#endingBy(error);
-      this.#work?.signal.abort(() => workFailure(error));
+      this.#hasThrown = true;
+      abortIfThrown = () => this.#work?.signal.abort(() => workFailure(`the schedule "${settings.name}"`, error));
+      this.#at(deps.context.clock.nowMs() + RECORD_WAIT_MS_MAX, abortIfThrown);
     }
     this.#job.warnIfBlocked(this.#claim, this.#startedMs, this.#values);
     this.#recorded ??= this.#record(this.#ending);
-    await this.#recorded;
+    await this.#recorded.finally(abortIfThrown);
   }
 
   #endingBy(error: unknown): Ending {
@@ -136,15 +150,16 @@ export class TickRun {
   #timeOut(timeoutMs: number): void {
     const reason = `the run has exceeded its time limit of ${timeoutMs} ms`;
     const error = new GraftError("TIMED_OUT", reason, { reason, timeoutMs });
-    this.#halt(this.#failure(error), error);
+    this.#halt(this.#ending ?? this.#failure(error), error);
   }
 
+  /** Tells the work to stop at once. Work that has thrown needs no drain, and keeps its own failure. */
   #halt(ending: Ending, reason: unknown): void {
-    if (this.#ending !== undefined) return;
-    this.#ending = ending;
+    if (!this.#mayBeAtWork) return;
+    this.#ending ??= ending;
     this.#work?.signal.abort(() => reason);
     const { stop, drainMs } = this.#job;
-    if (!stop.aborted) this.#work?.limitDrain(drainMs);
+    if (!stop.aborted && !this.#hasThrown) this.#work?.limitDrain(drainMs);
   }
 
   #warnAfter(runningMs: number): void {
@@ -155,11 +170,11 @@ export class TickRun {
     });
   }
 
-  /** Calls `action` at a time on the monotonic clock, unless the run has ended by then. */
+  /** Calls `action` at a time on the monotonic clock, unless the work has returned or was told to stop by then. */
   #at(atMs: number, action: () => void): void {
     const timer = this.#job.deps.context.clock.at(atMs, () => {
       this.#timers.delete(timer);
-      if (this.#ending === undefined) action();
+      if (this.#mayBeAtWork) action();
     });
     this.#timers.add(timer);
   }

@@ -148,7 +148,7 @@ export interface ScheduleRecords {
 
 export const NO_CONTROL: ScheduleControl = { paused: false, resumedMs: null, triggers: [], cancel: null };
 
-/** Times on the wall clock that differ by less are not worth a warning. */
+/** Wall clocks may differ by this much without harm, and without a warning. */
 export const SKEW_MS_MAX = 1000;
 
 const isStoredRun = (run: StoredRun): boolean =>

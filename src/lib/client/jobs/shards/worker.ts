@@ -94,7 +94,7 @@ export class ShardWorker<Shard> {
         // Work that passes its signal on ends with an error when that aborts, which is no failure.
         if (!over.aborted) this.#fail(error, ofClaim, failures);
         else this.#group.job.workDropped(error, grant);
-        calls.abort(workFailure(error));
+        calls.abort(workFailure(`the shard "${ofClaim.shard}" of "${ofClaim.name}"`, error));
         calls = sharedController();
       }
       recovery?.cancel();

@@ -1,0 +1,73 @@
+/**
+ * Decides whether a replica goes last at a schedule, because its own run has failed or was interrupted. A broken replica thus costs few
+ * ticks. A failure alone does not show that the replica is broken, since its database may be down for everybody. So the time in last
+ * place is short at first, and grows only if other replicas succeed where this one fails.
+ */
+import { type Ending, lastRunOf } from "./core.ts";
+import type { ScheduleJob } from "./job.ts";
+import { outcomesOf } from "./state.ts";
+
+const FIRST_INTERVALS = 4;
+const GROWTH = 4;
+const INTERVALS_MAX = 64;
+
+interface OwnFailure {
+  /** For how many intervals the replica goes last, and until when on its monotonic clock. */
+  readonly intervals: number;
+  readonly untilMs: number;
+  /** The schedule's latest success and its number of runs, just after the failure. */
+  readonly lastSuccessMs: number | null;
+  readonly runs: number;
+}
+
+export class LastPlace {
+  readonly #job: ScheduleJob;
+  readonly #intervalMs: number;
+  /** The latest failure of this replica, unless it has succeeded since. */
+  #failure: OwnFailure | null = null;
+
+  constructor(job: ScheduleJob, intervalMs: number) {
+    this.#job = job;
+    this.#intervalMs = intervalMs;
+  }
+
+  get applies(): boolean {
+    return this.#failure !== null && this.#job.deps.context.clock.nowMs() < this.#failure.untilMs;
+  }
+
+  /**
+   * Whether the replica must also allow for its clock being ahead, which would otherwise make it first. It need not once the others have
+   * had a run each and the latest has failed too. While all replicas fail, one of them therefore always begins without that delay.
+   */
+  get mustAllowForSkew(): boolean {
+    const { dispatcher, record, settings } = this.#job;
+    if (!this.applies || this.#failure === null || record.state === null) return false;
+    const peers = dispatcher.peers.of(settings.name).length;
+    if (peers === 0) return false;
+    const last = lastRunOf(record.state);
+    const hasSucceeded = last?.type === "final" && last.result === "succeeded";
+    const runsOfOthers = (record.state.runs ?? 0) - this.#failure.runs;
+    return hasSucceeded || runsOfOthers < peers;
+  }
+
+  /** Is called when the end of one of this replica's runs has been stored. */
+  noteRun({ type }: Ending): void {
+    if (type === "succeeded") this.#failure = null;
+    else if (type !== "cancelled") this.#noteFailure();
+  }
+
+  #noteFailure(): void {
+    const { deps, record } = this.#job;
+    const lastSuccessMs = record.state && outcomesOf(record.state).lastSuccessMs;
+    const intervals = this.#intervalsAfterFailure(lastSuccessMs);
+    const untilMs = deps.context.clock.nowMs() + intervals * this.#intervalMs;
+    this.#failure = { intervals, untilMs, lastSuccessMs, runs: record.state?.runs ?? 0 };
+  }
+
+  #intervalsAfterFailure(lastSuccessMs: number | null): number {
+    const earlier = this.#failure;
+    if (earlier === null) return FIRST_INTERVALS;
+    const hasOtherSucceeded = lastSuccessMs !== earlier.lastSuccessMs;
+    return hasOtherSucceeded ? Math.min(INTERVALS_MAX, GROWTH * earlier.intervals) : earlier.intervals;
+  }
+}

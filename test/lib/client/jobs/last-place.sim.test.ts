@@ -1,0 +1,60 @@
+/** A replica whose run has failed goes last in the order of that schedule. */
+import { expect, test } from "vitest";
+import { onOneNode, replica, untilSecond } from "./schedule-replicas.ts";
+
+const fail = () => Promise.reject(new Error("the database is down"));
+
+/** Its clock is so far ahead that it wins every tick unless it goes last. */
+function fastReplica(sim, options, work) {
+  const one = replica(sim, options, work);
+  one.client.host.setWall(1000);
+  return one;
+}
+
+const gapsOf = (ticks) => ticks.slice(1).map((tick, at) => tick - ticks[at]);
+
+test(
+  "a replica that fails while another succeeds goes last for 4, 16 and then always 64 intervals, although its clock is 1 s ahead",
+  onOneNode(async (sim) => {
+    replica(sim, { everyMs: 1000 });
+    await untilSecond(sim, 2.5);
+    const broken = fastReplica(sim, { everyMs: 1000 }, () => sim.now > 6000 && fail());
+    await untilSecond(sim, 160);
+    expect(gapsOf(broken.ticks).filter((gap) => gap > 1)).toEqual([4, 16, 64, 64]);
+  }),
+);
+
+test(
+  "two broken replicas whose clocks are 1 s ahead leave most ticks to a healthy one",
+  onOneNode(async (sim) => {
+    const healthy = replica(sim, { everyMs: 2000 });
+    for (const _ of [1, 2]) fastReplica(sim, { everyMs: 2000 }, fail);
+    await untilSecond(sim, 41);
+    expect(healthy.ticks.length).toBeGreaterThanOrEqual(14);
+  }),
+);
+
+test(
+  "after all replicas have failed for long, they share the ticks with a new one within 4 intervals",
+  onOneNode(async (sim) => {
+    const work = () => sim.now < 20_000 && fail();
+    const old = [1, 2].map(() => replica(sim, { everyMs: 1000 }, work));
+    await untilSecond(sim, 17);
+    replica(sim, { everyMs: 1000 });
+    await untilSecond(sim, 36);
+    expect(old.flatMap(({ ticks }) => ticks).filter((tick) => tick > 24).length).toBeGreaterThan(3);
+  }),
+);
+
+for (const count of [2, 4])
+  test(
+    `while all ${count} replicas fail, no tick of a frequent job is late by more than four tenths of its interval`,
+    onOneNode(async (sim) => {
+      const lateMs = [];
+      const work = () => lateMs.push(sim.now % 500) && fail();
+      for (let at = 0; at < count; at++) replica(sim, { everyMs: 500, catchUp: "none" }, work);
+      await untilSecond(sim, 20.4);
+      expect(lateMs).toHaveLength(40);
+      expect(Math.max(...lateMs)).toBeLessThan(250);
+    }),
+  );
