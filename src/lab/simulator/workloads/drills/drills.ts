@@ -9,10 +9,11 @@ import type { DrillSite } from "./bounds.ts";
 import { laggingFollower } from "./catch-up.ts";
 import { deadLease, disconnect, lockHandOver } from "./claims.ts";
 import { Drill } from "./drill.ts";
-import { calls, keyTtl, largeWrites } from "./keys.ts";
+import { calls, clientClose, keyTtl, largeWrites } from "./keys.ts";
 import { lastingCuts } from "./lasting-cuts.ts";
 import { crash, freeze, leaderTransfer } from "./leadership.ts";
-import { ticks } from "./ticks.ts";
+import { shardMove } from "./shards.ts";
+import { stepIn, ticks, trigger } from "./ticks.ts";
 
 /** The large values come late, because they would lengthen every later snapshot. The cuts leave priorities suspended, so they come last. */
 const DRILLS = {
@@ -23,8 +24,12 @@ const DRILLS = {
   lockHandOver,
   deadLease,
   disconnect,
+  clientClose,
   keyTtl,
+  stepIn,
   ticks,
+  trigger,
+  shardMove,
   laggingFollower,
   largeWrites,
   lastingCuts,

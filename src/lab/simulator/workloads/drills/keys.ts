@@ -1,4 +1,4 @@
-/** The drills of the store: single calls, a key's TTL, and large writes that queue on the leader (docs/store.md). */
+/** The drills of the store: single calls, a key's TTL, the ephemeral key of a client that closes, and large writes that queue on the leader (docs/store.md). */
 import type { Drill, DrillClient } from "./drill.ts";
 import { transferBound } from "./leadership.ts";
 
@@ -39,6 +39,17 @@ export async function calls(drill: Drill): Promise<void> {
       drill.track(kv.get(drill.name)),
     );
   }
+}
+
+export async function clientClose(drill: Drill): Promise<void> {
+  const { clientMs, commitMs, readMs } = drill.steps;
+  const seen = await watch(drill, await drill.connect());
+  const { graft } = await drill.connect();
+  await drill.until("an ephemeral write", drill.track(graft.kv.put(drill.name, "", { ephemeral: true })));
+  await drill.settle();
+  drill.track(graft.close());
+  const bound = { "giving the lease back": clientMs + commitMs, "the watch": clientMs + readMs };
+  await drill.within("the end of a closed client's lease", bound, () => seen.includes("delete"));
 }
 
 export async function keyTtl(drill: Drill): Promise<void> {
