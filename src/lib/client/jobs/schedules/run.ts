@@ -100,7 +100,7 @@ export class TickRun {
       this.#ending ??= this.#endingBy(error);
       this.#hasThrown = true;
       abortIfThrown = () => this.#work?.signal.abort(() => workFailure(`the schedule "${settings.name}"`, error));
-      this.#at(deps.context.clock.nowMs() + RECORD_WAIT_MS_MAX, abortIfThrown);
+      if (this.#mayBeAtWork) this.#at(deps.context.clock.nowMs() + RECORD_WAIT_MS_MAX, abortIfThrown);
     }
     this.#job.warnIfBlocked(this.#claim, this.#startedMs, this.#values);
     this.#recorded ??= this.#record(this.#ending);
