@@ -47,11 +47,13 @@ export const MUTANTS_COMMAND = defineCommand<null, MutantsCommandEnvironment>({
   examples: [["--mutants --scenarios", "mutants.example"]],
   exit: "mutants.exit",
   settingsOf: () => null,
-  async perform({ translate, stderr }, _settings, { runner }) {
+  async perform({ translate, stderr }, _settings, { runner, args }) {
     if (!existsSync(runner)) {
       stderr.write(`${translate("simulate.needsCheckout")}\n`);
       return 2;
     }
+    // The runner would take the word "simulate" of `graft simulate` for a selection of mutants.
+    process.argv = [...process.argv.slice(0, 2), ...args];
     await import(runner.href);
     // The runner may still be working when its module has been evaluated.
     await once(process, "beforeExit");
