@@ -49,6 +49,16 @@ test.each([
   },
 );
 
+test("a preload that fails in a thread of the simulator is named too", async () => {
+  const preload = join(await testFolder(), "preload.cjs");
+  writeFileSync(preload, `if (!require("node:worker_threads").isMainThread) throw new Error("boom");`);
+  const args = ["--require", preload, "dist/graft.js", "simulate", "--seeds", "2", "--threads", "2"];
+  await expect(promisify(execFile)(process.execPath, args)).rejects.toMatchObject({
+    code: 1,
+    stderr: expect.stringMatching(/boom.* preloads in the thread simulation too/),
+  });
+});
+
 test("a cluster starts under the debugger, once the program has been continued", async () => {
   const file = join(await testFolder(), "program.mjs");
   writeFileSync(file, PROGRAM);
