@@ -151,7 +151,7 @@ describe("the catalogues", () => {
     expect(unknown).toEqual([
       ...["error.natsPermission", "error.namespacePermission", "error.natsOperation"],
       ...["error.namespaceDeleting", "error.notACounter", "error.memoryAlarm", "error.tooManyNamespaces"],
-      ...["error.namespaceUnserved", "error.owner", "error.nodeCrashed"],
+      ...["error.namespaceUnserved", "error.owner", "error.threadFailed", "error.preloads", "error.nodeCrashed"],
       ...[
         "error.noSuccessor",
         "error.notTakenOver",

@@ -19,7 +19,7 @@ import type { CommandRequest, ExitCode } from "../../command.ts";
 import { defineCommand } from "../../define-command.ts";
 import { ProgressBar } from "../../terminal/progress-bar.ts";
 import { CAMPAIGN_COMMAND, type CampaignCommandEnvironment as Environment } from "./command.ts";
-import { numberOf, optionalNumberOf, SEED_FLAG, SEEDS_FLAG, THREADS_FLAG } from "./flags.ts";
+import { optionalNumber, requiredNumber, SEED_FLAG, SEEDS_FLAG, THREADS_FLAG } from "./flags.ts";
 import { failurePicture } from "./picture.ts";
 import { SIMULATE_PROGRAM } from "./program.ts";
 
@@ -51,10 +51,10 @@ export const APP_COMMAND = defineCommand<AppSettings, Environment>({
   settingsOf: ({ given }) => ({
     file: required(given, "app", fileName),
     range: {
-      ...(given.has("seed") && { seed: numberOf(given, SEED_FLAG), seeds: 1 }),
-      ...(given.has("seeds") && { seeds: numberOf(given, SEEDS_FLAG) }),
+      ...(given.has("seed") && { seed: requiredNumber(given, SEED_FLAG), seeds: 1 }),
+      ...(given.has("seeds") && { seeds: requiredNumber(given, SEEDS_FLAG) }),
     },
-    threads: optionalNumberOf(given, THREADS_FLAG),
+    threads: optionalNumber(given, THREADS_FLAG),
     picture: optionalFlag(given, "picture", fileName),
   }),
   perform: (request, settings, environment) => run({ ...request, settings }, environment),

@@ -21,7 +21,15 @@ import type { ExitCode } from "../../command.ts";
 import { type CommandRun, defineCommand, type TypedCommand } from "../../define-command.ts";
 import type { CommandEnvironment } from "../../environment.ts";
 import { stopSignal, thisProcess } from "../../this-process.ts";
-import { numberFlag, numberOf, optionalNumberOf, SEED_FLAG, SEEDS_FLAG, THREADS_FLAG, text } from "./flags.ts";
+import {
+  numberFlag,
+  optionalNumber,
+  requiredNumber,
+  SEED_FLAG,
+  SEEDS_FLAG,
+  simulateText,
+  THREADS_FLAG,
+} from "./flags.ts";
 import { SIMULATE_PROGRAM } from "./program.ts";
 import { shrinkAndReport, violationText } from "./shrink-report.ts";
 import { summaryOf, summaryText } from "./summary.ts";
@@ -82,12 +90,12 @@ export const CAMPAIGN_COMMAND = defineCommand<CampaignSettings, CampaignCommandE
     SEED_FLAG,
     NODES_FLAG,
     valueFlag("faults", "PROFILE", null, {
-      help: text("simulate.help.faults", { profiles }),
-      allowed: text("simulate.allowed.faults", { profiles }),
+      help: simulateText("simulate.help.faults", { profiles }),
+      allowed: simulateText("simulate.allowed.faults", { profiles }),
     }),
     valueFlag("minutes", "TIME", null, {
       help: "simulate.help.minutes",
-      allowed: text("simulate.allowed.minutes", { max: MINUTES_MAX }),
+      allowed: simulateText("simulate.allowed.minutes", { max: MINUTES_MAX }),
     }),
     THREADS_FLAG,
     valueFlag("trace", "FILE", null, { help: "simulate.help.trace" }),
@@ -125,12 +133,12 @@ function settingsOf({ given }: TypedCommand): CampaignSettings {
   const trace = optionalFlag(given, "trace", fileName);
   if ((given.has("skip") || given.has("fault-ms")) && trace === null) throw usageError("simulate.needsTrace");
   return {
-    seeds: given.has("minutes") && !given.has("seeds") ? SEEDS_MAX : numberOf(given, SEEDS_FLAG),
-    seed: numberOf(given, SEED_FLAG),
-    nodes: optionalNumberOf(given, NODES_FLAG),
+    seeds: given.has("minutes") && !given.has("seeds") ? SEEDS_MAX : requiredNumber(given, SEEDS_FLAG),
+    seed: requiredNumber(given, SEED_FLAG),
+    nodes: optionalNumber(given, NODES_FLAG),
     profile: optionalFlag(given, "faults", parseOneOf(PROFILE_NAMES)),
     limitMs: optionalFlag(given, "minutes", durationWithin(1, MINUTES_MAX * MINUTE_MS, MINUTE_MS)),
-    threads: optionalNumberOf(given, THREADS_FLAG),
+    threads: optionalNumber(given, THREADS_FLAG),
     trace,
     skip: optionalFlag(given, "skip", parseRanges) ?? [],
     faultMs: optionalFlag(given, "fault-ms", durationWithin(0, FAULT_MS_MAX, 1)),

@@ -15,7 +15,7 @@ import type { ExitCode } from "../../command.ts";
 import { type CommandRun, defineCommand } from "../../define-command.ts";
 import type { CommandEnvironment } from "../../environment.ts";
 import { thisProcess } from "../../this-process.ts";
-import { numberFlag, numberOf } from "./flags.ts";
+import { numberFlag, requiredNumber } from "./flags.ts";
 import { SIMULATE_PROGRAM } from "./program.ts";
 
 const DEPTH_FLAG = numberFlag("depth", 1, 1_000, "model.help.depth", 10);
@@ -38,7 +38,7 @@ export const MODEL_COMMAND = defineCommand<ModelSettings, CommandEnvironment>({
   examples: [["--model --depth 12", "model.example"]],
   exit: "model.exit",
   namesStrayOperand: true,
-  settingsOf: ({ given }) => ({ depth: numberOf(given, DEPTH_FLAG), states: numberOf(given, STATES_FLAG) }),
+  settingsOf: ({ given }) => ({ depth: requiredNumber(given, DEPTH_FLAG), states: requiredNumber(given, STATES_FLAG) }),
   perform,
   processEnvironment: () => thisProcess,
 });

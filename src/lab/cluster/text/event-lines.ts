@@ -8,7 +8,7 @@ import { eventLine, noteLine } from "./event-line.ts";
 import type { Span } from "./span.ts";
 
 /** A line whose language is not chosen yet. */
-export type Line = (language: Language) => Span[];
+type UntranslatedLine = (language: Language) => Span[];
 
 /** After these events a campaign may end differently, so its steps are of interest again. */
 const TURNING_POINTS: readonly ClusterEvent["type"][] = [
@@ -24,7 +24,7 @@ export class EventLines {
   readonly #campaigns = new CampaignFilter();
 
   /** Must be called for every event, in order. Returns null if the event would tell a reader nothing new. */
-  lineFor(event: Exclude<ClusterEvent, { type: "clusterStopped" }>, atMs: number): Line | null {
+  lineFor(event: Exclude<ClusterEvent, { type: "clusterStopped" }>, atMs: number): UntranslatedLine | null {
     if (TURNING_POINTS.includes(event.type)) this.#campaigns.reset();
     if (event.type === "why" && !this.#whys.shouldPrint(event)) return null;
     if (event.type === "stateChange") {
