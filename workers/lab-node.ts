@@ -9,7 +9,7 @@ import { serveNode } from "../src/lib/node/worker/serve-node.ts";
 import type { TraceObserver, Tracing } from "../src/lib/operations/diagnostics/trace/tracing.ts";
 
 const data: LabWorkerData = workerData;
-const { clusterName, nodeId } = data;
+const { clusterName, nodeId, interruptions } = data;
 const emit = (event: LabEvent): void => data.events.postMessage(event);
 
 /** A torn write is a requested crash, so the worker reports a stop without an error. */
@@ -19,7 +19,7 @@ function exitInMidWrite(): void {
   process.exit();
 }
 
-const ports = new FaultPorts({ clusterName, nodeId, onTorn: exitInMidWrite });
+const ports = new FaultPorts({ clusterName, nodeId, interruptions, onTorn: exitInMidWrite });
 const freezeCell = new FreezeCell(data.freeze);
 
 const faultApi: FaultApi = {

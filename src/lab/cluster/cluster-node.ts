@@ -99,7 +99,7 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
     await this.terminate();
   }
 
-  /** Like `crash`, but `Cluster.heal` leaves the node down. @internal */
+  /** Like `crash`, but lists no fault, so `Cluster.heal` leaves the node down. @internal */
   terminate(): Promise<void> {
     return super.crash();
   }
@@ -267,8 +267,11 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
   /** @internal */
   async setFaults(faults: NodeFaults): Promise<void> {
     if (JSON.stringify(faults) === JSON.stringify(this.#faults)) return;
+    const endsBusyPattern = JSON.stringify(faults.busy) !== JSON.stringify(this.#faults.busy);
     this.#faults = faults;
-    await this.#sendFaults();
+    const sent = this.#sendFaults();
+    if (endsBusyPattern) this.worker.interruptBusyLoop();
+    await sent;
   }
 
   /** A new worker receives the active faults before any other call. @internal */

@@ -1,12 +1,14 @@
 /** The parent thread's side of `workers/lab-node.ts`: a node worker that accepts faults and can be frozen. */
 import { NodeWorker, type NodeWorkerOptions } from "../../lib/node/worker/node-worker.ts";
 import type { NodeApi, NodeEvent } from "../../lib/node/worker/protocol.ts";
+import { interruptBusyLoop, newInterruptions } from "../faults/busy-loop.ts";
 import { FreezeCell, newFreezeBuffer } from "./freeze-cell.ts";
 import type { FaultApi, LabEvent, TraceApi } from "./lab-protocol.ts";
 import { threadStarts } from "./memory.ts";
 
 export class LabWorker extends NodeWorker<NodeApi & FaultApi & TraceApi> {
   readonly #freezeCell: FreezeCell;
+  readonly #interruptions: Int32Array;
   readonly #onStarted: () => void;
   readonly #onTorn: () => void;
   #freezing: Promise<void> = Promise.resolve();
@@ -15,9 +17,11 @@ export class LabWorker extends NodeWorker<NodeApi & FaultApi & TraceApi> {
   /** `onTorn` is called when the worker is about to exit in the middle of a write. */
   constructor(options: NodeWorkerOptions, onEvent: (event: NodeEvent) => void, onTorn: () => void = () => undefined) {
     const freeze = newFreezeBuffer();
+    const interruptions = newInterruptions();
     const onStarted = threadStarts();
-    super(options, onEvent, { file: "lab-node.cjs", data: { freeze } });
+    super(options, onEvent, { file: "lab-node.cjs", data: { freeze, interruptions } });
     this.#freezeCell = new FreezeCell(freeze);
+    this.#interruptions = interruptions;
     this.#onStarted = onStarted;
     this.#onTorn = onTorn;
     void this.ended.then(onStarted);
@@ -38,6 +42,10 @@ export class LabWorker extends NodeWorker<NodeApi & FaultApi & TraceApi> {
 
   thaw(): void {
     this.#freezeCell.thaw();
+  }
+
+  interruptBusyLoop(): void {
+    interruptBusyLoop(this.#interruptions);
   }
 
   protected override handle(event: LabEvent): void {

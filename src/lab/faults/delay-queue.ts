@@ -1,37 +1,55 @@
 /**
- * Delays the messages of one sender. No message is delivered before its time or before an earlier message. Separate
- * timers would not keep that order, because they count whole milliseconds.
+ * Holds the delayed messages of one link, on both backends.
+ *
+ * Invariant: a message is held no longer than the active faults could delay it. When the last of them ends, all messages are delivered.
  */
+import type { Timer } from "../../lib/raft/ports/clock.ts";
+import type { DelayedCopy } from "./link-rules.ts";
+import { type FaultTimers, realFaultTimers } from "./timers.ts";
 
 interface DelayedMessage {
-  readonly atMs: number;
+  readonly sentAtMs: number;
+  dueMs: number;
   readonly deliver: () => void;
 }
 
 export class DelayQueue {
+  readonly #timers: FaultTimers;
+  /** Sorted by `dueMs`. One timer serves all messages, because separate timers count whole milliseconds and would not keep the order. */
   readonly #pending: DelayedMessage[] = [];
+  #timer: Timer | undefined;
 
-  get isEmpty(): boolean {
-    return this.#pending.length === 0;
+  constructor(timers = realFaultTimers) {
+    this.#timers = timers;
   }
 
-  add(delayMs: number, deliver: () => void): void {
-    const atMs = Math.max(performance.now() + delayMs, this.#pending.at(-1)?.atMs ?? 0);
-    this.#pending.push({ atMs, deliver });
-    if (this.#pending.length === 1) this.#awaitNext();
+  add({ ms, inOrder }: DelayedCopy, deliver: () => void): void {
+    const sentAtMs = this.#timers.nowMs();
+    const lastDueMs = inOrder ? (this.#pending.at(-1)?.dueMs ?? 0) : 0;
+    const dueMs = Math.max(sentAtMs + ms, lastDueMs);
+    const place = this.#pending.findLastIndex((message) => message.dueMs <= dueMs) + 1;
+    this.#pending.splice(place, 0, { sentAtMs, dueMs, deliver });
+    if (place === 0) this.#awaitNext();
+  }
+
+  /** Shortens the delay of each held message to at most `longestMs`, and delivers the messages that are due then. */
+  limitTo(longestMs: number): void {
+    for (const message of this.#pending) message.dueMs = Math.min(message.dueMs, message.sentAtMs + longestMs);
+    this.#pending.sort((a, b) => a.dueMs - b.dueMs);
+    this.#deliverDue();
   }
 
   #awaitNext(): void {
+    this.#timer?.cancel();
     const [next] = this.#pending;
-    if (next !== undefined) setTimeout(() => this.#deliver(), next.atMs - performance.now()).unref();
+    if (next !== undefined) this.#timer = this.#timers.at(next.dueMs, () => this.#deliverDue());
   }
 
-  #deliver(): void {
-    const nowMs = performance.now();
-    for (let next = this.#pending[0]; next !== undefined && next.atMs <= nowMs; next = this.#pending[0]) {
-      this.#pending.shift();
-      next.deliver();
-    }
+  #deliverDue(): void {
+    const nowMs = this.#timers.nowMs();
+    const firstLater = this.#pending.findIndex(({ dueMs }) => dueMs > nowMs);
+    const due = this.#pending.splice(0, firstLater === -1 ? this.#pending.length : firstLater);
     this.#awaitNext();
+    for (const { deliver } of due) deliver();
   }
 }

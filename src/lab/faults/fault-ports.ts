@@ -28,11 +28,13 @@ export interface FaultPortsOptions {
   readonly nodeId: NodeId;
   /** Ends the thread at once after a torn write (`faulty-file-system.ts`). */
   readonly onTorn: () => void;
+  /** The cell through which another thread ends a busy period (`busy-loop.ts`). */
+  readonly interruptions?: Int32Array;
 }
 
 export class FaultPorts {
   readonly #options: FaultPortsOptions;
-  readonly #busy = new BusyLoop();
+  readonly #busy: BusyLoop;
   #faults: NodeFaults | null = null;
   #subscribers: ((faults: NodeFaults) => void)[] = [];
   /** A separate codec for inspecting frames, because a codec keeps state from the frames that it has decoded. */
@@ -40,6 +42,7 @@ export class FaultPorts {
 
   constructor(options: FaultPortsOptions) {
     this.#options = options;
+    this.#busy = new BusyLoop(options.interruptions);
   }
 
   set(faults: NodeFaults): void {

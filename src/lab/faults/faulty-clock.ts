@@ -1,8 +1,8 @@
 /**
  * A clock that can run fast or slow, with a wall clock that can jump.
  *
- * `nowMs` never decreases or jumps, even when the rate changes. No timer fires before its time on this clock. Without a
- * fault, the clock equals the host's.
+ * `nowMs` never decreases or jumps, even when the rate changes. No timer fires before its time on this clock, and a
+ * new rate also applies to the timers that are already set. Without a fault, the clock equals the host's.
  */
 import type { Clock, Timer, WallClock } from "../../lib/raft/ports/clock.ts";
 
@@ -20,6 +20,8 @@ export class FaultyClock implements Clock, WallClock {
   #wallAheadMs = 0;
   /** The rate has never been changed. */
   #isUnaltered = true;
+  /** For each pending timer, the function that sets it again. */
+  readonly #pending = new Set<() => void>();
 
   constructor(inner: Clock & WallClock) {
     this.#inner = inner;
@@ -33,6 +35,7 @@ export class FaultyClock implements Clock, WallClock {
     this.#innerBaseMs = innerMs;
     this.#rate = clockRate;
     this.#isUnaltered = false;
+    for (const arm of this.#pending) arm();
   }
 
   nowMs(): number {
@@ -48,15 +51,24 @@ export class FaultyClock implements Clock, WallClock {
   }
 
   at(atMs: number, callback: () => void): Timer {
-    const arm = (): Timer => {
-      const innerMs = this.#innerBaseMs + (atMs - this.#baseMs) / this.#rate;
-      return this.#inner.at(innerMs, () => {
-        if (!this.#isUnaltered && this.nowMs() < atMs) timer = arm();
-        else callback();
-      });
+    let timer: Timer | undefined;
+    const fire = (): void => {
+      if (!this.#isUnaltered && this.nowMs() < atMs) return arm();
+      this.#pending.delete(arm);
+      callback();
     };
-    let timer = arm();
-    return { cancel: () => timer.cancel() };
+    const arm = (): void => {
+      timer?.cancel();
+      timer = this.#inner.at(this.#innerBaseMs + (atMs - this.#baseMs) / this.#rate, fire);
+    };
+    this.#pending.add(arm);
+    arm();
+    return {
+      cancel: () => {
+        this.#pending.delete(arm);
+        timer?.cancel();
+      },
+    };
   }
 
   afterInput(callback: () => void): void {

@@ -1,6 +1,6 @@
 /**
- * A file system into which disk faults can be injected. Without a fault, every call passes straight through. A fault
- * affects the calls made after it is set. Calls that wait on a stuck disk complete when the fault ends.
+ * A file system into which disk faults can be injected. Without a fault, every call passes straight through. A call
+ * first waits for a stuck or slow disk, at most until that fault ends, and then meets the other faults.
  *
  * A full disk refuses all writes to new files, and all but very small writes to existing ones, like a copy-on-write
  * file system. The small writes stand for the space that the log reserves for votes and terms
@@ -8,12 +8,11 @@
  */
 
 import type { File, FileLock, FileSystem, OpenMode } from "../../lib/raft/ports/file-system.ts";
-import type { BadDisk } from "./node-faults.ts";
+import { type NodeFaults, syncDelayMs } from "./node-faults.ts";
+import { NO_FAULTS } from "./node-plan.ts";
+import { SlowLine } from "./slow-line.ts";
 
-export interface DiskFaults {
-  readonly disk: BadDisk | null;
-  readonly tornWrite: boolean;
-}
+type DiskFaults = Pick<NodeFaults, "disk" | "tornWrite">;
 
 /** Larger than a batch with a vote, and smaller than a batch with a short command. */
 const RESERVED_SPACE_BYTES = 128;
@@ -29,12 +28,12 @@ const failing = (code: string): Error => Object.assign(new Error(`${code}: on pu
 export class FaultyFileSystem implements FileSystem {
   readonly #inner: FileSystem;
   readonly #onTorn: () => void;
-  #bad: BadDisk | null = null;
+  #disk = NO_FAULTS.disk;
   #tears = false;
   /** The open files, under their current names. */
   readonly #open = new Set<OpenFile>();
-  /** Resumes the calls that wait for a stuck disk. */
-  #waiting: (() => void)[] = [];
+  readonly #writes = new SlowLine();
+  readonly #syncs = new SlowLine();
 
   /** `onTorn` is called when half of a write has reached the file. It must end the writing thread before it returns. */
   constructor(inner: FileSystem, onTorn: () => void) {
@@ -43,12 +42,14 @@ export class FaultyFileSystem implements FileSystem {
   }
 
   setFaults({ disk, tornWrite }: DiskFaults): void {
-    this.#bad = disk;
+    this.#disk = disk;
     this.#tears = tornWrite;
-    if (disk?.type === "stuck") return;
-    const waiting = this.#waiting;
-    this.#waiting = [];
-    for (const resume of waiting) resume();
+    this.#writes.setDelay(disk.stuck ? Number.POSITIVE_INFINITY : 0);
+    this.#syncs.setDelay(syncDelayMs(disk));
+  }
+
+  get #isHealthy(): boolean {
+    return this.#syncs.isClear && !this.#disk.full && !this.#disk.failsFsync && !this.#tears;
   }
 
   makeFolder(path: string): Promise<void> {
@@ -67,10 +68,8 @@ export class FaultyFileSystem implements FileSystem {
     return {
       read: (buffer, position) => file.read(buffer, position),
       write: (bytes, position, willSync) =>
-        this.#bad === null && !this.#tears
-          ? file.write(bytes, position, willSync)
-          : this.#write(file, openFile, bytes, position),
-      sync: () => (this.#bad === null ? file.sync() : this.#sync(() => file.sync())),
+        this.#isHealthy ? file.write(bytes, position, willSync) : this.#write(file, openFile, bytes, position),
+      sync: () => (this.#isHealthy ? file.sync() : this.#sync(() => file.sync())),
       size: () => file.size(),
       close: () => {
         this.#open.delete(openFile);
@@ -89,7 +88,7 @@ export class FaultyFileSystem implements FileSystem {
   }
 
   syncFolder(path: string): Promise<void> {
-    return this.#bad === null ? this.#inner.syncFolder(path) : this.#sync(() => this.#inner.syncFolder(path));
+    return this.#isHealthy ? this.#inner.syncFolder(path) : this.#sync(() => this.#inner.syncFolder(path));
   }
 
   lock(folder: string): Promise<FileLock | null> {
@@ -97,10 +96,9 @@ export class FaultyFileSystem implements FileSystem {
   }
 
   async #write(file: File, { path }: OpenFile, bytes: Uint8Array, position: number): Promise<void> {
+    await new Promise<void>((resolve) => this.#writes.send(resolve));
+    if (this.#disk.full && (UNFINISHED.test(path) || bytes.length > RESERVED_SPACE_BYTES)) throw failing("ENOSPC");
     if (this.#tears && LOG_SEGMENT.test(path)) return this.#tear(file, bytes, position);
-    if (this.#bad?.type === "full" && (UNFINISHED.test(path) || bytes.length > RESERVED_SPACE_BYTES))
-      throw failing("ENOSPC");
-    await this.#waitWhileStuck();
     return file.write(bytes, position);
   }
 
@@ -112,14 +110,8 @@ export class FaultyFileSystem implements FileSystem {
   }
 
   async #sync(sync: () => Promise<void>): Promise<void> {
-    const bad = this.#bad;
-    if (bad?.type === "failsFsync") throw failing("EIO");
-    if (bad?.type === "slow") await new Promise((resolve) => setTimeout(resolve, bad.ms));
-    await this.#waitWhileStuck();
+    await new Promise<void>((resolve) => this.#syncs.send(resolve));
+    if (this.#disk.failsFsync) throw failing("EIO");
     return sync();
-  }
-
-  async #waitWhileStuck(): Promise<void> {
-    while (this.#bad?.type === "stuck") await new Promise<void>((resolve) => this.#waiting.push(resolve));
   }
 }

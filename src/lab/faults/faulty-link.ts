@@ -14,7 +14,15 @@ import type { NodeId } from "../../lib/raft/core/types.ts";
 import type { Codec } from "../../lib/raft/ports/codec.ts";
 import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../lib/raft/ports/nats-link.ts";
 import { DelayQueue } from "./delay-queue.ts";
-import { corrupted, deliveryOf, isCut, type Random } from "./link-rules.ts";
+import {
+  corrupted,
+  deliveryOf,
+  isCut,
+  isStopped,
+  longestDelayMs,
+  type MessageInTransit,
+  type Random,
+} from "./link-rules.ts";
 import type { LinkFault } from "./node-faults.ts";
 
 export interface ConnectionFaults {
@@ -86,11 +94,11 @@ export class FaultyLink implements NatsLink {
     else if (this.#isCutOff) void this.#connectAgain();
     if (clogged) this.#clog ??= [];
     else this.#unclog();
+    for (const [from, queue] of this.#delayQueues) queue.limitTo(longestDelayMs(links, from, this.#deps.nodeId));
   }
 
-  /** No fault is active, and no delayed message is still in flight. */
   get #isHealthy(): boolean {
-    return this.#rules.length === 0 && this.#clog === null && !this.#isCutOff && this.#delayQueues.size === 0;
+    return this.#rules.length === 0 && this.#clog === null && !this.#isCutOff;
   }
 
   publish(subject: string, bytes: Uint8Array, reply?: string): boolean {
@@ -178,42 +186,36 @@ export class FaultyLink implements NatsLink {
     kept.inner = this.#inner.subscribe(kept.subject, receive, kept.onRefused, kept.queue);
   }
 
+  /** A frame crosses the link from its sender first, and then this node's own connection, which may be clogged. */
   #arrive(frame: LinkFrame, onFrame: (frame: LinkFrame) => void): void {
     if (this.#isCutOff) return;
-    if (this.#clog === null) return this.#applyRules(frame, onFrame);
-    const kept = copyOf(frame, frame.bytes);
-    this.#clog.push(() => this.#applyRules(kept, onFrame));
-  }
-
-  #applyRules(frame: LinkFrame, onFrame: (frame: LinkFrame) => void): void {
     const { nodeId, random } = this.#deps;
     const from = parseSubject(frame.subject)?.from ?? nodeId;
-    if (from === nodeId) return onFrame(frame);
-    const typeOf = (): string | null => this.#typeOf(frame.bytes);
-    const { copies, isCorrupt } = deliveryOf(this.#rules, { from, to: nodeId, typeOf }, random);
-    for (const { ms, inOrder } of copies) {
-      const bytes = isCorrupt ? corrupted(frame.bytes, random) : frame.bytes;
-      if (ms === 0 && !(inOrder && this.#delayQueues.has(from))) onFrame(isCorrupt ? copyOf(frame, bytes) : frame);
-      else this.#deliverLater(inOrder ? from : null, ms, copyOf(frame, bytes), onFrame);
-    }
+    // The bytes are a view of the socket's buffer, so a frame that may have to wait needs a copy.
+    const kept = copyOf(frame, frame.bytes);
+    if (from === nodeId) return this.#whenUnclogged(() => onFrame(kept));
+    const message: MessageInTransit = { from, to: nodeId, typeOf: () => this.#typeOf(kept.bytes) };
+    const generation = this.#generation;
+    const { copies, isCorrupt } = deliveryOf(this.#rules, message, random);
+    const receive = (): void => {
+      // The connection may have ended, or the link may have been cut, while the frame was held.
+      if (generation !== this.#generation || this.#isClosed || !this.isUp || isStopped(this.#rules, message)) return;
+      onFrame(isCorrupt ? copyOf(kept, corrupted(kept.bytes, random)) : kept);
+    };
+    for (const copy of copies)
+      if (copy.ms === 0) this.#whenUnclogged(receive);
+      else this.#delayQueueOf(from).add(copy, () => this.#whenUnclogged(receive));
   }
 
-  /**
-   * Delivers a frame after `ms`, and after earlier frames from the sender `behind`. If `behind` is null, the frame may
-   * overtake others.
-   */
-  #deliverLater(behind: NodeId | null, ms: number, frame: LinkFrame, onFrame: (frame: LinkFrame) => void): void {
-    const generation = this.#generation;
-    const arrive = (): void => {
-      if (generation === this.#generation && !this.#isClosed && this.isUp) onFrame(frame);
-    };
-    if (behind === null) return void setTimeout(arrive, ms).unref();
-    const queue = this.#delayQueues.get(behind) ?? new DelayQueue();
-    this.#delayQueues.set(behind, queue);
-    queue.add(ms, () => {
-      if (queue.isEmpty && this.#delayQueues.get(behind) === queue) this.#delayQueues.delete(behind);
-      arrive();
-    });
+  #whenUnclogged(operation: () => void): void {
+    if (this.#clog === null) operation();
+    else this.#clog.push(operation);
+  }
+
+  #delayQueueOf(sender: NodeId): DelayQueue {
+    const queue = this.#delayQueues.get(sender) ?? new DelayQueue();
+    this.#delayQueues.set(sender, queue);
+    return queue;
   }
 
   #typeOf(bytes: Uint8Array): string | null {

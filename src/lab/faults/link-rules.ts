@@ -16,7 +16,7 @@ export interface Delivery {
 
 export interface DelayedCopy {
   readonly ms: number;
-  /** Later messages wait for this copy. */
+  /** The copy does not overtake earlier messages. */
   readonly inOrder: boolean;
 }
 
@@ -25,19 +25,35 @@ const ARRIVES: Delivery = { copies: [{ ms: 0, inOrder: true }], isCorrupt: false
 const appliesTo = ({ from, to }: Pick<LinkFault, "from" | "to">, sender: NodeId, receiver: NodeId): boolean =>
   (from === null || from === sender) && (to === null || to === receiver);
 
-/** Applies the rules to one message. `typeOf` is called only if a rule depends on the message type. */
-export function deliveryOf(
-  rules: readonly LinkFault[],
-  { from, to, typeOf }: { readonly from: NodeId; readonly to: NodeId; readonly typeOf: () => string | null },
-  random: Random,
-): Delivery {
+/** A message on its way. `typeOf` is called only if a rule depends on the message's type. */
+export interface MessageInTransit {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly typeOf: () => string | null;
+}
+
+function hits(rule: LinkFault, { from, to, typeOf }: MessageInTransit): boolean {
+  if (!appliesTo(rule, from, to) || rule.except?.some((link) => appliesTo(link, from, to))) return false;
+  return rule.types === null || rule.types.some((type) => type === typeOf());
+}
+
+/** Applies the rules to one message. */
+export function deliveryOf(rules: readonly LinkFault[], message: MessageInTransit, random: Random): Delivery {
   let delivery = ARRIVES;
-  for (const rule of rules) {
-    if (!appliesTo(rule, from, to) || rule.except?.some((link) => appliesTo(link, from, to))) continue;
-    if (rule.types !== null && !rule.types.some((type) => type === typeOf())) continue;
-    delivery = withEffect(delivery, rule.effect, random);
-  }
+  for (const rule of rules) if (hits(rule, message)) delivery = withEffect(delivery, rule.effect, random);
   return delivery;
+}
+
+/** Returns whether a cut or a block stops the message. */
+export const isStopped = (rules: readonly LinkFault[], message: MessageInTransit): boolean =>
+  rules.some((rule) => rule.effect.type === "cut" && hits(rule, message));
+
+/** Returns the longest time for which the rules can delay a message from `from` to `to`. */
+export function longestDelayMs(rules: readonly LinkFault[], from: NodeId, to: NodeId): number {
+  let longestMs = 0;
+  for (const rule of rules)
+    if ("maxMs" in rule.effect && hits(rule, { from, to, typeOf: () => null })) longestMs += rule.effect.maxMs;
+  return longestMs;
 }
 
 function withEffect(delivery: Delivery, effect: LinkEffect, random: Random): Delivery {
@@ -53,8 +69,10 @@ function withEffect(delivery: Delivery, effect: LinkEffect, random: Random): Del
     case "delay":
     case "reorder": {
       const { minMs, maxMs } = effect;
-      const inOrder = effect.type === "delay";
-      const later = ({ ms }: DelayedCopy): DelayedCopy => ({ ms: ms + minMs + random() * (maxMs - minMs), inOrder });
+      const later = ({ ms, inOrder }: DelayedCopy): DelayedCopy => ({
+        ms: ms + minMs + random() * (maxMs - minMs),
+        inOrder: inOrder && effect.type === "delay",
+      });
       return { ...delivery, copies: delivery.copies.map(later) };
     }
   }

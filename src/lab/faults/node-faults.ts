@@ -11,8 +11,7 @@ export interface NodeFaults {
   readonly disconnected: boolean;
   /** All traffic to and from NATS is held back, and is delivered in order when the fault ends. */
   readonly clogged: boolean;
-  /** null if the disk is healthy. */
-  readonly disk: BadDisk | null;
+  readonly disk: DiskCondition;
   /** The next write to the log stops halfway, and the thread ends there. */
   readonly tornWrite: boolean;
   /** The speed of the node's clock. 1 is normal. */
@@ -40,8 +39,16 @@ export type LinkEffect =
   /** With "reorder", each message has its own delay. With "delay", later messages wait for earlier ones. */
   | { readonly type: "delay" | "reorder"; readonly minMs: number; readonly maxMs: number };
 
-export type BadDisk =
-  /** Each fsync takes `ms` longer. */
-  | { readonly type: "slow"; readonly ms: number }
-  /** "stuck": writes and fsyncs do not complete. "full": the disk has no space. "failsFsync": every fsync fails. */
-  | { readonly type: "stuck" | "full" | "failsFsync" };
+/** What the faults of a disk do to it. Each kind of fault sets one field, so all kinds can act together. */
+export interface DiskCondition {
+  /** Each fsync takes this much longer. */
+  readonly slowMs: number;
+  /** Writes and fsyncs do not complete. */
+  readonly stuck: boolean;
+  /** The disk has no space. */
+  readonly full: boolean;
+  readonly failsFsync: boolean;
+}
+
+/** Returns how long the disk holds back an fsync. */
+export const syncDelayMs = ({ stuck, slowMs }: DiskCondition): number => (stuck ? Number.POSITIVE_INFINITY : slowMs);

@@ -1,23 +1,40 @@
 /**
- * Computes the faults that one node's worker must apply. The later of two faults of one kind wins, except that clock
- * jumps add up.
+ * Decides how faults combine, on both backends, and computes what they do to one node.
+ *
+ * - Faults of different kinds all act.
+ * - A slow event loop, a slow disk and a clock's drift each have one strength, so a later one replaces an earlier one on its node.
+ * - The conditions of a link add up, and so do the jumps of a clock.
+ * - Any other condition, such as a stuck disk, lasts until the last fault that causes it has ended.
  */
 import type { NodeId } from "../../lib/raft/core/types.ts";
 import type { DiskFault, Fault } from "./fault.ts";
 import { nodesOf } from "./kinds-of-fault.ts";
 import { linkFaults } from "./links.ts";
-import type { BadDisk, NodeFaults } from "./node-faults.ts";
+import type { DiskCondition, NodeFaults } from "./node-faults.ts";
 
 export const NO_FAULTS: NodeFaults = {
   links: [],
   disconnected: false,
   clogged: false,
-  disk: null,
+  disk: { slowMs: 0, stuck: false, full: false, failsFsync: false },
   tornWrite: false,
   clockRate: 1,
   wallAheadMs: 0,
   busy: null,
 };
+
+/** Returns whether `earlier` ends when `later` begins. Both must have been split, so that each names one node. */
+export function replaces(later: Fault<NodeId>, earlier: Fault<NodeId>): boolean {
+  const setting = settingOf(later);
+  return setting !== null && setting === settingOf(earlier) && nodesOf(later)[0] === nodesOf(earlier)[0];
+}
+
+/** Returns the value that a fault sets, if a node has only one such value. */
+function settingOf(fault: Fault<NodeId>): "busy" | "clockRate" | "slowMs" | null {
+  if (fault.type === "slowLoop") return "busy";
+  if (fault.type === "drift") return "clockRate";
+  return fault.type === "disk" && fault.how.type === "slow" ? "slowMs" : null;
+}
 
 export const planFor = (node: NodeId, faults: readonly Fault<NodeId>[]): NodeFaults =>
   faults.reduce((plan, fault) => withFault(plan, fault, node), NO_FAULTS);
@@ -40,11 +57,13 @@ function withFault(plan: NodeFaults, fault: Fault<NodeId>, node: NodeId): NodeFa
     case "slowLoop":
       return { ...plan, busy: { busyMs: fault.busyMs, everyMs: fault.everyMs } };
     case "disk":
-      return { ...plan, disk: badDisk(fault.how) };
+      return { ...plan, disk: diskWith(plan.disk, fault.how) };
     default:
       return plan;
   }
 }
 
-const badDisk = (how: DiskFault): BadDisk | null =>
-  how.type === "slow" ? how : how.type === "well" ? null : { type: how.type };
+function diskWith(disk: DiskCondition, how: DiskFault): DiskCondition {
+  if (how.type === "well") return NO_FAULTS.disk;
+  return how.type === "slow" ? { ...disk, slowMs: how.ms } : { ...disk, [how.type]: true };
+}

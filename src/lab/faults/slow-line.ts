@@ -1,12 +1,19 @@
 /**
- * A connection's line, which can be slow or silent. Like TCP, it loses nothing and keeps the order. A new delay also applies to what is
- * in transit, so a line that heals delivers everything at once.
+ * A line that can be slow or silent: a client's connection, or the way to a disk. Like TCP, it loses nothing and keeps the order. A new
+ * delay also applies to what is in transit, so a line that heals delivers everything at once.
  */
+import type { Timer } from "../../lib/raft/ports/clock.ts";
+import { type FaultTimers, realFaultTimers } from "./timers.ts";
 
 export class SlowLine {
+  readonly #timers: FaultTimers;
   readonly #inTransit = new Set<{ readonly sentAtMs: number; readonly arrive: () => void }>();
   #delayMs = 0;
-  #timer: NodeJS.Timeout | undefined;
+  #timer: Timer | undefined;
+
+  constructor(timers = realFaultTimers) {
+    this.#timers = timers;
+  }
 
   /** Whether `send` delivers at once. */
   get isClear(): boolean {
@@ -21,16 +28,16 @@ export class SlowLine {
 
   send(arrive: () => void): void {
     if (this.isClear) return arrive();
-    this.#inTransit.add({ sentAtMs: performance.now(), arrive });
+    this.#inTransit.add({ sentAtMs: this.#timers.nowMs(), arrive });
     if (this.#inTransit.size === 1) this.#deliverDue();
   }
 
   #deliverDue(): void {
     for (const item of this.#inTransit) {
-      clearTimeout(this.#timer);
-      const leftMs = item.sentAtMs + this.#delayMs - performance.now();
-      if (leftMs > 0) {
-        if (Number.isFinite(leftMs)) this.#timer = setTimeout(() => this.#deliverDue(), leftMs).unref();
+      this.#timer?.cancel();
+      const dueMs = item.sentAtMs + this.#delayMs;
+      if (dueMs > this.#timers.nowMs()) {
+        if (Number.isFinite(dueMs)) this.#timer = this.#timers.at(dueMs, () => this.#deliverDue());
         return;
       }
       this.#inTransit.delete(item);

@@ -13,8 +13,9 @@ function ticking() {
     nowMs: () => atMs,
     wallMs: () => 1_000_000 + atMs,
     at(dueMs, callback) {
-      timers.push({ atMs: dueMs, callback });
-      return { cancel: () => undefined };
+      const timer = { atMs: dueMs, callback };
+      timers.push(timer);
+      return { cancel: () => void Object.assign(timer, { callback: () => undefined }) };
     },
     afterInput: () => undefined,
   });

@@ -8,6 +8,7 @@ import { FreezeCell, newFreezeBuffer } from "../../../src/lab/cluster/freeze-cel
 import { LabWorker } from "../../../src/lab/cluster/lab-worker.ts";
 import type { Fault } from "../../../src/lab/faults/fault.ts";
 import type { NodeFaults } from "../../../src/lab/faults/node-faults.ts";
+import { NO_FAULTS } from "../../../src/lab/faults/node-plan.ts";
 import { faultText } from "../../../src/lab/faults/write-fault.ts";
 import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
@@ -118,7 +119,7 @@ test("lost disks are replaced one at a time, and a refused replacement is retrie
       return {
         running: node.running,
         dismissals: 0,
-        crash: async () => void Object.assign(node, { running: false }),
+        terminate: async () => void Object.assign(node, { running: false }),
         shutDown: nobody,
         restart: () => Promise.reject(new GraftError("INVALID_OPTION", "it has no folder")),
         freeze: nobody,
@@ -159,7 +160,7 @@ test("heal tries once to replace a lost disk, and rejects if there is no leader"
   const nothing = async (): Promise<void> => undefined;
   const node = {
     ...{ running: true, dismissals: 0, shutDown: nobody, restart: nobody, freeze: nobody, thaw: nobody },
-    async crash() {
+    async terminate() {
       node.running = false;
     },
     setFaults: nothing,
@@ -195,7 +196,7 @@ test("a new node counts toward the quorum once it has caught up and votes", asyn
   const node = (id: string) => {
     const nothing = async (): Promise<void> => undefined;
     const does = {
-      crash: nothing,
+      terminate: nothing,
       shutDown: nothing,
       restart: nothing,
       freeze: nothing,
@@ -352,7 +353,7 @@ const BAD: NodeFaults = {
   links: [{ from: null, to: null, types: null, effect: { type: "cut" } }],
   disconnected: true,
   clogged: true,
-  disk: { type: "failsFsync" },
+  disk: { ...NO_FAULTS.disk, failsFsync: true },
   tornWrite: true,
   clockRate: 1,
   wallAheadMs: 0,
@@ -373,6 +374,6 @@ describe("a lab worker", () => {
 
   test("that is cut off from NATS names the server without the password in its address", async () => {
     const message = "No NATS server answered at nats://127.0.0.1:1, because an injected fault disconnects this node.";
-    expect(await opened({ ...BAD, disk: null, tornWrite: false })).toMatchObject({ message });
+    expect(await opened({ ...BAD, disk: NO_FAULTS.disk, tornWrite: false })).toMatchObject({ message });
   });
 });

@@ -157,11 +157,11 @@ test("a node restarts if its crash is healed while it is still stopping", async 
   const { cluster, followers } = await faultBench();
   const [one = nobody()] = followers;
   const node = cluster.node(one);
-  const crash = node.crash.bind(node);
+  const terminate = node.terminate.bind(node);
   let isHealed: Promise<void> | null = null;
-  node.crash = async () => {
+  node.terminate = async () => {
     isHealed = cluster.heal();
-    await crash();
+    await terminate();
   };
   await cluster.inject({ type: "crash", nodes: [one] });
   await isHealed;

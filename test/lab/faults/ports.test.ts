@@ -1,8 +1,14 @@
 /** The fault-injecting ports in isolation, without a cluster. */
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { BusyLoop } from "../../../src/lab/faults/busy-loop.ts";
+import type { DiskFault } from "../../../src/lab/faults/fault.ts";
+import { FaultyClock } from "../../../src/lab/faults/faulty-clock.ts";
+import { FaultyFileSystem } from "../../../src/lab/faults/faulty-file-system.ts";
 import { FaultyLink } from "../../../src/lab/faults/faulty-link.ts";
 import type { LinkEffect } from "../../../src/lab/faults/node-faults.ts";
+import { NO_FAULTS, planFor } from "../../../src/lab/faults/node-plan.ts";
+import { realFaultTimers } from "../../../src/lab/faults/timers.ts";
+import { MemoryFileSystem } from "../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import { fromAll, subscriptionToAll } from "../../../src/lib/nats/subjects.ts";
 import { MemoryNats } from "../../support/memory-nats.ts";
 
@@ -26,35 +32,135 @@ function pair() {
   return {
     received,
     publish: (byte: number) => sender.publish(fromAll("graft", "n1"), Uint8Array.of(byte)),
-    suffer: (effect: LinkEffect) => link.setFaults({ ...CALM, links: [{ from: null, to: null, types: null, effect }] }),
+    suffer: (...effects: LinkEffect[]) =>
+      link.setFaults({ ...CALM, links: effects.map((effect) => ({ from: null, to: null, types: null, effect })) }),
+    clog: () => link.setFaults({ ...CALM, clogged: true }),
     heal: () => link.setFaults(CALM),
   };
 }
 
+const numbers = (count: number) => Array.from({ length: count }, (_, byte) => byte);
+const LONG = { minMs: 20_000, maxMs: 30_000 };
+
 test("delayed messages keep their order, including one that is sent after heal", async () => {
   const { received, publish, suffer, heal } = pair();
   suffer({ type: "delay", minMs: 20, maxMs: 40 });
-  for (let byte = 0; byte < 50; byte += 1) {
+  for (const byte of numbers(100)) {
     publish(byte);
     await vi.advanceTimersByTimeAsync(byte % 2);
   }
+  expect(received.length).toBeGreaterThan(0);
+  expect(received.length).toBeLessThan(100);
   heal();
-  publish(50);
-  expect(received.length).toBeLessThan(50);
-  await vi.advanceTimersByTimeAsync(41);
-  expect(received).toEqual(Array.from({ length: 51 }, (_, byte) => byte));
-  publish(51);
-  expect(received.at(-1)).toBe(51);
+  publish(100);
+  expect(received).toEqual(numbers(101));
 });
 
-test("a reordered message is overtaken by a later one", async () => {
-  const { received, publish, suffer, heal } = pair();
-  suffer({ type: "reorder", minMs: 20, maxMs: 20 });
+test("reordered messages overtake each other, also if a delay is added afterwards", async () => {
+  const { received, publish, suffer } = pair();
+  suffer({ type: "reorder", minMs: 0, maxMs: 50 }, { type: "delay", minMs: 10, maxMs: 10 });
+  for (const byte of numbers(50)) publish(byte);
+  await vi.advanceTimersByTimeAsync(61);
+  expect(received).not.toEqual(numbers(50));
+  expect(received.toSorted((a, b) => a - b)).toEqual(numbers(50));
+});
+
+test.each(["delay", "reorder"] as const)(
+  "the messages that a %s holds are delivered once, when it ends",
+  async (type) => {
+    const { received, publish, suffer, heal } = pair();
+    suffer({ type, ...LONG });
+    for (const byte of numbers(5)) publish(byte);
+    await vi.advanceTimersByTimeAsync(100);
+    expect(received).toEqual([]);
+    heal();
+    expect(received.toSorted()).toEqual(numbers(5));
+    await vi.advanceTimersByTimeAsync(LONG.maxMs);
+    expect(received).toHaveLength(5);
+  },
+);
+
+test("when one of two delays ends, a held message waits only for the other", async () => {
+  const { received, publish, suffer } = pair();
+  const short = { type: "delay", minMs: 200, maxMs: 200 } as const;
+  suffer({ type: "delay", ...LONG }, short);
   publish(1);
-  heal();
+  await vi.advanceTimersByTimeAsync(100);
+  suffer(short);
+  await vi.advanceTimersByTimeAsync(99);
+  expect(received).toEqual([]);
+  await vi.advanceTimersByTimeAsync(2);
+  expect(received).toEqual([1]);
+});
+
+test("a delayed message is lost in a later cut, and held by a later clog", async () => {
+  const { received, publish, suffer, clog, heal } = pair();
+  suffer({ type: "delay", ...LONG });
+  publish(1);
+  suffer({ type: "cut" });
+  suffer({ type: "delay", ...LONG });
   publish(2);
-  await vi.advanceTimersByTimeAsync(21);
-  expect(received).toEqual([2, 1]);
+  clog();
+  publish(3);
+  await vi.advanceTimersByTimeAsync(LONG.maxMs);
+  expect(received).toEqual([]);
+  heal();
+  expect(received).toEqual([2, 3]);
+});
+
+/** A disk, and the outcome of an fsync that begins under the faults `first`. */
+async function syncUnder(...first: DiskFault[]) {
+  const files = new FaultyFileSystem(new MemoryFileSystem(), () => undefined);
+  const suffer = (...kinds: DiskFault[]) =>
+    files.setFaults(
+      planFor(
+        "n1",
+        kinds.map((how) => ({ type: "disk", nodes: ["n1"], how })),
+      ),
+    );
+  await files.makeFolder("/data");
+  const file = await files.open("/data/file", "create");
+  let outcome = "pending";
+  suffer(...first);
+  file.sync().then(
+    () => (outcome = "done"),
+    ({ code }) => (outcome = code),
+  );
+  const after = async (ms: number) => {
+    await vi.advanceTimersByTimeAsync(ms);
+    return outcome;
+  };
+  return { suffer, after };
+}
+
+test("an fsync that waits for a slow disk completes when the fault ends", async () => {
+  const { suffer, after } = await syncUnder({ type: "slow", ms: 30_000 });
+  expect(await after(1000)).toBe("pending");
+  suffer();
+  expect(await after(0)).toBe("done");
+});
+
+test("an fsync waits for a stuck disk and for a slow one, and then fails on a failing one", async () => {
+  const others = [{ type: "slow", ms: 500 }, { type: "failsFsync" }] as const;
+  const { suffer, after } = await syncUnder({ type: "stuck" }, ...others);
+  expect(await after(60_000)).toBe("pending");
+  suffer(...others);
+  expect(await after(0)).toBe("EIO");
+  const slow = await syncUnder(...others);
+  expect([await slow.after(499), await slow.after(2)]).toEqual(["pending", "EIO"]);
+});
+
+test("a timer that was set on a slow clock fires at the normal rate once the drift has ended", async () => {
+  const clock = new FaultyClock({ ...realFaultTimers, wallMs: Date.now, afterInput: setImmediate });
+  const fired = vi.fn();
+  clock.setFaults({ clockRate: 0.1, wallAheadMs: 0 });
+  clock.at(clock.nowMs() + 1000, fired);
+  await vi.advanceTimersByTimeAsync(1000);
+  clock.setFaults(NO_FAULTS);
+  await vi.advanceTimersByTimeAsync(890);
+  expect(fired).not.toHaveBeenCalled();
+  await vi.advanceTimersByTimeAsync(20);
+  expect(fired).toHaveBeenCalledOnce();
 });
 
 test("a busy loop still runs when it is set again more often than its interval, and stops when it is cleared", async () => {

@@ -61,7 +61,7 @@ test("a node that is crashed before its start is reported stays down", async () 
   expect([node.running, cluster.faults.length]).toEqual([false, 1]);
 });
 
-const UNTOUCHED = { crash: nobody, shutDown: nobody, freeze: nobody, thaw: nobody, setFaults: nobody };
+const UNTOUCHED = { terminate: nobody, shutDown: nobody, freeze: nobody, thaw: nobody, setFaults: nobody };
 
 /** A node that is down, and starts once `refusals` are used up. */
 function downNode(refusals: readonly GraftError[]) {

@@ -5,12 +5,13 @@
  * Ending a fault restores the previous conditions. Unless forced, a fault is refused if it would break the quorum at
  * any time before its end (`quorum.ts`).
  *
- * After every change, each node receives its complete set of faults (`node-plan.ts`), so the order in which faults end
- * does not matter.
+ * Invariant: `faults` lists what acts. After every change, each node receives its complete set of faults (`node-plan.ts`),
+ * so the order in which faults end does not matter.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { type ErrorCode, GraftError, isGraftError } from "../../../lib/errors.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
+import type { Timer } from "../../../lib/raft/ports/clock.ts";
 import type { ActiveFault, InjectOptions } from "../../faults/active-fault.ts";
 import { type Fault, isDoneOnce } from "../../faults/fault.ts";
 import {
@@ -22,7 +23,7 @@ import {
   split,
   takesDown,
 } from "../../faults/kinds-of-fault.ts";
-import { planFor } from "../../faults/node-plan.ts";
+import { planFor, replaces } from "../../faults/node-plan.ts";
 import { faultText } from "../../faults/write-fault.ts";
 import { allOrFirstError } from "../all.ts";
 import {
@@ -43,7 +44,8 @@ const NOT_RETRIED: readonly ErrorCode[] = ["UNCERTAIN", "TIMED_OUT"];
 export class FaultInjector {
   readonly #cluster: FaultyCluster;
   readonly #active = new Map<number, ActiveFault>();
-  readonly #timers = new Map<number, NodeJS.Timeout>();
+  /** For each fault that ends by itself, the timer that waits for its end. */
+  readonly #timers = new Map<number, Timer>();
   readonly #copies = new LogCopies();
   readonly #restarts: FaultRestarts;
   readonly #ending = new AbortController();
@@ -112,7 +114,7 @@ export class FaultInjector {
       await this.#distribute();
       await allOrFirstError(begun.map((active) => this.#strike(active)));
     } catch (error) {
-      await allOrFirstError(begun.map((active) => this.#end(active))).catch(() => undefined);
+      await this.#end(begun).catch(() => undefined);
       throw error;
     }
   }
@@ -157,9 +159,9 @@ export class FaultInjector {
     return this.#copies.learning(id);
   }
 
-  /** Called when a node is crashed without a fault, so that `heal` starts it again. */
+  /** Called just before a node terminates its own worker. The crash is listed like any other, and lasts until `heal`. */
   nodeCrashed(id: NodeId): void {
-    this.#restarts.isMissing(id);
+    this.#begin({ type: "crash", nodes: [id] }, null);
   }
 
   /** Called when a node has been removed. Ends the faults that concerned only that node. */
@@ -178,7 +180,7 @@ export class FaultInjector {
 
   /** Cancels all expiry timers and thaws all workers, because the cluster is closing for `reason`. */
   close(reason?: GraftError): void {
-    for (const timer of this.#timers.values()) clearTimeout(timer);
+    for (const timer of this.#timers.values()) timer.cancel();
     this.#timers.clear();
     this.#ending.abort(reason);
     if (this.faults.some(({ fault }) => fault.type === "ofClient")) void this.#settleClients();
@@ -232,21 +234,34 @@ export class FaultInjector {
   }
 
   #begin(requested: Fault<NodeId>, lifetimeMs: number | null): ActiveFault {
-    const fault = "forMs" in requested ? { ...requested, forMs: lifetimeMs } : requested;
-    const beganAtMs = Date.now();
-    this.#last += 1;
-    const endsAtMs = lifetimeMs === null ? null : beganAtMs + lifetimeMs;
-    const active: ActiveFault = { id: this.#last, fault, beganAtMs, endsAtMs };
-    this.#active.set(active.id, active);
+    for (const earlier of this.faults) if (this.#replaces(requested, earlier.fault)) this.#forget(earlier);
+    const active = this.#list("forMs" in requested ? { ...requested, forMs: lifetimeMs } : requested, lifetimeMs);
     if (lifetimeMs !== null) this.#endAfter(active, lifetimeMs);
     this.#cluster.onBegan(active);
     return active;
   }
 
+  /** A node that is starting again is no longer down because of an earlier fault, so only the new one keeps it down. */
+  #replaces(later: Fault<NodeId>, earlier: Fault<NodeId>): boolean {
+    if (!takesDown(later) || !takesDown(earlier)) return replaces(later, earlier);
+    const [id = ""] = nodesOf(later);
+    const node = this.#nodeOf(id);
+    return nodesOf(earlier).includes(id) && node?.running === true && !node.isDismissed;
+  }
+
+  #list(fault: Fault<NodeId>, lifetimeMs: number | null): ActiveFault {
+    const beganAtMs = Date.now();
+    this.#last += 1;
+    const endsAtMs = lifetimeMs === null ? null : beganAtMs + lifetimeMs;
+    const active: ActiveFault = { id: this.#last, fault, beganAtMs, endsAtMs };
+    this.#active.set(active.id, active);
+    return active;
+  }
+
   /** The timer is unreferenced, so that it does not keep the process alive. */
   #endAfter(active: ActiveFault, lifetimeMs: number): void {
-    const timer = setTimeout(() => void this.#awaited(this.#end(active)).catch(() => undefined), lifetimeMs);
-    this.#timers.set(active.id, timer.unref());
+    const timer = setTimeout(() => void this.#awaited(this.#end([active])).catch(() => undefined), lifetimeMs).unref();
+    this.#timers.set(active.id, { cancel: () => clearTimeout(timer) });
   }
 
   /** Applies the effects that the workers cannot apply themselves. */
@@ -269,7 +284,7 @@ export class FaultInjector {
   async #takeDown(id: NodeId, type: Fault<NodeId>["type"]): Promise<void> {
     const node = this.#cluster.faultyNode(id);
     if (type === "stop") return node.shutDown();
-    await node.crash();
+    await node.terminate();
     if (type !== "wipe") return;
     this.#copies.lost(id);
     await this.#cluster.loseDisk(id);
@@ -313,7 +328,7 @@ export class FaultInjector {
       case "corrupt":
         return this.#flip(fault.nodes, fault.file);
       case "broker":
-        return this.#restartBroker(fault.downMs);
+        return this.#restartBroker(fault);
       default:
         return this.#endAll(isOfNetwork);
     }
@@ -348,10 +363,18 @@ export class FaultInjector {
     }
   }
 
-  async #restartBroker(downMs: number): Promise<void> {
-    const broker = await this.#cluster.faultyBroker();
-    await broker.stop();
-    await pause(downMs, undefined, { signal: this.#ending.signal }).catch(() => undefined);
+  /** The time counts from the broker's stop, so that even a restart after 0 ms closes all connections. */
+  async #restartBroker(fault: Extract<Fault<NodeId>, { type: "broker" }>): Promise<void> {
+    const active = this.#list(fault, fault.downMs);
+    const ended = new AbortController();
+    this.#timers.set(active.id, { cancel: () => ended.abort() });
+    this.#cluster.onBegan(active);
+    try {
+      await this.#settleBroker();
+      await pause(fault.downMs, undefined, { signal: ended.signal }).catch(() => undefined);
+    } finally {
+      this.#forget(active);
+    }
     await this.#settleBroker();
   }
 
@@ -361,29 +384,29 @@ export class FaultInjector {
    */
   async #settleBroker(): Promise<void> {
     const broker = await this.#cluster.faultyBroker();
-    if (this.faults.some(({ fault }) => fault.type === "brokerStop")) return broker.stop();
+    if (this.faults.some(({ fault }) => fault.type === "brokerStop" || fault.type === "broker")) return broker.stop();
     await broker.start();
     const pauses = this.faults.filter(({ fault }) => fault.type === "brokerPause");
     if (pauses.length === 0) broker.thaw();
     else await broker.freeze(longestMs(pauses));
   }
 
-  /** Ends the broker and network faults first, so that restarted nodes find a working environment. */
-  async #endAll(which: (fault: Fault<NodeId>) => boolean): Promise<void> {
-    const ending = this.faults.filter(({ fault }) => which(fault));
-    const last = ending.filter(({ fault }) => mayTakeDown(fault));
-    await allOrFirstError(ending.filter((active) => !last.includes(active)).map((active) => this.#end(active)));
-    await allOrFirstError(last.map((active) => this.#end(active)));
+  #endAll(which: (fault: Fault<NodeId>) => boolean): Promise<void> {
+    return this.#end(this.faults.filter(({ fault }) => which(fault)));
   }
 
-  async #end(active: ActiveFault): Promise<void> {
-    if (!this.#forget(active)) return;
-    const { fault } = active;
-    if (fault.type === "ofClient") await this.#settleClients();
-    if (isOfBroker(fault)) await this.#settleBroker();
-    if (fault.type === "pause") await this.#refreeze(fault.nodes);
-    await this.#distribute();
-    if (mayTakeDown(fault)) await each(nodesOf(fault), (id) => this.#restarts.bringBack(id));
+  /**
+   * Ends faults in one step, so that what one of them has held back does not run into another. Nodes are restarted last,
+   * so that they find a working broker and network.
+   */
+  async #end(ending: readonly ActiveFault[]): Promise<void> {
+    const ended = ending.filter((active) => this.#forget(active)).map(({ fault }) => fault);
+    if (ended.length === 0) return;
+    const undoing = [this.#distribute(), this.#refreeze(ended.filter(({ type }) => type === "pause").flatMap(nodesOf))];
+    if (ended.some(({ type }) => type === "ofClient")) undoing.push(this.#settleClients());
+    if (ended.some((fault) => isOfBroker(fault) || fault.type === "broker")) undoing.push(this.#settleBroker());
+    await allOrFirstError(undoing);
+    await each([...new Set(ended.filter(mayTakeDown).flatMap(nodesOf))], (id) => this.#restarts.bringBack(id));
   }
 
   /** Returns null if the node has been removed. */
@@ -393,7 +416,7 @@ export class FaultInjector {
 
   /** Returns false if the fault has already ended. */
   #forget(active: ActiveFault): boolean {
-    clearTimeout(this.#timers.get(active.id));
+    this.#timers.get(active.id)?.cancel();
     this.#timers.delete(active.id);
     if (!this.#active.delete(active.id)) return false;
     this.#cluster.onEnded(active);

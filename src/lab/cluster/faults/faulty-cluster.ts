@@ -22,7 +22,9 @@ export interface FaultyNode {
   readonly running: boolean;
   /** The number of times that the node has been requested to stop. */
   readonly dismissals: number;
-  crash(): Promise<void>;
+  /** Whether the node is stopping or has stopped on request. */
+  readonly isDismissed: boolean;
+  terminate(): Promise<void>;
   /** Stops the node gracefully. A leader transfers its leadership first. */
   shutDown(): Promise<void>;
   /** Has no effect on a running node. */

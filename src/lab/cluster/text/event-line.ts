@@ -82,7 +82,8 @@ function faultSentence(
   { type, statement: fault, active }: Extract<ClusterEvent, { type: "faultBegan" | "faultEnded" }>,
 ): string {
   if (type === "faultEnded") return translate("line.faultEnded", { fault });
-  if (active.endsAtMs === null || "forMs" in active.fault) return translate("line.faultBegan", { fault });
+  const statesDuration = "forMs" in active.fault || "downMs" in active.fault;
+  if (active.endsAtMs === null || statesDuration) return translate("line.faultBegan", { fault });
   return translate("line.faultBeganFor", { fault, duration: formatSpan(active.endsAtMs - active.beganAtMs) });
 }
 

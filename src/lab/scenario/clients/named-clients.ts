@@ -33,6 +33,7 @@ export interface ClientProbe {
 export class NamedClients {
   readonly #backend: Backend;
   readonly #clients = new Map<string, NamedClient>();
+  readonly #pausedUntilMs = new Map<string, number>();
   readonly #bugs: Finding[] = [];
   /** The keys that named clients have written, or have tried to write. */
   readonly keys = new Set<string>();
@@ -82,14 +83,23 @@ export class NamedClients {
       case "stop":
         return void recorded.close().catch(this.#onBug);
       case "resume":
+        this.#pausedUntilMs.delete(name);
         return recorded.resume();
       case "pause":
       case "suspend":
-        return recorded[fault](forMs);
+        return recorded[fault](this.#longestPauseMs(name, forMs));
       case "clog":
       case "disconnect":
         return recorded.process[fault](forMs ?? INTERRUPTION_MS);
     }
+  }
+
+  /** A client stays paused until the last of its pauses ends. Null stands for a pause that lasts until `resume`. */
+  #longestPauseMs(name: string, forMs: number | null): number | null {
+    const { nowMs } = this.#backend;
+    const longestMs = Math.max(forMs ?? Infinity, (this.#pausedUntilMs.get(name) ?? 0) - nowMs);
+    this.#pausedUntilMs.set(name, nowMs + longestMs);
+    return longestMs === Infinity ? null : longestMs;
   }
 
   async probe(condition: ClientCondition): Promise<ClientProbe> {

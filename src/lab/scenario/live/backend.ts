@@ -161,7 +161,7 @@ class LiveBackend implements Backend {
     clients?.load(0);
     const problem = linearizabilityViolation(this.#history.operations().filter(({ key }) => !uncheckedKeys.has(key)));
     if (problem !== null) this.#find("linearizability", problem);
-    await Promise.all(cluster.nodeIds.map((id) => cluster.node(id).crash()));
+    await Promise.all(cluster.nodeIds.map((id) => cluster.node(id).terminate()));
     await Promise.all([clients?.close(), this.#watch?.close()]);
     await cluster.close();
   }

@@ -25,8 +25,8 @@ export class LiveClientProcess implements ScenarioProcess {
   readonly random: () => number;
   readonly link: NatsLink;
   readonly #faulty: FaultyLink;
-  /** The timer that ends each active fault of the connection. */
-  readonly #faults = new Map<ConnectionFault, Timer>();
+  /** The active faults of the connection, each under the timer that ends it. */
+  readonly #faults = new Map<Timer, ConnectionFault>();
   readonly #timers = new Set<Timer>();
   readonly #waiting: Record<Phase, (() => void)[]> = { timer: [], input: [] };
   #state: "running" | "paused" | "dead" = "running";
@@ -71,7 +71,7 @@ export class LiveClientProcess implements ScenarioProcess {
   async kill(): Promise<void> {
     if (this.#state === "dead") return;
     this.#state = "dead";
-    for (const timer of [...this.#timers, ...this.#faults.values()]) timer.cancel();
+    for (const timer of [...this.#timers, ...this.#faults.keys()]) timer.cancel();
     await this.#faulty.close();
   }
 
@@ -85,18 +85,17 @@ export class LiveClientProcess implements ScenarioProcess {
 
   #begin(fault: ConnectionFault, forMs: number): void {
     if (this.#state === "dead") return;
-    const end = (): void => {
-      this.#faults.delete(fault);
+    const timer = realClock.at(realClock.nowMs() + forMs, () => {
+      this.#faults.delete(timer);
       this.#applyFaults();
-    };
-    this.#faults.get(fault)?.cancel();
-    this.#faults.set(fault, realClock.at(realClock.nowMs() + forMs, end));
+    });
+    this.#faults.set(timer, fault);
     this.#applyFaults();
   }
 
   #applyFaults(): void {
-    const [clogged, disconnected] = [this.#faults.has("clogged"), this.#faults.has("disconnected")];
-    this.#faulty.setFaults({ links: [], clogged, disconnected });
+    const active = new Set(this.#faults.values());
+    this.#faulty.setFaults({ links: [], clogged: active.has("clogged"), disconnected: active.has("disconnected") });
   }
 
   #run(phase: Phase, callback: () => void): void {

@@ -49,6 +49,9 @@ export interface EndedEvents {
   readonly lateMs: number;
 }
 
+/** The time that a client needs to notice that its connection was closed. */
+const NOTICED_MS = 1;
+
 const SERVER_ID = "SIM";
 const DISCONNECTS = "graft.disconnect";
 
@@ -60,6 +63,10 @@ export class SimulatedBroker implements LinkServer {
   #inboxes = 0;
   #connections = 0;
   #isUp = true;
+  #downUntilMs = 0;
+  /** By the name of a host, the ends of the faults that hit all its connections, also later ones. */
+  readonly #cloggedUntilMs = new Map<string, number>();
+  readonly #refusedUntilMs = new Map<string, number>();
 
   constructor(options: SimulatedBrokerOptions) {
     this.options = options;
@@ -69,6 +76,30 @@ export class SimulatedBroker implements LinkServer {
 
   get isUp(): boolean {
     return this.#isUp;
+  }
+
+  /** Returns whether the host `name` can connect now. */
+  accepts(name: string): boolean {
+    return this.#isUp && this.options.loop.nowMs >= (this.#refusedUntilMs.get(name) ?? 0);
+  }
+
+  cloggedUntilMs(name: string): number {
+    return this.#cloggedUntilMs.get(name) ?? 0;
+  }
+
+  /** Holds back all traffic of the host `name` for `forMs`, or until an earlier clog ends if that is later. */
+  clogHost(name: string, forMs: number): void {
+    const { nowMs } = this.options.loop;
+    const untilMs = Math.max(nowMs + forMs, this.cloggedUntilMs(name));
+    this.#cloggedUntilMs.set(name, untilMs);
+    for (const link of this.linksOf(name)) link.clog(untilMs - nowMs);
+  }
+
+  /** Keeps the host `name` from NATS for `forMs`, or until an earlier disconnect ends if that is later. */
+  disconnectHost(name: string, forMs: number): void {
+    const untilMs = this.options.loop.nowMs + forMs;
+    this.#refusedUntilMs.set(name, Math.max(untilMs, this.#refusedUntilMs.get(name) ?? 0));
+    for (const link of this.linksOf(name)) link.lose(NOTICED_MS, forMs);
   }
 
   /** Returns an established connection for the process on `host`. */
@@ -105,13 +136,14 @@ export class SimulatedBroker implements LinkServer {
     return [...this.#links].filter((link) => link.name === name);
   }
 
-  /** Drops all connections. Clients can reconnect after `downMs`. */
+  /** Drops all connections. Clients can reconnect after `downMs`, and after the end of every other restart. */
   restart(downMs: number): void {
     const { loop, rng } = this.options;
     this.#isUp = false;
+    this.#downUntilMs = Math.max(this.#downUntilMs, loop.nowMs + downMs);
     for (const link of this.#links) link.lose(rng.scaled(0.1, 50), downMs + rng.scaled(1, 500));
     loop.after(downMs, () => {
-      this.#isUp = true;
+      this.#isUp = loop.nowMs >= this.#downUntilMs;
     });
   }
 

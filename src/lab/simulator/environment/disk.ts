@@ -5,6 +5,7 @@
  * never completes for a dead process.
  */
 import type { File, FileLock, FileSystem, OpenMode } from "../../../lib/raft/ports/file-system.ts";
+import type { SlowLine } from "../../faults/slow-line.ts";
 import type { Rng } from "../../rng.ts";
 import type { Host } from "./host.ts";
 
@@ -18,6 +19,8 @@ export interface DiskState {
   slowMs?: number;
   /** While this list exists, syncs add a callback to it and wait until the callback is called. */
   stuck?: (() => void)[] | null;
+  /** A scenario's faults hold syncs back on this line, as they do on a live cluster. */
+  line?: SlowLine;
 }
 
 /** Lets the syncs go on that wait in `stuck`. */
@@ -84,7 +87,8 @@ export class ProcessDisk implements FileSystem {
   }
 
   async #takeTime(): Promise<void> {
-    const { stuck } = this.#state;
+    const { stuck, line } = this.#state;
+    if (line?.isClear === false) await new Promise<void>((resolve) => line.send(() => this.#host.input(resolve)));
     if (stuck !== undefined && stuck !== null)
       await new Promise<void>((resolve) => stuck.push(() => this.#host.input(resolve)));
     const stuckMs = Math.max(0, this.#state.stuckUntilMs - this.#nowMs());

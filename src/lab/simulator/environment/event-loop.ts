@@ -7,6 +7,7 @@
  * promise (`hop`) needs no immediate of its own, and the next event follows directly.
  */
 import { hostTime } from "../../../lib/platform/host-time.ts";
+import type { FaultTimers } from "../../faults/timers.ts";
 
 export interface Scheduled {
   readonly atMs: number;
@@ -38,6 +39,19 @@ export class EventLoop {
   events = 0;
   /** False while Node's own event loop has its turn, in which real timers and real I/O call back. */
   isInBatch = false;
+
+  /** Timers on the true time, which belong to no process. */
+  readonly timers: FaultTimers = {
+    nowMs: () => this.#nowMs,
+    at: (atMs, callback) => {
+      const scheduled = this.at(atMs, callback);
+      return {
+        cancel: () => {
+          scheduled.run = null;
+        },
+      };
+    },
+  };
 
   /** The true time, in ms since the simulation began. */
   get nowMs(): number {

@@ -138,11 +138,11 @@ export function environmentOf(
   };
 }
 
-/** Retries until the broker is up. */
+/** Retries until the broker accepts the connection. */
 function connected(instance: NodeInstance, name: string, broker: SimulatedBroker, rng: Rng): Promise<SimulatedLink> {
   return new Promise((resolve) => {
     const dial = (): void => {
-      if (!broker.isUp) return instance.host.inputAfter(rng.scaled(5, 200), dial);
+      if (!broker.accepts(name)) return instance.host.inputAfter(rng.scaled(5, 200), dial);
       instance.link = broker.connect(name, instance.host);
       resolve(instance.link);
     };

@@ -49,6 +49,9 @@ export interface Copy {
 
 const IN_ORDER: readonly Copy[] = [{ extraMs: null }];
 
+const hitsFrame = (rule: LinkRule, from: string, to: string, bytes: number): boolean =>
+  (rule.from ?? from) === from && (rule.to ?? to) === to && bytes > (rule.overBytes ?? 0);
+
 export class LinkConditions {
   readonly #rng: Rng;
   readonly #latency: Latency;
@@ -75,6 +78,11 @@ export class LinkConditions {
     this.#rules.clear();
   }
 
+  /** Returns whether every frame from `from` to `to` is lost. */
+  isCut(from: string, to: string): boolean {
+    return [...this.#rules].some((rule) => rule.loss >= 1 && hitsFrame(rule, from, to, 1));
+  }
+
   hopMs(host: string): number {
     const { hopMs, spikeChance, spikeMs } = this.#latency;
     const usualMs = this.#rng.between(hopMs[0], hopMs[1]) + (this.extraHopMs.get(host) ?? 0);
@@ -86,7 +94,7 @@ export class LinkConditions {
     if (this.#rules.size === 0) return IN_ORDER;
     let copies: readonly Copy[] = IN_ORDER;
     for (const rule of this.#rules) {
-      if ((rule.from ?? from) !== from || (rule.to ?? to) !== to || bytes <= (rule.overBytes ?? 0)) continue;
+      if (!hitsFrame(rule, from, to, bytes)) continue;
       copies = copies.flatMap((copy) => this.#through(rule, copy));
     }
     return copies;

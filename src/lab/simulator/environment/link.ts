@@ -23,7 +23,8 @@ export interface SimulatedSubscription {
 /** What a connection needs from the server. `broker.ts` implements and documents these members. */
 export interface LinkServer {
   readonly options: { readonly loop: EventLoop; readonly rng: Rng; readonly conditions: LinkConditions };
-  readonly isUp: boolean;
+  accepts(name: string): boolean;
+  cloggedUntilMs(name: string): number;
   newConnection(): string;
   newInbox(): string;
   publish(from: SimulatedLink, subject: string, bytes: Uint8Array, reply: string): void;
@@ -53,7 +54,7 @@ export class SimulatedLink implements NatsLink {
   /** Whether the connection is really dead, even if the client has not noticed yet. */
   #isLost = false;
   #isClosed = false;
-  #cloggedUntilMs = 0;
+  #cloggedUntilMs: number;
   #lastToBrokerMs = 0;
   #lastToClientMs = 0;
 
@@ -62,6 +63,7 @@ export class SimulatedLink implements NatsLink {
     this.name = name;
     this.#host = host;
     this.#line = line;
+    this.#cloggedUntilMs = broker.cloggedUntilMs(name);
     this.connection = broker.newConnection();
   }
 
@@ -170,12 +172,12 @@ export class SimulatedLink implements NatsLink {
 
   #reconnect(): void {
     if (this.#isClosed) return;
-    if (!this.#broker.isUp)
+    if (!this.#broker.accepts(this.name))
       return this.#host.inputAfter(this.#broker.options.rng.scaled(1, 100), () => this.#reconnect());
     this.#isLost = false;
     this.#isUp = true;
     this.#era += 1;
-    this.#cloggedUntilMs = 0;
+    this.#cloggedUntilMs = this.#broker.cloggedUntilMs(this.name);
     this.connection = this.#broker.newConnection();
     for (const subscription of this.#subscriptions) this.#sendToBroker(() => this.#broker.subscribe(subscription));
     for (const { onUp } of this.#watchers) onUp?.();

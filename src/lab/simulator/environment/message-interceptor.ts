@@ -2,12 +2,13 @@
  * Holds, blocks or delays messages as a scenario directs.
  *
  * A held message arrives only when it is released, at the process that has the receiver's name at that time. Delayed
- * frames keep their order on each link. Presence frames and client frames are not Raft messages, and are never held or
+ * frames go on when their delay ends, as on a live cluster. Presence frames and client frames are not Raft messages, and are never held or
  * blocked.
  */
 
 import type { Message } from "../../../lib/raft/core/message.ts";
 import { createCodec } from "../../../lib/wire/codec.ts";
+import { DelayQueue } from "../../faults/delay-queue.ts";
 import type { Filter } from "../../faults/fault.ts";
 import type { Rng } from "../../rng.ts";
 import type { HeldMessage } from "../../scenario/backend.ts";
@@ -20,6 +21,8 @@ export interface LinkDelay {
   readonly to: string;
   readonly minMs: number;
   readonly maxMs: number;
+  /** Whether frames may overtake each other. Default: false. */
+  readonly reorders?: boolean;
 }
 
 interface Held extends HeldMessage {
@@ -35,8 +38,8 @@ export class MessageInterceptor {
   #blocks: Filter<string>[] = [];
   #delays: LinkDelay[] = [];
   #held: Held[] = [];
-  /** The due time of the last delayed frame on each link. */
-  readonly #lateUntilMs = new Map<string, number>();
+  /** The delayed frames of each link. */
+  readonly #delayed = new Map<string, { readonly from: string; readonly to: string; readonly queue: DelayQueue }>();
   broker: SimulatedBroker | null = null;
   /** Called when a message is held, and again when it is delivered or dropped. */
   onHold: (message: Message, to: string, isHeld: boolean) => void = () => undefined;
@@ -66,12 +69,14 @@ export class MessageInterceptor {
   end(rule: Filter<string> | LinkDelay): void {
     this.#blocks = this.#blocks.filter((one) => one !== rule);
     this.#delays = this.#delays.filter((one) => one !== rule);
+    this.#shortenDelays();
   }
 
-  /** Removes all blocks and delays. Held messages stay held. */
+  /** Removes all blocks and delays. The messages that `hold` has caught stay held. */
   heal(): void {
     this.#blocks = [];
     this.#delays = [];
+    this.#shortenDelays();
   }
 
   /** Stops holding messages and delivers those that are held. */
@@ -102,16 +107,25 @@ export class MessageInterceptor {
 
   /** Returns true if the frame was blocked, held or delayed, in which case the broker must not deliver it. */
   intercept(transit: InTransit): boolean {
-    if (this.#blocks.length + this.#holds.length > 0) {
-      const message = this.#read(transit);
-      if (message !== null && this.#blocks.some((filter) => passes(filter, message))) return true;
-      if (message !== null && this.#holds.some((filter) => passes(filter, message))) {
-        this.#held.push({ ...message, transit });
-        this.onHold(message.content, message.to, true);
-        return true;
-      }
-    }
-    return this.#isLate(transit);
+    return this.#isBlocked(transit) || this.#isHeld(transit) || this.#isLate(transit);
+  }
+
+  #isBlocked(transit: InTransit): boolean {
+    return this.#matching(this.#blocks, transit) !== null;
+  }
+
+  #isHeld(transit: InTransit): boolean {
+    const message = this.#matching(this.#holds, transit);
+    if (message === null) return false;
+    this.#held.push({ ...message, transit });
+    this.onHold(message.content, message.to, true);
+    return true;
+  }
+
+  /** Returns the message in the frame, or null unless it passes one of `filters`. */
+  #matching(filters: readonly Filter<string>[], transit: InTransit): Omit<Held, "transit"> | null {
+    const message = filters.length === 0 ? null : this.#read(transit);
+    return message !== null && filters.some((filter) => passes(filter, message)) ? message : null;
   }
 
   #read({ from, to, frame }: InTransit): Omit<Held, "transit"> | null {
@@ -123,13 +137,29 @@ export class MessageInterceptor {
 
   #isLate(transit: InTransit): boolean {
     const { from, to } = transit;
-    const delays = this.#delays.filter((one) => one.from === from && one.to === to);
-    if (delays.length === 0) return false;
-    const link = `${from} > ${to}`;
-    const dueMs = delays.reduce((ms, { minMs, maxMs }) => ms + this.#rng.between(minMs, maxMs), this.#loop.nowMs);
-    const atMs = Math.max(dueMs, this.#lateUntilMs.get(link) ?? 0);
-    this.#lateUntilMs.set(link, atMs);
-    this.#loop.hop(atMs, () => this.broker?.forward(transit));
+    const delays = this.#delaysOf(from, to);
+    // A frame that is sent over a cut link is lost, even if the cut ends before its delay does.
+    if (delays.length === 0 || this.broker?.options.conditions.isCut(from, to)) return false;
+    const ms = delays.reduce((sum, { minMs, maxMs }) => sum + this.#rng.between(minMs, maxMs), 0);
+    this.#queueOf(from, to).add({ ms, inOrder: !delays.some(({ reorders }) => reorders) }, () => {
+      if (!this.#isBlocked(transit)) this.broker?.forward(transit);
+    });
     return true;
+  }
+
+  #delaysOf(from: string, to: string): LinkDelay[] {
+    return this.#delays.filter((one) => one.from === from && one.to === to);
+  }
+
+  #queueOf(from: string, to: string): DelayQueue {
+    const link = `${from} > ${to}`;
+    const delayed = this.#delayed.get(link) ?? { from, to, queue: new DelayQueue(this.#loop.timers) };
+    this.#delayed.set(link, delayed);
+    return delayed.queue;
+  }
+
+  #shortenDelays(): void {
+    for (const { from, to, queue } of this.#delayed.values())
+      queue.limitTo(this.#delaysOf(from, to).reduce((sum, { maxMs }) => sum + maxMs, 0));
   }
 }

@@ -163,6 +163,7 @@ export class SimulatedNode {
     });
     this.#instance = instance;
     trace.write(`${name} starts`);
+    this.onOpen();
     const node = await openNode(
       {
         nodeId: this.id,
@@ -341,6 +342,8 @@ export class SimulatedNode {
   }
 
   onTurn: () => void = () => undefined;
+  /** Called when a new instance has its host, and has not done anything yet. */
+  onOpen: () => void = () => undefined;
 
   #announced(instance: NodeInstance, { to, cause }: Announcement): void {
     const { trace, checkers } = this.#surroundings;

@@ -12,7 +12,7 @@ export function scriptClientHost({ loop, broker, rng, trace }: ScriptEnvironment
     // The prefix keeps the name apart from those of nodes and of other clients.
     const name = `client:${client}`;
     const process = new SimulatedProcess(broker, name, rng.fork(name));
-    const { host, link } = process;
+    const { host } = process;
     const traced = (what: string, perform: () => void): void => {
       trace.write(`scenario: ${name} ${what}`);
       perform();
@@ -23,8 +23,8 @@ export function scriptClientHost({ loop, broker, rng, trace }: ScriptEnvironment
       pause: () => traced("is paused", () => host.pause()),
       suspend: () => traced("is suspended", () => host.suspend()),
       resume: () => traced("resumes", () => host.resume()),
-      clog: (forMs) => traced(`is clogged for ${forMs} ms`, () => link.clog(forMs)),
-      disconnect: (forMs) => traced(`is disconnected for ${forMs} ms`, () => link.lose(NOTICED_MS, forMs)),
+      clog: (forMs) => traced(`is clogged for ${forMs} ms`, () => broker.clogHost(name, forMs)),
+      disconnect: (forMs) => traced(`is disconnected for ${forMs} ms`, () => broker.disconnectHost(name, forMs)),
       kill: async () => {
         if (host.isAlive) traced("is killed", () => process.kill(NOTICED_MS));
       },

@@ -1,20 +1,17 @@
 /** Injects a scenario's faults into the simulator. Each fault takes full effect at the instant of its line. */
 
-import type { DiskFault, Fault } from "../../faults/fault.ts";
-import { mayTakeDown, nodesOf, split, takesDown } from "../../faults/kinds-of-fault.ts";
-import { planFor } from "../../faults/node-plan.ts";
+import type { Fault } from "../../faults/fault.ts";
+import { mayTakeDown, nodesOf, split } from "../../faults/kinds-of-fault.ts";
 import { UnsupportedAction } from "../../scenario/backend.ts";
-import { diskError, unstickDisk } from "../environment/disk.ts";
 import type { SimulatedNode } from "../environment/node.ts";
 import { SimulatedClient } from "../workloads/key-client.ts";
 import type { ScriptEnvironment } from "./environment.ts";
 import { beginNetworkFault } from "./network.ts";
+import { SimulatedNodeFaults } from "./node-faults.ts";
 import type { ScriptRequests } from "./requests.ts";
 
 /** The default duration of a clog or a disconnect. */
 const CLOGGED_MS = 1_000;
-/** The time that a client needs to notice a disconnect. */
-const NOTICED_MS = 1;
 const REPLACE_AGAIN_MS = 2_000;
 const LOAD_KEYS = 5;
 const THINK_MS = 100;
@@ -23,8 +20,7 @@ const CALL_TIMEOUT_MS = 3_000;
 export class ScriptFaults {
   readonly #environment: ScriptEnvironment;
   readonly #requests: ScriptRequests;
-  /** The faults that keep a node down or affect its disk or clock. Each names one node. */
-  readonly #active = new Set<Fault<string>>();
+  readonly #nodeFaults = new Map<SimulatedNode, SimulatedNodeFaults>();
   #clients: SimulatedClient[] = [];
   #clientCount = 0;
 
@@ -35,28 +31,32 @@ export class ScriptFaults {
 
   /** With `forMs`, the fault is undone after that time. */
   async perform(fault: Fault<string>, forMs?: number): Promise<void> {
-    this.#environment.trace.write(`scenario: ${JSON.stringify(fault)}`);
-    this.#remember(fault, forMs);
+    const { trace, broker } = this.#environment;
+    trace.write(`scenario: ${JSON.stringify(fault)}`);
     switch (fault.type) {
       case "pause":
       case "suspend":
+        return this.#begin(fault, fault.forMs ?? undefined);
+      case "resume":
+        return this.#each(fault.nodes, (node) => this.#faultsOf(node).resume());
       case "clog":
+        return this.#each(fault.nodes, ({ name }) => broker.clogHost(name, fault.forMs ?? CLOGGED_MS));
       case "disconnect":
-        return this.#each(fault.nodes, (node) => this.#forAWhile(node, fault.type, fault.forMs));
+        return this.#each(fault.nodes, ({ name }) => broker.disconnectHost(name, fault.forMs ?? CLOGGED_MS));
       case "rival":
         return this.#environment.addRival(fault.as);
       case "copy":
         return this.#copy(fault.node, fault.as);
       case "drift":
-        return this.#node(fault.node).setClockRate(fault.rate);
       case "jump":
-        return this.#node(fault.node).setWall(fault.ms);
+        return this.#begin(fault, forMs);
       case "disk":
-        return this.#each(fault.nodes, (node) => this.#disk(node, fault.how));
+        if (fault.how.type !== "well") return this.#begin(fault, forMs);
+        return this.#each(fault.nodes, (node) => this.#end(node, ({ type }) => type === "disk"));
       case "corrupt":
         return this.#each(fault.nodes, (node) => corrupt(node, fault.file));
       case "broker":
-        return this.#environment.broker.restart(fault.downMs);
+        return broker.restart(fault.downMs);
       case "ofClient":
       case "slowLoop":
       case "tornWrite":
@@ -83,18 +83,34 @@ export class ScriptFaults {
       case "drop":
       case "duplicate":
         return this.#intercept(fault);
+      case "restart":
+        return this.#each(fault.nodes, (node) => this.#environment.cluster.start(node));
       default:
-        return this.#each(fault.nodes, (node) => this.#fate(node, fault.type));
+        this.#begin(fault, forMs);
+        return this.#each(fault.nodes, (node) => takeDown(node, fault.type));
     }
   }
 
-  #remember(fault: Fault<string>, forMs: number | undefined): void {
-    if (!takesDown(fault) && !["disk", "drift", "jump"].includes(fault.type)) return;
-    for (const name of nodesOf(fault)) if (this.#node(name).isUp) this.#forgetCrashes(name);
-    for (const part of split(fault)) {
-      this.#active.add(part);
-      if (forMs !== undefined) this.#environment.loop.after(forMs, () => this.#undo(part));
-    }
+  #begin(fault: Fault<string>, forMs: number | undefined): void {
+    for (const part of split(fault))
+      this.#each(nodesOf(part), (node) => {
+        this.#faultsOf(node).begin(part);
+        if (forMs !== undefined) this.#environment.loop.after(forMs, () => this.#end(node, (one) => one === part));
+      });
+  }
+
+  /** Ends the matching faults of a node. If they have taken the node down, it is restarted, unless another fault keeps it down. */
+  #end(node: SimulatedNode, which: (fault: Fault<string>) => boolean): void {
+    const faults = this.#faultsOf(node);
+    if (!faults.end(which).some(mayTakeDown) || faults.isHeldDown) return;
+    if (faults.hasLostDisk) void this.#replace(node.name);
+    else this.#environment.cluster.start(node);
+  }
+
+  #faultsOf(node: SimulatedNode): SimulatedNodeFaults {
+    const faults = this.#nodeFaults.get(node) ?? new SimulatedNodeFaults(node, this.#environment.loop.timers);
+    this.#nodeFaults.set(node, faults);
+    return faults;
   }
 
   #each(names: readonly string[], perform: (node: SimulatedNode) => void): void {
@@ -107,46 +123,9 @@ export class ScriptFaults {
     return node;
   }
 
-  #fate(node: SimulatedNode, type: "crash" | "restart" | "stop" | "wipe" | "resume" | "powerLoss"): void {
-    const { cluster } = this.#environment;
-    if (type === "crash") node.die("kill");
-    else if (type === "powerLoss") node.die("power", () => 0);
-    else if (type === "stop") node.close();
-    else if (type === "resume") node.resume();
-    else if (type === "restart") cluster.start(node);
-    else {
-      node.die("power", () => 0);
-      node.replaceDisk();
-    }
-  }
-
-  #forAWhile(node: SimulatedNode, type: "pause" | "suspend" | "clog" | "disconnect", forMs: number | null): void {
-    const { loop } = this.#environment;
-    if (type === "clog") return node.link?.clog(forMs ?? CLOGGED_MS);
-    if (type === "disconnect") return node.link?.lose(NOTICED_MS, forMs ?? CLOGGED_MS);
-    const { host } = node;
-    if (type === "pause") host?.pause();
-    else node.suspend();
-    if (forMs === null) return;
-    loop.after(forMs, () => {
-      if (node.host === host) node.resume();
-    });
-  }
-
   async #copy(name: string, as: string): Promise<void> {
     const { cluster } = this.#environment;
     cluster.start(await this.#environment.copy(this.#node(name), as));
-  }
-
-  #disk(node: SimulatedNode, how: DiskFault): void {
-    const { disk, files } = node;
-    if (how.type === "slow") disk.slowMs = how.ms;
-    else if (how.type === "stuck") disk.stuck ??= [];
-    else if (how.type === "full")
-      files.failOperation = ({ type, path }) =>
-        type === "write" && path.endsWith(".new") ? diskError("ENOSPC") : null;
-    else if (how.type === "failsFsync") files.failOperation = ({ type }) => (type === "sync" ? diskError("EIO") : null);
-    else mend(node);
   }
 
   #load(count: number): void {
@@ -162,31 +141,10 @@ export class ScriptFaults {
     });
   }
 
-  /** Undoes a fault of one node, as far as no other active fault has the same effect. */
-  #undo(fault: Fault<string>): void {
-    if (!this.#active.delete(fault)) return;
-    const [name = ""] = nodesOf(fault);
-    const node = this.#node(name);
-    const others = [...this.#active].filter((other) => nodesOf(other).includes(name));
-    const { clockRate, disk } = planFor(name, others);
-    if (fault.type === "jump") node.setWall(-fault.ms);
-    if (fault.type === "drift") node.setClockRate(clockRate);
-    if (fault.type === "disk" && disk?.type !== "stuck") mend(node);
-    if (fault.type === "disk" && disk !== null) this.#disk(node, disk);
-    if (!mayTakeDown(fault) || others.some(takesDown)) return;
-    if (fault.type === "wipe") void this.#replace(name);
-    else this.#environment.cluster.start(node);
-  }
-
   /** Tries until there is a leader that accepts the change. */
   async #replace(node: string): Promise<void> {
     const { type } = await this.#requests.admit(node);
     if (type === "refused") this.#environment.loop.after(REPLACE_AGAIN_MS, () => void this.#replace(node));
-  }
-
-  /** Forgets the faults that kept a node down before it was restarted. */
-  #forgetCrashes(name: string): void {
-    for (const fault of this.#active) if (takesDown(fault) && nodesOf(fault).includes(name)) this.#active.delete(fault);
   }
 
   #intercept(fault: Extract<Fault<string>, { type: "hold" | "release" | "deliver" | "drop" | "duplicate" }>): void {
@@ -197,10 +155,11 @@ export class ScriptFaults {
   }
 }
 
-function mend({ disk, files }: SimulatedNode): void {
-  files.failOperation = null;
-  disk.slowMs = 0;
-  unstickDisk(disk);
+function takeDown(node: SimulatedNode, type: Fault<string>["type"]): void {
+  if (type === "stop") node.close();
+  else if (type === "crash") node.die("kill");
+  else node.die("power", () => 0);
+  if (type === "wipe") node.replaceDisk();
 }
 
 /** Flips one bit in the middle of the written data of the snapshot, or of the first log segment. */

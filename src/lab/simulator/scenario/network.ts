@@ -48,9 +48,8 @@ function beginEffect(
     case "duplicate":
       return begin({ duplication: effect.chance });
     case "reorder":
-      return begin({ reordering: 1, reorderMinMs: effect.minMs, reorderMs: effect.maxMs });
     case "delay": {
-      const delay = { from, to, minMs: effect.minMs, maxMs: effect.maxMs };
+      const delay = { from, to, minMs: effect.minMs, maxMs: effect.maxMs, reorders: effect.type === "reorder" };
       interceptor.delay(delay);
       return () => interceptor.end(delay);
     }

@@ -1,0 +1,82 @@
+/**
+ * The lasting faults of one simulated node: those that keep it down or paused, and those of its disk and its clock. They combine as on a
+ * live cluster (`faults/node-plan.ts`), and those of the disk and the clock outlast a restart.
+ */
+import type { Fault } from "../../faults/fault.ts";
+import { takesDown } from "../../faults/kinds-of-fault.ts";
+import { type DiskCondition, syncDelayMs } from "../../faults/node-faults.ts";
+import { NO_FAULTS, planFor, replaces } from "../../faults/node-plan.ts";
+import { SlowLine } from "../../faults/slow-line.ts";
+import type { FaultTimers } from "../../faults/timers.ts";
+import { diskError } from "../environment/disk.ts";
+import type { SimulatedNode } from "../environment/node.ts";
+
+const halts = ({ type }: Fault<string>): boolean => type === "pause" || type === "suspend";
+
+export class SimulatedNodeFaults {
+  /** Whether the node's disk has been wiped since the node last ran. */
+  hasLostDisk = false;
+  readonly #node: SimulatedNode;
+  readonly #syncs: SlowLine;
+  #active: readonly Fault<string>[] = [];
+  /** The plan that the node's current instance follows. */
+  #applied = NO_FAULTS;
+
+  constructor(node: SimulatedNode, timers: FaultTimers) {
+    this.#node = node;
+    this.#syncs = new SlowLine(timers);
+    node.disk.line = this.#syncs;
+    node.onOpen = () => {
+      this.hasLostDisk = false;
+      this.#applied = NO_FAULTS;
+      this.end((fault) => takesDown(fault) || halts(fault));
+    };
+  }
+
+  get isHeldDown(): boolean {
+    return this.#active.some(takesDown);
+  }
+
+  /** `fault` must name only this node. The caller takes the node down, if the fault says so. */
+  begin(fault: Fault<string>): void {
+    this.#active = [...this.#active.filter((earlier) => !replaces(fault, earlier)), fault];
+    this.hasLostDisk ||= fault.type === "wipe";
+    this.#apply();
+  }
+
+  /** Ends the matching faults, and returns them. */
+  end(which: (fault: Fault<string>) => boolean): readonly Fault<string>[] {
+    const ended = this.#active.filter(which);
+    this.#active = this.#active.filter((fault) => !which(fault));
+    if (ended.some(halts) && !this.#has("suspend")) this.#node.resume();
+    this.#apply();
+    return ended;
+  }
+
+  resume(): void {
+    this.end(halts);
+  }
+
+  #has(type: Fault<string>["type"]): boolean {
+    return this.#active.some((fault) => fault.type === type);
+  }
+
+  #apply(): void {
+    const node = this.#node;
+    const plan = planFor(node.name, this.#active);
+    if (plan.clockRate !== this.#applied.clockRate) node.setClockRate(plan.clockRate);
+    if (plan.wallAheadMs !== this.#applied.wallAheadMs) node.setWall(plan.wallAheadMs - this.#applied.wallAheadMs);
+    this.#applied = plan;
+    this.#setDisk(plan.disk);
+    if (this.#has("suspend") && node.host?.isSuspended === false) node.suspend();
+    if (this.#has("pause")) node.host?.pause();
+  }
+
+  #setDisk(disk: DiskCondition): void {
+    this.#node.files.failOperation = ({ type, path }) => {
+      if (disk.full && type === "write" && path.endsWith(".new")) return diskError("ENOSPC");
+      return disk.failsFsync && type === "sync" ? diskError("EIO") : null;
+    };
+    this.#syncs.setDelay(syncDelayMs(disk));
+  }
+}

@@ -1,0 +1,56 @@
+/** What `cluster.faults` lists is what acts on a live cluster, and nothing acts after its end. */
+import { expect, test } from "vitest";
+import { faultText } from "../../../src/lab/faults/write-fault.ts";
+import { playLive } from "../../../src/lab/scenario/live/backend.ts";
+import { STEADY } from "../../support/live-cluster.ts";
+import { ended, faultBench, nobody } from "./bench.ts";
+import { COMBINATIONS, combinationScenario } from "./combinations.ts";
+
+/** A fault with a short duration could end before a busy host has checked it, so those cases are left to the simulator. */
+const UNTIMED = Object.entries(COMBINATIONS).filter(([, lines]) => !lines.includes("for 2s"));
+
+test.each(UNTIMED)("%s", async (_, lines) => {
+  const { failure } = await playLive(combinationScenario(lines), { nats: null, broker: "embedded", seed: 1 });
+  expect(failure).toBeNull();
+});
+
+test("a replaced fault leaves the list with an event, and faults of other kinds and nodes stay", async () => {
+  const { cluster, events } = await faultBench({ timing: STEADY });
+  await cluster.inject({ type: "disk", nodes: ["n1", "n2"], how: { type: "slow", ms: 1 } });
+  await cluster.node("n1").disk("full");
+  await cluster.node("n1").disk("slow", { ms: 2 });
+  const listed = cluster.faults.map(({ fault }) => faultText(fault));
+  expect(listed).toEqual(["disk n2 slow 1ms", "disk n1 full", "disk n1 slow 2ms"]);
+  expect(events.filter(ended("disk"))).toMatchObject([{ statement: "disk n1 slow 1ms" }]);
+});
+
+test("a crash without options is listed, outlasts a shorter one, and leaves the list when the node restarts", async () => {
+  const { cluster, followers, event } = await faultBench({ timing: STEADY });
+  const node = cluster.node(followers[0] ?? nobody());
+  await node.crash();
+  await node.crash(1);
+  await event(ended("crash"));
+  await cluster.waitForSync({ timeoutMs: "1m" });
+  expect([node.running, cluster.faults]).toMatchObject([false, [{ fault: { type: "crash" }, endsAtMs: null }]]);
+  await node.restart();
+  expect(cluster.faults).toEqual([]);
+});
+
+test("a broker restart is listed until heal ends it, and its call then resolves", async () => {
+  const { cluster, putMs } = await faultBench();
+  const restarted = cluster.broker.restart("1h");
+  expect(cluster.faults).toMatchObject([{ fault: { type: "broker" } }]);
+  await cluster.heal();
+  await restarted;
+  expect(cluster.faults).toEqual([]);
+  await putMs();
+});
+
+test("heal ends a busy period of the event loop that is under way", async () => {
+  const { cluster, followers, event } = await faultBench({ timing: STEADY, hungAfterMs: 200 });
+  const node = cluster.node(followers[0] ?? nobody());
+  await node.slow({ busyMs: "1m", everyMs: "1m" });
+  await event((one) => one.type === "nodeHung" && one.node === node.id);
+  await cluster.heal();
+  await cluster.waitForSync({ timeoutMs: "30s" });
+});

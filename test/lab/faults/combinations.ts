@@ -1,0 +1,32 @@
+/**
+ * Scenarios in which faults overlap or end, for both backends. One follower is down, so a write needs the other one, `f`. The election
+ * timeout is so long that no fault here causes an election.
+ */
+import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
+
+const BLOCKED = "begin put a 1; expect write a unacknowledged for 1s";
+const RELEASED = "wait write a acknowledged within 8s";
+
+export const COMBINATIONS: Record<string, string> = {
+  "a slow disk does not lift a stuck one": `disk f stuck; disk f slow 5ms; ${BLOCKED}; disk f well; ${RELEASED}`,
+  "the end of a full disk does not lift a stuck one": `disk f stuck; disk f full 100ms; ${BLOCKED}`,
+  "a replaced slow disk does not come back": `disk f slow 1m; disk f slow 5ms for 100ms; wait 300ms; put a 1`,
+  "a repaired disk does not come back": `disk f stuck; disk f well; disk f slow 5ms for 100ms; wait 300ms; put a 1`,
+  "an fsync goes on when the slow disk ends": `disk f slow 1m for 2s; ${BLOCKED}; ${RELEASED}`,
+  "a delay ends with heal": `link all > f delay 1m; ${BLOCKED}; heal; ${RELEASED}`,
+  "a reordering ends after its time": `link all > f reorder 1m..2m for 2s; ${BLOCKED}; ${RELEASED}`,
+  "a short pause does not end a long one": `pause f for 1m; pause f for 100ms; ${BLOCKED}; resume f; ${RELEASED}`,
+  "a short clog does not end a long one": `clog f for 2s; clog f for 100ms; ${BLOCKED}; ${RELEASED}`,
+  "a long disconnect outlasts a short one": `disconnect f for 100ms; disconnect f for 2s; ${BLOCKED}; ${RELEASED}`,
+  "a long broker restart outlasts a short one": `broker restart for 200ms; broker restart for 2s; ${BLOCKED}`,
+  "a short pause of a client does not end a long one":
+    "client c; pause c for 1m; pause c for 100ms; begin c locks x; expect c does not hold x for 1s; resume c; wait c holds x",
+};
+
+export const combinationScenario = (lines: string) =>
+  parseScenario(
+    `cluster of 3, election timeout 5s..6s; wait leader within 20s; put a 0; crash follower; let f be follower; ${lines}`.replaceAll(
+      "; ",
+      "\n",
+    ),
+  );
