@@ -1,12 +1,18 @@
 /** The worker thread in which `startCluster` runs a node: the node of `raft-node.ts`, with ports that accept faults. */
+
+import { types } from "node:util";
 import { workerData } from "node:worker_threads";
 import { FreezeCell } from "../src/lab/cluster/freeze-cell.ts";
-import type { FaultApi, LabEvent, LabWorkerData, TraceApi } from "../src/lab/cluster/lab-protocol.ts";
+import type { FaultApi, LabEvent, LabWorkerData, ReplicaApi, TraceApi } from "../src/lab/cluster/lab-protocol.ts";
+import { digestsOf } from "../src/lab/cluster/replica-digests.ts";
 import { sharedClockMs } from "../src/lab/dashboard/shared-clock.ts";
 import { FaultPorts } from "../src/lab/faults/fault-ports.ts";
 import { type NodeEnvironment, realEnvironment } from "../src/lib/node/environment.ts";
 import { serveNode } from "../src/lib/node/worker/serve-node.ts";
+import type { Replica } from "../src/lib/operations/diagnostics/divergence/compared-state.ts";
 import type { TraceObserver, Tracing } from "../src/lib/operations/diagnostics/trace/tracing.ts";
+
+const MESSAGE_CHARACTERS_MAX = 1024;
 
 const data: LabWorkerData = workerData;
 const { clusterName, nodeId, interruptions } = data;
@@ -37,8 +43,36 @@ const traceApi: TraceApi = {
   inspect: () => tracing?.inspect() ?? null,
 };
 
+let replica: Replica | null = null;
+let announcement = "";
+let announcedByAll = "";
+
+const replicaApi: ReplicaApi = {
+  digests: async (withinMs) => (replica === null ? [] : digestsOf(replica, withinMs, realEnvironment.clock)),
+  announcement: () => announcement,
+  setAnnouncedByAll(shared) {
+    announcedByAll = shared;
+  },
+};
+
+/** Other thrown values have no stack. The message is cut, because it may quote a whole command. */
+function reportHandlerError(handler: string, thrown: unknown): void {
+  if (!types.isNativeError(thrown)) return;
+  const message = String(thrown.message).slice(0, MESSAGE_CHARACTERS_MAX);
+  const stack = String(thrown.stack).replace(thrown.message, () => message);
+  emit({ type: "handlerError", error: { handler, name: String(thrown.name), message, stack } });
+}
+
 const environment: NodeEnvironment = {
   ...realEnvironment,
+  onHandlerError: reportHandlerError,
+  announcedByAll: () => announcedByAll,
+  onState({ preferences }) {
+    announcement = preferences.commands ?? "";
+  },
+  onReplica(opened) {
+    replica = opened;
+  },
   onTracing(opened) {
     tracing = opened;
     // A page that opens later can then replay the first election.
@@ -46,4 +80,4 @@ const environment: NodeEnvironment = {
   },
 };
 
-serveNode(data, ports.over(environment), { ...faultApi, ...traceApi });
+serveNode(data, ports.over(environment), { ...faultApi, ...traceApi, ...replicaApi });

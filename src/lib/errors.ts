@@ -134,6 +134,8 @@ export type ErrorCode =
    * handler that `values.step` names.
    */
   | "NOT_DETERMINISTIC"
+  /** `waitForSync` has found that the nodes in `values.nodes` hold different states at `values.index`. Make the state machine deterministic. */
+  | "STATE_DIVERGED"
   /** `simulate` has found a failure, whose story is in the message. Pass `values.seed` as the option `seed` to repeat it. */
   | "SIMULATION_FAILED"
   /**
@@ -189,7 +191,10 @@ export type ErrorCode =
    * with `graft limits set`. The limit `memory` means that the memory alarm is raised: delete keys, or give the nodes more memory.
    */
   | "LIMIT_EXCEEDED"
-  /** The nodes in `values.nodes` do not support the request yet. Nothing was executed. Upgrade those nodes. */
+  /**
+   * The nodes in `values.nodes` have not announced that they support the request. Nothing was executed. Upgrade those nodes, or bring
+   * them back if they do not answer.
+   */
   | "FEATURE_NOT_ENABLED"
   /** The namespace `values.namespace` does not exist, or is being deleted. Nothing was executed. Check the name, or create it. */
   | "UNKNOWN_NAMESPACE"

@@ -46,6 +46,7 @@ const ERRORS: Readonly<Record<ErrorCode, ErrorValues>> = {
   HOOK_FAILED: { reason: "not a function" },
   STORAGE_FAILED: { reason: "EIO" },
   DISK_FULL: { reason: "ENOSPC" },
+  STATE_DIVERGED: { index: 7, nodes: "n1, n3 | n2" },
   APPLY_FAILED: { index: 7, reason: "division by zero" },
   DUPLICATE_ID: { node: "n1" },
   NODE_STOPPED: { node: "n1" },

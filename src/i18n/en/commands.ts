@@ -362,6 +362,8 @@ export const EN = {
   "error.TIMED_OUT": "the operation timed out.",
   "error.INVARIANT_BROKEN":
     "a node violated one of its invariants and stopped ({reason}). This is a bug; please report it.",
+  "error.STATE_DIVERGED":
+    "The nodes hold different states at index {index}: {nodes}. Check that the state machine is deterministic.",
   "error.APPLY_FAILED":
     "the state machine failed on entry {index} ({reason}); the node has stopped rather than diverge.",
   "error.SNAPSHOT_FAILED":
@@ -396,7 +398,8 @@ export const EN = {
   "error.LIMIT_EXCEEDED":
     "The limit {limit} allows {allowed}, and the request needs {value}. Nothing was changed. The operator can raise it with graft limits set.",
   "error.tooManyNamespaces": "A cluster has at most {allowed} namespaces besides default. Nothing was changed.",
-  "error.FEATURE_NOT_ENABLED": "These nodes do not support the request yet: {nodes}. Upgrade them. ({reason})",
+  "error.FEATURE_NOT_ENABLED":
+    "These nodes do not support the request yet: {nodes}. Upgrade them, or bring them back if they do not answer. ({reason})",
   "error.UNCERTAIN":
     "the outcome is not known: the command may have been executed, or may still be executed later ({reason}).",
   "error.CLIENT_CLOSED": "the client was closed; nothing was executed.",

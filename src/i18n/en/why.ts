@@ -1,4 +1,4 @@
-/** English messages that explain leader changes and node failures. */
+/** English messages that explain leader changes, node failures and a test's run. */
 export const WHY_EN = {
   "why.leads": "{leader} leads term {term}: {cause}",
   "why.refined": "updated reason why {leader} leads term {term}: {cause}",
@@ -31,5 +31,18 @@ export const WHY_EN = {
   "line.nodeAnswers": "{node} answers again, after {time}",
   "line.nodeGivenUp": "{node} will not be restarted: {error}",
   "line.brokerDied": "the NATS server has died and is being restarted: {reason}",
+  "timeline.omitted": "({count} earlier {count|entry is|entries are} left out)",
+  "timeline.handlerThrew": "{node}: the state machine's handler {handler} threw",
+  "timeline.claimLost": "client {client} lost {name}: {cause}",
+  "timeline.claimsLost": "client {client} lost {count} claims ({names}): {cause}",
+  "timeline.loss.notRenewed": "its lease was not renewed in time",
+  "timeline.loss.disconnected": "a fault ended its lease or its connection",
+  "timeline.loss.unconfirmed": "the cluster did not confirm its lease",
+  "timeline.loss.ended": "the cluster ended its lease",
+  "timeline.waitsLeader": "waitForLeader has waited {time} for a leader",
+  "timeline.waitsSuccessor": "waitForLeader has waited {time} for a leader other than {nodes}",
+  "timeline.waitsCommit": "waitForSync has waited {time} for a leader that reaches a majority",
+  "timeline.waitsApply": "waitForSync has waited {time} for {nodes} to apply index {index}",
+  "timeline.closed": "the cluster was closed",
   "table.hung": "hung",
 } as const;

@@ -340,6 +340,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "error.NOT_LEADER": "只有领导者能执行此操作；未作任何改动。",
   "error.TIMED_OUT": "在限定时间内没有等到结果。",
   "error.INVARIANT_BROKEN": "节点违反了自身的不变式（{reason}），已停止。这是程序缺陷，请反馈给我们。",
+  "error.STATE_DIVERGED": "各节点在索引 {index} 处的状态不一致：{nodes}。请检查状态机是否具有确定性。",
   "error.APPLY_FAILED": "状态机在执行第 {index} 条日志时出错（{reason}）；为避免状态分歧，节点已停止。",
   "error.SNAPSHOT_FAILED": "状态机没有给出快照（{reason}）；节点继续运行，但日志会不断增长。请修正状态机，然后重启。",
   "error.OVERLOADED": "集群暂不接受命令（{reason}）；命令没有执行。",
@@ -363,7 +364,8 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "error.LIMIT_EXCEEDED":
     "限额 {limit} 为 {allowed}，而该请求需要 {value}。未做任何更改。运维人员可以用 graft limits set 调高它。",
   "error.tooManyNamespaces": "除 default 外，一个集群最多有 {allowed} 个命名空间。未做任何更改。",
-  "error.FEATURE_NOT_ENABLED": "以下节点尚不支持该请求：{nodes}。请先升级这些节点。（{reason}）",
+  "error.FEATURE_NOT_ENABLED":
+    "以下节点尚不支持该请求：{nodes}。请先升级这些节点；如果它们没有响应，请先让它们恢复。（{reason}）",
   "error.UNCERTAIN": "结果未知：命令可能已经执行，也可能稍后才会执行（{reason}）。",
   "error.CLIENT_CLOSED": "客户端已关闭，命令没有执行。",
   "error.namespaceUnserved":

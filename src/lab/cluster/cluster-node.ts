@@ -13,6 +13,7 @@ import type { NodeInspection } from "../../lib/operations/diagnostics/trace/trac
 import { within } from "../../lib/platform/deadline.ts";
 import type { Index, NodeId } from "../../lib/raft/core/types.ts";
 import type { ClientResponse } from "../../lib/raft/ports/client-listener.ts";
+import type { StateDigest } from "../../lib/raft/ports/divergence.ts";
 import { byteStringOf } from "../../lib/store/keys/bytes.ts";
 import { encodeQuery } from "../../lib/store/keys/format.ts";
 import type { InjectOptions } from "../faults/active-fault.ts";
@@ -30,7 +31,8 @@ import {
   signedDurationOf,
 } from "./faults/fault-api.ts";
 import type { FaultyNode } from "./faults/faulty-cluster.ts";
-import { LabWorker } from "./lab-worker.ts";
+import type { HandlerError } from "./lab-protocol.ts";
+import { LabWorker, type LabWorkerHooks } from "./lab-worker.ts";
 
 export type Inject = (fault: Fault<NodeId>, options?: InjectOptions) => Promise<void>;
 
@@ -55,6 +57,7 @@ export interface ClusterNodeHooks extends Omit<NodeHooks, "spawn"> {
   readonly onCrashed: (id: NodeId) => void;
   /** Called when the node's worker is about to exit in the middle of a write. */
   readonly onTorn: (id: NodeId) => void;
+  readonly onHandlerError: (id: NodeId, error: HandlerError) => void;
 }
 
 /**
@@ -66,11 +69,18 @@ export interface ClusterNodeHooks extends Omit<NodeHooks, "spawn"> {
 export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
   readonly #hooks: ClusterNodeHooks;
   #faults: NodeFaults = NO_FAULTS;
+  #announcedByAll = "";
 
   /** @internal */
   constructor(options: NodeWorkerOptions, natsServers: () => Promise<readonly string[]>, hooks: ClusterNodeHooks) {
-    const onTorn = (): void => hooks.onTorn(options.nodeId);
-    super(options, natsServers, { ...hooks, spawn: (settings, onEvent) => new LabWorker(settings, onEvent, onTorn) });
+    const workerHooks: LabWorkerHooks = {
+      onTorn: () => hooks.onTorn(options.nodeId),
+      onHandlerError: (error) => hooks.onHandlerError(options.nodeId, error),
+    };
+    super(options, natsServers, {
+      ...hooks,
+      spawn: (settings, onEvent) => new LabWorker(settings, onEvent, workerHooks),
+    });
     this.#hooks = hooks;
   }
 
@@ -254,6 +264,22 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
     return response.type === "ok" ? response.index : null;
   }
 
+  /** See `ReplicaApi`. @internal */
+  digests(withinMs: number): Promise<StateDigest[]> {
+    return this.worker.call((api) => api.digests(withinMs));
+  }
+
+  /** @internal */
+  announcement(): Promise<string> {
+    return this.worker.call((api) => api.announcement());
+  }
+
+  /** Also applies to the node's later workers. @internal */
+  async setAnnouncedByAll(announcement: string): Promise<void> {
+    this.#announcedByAll = announcement;
+    await this.worker.call((api) => api.setAnnouncedByAll(announcement)).catch(() => undefined);
+  }
+
   /** For the fault injector. @internal */
   freeze(forMs: number | null): Promise<void> {
     return this.worker.freeze(forMs);
@@ -277,6 +303,7 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
   /** A new worker receives the active faults before any other call. @internal */
   protected override onRespawn(): void {
     if (this.#faults !== NO_FAULTS) void this.#sendFaults();
+    if (this.#announcedByAll !== "") void this.setAnnouncedByAll(this.#announcedByAll);
   }
 
   /** The wait is bounded. A worker that hangs receives the faults as soon as it resumes. */

@@ -6,11 +6,12 @@
  */
 
 import { join } from "node:path";
+import { LANGUAGES } from "../../i18n/language.ts";
 import { checkFunction } from "../../lib/client/calls/arguments.ts";
 import { checkAbortSignals } from "../../lib/client/calls/signals.ts";
-import { type ConnectOptions, connect } from "../../lib/client/connect.ts";
-import type { Graft } from "../../lib/client/graft.ts";
-import { GraftError, optionalOptions } from "../../lib/errors.ts";
+import { type ConnectOptions, connectWith } from "../../lib/client/connect.ts";
+import { Graft, graftDepsOver } from "../../lib/client/graft.ts";
+import { GraftError, invalidOption, optionalOptions } from "../../lib/errors.ts";
 import { toStderr } from "../../lib/node/json-log.ts";
 import { preferencesOf } from "../../lib/node/options.ts";
 import type { WorkerExit } from "../../lib/node/worker/node-worker.ts";
@@ -20,13 +21,13 @@ import type { Why } from "../../lib/operations/diagnostics/leader-change/explain
 import { within } from "../../lib/platform/deadline.ts";
 import { callIsolated } from "../../lib/platform/isolated-callback.ts";
 import { closedForCaller } from "../../lib/platform/running-jobs.ts";
-import { namingCluster } from "../../lib/platform/timeouts.ts";
-import { warnOfIgnored } from "../../lib/platform/unknown-options.ts";
+import { checkOptionNames, warnOfIgnored } from "../../lib/platform/unknown-options.ts";
 import type { Cause } from "../../lib/raft/core/effect.ts";
 import type { NodeId, Timing } from "../../lib/raft/core/types.ts";
 import type { NatsAccess } from "../../lib/raft/ports/nats.ts";
 import type { ActiveFault, InjectOptions } from "../faults/active-fault.ts";
 import type { Fault } from "../faults/fault.ts";
+import { faultText } from "../faults/write-fault.ts";
 import { type BrokerHandle, openBroker } from "./broker-handle.ts";
 import { ClusterClient } from "./clients/cluster-client.ts";
 import { ClusterClients } from "./clients/cluster-clients.ts";
@@ -46,10 +47,13 @@ import {
 import { FaultInjector } from "./faults/fault-injector.ts";
 import { faultyCluster } from "./faults/faulty-cluster.ts";
 import { byNumber } from "./formation.ts";
+import { HandlerStacks } from "./handler-stacks.ts";
+import type { HandlerError } from "./lab-protocol.ts";
 import { LeaderWatch } from "./leader-watch.ts";
 import { MembershipManager } from "./membership.ts";
 import { type CheckedOptions, type ClusterOptions, checkOptions, SIZE_DEFAULT } from "./options.ts";
 import { startNodes } from "./start-up.ts";
+import { RunTimeline } from "./text/run-timeline.ts";
 import { ClusterWaits } from "./waits.ts";
 import { WorkerMonitor } from "./worker-monitor.ts";
 
@@ -93,6 +97,8 @@ export class Cluster {
   readonly #faults: FaultInjector;
   readonly #membership: MembershipManager;
   readonly #waits: ClusterWaits;
+  readonly #timeline = new RunTimeline();
+  readonly #handlerStacks = new HandlerStacks();
   #closing: Promise<void> | null = null;
   /** Aborted when the cluster starts to close. No node is started and no leader is awaited after that. */
   readonly #ending = new AbortController();
@@ -116,6 +122,8 @@ export class Cluster {
     );
     this.#faults = faults;
     this.#waits = new ClusterWaits({
+      clusterName: options.name,
+      timeline: this.#timeline,
       nodes,
       leaders: this.#leaders,
       faults: () => faults.faults,
@@ -157,8 +165,15 @@ export class Cluster {
     clients.check(name, "line");
     return new ClusterClient(name, {
       inject: (fault, options) => this.inject(fault, options),
-      expire: () => clients.expire(name),
-      failNextWrite: (executed) => clients.failNextWrite(name, executed),
+      expire: async () => {
+        clients.check(name, "session");
+        this.#timeline.struck(`expire client ${name}`);
+        await clients.expire(name);
+      },
+      failNextWrite: (executed) => {
+        clients.failNextWrite(name, executed);
+        this.#timeline.struck(`fail next write of client ${name} (executed: ${executed})`);
+      },
     });
   }
 
@@ -197,17 +212,33 @@ export class Cluster {
   waitForLeader(
     options: { readonly not?: NodeId | readonly NodeId[] | null; readonly timeoutMs?: Duration } = {},
   ): Promise<NodeId> {
-    return this.#waits.forLeader(options).catch(namingCluster(this.name));
+    return this.#waits.forLeader(options);
   }
 
   /**
    * Resolves once all running nodes have applied what was committed at the call. It needs a leader, and also waits for nodes that are
-   * isolated or paused. `timeoutMs` defaults to 10,000.
-   * @throws GraftError TIMED_OUT, CLUSTER_STOPPED
+   * isolated or paused. It then compares the states of the nodes that are at the same index, if the time allows: the store, and a state
+   * machine with canonical snapshots. `timeoutMs` defaults to 10,000.
+   * @throws GraftError TIMED_OUT, STATE_DIVERGED, CLUSTER_STOPPED
    * @example await cluster.heal(); await cluster.waitForSync();
    */
   waitForSync(options: { readonly timeoutMs?: Duration } = {}): Promise<void> {
-    return this.#waits.forSync(options).catch(namingCluster(this.name));
+    return this.#waits.forSync(options);
+  }
+
+  /**
+   * Returns what has happened, as lines of text: faults and their ends, leader changes with their causes, nodes that started and stopped,
+   * errors of the state machine, the claims that the clients of `connect` lost, and the waits that are pending. It keeps the last 1000
+   * entries, and also works after `close`. `language` defaults to "en".
+   * @throws GraftError INVALID_OPTION
+   * @example console.log(cluster.timeline());
+   */
+  timeline(options?: { readonly language?: "en" | "zh" }): string {
+    const given = optionalOptions("options", options, "an object with language");
+    checkOptionNames("timeline", given, ["language"]);
+    const { language = "en" } = given;
+    if (!LANGUAGES.includes(language)) throw invalidOption("language", language, LANGUAGES.join(" or "));
+    return this.#timeline.text(language);
   }
 
   /** Opens all nodes, forms a new cluster or finds the existing one, and starts its members. @internal */
@@ -271,6 +302,7 @@ export class Cluster {
     if (fault?.type === "ofClient")
       this.#namedClients.check(fault.client, fault.how?.type === "pause" ? "session" : "line");
     await this.#faults.inject(fault, injectOptions(forMs, options));
+    if (fault.type === "corrupt") this.#timeline.struck(faultText(fault));
   }
 
   /**
@@ -283,7 +315,7 @@ export class Cluster {
     return this.#faults.heal();
   }
 
-  /** The faults that have not ended. */
+  /** The faults that are in effect. A fault leaves the list when it ends, or when a later one replaces it. */
   get faults(): readonly ActiveFault[] {
     return this.#faults.faults;
   }
@@ -365,8 +397,13 @@ export class Cluster {
       warnOfIgnored("cluster", `the cluster's name is ${this.name}`);
     const all = { ...(await this.access()).nats, ...given, cluster: this.name };
     const { name } = all;
-    const graft = await (name === undefined ? connect(all) : this.#namedClients.connect({ ...all, name }));
+    const onRejection = this.#handlerStacks.addCause;
+    const graft = await (name === undefined
+      ? connectWith(all, (deps) => new Graft({ ...graftDepsOver(deps), onRejection }))
+      : this.#namedClients.connect({ ...all, name }, onRejection));
     this.#clients.add(graft);
+    const label = name ?? `#${this.#clients.size}`;
+    graft.on("claimLost", (loss) => this.#timeline.claimLost(label, loss));
     return graft;
   }
 
@@ -424,6 +461,7 @@ export class Cluster {
   #beginEnd(): void {
     const { name } = this;
     const reason = new GraftError("CLUSTER_STOPPED", `the cluster ${name} has been closed`, { name });
+    this.#timeline.close();
     this.#ending.abort(reason);
     this.#leaders.close(reason);
     this.#monitor.close();
@@ -456,6 +494,10 @@ export class Cluster {
       isDiskFull: (id: NodeId) => this.#isDiskFull(id),
       onCrashed: (id: NodeId) => this.#faults.nodeCrashed(id),
       onTorn: (id: NodeId) => this.#faults.writeTorn(id),
+      onHandlerError: (id: NodeId, error: HandlerError) => {
+        this.#handlerStacks.remember(error);
+        this.#timeline.handlerThrew(id, error);
+      },
       ending: this.#ending.signal,
     };
     return new ClusterNode(options, servers, hooks);
@@ -491,12 +533,13 @@ export class Cluster {
   #stopped(node: NodeId, error: PlainError | null, end: WorkerExit): void {
     this.#leaders.forget(node);
     this.#lastCauses.delete(node);
-    this.#emit({ type: "nodeStopped", node, error });
+    this.#emit({ type: "nodeStopped", node, error: error && this.#handlerStacks.withStack(error) });
     // A node that a fault keeps down is restarted when the fault ends, and not by the monitor.
     this.#monitor.ended(node, error, this.#faults.holdsDown(node) ? { ...end, how: "terminated" } : end);
   }
 
   readonly #emit = (event: ClusterEvent): void => {
+    this.#timeline.observe(event);
     callIsolated(() => this.#options.onEvent?.(event));
     for (const listener of this.#listeners) callIsolated(() => listener(event));
   };

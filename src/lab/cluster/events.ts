@@ -10,7 +10,7 @@ export interface EventError {
   readonly code: ErrorCode;
   readonly message: string;
   readonly values: ErrorValues;
-  /** The stack of the exception, if a worker died of one. */
+  /** The stack of the exception, if a worker died of one or the state machine threw one. */
   readonly stack?: string;
 }
 

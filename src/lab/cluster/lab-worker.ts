@@ -3,19 +3,24 @@ import { NodeWorker, type NodeWorkerOptions } from "../../lib/node/worker/node-w
 import type { NodeApi, NodeEvent } from "../../lib/node/worker/protocol.ts";
 import { interruptBusyLoop, newInterruptions } from "../faults/busy-loop.ts";
 import { FreezeCell, newFreezeBuffer } from "./freeze-cell.ts";
-import type { FaultApi, LabEvent, TraceApi } from "./lab-protocol.ts";
+import type { FaultApi, HandlerError, LabEvent, ReplicaApi, TraceApi } from "./lab-protocol.ts";
 import { threadStarts } from "./memory.ts";
 
-export class LabWorker extends NodeWorker<NodeApi & FaultApi & TraceApi> {
+export interface LabWorkerHooks {
+  /** Called when the worker is about to exit in the middle of a write. */
+  readonly onTorn?: () => void;
+  readonly onHandlerError?: (error: HandlerError) => void;
+}
+
+export class LabWorker extends NodeWorker<NodeApi & FaultApi & TraceApi & ReplicaApi> {
   readonly #freezeCell: FreezeCell;
   readonly #interruptions: Int32Array;
   readonly #onStarted: () => void;
-  readonly #onTorn: () => void;
+  readonly #hooks: LabWorkerHooks;
   #freezing: Promise<void> = Promise.resolve();
   #onFreezing: () => void = () => undefined;
 
-  /** `onTorn` is called when the worker is about to exit in the middle of a write. */
-  constructor(options: NodeWorkerOptions, onEvent: (event: NodeEvent) => void, onTorn: () => void = () => undefined) {
+  constructor(options: NodeWorkerOptions, onEvent: (event: NodeEvent) => void, hooks: LabWorkerHooks = {}) {
     const freeze = newFreezeBuffer();
     const interruptions = newInterruptions();
     const onStarted = threadStarts();
@@ -23,7 +28,7 @@ export class LabWorker extends NodeWorker<NodeApi & FaultApi & TraceApi> {
     this.#freezeCell = new FreezeCell(freeze);
     this.#interruptions = interruptions;
     this.#onStarted = onStarted;
-    this.#onTorn = onTorn;
+    this.#hooks = hooks;
     void this.ended.then(onStarted);
   }
 
@@ -51,7 +56,8 @@ export class LabWorker extends NodeWorker<NodeApi & FaultApi & TraceApi> {
   protected override handle(event: LabEvent): void {
     if (event.type === "started") this.#onStarted();
     if (event.type === "freezing") this.#onFreezing();
-    else if (event.type === "torn") this.#onTorn();
+    else if (event.type === "torn") this.#hooks.onTorn?.();
+    else if (event.type === "handlerError") this.#hooks.onHandlerError?.(event.error);
     else super.handle(event);
   }
 }

@@ -90,8 +90,11 @@ export async function formationByLeader(leaders: Leaders, timeoutMs: number): Pr
   }
 }
 
-const uncertain = (last: Error): GraftError =>
-  new GraftError("UNCERTAIN", `the change of members may yet commit: ${last.message}`, { reason: last.message });
+/** The reason leaves out the timeline with which the message of a wait ends. */
+function uncertain({ message }: Error): GraftError {
+  const [reason = ""] = message.split("\n");
+  return new GraftError("UNCERTAIN", `the change of members may yet commit: ${message}`, { reason });
+}
 
 /**
  * Waits for a leader while a change is in doubt.

@@ -53,7 +53,17 @@ export async function startNodes({ nodes, folder, options, servers, emit }: Star
     nodes.all.filter(({ id }) => opened.get(id)?.formation === null).map((node) => node.form(formation)),
   );
   await allOrFirstError(nodes.all.map((node) => node.start()));
+  if (options.stateMachine !== undefined) await shareAnnouncement(nodes.all);
   return wipedMembers(formation, opened);
+}
+
+/**
+ * A typed command needs the announcement of every member, and a test may break one before a leader has heard from all. So if all nodes
+ * have loaded the same commands, each of them is told so now.
+ */
+async function shareAnnouncement(nodes: readonly ClusterNode[]): Promise<void> {
+  const [first = "", ...others] = await Promise.all(nodes.map((node) => node.announcement().catch(() => "")));
+  if (others.every((other) => other === first)) await Promise.all(nodes.map((node) => node.setAnnouncedByAll(first)));
 }
 
 /** All nodes request the same lease, so the cluster changes to it, unless the feature level is held at 1. */

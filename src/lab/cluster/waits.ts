@@ -1,4 +1,7 @@
-/** The waits of a test: for a leader, and for all nodes to catch up. A wait that times out describes the nodes and the faults. */
+/**
+ * The waits of a test: for a leader, and for all nodes to catch up. A wait that fails describes the nodes and the faults, and ends with
+ * the last lines of the timeline.
+ */
 import { setTimeout as sleep } from "node:timers/promises";
 import { GraftError, invalidOption, isGraftError, isRecord } from "../../lib/errors.ts";
 import { unknownNode } from "../../lib/node/worker/node-handle.ts";
@@ -11,13 +14,18 @@ import { faultText } from "../faults/write-fault.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import type { ClusterNodes } from "./cluster-nodes.ts";
 import type { LeaderWatch } from "./leader-watch.ts";
+import { divergenceIn, type NodeDigest } from "./replica-digests.ts";
+import type { RunTimeline, WaitText } from "./text/run-timeline.ts";
 
 const TIMEOUT_DEFAULT_MS = 10_000;
 const POLL_MS = 5;
+const LAST_ENTRIES = 20;
 /** A healthy node returns its report within this time. */
 const REPORT_MS = 500;
 
 export interface ClusterWaitsDeps {
+  readonly clusterName: string;
+  readonly timeline: RunTimeline;
   readonly nodes: ClusterNodes;
   readonly leaders: LeaderWatch;
   readonly faults: () => readonly ActiveFault[];
@@ -35,32 +43,66 @@ export class ClusterWaits {
     checkOptionNames("waitForLeader", options, ["timeoutMs", "not"]);
     const timeoutMs = timeoutOf(options);
     const excluded = this.#checkedIds(isRecord(options) ? options.not : null);
-    const leader = await this.#deps.leaders.wait(timeoutMs, excluded);
+    const nodes = excluded.join(", ");
+    const text: WaitText = (translate, time) =>
+      nodes === ""
+        ? translate("timeline.waitsLeader", { time })
+        : translate("timeline.waitsSuccessor", { time, nodes });
+    const leader = await this.#deps.timeline.waiting(text, this.#deps.leaders.wait(timeoutMs, excluded));
     if (leader !== null) return leader;
-    throw await this.#timedOut(
-      excluded.length === 0 ? "no leader" : `no leader other than ${excluded.join(", ")}`,
-      timeoutMs,
-    );
+    throw await this.#timedOut(nodes === "" ? "no leader" : `no leader other than ${nodes}`, timeoutMs);
   }
 
   async forSync(options: unknown): Promise<void> {
     checkOptionNames("waitForSync", options, ["timeoutMs"]);
     const timeoutMs = timeoutOf(options);
-    const { nodes, ending } = this.#deps;
+    const deadlineMs = performance.now() + timeoutMs;
+    await this.#untilAllApplied(timeoutMs);
+    const divergence = divergenceIn(await this.#digests(deadlineMs - performance.now()));
+    if (divergence !== null) throw this.#withTimeline(divergence);
+  }
+
+  async #untilAllApplied(timeoutMs: number): Promise<void> {
+    const { nodes, timeline, ending } = this.#deps;
     let isOver = false;
     const keepsWaiting = (): boolean => !isOver && !ending.aborted;
-    let problem = "no leader confirmed the commit index";
+    /** Both stay as they were when the wait ended. */
+    let index: Index | null = null;
+    let behind: readonly NodeId[] = [];
     const sync = async (): Promise<void> => {
-      const index = await this.#commitIndex(keepsWaiting);
-      if (index === null) return;
-      problem = `not all running nodes applied index ${index}`;
-      await Promise.all(nodes.all.map((node) => untilApplied(node, index, keepsWaiting)));
+      const committed = await this.#commitIndex(keepsWaiting);
+      if (committed === null || !keepsWaiting()) return;
+      index = committed;
+      behind = nodes.ids;
+      const catchingUp = nodes.all.map(async (node) => {
+        await untilApplied(node, committed, keepsWaiting);
+        if (keepsWaiting()) behind = behind.filter((id) => id !== node.id);
+      });
+      await Promise.all(catchingUp);
     };
-    const outcome = await within(sync(), timeoutMs).finally(() => {
+    const text: WaitText = (translate, time) =>
+      index === null
+        ? translate("timeline.waitsCommit", { time })
+        : translate("timeline.waitsApply", { time, index, nodes: behind.join(", ") });
+    const outcome = await timeline.waiting(text, within(sync(), timeoutMs)).finally(() => {
       isOver = true;
     });
     ending.throwIfAborted();
-    if (outcome === "late") throw await this.#timedOut(problem, timeoutMs);
+    if (outcome !== "late") return;
+    const problem =
+      index === null ? "no leader confirmed the commit index" : `not all running nodes applied index ${index}`;
+    throw await this.#timedOut(problem, timeoutMs);
+  }
+
+  /** Asks each node once, at whatever index it has. A node that is down, or that does not answer in time, is left out. */
+  async #digests(withinMs: number): Promise<NodeDigest[]> {
+    const { all } = this.#deps.nodes;
+    if (all.length < 2 || withinMs <= 0) return [];
+    const answers = all.map(async (node) => {
+      const digests = await within(node.digests(withinMs), withinMs).catch(nullIfRefused);
+      return digests === null || digests === "late" ? [] : digests.map((digest) => ({ ...digest, node: node.id }));
+    });
+    return (await Promise.all(answers)).flat();
   }
 
   /**
@@ -91,12 +133,18 @@ export class ClusterWaits {
   }
 
   async #timedOut(problem: string, afterMs: number): Promise<GraftError> {
-    const { nodes, faults } = this.#deps;
+    const { clusterName: cluster, nodes, faults } = this.#deps;
     const timeoutMs = Math.round(afterMs);
     const active = faults().map(({ fault }) => faultText(fault));
     const states = await Promise.all(nodes.ids.map((id) => this.#describe(nodes.get(id))));
     const parts = [...states, `active faults: ${active.join("; ") || "none"}`];
-    return new GraftError("TIMED_OUT", `${problem} within ${timeoutMs} ms: ${parts.join("; ")}`, { timeoutMs });
+    const message = `${problem} within ${timeoutMs} ms: ${parts.join("; ")} (cluster ${cluster})`;
+    return this.#withTimeline(new GraftError("TIMED_OUT", message, { timeoutMs, cluster }));
+  }
+
+  #withTimeline({ code, message, values }: GraftError): GraftError {
+    const lines = this.#deps.timeline.text("en", LAST_ENTRIES);
+    return new GraftError(code, `${message}\nThe end of cluster.timeline():\n${lines}`, values);
   }
 
   async #describe(node: ClusterNode): Promise<string> {

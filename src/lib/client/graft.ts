@@ -24,7 +24,7 @@ import { EphemeralKeys } from "./kv/ephemeral-keys.ts";
 import { KeyWriter } from "./kv/key-writer.ts";
 import { Kv } from "./kv/kv.ts";
 import { Limits } from "./limits.ts";
-import { type MachineClient, machineClient } from "./machine.ts";
+import { type MachineClient, machineClient, type RejectionHook } from "./machine.ts";
 import {
   ClientMonitor,
   type ClientState,
@@ -46,6 +46,7 @@ export interface GraftDeps extends LeaseSettings, MonitorDeps {
   readonly maxRuns?: number | undefined;
   readonly watchConnection?: (watcher: LinkWatcher) => void;
   readonly closeConnection: () => Promise<void>;
+  readonly onRejection?: RejectionHook;
 }
 
 /** The options of `Graft.close`. */
@@ -163,7 +164,7 @@ export class Graft {
    * await stock.commands.take({ item: "tea", n: 2 });
    */
   machine<Definition extends MachineDefinition>(): MachineClient<Definition> {
-    return machineClient(this.#client, this.#context.tracer);
+    return machineClient(this.#client, this.#context.tracer, this.#deps.onRejection);
   }
 
   /**

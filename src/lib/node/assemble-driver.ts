@@ -106,6 +106,7 @@ export function assembleDriver(
     listener: openService(node),
     stateMachine: node.machine,
     commandNames: node.own?.commandNames,
+    announcedByAll: environment.announcedByAll,
     coordinator: (host) => {
       coordinator = new StoreCoordinator({
         host,
@@ -142,6 +143,10 @@ export function assembleDriver(
     applyObserver: divergenceMonitor(node, clusterId, state, bus),
   });
   node.inspector.running = { state, report: () => driver.report(), memory: () => driver.memory };
+  environment.onReplica?.({
+    state: comparedState(node.store, node.own, node.storage.snapshots),
+    index: () => driver.stateIndex,
+  });
   return { driver, tracing };
 }
 

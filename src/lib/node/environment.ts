@@ -7,6 +7,7 @@
 import { randomBytes, randomInt } from "node:crypto";
 import { adoptNats, connectNats } from "../nats/connection.ts";
 import type { NatsOptions } from "../nats/options.ts";
+import type { Replica } from "../operations/diagnostics/divergence/compared-state.ts";
 import type { WhyUpdate } from "../operations/diagnostics/leader-change/history.ts";
 import type { Observation } from "../operations/diagnostics/leader-change/observation.ts";
 import type { Tracing } from "../operations/diagnostics/trace/tracing.ts";
@@ -33,6 +34,7 @@ import { realFileSystem } from "../storage/file-system.ts";
 import type { Store } from "../store/store.ts";
 import { createCodec } from "../wire/codec.ts";
 import type { KeySource } from "../wire/signature.ts";
+import type { HandlerErrorListener } from "./handler-errors.ts";
 
 /** Everything that a node uses outside its own memory. */
 export interface NodeEnvironment {
@@ -68,6 +70,12 @@ export interface NodeEnvironment {
   onState?(state: ServerState): void;
   /** Receives the object through which the node can be traced, before its first step. */
   onTracing?(tracing: Tracing): void;
+  /** Receives the node's replicated state, so that it can be compared with that of other nodes. */
+  onReplica?(replica: Replica): void;
+  /** Receives what the application's state machine throws. A client gets only the message. */
+  readonly onHandlerError?: HandlerErrorListener;
+  /** Returns the announcement of typed commands that every member is known to have made, or "" if there is none. */
+  readonly announcedByAll?: () => string;
   /** Creates a tracer that sees every step and message, in place of the dashboard's, which samples them. */
   createTracer?(viewer: Viewer): StepTracer | undefined;
 }

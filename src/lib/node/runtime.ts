@@ -74,7 +74,8 @@ export class NodeRuntime implements NodeApi {
 
   async open(natsServers: readonly string[]): Promise<OpenedNode> {
     const { folder, stateMachine } = this.#settings;
-    const machine = stateMachine === null ? null : await loadMachine(stateMachine);
+    const machine =
+      stateMachine === null ? null : await loadMachine(stateMachine, this.#deps.environment.onHandlerError);
     const options = this.#nodeOptions(natsServers, machine);
     if (this.#isClosing) throw this.#notRunning();
     const open = (): Promise<OpenNode> => openNode(options, this.#deps.environment);

@@ -13,6 +13,7 @@ import { PRIVATE_FILE } from "../platform/permissions.ts";
 import type { StateMachine, StateMachineFactory } from "../raft/ports/state-machine.ts";
 import { isMachineDefinition, type MachineDefinition } from "../store/machine/definition.ts";
 import { MARKERS, type MachineKind, markedKind } from "../store/machine/folder-marker.ts";
+import { type HandlerErrorListener, reportingDefinition, reportingMachine } from "./handler-errors.ts";
 import { isTypeScript, registerTsx, TYPESCRIPT_ADVICE } from "./typescript-module.ts";
 
 export const MODULE_ALLOWED =
@@ -38,17 +39,20 @@ export function machineUrl(module: string | URL): string {
  * @throws GraftError MACHINE_UNUSABLE if the module cannot be loaded or exports no state machine. The factory throws the same code
  * if it cannot create the state machine.
  */
-export async function loadMachine(source: string | MachineDefinition): Promise<LoadedMachine> {
-  if (typeof source !== "string") return typedFactory("definition", source);
+export async function loadMachine(
+  source: string | MachineDefinition,
+  onError?: HandlerErrorListener,
+): Promise<LoadedMachine> {
+  if (typeof source !== "string") return typedFactory("definition", source, onError);
   const { createStateMachine: create, default: exported } = await importModule(source);
   if (typeof create === "function")
     return Object.assign(
-      bytesFactory(source, () => create()),
+      bytesFactory(source, () => create(), onError),
       { kind: "bytes" } as const,
     );
   // A module that was compiled to CommonJS has its default export one level deeper.
   const definition = [exported, isRecord(exported) ? exported.default : null].find(isMachineDefinition);
-  if (definition !== undefined) return typedFactory(source, definition);
+  if (definition !== undefined) return typedFactory(source, definition, onError);
   throw unusable(source, "it exports no function createStateMachine, and no result of defineMachine as its default");
 }
 
@@ -63,11 +67,15 @@ async function importModule(url: string): Promise<Readonly<Record<string, unknow
   }
 }
 
-async function typedFactory(file: string, definition: MachineDefinition): Promise<LoadedMachine> {
+async function typedFactory(
+  file: string,
+  definition: MachineDefinition,
+  onError?: HandlerErrorListener,
+): Promise<LoadedMachine> {
   const { TypedMachine } = await import("../store/machine/typed-machine.ts");
   const create = (): StateMachine => {
     try {
-      return new TypedMachine(definition);
+      return new TypedMachine(onError ? reportingDefinition(definition, onError) : definition);
     } catch (cause) {
       throw unusable(file, `initial failed: ${reasonOf(cause)}`, cause);
     }
@@ -75,7 +83,7 @@ async function typedFactory(file: string, definition: MachineDefinition): Promis
   return Object.assign(create, { kind: "typed" } as const);
 }
 
-function bytesFactory(url: string, create: () => unknown): StateMachineFactory {
+function bytesFactory(url: string, create: () => unknown, onError?: HandlerErrorListener): StateMachineFactory {
   return () => {
     let machine: unknown;
     try {
@@ -89,7 +97,7 @@ function bytesFactory(url: string, create: () => unknown): StateMachineFactory {
     }
     if (!isMachine(machine))
       throw unusable(url, `createStateMachine must return an object with the methods ${METHODS.join(", ")}`);
-    return withCopiedInputs(machine);
+    return onError ? reportingMachine(withCopiedInputs(machine), onError) : withCopiedInputs(machine);
   };
 }
 

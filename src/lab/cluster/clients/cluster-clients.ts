@@ -7,6 +7,7 @@
 import { hasCode, StoreAccess } from "../../../lib/client/calls/store-access.ts";
 import { type ConnectOptions, connectWith } from "../../../lib/client/connect.ts";
 import { Graft, type GraftOverDeps, graftDepsOver } from "../../../lib/client/graft.ts";
+import type { RejectionHook } from "../../../lib/client/machine.ts";
 import { commandsOver } from "../../../lib/client/session/connect.ts";
 import { invalidOption } from "../../../lib/errors.ts";
 import { connectNats } from "../../../lib/nats/connection.ts";
@@ -39,7 +40,7 @@ export class ClusterClients {
     this.#nodeConnection = new RegExp(`^graft-${name}-n\\d+(-client)?$`);
   }
 
-  connect(options: NamedOptions): Promise<Graft> {
+  connect(options: NamedOptions, onRejection: RejectionHook): Promise<Graft> {
     const { name } = options;
     return connectWith(options, (given) => {
       const line = new SlowLine();
@@ -57,6 +58,7 @@ export class ClusterClients {
       return new Graft({
         ...deps,
         client: session,
+        onRejection,
         watchConnection: (watcher) => {
           session.watchers.push(watcher);
           deps.watchConnection?.(watcher);
@@ -84,7 +86,6 @@ export class ClusterClients {
   }
 
   async expire(name: string): Promise<void> {
-    this.check(name, "session");
     await allOrFirstError([...this.#open].filter((one) => one.name === name).map(({ session }) => session.expire()));
   }
 

@@ -22,7 +22,6 @@ export interface FaultyNode {
   readonly running: boolean;
   /** The number of times that the node has been requested to stop. */
   readonly dismissals: number;
-  /** Whether the node is stopping or has stopped on request. */
   readonly isDismissed: boolean;
   terminate(): Promise<void>;
   /** Stops the node gracefully. A leader transfers its leadership first. */

@@ -56,6 +56,8 @@ export interface DriverDeps {
   readonly coordinator: (host: CoordinatorHost) => Coordinator;
   /** Present if the user's state machine is a typed one. `state.preferences` must then hold its announcement. */
   readonly commandNames?: CommandNames | undefined;
+  /** Returns an announcement of commands that every member has made outside the protocol. See `CommandGate`. */
+  readonly announcedByAll?: (() => string) | undefined;
   /** The number of entries between two snapshots. Large entries trigger a snapshot sooner. */
   readonly snapshotEvery: number;
   /** The maximum size of a snapshot chunk on the wire. The default is SNAPSHOT_CHUNK_BYTES. */

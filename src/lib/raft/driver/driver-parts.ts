@@ -89,7 +89,7 @@ export function createDriverParts(deps: DriverDeps, hooks: DriverHooks): DriverP
     ...parts,
     state,
     clock,
-    gate: names === undefined ? null : new CommandGate(state, names),
+    gate: names === undefined ? null : new CommandGate(state, names, deps.announcedByAll),
     trials: names === undefined ? null : new CommandTrials({ state, clock, names, requests, host, sessions }),
     clientIds: new ClientIds(deps.identity.clusterId, deps.randomHex),
     leader: hooks.announcedLeader,

@@ -496,6 +496,12 @@ export class Driver {
     };
   }
 
+  /** The index that the replicated state belongs to, or null while a snapshot is being restored. */
+  get stateIndex(): number | null {
+    const { host } = this.#parts;
+    return host.restoring === null ? host.appliedIndex : null;
+  }
+
   /** Returns a hash of the replicated state. The hash is equal on all nodes that have applied the same entries. */
   stateHash(): Promise<StateHash> {
     return hashOf(this.#parts.host, this.#deps.clock);

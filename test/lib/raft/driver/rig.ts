@@ -66,6 +66,7 @@ export interface RigOptions {
   readonly preferences?: Preferences;
   /** Default: the journal machine. */
   readonly typedMachine?: NamedStateMachine;
+  readonly announcedByAll?: () => string;
   /** Default: no application is attached. */
   readonly work?: LeaderWork;
   /** Default: no memory guard. */
@@ -208,6 +209,7 @@ export class Rig {
       stateMachine: new Sessions(options.typedMachine ?? this.machine, this.store),
       memory: options.openMemoryMeter && { openMeter: options.openMemoryMeter, store: this.store },
       commandNames: options.typedMachine?.commandNames,
+      announcedByAll: options.announcedByAll,
       snapshotEvery,
       leaseMs,
       clusterId,

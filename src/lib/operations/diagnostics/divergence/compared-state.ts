@@ -3,11 +3,19 @@
  * qualifies only if equal states give equal snapshots, because anything else would raise false alarms. Sessions are left out: they
  * hold only results, which are compared when they are produced.
  */
+import type { Index } from "../../../raft/core/types.ts";
 import { CheckedStateMachine } from "../../../raft/driver/apply/checked-state-machine.ts";
 import type { SnapshotStore } from "../../../raft/ports/snapshots.ts";
 import type { StateMachine } from "../../../raft/ports/state-machine.ts";
 import type { Store } from "../../../store/store.ts";
 import type { ComparedState } from "./state-digests.ts";
+
+/** The compared state of a running node. */
+export interface Replica {
+  readonly state: ComparedState;
+  /** Returns the index that the state belongs to, or null while a snapshot is being restored. */
+  index(): Index | null;
+}
 
 export function comparedState(
   store: Store,

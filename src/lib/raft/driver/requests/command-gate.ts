@@ -5,6 +5,9 @@
  * Members announce their names in heartbeat acknowledgements, which a new leader never gets from a member that is down. So once all
  * members have announced a name, the leader logs that the name is *in use*. From then on only a member that responds without the
  * name blocks the command.
+ *
+ * A supervisor that has started all members has seen their announcements before any leader has. The names that they share count as in
+ * use too, so a cluster can lose a member before its first leader has logged anything.
  */
 import type { Progress } from "../../core/progress.ts";
 import type { Leader, ServerState } from "../../core/state.ts";
@@ -18,11 +21,13 @@ const NOT_READY = "the leader does not know the members' commands yet, so the co
 export class CommandGate {
   readonly #state: ServerState;
   readonly #names: CommandNames;
+  readonly #announcedByAll: () => string;
   #nextRecordMs = Number.NEGATIVE_INFINITY;
 
-  constructor(state: ServerState, names: CommandNames) {
+  constructor(state: ServerState, names: CommandNames, announcedByAll = (): string => "") {
     this.#state = state;
     this.#names = names;
+    this.#announcedByAll = announcedByAll;
   }
 
   /** Returns the response that refuses a client's command, or null if the command may be logged. */
@@ -33,7 +38,7 @@ export class CommandGate {
     const { role, self, appliedIndex } = this.#state;
     const isIn = this.#names.matcher(call.name);
     const isKnownHere = isIn(this.#names.announcement);
-    const isInUse = this.#names.isInUse(call.name);
+    const isInUse = this.#names.isInUse(call.name) || isIn(this.#announcedByAll());
     if (role.name !== "leader")
       return isKnownHere && isInUse ? null : failureResponse("NOT_LEADER", NOT_READY, false, leaderId);
 
@@ -70,7 +75,8 @@ const membersWithout = (leader: Leader, isIn: (announcement: string) => boolean)
 const idsOf = (members: readonly Progress[]): string[] => members.map(({ member }) => member.id);
 
 const IS_MISSING = "Check the name, or deploy a state machine that has it there";
-const IS_SILENT = "A new command needs every member, so start or remove those that are down";
+const IS_SILENT =
+  "Every member must confirm a new command once. Those named do not answer the leader, so start, reconnect or remove them";
 
 function notEnabled(command: string, ids: readonly string[], advice: string): ClientResponse {
   const nodes = ids.toSorted().join(", ");

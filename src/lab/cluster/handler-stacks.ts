@@ -1,0 +1,48 @@
+/**
+ * Remembers the stacks of what the state machine has thrown in the nodes' workers. The errors that reach a test carry only the message,
+ * so they get their stack from here.
+ */
+import { isGraftError } from "../../lib/errors.ts";
+import type { PlainError } from "../../lib/node/worker/protocol.ts";
+import { realClock } from "../../lib/platform/real-clock.ts";
+import { nextTurn } from "../../lib/raft/ports/clock.ts";
+import type { HandlerError } from "./lab-protocol.ts";
+
+/** This exceeds the number of errors that all nodes throw between a rejection and its arrival at the client. */
+const KEPT_MAX = 4096;
+
+export class HandlerStacks {
+  /** By handler and message, the oldest first. */
+  readonly #errors = new Map<string, HandlerError>();
+
+  remember(error: HandlerError): void {
+    const key = keyOf(error.handler, error.message);
+    this.#errors.delete(key);
+    this.#errors.set(key, error);
+    const [oldest = ""] = this.#errors.keys();
+    if (this.#errors.size > KEPT_MAX) this.#errors.delete(oldest);
+  }
+
+  /** Gives a MACHINE_REJECTED error the handler's own error as its `cause`. */
+  readonly addCause = async (rejection: unknown): Promise<void> => {
+    if (!isGraftError(rejection) || rejection.values.cause !== "threw") return;
+    // The worker has posted the error before its answer left, but this thread may have read the answer first.
+    await nextTurn(realClock);
+    const thrown = this.#errors.get(keyOf(rejection.values.handler, rejection.values.reason));
+    if (thrown === undefined) return;
+    const cause = new Error(thrown.message);
+    Object.defineProperty(cause, "name", { value: thrown.name, writable: true, configurable: true });
+    cause.stack = thrown.stack;
+    Object.defineProperty(rejection, "cause", { value: cause, writable: true, configurable: true });
+  };
+
+  /** Gives an APPLY_FAILED error the stack of the exception that its message quotes. */
+  withStack(error: PlainError): PlainError {
+    if (error.code !== "APPLY_FAILED") return error;
+    const thrown = [...this.#errors.values()].findLast(({ message }) => error.message.includes(message));
+    return thrown === undefined ? error : { ...error, stack: thrown.stack };
+  }
+}
+
+/** A rejection quotes only the beginning of a long message. */
+const keyOf = (handler: unknown, message: unknown): string => `${handler}: ${String(message).slice(0, 500)}`;

@@ -1,0 +1,117 @@
+/** A test of an application fails when it should, and its output then says why. */
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { type ClusterOptions, startCluster } from "../../../src/lab/cluster/cluster.ts";
+import type { ClusterEvent } from "../../../src/lab/cluster/events.ts";
+import { STEADY, settledLeader, testFolder } from "../../support/live-cluster.ts";
+
+const PATIENT = { timeoutMs: "1m" };
+const ENTRY = new URL("../../../dist/index.js", import.meta.url).href;
+
+const TYPED = `import { defineMachine } from "${ENTRY}";
+export default defineMachine({
+  initial: () => ({ ids: [] }),
+  commands: { add: (state, id) => state.ids.push(id ?? Math.random()), broken: (state) => state.missing.field },
+  queries: { broken: (state) => state.missing.field },
+});`;
+
+/** Its snapshots differ between nodes, which is allowed. It throws at the command "1". */
+const BYTES = `export const createStateMachine = () => ({
+  apply(command) { if (command[0] === 1) throw new Error("a bug"); return command; },
+  query: (query) => query,
+  snapshot: () => [Buffer.from(String(Math.random()))],
+  restore: async () => {},
+});`;
+
+async function started(source: string | null, options: ClusterOptions = {}) {
+  const stateMachine = join(await testFolder(), "machine.mjs");
+  await writeFile(stateMachine, source ?? "");
+  const cluster = await startCluster({ size: 3, logLevel: "silent", ...(source && { stateMachine }), ...options });
+  onTestFinished(() => cluster.close());
+  return cluster;
+}
+
+test("waitForSync passes on equal states, and names the nodes and the likely cause once they differ", async () => {
+  const cluster = await started(TYPED, { timing: STEADY });
+  const { commands } = (await cluster.connect({ callTimeoutMs: 50_000 })).machine();
+  await commands.add(1);
+  await cluster.waitForSync(PATIENT);
+  await commands.add();
+  await expect(cluster.waitForSync(PATIENT)).rejects.toMatchObject({
+    code: "STATE_DIVERGED",
+    message: expect.stringMatching(/n1 \| n2 \| n3\. .*not deterministic.*leads term/s),
+  });
+});
+
+test("the first typed command works although a member crashed as soon as the cluster had started", async () => {
+  const cluster = await started(TYPED, { timing: STEADY });
+  await cluster.node(cluster.leader ?? "n1").crash();
+  // A node that restarts must still know what the missing member had announced.
+  for (const node of cluster.nodeIds.map((id) => cluster.node(id)).filter(({ running }) => running)) {
+    await node.crash();
+    await node.restart();
+  }
+  await cluster.waitForLeader(PATIENT);
+  expect(await (await cluster.connect({ callTimeoutMs: 50_000 })).machine().commands.add(1)).toBe(1);
+});
+
+test("the error of a typed handler reaches the caller and the timeline with its stack", async () => {
+  const cluster = await started(TYPED, { size: 1 });
+  const { commands } = (await cluster.connect({ callTimeoutMs: 50_000 })).machine();
+  const { queries } = (await cluster.connect({ name: "reader", callTimeoutMs: 50_000 })).machine();
+  const at = (line: number) => ({
+    code: "MACHINE_REJECTED",
+    cause: { name: "TypeError", stack: expect.stringContaining(`machine.mjs:${line}:`) },
+  });
+  await expect(commands.broken()).rejects.toMatchObject(at(4));
+  await expect(queries.broken()).rejects.toMatchObject(at(5));
+  expect(cluster.timeline()).toMatch(/n1: the state machine's handler broken threw\n +TypeError.*\n.*machine.mjs:4:/);
+});
+
+test("a state machine of bytes is not compared, and the stack of its exception comes with the node's stop", async () => {
+  const events: ClusterEvent[] = [];
+  const cluster = await started(BYTES, { timing: STEADY, onEvent: (event) => events.push(event) });
+  await cluster.waitForSync(PATIENT);
+  const request = { type: "propose", clientId: 0, sequence: 0, command: Uint8Array.of(1) } as const;
+  await cluster
+    .node(await settledLeader(cluster))
+    .ask(request)
+    .catch(() => undefined);
+  await expect
+    .poll(() => events.find(({ type }) => type === "nodeStopped"))
+    .toMatchObject({ error: { code: "APPLY_FAILED", stack: expect.stringContaining("machine.mjs:2:") } });
+  expect(cluster.timeline()).toMatch(/handler apply threw\n +Error: a bug\n.*machine.mjs:2:.*stopped: /s);
+});
+
+test("the timeline shows faults, leader changes, lost claims and a pending wait, also after close", async () => {
+  const cluster = await started(null, { timing: STEADY });
+  const old = await settledLeader(cluster);
+  const graft = await cluster.connect({ name: "worker" });
+  await graft.locks.request("invoice", () => cluster.client("worker").expire()).catch(() => undefined);
+  await cluster.node(old).crash();
+  const successor = await cluster.waitForLeader({ not: old, ...PATIENT });
+  await expect.poll(() => cluster.why()?.cause).toBe("crash");
+  await cluster.heal();
+  await cluster.waitForSync(PATIENT);
+  await cluster.node(old).isolate();
+  await graft.kv.put("a", "1");
+  await expect(cluster.waitForSync({ timeoutMs: 1 })).rejects.toThrow(new RegExp(`fault: isolate ${old}.*$`));
+  const waiting = cluster.waitForSync(PATIENT).catch(() => undefined);
+  await expect.poll(() => cluster.timeline()).toContain(`for ${old} to apply index`);
+  await Promise.all([cluster.close(), waiting]);
+
+  const story = [
+    "fault: expire client worker",
+    "client worker lost invoice",
+    `fault: crash ${old}`,
+    `${successor} leads term \\d+: ${old} died`,
+    `healed: crash ${old}`,
+    `${old} started`,
+    `waitForSync has waited .* for ${old} to apply index`,
+    "the cluster was closed$",
+  ];
+  expect(cluster.timeline()).toMatch(new RegExp(story.join(".*"), "s"));
+  expect(cluster.timeline({ language: "zh" })).toContain(`注入故障：crash ${old}`);
+  expect(() => cluster.timeline({ language: "fr" as never })).toThrow("en or zh");
+});

@@ -1,0 +1,51 @@
+/** The timeline of a run stays short and readable, whatever the run repeats. */
+import { expect, test } from "vitest";
+import { RunTimeline } from "../../../src/lab/cluster/text/run-timeline.ts";
+import { lockLost } from "../../../src/lib/client/claims/lock-lost.ts";
+
+/** Returns the lines without their times. */
+const linesOf = (timeline: RunTimeline, count?: number): string[] =>
+  timeline
+    .text("en", count)
+    .split("\n")
+    .map((line) => line.slice(10));
+
+test("it keeps the last 1000 entries, and says how many it has left out", () => {
+  const timeline = new RunTimeline();
+  for (let term = 1; term <= 1005; term++) timeline.observe({ type: "leaderChange", node: "n1", term });
+  expect(linesOf(timeline).slice(0, 2)).toEqual(["(5 earlier entries are left out)", "n1 leads term 6"]);
+  expect(linesOf(timeline, 1)).toEqual(["(1004 earlier entries are left out)", "n1 leads term 1005"]);
+});
+
+test("it shows a leader that steps down, but no campaign", () => {
+  const timeline = new RunTimeline();
+  const change = { type: "stateChange", node: "n1", term: 1 } as const;
+  timeline.observe({ ...change, from: "leader", to: "follower", cause: "lostQuorum" });
+  timeline.observe({ ...change, from: "follower", to: "candidate", cause: "electionTimeout" });
+  expect(linesOf(timeline)).toEqual([expect.stringContaining("n1 leader → follower, term 1")]);
+});
+
+test("the claims that a client loses together share a line, and a name cannot add a line", () => {
+  const timeline = new RunTimeline();
+  const lose = (client: string, name: string) =>
+    timeline.claimLost(client, { kind: "lock", name, cause: lockLost(name, "notRenewed") });
+  for (const name of "abcdefg") lose("alice", name);
+  lose("bob", "two\nlines");
+  expect(linesOf(timeline)).toEqual([
+    "client alice lost 7 claims (a, b, c, d, e, …): its lease was not renewed in time",
+    expect.stringMatching(/^client bob lost two.+lines: /),
+  ]);
+});
+
+test("only the first error from each place in a handler is shown", () => {
+  const timeline = new RunTimeline();
+  for (const [message, line] of [
+    ["one", 3],
+    ["two", 3],
+    ["three", 4],
+  ] as const) {
+    const stack = `Error: ${message}\n    at take (stock.js:${line}:1)`;
+    timeline.handlerThrew("n1", { handler: "take", name: "Error", message, stack });
+  }
+  expect(linesOf(timeline).filter((line) => line.startsWith("Error"))).toEqual(["Error: one", "Error: three"]);
+});
