@@ -20,6 +20,7 @@ interface OkResponse {
 
 export function fixturesOf<Manifest>(commit: string) {
   const root = join(import.meta.dirname, "fixtures", commit);
+  const manifest: Manifest = JSON.parse(readFileSync(join(root, "manifest.json"), "utf8"));
   const unzipped = (...path: string[]): Buffer => gunzipSync(readFileSync(join(root, ...path)));
 
   /** Returns a copy that is removed after the test. */
@@ -31,14 +32,7 @@ export function fixturesOf<Manifest>(commit: string) {
     return folder;
   }
 
-  return {
-    /** A release that has only recordings has no manifest. */
-    get manifest(): Manifest {
-      return JSON.parse(readFileSync(join(root, "manifest.json"), "utf8"));
-    },
-    unzipped,
-    dataFolderOf,
-  };
+  return { manifest, unzipped, dataFolderOf };
 }
 
 export function okResponse(bytes: Uint8Array): OkResponse {
