@@ -1,4 +1,4 @@
-/** What the built package does on a version of Node.js whose timers have other private fields. */
+/** The uses of private fields of Node.js, and what the built package does on a version whose timers have other fields. */
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
@@ -66,4 +66,8 @@ test("simulate fails before it runs the application, and names the version of No
   const printed = await printedBy(otherIntervals, simulate);
   expect(printed).toContain(`cannot simulate an application on Node.js ${process.version}`);
   expect(printed).not.toMatch(/^ran$/m);
+});
+
+test("this version of Node.js has the private method with which a dying command makes its pipes blocking", async () => {
+  expect(await printedBy("console.log(typeof process.stdout._handle.setBlocking);")).toBe("function");
 });
