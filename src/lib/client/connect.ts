@@ -17,6 +17,7 @@ import { checkedText } from "./kv/kv-arguments.ts";
 import { checkedLogger } from "./monitor/client-log.ts";
 import { checkClientOptions, OPTIONS } from "./session/connect.ts";
 import { checkedNamespace, checkInboxOwner } from "./session/namespace.ts";
+import { simulatedCaller } from "./simulation-seam.ts";
 
 /** The options of `connect`. */
 export interface ConnectOptions extends Omit<NatsOptions, "servers" | "name"> {
@@ -81,6 +82,7 @@ export const warnOfShortTtl = (message: string): void =>
 
 /**
  * Connects to a cluster, for its key-value store, locks and elections. Without `signal`, NATS must be up, but the cluster need not be.
+ * Inside a replica of `simulate`, it returns a client of the simulated cluster.
  * @throws GraftError INVALID_OPTION, NATS_REFUSED; NATS_UNREACHABLE, or with `signal` the reason of that signal
  * @example
  * const graft = await connect({ cluster: "billing", servers: "nats://localhost:4222" });
@@ -123,9 +125,13 @@ export async function connectWith(options: ConnectOptions, assemble: typeof graf
   };
   checkInboxOwner(cluster, settings.namespace, nats.inboxPrefix);
   const servers = nats.servers ?? (process.env.NATS_URL || "nats://127.0.0.1:4222");
-  const link =
-    connection === undefined ? await openLink(cluster, { ...nats, servers, name }, signal) : adoptNats(connection);
-  const graft = assemble({ ...settings, link, clock: realClock, random: secureRandom });
+  // A simulation has defaults of its own for the options that were left out.
+  let graft = simulatedCaller()?.connect({ ...settings, name: nats.name, releaseOnDisconnect }) as Graft | undefined;
+  if (graft === undefined) {
+    const link =
+      connection === undefined ? await openLink(cluster, { ...nats, servers, name }, signal) : adoptNats(connection);
+    graft = assemble({ ...settings, link, clock: realClock, random: secureRandom });
+  }
   try {
     if (signal !== undefined) await graft.reachCluster(signal);
     return graft;

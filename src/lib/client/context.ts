@@ -54,7 +54,7 @@ export class ClientContext {
   ) {
     this.cluster = settings.cluster;
     this.monitor = settings.monitor;
-    this.tracer = new CallTracer(settings.cluster, settings.monitor);
+    this.tracer = new CallTracer(settings.cluster, settings.monitor, clock);
     const store = new StoreAccess(client, clock, () => this.monitor.receivesPushes);
     this.store = store;
     this.reader = new KvClient(storeClientOf(client));

@@ -15,7 +15,7 @@ import type { LeaseClock } from "./claims/lease.ts";
 import type { TtlSettings } from "./claims/lease-ttl.ts";
 import { Locks } from "./claims/locks.ts";
 import { type OnceOptions, once } from "./claims/once.ts";
-import { checkedDrainMs, type GrantedWork, type RunningWork, WorkRunner } from "./claims/work.ts";
+import { checkedDrainMs, type GrantedWork, type RunningWork, type WorkObserver, WorkRunner } from "./claims/work.ts";
 import { ClientContext, type LeaseSettings } from "./context.ts";
 import type { JobDeps } from "./jobs/job.ts";
 import { Schedule, type ScheduleOptions } from "./jobs/schedules/schedule.ts";
@@ -44,6 +44,7 @@ export interface GraftDeps extends LeaseSettings, MonitorDeps {
   /** Returns a number in [0, 1). Lease ids are drawn from it. */
   readonly random: () => number;
   readonly maxRuns?: number | undefined;
+  readonly onWork?: WorkObserver;
   readonly watchConnection?: (watcher: LinkWatcher) => void;
   readonly closeConnection: () => Promise<void>;
   readonly onRejection?: RejectionHook;
@@ -82,7 +83,7 @@ export class Graft {
     const kvDeps = { context, random, client, ephemeralKeys: new EphemeralKeys(context) };
     this.#client = client;
     this.#context = context;
-    this.#runner = new WorkRunner(clock, (claim) => new Kv(kvDeps, claim));
+    this.#runner = new WorkRunner(clock, (claim) => new Kv(kvDeps, claim), deps.onWork);
     this.kv = new Kv(kvDeps, null);
     this.locks = new Locks(context, this.#runner);
     this.limits = new Limits(context);

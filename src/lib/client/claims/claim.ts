@@ -67,6 +67,7 @@ export async function acquire(
 }
 
 export class ClientClaim {
+  readonly kind: LockKind;
   readonly name: string;
   readonly outcome: Promise<Outcome>;
   /** 0 until the claim is granted. */
@@ -96,6 +97,7 @@ export class ClientClaim {
   /** Requests the claim. */
   constructor(context: ClientContext, request: ClaimRequest, onQueued: () => void) {
     const { kind, name, otherNames = [] } = request;
+    this.kind = kind;
     this.name = name;
     this.#ticket = new Ticket([name, ...otherNames].map((each) => `${kind}${each}`));
     this.#context = context;

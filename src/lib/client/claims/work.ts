@@ -84,15 +84,20 @@ export const remainingMsOf = (grant: Grant & { readonly [SOURCE]?: RunningWork<u
 export const withSignal = <Given extends Grant>(grant: Given, signal: AbortSignal): Given =>
   Object.assign(Object.create(Object.prototype, Object.getOwnPropertyDescriptors(grant)), { signal });
 
+/** Lets the simulator follow each run of work. The result is called when the work has settled. */
+export type WorkObserver = (claim: Pick<ClientClaim, "kind" | "name">) => () => void;
+
 export class WorkRunner {
   readonly clock: Clock;
   readonly fencedKv: (claim: ClientClaim) => Kv;
+  readonly onWork: WorkObserver | undefined;
   /** The work that is not drained yet. */
   readonly running = new Set<RunningWork<unknown>>();
 
-  constructor(clock: Clock, fencedKv: (claim: ClientClaim) => Kv) {
+  constructor(clock: Clock, fencedKv: (claim: ClientClaim) => Kv, onWork?: WorkObserver) {
     this.clock = clock;
     this.fencedKv = fencedKv;
+    this.onWork = onWork;
   }
 
   /** The caller releases the claim. */
@@ -161,6 +166,7 @@ export class RunningWork<T> implements RunningJob {
       if (!letFinish) this.signal.abort(() => reason);
       if (this.#runner.running.has(this)) this.limitDrain(drainMs);
     });
+    const onSettled = this.#runner.onWork?.(this.claim);
     let hasReturned = false;
     try {
       const value = await callInFrame(this.frame, () => work(Object.defineProperties(grant, LAZY_PARTS) as Grant));
@@ -175,6 +181,7 @@ export class RunningWork<T> implements RunningJob {
     } finally {
       unlinkLost();
       unlinkStop();
+      onSettled?.();
       this.#endDrain();
     }
   }

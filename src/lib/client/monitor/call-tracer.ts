@@ -9,6 +9,8 @@
  * its first `next()` until it ends.
  */
 import { tracingChannel } from "node:diagnostics_channel";
+import type { Clock } from "../../raft/ports/clock.ts";
+import { isRefusedBySimulation, neverSettled } from "../simulation-seam.ts";
 import type { ClientMonitor } from "./monitor.ts";
 
 /** What subscribers of the tracing channel `graft-ts:call` receive. Node.js adds `result` or `error` when the call has settled. */
@@ -35,14 +37,17 @@ const hasSubscribers = (): boolean =>
 export class CallTracer {
   readonly #cluster: string;
   readonly #monitor: ClientMonitor;
+  readonly #clock: Clock;
 
-  constructor(cluster: string, monitor: ClientMonitor) {
+  constructor(cluster: string, monitor: ClientMonitor, clock: Clock) {
     this.#cluster = cluster;
     this.#monitor = monitor;
+    this.#clock = clock;
   }
 
   /** Makes one call. `subject` is its first argument. `perform` must reject instead of throwing. */
   call<T>(operation: string, subject: unknown, perform: () => Promise<T>): Promise<T> {
+    if (isRefusedBySimulation(this.#clock)) return neverSettled();
     this.#monitor.counts.calls += 1;
     if (!hasSubscribers()) return perform().catch(this.#onFailure);
     const context = { operation, cluster: this.#cluster, target: targetOf(subject) };
@@ -87,7 +92,7 @@ export class CallTracer {
   }
 
   readonly #onFailure = (error: unknown): Promise<never> => {
-    if (this.#monitor.simulator.isHalted?.()) return new Promise(() => {});
+    if (this.#monitor.simulator.isHalted?.()) return neverSettled();
     this.#monitor.callFailed(error);
     throw error;
   };

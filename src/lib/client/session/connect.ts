@@ -16,6 +16,7 @@ import { isClientResponse } from "../../wire/client-batches.ts";
 import { createCallerCodec } from "../../wire/client-codec.ts";
 import { isName } from "../../wire/names.ts";
 import { KvClient } from "../kv/kv-client.ts";
+import { isRefusedBySimulation, neverSettled } from "../simulation-seam.ts";
 import type { SessionActivity } from "./activity.ts";
 import { ClusterTiming } from "./cluster-timing.ts";
 import { MembersClient } from "./members-client.ts";
@@ -135,6 +136,7 @@ export async function connectMembers(
 
 async function openLink(options: ClientConnectionOptions): Promise<ClientDeps> {
   checkClientOptions(options);
+  if (isRefusedBySimulation(realClock)) return neverSettled();
   const { cluster, callTimeoutMs, concurrency, ...nats } = options;
   const own = { cluster, link: await connectNats(nats), clock: realClock, random: Math.random };
   return {

@@ -3,10 +3,12 @@
  * once and in the order of the calls (`pipeline.ts`). Reads have a queue of their own (`read-queue.ts`), which renewals and
  * held reads bypass. All are retried until their deadline.
  */
+
 import { type Consistency, type Target, WINDOW_MAX } from "../../raft/ports/client-listener.ts";
 import { copiedQuery, ownProposalOf, proposalOf } from "../../wire/client-codec.ts";
 import { priorityOf } from "../../wire/priority.ts";
 import type { ClientProposal } from "../../wire/proposal.ts";
+import { isRefusedBySimulation, neverSettled } from "../simulation-seam.ts";
 import { Fallback } from "../versions/session-fallback.ts";
 import { type CallOptions, checkedQueryOptions, onlySignalIn } from "./arguments.ts";
 import { type AttemptDeps, type Outcome, retry } from "./attempts.ts";
@@ -98,6 +100,7 @@ export class SessionClient implements ProposalClient {
   }
 
   submit(proposal: ClientProposal, target: Target = "machine", signal?: AbortSignal): Promise<Outcome> {
+    if (isRefusedBySimulation(this.#deps.clock)) return neverSettled();
     const { namespace } = this.#deps.transport;
     if (namespace === undefined) return this.#pipeline.submit(proposal, target, signal);
     if (target === "machine") return Promise.reject(machineUnavailable(namespace));
