@@ -1,21 +1,21 @@
 // Replicas pay invoices under locks, and have a mistake that the simulator finds:
 //   npx graft simulate --app node_modules/graft-ts/examples/simulated-payments.js
-// With FIXED=1 in the environment, each payment has an idempotency key, and all seeds pass.
+// With FIXED=1 in the environment, the bank takes the invoice as an idempotency key, and all seeds pass.
 import assert from "node:assert/strict";
-import { setTimeout as sleep } from "node:timers/promises";
 
-const INVOICES = ["invoice/1", "invoice/2", "invoice/3"];
-
-export default function payments() {
-  const paid = []; // the bank, which survives crashes
+export default function payments({ service }) {
+  const paid = [];
+  const bank = service("bank", {
+    pay(invoice) {
+      if (!(process.env.FIXED && paid.includes(invoice))) paid.push(invoice);
+    },
+  });
   return {
-    async replica({ graft, log }) {
-      for (const invoice of INVOICES)
+    async replica({ graft }) {
+      for (const invoice of ["invoice/1", "invoice/2", "invoice/3"])
         await graft.locks.request(invoice, async ({ kv }) => {
           if (await kv.get(invoice)) return;
-          await sleep(200); // the call to the bank
-          if (!(process.env.FIXED && paid.includes(invoice))) paid.push(invoice);
-          log("pays", invoice);
+          await bank.pay(invoice);
           await kv.put(invoice, "paid");
         });
     },

@@ -34,8 +34,11 @@ export type { DiskFault, Fault, FaultLink, Filter, LastingClientFault, LinkCondi
 export type {
   CreateApplication,
   ReplicaContext,
+  SetupContext,
   SimulatedApplication,
   SimulatedFault,
+  SimulatedService,
+  SimulatedWork,
   SimulateOptions,
   SimulateReport,
 } from "./lab/simulator/application/options.ts";

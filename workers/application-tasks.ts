@@ -1,7 +1,9 @@
-/** The tasks of `graft simulate --app`, which run in the threads of the pool. Each thread imports the user's module itself. */
+/** The tasks of `graft simulate --app`, which run in the threads of the pool. Each thread imports and surveys the user's module itself. */
 import { pathToFileURL } from "node:url";
 import { type SimulateSettings, simulateSettings } from "../src/lab/simulator/application/options.ts";
+import type { FaultWindow } from "../src/lab/simulator/application/report.ts";
 import { type SeedOutcome, trySeed } from "../src/lab/simulator/application/search.ts";
+import { type Survey, surveyApplication } from "../src/lab/simulator/application/survey.ts";
 import { checkFunction } from "../src/lib/client/calls/arguments.ts";
 import { reasonOf } from "../src/lib/errors.ts";
 
@@ -10,6 +12,14 @@ export interface ModuleTask {
   /** What the command line gives in place of the module's own options. */
   readonly range: { readonly seed?: number; readonly seeds?: number };
 }
+
+export interface ModuleOutcome extends SeedOutcome {
+  /** What the survey has made of the module's options. */
+  readonly window?: FaultWindow;
+}
+
+/** A thread serves one command, and so one module. */
+let surveyed: Promise<Survey> | undefined;
 
 async function load({ file, range }: ModuleTask): Promise<SimulateSettings> {
   const module = await import(pathToFileURL(file).href);
@@ -25,14 +35,15 @@ export async function seedsOfModule(task: ModuleTask): Promise<Required<ModuleTa
 }
 
 /** An error may not survive the way out of the thread, so the `cause` is only the frames of its stack. A text says why the module cannot be used. */
-export async function trySeedOfModule(task: ModuleTask & { readonly seed: number }): Promise<SeedOutcome | string> {
-  const outcome = await trySeed(await load(task), task.seed).catch(reasonOf);
-  if (typeof outcome === "string") return outcome;
-  return {
-    ...outcome,
-    cause: String(Object(outcome.cause).stack)
-      .match(/^ +at .*\n?/gm)
-      ?.join("")
-      .trimEnd(),
-  };
+export async function trySeedOfModule(task: ModuleTask & { readonly seed: number }): Promise<ModuleOutcome | string> {
+  try {
+    surveyed ??= load(task).then(surveyApplication);
+    const survey = await surveyed;
+    const outcome = await trySeed(survey, task.seed);
+    const frames = String(Object(outcome.cause).stack).match(/^ +at .*\n?/gm);
+    const { forMs, faults } = survey.settings;
+    return { ...outcome, cause: frames?.join("").trimEnd(), window: { forMs, faults } };
+  } catch (error) {
+    return reasonOf(error);
+  }
 }

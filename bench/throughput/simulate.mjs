@@ -8,10 +8,10 @@ const [WARM_UP_RUNS, RUNS] = [20, 100];
 process.env.FIXED = "1";
 // The application is created once in each run, at the same point of it.
 const marksMs = [];
-const measured = () => {
+const measured = (context) => {
   const { user, system } = process.cpuUsage();
   marksMs.push((user + system) / 1000);
-  return payments();
+  return payments(context);
 };
 await simulate(measured, { seeds: WARM_UP_RUNS + RUNS });
 

@@ -14,8 +14,11 @@ export type { DiskFault, Fault, FaultLink, Filter, LastingClientFault, LinkCondi
 export type {
   CreateApplication,
   ReplicaContext,
+  SetupContext,
   SimulatedApplication,
   SimulatedFault,
+  SimulatedService,
+  SimulatedWork,
   SimulateOptions,
   SimulateReport,
 } from "./simulator/application/options.ts";

@@ -3,6 +3,9 @@ export const APPLICATION_EN = {
   failed: "Seed {seed} fails: {reason}",
   story: "The story, after shrinking the faults ({told} of {all} {all|event|events}):",
   repeat: "Repeat it with {repeat}.",
+  difference: "The first event that differs:",
+  "difference.run": "  run {run}: {event}",
+  "difference.end": "no more events",
   holding: "{event}, holding {claims}",
 
   "reason.error": "{who} threw: {error}",
@@ -15,9 +18,13 @@ export const APPLICATION_EN = {
   "reason.diverges":
     "the state machine is not deterministic: the nodes differ after {error}. It must not use the clock, random numbers or variables outside its state.",
   "reason.realIo":
-    "{who} uses real I/O, which cannot be simulated. Replace sockets, files and threads with objects in memory, and import all modules beforehand.",
+    "{who} uses real I/O, which cannot be simulated. Replace sockets, files and threads with fakes in memory, and import all modules beforehand.",
+  "reason.foreignClient":
+    "{who} uses a real client, or one that no replica of this run has connected, so the call was refused. Use the client that replica receives, or call connect at each start of replica.",
+  "reason.wokenDead":
+    "a fake woke {who} after its death, which cannot happen to a real process. Wrap the fake with service, and give it a callback in place of a listener or a shared promise. The error that followed may be no mistake of the application: {error}",
   "reason.notRepeatable":
-    "the run does not repeat. The application uses real I/O or real randomness, or keeps state outside the function that creates it.",
+    "the run does not repeat. The application uses real I/O, lets real randomness decide what it does, or keeps state outside the function that creates it.",
   "reason.graft":
     "graft-ts has broken a promise of its own. This is not a mistake of the application; please report it. {error}",
 
@@ -28,6 +35,11 @@ export const APPLICATION_EN = {
   "event.loses": "{who} learns that it has lost {text}",
   "event.calls": "{who} calls {text}",
   "event.callFails": "{who} gets an error from {text}",
+  "event.arrives": "{text} arrives from {who}",
+  "event.calledBack": "{who} is called back by {text}",
+  "event.requestLost": "{text} is lost on its way from {who}",
+  "event.replyLost": "the reply to {text} is lost on its way to {who}",
+  "event.wokenDead": "a fake wakes a dead process of {who}",
   "event.killed": "{who} is killed",
   "event.exits": "{who} calls process.exit",
   "event.crashes": "{who} exits with {text}",
@@ -48,11 +60,11 @@ export const APPLICATION_EN = {
 
   "picture.claim": "claim",
   "picture.fault": "fault",
-  "picture.log": "log line",
+  "picture.log": "log line or call of a service",
 
   "help.intro": "Searches for faults that break your own application, in virtual time (docs/testing.md).",
   "help.app":
-    'a module whose default export creates your application; its export "options" holds the options of simulate',
+    'a JavaScript or TypeScript module whose default export creates your application; its export "options" holds the options of simulate',
   "help.seeds": "number of seeds (default 50, or 1 with --seed)",
   "help.seed": "first seed (default 1)",
   "help.picture": "where a failure is drawn (default: seed-S.svg)",
@@ -61,6 +73,28 @@ export const APPLICATION_EN = {
   progress: "seeds:",
   passed:
     "{seeds} {seeds|seed|seeds} passed, with {faults} {faults|fault|faults}, {lostClaims} lost {lostClaims|claim|claims} and {uncertainWrites} uncertain {uncertainWrites|write|writes}.",
+  "table.work": "work",
+  "table.runs": "runs",
+  "table.struck": "struck",
+  "work.schedule": "schedule {name}",
+  "work.election": "election {name}",
+  "work.shards": "shards {name}",
+  "work.locks": "locks",
+  more: "… and {count} more",
+  crashes: "Replicas crashed {crashes} {crashes|time|times} ({causes}). If that is not intended, catch these errors.",
+  warning: "Warning: {warning}",
+  "warning.noTick": 'The work of {work} never ran. Pass startAt: "{startAt}" to reach its next tick.',
+  "warning.neverRan": "The work of {work} never ran. Raise forMs if it needs more time to begin.",
+  "warning.noFaults": "No fault struck the work of {work}, because faults are turned off. Pass faults: true.",
+  "warning.afterFaults":
+    "No fault struck the work of {work}, because it first ran after the time of the faults. Pass forMs: {forMs}.",
+  "warning.neverStruck":
+    "No fault struck the work of {work}. Raise seeds, or allow more kinds in faults. Work that never waits cannot be struck, so wrap its fakes with service.",
+  "warning.wokenDead":
+    "A fake woke {count} dead {count|replica|replicas}, whose work may have hidden a mistake. Wrap the fake with service, and give it a callback in place of a listener or a shared promise.",
+  typeScript:
+    '{reason}. Node.js loads TypeScript by itself from version 22.18 on, but only removes the types. On any version, install tsx and run: NODE_OPTIONS="--import tsx" npx graft simulate --app {file}',
+  oneThread: "The loader of TypeScript does not work in worker threads, so the seeds run on one core.",
   drawn: "The picture is in {path}.",
   notDrawn: "The picture could not be written to {path}: {reason}",
   unusable: "--app {file} cannot be used: {reason}",

@@ -5,6 +5,9 @@ export const APPLICATION_ZH: Readonly<Record<keyof typeof APPLICATION_EN, string
   failed: "种子 {seed} 失败：{reason}",
   story: "缩减故障后，经过如下（共 {all} 个事件，列出 {told} 个）：",
   repeat: "用 {repeat} 可以重现。",
+  difference: "第一个不同的事件：",
+  "difference.run": "  第 {run} 次运行：{event}",
+  "difference.end": "没有更多事件",
   holding: "{event}，此时持有 {claims}",
 
   "reason.error": "{who} 抛出异常：{error}",
@@ -13,8 +16,13 @@ export const APPLICATION_ZH: Readonly<Record<keyof typeof APPLICATION_EN, string
   "reason.deadlock": "{who} 的工作一直不结束，因为它对 {error} 的嵌套请求陷入了死锁。请在一次请求中列出所有的锁。",
   "reason.endlessLoop": "{who} 陷入死循环，循环中既不等待定时器，也不等待集群。",
   "reason.diverges": "状态机不是确定性的：{error} 之后各节点不一致。状态机不能使用时钟、随机数或状态之外的变量。",
-  "reason.realIo": "{who} 使用了真实的 I/O，无法模拟。请用内存中的对象代替套接字、文件和线程，并事先导入所有模块。",
-  "reason.notRepeatable": "这次运行无法重现。应用使用了真实的 I/O 或真实的随机数，或者把状态放在了创建应用的函数之外。",
+  "reason.realIo": "{who} 使用了真实的 I/O，无法模拟。请用内存中的替身代替套接字、文件和线程，并事先导入所有模块。",
+  "reason.foreignClient":
+    "{who} 使用了真实的客户端，或者不是由本次运行的实例连接的客户端，调用已被拒绝。请使用 replica 收到的客户端，或者在 replica 每次启动时调用 connect。",
+  "reason.wokenDead":
+    "替身唤醒了已经终止的 {who}，真实的进程不会这样。请用 service 包装替身，并向它传入回调，不要用监听器或共享的 Promise。随后的错误未必是应用的问题：{error}",
+  "reason.notRepeatable":
+    "这次运行无法重现。应用使用了真实的 I/O，或者让真实的随机数左右了行为，或者把状态放在了创建应用的函数之外。",
   "reason.graft": "graft-ts 违背了自己的承诺。这不是应用的错误，请向我们报告。{error}",
 
   "event.starts": "{who} 启动",
@@ -24,6 +32,11 @@ export const APPLICATION_ZH: Readonly<Record<keyof typeof APPLICATION_EN, string
   "event.loses": "{who} 得知已失去 {text}",
   "event.calls": "{who} 调用 {text}",
   "event.callFails": "{who} 调用失败：{text}",
+  "event.arrives": "{who} 的 {text} 到达",
+  "event.calledBack": "{who} 收到回调 {text}",
+  "event.requestLost": "{who} 的 {text} 在途中丢失",
+  "event.replyLost": "{text} 给 {who} 的应答在途中丢失",
+  "event.wokenDead": "替身唤醒了 {who} 已终止的进程",
   "event.killed": "{who} 被强制终止",
   "event.exits": "{who} 调用 process.exit",
   "event.crashes": "{who} 因 {text} 退出",
@@ -44,10 +57,10 @@ export const APPLICATION_ZH: Readonly<Record<keyof typeof APPLICATION_EN, string
 
   "picture.claim": "持有的占位",
   "picture.fault": "故障",
-  "picture.log": "日志",
+  "picture.log": "日志或对服务的调用",
 
   "help.intro": "在虚拟时间中搜索能让你的应用出错的故障（docs/zh/testing.md）。",
-  "help.app": "一个模块，其默认导出用于创建应用；它导出的 options 即 simulate 的选项",
+  "help.app": "一个 JavaScript 或 TypeScript 模块，其默认导出用于创建应用；它导出的 options 即 simulate 的选项",
   "help.seeds": "种子数量（默认 50，指定 --seed 时为 1）",
   "help.seed": "第一个种子（默认 1）",
   "help.picture": "失败时把图写到这个文件（默认 seed-S.svg）",
@@ -56,6 +69,27 @@ export const APPLICATION_ZH: Readonly<Record<keyof typeof APPLICATION_EN, string
   progress: "种子：",
   passed:
     "{seeds} 个种子通过，其间注入故障 {faults} 次，占位失效 {lostClaims} 次，结果不确定的写入 {uncertainWrites} 次。",
+  "table.work": "工作",
+  "table.runs": "运行次数",
+  "table.struck": "遭遇故障",
+  "work.schedule": "定时任务 {name}",
+  "work.election": "选举 {name}",
+  "work.shards": "分片 {name}",
+  "work.locks": "锁",
+  more: "……另有 {count} 项",
+  crashes: "实例崩溃了 {crashes} 次（{causes}）。如果这不是有意的，请捕获这些错误。",
+  warning: "警告：{warning}",
+  "warning.noTick": '“{work}”的工作从未运行。传入 startAt: "{startAt}" 即可覆盖它的下一个触发点。',
+  "warning.neverRan": "“{work}”的工作从未运行。如果它需要更长时间才能开始，请调大 forMs。",
+  "warning.noFaults": "故障已关闭，所以“{work}”的工作从未遭遇故障。请传入 faults: true。",
+  "warning.afterFaults": "“{work}”的工作在故障期结束后才首次运行，所以从未遭遇故障。请传入 forMs: {forMs}。",
+  "warning.neverStruck":
+    "“{work}”的工作从未遭遇故障。请调大 seeds，或在 faults 中允许更多类别。从不等待的工作不会遭遇故障，请用 service 包装它的替身。",
+  "warning.wokenDead":
+    "替身唤醒了 {count} 个已终止的实例，它们所做的工作可能掩盖了错误。请用 service 包装替身，并向它传入回调，不要用监听器或共享的 Promise。",
+  typeScript:
+    '{reason}。Node.js 从 22.18 版起可以直接加载 TypeScript，但只会去掉类型。在任何版本上都可以安装 tsx 后运行：NODE_OPTIONS="--import tsx" npx graft simulate --app {file}',
+  oneThread: "TypeScript 加载器在工作线程中不起作用，因此所有种子只在一个核心上运行。",
   drawn: "图已写入 {path}。",
   notDrawn: "无法把图写入 {path}：{reason}",
   unusable: "无法使用 --app {file}：{reason}",

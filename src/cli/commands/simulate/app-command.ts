@@ -1,23 +1,24 @@
 /** `graft simulate --app FILE`: runs the seeds of a user's application on all cores, and tells and draws the lowest one that fails. */
 
-import type { ModuleTask } from "../../../../workers/application-tasks.ts";
+import type { ModuleOutcome, ModuleTask } from "../../../../workers/application-tasks.ts";
 import { textsOf } from "../../../i18n/messages.ts";
 import { printable, printableJson } from "../../../i18n/text-width.ts";
 import { SEEDS_MAX } from "../../../lab/simulator/application/options.ts";
-import { NOTHING_TRIED, type SeedOutcome, sumOfReports } from "../../../lab/simulator/application/search.ts";
+import { firstLines, passLines, reportOfTally } from "../../../lab/simulator/application/report.ts";
 import {
   applicationTranslator,
   type FailedSeed,
   failureStory,
   toldEvents,
 } from "../../../lab/simulator/application/story.ts";
-import { simulationPool } from "../../../lab/simulator/search/pool.ts";
+import { addToTally, emptyTally } from "../../../lab/simulator/application/tally.ts";
 import { reasonOf } from "../../../lib/errors.ts";
 import { fileName, optionalFlag, required } from "../../args/arguments.ts";
 import { valueFlag } from "../../args/flags.ts";
 import type { CommandRequest, ExitCode } from "../../command.ts";
 import { defineCommand } from "../../define-command.ts";
 import { ProgressBar } from "../../terminal/progress-bar.ts";
+import { openAppRunner } from "./app-runner.ts";
 import { CAMPAIGN_COMMAND, type CampaignCommandEnvironment as Environment } from "./command.ts";
 import { optionalNumber, requiredNumber, SEED_FLAG, SEEDS_FLAG, THREADS_FLAG } from "./flags.ts";
 import { failurePicture } from "./picture.ts";
@@ -69,11 +70,16 @@ async function run(request: Request, environment: Environment): Promise<ExitCode
     stderr.write(`${printable(translate("unusable", { file: settings.file, reason: found }))}\n`);
     return 2;
   }
-  const { report, failed, cause, nextSeed, seedsLeft } = found;
+  const { tally, failed, cause, window = { forMs: 0, faults: [] }, nextSeed, seedsLeft } = found;
+  const report = reportOfTally(tally, window, language);
   const failure = failed && (await reportFailedSeed(request, environment, failed, cause));
-  if (json) stdout.write(`${printableJson({ ...report, failure })}\n`);
+  // The warnings are about a pass. A failure ends the search before it has reached all work.
+  if (json) stdout.write(`${printableJson({ ...report, ...(failure && { warnings: [] }), failure })}\n`);
   if (failure !== null) return 1;
-  if (!json) stdout.write(`${translate("passed", report)}\n`);
+  if (!json) {
+    stdout.write(`${passLines(report, language).join("\n")}\n`);
+    for (const warning of firstLines(report.warnings, language)) stderr.write(`${translate("warning", { warning })}\n`);
+  }
   if (seedsLeft === 0) return 0;
   stderr.write(`${request.translate("simulate.stopped", { options: `--seed ${nextSeed} --seeds ${seedsLeft}` })}\n`);
   return 130;
@@ -83,43 +89,36 @@ async function run(request: Request, environment: Environment): Promise<ExitCode
 async function search(
   { settings, language, json, stdout, stderr }: Request,
   { cores, nowMs, isStopped }: Environment,
-): Promise<SeedOutcome & { readonly nextSeed: number; readonly seedsLeft: number }> {
+): Promise<ModuleOutcome & { readonly nextSeed: number; readonly seedsLeft: number }> {
+  const translate = applicationTranslator(language);
   const threads = Math.min(settings.threads ?? cores, settings.range.seeds ?? SEEDS_MAX);
-  const pool = simulationPool<object, never>(threads);
   const progress = new ProgressBar(stderr, nowMs);
-  for (const { stdout: printed } of pool.threads) {
-    printed.unpipe().setEncoding("utf8");
-    printed.on("data", () => progress.clear());
-    printed.on("data", (output: string) => (json ? stderr : stdout).write(output)).resume();
-  }
+  const print = (output: string): void => {
+    progress.clear();
+    (json ? stderr : stdout).write(output);
+  };
+  const runner = await openAppRunner(settings, threads, print, language);
   try {
-    const { seed: first, seeds }: Required<ModuleTask["range"]> = await pool.run(settings, { name: "seedsOfModule" });
-    const running: Promise<SeedOutcome | string>[] = [];
-    let sum: SeedOutcome = { report: NOTHING_TRIED, failed: null };
-    for (let started = 0; sum.failed === null && !isStopped?.(); ) {
-      while (started < seeds && running.length < 4 * threads) {
-        const seed = first + started++;
-        const task = pool.run({ ...settings, seed }, { name: "trySeedOfModule" });
-        running.push(task.catch((error: unknown) => endedThread(seed, error)));
-      }
-      progress.showText(applicationTranslator(language)("progress"), `${sum.report.seeds}/${seeds}`);
+    const { seed: first, seeds } = runner;
+    if (runner.isInMainThread) stderr.write(`${translate("oneThread")}\n`);
+    const running: Promise<ModuleOutcome | string>[] = [];
+    const sum = emptyTally();
+    let latest: ModuleOutcome = { tally: sum, failed: null };
+    for (let started = 0; latest.failed === null && !isStopped?.(); ) {
+      while (started < seeds && running.length < runner.concurrency) running.push(runner.trySeed(first + started++));
+      progress.showText(translate("progress"), `${sum.seeds}/${seeds}`);
       const outcome = await running.shift();
       if (outcome === undefined) break;
       if (typeof outcome === "string") throw new Error(outcome);
-      sum = { ...outcome, report: sumOfReports(sum.report, outcome.report) };
+      addToTally(sum, outcome.tally);
+      latest = outcome;
     }
-    return { ...sum, nextSeed: first + sum.report.seeds, seedsLeft: seeds - sum.report.seeds };
+    return { ...latest, tally: sum, nextSeed: first + sum.seeds, seedsLeft: seeds - sum.seeds };
   } finally {
     progress.clear();
-    await pool.destroy();
+    await runner.close();
   }
 }
-
-/** An endless loop or a lack of memory can end a thread in the middle of a seed. */
-const endedThread = (seed: number, error: unknown): SeedOutcome => ({
-  report: { ...NOTHING_TRIED, seeds: 1 },
-  failed: { seed, reason: "error", who: "thread", error: reasonOf(error), events: [] },
-});
 
 /** Returns the failure as `--json` prints it. */
 async function reportFailedSeed(

@@ -6,6 +6,7 @@ import {
   type FailedSeed,
   failureHeadline,
   isFaultEvent,
+  isOutward,
   type StoryEvent,
   storyLine,
   toldEvents,
@@ -29,7 +30,7 @@ const bar = (x: number, width: number, from: number, to: number, color: string, 
   `<rect x="${x}" y="${from.toFixed(1)}" width="${width}" height="${Math.max(1, to - from).toFixed(1)}" fill="${color}"><title>${escaped(title)}</title></rect>`;
 
 const colorOf = (event: StoryEvent): string =>
-  isFaultEvent(event) || event.type === "fails" ? COLORS.fault : event.type === "log" ? COLORS.log : COLORS.other;
+  isFaultEvent(event) || event.type === "fails" ? COLORS.fault : isOutward(event) ? COLORS.log : COLORS.other;
 
 export function failurePicture(failed: FailedSeed, language: Language): string {
   const { events } = failed;

@@ -31,7 +31,6 @@ export function installComparedMachine(definition: MachineDefinition, record: Ru
       const result = guarded(() => super.apply(command), first === undefined ? 0 : REPLAYED_AFTER_MS);
       const outcome = crc32(JSON.stringify(this.state), crc32(result));
       outcomes.set(index, outcome);
-      record.note(Buffer.from(command).toString("latin1"));
       if (first === undefined || first === outcome) return result;
       const call = this.nameOf(command);
       record.fail("diverges", "stateMachine", { detail: "name" in call ? call.name : "initial" });

@@ -26,11 +26,27 @@ export interface SimulatedApplication {
   readonly check?: (context: Pick<ReplicaContext, "graft" | "log">) => unknown;
 }
 
+/** A fake that `service` has wrapped. Each of its methods returns a promise. */
+export type SimulatedService<Fake> = {
+  [Key in keyof Fake]: Fake[Key] extends (...args: infer Args) => infer Result
+    ? (...args: Args) => Promise<Awaited<Result>>
+    : Fake[Key];
+};
+
+/** What the function that creates an application receives. */
+export interface SetupContext {
+  /**
+   * Wraps a fake of the outside world, such as a database. A replica's call of one of its methods takes time, appears in the story, and
+   * may lose its request or its reply. A callback that is passed to it freezes and dies with its replica.
+   */
+  readonly service: <Fake extends object>(name: string, fake: Fake) => SimulatedService<Fake>;
+}
+
 /** Creates the application and its outside world for one run. */
-export type CreateApplication = () => SimulatedApplication | Promise<SimulatedApplication>;
+export type CreateApplication = (context: SetupContext) => SimulatedApplication | Promise<SimulatedApplication>;
 
 /** A kind of fault that `simulate` injects. */
-export type SimulatedFault = "kill" | "freeze" | "cut" | "deploy" | "nodes" | "nats";
+export type SimulatedFault = "kill" | "freeze" | "cut" | "deploy" | "nodes" | "nats" | "service";
 
 /** The options of `simulate`. */
 export interface SimulateOptions {
@@ -40,23 +56,35 @@ export interface SimulateOptions {
   readonly seed?: number;
   /** The number of replicas, from 1 to 20. The default is 3. */
   readonly replicas?: number;
-  /** The virtual time in which faults begin, up to an hour. The default is 20,000. */
+  /** The virtual time in which faults begin, up to an hour. The default is 20,000, or more to reach work that first runs within a minute. */
   readonly forMs?: number;
   /**
-   * The virtual time between the end of the last fault and the stop of the replicas, up to an hour. The default is 30,000, or six
-   * times the client's `ttlMs` or `callTimeoutMs` if that is longer.
+   * The virtual time between the end of the last fault and the stop of the replicas, up to an hour. The default is 30,000, or more if
+   * the application uses long TTLs or a long `callTimeoutMs`.
    */
   readonly calmMs?: number;
   /** The time of day at which the replicas start. The default is 2030-01-01T12:00:00Z. */
   readonly startAt?: Date | string | number;
   /** The kinds of fault. The default is true, which means all of them. */
   readonly faults?: readonly SimulatedFault[] | boolean;
-  /** The options of each replica's client. */
+  /** The options of each replica's client, and the defaults for its own calls of `connect`. */
   readonly client?: Pick<ConnectOptions, "ttlMs" | "callTimeoutMs" | "releaseOnDisconnect" | "maxRuns" | "logger">;
   /** The result of `defineMachine`. The nodes' states and results are compared after each command. */
   readonly stateMachine?: MachineDefinition | undefined;
   /** Ends the search, which then rejects with the signal's reason. */
   readonly signal?: AbortSignal | undefined;
+}
+
+/** How far the faults have reached one schedule, election or group of shards, or all locks together. */
+export interface SimulatedWork {
+  /** The work of `once` counts among the locks. */
+  readonly kind: "schedule" | "election" | "shards" | "locks";
+  /** It is empty for the locks. */
+  readonly name: string;
+  /** How often the work was started. A shard counts once each time that a replica takes it. */
+  readonly runs: number;
+  /** The number of faults that struck a replica, or the cluster, while that replica was running the work. */
+  readonly struck: number;
 }
 
 /** What `simulate` has tried, summed over all seeds. */
@@ -67,9 +95,17 @@ export interface SimulateReport {
   readonly lostClaims: number;
   /** The writes that failed with UNCERTAIN. */
   readonly uncertainWrites: number;
+  /** The processes that ended with an uncaught error such as LOCK_LOST, or called `process.exit` with a code other than 0. */
+  readonly crashes: number;
+  /** The same crashes, by the code or the name of the error. */
+  readonly crashCauses: Readonly<Record<string, number>>;
+  /** The work that the replicas have asked for, up to 10,000 names. */
+  readonly work: readonly SimulatedWork[];
+  /** Names the work that never ran or was never struck, with the option that would reach it. */
+  readonly warnings: readonly string[];
 }
 
-export const SIMULATED_FAULTS: readonly SimulatedFault[] = ["kill", "freeze", "cut", "deploy", "nodes", "nats"];
+const SIMULATED_FAULTS: readonly SimulatedFault[] = ["kill", "freeze", "cut", "deploy", "nodes", "nats", "service"];
 export const SEEDS_MAX = 10_000_000;
 export const FIRST_SEED_MAX = Number.MAX_SAFE_INTEGER - SEEDS_MAX;
 
@@ -77,7 +113,15 @@ export interface SimulateSettings extends Required<SimulateOptions> {
   readonly create: CreateApplication;
   readonly startAt: number;
   readonly faults: readonly SimulatedFault[];
+  /** The survey may raise a default, but not a given value. */
+  readonly isDefault: Readonly<Record<"forMs" | "calmMs", boolean>>;
 }
+
+export const hasFaults = ({ faults, forMs }: SimulateSettings): boolean => faults.length > 0 && forMs > 0;
+
+/** A dead replica keeps its claims for a lease, and its successors must have time for the work after that. */
+export const calmMsFor = (clientLimitsMs: readonly number[]): number =>
+  Math.min(WAIT_MS_MAX, 6 * Math.max(5000, ...clientLimitsMs));
 
 const NAMES = ["seeds", "seed", "replicas", "forMs", "calmMs", "startAt", "faults", "client", "stateMachine"] as const;
 const CLIENT_NAMES = ["ttlMs", "callTimeoutMs", "releaseOnDisconnect", "maxRuns", "logger"] as const;
@@ -92,8 +136,7 @@ export function simulateSettings(create: CreateApplication, given?: SimulateOpti
   const client = checkedOptions("client", options.client, CLIENT_NAMES);
   checkedClientSettings(client);
   if (client.callTimeoutMs !== undefined) checkedWhole("callTimeoutMs", client.callTimeoutMs, 1, WAIT_MS_MAX);
-  // A dead replica keeps its claims for a lease, and its successors must have time for the work after that.
-  const calmMs = Math.min(WAIT_MS_MAX, 6 * Math.max(5000, client.ttlMs ?? 0, client.callTimeoutMs ?? 0));
+  const calmMs = calmMsFor([client.ttlMs ?? 0, client.callTimeoutMs ?? 0]);
   return {
     create,
     seeds: checkedWhole("seeds", options.seeds ?? (options.seed === undefined ? 50 : 1), 1, SEEDS_MAX),
@@ -103,6 +146,7 @@ export function simulateSettings(create: CreateApplication, given?: SimulateOpti
     calmMs: checkedWhole("calmMs", options.calmMs ?? calmMs, 0, WAIT_MS_MAX),
     startAt: checkedStart(options.startAt ?? "2030-01-01T12:00:00Z"),
     faults: checkedFaults(options.faults ?? true),
+    isDefault: { forMs: options.forMs === undefined, calmMs: options.calmMs === undefined },
     client,
     stateMachine,
     signal: checkedSignal(options.signal),

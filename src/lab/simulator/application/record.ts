@@ -1,11 +1,14 @@
-/** What one run of an application leaves behind: its story, its counts, its first failure, and a fingerprint that shows whether it repeats. */
-import { crc32 } from "node:zlib";
+/** What one run of an application leaves behind: its story, its tally and its first failure. */
 import type { ClaimRequest } from "../../../lib/client/versions/claim-commands.ts";
+import { invalidOption } from "../../../lib/errors.ts";
+import { WAIT_MS_MAX } from "../../../lib/raft/core/types.ts";
+import type { Clock } from "../../../lib/raft/ports/clock.ts";
 import { LockKind } from "../../../lib/wire/store-messages.ts";
 import type { Rng } from "../../rng.ts";
 import type { SimulatedEnvironment } from "../environment/environment.ts";
 import type { SimulateSettings } from "./options.ts";
 import type { FailureReason, StoryEvent } from "./story.ts";
+import { emptyTally, type Tally } from "./tally.ts";
 
 export interface RunFailure {
   readonly reason: FailureReason;
@@ -21,25 +24,29 @@ export const APPLICATION_START_MS = 3000;
 
 const TEXT_LENGTH_MAX = 200;
 const EVENTS_MAX = 200_000;
-
-/** A module that has kept the real `randomUUID` makes other ids in each run. That matters only if it changes anything else. */
-const UUID = /[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}/g;
+const POLL_MS = 20;
 
 export class RunRecord {
   readonly environment: SimulatedEnvironment;
   readonly settings: SimulateSettings;
   readonly events: StoryEvent[] = [];
-  readonly counts = { seeds: 1, faults: 0, lostClaims: 0, uncertainWrites: 0 };
+  readonly tally: Tally = { ...emptyTally(), seeds: 1 };
+  /** The processes of this run, by the clock that their clients use. */
+  readonly processes = new Map<Clock, { onResume(): void }>();
+  /** The TTLs of the clients' leases, and the time limits of their calls. */
+  readonly clientLimitsMs = new Set<number>();
   failure: RunFailure | null = null;
-  fingerprint = 0;
+  /** True from the last stop of the replicas on. */
+  isEnding = false;
+  /** What the first call of `connect` has named. */
+  #store: Readonly<Record<"cluster" | "namespace", unknown>> | undefined;
   readonly #starts = new Map<string, number>();
   /** For each exclusive claim, whether its latest holder still relies on it. */
-  readonly #holders = new Map<string, () => boolean>();
+  readonly #holders = new Map<string, { readonly isValid: () => boolean; readonly mayEndUnnoticed: boolean }>();
 
   constructor(environment: SimulatedEnvironment, settings: SimulateSettings) {
     this.environment = environment;
     this.settings = settings;
-    environment.checkers.onExecuted.push(({ command }) => this.note(Buffer.from(command).toString("latin1")));
   }
 
   /** The time since the start of the application. */
@@ -58,15 +65,17 @@ export class RunRecord {
     return this.environment.rng.fork(`${name}#${start}`);
   }
 
-  /** Adds something that must be the same in a second run. */
-  note(text: string): void {
-    this.fingerprint = crc32(`${this.nowMs} ${text.replace(UUID, "")}`, this.fingerprint);
+  /** A call may have no time limit. */
+  noteClientLimit(limitMs: number): void {
+    if (limitMs <= WAIT_MS_MAX) this.clientLimitsMs.add(limitMs);
+  }
+
+  async waitWhile(limitMs: number, condition: () => boolean): Promise<void> {
+    for (let ms = 0; condition() && ms < limitMs; ms += POLL_MS) await this.environment.sleep(POLL_MS);
   }
 
   tell(who: string, type: StoryEvent["type"], { text = "", ...details }: Partial<StoryEvent> = {}): void {
     if (this.failure !== null) return;
-    // Only the first line counts, because the stack of a logged error differs between runs.
-    this.note(`${who} ${type} ${text.split("\n", 1)}`);
     if (this.events.length < EVENTS_MAX || type === "fails")
       this.events.push({ atMs: this.nowMs, who, type, text: text.slice(0, TEXT_LENGTH_MAX), ...details });
   }
@@ -79,15 +88,36 @@ export class RunRecord {
     this.environment.report("application", reason);
   }
 
-  readonly isLocked = (name: string): boolean => this.#holders.get(`${LockKind.LOCK}${name}`)?.() === true;
+  readonly isLocked = (name: string): boolean => this.#holders.get(`${LockKind.LOCK}${name}`)?.isValid() === true;
 
-  /** Two holders at once would break the application's checks through no fault of its own. */
-  checkExclusion({ kind, name: first, otherNames = [], limit }: ClaimRequest, isValid: () => boolean): void {
+  /**
+   * Two holders at once would break the application's checks through no fault of its own. With `mayEndUnnoticed`, as under
+   * `releaseOnDisconnect`, the claim may pass on while its holder still relies on it.
+   */
+  checkExclusion(request: ClaimRequest, isValid: () => boolean, mayEndUnnoticed: boolean): void {
+    const { kind, name: first, otherNames = [], limit } = request;
     if (limit !== undefined) return;
     for (const name of [first, ...otherNames]) {
-      if (!this.settings.client.releaseOnDisconnect && this.#holders.get(`${kind}${name}`)?.())
+      const previous = this.#holders.get(`${kind}${name}`);
+      if (previous?.isValid() && !previous.mayEndUnnoticed)
         this.environment.report("exclusion", `${name} has two holders`);
-      this.#holders.set(`${kind}${name}`, isValid);
+      this.#holders.set(`${kind}${name}`, { isValid, mayEndUnnoticed });
     }
+  }
+
+  /**
+   * The simulated cluster has one store, which stands for any cluster and namespace. The keys of a second one would mix with it.
+   * @throws GraftError INVALID_OPTION
+   */
+  checkOneStore(cluster: string, namespace: string | undefined): void {
+    const given = { cluster, namespace };
+    this.#store ??= given;
+    for (const option of ["cluster", "namespace"] as const)
+      if (given[option] !== this.#store[option])
+        throw invalidOption(
+          option,
+          given[option],
+          `${this.#store[option]}, because a simulation has only one ${option}`,
+        );
   }
 }

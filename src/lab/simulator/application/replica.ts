@@ -1,83 +1,85 @@
-/** One process of a user's application, from its start to its end. It adds its claims, writes and log lines to the story. */
+/** One process of a user's application, from its start to its end. */
 import { format } from "node:util";
-import { hasCode } from "../../../lib/client/calls/store-access.ts";
-import { Graft, graftDepsOver } from "../../../lib/client/graft.ts";
-import { JOBS_PREFIX } from "../../../lib/client/jobs/records.ts";
+import type { Graft, GraftOverDeps } from "../../../lib/client/graft.ts";
 import type { TracedCall } from "../../../lib/client/monitor/call-tracer.ts";
-import type { ProposalClient } from "../../../lib/client/session/session-client.ts";
-import type { ClaimRequest } from "../../../lib/client/versions/claim-commands.ts";
-import { isGraftError } from "../../../lib/errors.ts";
-import type { Logger } from "../../../lib/raft/ports/log.ts";
-import { LockKind } from "../../../lib/wire/store-messages.ts";
-import { isExplainedByFaults } from "../../workload/activity.ts";
+import { neverSettled } from "../../../lib/client/simulation-seam.ts";
+import type { Clock } from "../../../lib/raft/ports/clock.ts";
 import { SimulatedProcess } from "../environment/process.ts";
+import { errorNameOf, isInterruption } from "./blame.ts";
 import type { RequestChain } from "./deadlocks.ts";
+import { type Moment, type OutgoingCall, waitStepOf } from "./moments.ts";
 import type { ReplicaContext, SimulatedApplication } from "./options.ts";
 import type { RunRecord } from "./record.ts";
+import { type ClientOwner, ReplicaClients } from "./replica-clients.ts";
 import { type CodeOwner, scopeOf } from "./sandbox.ts";
 import { claimLabel, type StoryEvent } from "./story.ts";
-
-/** What a fault can aim at: a grant, a wait under a claim, the start of a write, and the answer to a call. */
-export const MOMENTS = ["claim", "wait", "write", "answer"] as const;
-export type ReplicaMoment = (typeof MOMENTS)[number];
+import { countCrashes } from "./tally.ts";
 
 export interface ReplicaSupervisor {
-  onMoment(moment: ReplicaMoment, replica: ReplicaProcess): void;
+  onMoment(moment: Moment, replica: ReplicaProcess): void;
   /** Called when the process has ended itself, and was not asked to stop. */
   onExit(replica: ReplicaProcess): void;
 }
 
-const WRITE = /^(machine\.command|kv\.(json\.)?(put|delete|compareAnd|transact|increment|update))/;
-const READ = /^(machine\.query|kv\.(json\.)?(get|list|count))/;
-
-/** After its signal has aborted, a main function has this long to return before its client is closed. */
+/** After its signal has aborted, a main function has this long to return before its clients are closed. */
 const CLOSE_AFTER_MS = 5000;
+/** The broker notices the end of a process after this time. */
+const NOTICED_MS = 0.1;
 
-export class ReplicaProcess extends SimulatedProcess implements CodeOwner {
+export class ReplicaProcess extends SimulatedProcess implements CodeOwner, ClientOwner {
   readonly name: string;
   readonly context: ReplicaContext;
+  readonly clients: ReplicaClients;
   readonly scope = scopeOf(this);
   readonly nestedRequests: RequestChain[] = [];
+  readonly endListeners = new Set<() => void>();
   isStopping = false;
   readonly #record: RunRecord;
   readonly #supervisor: ReplicaSupervisor | null;
   readonly #stop = new AbortController();
-  readonly #claims = new Set<ClaimRequest>();
   /** The work under claims that a stop waits for, with the names of those claims. */
   readonly #draining = new Map<Promise<unknown>, string>();
-  /** The tokens of `locks.acquire`. Such a lock has no callback, and may be left to `close`. */
-  readonly #acquired = new Set<number>();
-  #writes = 0;
   #main: Promise<unknown> = Promise.resolve();
+  /** The number of the last event in which the code of this process may run. */
+  #lastEvent = Number.POSITIVE_INFINITY;
 
   /** A process without a supervisor belongs to the test. No fault strikes it, so none explains its errors. */
   constructor(name: string, record: RunRecord, supervisor: ReplicaSupervisor | null = null) {
-    const { broker } = record.environment;
-    super(broker, name, record.rngFor(name), { enter: (callback) => this.#enter(callback) });
+    super(record.environment.broker, name, record.rngFor(name), { enter: (callback) => this.#enter(callback) });
     this.name = name;
     this.#record = record;
     this.#supervisor = supervisor;
     this.host.setWall(record.wallMs - this.host.clock.wallMs());
-    const client = supervisor === null ? {} : record.settings.client;
-    const deps = graftDepsOver({ ...client, ...this.clientDeps, name, logger: this.#logger(client.logger) });
-    const graft = new Graft({
-      ...deps,
-      client: this.#observed(deps.client),
-      onClaim: (request, isValid) => this.#onClaim(request, isValid),
-      isHalted: () => record.failure !== null || !this.isAlive,
-      onDroppedError: (error, signal, hasHandler) => this.#onDroppedError(error, signal, hasHandler),
-    });
-    const log = (...values: unknown[]): void => this.tell("log", { text: format(...values) });
+    record.processes.set(this.host.clock, this);
+    this.clients = new ReplicaClients(this, record);
+    const graft = this.clients.open(this.link, this.isReplica ? record.settings.client : {});
+    const log = (...values: unknown[]): void => {
+      this.onResume();
+      this.tell("log", { text: format(...values) });
+    };
     this.context = { graft, signal: this.#stop.signal, name, log };
-    if (!broker.isUp) this.link.lose(0, 0);
+  }
+
+  get isReplica(): boolean {
+    return this.#supervisor !== null;
   }
 
   get holding(): string[] {
-    return [...new Set([...Array.from(this.#claims, claimLabel), ...this.#draining.values()])];
+    return [...new Set([...Array.from(this.clients.claims, claimLabel), ...this.#draining.values()])];
+  }
+
+  /** The ids of the work that has begun and not yet settled. */
+  get runningWork(): string[] {
+    return [...this.clients.runs.keys()];
   }
 
   tell(type: StoryEvent["type"], details: Partial<StoryEvent> = {}): void {
     if (this.isAlive) this.#record.tell(this.name, type, details);
+  }
+
+  /** Marks a moment at which a fault can strike. */
+  reach(step: string, call?: OutgoingCall): void {
+    if (this.isAlive) this.#supervisor?.onMoment({ step, work: this.runningWork, call }, this);
   }
 
   /** Calls `work` in this process, in an event of its own. */
@@ -90,7 +92,7 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner {
     this.#main = this.call(() => main(this.context)).catch((error: unknown) => this.onError(error));
   }
 
-  /** Aborts the signal and closes the client. The process ends when its main function and all work under claims have returned. */
+  /** Aborts the signal and closes the clients. The process ends when its main function and all work under claims have returned. */
   stop(): void {
     if (this.isStopping) return;
     this.isStopping = true;
@@ -99,7 +101,8 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner {
       this.#stop.abort();
       await Promise.race([this.#main, new Promise<void>((resolve) => this.host.inputAfter(CLOSE_AFTER_MS, resolve))]);
       this.#noteRunningWork();
-      await Promise.allSettled([this.context.graft.shutDown(), this.#main, ...this.#draining.keys()]);
+      const closed = this.clients.all.map((graft) => graft.shutDown());
+      await Promise.allSettled([...closed, this.#main, ...this.#draining.keys()]);
       this.end("stopped");
     });
   }
@@ -108,89 +111,82 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner {
   end(type: "stopped" | "killed" | "exits" | "crashes", text = "", isSilent = false): void {
     if (!this.isAlive) return;
     this.tell(type, { text, holding: this.holding });
-    this.#record.counts.lostClaims += this.#claims.size;
-    this.kill(0.1, isSilent);
-    // The rest of the current event still runs, and must send nothing.
-    void this.link.close();
+    this.#record.tally.lostClaims += this.clients.claims.size;
+    this.host.die();
+    for (const link of this.clients.links) {
+      link.abandon(NOTICED_MS, isSilent);
+      // The rest of the current event still runs, and must send nothing.
+      void link.close();
+    }
+    if (!this.#record.isEnding) this.#lastEvent = this.#record.environment.loop.events;
+    for (const listener of this.endListeners) listener();
     if (type !== "killed" && !this.isStopping) this.#supervisor?.onExit(this);
   }
 
-  exit(): never {
-    if (this.#supervisor !== null) this.end("exits");
+  exit(code: unknown): never {
+    if (this.isReplica && this.isAlive && Number(code ?? 0) !== 0) countCrashes(this.#record.tally, "process.exit");
+    if (this.isReplica) this.end("exits");
     throw new Error(`${this.name} has called process.exit`);
+  }
+
+  /** Stands in for `connect`. The options of the call come before the option `client` of `simulate`. */
+  connect({ cluster, namespace, ...given }: Omit<GraftOverDeps, "link" | "clock" | "random">): Graft | Promise<never> {
+    // The replicas would share a client of the setup, and no fault would ever strike it.
+    if (this.name === "setup") this.onEscape("foreignClient");
+    if (!this.isAlive || this.#record.failure !== null) return neverSettled();
+    this.#record.checkOneStore(cluster, namespace);
+    const { client } = this.isReplica ? this.#record.settings : { client: {} };
+    const own = Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined));
+    return this.clients.open(this.#record.environment.broker.connect(this.name, this.host), { ...client, ...own });
+  }
+
+  admitsClient(clock: Clock): boolean {
+    // A listener runs in the process that emits its event, so it may use the client of another process.
+    const process = this.#record.processes.get(clock);
+    if (process === undefined) this.onEscape("foreignClient");
+    else process.onResume();
+    return process !== undefined;
+  }
+
+  isExplained(error: unknown): boolean {
+    return this.isReplica && (this.isStopping || this.#record.tally.faults > 0) && isInterruption(error);
   }
 
   onError(error: unknown): void {
     if (!this.isAlive) return;
-    // The setup has no client, but the listeners of replicas run in it when it emits an event.
+    // The listeners of replicas run in the setup when it emits an event, and a fake may wait for the callback of a dead replica.
     if (this.name === "setup" && isInterruption(error)) return;
-    if (!this.#isExplained(error)) this.#record.fail("error", this.name, { cause: error });
-    else if (!this.isStopping) this.end("crashes", nameOf(error));
+    if (!this.isExplained(error)) return this.#record.fail("error", this.name, { cause: error });
+    if (this.isStopping) return;
+    countCrashes(this.#record.tally, errorNameOf(error));
+    this.end("crashes", errorNameOf(error));
   }
 
-  onEscape(reason: "realIo" | "endlessLoop"): void {
-    this.#record.fail(reason, this.name, { cause: errorHere(reason === "realIo" ? "real I/O" : "an endless loop") });
-    if (reason === "realIo") return;
+  onEscape(reason: keyof typeof ESCAPES): void {
+    this.#record.fail(reason, this.name, { cause: errorHere(ESCAPES[reason]) });
+    if (reason !== "endlessLoop") return;
     this.#stop.abort();
-    for (const { signal } of this.context.graft.jobs) signal.abort(() => this.#stop.signal.reason);
+    for (const { signal } of this.clients.all.flatMap(({ jobs }) => jobs)) signal.abort(() => this.#stop.signal.reason);
   }
 
-  onTimer(): void {
-    if (this.#claims.size > 0) this.#supervisor?.onMoment("wait", this);
+  onResume(): void {
+    if (this.#record.environment.loop.events <= this.#lastEvent) return;
+    this.#lastEvent = Number.POSITIVE_INFINITY; // Each process is reported once.
+    this.#record.tally.wokenDead += 1;
+    this.#record.tell(this.name, "wokenDead");
   }
 
-  onCall({ operation, target = "", result, error }: TracedCall, hasEnded: boolean): void {
-    if (operation === "locks.acquire" && result) this.#acquired.add(Object(result).fencingToken);
-    const isWrite = WRITE.test(operation);
-    if (!(isWrite || (hasEnded && READ.test(operation))) || String(target).startsWith(JOBS_PREFIX)) return;
-    const text = `${operation} ${target}`.trim();
-    if (!hasEnded) this.tell("calls", { text });
-    else if (error !== undefined) this.tell("callFails", { text: `${text}: ${nameOf(error)}` });
-    if (hasCode(error, "UNCERTAIN")) this.#record.counts.uncertainWrites += 1;
-    if (isWrite) this.#writes += hasEnded ? -1 : 1;
-    if (hasEnded) this.#supervisor?.onMoment("answer", this);
+  onTimer(delayMs: number): void {
+    this.reach(waitStepOf(delayMs));
   }
 
-  /** A call may read before it writes, and a job writes its records without a call. So a write begins when its command does. */
-  #observed(client: ProposalClient): ProposalClient {
-    const writer = (): ProposalClient => {
-      if (this.#writes > 0 || this.#claims.size > 0) this.#supervisor?.onMoment("write", this);
-      return client;
-    };
-    return {
-      execute: (...args) => writer().execute(...args),
-      submit: (...args) => writer().submit(...args),
-      query: (...args) => client.query(...args),
-      queryStore: (...args) => client.queryStore(...args),
-    };
-  }
-
-  #onClaim(request: ClaimRequest, isValid: () => boolean): (isLost: boolean) => void {
-    const text = claimLabel(request);
-    this.#claims.add(request);
-    this.tell("gets", { text });
-    this.#record.checkExclusion(request, () => this.isAlive && isValid());
-    this.#supervisor?.onMoment("claim", this);
-    return (isLost) => {
-      this.#claims.delete(request);
-      this.tell(isLost ? "loses" : "releases", { text });
-      // The end of a `once` records that its work is complete.
-      if (request.kind === LockKind.ONCE) this.#supervisor?.onMoment("write", this);
-      if (isLost && this.isAlive) this.#record.counts.lostClaims += 1;
-    };
-  }
-
-  /** A job with `onError` expects errors of its own. Jest's failed expectations have no name. */
-  #onDroppedError(cause: unknown, signal: AbortSignal, hasHandler: boolean): void {
-    const error = Object(cause);
-    const isExpected = hasHandler && !/^(Assertion|Type|Reference)Error$/.test(error.name) && !error.matcherResult;
-    const hasGivenUp = isInterruption(cause) || (signal.aborted && [cause, error.cause].includes(signal.reason));
-    if (this.isAlive && !isExpected && !hasGivenUp) this.#record.fail("error", this.name, { cause });
+  onCall(call: TracedCall, hasEnded: boolean): void {
+    this.clients.onCall(call, hasEnded);
   }
 
   #noteRunningWork(): void {
-    for (const { result, claim } of this.context.graft.jobs) {
-      if (this.#acquired.has(claim.token)) continue;
+    for (const { result, claim } of this.clients.all.flatMap(({ jobs }) => jobs)) {
+      if (this.clients.acquiredTokens.has(claim.token)) continue;
       const forget = (): boolean => this.#draining.delete(result);
       this.#draining.set(result, claimLabel(claim));
       result.then(forget, forget);
@@ -204,24 +200,9 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner {
       this.onError(error);
     }
   }
-
-  #isExplained(error: unknown): boolean {
-    return this.#supervisor !== null && (this.isStopping || this.#record.counts.faults > 0) && isInterruption(error);
-  }
-
-  /** The client only logs what a job or a listener has thrown, so a failed assertion in there would otherwise pass. */
-  #logger(given: Logger | undefined): Logger {
-    const at =
-      (level: keyof Logger) =>
-      (values: { readonly err?: unknown }, message: string): void => {
-        if (!this.isAlive) return;
-        if (level === "error" && "err" in values && !this.#isExplained(values.err))
-          this.#record.fail("unhandled", this.name, { cause: values.err });
-        scopeOf(undefined).runInAsyncScope(() => given?.[level](values, message));
-      };
-    return { debug: at("debug"), info: at("info"), warn: at("warn"), error: at("error") };
-  }
 }
+
+const ESCAPES = { realIo: "real I/O", foreignClient: "a client from outside", endlessLoop: "an endless loop" };
 
 /** The application's own frames lie below those of Node, so the usual ten are too few. */
 function errorHere(what: string): Error {
@@ -230,15 +211,4 @@ function errorHere(what: string): Error {
   const error = new Error(`${what} was noticed here`);
   Error.stackTraceLimit = stackTraceLimit;
   return error;
-}
-
-const nameOf = (error: unknown): string => (isGraftError(error) ? error.code : String(Object(error).name));
-
-/** Whether the error, or the one that it wraps, says that a call was cut short. */
-function isInterruption(error: unknown, depth = 0): boolean {
-  if (depth > 8 || hasCode(error, "FEATURE_NOT_ENABLED")) return false;
-  const { name, cause, errors } = Object(error);
-  if (isExplainedByFaults(error) || name === "AbortError" || name === "TimeoutError") return true;
-  const wrapped: unknown[] = Array.isArray(errors) && errors.length > 0 ? errors : [cause];
-  return wrapped.every((one) => isInterruption(one, depth + 1));
 }

@@ -10,7 +10,6 @@ const RESTART_MS = 1000;
 const GRACE_MS = 30_000;
 /** At the end of a run, work gets at least this long to return. */
 const LAST_STOP_MS = 120_000;
-const POLL_MS = 20;
 
 type Main = SimulatedApplication["replica"];
 
@@ -42,6 +41,16 @@ export class Replicas implements ReplicaSupervisor {
     return replica;
   }
 
+  startAll(): void {
+    for (let count = 0; count < this.#record.settings.replicas; count++) this.start();
+  }
+
+  /** None of the replicas starts again. */
+  killAll(): void {
+    for (const replica of this.all) replica.end("killed");
+    this.#latest.clear();
+  }
+
   /** Replaces a process that has ended, unless that has been done. */
   restart(ended: ReplicaProcess): void {
     const latest = this.#latest.get(ended.name);
@@ -56,15 +65,16 @@ export class Replicas implements ReplicaSupervisor {
   async stop(replica: ReplicaProcess, graceMs = GRACE_MS): Promise<void> {
     if (graceMs > 0) replica.tell("deployed", { holding: replica.holding });
     replica.stop();
-    await this.#waitWhile(graceMs, () => replica.isAlive);
+    await this.#record.waitWhile(graceMs, () => replica.isAlive);
     replica.end("killed");
   }
 
   async stopAll(): Promise<void> {
     await this.#checkDeadlocks();
+    this.#record.isEnding = true;
     this.#record.tell("test", "allStop");
     for (const replica of this.all) replica.stop();
-    await this.#waitWhile(Math.max(LAST_STOP_MS, this.#record.settings.calmMs), () => this.alive.length > 0);
+    await this.#record.waitWhile(Math.max(LAST_STOP_MS, this.#record.settings.calmMs), () => this.alive.length > 0);
     // A replica without a claim may only be waiting for one that has.
     const stuck = this.alive.find(({ holding }) => holding.length > 0) ?? this.alive[0];
     if (stuck !== undefined) this.#record.fail("neverEnds", stuck.name, { holding: stuck.holding });
@@ -73,7 +83,7 @@ export class Replicas implements ReplicaSupervisor {
   /** A request may still give up by its own signal, so only a deadlock that lasts is a failure. */
   async #checkDeadlocks(): Promise<void> {
     let stuck = this.alive.flatMap(({ nestedRequests }) => nestedRequests);
-    await this.#waitWhile(LAST_STOP_MS, () => {
+    await this.#record.waitWhile(LAST_STOP_MS, () => {
       stuck = deadlocked(stuck, this.#record.isLocked);
       return stuck.length > 0;
     });
@@ -81,9 +91,5 @@ export class Replicas implements ReplicaSupervisor {
       const request = nestedRequests.find((one) => stuck.includes(one));
       if (request) this.#record.fail("deadlock", name, { holding, detail: String(request[0]?.target) });
     }
-  }
-
-  async #waitWhile(limitMs: number, condition: () => boolean): Promise<void> {
-    for (let ms = 0; condition() && ms < limitMs; ms += POLL_MS) await this.#record.environment.sleep(POLL_MS);
   }
 }

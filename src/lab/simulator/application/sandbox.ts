@@ -8,16 +8,19 @@ import { AsyncLocalStorage, AsyncResource, createHook, executionAsyncResource } 
 import { channel } from "node:diagnostics_channel";
 import { runInThisContext } from "node:vm";
 import type { TracedCall } from "../../../lib/client/monitor/call-tracer.ts";
+import { registerSimulator, type SimulatedCaller } from "../../../lib/client/simulation-seam.ts";
 import type { EventLoop } from "../environment/event-loop.ts";
 import { pendingPart, type RequestChain } from "./deadlocks.ts";
 import { checkTimerFields } from "./timer-fields.ts";
 import { VirtualTimers } from "./timers.ts";
 import { replaceGlobals, type VirtualProcess } from "./virtual-globals.ts";
 
-export interface CodeOwner extends VirtualProcess {
+export interface CodeOwner extends VirtualProcess, SimulatedCaller {
   readonly name: string;
   readonly nestedRequests: RequestChain[];
-  onTimer(): void;
+  /** Called before each callback or continuation of the owner. */
+  onResume(): void;
+  onTimer(delayMs: number): void;
   onCall(call: TracedCall, hasEnded: boolean): void;
   onError(error: unknown): void;
   onEscape(reason: "realIo" | "endlessLoop"): void;
@@ -26,7 +29,7 @@ export interface CodeOwner extends VirtualProcess {
 const OWNER = Symbol("simulated process");
 type Owned = { [OWNER]?: CodeOwner | undefined };
 
-const currentOwner = (): CodeOwner | undefined => (executionAsyncResource() as Owned)[OWNER];
+export const currentOwner = (): CodeOwner | undefined => (executionAsyncResource() as Owned)[OWNER];
 
 /** Returns a context in which code runs for `owner`. */
 export const scopeOf = (owner: CodeOwner | undefined): AsyncResource =>
@@ -41,6 +44,23 @@ const STEPS_MAX = 1_000_000;
 
 /** Jest gives a test a copy of `process`, which receives no events. */
 const realProcess: NodeJS.EventEmitter = runInThisContext("process");
+
+/**
+ * Real I/O calls back after its run has failed and ended. That code must keep its owner, or its next call of `connect` would reach a
+ * real cluster. So once there has been real I/O, this hook passes owners on between the sandboxes too.
+ */
+const afterRealIo = createHook({
+  init(_id: number, _type: string, _trigger: number, resource: Owned): void {
+    const owner = currentOwner();
+    if (owner !== undefined) resource[OWNER] = owner;
+  },
+});
+let hasSeenRealIo = false;
+
+function onRealIo(owner: CodeOwner): void {
+  hasSeenRealIo = true;
+  owner.onEscape("realIo");
+}
 
 /** Only one sandbox may be open at a time. Everything is restored when `run` has ended. */
 export async function inSandbox(loop: EventLoop, run: () => Promise<unknown>): Promise<void> {
@@ -60,20 +80,19 @@ export async function inSandbox(loop: EventLoop, run: () => Promise<unknown>): P
   function init(_id: number, type: string, _trigger: number, resource: Owned): void {
     const owner = currentOwner();
     if (owner === undefined) return;
-    if (type === "Timeout" || type === "Immediate") {
-      timers.takeOver(resource, owner.host);
-      return owner.onTimer();
-    }
+    if (type === "Timeout" || type === "Immediate") return owner.onTimer(timers.takeOver(resource, owner.host));
     resource[OWNER] = owner;
-    if (type !== "PROMISE" && REAL_IO.test(type)) owner.onEscape("realIo");
+    if (type !== "PROMISE" && REAL_IO.test(type)) onRealIo(owner);
     // Nothing can stop a loop of promises that ignores its signal. An exception in this hook ends the real process, which would otherwise hang.
     if (isEndless(owner) && steps > 2 * STEPS_MAX) throw new Error(`${owner.name} is in an endless loop`);
   }
 
   function before(): void {
     const owner = currentOwner();
-    latest = owner ?? latest;
-    if (!loop.isInBatch) owner?.onEscape("realIo");
+    if (owner === undefined) return;
+    latest = owner;
+    if (loop.isInBatch) owner.onResume();
+    else onRealIo(owner);
   }
 
   function caller(): CodeOwner | undefined {
@@ -82,8 +101,11 @@ export async function inSandbox(loop: EventLoop, run: () => Promise<unknown>): P
     return owner;
   }
 
+  registerSimulator(currentOwner);
   const hook = createHook({ init, before }).enable();
+  afterRealIo.disable();
   const restorers = [
+    () => hasSeenRealIo && afterRealIo.enable(),
     () => hook.disable(),
     () => timers.close(),
     ...Array.from(new Set([process, realProcess]), dropListeners),

@@ -2,15 +2,19 @@
 import { stripVTControlCharacters } from "node:util";
 import { GraftError, reasonOf } from "../../../lib/errors.ts";
 import { fewerFaults } from "../search/shrink.ts";
-import { type ApplicationFault, drawApplicationFaults } from "./faults.ts";
+import { drawApplicationFaults } from "./fault-plan.ts";
+import type { ApplicationFault } from "./faults.ts";
 import type { CreateApplication, SimulateOptions, SimulateReport, SimulateSettings } from "./options.ts";
-import { simulateSettings } from "./options.ts";
-import type { RunFailure } from "./record.ts";
-import { type FailedSeed, failureStory } from "./story.ts";
+import { hasFaults, simulateSettings } from "./options.ts";
+import type { RunFailure, RunRecord } from "./record.ts";
+import { firstLines, reportOfTally } from "./report.ts";
+import { type FailedSeed, failureStory, type StoryEvent } from "./story.ts";
+import { type Survey, surveyApplication } from "./survey.ts";
+import { addToTally, emptyTally, type Tally } from "./tally.ts";
 import { runApplication } from "./workload.ts";
 
 export interface SeedOutcome {
-  readonly report: SimulateReport;
+  readonly tally: Tally;
   readonly failed: FailedSeed | null;
   readonly cause?: unknown;
 }
@@ -20,67 +24,105 @@ const REPEAT_EVERY = 10;
 const SHRINK_RUNS_MAX = 40;
 const ERROR_LENGTH_MAX = 400;
 
-export const NOTHING_TRIED: SimulateReport = { seeds: 0, faults: 0, lostClaims: 0, uncertainWrites: 0 };
-
-export const sumOfReports = (a: SimulateReport, b: SimulateReport): SimulateReport => ({
-  seeds: a.seeds + b.seeds,
-  faults: a.faults + b.faults,
-  lostClaims: a.lostClaims + b.lostClaims,
-  uncertainWrites: a.uncertainWrites + b.uncertainWrites,
-});
-
 export async function searchSeeds(create: CreateApplication, options?: SimulateOptions): Promise<SimulateReport> {
-  const settings = simulateSettings(create, options);
-  let sum = NOTHING_TRIED;
+  const survey = await surveyApplication(simulateSettings(create, options));
+  const { settings } = survey;
+  const sum = emptyTally();
   for (let seed = settings.seed; sum.seeds < settings.seeds; seed++) {
-    const { report, failed, cause } = await trySeed(settings, seed);
+    const { tally, failed, cause } = await trySeed(survey, seed);
     if (failed !== null) {
       const message = failureStory(failed, "en", `{ seed: ${seed} }`);
       const values = { seed, reason: failed.reason, process: failed.who };
       throw new GraftError("SIMULATION_FAILED", message, values, cause === undefined ? {} : { cause });
     }
-    sum = sumOfReports(sum, report);
+    addToTally(sum, tally);
   }
-  return sum;
+  const report = reportOfTally(sum, settings, "en");
+  // Most tests never read the report. One that has turned the faults off knows that they strike nothing.
+  for (const warning of hasFaults(settings) ? firstLines(report.warnings, "en") : [])
+    process.emitWarning(warning, { type: "GraftWarning", code: "GRAFT_SIMULATION" });
+  return report;
 }
 
 /** The first seed also runs without faults, because they would excuse an error such as LOCK_LOST that the application causes itself. */
-export async function trySeed(settings: SimulateSettings, seed: number): Promise<SeedOutcome> {
-  const plan = drawApplicationFaults(seed, settings);
+export async function trySeed(survey: Survey, seed: number): Promise<SeedOutcome> {
+  const { settings, failure } = survey;
+  if (hasLeftSimulation(failure)) return failedOutcome(seed, { ...emptyTally(), seeds: 1 }, failure);
+  const plan = drawApplicationFaults(seed, survey);
   const outcome = await tryPlan(settings, seed, plan);
   if (outcome.failed !== null || seed !== settings.seed || plan.length === 0) return outcome;
-  return { ...(await tryPlan(settings, seed, [])), report: outcome.report };
+  return { ...(await tryPlan(settings, seed, [])), tally: outcome.tally };
 }
 
 async function tryPlan(settings: SimulateSettings, seed: number, plan: ApplicationFault[]): Promise<SeedOutcome> {
-  let shown = await runApplication(settings, seed, plan);
-  const { counts: report, failure, fingerprint } = shown;
-  const outcome = ({ reason, who, cause, detail }: RunFailure, events = shown.events): SeedOutcome => {
-    const text = stripVTControlCharacters(detail ?? reasonOf(cause ?? ""));
-    const error = text.replace(/\s+/g, " ").trim().slice(0, ERROR_LENGTH_MAX);
-    return { report, cause, failed: { seed, reason, who, error, events } };
-  };
-  // Another run would repeat the real I/O.
-  if (failure?.reason === "realIo") return outcome(failure, []);
+  const first = await runApplication(settings, seed, plan);
+  const { tally, failure } = first;
+  if (hasLeftSimulation(failure)) return failedOutcome(seed, tally, failure);
   if (failure !== null || (seed - settings.seed) % REPEAT_EVERY === 0) {
     const second = await runApplication(settings, seed, plan);
-    if (second.failure?.reason === "realIo") return outcome(second.failure, []);
+    if (hasLeftSimulation(second.failure)) return failedOutcome(seed, tally, second.failure);
+    const difference = firstDifference(first.events, second.events);
     // A state machine that keeps something outside its state diverges, which says more.
-    if (second.fingerprint !== fingerprint && failure?.reason !== "diverges")
-      return outcome({ reason: "notRepeatable", who: "setup", cause: (failure ?? second.failure)?.cause }, []);
+    if (difference !== undefined && failure?.reason !== "diverges") {
+      const cause = (first.failure ?? second.failure)?.cause;
+      return failedOutcome(seed, tally, { reason: "notRepeatable", who: "setup", cause }, { difference });
+    }
   }
-  if (failure === null) return { report, failed: null };
+  if (first.failure === null) return { tally, failed: null };
+  const shown = await withFewestFaults(first, first.failure, seed, plan);
+  const { events } = shown;
+  return failedOutcome(seed, tally, withWokenDead(shown.failure ?? first.failure, events), { events });
+}
+
+/** Such a run is not repeated, because another one would repeat its real I/O. */
+const hasLeftSimulation = (
+  failure: RunFailure | null,
+): failure is RunFailure & { readonly reason: "realIo" | "foreignClient" } =>
+  failure?.reason === "realIo" || failure?.reason === "foreignClient";
+
+/** The texts of the events are not compared, because they may hold random ids that steer nothing. */
+function firstDifference(first: readonly StoryEvent[], second: readonly StoryEvent[]): FailedSeed["difference"] {
+  for (let at = 0; at < Math.max(first.length, second.length); at++) {
+    const one = first[at] ?? null;
+    const other = second[at] ?? null;
+    if (one?.atMs !== other?.atMs || one?.who !== other?.who || one?.type !== other?.type) return [one, other];
+  }
+  return undefined;
+}
+
+/** Returns the run with the fewest faults that still fails in the same way. */
+async function withFewestFaults(
+  failed: RunRecord,
+  failure: RunFailure,
+  seed: number,
+  plan: readonly ApplicationFault[],
+): Promise<RunRecord> {
+  let smallest = failed;
   let runs = 0;
-  const failsAlike = async (faults: Readonly<typeof plan>): Promise<boolean> => {
+  const failsAlike = async (faults: readonly ApplicationFault[]): Promise<boolean> => {
     if (++runs > SHRINK_RUNS_MAX) return false;
-    const record = await runApplication(settings, seed, [...faults]);
-    if (record.failure !== null && kindOf(record.failure) === kindOf(failure)) shown = record;
-    return shown === record;
+    const record = await runApplication(failed.settings, seed, [...faults]);
+    if (record.failure !== null && kindOf(record.failure) === kindOf(failure)) smallest = record;
+    return smallest === record;
   };
   if (plan.length > 0 && !(await failsAlike([])))
     await fewerFaults(plan, async (faults) => faults.length > 0 && failsAlike(faults));
-  return outcome(shown.failure ?? failure);
+  return smallest;
 }
 
 /** With fewer faults, the same mistake may show in another replica and with other numbers. */
 const kindOf = ({ reason, who, cause }: RunFailure): string => `${reason} ${who === "check"} ${Object(cause).name}`;
+
+/** A real process does nothing after its death, so an error that follows such a step may be the fault of a fake. */
+function withWokenDead(failure: RunFailure, events: readonly StoryEvent[]): RunFailure {
+  const woken = events.find(({ type }) => type === "wokenDead");
+  const isThrown = failure.reason === "error" || failure.reason === "unhandled";
+  return woken !== undefined && isThrown ? { ...failure, reason: "wokenDead", who: woken.who } : failure;
+}
+
+function failedOutcome(seed: number, tally: Tally, failure: RunFailure, story: Partial<FailedSeed> = {}): SeedOutcome {
+  const { reason, who, cause, detail } = failure;
+  const text = stripVTControlCharacters(detail ?? reasonOf(cause ?? ""));
+  const error = text.replace(/\s+/g, " ").trim().slice(0, ERROR_LENGTH_MAX);
+  return { tally, cause, failed: { seed, reason, who, error, events: [], ...story } };
+}

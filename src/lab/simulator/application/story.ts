@@ -34,6 +34,8 @@ export interface FailedSeed {
   /** The message of the application's error. */
   readonly error: string;
   readonly events: readonly StoryEvent[];
+  /** The first event in which two runs of the seed differ. It is null for a run that has ended by then. */
+  readonly difference?: readonly [first: StoryEvent | null, second: StoryEvent | null] | undefined;
 }
 
 /** The headline, the heading and the advice make 25 lines of these. */
@@ -59,39 +61,74 @@ export function failureHeadline({ seed, reason, who, error }: FailedSeed, langua
   return printable(translate("failed", { seed, reason: translate(`reason.${reason}`, { who, error }) }));
 }
 
-export const storyLine = (event: StoryEvent, language: Language): string =>
-  `${(event.atMs / 1000).toFixed(2).padStart(7)} s ${eventSentence(event, language)}`;
+export const storyLine = (event: StoryEvent, language: Language, decimals = 2): string =>
+  `${(event.atMs / 1000).toFixed(decimals).padStart(5 + decimals)} s ${eventSentence(event, language)}`;
+
+/** Two runs may differ only by a fraction of a millisecond. */
+function differenceLines({ difference }: FailedSeed, language: Language): string[] {
+  const translate = applicationTranslator(language);
+  const lines = (difference ?? []).map((event, at) =>
+    translate("difference.run", {
+      run: at + 1,
+      event: event ? storyLine(event, language, 6) : translate("difference.end"),
+    }),
+  );
+  return lines.length === 0 ? [] : [translate("difference"), ...lines];
+}
 
 /** `repeat` is what the user passes to run the seed again. */
 export function failureStory(failed: FailedSeed, language: Language, repeat: string): string {
   const translate = applicationTranslator(language);
   const lines = toldEvents(failed.events).map((event) => storyLine(event, language));
   const heading = lines.length === 0 ? [] : [translate("story", { told: lines.length, all: failed.events.length })];
-  return [failureHeadline(failed, language), ...heading, ...lines, translate("repeat", { repeat })].join("\n");
+  return [
+    failureHeadline(failed, language),
+    ...heading,
+    ...lines,
+    ...differenceLines(failed, language),
+    translate("repeat", { repeat }),
+  ].join("\n");
 }
 
-/** Chooses the turning points, and then the events of the same replica that are nearest to each. */
+/** The lines of `log` and the calls of services show what the application has done to the outside world, so they say the most. */
+export const isOutward = ({ type }: StoryEvent): boolean => type === "log" || type === "arrives";
+
+/** Chooses the turning points, one line of each process that has logged, and then the events of a replica that are nearest to its points. */
 export function toldEvents(events: readonly StoryEvent[]): StoryEvent[] {
   if (events.length <= EVENTS_MAX) return [...events];
   const distances = new Map<StoryEvent, number>();
   const offer = (event: StoryEvent, distance: number): void =>
     void distances.set(event, Math.min(distance, distances.get(event) ?? distance));
-  for (const point of turningPoints(events)) {
+  const points = turningPoints(events);
+  for (const point of points) {
     const lane = events.filter(({ who }) => who === point.who);
-    // The lines of `log` say the most, so they count separately and as nearer.
-    for (const thread of [lane, lane.filter((event) => event.type === "log" || event === point)]) {
+    for (const thread of [lane, lane.filter((event) => isOutward(event) || event === point)]) {
       const at = thread.indexOf(point);
       for (let step = -REACH; step <= REACH; step++) {
         const event = thread[at + step];
         if (event === undefined) continue;
         const distance = Math.abs(step) + Math.min(REACH, Math.abs(event.atMs - point.atMs) / 1000);
-        offer(event, event.type === "log" ? distance / 3 : distance);
+        offer(event, isOutward(event) ? distance / 3 : distance);
       }
     }
-    if (isFaultEvent(point) || point.type === "fails") offer(point, point.type === "fails" ? -2 : -1);
+    if (isFaultEvent(point) || point.type === "wokenDead") offer(point, -1);
+    if (point.type === "fails") offer(point, -3);
   }
+  for (const outward of nearestOutward(events, points)) offer(outward, outward.type === "log" ? -2 : 0);
   const nearest = [...distances].sort(([, a], [, b]) => a - b).slice(0, EVENTS_MAX);
   return events.filter((event) => nearest.some(([chosen]) => chosen === event));
+}
+
+/** Returns, for each process, the line of its log and the call of a service that are nearest in time to a turning point. */
+function nearestOutward(events: readonly StoryEvent[], points: readonly StoryEvent[]): StoryEvent[] {
+  const gapMs = (event: StoryEvent): number => Math.min(...points.map(({ atMs }) => Math.abs(event.atMs - atMs)));
+  const nearest = new Map<string, StoryEvent>();
+  for (const outward of events.filter(isOutward)) {
+    const key = `${outward.type} ${outward.who}`;
+    const known = nearest.get(key);
+    if (known === undefined || gapMs(outward) < gapMs(known)) nearest.set(key, outward);
+  }
+  return [...nearest.values()];
 }
 
 /** The faults, the first sign of each kind that follows one of them, and the end. */
@@ -109,5 +146,6 @@ function turningPoints(events: readonly StoryEvent[]): StoryEvent[] {
   });
   // Without a fault, the replicas have got in each other's way.
   const beginnings = faults.length === 0 ? events.filter(({ type }) => type === "starts") : [];
-  return [...faults, ...effects, ...beginnings, events.at(-1)].filter((event) => event !== undefined);
+  const wokenDead = events.find(({ type }) => type === "wokenDead");
+  return [...faults, ...effects, ...beginnings, wokenDead, events.at(-1)].filter((event) => event !== undefined);
 }

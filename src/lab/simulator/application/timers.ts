@@ -32,18 +32,20 @@ const IMMEDIATE_MS = 0.5;
 export class VirtualTimers {
   readonly #pending = new Set<NodeTimeout>();
 
-  takeOver(timer: object, host: Host): void {
+  /** Returns the delay of the timer. */
+  takeOver(timer: object, host: Host): number {
     // The callback runs in the asynchronous context in which the timer was set.
     const scope = new AsyncResource("GraftTimer");
-    if ("_onTimeout" in timer) this.#timeout(timer as NodeTimeout, host, scope);
-    else this.#immediate(timer as NodeImmediate, host, scope);
+    if ("_onTimeout" in timer) return this.#timeout(timer as NodeTimeout, host, scope);
+    this.#immediate(timer as NodeImmediate, host, scope);
+    return IMMEDIATE_MS;
   }
 
   close(): void {
     for (const timeout of this.#pending) timeout.close();
   }
 
-  #timeout(timeout: NodeTimeout, { clock }: Host, scope: AsyncResource): void {
+  #timeout(timeout: NodeTimeout, { clock }: Host, scope: AsyncResource): number {
     const { _idleTimeout: delayMs, _timerArgs: args = [] } = timeout;
     let virtual: Timer | undefined;
     const fire = (): void => {
@@ -63,6 +65,7 @@ export class VirtualTimers {
       return timeout;
     };
     timeout.refresh();
+    return delayMs;
   }
 
   #immediate(immediate: NodeImmediate, { clock }: Host, scope: AsyncResource): void {

@@ -14,7 +14,7 @@ import type { Host } from "../environment/host.ts";
 export interface VirtualProcess {
   readonly host: Host;
   readonly rng: Rng;
-  exit(): never;
+  exit(code: unknown): never;
 }
 
 interface Call {
@@ -52,7 +52,7 @@ const replacements = (outside: AsyncResource): Replacement[] => [
   [Math, "random", ({ rng }) => rng.unit()],
   [crypto, "randomUUID", uuid],
   [crypto.webcrypto, "randomUUID", uuid],
-  [process, "exit", (caller) => caller.exit()],
+  [process, "exit", (caller, { args: [code] }) => caller.exit(code)],
   // Whether the original fires depends on the garbage collector.
   redirect(AbortSignal, "timeout", timeoutSignal),
   // A test may have installed fake timers, and `timers.ts` takes over only real ones.

@@ -1,4 +1,4 @@
-/** Six small applications. Each has one usual mistake, unless it is created with `isFixed`. */
+/** Nine small applications. Each has one usual mistake, unless it is created with `isFixed`. */
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -127,12 +127,89 @@ const reservations = () => ({
   },
 });
 
+/** The mistake: a payment that has timed out is repeated with a new idempotency key, although only its reply may have been lost. */
+const lostReplies =
+  (isFixed) =>
+  ({ service }) => {
+    const payments = new Map();
+    const bank = service("bank", { pay: (key, invoice) => void payments.set(key, invoice) });
+    async function pay(invoice) {
+      for (let attempt = 1; ; attempt++)
+        try {
+          return await bank.pay(isFixed ? invoice : `${invoice}#${attempt}`, invoice);
+        } catch (error) {
+          if (error.name !== "TimeoutError") throw error;
+        }
+    }
+    return {
+      async replica({ graft }) {
+        for (const invoice of ["invoice/1", "invoice/2"]) await graft.once(invoice, () => pay(invoice));
+      },
+      check: () => assert.equal(payments.size, 2, "an invoice was paid twice"),
+    };
+  };
+
+/** The mistake: a relay marks a row of its outbox as sent before it publishes the row. It calls `connect` itself, as a real service does. */
+const outbox =
+  (isFixed, connect) =>
+  ({ service }) => {
+    const unsent = new Set([1, 2, 3, 4]);
+    const published = new Set();
+    const db = service("db", { nextRow: () => [...unsent][0], markSent: (row) => unsent.delete(row) });
+    const bus = service("bus", { publish: (row) => void published.add(row) });
+    async function relay({ signal }) {
+      while (!signal.aborted) {
+        const row = await db.nextRow();
+        if (row === undefined) await sleep(2000, null, { signal });
+        else if (isFixed) await bus.publish(row).then(() => db.markSent(row));
+        else await db.markSent(row).then(() => bus.publish(row));
+      }
+    }
+    return {
+      async replica({ signal }) {
+        const graft = await connect({ cluster: "shop", connection: {} }); // The simulated client needs no connection.
+        await graft.election("relay").run(relay, { signal });
+        await graft.close();
+      },
+      check: () => assert.equal(published.size, 4, "a message was lost"),
+    };
+  };
+
+/** The mistake: subscribers take a key with a TTL for a lock, and a subscriber that is frozen for longer still ships the order. */
+const subscriptions =
+  (isFixed) =>
+  ({ service }) => {
+    const subscribers = new Set();
+    const shipments = [];
+    const orders = service("orders", { subscribe: (onOrder) => void subscribers.add(onOrder) });
+    const warehouse = service("warehouse", {
+      has: (order) => shipments.includes(order),
+      ship: (order) => void ((isFixed && shipments.includes(order)) || shipments.push(order)),
+    });
+    // An order is announced again until it has been shipped.
+    setInterval(() => {
+      const order = ["order/1", "order/2"].find((one) => !shipments.includes(one));
+      if (order !== undefined) for (const onOrder of subscribers) onOrder(order);
+    }, 2000);
+    return {
+      replica: ({ graft: { kv } }) =>
+        orders.subscribe(async (order) => {
+          const { done } = await kv.compareAndSet(order, { type: "absent" }, "taken", { ttlMs: 15_000 });
+          if (done && !(await warehouse.has(order))) await warehouse.ship(order);
+        }),
+      check: () => assert.deepEqual(shipments, ["order/1", "order/2"], "an order was shipped twice"),
+    };
+  };
+
 /** By name: the function that creates the application, its options, and what its mistake causes. */
-export const applications = (isFixed, defineMachine) => ({
+export const applications = (isFixed, { connect, defineMachine }) => ({
   locks: [locks(isFixed), {}, "a number was issued twice"],
   elections: [elections(isFixed), {}, "a former leader gave a command"],
   uncertainWrites: [uncertainWrites(isFixed), {}, "an order was counted twice"],
   machine: [reservations, { stateMachine: defineMachine(seats(isFixed)) }, "the nodes differ after reserve"],
   schedules: [schedules(isFixed), { startAt: "2030-01-01T02:59:50Z" }, /the report was sent [2-9] times/],
   shards: [shards(isFixed), {}, "a message was lost"],
+  lostReplies: [lostReplies(isFixed), {}, "an invoice was paid twice"],
+  outbox: [outbox(isFixed, connect), {}, "a message was lost"],
+  subscriptions: [subscriptions(isFixed), {}, "an order was shipped twice"],
 });

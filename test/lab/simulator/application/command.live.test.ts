@@ -2,17 +2,20 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, expect, test } from "vitest";
+import { pathToFileURL } from "node:url";
+import { transformSync } from "esbuild";
+import { afterAll, describe, expect, test } from "vitest";
 
 const ROOT = join(import.meta.dirname, "../../../..");
+const GRAFT = join(ROOT, "dist/graft.js");
 const cwd = mkdtempSync(join(tmpdir(), "graft-test-"));
 afterAll(() => rmSync(cwd, { recursive: true }));
 
 const simulate = (...args: string[]) =>
-  spawnSync(process.execPath, [join(ROOT, "dist/graft.js"), "simulate", "--app", ...args], { cwd, encoding: "utf8" });
+  spawnSync(process.execPath, [GRAFT, "simulate", "--app", ...args], { cwd, encoding: "utf8" });
 
 function module(source: string): string {
-  writeFileSync(join(cwd, "app.mjs"), `${source}\nexport const options = { seeds: 3, forMs: 0, calmMs: 100 };`);
+  writeFileSync(join(cwd, "app.mjs"), `${source}\nexport const options = { seeds: 3, forMs: 0, calmMs: 1000 };`);
   return "app.mjs";
 }
 
@@ -21,9 +24,9 @@ test("the example's failure is told, drawn and printed as JSON", () => {
   const { failure } = JSON.parse(stdout);
   expect([status, failure.reason, failure.process]).toEqual([1, "error", "check"]);
   expect(stderr).toContain(`--seed ${failure.seed}`);
-  expect(stderr).toMatch(/pays (invoice\/\d)\n.*pays \1\n/s);
+  expect(stderr).toMatch(/bank\.pay\('(invoice\/\d)'\) arrives.*bank\.pay\('\1'\) arrives/s);
   const picture = readFileSync(join(cwd, failure.picture), "utf8");
-  for (const part of [">replica-3<", "<title>invoice/", "pays invoice/"]) expect(picture).toContain(part);
+  for (const part of [">replica-3<", "<title>invoice/", "bank.pay('invoice/"]) expect(picture).toContain(part);
 });
 
 test("a pass counts the seeds that the module asks for", () => {
@@ -35,6 +38,63 @@ test("a pass counts the seeds that the module asks for", () => {
     "en",
   );
   expect([status, stdout]).toEqual([0, "3 seeds passed, with 0 faults, 0 lost claims and 0 uncertain writes.\n"]);
+});
+
+test("a pass prints a table of the work, and a warning for a job that never ran", () => {
+  const file = module(`export default () => ({
+    replica: ({ graft, signal }) => graft.schedule("report", { cron: "0 3 * * *" }).run(() => {}, { signal }),
+  });`);
+  const { status, stdout, stderr } = simulate(file, "--threads", "1", "--lang", "en");
+  expect([status, stdout]).toEqual([0, expect.stringMatching(/\n\nwork +runs +struck\nschedule report +0 +0\n$/)]);
+  expect(stderr).toMatch(/^Warning: .* schedule report never ran\. Pass startAt: "2030-01-02T02:59:5\dZ"/);
+});
+
+test("connect of the CommonJS build returns a simulated client too", () => {
+  const file = module(`
+    import { createRequire } from "node:module";
+    const { connect } = createRequire(import.meta.url)(${JSON.stringify(join(ROOT, "dist/index.cjs"))});
+    export default () => ({
+      replica: async () => (await connect({ cluster: "shop", connection: {} })).kv.put("a", "1"),
+      check: async ({ graft }) => Boolean(await graft.kv.get("a")),
+    });`);
+  expect(simulate(file, "--threads", "1")).toMatchObject({ status: 0 });
+});
+
+describe("a module in TypeScript that needs a loader", () => {
+  const source = `enum Count { Seeds = 2 }
+    export default () => ({ replica: () => console.log("hello") });
+    export const options = { seeds: Count.Seeds, forMs: 0, calmMs: 100 };`;
+  writeFileSync(join(cwd, "app.mts"), source);
+
+  test("is wrong usage without one, and the message says how to load it", () => {
+    const { status, stderr } = simulate("app.mts", "--threads", "1");
+    expect([status, stderr]).toEqual([
+      2,
+      expect.stringContaining('NODE_OPTIONS="--import tsx" npx graft simulate --app app.mts'),
+    ]);
+  });
+
+  test("runs with a loader that works only in the main thread", () => {
+    const compiled = transformSync(source, { loader: "ts" }).code;
+    const hooks = `export const load = (url, context, next) =>
+      url.endsWith(".mts") ? { format: "module", source: ${JSON.stringify(compiled)}, shortCircuit: true } : next(url, context);`;
+    const loader = `import { register } from "node:module";
+      import { isMainThread } from "node:worker_threads";
+      if (isMainThread) register("./hooks.mjs", import.meta.url);`;
+    writeFileSync(join(cwd, "hooks.mjs"), hooks);
+    writeFileSync(join(cwd, "loader.mjs"), loader);
+    const args = [
+      "--import",
+      pathToFileURL(join(cwd, "loader.mjs")).href,
+      GRAFT,
+      "simulate",
+      "--app",
+      "app.mts",
+      "--json",
+    ];
+    const { stdout, stderr } = spawnSync(process.execPath, args, { cwd, encoding: "utf8" });
+    expect([JSON.parse(stdout).seeds, stderr]).toEqual([2, expect.stringContaining("hello")]);
+  });
 });
 
 test("a module that requires the package recognizes the errors of its client by instanceof", () => {

@@ -1,9 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { defineMachine, simulate } from "../../../../src/index.ts";
+import { connect, defineMachine, simulate } from "../../../../src/index.ts";
 import { repeats } from "../../../support/repeats.ts";
 import { applications } from "./applications.mjs";
 
-const [wrong, corrected] = [applications(false, defineMachine), applications(true, defineMachine)];
+const wrong = applications(false, { connect, defineMachine });
+const corrected = applications(true, { connect, defineMachine });
 
 describe.each(Object.keys(wrong))("the application with %s", (name) => {
   test("has its mistake found by default, and told in at most 25 lines", async () => {

@@ -1,5 +1,6 @@
+import { AssertionError } from "node:assert";
 import { AsyncLocalStorage } from "node:async_hooks";
-import { randomBytes, randomUUID } from "node:crypto";
+import { randomBytes, randomInt, randomUUID } from "node:crypto";
 import { EventEmitter, once } from "node:events";
 import { write } from "node:fs";
 import { readFile } from "node:fs/promises";
@@ -185,16 +186,23 @@ describe("the verdict", () => {
     expect(run(main, { calmMs: 2000 })).rejects.toMatchObject({ ...failure("error"), cause: mistake }),
   );
 
-  test("an error of a leader that wakes without its claim fails the seed", () =>
-    expect(
-      runScript(
-        () => ({
-          replica: ({ graft }) => graft.election("e").run(vi.fn().mockImplementationOnce(() => sleep(600).then(fail))),
-          script: ({ replicas }) => sleep(500).then(() => replicas.alive[0].block(9000)),
-        }),
-        { calmMs: 11_000 },
-      ),
-    ).rejects.toMatchObject({ cause }));
+  const throwAfterFreeze = (error: unknown) =>
+    runScript(
+      () => ({
+        replica: ({ graft }) =>
+          graft.election("e").run(vi.fn().mockImplementationOnce(() => sleep(600).then(() => Promise.reject(error)))),
+        script: ({ replicas }) => sleep(500).then(() => replicas.alive[0].block(9000)),
+      }),
+      { calmMs: 11_000 },
+    );
+
+  test.each([mistake, new AssertionError({ message: "a bug" })])(
+    "a leader that wakes without its claim fails the seed with %s",
+    (error) => expect(throwAfterFreeze(error)).rejects.toMatchObject({ cause: error }),
+  );
+
+  test("a leader that wakes without its claim may throw an error of its own, which the client drops", () =>
+    expect(throwAfterFreeze(new Error("the database has refused a stale token"))).resolves.toMatchObject({ seeds: 1 }));
 
   test("a check that returns false fails the seed", () =>
     expect(runScript(() => ({ replica() {}, check: async () => false }))).rejects.toMatchObject(
@@ -253,6 +261,21 @@ describe("the verdict", () => {
     [
       "work that ends with its signal",
       ({ graft }) => graft.election("e").run(({ signal }) => sleep(1e6, null, { signal })),
+    ],
+    [
+      "a request that its library cancels at the stop",
+      ({ graft, signal }) =>
+        graft.locks.request("a", () =>
+          once(signal, "abort").then(() => Promise.reject(Object.assign(new Error(), { name: "CanceledError" }))),
+        ),
+    ],
+    [
+      "a random id of any length in a key, a value or the log",
+      async ({ graft, log }) => {
+        const id = randomBytes(1 + randomInt(100)).toString("hex");
+        await graft.locks.request(id, ({ kv }) => kv.put(id, id));
+        log(id);
+      },
     ],
     ["a logger that writes to the standard output", () => write(1, "", () => {})],
   ])("%s is no failure", (_, main) => expect(run(main)).resolves.toMatchObject({ seeds: 1 }));
@@ -376,11 +399,19 @@ describe("the real world never gives a pass", () => {
     await expect(run(() => once(outside, "tick"))).rejects.toMatchObject(failure("realIo"));
   });
 
-  let counter = 0;
-  test.each<[string, Main]>([
-    ["real randomness", ({ graft }) => graft.kv.put("a", randomBytes(16))],
-    ["state that outlives a run", ({ log }) => log(++counter)],
-  ])("%s", (_, main) => expect(run(main)).rejects.toMatchObject(failure("notRepeatable", "setup")));
+  test("real randomness that decides a time", () =>
+    expect(run(({ log }) => sleep(1 + randomInt(2 ** 40) / 2 ** 31).then(log))).rejects.toMatchObject(
+      failure("notRepeatable", "setup"),
+    ));
+
+  test("state that outlives a run, for which the first event that differs is shown", async () => {
+    let runs = 0;
+    const error = await run(({ graft, log }) => (++runs === 1 ? log("hello") : graft.kv.put("a", ""))).catch(
+      (error) => error,
+    );
+    expect(error).toMatchObject(failure("notRepeatable", "setup"));
+    expect(error.message).toMatch(/run 1: .* s replica-1: hello\n.*run 2: .* s replica-1 calls kv.put a\n/);
+  });
 });
 
 test("the options of the client reach each replica", () =>

@@ -1,0 +1,152 @@
+/** The clients of one simulated process. They add its claims, work and writes to the story, the tally and the moments for faults. */
+import { hasCode } from "../../../lib/client/calls/store-access.ts";
+import { Graft, type GraftOverDeps, graftDepsOver } from "../../../lib/client/graft.ts";
+import { JOBS_PREFIX } from "../../../lib/client/jobs/records.ts";
+import type { TracedCall } from "../../../lib/client/monitor/call-tracer.ts";
+import { CALL_TIMEOUT_MS, type ProposalClient } from "../../../lib/client/session/session-client.ts";
+import type { ClaimRequest } from "../../../lib/client/versions/claim-commands.ts";
+import type { Logger } from "../../../lib/raft/ports/log.ts";
+import type { SimulatedLink } from "../environment/link.ts";
+import type { SimulatedProcess } from "../environment/process.ts";
+import { errorNameOf, isMistakeDespiteAbort } from "./blame.ts";
+import { WRITE_STEP } from "./moments.ts";
+import type { RunRecord } from "./record.ts";
+import { scopeOf } from "./sandbox.ts";
+import { claimLabel, type StoryEvent } from "./story.ts";
+import { ALL_LOCKS, rowOfWork, type WorkName, workIdOf, workUnder } from "./tally.ts";
+
+/** What the clients need of their process. */
+export interface ClientOwner extends SimulatedProcess {
+  readonly name: string;
+  readonly isReplica: boolean;
+  tell(type: StoryEvent["type"], details?: Partial<StoryEvent>): void;
+  reach(step: string): void;
+  isExplained(error: unknown): boolean;
+}
+
+export type SimulatedClientOptions = Pick<
+  GraftOverDeps,
+  "name" | "ttlMs" | "callTimeoutMs" | "releaseOnDisconnect" | "maxRuns" | "logger"
+>;
+
+const WRITE = /^(machine\.command|kv\.(json\.)?(put|delete|compareAnd|transact|increment|update))/;
+const READ = /^(machine\.query|kv\.(json\.)?(get|list|count))/;
+
+/** The calls that ask for work to be run. */
+const WORK_KINDS: Readonly<Record<string, WorkName["kind"]>> = {
+  "schedule.run": "schedule",
+  "election.run": "election",
+  "shards.run": "shards",
+  "locks.request": "locks",
+  "locks.acquire": "locks",
+  once: "locks",
+};
+
+export class ReplicaClients {
+  readonly all: Graft[] = [];
+  readonly links: SimulatedLink[] = [];
+  readonly claims = new Set<ClaimRequest>();
+  /** The tokens of `locks.acquire`. Such a lock has no callback, and may be left to `close`. */
+  readonly acquiredTokens = new Set<number>();
+  /** The number of runs that are under way, by the id of their work. */
+  readonly runs = new Map<string, number>();
+  readonly #owner: ClientOwner;
+  readonly #record: RunRecord;
+  #pendingWrites = 0;
+
+  constructor(owner: ClientOwner, record: RunRecord) {
+    this.#owner = owner;
+    this.#record = record;
+  }
+
+  /** Each client needs a link of its own, which is closed with it. */
+  open(link: SimulatedLink, options: SimulatedClientOptions): Graft {
+    const { name, clientDeps } = this.#owner;
+    const deps = graftDepsOver({ name, ...options, ...clientDeps, link, logger: this.#logger(options.logger) });
+    const graft = new Graft({
+      ...deps,
+      client: this.#observed(deps.client),
+      onClaim: (request, isValid) => this.#onClaim(request, isValid, options.releaseOnDisconnect === true),
+      onWork: (claim) => this.#onWork(workUnder(claim)),
+      isHalted: () => this.#record.failure !== null || !this.#owner.isAlive,
+      onDroppedError: (cause, signal) => {
+        if (this.#owner.isAlive && isMistakeDespiteAbort(cause, signal)) this.#record.fail("error", name, { cause });
+      },
+    });
+    for (const limitMs of [options.ttlMs, options.callTimeoutMs])
+      this.#record.noteClientLimit(limitMs ?? CALL_TIMEOUT_MS);
+    if (!this.#record.environment.broker.isUp) link.lose(0, 0);
+    this.all.push(graft);
+    this.links.push(link);
+    return graft;
+  }
+
+  onCall({ operation, target = "", result, error }: TracedCall, hasEnded: boolean): void {
+    const kind = WORK_KINDS[operation];
+    if (kind !== undefined && this.#owner.isReplica)
+      rowOfWork(this.#record.tally, kind === "locks" ? ALL_LOCKS : { kind, name: String(target) });
+    if (operation === "locks.acquire" && result) this.acquiredTokens.add(Object(result).fencingToken);
+    const isWrite = WRITE.test(operation);
+    if (!(isWrite || (hasEnded && READ.test(operation))) || String(target).startsWith(JOBS_PREFIX)) return;
+    const text = `${operation} ${target}`.trim();
+    if (!hasEnded) this.#owner.tell("calls", { text });
+    else if (error !== undefined) this.#owner.tell("callFails", { text: `${text}: ${errorNameOf(error)}` });
+    if (hasCode(error, "UNCERTAIN")) this.#record.tally.uncertainWrites += 1;
+    if (isWrite) this.#pendingWrites += hasEnded ? -1 : 1;
+    if (hasEnded) this.#owner.reach(`has the answer to ${operation}`);
+  }
+
+  /** A call may read before it writes, and work records its end without a call. So a write begins when its command does. */
+  #observed(client: ProposalClient): ProposalClient {
+    const writer = (): ProposalClient => {
+      if (this.#pendingWrites > 0 || this.runs.size > 0) this.#owner.reach(WRITE_STEP);
+      return client;
+    };
+    return {
+      execute: (...args) => writer().execute(...args),
+      submit: (...args) => writer().submit(...args),
+      query: (...args) => client.query(...args),
+      queryStore: (...args) => client.queryStore(...args),
+    };
+  }
+
+  #onClaim(request: ClaimRequest, isValid: () => boolean, mayEndUnnoticed: boolean): (isLost: boolean) => void {
+    const text = claimLabel(request);
+    this.claims.add(request);
+    this.#owner.tell("gets", { text });
+    this.#record.checkExclusion(request, () => this.#owner.isAlive && isValid(), mayEndUnnoticed);
+    return (isLost) => {
+      this.claims.delete(request);
+      this.#owner.tell(isLost ? "loses" : "releases", { text });
+      if (isLost && this.#owner.isAlive) this.#record.tally.lostClaims += 1;
+    };
+  }
+
+  #onWork(work: WorkName): () => void {
+    if (!this.#owner.isReplica) return () => undefined;
+    const row = rowOfWork(this.#record.tally, work);
+    row.runs += 1;
+    row.firstRunMs = Math.min(row.firstRunMs, this.#record.nowMs);
+    const id = workIdOf(work);
+    this.runs.set(id, (this.runs.get(id) ?? 0) + 1);
+    this.#owner.reach("begins its work");
+    return () => {
+      const left = (this.runs.get(id) ?? 0) - 1;
+      if (left > 0) this.runs.set(id, left);
+      else this.runs.delete(id);
+    };
+  }
+
+  /** The client only logs what a job or a listener has thrown, so a failed assertion in there would otherwise pass. */
+  #logger(given: Logger | undefined): Logger {
+    const at =
+      (level: keyof Logger) =>
+      (values: { readonly err?: unknown }, message: string): void => {
+        if (!this.#owner.isAlive) return;
+        if (level === "error" && "err" in values && !this.#owner.isExplained(values.err))
+          this.#record.fail("unhandled", this.#owner.name, { cause: values.err });
+        scopeOf(undefined).runInAsyncScope(() => given?.[level](values, message));
+      };
+    return { debug: at("debug"), info: at("info"), warn: at("warn"), error: at("error") };
+  }
+}

@@ -1,0 +1,74 @@
+/** Turns the tally of a search into its report, with a warning for each work that no fault has reached. */
+import type { Language } from "../../../i18n/language.ts";
+import { clipText, printable, tableLines } from "../../../i18n/text-width.ts";
+import type { SimulateReport, SimulateSettings } from "./options.ts";
+import { applicationTranslator } from "./story.ts";
+import { AFTER_STEP_MS } from "./survey.ts";
+import type { Tally, WorkName, WorkTally } from "./tally.ts";
+
+/** The settings that decide which work the faults can reach. */
+export type FaultWindow = Pick<SimulateSettings, "forMs" | "faults">;
+
+/** The table and the warnings each print at most this many lines. The report itself has all of them. */
+const LINES_MAX = 20;
+const NAME_COLUMNS_MAX = 60;
+/** The replicas need a moment to store a new schedule before its first tick. */
+const LEAD_MS_MIN = 2000;
+const LEAD_MS_MAX = 10_000;
+
+export function reportOfTally(tally: Tally, window: FaultWindow, language: Language): SimulateReport {
+  const { seeds, faults, lostClaims, uncertainWrites, wokenDead, crashes } = tally;
+  const work = [...tally.work.values()];
+  const warnings = work.filter(({ struck }) => struck === 0).map((row) => warningFor(row, window, language));
+  if (wokenDead > 0) warnings.unshift(applicationTranslator(language)("warning.wokenDead", { count: wokenDead }));
+  return {
+    seeds,
+    faults,
+    lostClaims,
+    uncertainWrites,
+    crashes: [...crashes.values()].reduce((sum, count) => sum + count, 0),
+    crashCauses: Object.fromEntries(crashes),
+    work: work.map(({ kind, name, runs, struck }) => ({ kind, name, runs, struck })),
+    warnings,
+  };
+}
+
+/** Returns the lines that the command prints for a pass, apart from the warnings. Work that was struck least comes first. */
+export function passLines(report: SimulateReport, language: Language): string[] {
+  const translate = applicationTranslator(language);
+  const { seeds, faults, lostClaims, uncertainWrites, crashes } = report;
+  const lines = [translate("passed", { seeds, faults, lostClaims, uncertainWrites })];
+  if (report.work.length > 0) {
+    const heading = [translate("table.work"), translate("table.runs"), translate("table.struck")];
+    const work = report.work.toSorted((a, b) => a.struck - b.struck);
+    const rows = work.map((row) => [workLabel(row, language), String(row.runs), String(row.struck)]);
+    lines.push("", ...firstLines(tableLines([heading, ...rows]), language));
+  }
+  if (crashes > 0) {
+    const causes = Object.entries(report.crashCauses).map(([cause, count]) => `${cause} ${count}`);
+    lines.push("", printable(translate("crashes", { crashes, causes: causes.join(", ") })));
+  }
+  return lines;
+}
+
+export function firstLines(lines: readonly string[], language: Language): string[] {
+  if (lines.length <= LINES_MAX) return [...lines];
+  return [...lines.slice(0, LINES_MAX), applicationTranslator(language)("more", { count: lines.length - LINES_MAX })];
+}
+
+const workLabel = ({ kind, name }: WorkName, language: Language): string =>
+  applicationTranslator(language)(`work.${kind}`, { name: clipText(printable(name), NAME_COLUMNS_MAX) });
+
+function warningFor(row: WorkTally, { forMs, faults }: FaultWindow, language: Language): string {
+  const translate = applicationTranslator(language);
+  const work = workLabel(row, language);
+  if (row.runs === 0 && row.nextTickMs !== null) {
+    const leadMs = Math.min(LEAD_MS_MAX, Math.max(LEAD_MS_MIN, forMs / 2));
+    const startAt = new Date(row.nextTickMs - leadMs).toISOString().replace(/\.\d+Z$/, "Z");
+    return translate("warning.noTick", { work, startAt });
+  }
+  if (row.runs === 0) return translate("warning.neverRan", { work });
+  if (faults.length === 0) return translate("warning.noFaults", { work });
+  if (row.firstRunMs < forMs) return translate("warning.neverStruck", { work });
+  return translate("warning.afterFaults", { work, forMs: 1000 * Math.ceil((row.firstRunMs + AFTER_STEP_MS) / 1000) });
+}

@@ -1,0 +1,90 @@
+/** Counts what the seeds of an application have reached. A tally is a plain value, which can leave a worker thread. */
+import { SCHEDULES_PREFIX } from "../../../lib/client/jobs/schedules/state.ts";
+import { SHARDS_PREFIX } from "../../../lib/client/jobs/shards/state.ts";
+import { LockKind } from "../../../lib/wire/store-messages.ts";
+import type { SimulatedWork } from "./options.ts";
+
+export type WorkName = Pick<SimulatedWork, "kind" | "name">;
+
+export interface WorkTally extends WorkName {
+  runs: number;
+  struck: number;
+  /** The time from the start of the application to the earliest run, or Infinity. */
+  firstRunMs: number;
+  /** For a schedule that has not run, the time of day of its next tick. */
+  nextTickMs: number | null;
+}
+
+export interface Tally {
+  seeds: number;
+  faults: number;
+  lostClaims: number;
+  uncertainWrites: number;
+  /** The number of dead replicas whose code has run again. */
+  wokenDead: number;
+  /** By the code or the name of the error. */
+  readonly crashes: Map<string, number>;
+  /** By the id of the work. */
+  readonly work: Map<string, WorkTally>;
+}
+
+/** Names may be random, and each seed would then add its own. */
+const WORK_NAMES_MAX = 10_000;
+
+export const ALL_LOCKS: WorkName = { kind: "locks", name: "" };
+
+export const emptyTally = (): Tally => ({
+  seeds: 0,
+  faults: 0,
+  lostClaims: 0,
+  uncertainWrites: 0,
+  wokenDead: 0,
+  crashes: new Map(),
+  work: new Map(),
+});
+
+export const workIdOf = ({ kind, name }: WorkName): string => `${kind} ${name}`;
+
+/** Returns the work that runs under a claim. Schedules and shards take claims of elections, under prefixes of their own. */
+export function workUnder(claim: { readonly kind: LockKind; readonly name: string }): WorkName {
+  if (claim.kind !== LockKind.ELECTION) return ALL_LOCKS;
+  if (claim.name.startsWith(SCHEDULES_PREFIX))
+    return { kind: "schedule", name: claim.name.slice(SCHEDULES_PREFIX.length) };
+  if (claim.name.startsWith(SHARDS_PREFIX)) {
+    const [escaped = ""] = claim.name.slice(SHARDS_PREFIX.length).split("/");
+    return { kind: "shards", name: escaped.replace(/%25|%2F/g, decodeURIComponent) };
+  }
+  return { kind: "election", name: claim.name };
+}
+
+/** Returns the row of the work, and adds one if the tally has none. */
+export function rowOfWork(tally: Tally, { kind, name }: WorkName): WorkTally {
+  const id = workIdOf({ kind, name });
+  const row = tally.work.get(id) ?? { kind, name, runs: 0, struck: 0, firstRunMs: Infinity, nextTickMs: null };
+  if (tally.work.size < WORK_NAMES_MAX) tally.work.set(id, row);
+  return row;
+}
+
+/** Counts one fault for each work that any of its victims is running. */
+export function countStrike(tally: Tally, victims: readonly { readonly runningWork: readonly string[] }[]): void {
+  for (const id of new Set(victims.flatMap(({ runningWork }) => runningWork))) {
+    const row = tally.work.get(id);
+    if (row !== undefined) row.struck += 1;
+  }
+}
+
+export function countCrashes({ crashes }: Tally, cause: string, count = 1): void {
+  crashes.set(cause, (crashes.get(cause) ?? 0) + count);
+}
+
+export function addToTally(sum: Tally, added: Tally): void {
+  for (const key of ["seeds", "faults", "lostClaims", "uncertainWrites", "wokenDead"] as const) sum[key] += added[key];
+  for (const [cause, count] of added.crashes) countCrashes(sum, cause, count);
+  for (const work of added.work.values()) {
+    const row = rowOfWork(sum, work);
+    row.runs += work.runs;
+    row.struck += work.struck;
+    row.firstRunMs = Math.min(row.firstRunMs, work.firstRunMs);
+    row.nextTickMs ??= work.nextTickMs;
+  }
+}

@@ -1,0 +1,182 @@
+import assert from "node:assert/strict";
+import { EventEmitter, on } from "node:events";
+import { setTimeout as sleep } from "node:timers/promises";
+import { describe, expect, test, vi } from "vitest";
+import { type SimulateOptions, simulate } from "../../../../src/index.ts";
+
+const BRIEF: SimulateOptions = { seeds: 1, replicas: 1, forMs: 0, calmMs: 2000 };
+const run = (create, options?: SimulateOptions) => simulate(create, { ...BRIEF, ...options });
+
+describe("a call of a service", () => {
+  test("takes a time in each direction, which differs from call to call", () =>
+    run(
+      ({ service }) => {
+        const clock = service("clock", { now: () => performance.now() });
+        const delaysMs: number[] = [];
+        return {
+          async replica() {
+            for (let count = 0; count < 5; count++) {
+              const sentMs = performance.now();
+              const arrivedMs = await clock.now();
+              delaysMs.push(arrivedMs - sentMs, performance.now() - arrivedMs);
+            }
+          },
+          check: () => expect(new Set(delaysMs.filter((ms) => ms >= 1)).size).toBe(10),
+        };
+      },
+      { calmMs: 5000 },
+    ));
+
+  test("reaches the methods and fields of a class, and returns its errors to the caller", () =>
+    run(({ service }) => {
+      class Counter {
+        #count = 0;
+        add(step) {
+          if (step < 0) throw new Error("refused");
+          this.#count += step;
+        }
+        get count() {
+          return this.#count;
+        }
+      }
+      const counter = service("counter", new (class extends Counter {})());
+      const onError = vi.fn();
+      return {
+        replica: () => counter.add(2).then(() => counter.add(-1).catch(onError)),
+        check: () => expect([counter.count, onError.mock.calls]).toEqual([2, [[new Error("refused")]]]),
+      };
+    }));
+
+  test("takes effect before the check although its caller has died, and the caller gets no reply", () =>
+    run(({ service }) => {
+      const [done, onReply] = [vi.fn(), vi.fn()];
+      const bank = service("bank", { pay: () => sleep(1000).then(done) });
+      return {
+        replica: ({ signal }) => signal.addEventListener("abort", () => void bank.pay().then(onReply)),
+        async check() {
+          expect(done).toHaveBeenCalledOnce();
+          await sleep(1000);
+          expect(onReply).not.toHaveBeenCalled();
+        },
+      };
+    }));
+
+  test("is held back by a freeze that strikes as the call is made", async () => {
+    const create = ({ service }) => {
+      const device = service("device", { send: (sentMs) => assert(Date.now() - sentMs < 1000, "a command was late") });
+      return { replica: () => device.send(Date.now()).catch(() => {}) };
+    };
+    const error = await run(create, { seeds: 20, forMs: 500, faults: ["freeze"] }).catch((error) => error);
+    expect(error.values).toMatchObject({ reason: "error", process: "device.send" });
+    expect(error.message).toMatch(/replica-1 wakes up\n.* device\.send\(\d+\) arrives from replica-1/);
+  });
+
+  test("loses its request or its reply and then times out, but never in the check", async () => {
+    const outcomes = new Set();
+    const create = ({ service }) => {
+      const stored = new Set();
+      const db = service("db", { add: (id) => void stored.add(id), has: (id) => stored.has(id) });
+      const errors = new Map();
+      return {
+        replica: () => Promise.all([1, 2, 3].map((id) => db.add(id).catch(({ name }) => errors.set(id, name)))),
+        async check() {
+          for (const id of [1, 2, 3]) outcomes.add(`${errors.get(id) ?? "answered"} ${await db.has(id)}`);
+        },
+      };
+    };
+    await run(create, { seeds: 6, forMs: 500, faults: ["service"] });
+    expect(outcomes).toEqual(new Set(["answered true", "TimeoutError true", "TimeoutError false"]));
+  });
+});
+
+describe("a callback that is passed to a service", () => {
+  const busOf = (service) => {
+    const subscribers = new Set<(id: number) => unknown>();
+    const bus = service("bus", {
+      subscribe: ({ onMessage }) => void subscribers.add(onMessage),
+      unsubscribe: (onMessage) => subscribers.delete(onMessage),
+    });
+    return { bus, publish: (id) => Array.from(subscribers, (onMessage) => onMessage(id)) };
+  };
+
+  test("receives its calls in order, freezes and dies with its replica, and times out for the fake", () =>
+    run(({ service }) => {
+      const { bus, publish } = busOf(service);
+      const seen: number[] = [];
+      return {
+        replica: () => bus.subscribe({ onMessage: (id) => seen.push(id) }),
+        async script({ replicas }) {
+          await sleep(1000);
+          replicas.alive[0].block(2000);
+          const answers = [1, 2, 3, 4].flatMap(publish);
+          await sleep(1900);
+          expect(seen).toEqual([]);
+          expect(await Promise.all(answers)).toEqual([1, 2, 3, 4]);
+          const [inTransit] = publish(5);
+          await replicas.stop(replicas.alive[0], 0);
+          for (const { reason } of (await Promise.allSettled([inTransit, ...publish(6)])) as PromiseRejectedResult[])
+            expect(reason.name).toBe("TimeoutError");
+          expect(seen).toEqual([1, 2, 3, 4]);
+        },
+      };
+    }));
+
+  test("can be unsubscribed", () =>
+    run(({ service }) => {
+      const { bus, publish } = busOf(service);
+      const onMessage = () => {};
+      return {
+        replica: () => bus.subscribe({ onMessage }).then(() => bus.unsubscribe(onMessage)),
+        check: () => expect(publish(1)).toEqual([]),
+      };
+    }));
+
+  test("fails its replica with an error that the fake ignores", async () => {
+    const create = ({ service }) => {
+      const { bus, publish } = busOf(service);
+      setTimeout(publish, 1000);
+      return { replica: () => bus.subscribe({ onMessage: () => assert.fail("a bug") }) };
+    };
+    await expect(run(create)).rejects.toThrow("replica-1 threw: a bug");
+  });
+});
+
+test.each([
+  ["", {}],
+  ["bank", () => {}],
+  ["bank", undefined],
+])("service(%j, %s) is refused", (name, fake) =>
+  expect(run(({ service }) => service(name, fake))).rejects.toMatchObject({ cause: { code: "INVALID_OPTION" } }),
+);
+
+describe("a fake that wakes a dead replica", () => {
+  const readAfterDeath = (check) => () => {
+    const bus = new EventEmitter();
+    const seen: unknown[] = [];
+    return {
+      async replica() {
+        for await (const message of on(bus, "message")) seen.push(message);
+      },
+      async script({ replicas }) {
+        await sleep(100);
+        await replicas.stop(replicas.alive[0], 0);
+        await sleep(100);
+        bus.emit("message");
+      },
+      check: () => check(seen),
+    };
+  };
+
+  test("is named as the reason for an error that follows", async () => {
+    const error = await run(readAfterDeath((seen) => assert.equal(seen.length, 0, "a dead replica read"))).catch(
+      (error) => error,
+    );
+    expect(error.values).toMatchObject({ reason: "wokenDead", process: "replica-1" });
+    expect(error.message).toMatch(/Wrap the fake with service.*a dead replica read/);
+  });
+
+  test("is a warning if the seed passes", async () => {
+    const { warnings } = await run(readAfterDeath(() => {}));
+    expect(warnings).toEqual([expect.stringContaining("A fake woke 1 dead replica,")]);
+  });
+});
