@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from "node:util";
 import { defaultLeaseMs } from "../../lib/node/options.ts";
 import type { DurationRange } from "../../lib/platform/duration.ts";
 import { DEFAULT_TIMING } from "../../lib/raft/core/types.ts";
-import type { TimingConditions, TimingSetting } from "./conditions.ts";
+import { type TimingConditions, type TimingSetting, usedHeartbeatMs } from "./conditions.ts";
 import type { TimingResult } from "./measure.ts";
 
 const { earlyStartStepMs: _, ...DEFAULTS } = DEFAULT_TIMING;
@@ -42,11 +42,17 @@ type Preference = (a: TimingSetting, b: TimingSetting) => number;
 const byTimeout: Preference = (a, b) =>
   a.electionTimeoutMinMs + a.electionTimeoutMaxMs - (b.electionTimeoutMinMs + b.electionTimeoutMaxMs);
 
+/** Of two heartbeats that the lease caps to the same interval, the one that is nearer to that interval wins. */
+const byAskedHeartbeat: Preference = (a, b) => a.heartbeatMs - b.heartbeatMs;
+
+const slackMs = (setting: TimingSetting): number => setting.leaseMs - usedHeartbeatMs(setting);
+
 /** In a tie, the lease that survives the longest delay wins. */
-const forLease: Preference = (a, b) => byTimeout(a, b) || b.leaseMs - b.heartbeatMs - (a.leaseMs - a.heartbeatMs);
+const forLease: Preference = (a, b) => byTimeout(a, b) || slackMs(b) - slackMs(a) || byAskedHeartbeat(a, b);
 
 /** In a tie, the fewest messages win. */
-const forClients: Preference = (a, b) => byTimeout(a, b) || b.heartbeatMs - a.heartbeatMs || b.leaseMs - a.leaseMs;
+const forClients: Preference = (a, b) =>
+  byTimeout(a, b) || usedHeartbeatMs(b) - usedHeartbeatMs(a) || b.leaseMs - a.leaseMs || byAskedHeartbeat(a, b);
 
 const bestOf = (results: readonly TimingResult[], preference: Preference): TimingResult | null =>
   results.toSorted((a, b) => preference(a.setting, b.setting))[0] ?? null;

@@ -1,4 +1,5 @@
 /** The network, disks and hosts on which a timing is tried. The simulator and a live cluster get them as the same faults. */
+import { cappedHeartbeatMs } from "../../lib/raft/core/extensions/lease.ts";
 import type { NodeId, Timing } from "../../lib/raft/core/types.ts";
 import type { Fault, LinkCondition } from "../faults/fault.ts";
 
@@ -18,6 +19,10 @@ export interface TimingConditions {
 export interface TimingSetting extends Omit<Timing, "earlyStartStepMs"> {
   readonly leaseMs: number;
 }
+
+/** Returns the interval at which the leader really sends heartbeats, to a tenth of a ms. It is at most a third of the lease. */
+export const usedHeartbeatMs = ({ heartbeatMs, leaseMs }: Pick<TimingSetting, "heartbeatMs" | "leaseMs">): number =>
+  Math.round(10 * cappedHeartbeatMs(heartbeatMs, leaseMs)) / 10;
 
 /** Returns the faults of the network and the disks. Pauses come and go, so they are not among them. */
 export function faultsOfConditions(

@@ -1,6 +1,6 @@
 /** The procedure that measures one timing. It is the same for a simulated and a live cluster, so their results can be compared. */
 import type { Graft } from "../../lib/client/graft.ts";
-import type { TimingConditions, TimingSetting } from "./conditions.ts";
+import { type TimingConditions, type TimingSetting, usedHeartbeatMs } from "./conditions.ts";
 import { LockHolder, outlastsSplitVote } from "./holder.ts";
 
 export interface TimingTask {
@@ -13,6 +13,8 @@ export interface TimingTask {
   readonly trials: number;
   /** Measures in full although the leader's lease lapses, to learn whether the setting suits a cluster that only serves clients. */
   readonly isForClients?: boolean;
+  /** Watches for the whole duration and runs all trials, even after the setting is rejected. */
+  readonly isInFull?: boolean;
 }
 
 export type LeaderFailure = "crash" | "pause";
@@ -50,8 +52,12 @@ export type Flaw = "elections" | "lease" | "failover" | "lock";
 
 export interface TimingResult extends Record<LeaderFailure, FailoverTimes> {
   readonly setting: TimingSetting;
+  /** The interval at which heartbeats were sent. It is less than `setting.heartbeatMs` if the lease caps it. */
+  readonly usedHeartbeatMs: number;
   /** Less than the task's duration if the setting was given up early. */
   readonly watchedMs: number;
+  /** The new terms during `watchedMs`. */
+  readonly falseElections: number;
   readonly falseElectionsPerHour: number;
   readonly leaseShare: number;
   /** How often a default client lost its lock during the trials. */
@@ -84,13 +90,13 @@ export async function measureTiming(
   task: TimingTask,
   onProgress: (share: number) => void = () => {},
 ): Promise<TimingResult> {
-  const { setting, trials, isForClients = false } = task;
+  const { setting, trials, isForClients = false, isInFull = false } = task;
   const flaws = new Set<Flaw>();
   const harmsClients = (): boolean => [...flaws].some((flaw) => flaw !== "lease");
-  const isRejected = (): boolean => (isForClients ? harmsClients() : flaws.size > 0);
+  const isCutShort = (): boolean => !isInFull && (isForClients ? harmsClients() : flaws.size > 0);
   await rest(cluster, task);
   const watched = await watch(cluster, task, (share) => onProgress(share / 3));
-  if (watched.falseElectionsPerHour > 0) flaws.add("elections");
+  if (watched.falseElections > 0) flaws.add("elections");
   if (watched.leaseShare < 1) flaws.add("lease");
   if (!outlastsSplitVote(setting, task.conditions)) flaws.add("lock");
   const idleMessagesPerSecond = await idleMessageRate(cluster, IDLE_HEARTBEATS * setting.heartbeatMs);
@@ -98,7 +104,7 @@ export async function measureTiming(
   const holder = new LockHolder(await cluster.connect());
   const failovers = async (failure: LeaderFailure, phase: number): Promise<FailoverTimes> => {
     const samplesMs: number[] = [];
-    while (samplesMs.length < (isRejected() ? Math.min(trials, REJECTED_TRIALS) : trials)) {
+    while (samplesMs.length < (isCutShort() ? Math.min(trials, REJECTED_TRIALS) : trials)) {
       if (!(await takeLock(cluster, task, holder)) || holder.losses > 0) flaws.add("lock");
       const tookMs = (await rest(cluster, task)) ? await cluster.failOver(failure, patienceMsOf(task)) : null;
       if (tookMs === null) {
@@ -113,9 +119,17 @@ export async function measureTiming(
   const pause = await failovers("pause", 2);
   await rest(cluster, task); // The lock is safe only when the last leader has renewed it.
   if (holder.losses > 0) flaws.add("lock");
-  const isStableForClients = isRejected() && !harmsClients() ? null : !harmsClients();
+  const isStableForClients = isCutShort() && !harmsClients() ? null : !harmsClients();
   const verdict = { locksLost: holder.losses, flaws: [...flaws], isStable: flaws.size === 0, isStableForClients };
-  return { setting, ...watched, ...verdict, idleMessagesPerSecond, crash, pause };
+  return {
+    setting,
+    usedHeartbeatMs: usedHeartbeatMs(setting),
+    ...watched,
+    ...verdict,
+    idleMessagesPerSecond,
+    crash,
+    pause,
+  };
 }
 
 const patienceMsOf = ({ setting }: TimingTask): number =>
@@ -145,9 +159,9 @@ async function idleMessageRate(cluster: MeasuredCluster, forMs: number): Promise
 
 async function watch(
   cluster: MeasuredCluster,
-  { durationMs, isForClients, setting, conditions }: TimingTask,
+  { durationMs, isForClients, isInFull, setting, conditions }: TimingTask,
   onProgress: (share: number) => void,
-): Promise<Pick<TimingResult, "watchedMs" | "falseElectionsPerHour" | "leaseShare">> {
+): Promise<Pick<TimingResult, "watchedMs" | "falseElections" | "falseElectionsPerHour" | "leaseShare">> {
   const before = { term: cluster.term, unleasedMs: cluster.unleasedMs, nowMs: cluster.nowMs };
   for (;;) {
     cluster.write();
@@ -159,9 +173,15 @@ async function watch(
     const lapsedMs = isForClients ? 0 : unleasedMs;
     const neededMs =
       elections + lapsedMs === 0 && outlastsSplitVote(setting, conditions) ? durationMs : durationMs * UNSTABLE_SHARE;
-    if (watchedMs < neededMs && elections < FALSE_ELECTIONS_MAX && lapsedMs < UNLEASED_MS_MAX) continue;
+    const isDecided = watchedMs >= neededMs || elections >= FALSE_ELECTIONS_MAX || lapsedMs >= UNLEASED_MS_MAX;
+    if (isInFull ? watchedMs < durationMs : !isDecided) continue;
     const leaseShare = Math.max(0, 1 - unleasedMs / watchedMs);
-    return { watchedMs, falseElectionsPerHour: (elections * HOUR_MS) / watchedMs, leaseShare };
+    return {
+      watchedMs,
+      falseElections: elections,
+      falseElectionsPerHour: (elections * HOUR_MS) / watchedMs,
+      leaseShare,
+    };
   }
 }
 

@@ -1,5 +1,8 @@
 /** The simulated measurement of a timing follows the network that it is given, and the rule picks from the results. */
+
 import { expect, test } from "vitest";
+import { timingTable } from "../../../src/cli/commands/timing/report.ts";
+import { timingTranslator } from "../../../src/cli/commands/timing/text.ts";
 import { recommendForClients, recommendTiming, searchSettings } from "../../../src/lab/timing/choice.ts";
 import type { TimingConditions } from "../../../src/lab/timing/conditions.ts";
 import { simulateTiming } from "../../../src/lab/timing/simulated.ts";
@@ -42,6 +45,30 @@ test("a setting is rejected if a split vote would cost the lock, although no tri
 test("a rejected setting gets only 20 trials", async () => {
   const task = { nodes: 3, setting, conditions: { ...PERFECT, rttMs: 244 }, durationMs: 5000, trials: 100 };
   expect(await simulateTiming(task)).toMatchObject({ crash: { n: 20 }, pause: { n: 20 } });
+});
+
+test("a setting that runs in full is watched for the whole time and gets all trials, although it is rejected", async () => {
+  const task = { nodes: 3, setting, conditions: { ...PERFECT, pauseMs: 1200 }, durationMs: 40_000, trials: 21 };
+  expect((await simulateTiming(task)).watchedMs).toBeLessThan(40_000);
+  const result = await simulateTiming({ ...task, isInFull: true });
+  expect(result).toMatchObject({ isStable: false, watchedMs: 40_000, crash: { n: 21 }, pause: { n: 21 } });
+  expect(result.falseElections).toBeGreaterThan(0);
+  expect(result.falseElectionsPerHour).toBe(90 * result.falseElections);
+});
+
+test("the table gives the heartbeat that was really sent, and the false elections with the time in which they were seen", async () => {
+  const task = {
+    nodes: 3,
+    setting: { ...setting, heartbeatMs: 150 },
+    conditions: PERFECT,
+    durationMs: 5000,
+    trials: 1,
+  };
+  const result = await simulateTiming(task);
+  // Two heartbeats and two responses in each interval of 100 ms.
+  expect(result.idleMessagesPerSecond).toBeCloseTo(40, 0);
+  const table = timingTable(timingTranslator("en"), [{ ...result, falseElections: 1, watchedMs: 120_000 }]);
+  expect(table).toMatch(/500-1000 +100 \(150\) +300 .* 1 in 2 m .*capped at a third of the lease/s);
 });
 
 test("a network that loses everything has no failover and no recommendation", async () => {

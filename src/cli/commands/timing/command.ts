@@ -226,7 +226,7 @@ async function simulateAll(
   { language, signal, progress }: SweepRun,
   { settings, simulated, threads, given, measured }: Sweep,
 ): Promise<TimingResult[]> {
-  // Values that the user has listed are there to be compared, so none of them is skipped.
+  // Values that the user has listed are there to be compared, so none of them is skipped or cut short.
   const isListed = ["election-timeout", "heartbeat", "lease"].some((name) => given.has(name));
   const always = including(including(isListed ? settings : [], DEFAULT_SETTING), measured?.setting ?? null);
   const all = including(settings, DEFAULT_SETTING);
@@ -240,7 +240,10 @@ async function simulateAll(
   };
   const timer = setInterval(show, 200);
   const simulate = async (setting: TimingSetting, isForClients: boolean): Promise<TimingResult> => {
-    const result = await pool.run({ ...simulated, setting, isForClients }, { name: "simulateTiming" });
+    const result = await pool.run(
+      { ...simulated, setting, isForClients, isInFull: isListed },
+      { name: "simulateTiming" },
+    );
     results.push(result);
     return result;
   };

@@ -2,7 +2,7 @@
 import { formatSpan } from "../../../i18n/format.ts";
 import { tableLines } from "../../../i18n/text-width.ts";
 import { wrapReport } from "../../../lab/console/wrap.ts";
-import type { TimingConditions, TimingSetting } from "../../../lab/timing/conditions.ts";
+import { type TimingConditions, type TimingSetting, usedHeartbeatMs } from "../../../lab/timing/conditions.ts";
 import type { FailoverTimes, TimingResult, TimingTask } from "../../../lab/timing/measure.ts";
 import { LEASE_TTL_MS } from "../../../lib/client/claims/lease-ttl.ts";
 import { scaledToTimeout } from "../../../lib/client/session/cluster-timing.ts";
@@ -57,6 +57,29 @@ export function timingFlagsOf({
   return `--election-timeout ${minMs}ms-${maxMs}ms --heartbeat ${heartbeatMs}ms${lease}`;
 }
 
+const isCapped = (setting: TimingSetting): boolean => usedHeartbeatMs(setting) < setting.heartbeatMs;
+
+/** Like `timingFlagsOf`, but adds the real interval of a heartbeat that the lease caps. */
+export function usedFlagsOf(translate: TimingTranslate, setting: TimingSetting): string {
+  const flags = timingFlagsOf(setting);
+  return isCapped(setting) ? translate("capped.flags", { flags, ms: usedHeartbeatMs(setting) }) : flags;
+}
+
+/** Returns the interval at which heartbeats are sent. If the lease caps it, the interval that was asked for follows in brackets. */
+export const heartbeatCell = (setting: TimingSetting): string =>
+  isCapped(setting) ? `${usedHeartbeatMs(setting)} (${setting.heartbeatMs})` : String(setting.heartbeatMs);
+
+/** Returns the sentence that explains the brackets of `heartbeatCell`, if any of the settings has them. */
+export const cappedHeartbeatNote = (translate: TimingTranslate, settings: readonly TimingSetting[]): string[] =>
+  settings.some(isCapped) ? [translate("capped.note")] : [];
+
+/** Returns a text such as "1 in 2 m". A rate would suggest more than one short observation can show. */
+export const whileWatched = (
+  translate: TimingTranslate,
+  { watchedMs }: TimingResult,
+  amount: number | string,
+): string => translate("whileWatched", { amount, span: formatSpan(watchedMs).replace(/ 00 [sm]$/, "") });
+
 function timingOptionsOf({ leaseMs, ...timing }: TimingSetting): string {
   const fields = Object.entries(timing).map(([name, ms]) => `${name}: ${ms}`);
   return `{ timing: { ${fields.join(", ")} },\n    leaseMs: ${leaseMs} }`;
@@ -67,7 +90,7 @@ const whole = (value: number | null): string => (value === null ? "-" : value.to
 const failoverCell = ({ p50, samplesMs }: FailoverTimes): string => `${whole(p50)}/${whole(samplesMs.at(-1) ?? null)}`;
 const leasePercent = ({ leaseShare }: TimingResult): string => `${Math.floor(leaseShare * 100_000) / 1000}%`;
 
-/** Rounds towards the worse figure, so that only a flawless run shows 0 and 100%. Each verdict has a line of its own, below its row. */
+/** Rounds towards the worse figure, so that only a flawless run shows 100%. Each verdict has a line of its own, below its row. */
 export function timingTable(
   translate: TimingTranslate,
   results: readonly TimingResult[],
@@ -76,12 +99,12 @@ export function timingTable(
   const heads = COLUMNS.map((column) => translate(`column.${column}`).split("\n"));
   const rows = results.map((result) => [
     `${result.setting.electionTimeoutMinMs}-${result.setting.electionTimeoutMaxMs}`,
-    String(result.setting.heartbeatMs),
+    heartbeatCell(result.setting),
     String(result.setting.leaseMs),
     failoverCell(result.crash),
     failoverCell(result.pause),
     [...new Set([result.crash.n, result.pause.n])].join("/"),
-    String(Math.ceil(result.falseElectionsPerHour * 10) / 10),
+    whileWatched(translate, result, result.falseElections),
     leasePercent(result),
     String(result.locksLost),
     whole(result.idleMessagesPerSecond),
@@ -89,7 +112,9 @@ export function timingTable(
   const [top, bottom, ...lines] = tableLines([...[0, 1].map((line) => heads.map((head) => head[line] ?? "")), ...rows]);
   const verdictOf = (result: TimingResult): string =>
     settingTags(translate, result, highlights) + settingVerdict(translate, result, highlights);
-  return [top, bottom, ...results.flatMap((result, row) => [lines[row], `  └ ${verdictOf(result)}`])].join("\n");
+  const body = results.flatMap((result, row) => [lines[row], `  └ ${verdictOf(result)}`]);
+  const settings = results.map(({ setting }) => setting);
+  return [top, bottom, ...body, ...cappedHeartbeatNote(translate, settings)].join("\n");
 }
 
 export const clientDefaultsOf = ({
@@ -136,6 +161,7 @@ function adviceOn(translate: TimingTranslate, heading: string, result: TimingRes
   const costs = [
     translate("cost.failover", { ms: whole(result.pause.p50) }),
     translate("cost.clients", { ttl: formatSpan(ttlMs), timeout: formatSpan(callTimeoutMs) }),
+    ...(isCapped(setting) ? [translate("capped.advice", { ms: result.usedHeartbeatMs })] : []),
     ...(result.isStable ? [] : [translate("cost.lease", { share: leasePercent(result) })]),
     ...(ttlMs > LEASE_TTL_MS ? [translate("clients.longer", { ttlMs })] : []),
   ];
@@ -147,7 +173,11 @@ function currentText(translate: TimingTranslate, current: TimingResult, highligh
   if (current === highlights.recommended) return translate("current.same");
   if (current === highlights.recommendedForClients) return translate("current.forClients");
   const verdict = settingVerdict(translate, current);
-  return translate("current.other", { flags: timingFlagsOf(current.setting), verdict, ms: whole(current.pause.p50) });
+  return translate("current.other", {
+    flags: usedFlagsOf(translate, current.setting),
+    verdict,
+    ms: whole(current.pause.p50),
+  });
 }
 
 export function liveVerdictOf(

@@ -48,11 +48,12 @@ const RENEWAL_MS_MIN = 1;
  * Returns the time between two heartbeats. Heartbeats renew the lease, so at least three fit into one lease, even if
  * `heartbeatMs` is longer.
  */
-export function heartbeatIntervalMs(state: ServerState): number {
-  const { heartbeatMs } = state.timing;
-  const leaseMs = heldLeaseMs(configurationIn(state));
-  return leaseMs === 0 ? heartbeatMs : Math.min(heartbeatMs, Math.max(leaseMs / 3, RENEWAL_MS_MIN));
-}
+export const cappedHeartbeatMs = (heartbeatMs: number, leaseMs: number): number =>
+  leaseMs === 0 ? heartbeatMs : Math.min(heartbeatMs, Math.max(leaseMs / 3, RENEWAL_MS_MIN));
+
+/** Returns the time between two heartbeats under the lease that is in force. */
+export const heartbeatIntervalMs = (state: ServerState): number =>
+  cappedHeartbeatMs(state.timing.heartbeatMs, heldLeaseMs(configurationIn(state)));
 
 /** Extends the lease according to the newest heartbeat round that a majority has acknowledged. */
 export function renewLease(state: ServerState, leader: Leader): void {
