@@ -1,0 +1,46 @@
+/** Simulated failovers take the time that the fault, the timeouts and the network imply. */
+import { expect, test } from "vitest";
+import { type FailoversTask, simulateFailovers } from "../../../src/lab/timing/simulated-failovers.ts";
+import { SEED } from "../../support/seed.ts";
+
+const setting = { electionTimeoutMinMs: 500, electionTimeoutMaxMs: 1000, heartbeatMs: 100, leaseMs: 300 };
+const conditions = { rttMs: 20, jitterMs: 0, loss: 0, syncMs: 0, pauseMs: 0, pauseEveryMs: 3000 };
+const simulate = (changes: Partial<FailoversTask>) =>
+  simulateFailovers({ nodes: 3, setting, conditions, failure: "pause", trials: 5, seed: SEED, ...changes });
+
+test.each([
+  ["crash", 20, 200],
+  ["nats-lost", 20, 200],
+  ["pause", 500, 1100],
+  ["cut-out", 500, 1100],
+  ["cut-in", 1000, 3100],
+] as const)("after %s, the median time to a new leader is between %i and %i ms", async (failure, leastMs, mostMs) => {
+  const trials = await simulate({ failure });
+  const medianMs = trials.map(({ ledMs }) => ledMs).sort((a, b) => a - b)[2];
+  expect(medianMs).toBeGreaterThan(leastMs);
+  expect(medianMs).toBeLessThan(mostMs);
+  for (const { noticedMs, ledMs, leasedMs, wroteMs } of trials) {
+    // The vote takes a round trip, and so do the lease and the first commit.
+    expect(ledMs - noticedMs).toBeGreaterThanOrEqual(20);
+    expect(Math.min(leasedMs, wroteMs) - ledMs).toBeGreaterThanOrEqual(20);
+    expect(leasedMs).toBeGreaterThan(250);
+  }
+});
+
+test("on a network that loses many messages, some elections have a term without a leader", async () => {
+  const lossy = { nodes: 5, conditions: { ...conditions, rttMs: 100, loss: 0.4 }, trials: 5 };
+  const lostTerms = new Set<number>();
+  for (let seed = SEED; seed < SEED + 40 && lostTerms.size < 2; seed += 1)
+    for (const trial of await simulate({ ...lossy, seed })) lostTerms.add(Math.sign(trial.lostTerms));
+  expect(lostTerms).toEqual(new Set([0, 1]));
+});
+
+test("the seed decides the trials", async () => {
+  const first = await simulate({ trials: 2 });
+  expect(await simulate({ trials: 2 })).toEqual(first);
+  expect(await simulate({ trials: 2, seed: SEED + 1 })).not.toEqual(first);
+});
+
+test("a cluster that never becomes healthy fails the trial", async () => {
+  await expect(simulate({ conditions: { ...conditions, loss: 1 } })).rejects.toThrow("waited 60000 simulated ms");
+});
