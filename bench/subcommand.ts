@@ -23,6 +23,7 @@ export const BENCH_COMMAND = defineCommand({
   flags: INSTALLED_BENCH_FLAGS,
   examples: [
     ["failover --case crash,pause --trials 100", benchText("example.trials")],
+    ["failover --case pause --nodes 3,5,7 --simulated", benchText("example.sweep")],
     ["--rtt 80ms --election-timeout 1s-2s", benchText("example.network")],
   ],
   exit: benchText("exit"),

@@ -17,7 +17,7 @@ const INSTALLED_PACKAGES = Object.keys(readJson(join(ROOT, "package.json")).depe
   (name) => !BUNDLED_PACKAGES.includes(name),
 );
 
-const BENCHMARK_PACKAGES = ["echarts", "@resvg/resvg-js", "dejavu-fonts-ttf", "etcd3"];
+const BENCHMARK_PACKAGES = ["@resvg/resvg-js", "dejavu-fonts-ttf", "etcd3"];
 
 const COMMANDS = ["graft", "cluster", "node", "kv", "members", "simulate"];
 

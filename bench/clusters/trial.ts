@@ -31,6 +31,7 @@ export interface NextLeader {
 export interface TrialCluster {
   /** The NATS addresses. */
   readonly servers: readonly string[];
+  /** The interval at which heartbeats are really sent. */
   readonly heartbeatMs: number;
   /** Resolves to the leader once the cluster is healthy. */
   healthy(): Promise<KnownLeader>;

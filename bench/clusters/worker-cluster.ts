@@ -1,10 +1,12 @@
 /** The launcher of every benchmark whose nodes are worker threads of one process, as `startCluster` creates them. */
+
 import { type NatsServer, startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { type Cluster, startChecked } from "../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
 import { type CheckedOptions, type ClusterOptions, checkOptions } from "../../src/lab/cluster/options.ts";
 import type { TimingConditions } from "../../src/lab/timing/conditions.ts";
 import { imposeConditions, keepPausing } from "../../src/lab/timing/live.ts";
+import { cappedHeartbeatMs } from "../../src/lib/raft/core/extensions/lease.ts";
 import type { HintSources } from "../../src/lib/raft/ports/transport.ts";
 import { CLUSTER } from "./program.ts";
 import {
@@ -89,7 +91,7 @@ export class WorkerCluster implements TrialCluster {
   ) {
     this.cluster = cluster;
     this.servers = servers;
-    this.heartbeatMs = options.fullTiming.heartbeatMs;
+    this.heartbeatMs = cappedHeartbeatMs(options.fullTiming.heartbeatMs, options.leaseMs);
     this.leaseMs = options.leaseMs;
     this.#server = server;
     this.#conditions = options.conditions;

@@ -4,6 +4,7 @@
  *
  * Times are taken in this process, when the command's output lines arrive.
  */
+
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
@@ -13,9 +14,12 @@ import { WorkerCluster } from "../clusters/worker-cluster.ts";
 import { type BenchBroker, sizeOf } from "../harness/arguments.ts";
 import type { Bench, BenchRun } from "../harness/bench.ts";
 import { rowsUnder } from "../harness/label.ts";
+import { type LatencyChart, latencyPicture } from "../harness/latency-picture.ts";
 import { benchText } from "../harness/messages.ts";
-import { distributions } from "../harness/picture.ts";
 import type { BenchSetting } from "../harness/setting.ts";
+import { stepDurationsOf } from "./estimate.ts";
+
+const CHART: LatencyChart = { title: benchText("chart.election"), shows: () => true };
 
 export const electionBench: Bench = {
   trials: 40,
@@ -26,12 +30,9 @@ export const electionBench: Bench = {
   sync: "fdatasync before each vote",
   hasTable: true,
   run: (run) => (run.options.setting === undefined ? benchElection(run) : benchRestart(run, run.options.setting)),
-  picture: (recorded) => ({
-    type: "distribution",
-    title: "Cold start to the first leader",
-    unit: "ms",
-    curves: distributions(recorded, "ms"),
-  }),
+  waitsFor: "leader",
+  picture: latencyPicture(CHART),
+  sweep: { chart: CHART, estimateMs: (options) => (options.trials + 1) * stepDurationsOf(options).clusterMs },
 };
 
 const CLUSTER = fileURLToPath(new URL("./cluster.js", import.meta.url));

@@ -5,18 +5,23 @@
  * `clusters/trial.ts` defines a trial. Each case has its own cluster and one uncounted warm-up trial. A failed trial ends the
  * benchmark, because skipping it would hide the worst result.
  */
+
 import { findNatsServer } from "../../src/lab/broker/nats-server.ts";
+import type { FailoverMoments } from "../../src/lab/timing/simulated-failovers.ts";
 import { ProcessCluster } from "../clusters/process-cluster.ts";
-import { pause, runTrial, type Trial, type TrialCluster, type TrialFault } from "../clusters/trial.ts";
+import { pause, runTrial, type TrialCluster, type TrialFault } from "../clusters/trial.ts";
 import { WorkerCluster, type WorkerClusterOptions } from "../clusters/worker-cluster.ts";
 import { WritingClient } from "../clusters/writing-client.ts";
-import { type BenchBroker, sizeOf } from "../harness/arguments.ts";
+import { type BenchBroker, type BenchOptions, sizeOf } from "../harness/arguments.ts";
 import type { Bench, BenchRun } from "../harness/bench.ts";
-import { type CaseTitle, rowsUnder } from "../harness/label.ts";
+import type { CaseTitle } from "../harness/label.ts";
+import { type LatencyChart, latencyPicture } from "../harness/latency-picture.ts";
 import { benchText } from "../harness/messages.ts";
-import { distributionOf } from "../harness/picture.ts";
-import { type BenchSetting, settingSuffix } from "../harness/setting.ts";
+import type { BenchSetting } from "../harness/setting.ts";
 import { contestElections } from "../systems/peers/election-contest.ts";
+import { stepDurationsOf } from "./estimate.ts";
+import { recordFailover, recordPhases, TO_LEADER } from "./failover-record.ts";
+import { simulatedFailover } from "./simulated-failover.ts";
 
 /** This exceeds all the timeouts below, so no fault ends by itself during a trial. */
 const LASTING_MS = 30_000;
@@ -120,6 +125,11 @@ const CASES: Readonly<Record<string, FailoverCase>> = {
   "timeout-12": byTimeout(12, 24, 3),
 };
 
+export const FAILOVER_CHART: LatencyChart = {
+  title: benchText("chart.failover"),
+  shows: ({ name }) => name.endsWith(TO_LEADER),
+};
+
 export const failover: Bench = {
   trials: 4,
   nodes: [3],
@@ -130,26 +140,29 @@ export const failover: Bench = {
   casesWithSetting: Object.keys(CASES).filter((name) => name !== "kill" && !name.startsWith("timeout-")),
   sync: "fdatasync of each batch on every node",
   hasTable: true,
-  hasHistogram: ({ name }) => name.endsWith(TO_LEADER),
+  hasHistogram: FAILOVER_CHART.shows,
+  waitsFor: "lease",
   run: benchFailover,
-  picture: (recorded) => ({
-    type: "distribution",
-    title: "From the fault to a new leader",
-    unit: "ms",
-    curves: recorded.flatMap(({ name, samples }) =>
-      samples !== undefined && name.endsWith(TO_LEADER)
-        ? [distributionOf(name.slice(0, -TO_LEADER.length), samples)]
-        : [],
-    ),
-  }),
+  picture: latencyPicture(FAILOVER_CHART),
+  sweep: { chart: FAILOVER_CHART, estimateMs: estimateFailoverMs },
+  simulation: simulatedFailover,
 };
 
-const TO_LEADER = ": to a new leader";
+export function estimateFailoverMs(options: BenchOptions): number {
+  const { clusterMs, timeoutMs, leaseMs, recoveryMs } = stepDurationsOf(options);
+  const outageMs = (name: string): number => {
+    if (name === "kill" || name.startsWith("crash")) return leaseMs + SETTLING_MS;
+    // A leader that receives nothing steps down only after its longest timeout, and then the followers wait for theirs.
+    if (name === "cut-in") return 2.5 * timeoutMs;
+    return name.startsWith("nats-") ? leaseMs + recoveryMs : timeoutMs;
+  };
+  return options.cases.reduce((sum, name) => sum + clusterMs + (options.trials + 1) * (outageMs(name) + recoveryMs), 0);
+}
 
 async function benchFailover(run: BenchRun): Promise<void> {
   const { options, signal } = run;
   if (options.peers.length > 0) return contestElections(run);
-  const finished: [FailoverCase, Trial][] = [];
+  const finished: [CaseTitle, FailoverMoments][] = [];
   try {
     for (const name of options.cases) {
       const one = CASES[name];
@@ -157,58 +170,29 @@ async function benchFailover(run: BenchRun): Promise<void> {
       if (name.startsWith("crash-503") && (await findNatsServer()) === null)
         run.note(benchText("noNatsServer", { name }));
       else
-        await runCase(run, one, (trial) =>
-          run.progress(finished.push([one, trial]), options.cases.length * options.trials),
-        );
+        await runCase(run, one, (trial) => {
+          recordFailover(run, one.title, trial);
+          run.progress(finished.push([one.title, trial]), options.cases.length * options.trials);
+        });
     }
   } finally {
     // The phases come last, because programs find the other results in the JSON by their position.
-    for (const [one, trial] of finished) recordPhases(run, one, trial);
+    for (const [title, trial] of finished) recordPhases(run, title, trial);
   }
 }
 
-function namesOf({ options }: BenchRun, one: FailoverCase): { title: string; row: ReturnType<typeof rowsUnder> } {
-  const english = one.title("en");
-  const hasOwnBroker = english.includes("nats-server");
-  return {
-    title: `${english}, ${sizeOf(options)} nodes${hasOwnBroker ? "" : `, ${options.broker}`}${settingSuffix(options.setting)}`,
-    row: rowsUnder(one.title, hasOwnBroker ? { ...options, broker: "nats-server" } : options),
-  };
-}
-
-function recordPhases(run: BenchRun, one: FailoverCase, { noticedMs, ledMs, writes }: Trial): void {
-  const { title, row } = namesOf(run, one);
-  run.record.spread(`${title}: noticing`, "ms", row("row.noticing")).add(noticedMs);
-  run.record.spread(`${title}: voting`, "ms", row("row.voting")).add(ledMs - noticedMs);
-  // The client's response may reach this thread before the leader's announcement does.
-  if (writes !== null)
-    run.record.spread(`${title}: first commit`, "ms", row("row.commit")).add(Math.max(0, writes.wroteMs - ledMs));
-}
-
-async function runCase(run: BenchRun, one: FailoverCase, onTrial: (trial: Trial) => void): Promise<void> {
-  const { options, record, signal } = run;
-  const { broker, trials, setting } = options;
-  const { title, row } = namesOf(run, one);
-  const { trialCluster, fault } = await one.setUp(sizeOf(options), broker, setting);
+async function runCase(
+  { options, signal }: BenchRun,
+  one: FailoverCase,
+  onTrial: (trial: FailoverMoments) => void,
+): Promise<void> {
+  const { trialCluster, fault } = await one.setUp(sizeOf(options), options.broker, options.setting);
   const writer = await WritingClient.open(trialCluster.servers);
-  const led = record.spread(`${title}${TO_LEADER}`, "ms", row("row.leader"));
-  const leased = record.spread(`${title}: to its lease`, "ms", row("row.lease"));
-  const wrote = record.spread(`${title}: to the first acknowledged write`, "ms", row("row.write"));
-  let split = 0;
   try {
     await runTrial(trialCluster, writer, fault, signal);
-    for (let trial = 1; trial <= trials && !signal.aborted; trial += 1) {
-      const result = await runTrial(trialCluster, writer, fault, signal);
-      const { ledMs, leasedMs, writes, lostTerms } = result;
-      led.add(ledMs);
-      leased.add(leasedMs);
-      if (writes !== null) wrote.add(writes.wroteMs);
-      if (lostTerms > 0) split += 1;
-      record.rate(`${title}: terms without a leader`, "% of trials", (100 * split) / trial, {
-        better: "less",
-        ...row("row.lostTerms"),
-      });
-      onTrial(result);
+    for (let trial = 1; trial <= options.trials && !signal.aborted; trial += 1) {
+      const { writes, ...moments } = await runTrial(trialCluster, writer, fault, signal);
+      onTrial({ ...moments, wroteMs: writes?.wroteMs ?? null });
     }
   } finally {
     await writer.close();

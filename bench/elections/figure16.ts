@@ -16,7 +16,7 @@
  * - At 12-24 ms a broadcast takes about 4 ms, because 15 ms would be most of a timeout.
  * - `150-150` is 150 to 150.001 ms, because the range of timeouts must not be empty.
  *
- * The figures that the paper states (`PRINTED`) are drawn beside the curves.
+ * The figures that the paper states (`publishedMarks`) are drawn beside the curves.
  */
 
 import type { Cluster } from "../../src/lab/cluster/cluster.ts";
@@ -27,9 +27,11 @@ import { WorkerCluster } from "../clusters/worker-cluster.ts";
 import { sizeOf } from "../harness/arguments.ts";
 import type { Bench, BenchRun } from "../harness/bench.ts";
 import { rowsUnder } from "../harness/label.ts";
-import { benchText } from "../harness/messages.ts";
-import { distributionOf, type Mark } from "../harness/picture.ts";
+import { type LatencyChart, latencyPicture } from "../harness/latency-picture.ts";
+import { type BenchTranslate, benchText } from "../harness/messages.ts";
+import type { Mark } from "../harness/picture.ts";
 import type { Samples } from "../harness/samples.ts";
+import { stepDurationsOf } from "./estimate.ts";
 
 /** The one-way delay of a message. A round trip is the paper's broadcast time. */
 const DELAY_MS = [7, 8] as const;
@@ -60,12 +62,14 @@ const CURVES: Readonly<Record<string, readonly [number, number]>> = {
 };
 
 /** These figures come from the text of §9.3. None was read off the graph. */
-const PRINTED: readonly Mark[] = [
-  { name: "150-155 median 287", x: 287, y: 50 },
-  { name: "150-200 worst 513", x: 513, y: 100 },
-  { name: "12-24 mean 35", x: 35, y: 50 },
-  { name: "12-24 worst 152", x: 152, y: 100 },
+const publishedMarks = (translate: BenchTranslate): Mark[] => [
+  { name: "150-155 p50 287", x: 287, y: 50 },
+  { name: `150-200 ${translate("term.max")} 513`, x: 513, y: 100 },
+  { name: `12-24 ${translate("term.mean")} 35`, x: 35, y: 50 },
+  { name: `12-24 ${translate("term.max")} 152`, x: 152, y: 100 },
 ];
+
+const CHART: LatencyChart = { title: benchText("chart.figure16"), shows: () => true };
 
 export const figure16: Bench = {
   trials: 5,
@@ -76,15 +80,15 @@ export const figure16: Bench = {
   sync: "fdatasync of each batch on every node",
   hasTable: true,
   run: benchFigure16,
-  picture: (recorded) => ({
-    type: "distribution",
-    title: "Time without a leader, by timeouts alone, worst case (Raft paper, Figure 16)",
-    unit: "ms",
-    curves: recorded.flatMap(({ name, samples }) =>
-      samples === undefined ? [] : [distributionOf(name.replace("timeouts ", "").split(" ")[0] ?? name, samples)],
-    ),
-    marks: PRINTED,
-  }),
+  picture(recorded, translate) {
+    const picture = latencyPicture(CHART)(recorded, translate);
+    return picture?.type === "distribution" ? { ...picture, marks: publishedMarks(translate) } : null;
+  },
+  sweep: {
+    chart: CHART,
+    // Each trial restarts a node, which takes about half as long as starting the cluster.
+    estimateMs: (options) => options.cases.length * (1 + options.trials / 2) * stepDurationsOf(options).clusterMs,
+  },
 };
 
 async function benchFigure16(run: BenchRun): Promise<void> {
@@ -95,14 +99,8 @@ async function benchFigure16(run: BenchRun): Promise<void> {
     if (curve === undefined || signal.aborted) return;
     const title = `timeouts ${name} ms`;
     const row = rowsUnder(benchText("title.timeouts", { range: name }), options);
-    let split = 0;
     await runCurve(run, curve, record.spread(title, "ms", row("row.leader")), (lostTerms) => {
-      if (lostTerms > 0) split += 1;
-      const share = (100 * split) / record.spread(title, "ms").count;
-      record.rate(`${title}: terms without a leader`, "% of trials", share, {
-        better: "less",
-        ...row("row.lostTerms"),
-      });
+      record.share(`${title}: terms without a leader`, lostTerms > 0, row("row.lostTerms"));
       run.progress(++done, options.cases.length * options.trials);
     });
   }

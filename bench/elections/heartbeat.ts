@@ -6,6 +6,7 @@
  * leader. CPU time is that of this whole process, including the embedded broker. A nats-server is a separate process
  * and is not included.
  */
+
 import { type ChildProcess, spawn } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { availableParallelism, tmpdir } from "node:os";
@@ -14,12 +15,13 @@ import type { Cluster } from "../../src/lab/cluster/cluster.ts";
 import { decodeRecording, type RecordedStep } from "../../src/lib/operations/diagnostics/recorder/recording.ts";
 import { pause } from "../clusters/trial.ts";
 import { WorkerCluster } from "../clusters/worker-cluster.ts";
-import { sizeOf } from "../harness/arguments.ts";
+import { type BenchOptions, sizeOf } from "../harness/arguments.ts";
 import type { Bench, BenchRun } from "../harness/bench.ts";
 import { rowsUnder } from "../harness/label.ts";
+import { type LatencyChart, latencyPicture } from "../harness/latency-picture.ts";
 import { benchText } from "../harness/messages.ts";
-import { distributions } from "../harness/picture.ts";
 import { settingSuffix } from "../harness/setting.ts";
+import { stepDurationsOf } from "./estimate.ts";
 
 const SETTLE_SECONDS = 2;
 /** V8 keeps compiling the code of an idle cluster for about this long. */
@@ -29,6 +31,8 @@ const RECORD_BYTES = 64 * 1024 * 1024;
 
 const CASES = ["idle", "busy", "cpu", "rest"] as const;
 type CaseName = (typeof CASES)[number];
+
+const CHART: LatencyChart = { title: benchText("chart.heartbeat"), shows: ({ name }) => name.startsWith("gap") };
 
 export const heartbeat: Bench = {
   /** A trial is one second. The case "rest" waits for a minute first. */
@@ -40,16 +44,15 @@ export const heartbeat: Bench = {
   sync: "nothing is written",
   hasTable: true,
   run: benchHeartbeat,
-  picture: (recorded) => ({
-    type: "distribution",
-    title: "Gaps between heartbeats at the followers",
-    unit: "ms",
-    curves: distributions(
-      recorded.filter(({ name }) => name.includes("gap")),
-      "ms",
-    ),
-  }),
+  picture: latencyPicture(CHART),
+  sweep: { chart: CHART, estimateMs: estimateHeartbeatMs },
 };
+
+export function estimateHeartbeatMs(options: BenchOptions): number {
+  const { clusterMs } = stepDurationsOf(options);
+  const secondsOf = (name: string): number => (name === "rest" ? COMPILING_SECONDS : SETTLE_SECONDS) + options.trials;
+  return options.cases.reduce((sum, name) => sum + clusterMs + secondsOf(name) * SECOND_MS, 0);
+}
 
 async function benchHeartbeat(run: BenchRun): Promise<void> {
   const { cases, trials } = run.options;
@@ -105,9 +108,7 @@ async function gaps(run: BenchRun, name: Extract<CaseName, "idle" | "busy">, sec
   const folder = mkdtempSync(join(tmpdir(), "graft-bench-"));
   const busy = name === "busy" ? takeCores(options.trials) : [];
   const settings = { nodes: sizeOf(options), broker: options.broker, record: { bytes: RECORD_BYTES, folder } };
-  const { cluster, heartbeatMs, leaseMs } = await WorkerCluster.open({ ...settings, ...options.setting?.cluster });
-  // The leader sends at least three heartbeats in one lease.
-  const intervalMs = Math.min(heartbeatMs, leaseMs / 3);
+  const { cluster, heartbeatMs } = await WorkerCluster.open({ ...settings, ...options.setting?.cluster });
   let changes = 0;
   try {
     const leader = await cluster.waitForLeader();
@@ -126,9 +127,9 @@ async function gaps(run: BenchRun, name: Extract<CaseName, "idle" | "busy">, sec
     const row = rowsUnder(benchText(`title.${name}`), options);
     const found = after.flatMap((steps, place) => gapsOf(steps, before[place]?.at(-1)?.nowMs ?? 0));
     record.spread(`gap between heartbeats, ${which}`, "ms", row("row.gap")).addAll(found);
-    const late = found.map((gapMs) => Math.abs(gapMs - intervalMs));
+    const late = found.map((gapMs) => Math.abs(gapMs - heartbeatMs));
     record.spread(`off the interval by, ${which}`, "ms", row("row.off")).addAll(late);
-    record.rate(`leader changes, ${which}`, "changes", changes, { better: "less", ...row("row.changes") });
+    record.count(`leader changes, ${which}`, "changes", changes, row("row.changes"));
   } finally {
     for (const child of busy) child.kill("SIGKILL");
     await cluster.close();

@@ -2,6 +2,7 @@
  * Measures a leadership transfer: its duration, and the longest wait of a client that writes continuously. That wait
  * includes one ordinary write, so the client's usual wait is recorded too. `clusters/trial.ts` defines a trial.
  */
+
 import { isGraftError } from "../../src/lib/errors.ts";
 import { runTrial } from "../clusters/trial.ts";
 import { WorkerCluster } from "../clusters/worker-cluster.ts";
@@ -9,8 +10,11 @@ import { WritingClient } from "../clusters/writing-client.ts";
 import { sizeOf } from "../harness/arguments.ts";
 import type { Bench, BenchRun } from "../harness/bench.ts";
 import { rowsUnder } from "../harness/label.ts";
+import { type LatencyChart, latencyPicture } from "../harness/latency-picture.ts";
 import { benchText } from "../harness/messages.ts";
-import { distributions } from "../harness/picture.ts";
+import { stepDurationsOf } from "./estimate.ts";
+
+const CHART: LatencyChart = { title: benchText("chart.transfer"), shows: () => true };
 
 export const transferBench: Bench = {
   trials: 100,
@@ -21,12 +25,14 @@ export const transferBench: Bench = {
   sync: "fdatasync of each batch on every node",
   hasTable: true,
   run: benchTransfer,
-  picture: (recorded) => ({
-    type: "distribution",
-    title: "A planned hand-over, default timeouts",
-    unit: "ms",
-    curves: distributions(recorded, "ms"),
-  }),
+  picture: latencyPicture(CHART),
+  sweep: {
+    chart: { ...CHART, shows: ({ name }) => name.startsWith("hand-over") },
+    estimateMs(options) {
+      const { clusterMs, recoveryMs } = stepDurationsOf(options);
+      return clusterMs + (options.trials + 1) * recoveryMs;
+    },
+  },
 };
 
 async function benchTransfer({ options, record, signal, progress }: BenchRun): Promise<void> {

@@ -16,7 +16,8 @@ import {
   PEERS,
 } from "./flags.ts";
 import { benchText } from "./messages.ts";
-import { type BenchSetting, benchSettingOf } from "./setting.ts";
+import { type BenchSetting, type SettingValues, settingValuesOf } from "./setting.ts";
+import { refuseImpossible, type SweepPlan, sweepPlanOf, valuesOfCombination } from "./sweep-plan.ts";
 
 export type NeighbourSystem = (typeof NEIGHBOUR_SYSTEMS)[number];
 export type LineName = (typeof LINES)[number];
@@ -26,7 +27,7 @@ export type PeerName = (typeof PEERS)[number];
 /** The options of all benchmarks. Each benchmark reads the ones that apply to it. */
 export interface BenchOptions {
   readonly trials: number;
-  /** Cluster sizes. There are several only if the benchmark sets `acceptsManySizes`. */
+  /** Cluster sizes. There are several only in a sweep, or if the benchmark sets `acceptsManySizes`. */
   readonly nodes: readonly number[];
   readonly broker: BenchBroker;
   /** The cases to run. */
@@ -49,8 +50,11 @@ export interface BenchOptions {
   readonly seconds: number;
   /** How many runs the medians are taken from. */
   readonly runs: number;
-  /** Absent for the default timing on an undisturbed network. */
+  /** Absent for the default timing on an undisturbed network, and in a sweep. */
   readonly setting?: BenchSetting;
+  /** Present if the flags list several settings. */
+  readonly sweep?: SweepPlan;
+  readonly simulated?: true;
 }
 
 /** What a benchmark says about its options. */
@@ -61,7 +65,7 @@ export interface BenchDefaults {
   readonly nodes: readonly number[];
   /** The smallest cluster that the benchmark can use. */
   readonly nodesMin: number;
-  /** True if `--nodes` may list several sizes. */
+  /** True if the benchmark itself measures each size that `--nodes` lists. */
   readonly acceptsManySizes: boolean;
   /** The values that `--case` accepts. The list is empty if the benchmark has no cases to select. */
   readonly cases: readonly string[];
@@ -69,12 +73,18 @@ export interface BenchDefaults {
   readonly casesWithSetting?: readonly string[];
   /** The default of `--seconds`, if it is not 3. */
   readonly seconds?: number;
+  /** What each trial waits for. A setting with which that cannot happen is refused. */
+  readonly waitsFor?: "leader" | "lease";
+  /** Present if the benchmark takes lists of settings. */
+  readonly sweep?: object;
+  /** Present if the benchmark can be simulated. */
+  readonly simulation?: Pick<BenchDefaults, "trials" | "cases">;
 }
 
 export interface BenchRequest {
   readonly name: string;
   readonly options: BenchOptions;
-  /** The folder for the JSON, SVG and PNG files, or null to write none. */
+  /** The folder for the JSON, the CSV and the chart, or null to write none. */
   readonly out: string | null;
   /** The JSON file of an earlier run to compare with. */
   readonly against: string | null;
@@ -85,17 +95,26 @@ export interface BenchRequest {
 /** Returns the cluster size for a benchmark that accepts only one. */
 export const sizeOf = ({ nodes }: BenchOptions): number => nodes[0] ?? 3;
 
+/** Returns every size and setting that the run measures. */
+export const valuesOfRun = ({ nodes, setting, sweep }: BenchOptions): SettingValues[] =>
+  sweep?.combinations.map(valuesOfCombination) ?? nodes.map((size) => settingValuesOf(size, setting));
+
 /**
  * Checks the flags that were typed for one benchmark. The other flags have their defaults.
  * @throws UsageError
  */
 export function benchRequestOf(name: string, bench: BenchDefaults, typed: ReadonlyMap<string, string>): BenchRequest {
   const given = new GivenValues(typed, ALL_BENCH_FLAGS, {});
+  const simulation = given.has("simulated") ? bench.simulation : undefined;
+  const nodes = sizesOf(given, bench);
+  const settings = settingsOf(given, bench, nodes);
   const options: BenchOptions = {
-    trials: given.has("trials") ? numberOf(given, "trials") : bench.trials,
-    nodes: sizesOf(given, bench),
+    trials: given.has("trials") ? numberOf(given, "trials") : (simulation ?? bench).trials,
+    nodes,
     broker: required(given, "broker", parseOneOf(BENCH_BROKERS)),
-    ...casesAndSetting(given, bench),
+    cases: casesOf(given, bench, settings),
+    ...settings,
+    ...(simulation && { simulated: true }),
     outstanding: numbersOf(given, "outstanding"),
     connections: numbersOf(given, "connections"),
     valueBytes: numbersOf(given, "value-bytes"),
@@ -107,6 +126,9 @@ export function benchRequestOf(name: string, bench: BenchDefaults, typed: Readon
     seconds: given.has("seconds") ? numberOf(given, "seconds") : (bench.seconds ?? 3),
     runs: numberOf(given, "runs"),
   };
+  const liveOnly = ["broker", "peers"].find((flag) => given.has(flag));
+  if (simulation !== undefined && liveOnly !== undefined)
+    throw usageError(benchText("usage.notSimulated", { option: liveOnly }));
   if (given.has("peers") && name !== "deployed" && name !== "scale") refuseBesidePeers(given, options);
   const path = (flag: string): string | null => optionalFlag(given, flag, fileName);
   return { name, options, out: path("out"), against: path("against"), cpuProf: path("cpu-prof") };
@@ -154,24 +176,41 @@ function flagOfBench<Value>(
 
 function sizesOf(given: GivenValues, bench: BenchDefaults): readonly number[] {
   const limits = { min: bench.nodesMin, max: NUMBER_LIMITS.nodes.max };
-  const allowed = benchText(bench.acceptsManySizes ? "allowed.numbers" : "allowed.number", limits);
+  const takesList = bench.acceptsManySizes || bench.sweep !== undefined;
+  const allowed = benchText(takesList ? "allowed.numbers" : "allowed.number", limits);
   const parse = (text: string): number[] | null => {
     const sizes = eachOf(wholeNumber(limits.min, limits.max))(text);
-    return bench.acceptsManySizes || sizes?.length === 1 ? sizes : null;
+    return takesList || sizes?.length === 1 ? sizes : null;
   };
   return flagOfBench(given, "nodes", parse, allowed) ?? bench.nodes;
 }
 
-function casesAndSetting(given: GivenValues, bench: BenchDefaults): Pick<BenchOptions, "cases" | "setting"> {
-  const setting = benchSettingOf(given.typed);
-  const names = (setting && bench.casesWithSetting) ?? bench.cases;
-  const allowed = benchText("allowed.names", { names: names.join(", ") });
-  const cases = flagOfBench(given, "case", someOf(names), allowed) ?? names;
-  return setting === null ? { cases } : { cases, setting };
+type Settings = Pick<BenchOptions, "setting" | "sweep">;
+
+function settingsOf(given: GivenValues, bench: BenchDefaults, sizes: readonly number[]): Settings {
+  if (bench.sweep === undefined) return {};
+  const sweep = sweepPlanOf(given.typed, sizes);
+  if (bench.waitsFor !== undefined)
+    for (const combination of sweep.combinations) refuseImpossible(combination, bench.waitsFor === "lease");
+  if (sweep.combinations.length > 1) return { sweep };
+  const setting = sweep.combinations[0]?.setting;
+  return setting === undefined ? {} : { setting };
+}
+
+const firstSettingOf = ({ setting, sweep }: Settings): BenchSetting | undefined =>
+  setting ?? sweep?.combinations[0]?.setting;
+
+function casesOf(given: GivenValues, bench: BenchDefaults, settings: Settings): readonly string[] {
+  const simulation = given.has("simulated") ? bench.simulation : undefined;
+  const names = simulation?.cases ?? (firstSettingOf(settings) && bench.casesWithSetting) ?? bench.cases;
+  const allowed = benchText(simulation ? "allowed.simulatedCases" : "allowed.names", { names: names.join(", ") });
+  return flagOfBench(given, "case", someOf(names), allowed) ?? names;
 }
 
 /** In `failover` and `commit`, a comparison with peers uses one cluster size and one value size, and runs all comparable cases. */
-function refuseBesidePeers(given: GivenValues, { setting, nodes, valueBytes }: BenchOptions): void {
+function refuseBesidePeers(given: GivenValues, options: BenchOptions): void {
+  const { nodes, valueBytes } = options;
+  const setting = firstSettingOf(options);
   if (setting !== undefined) throw usageError(benchText("usage.notBesidePeers", { option: setting.flags }));
   if (given.has("case")) throw usageError(benchText("usage.notBesidePeers", { option: "--case" }));
   for (const [option, values] of Object.entries({ "--nodes": nodes, "--value-bytes": valueBytes }))

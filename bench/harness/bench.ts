@@ -2,14 +2,21 @@
  * The interface of a benchmark. A benchmark only measures and records; `command.ts` handles options, progress, output
  * and comparison. Between trials a benchmark checks `signal`, and cleans up if it is aborted.
  */
+
 import type { BenchDefaults, BenchOptions } from "./arguments.ts";
 import type { CaseTitle } from "./label.ts";
+import type { LatencyChart } from "./latency-picture.ts";
+import type { BenchTranslate } from "./messages.ts";
 import type { Picture } from "./picture.ts";
 import type { BenchRecorder, Recorded } from "./record.ts";
 
-export interface BenchRun {
+/** One setting, and where its results go. */
+export interface BenchPart {
   readonly options: BenchOptions;
   readonly record: BenchRecorder;
+}
+
+export interface BenchRun extends BenchPart {
   /** Ctrl-C aborts this signal. No further trial starts afterwards. */
   readonly signal: AbortSignal;
   /** Reports that `done` out of `of` trials have finished, over all cases. */
@@ -18,7 +25,24 @@ export interface BenchRun {
   note(line: string | CaseTitle): void;
 }
 
+/** How a benchmark runs with `--simulated`. The fields replace those of the live benchmark. */
+export interface BenchSimulation extends Pick<Bench, "trials" | "cases" | "sync"> {
+  /** A part whose trial fails is passed to `onFailure`, and gets no further trials. */
+  run<Part extends BenchPart>(
+    run: Omit<BenchRun, "record">,
+    parts: readonly Part[],
+    onFailure: (part: Part, error: unknown) => void,
+  ): Promise<void>;
+}
+
 export interface Bench extends BenchDefaults {
+  /** Present if the benchmark takes lists of settings. `run` is then called for each setting and round, and adds to its recorder. */
+  readonly sweep?: {
+    readonly chart: LatencyChart;
+    /** Returns roughly how long `run` takes with these options. */
+    estimateMs(options: BenchOptions): number;
+  };
+  readonly simulation?: BenchSimulation;
   /** Describes what has been synced to disk when an operation counts as done. */
   readonly sync: string;
   /** Prints the distributions as a table, instead of a line for each. */
@@ -27,5 +51,5 @@ export interface Bench extends BenchDefaults {
   readonly hasHistogram?: (one: Recorded) => boolean;
   run(run: BenchRun): Promise<void>;
   /** Returns a chart of the results, or null if there is nothing to draw. */
-  picture(recorded: readonly Recorded[]): Picture | null;
+  picture(recorded: readonly Recorded[], translate: BenchTranslate): Picture | null;
 }

@@ -1,192 +1,206 @@
-/**
- * Renders charts as SVG and PNG. The renderers are development dependencies, so they are loaded only when a chart is
- * needed. Each chart must be disposed of, or the process would never exit.
- */
+/** Draws a picture as SVG, which needs no package, and converts that to PNG if the optional packages for it are installed. */
 import { createRequire } from "node:module";
-import type { EChartsOption, LineSeriesOption, ScatterSeriesOption } from "echarts";
-import type { Curve, Mark, Picture } from "./picture.ts";
+import {
+  CHART_COLORS,
+  CHART_FONT,
+  CHART_WIDTH,
+  type SvgAttributes,
+  type SvgPoint,
+  svgBox,
+  svgChart,
+  svgDot,
+  svgLine,
+  svgText,
+} from "../../src/cli/svg.ts";
+import { textWidth } from "../../src/i18n/text-width.ts";
+import { span, spansText } from "../../src/lab/cluster/text/span.ts";
+import { wrapSpans } from "../../src/lab/console/wrap.ts";
+import { codeOf } from "../../src/lib/errors.ts";
+import { axisOfTicks, type ChartAxis, linearAxis, logAxis, shortFigure } from "./axis.ts";
+import type { BenchTranslate } from "./messages.ts";
+import type { Curve, Picture } from "./picture.ts";
 
-export interface DrawnPicture {
-  readonly svg: string;
-  readonly png: Uint8Array;
+type CurvePicture = Exclude<Picture, { type: "bars" }>;
+
+/** The rectangle in which the data is drawn, in pixels. */
+interface Plot {
+  readonly left: number;
+  readonly right: number;
+  readonly top: number;
+  readonly bottom: number;
 }
 
-const WIDTH = 860;
-const GRID_HEIGHT = 360;
-const TOP = 56;
-const BOTTOM = 48;
-/** The height of a bar's row, in which a label of two lines fits. */
-const BAR_ROW = 28;
-const LEGEND_ROW = 20;
-const PUBLISHED = "printed in the Raft paper";
-const FONT = "DejaVu Sans";
-/** The first seven are the palette of Okabe and Ito, which colour-blind readers can tell apart. */
-const COLORS = [
-  "#0072b2",
-  "#d55e00",
-  "#009e73",
-  "#cc79a7",
-  "#56b4e9",
-  "#e69f00",
-  "#000000",
-  "#999999",
-  "#7a5195",
-  "#8c6d31",
-];
-/** If the largest value exceeds the smallest by this factor, the axis is logarithmic. */
+const MARGIN = 20;
+const ROW_HEIGHT = 18;
+/** Text cannot be measured without its font, so this is a generous width of one column. */
+const COLUMN_PIXELS = 7;
+const CURVE_PLOT: Plot = { left: 70, right: CHART_WIDTH - 40, top: 80, bottom: 420 };
+/** The ticks and the name of the x axis take this much space below the plot. */
+const X_AXIS_HEIGHT = 64;
+const BAR = { left: 420, top: 50, rowHeight: 30, thickness: 16, nameColumns: 62 };
+/** The ranges of neighbouring lines stand this many pixels apart, so that they do not hide each other. */
+const RANGE_SHIFT = { each: 5, total: 40 };
+/** If the largest sample exceeds the smallest by this factor, the axis of a distribution is logarithmic. */
 const LOG_FROM = 20;
+const COLORS = Object.values(CHART_COLORS);
+const DASHES = ["none", "7 4", "2 3"];
+const GRID_COLOR = "#e2e2e2";
+const CENTERED = { "text-anchor": "middle" };
+const RIGHT_ALIGNED = { "text-anchor": "end" };
 
-export async function draw(picture: Picture): Promise<DrawnPicture> {
-  const svg = await drawSvg(picture);
-  const { Resvg } = await import("@resvg/resvg-js");
-  const file = createRequire(import.meta.url).resolve("dejavu-fonts-ttf/ttf/DejaVuSans.ttf");
-  const font = { fontFiles: [file], loadSystemFonts: false, defaultFontFamily: FONT };
-  return { svg, png: new Resvg(svg, { font, background: "#ffffff" }).render().asPng() };
+/** `notes` say how the figures were measured, and stand at the bottom. */
+export function drawSvg(picture: Picture, translate: BenchTranslate, notes: readonly string[] = []): string {
+  const { elements, bottom } = picture.type === "bars" ? drawBars(picture) : drawCurves(picture, translate);
+  const lines = notes.flatMap((note) => wrapped(note, (CHART_WIDTH - 2 * MARGIN) / COLUMN_PIXELS));
+  const footer = lines.map((line, row) => svgText(MARGIN, bottom + 8 + row * ROW_HEIGHT, line, { fill: "#555" }));
+  return svgChart(picture.title, bottom + 4 + lines.length * ROW_HEIGHT, [...elements, ...footer]);
 }
 
-async function drawSvg(picture: Picture): Promise<string> {
-  const { init } = await import("echarts");
-  const rows = picture.type === "bars" ? 0 : legendRows(picture.curves, picture.marks ?? []);
-  const gridHeight = Math.max(GRID_HEIGHT, picture.type === "bars" ? picture.bars.length * BAR_ROW : 0);
-  const size = { width: WIDTH, height: TOP + gridHeight + BOTTOM + rows * LEGEND_ROW };
-  const chart = init(null, null, { renderer: "svg", ssr: true, ...size });
+/** Returns null if the packages are not installed. Their font has no Chinese characters. */
+export async function drawPng(svg: string): Promise<Uint8Array | null> {
   try {
-    chart.setOption(optionsOf(picture, rows));
-    return withoutHover(chart.renderToSVGString());
-  } finally {
-    chart.dispose();
+    const { Resvg } = await import("@resvg/resvg-js");
+    const file = createRequire(import.meta.url).resolve("dejavu-fonts-ttf/ttf/DejaVuSans.ttf");
+    const font = { fontFiles: [file], loadSystemFonts: false, defaultFontFamily: CHART_FONT };
+    return new Resvg(svg, { font }).render().asPng();
+  } catch (error) {
+    if (["ERR_MODULE_NOT_FOUND", "MODULE_NOT_FOUND"].includes(codeOf(error))) return null;
+    throw error;
   }
 }
 
-/**
- * Removes the hover styles, which a static image does not need, and the class names, which differ in each rendering.
- */
-const withoutHover = (svg: string): string =>
-  svg.replace(/<style[^>]*>[\s\S]*?<\/style>/g, "").replace(/ class="[^"]*"/g, "");
+interface Drawing {
+  readonly elements: readonly string[];
+  readonly bottom: number;
+}
 
-/** A longer name would run into the next column. */
-const legendColumns = (curves: readonly Curve[]): number => (curves.some(({ name }) => name.length > 64) ? 1 : 2);
+const wrapped = (text: string, columns: number): string[] =>
+  wrapSpans([span(text)], columns).map((row) => spansText(row, false));
 
-const legendRows = (curves: readonly Curve[], marks: readonly Mark[]): number =>
-  Math.ceil((curves.length + (marks.length > 0 ? 1 : 0)) / legendColumns(curves));
+const xOn = ({ left, right }: Plot, axis: ChartAxis, value: number): number =>
+  left + (right - left) * axis.shareOf(value);
+const yOn = ({ top, bottom }: Plot, axis: ChartAxis, value: number): number =>
+  bottom - (bottom - top) * axis.shareOf(value);
 
-/** Places the legend items at fixed positions, because text width cannot be measured without a screen. */
-const legendAt = (top: number, columns: number) => (name: string, place: number) => ({
-  data: [name],
-  left: 40 + (place % columns) * (WIDTH / 2 - 20),
-  top: top + Math.floor(place / columns) * LEGEND_ROW,
-  itemWidth: 18,
-  itemHeight: 8,
-  textStyle: { fontSize: 10.5, fontFamily: FONT },
+/** The text of a tick is left out if it would run into the one before it. */
+function drawXAxis(plot: Plot, axis: ChartAxis, name: string): string[] {
+  const elements = [svgText((plot.left + plot.right) / 2, plot.bottom + 38, name, CENTERED)];
+  let freeFrom = 0;
+  for (const [value, text] of axis.ticks) {
+    const x = xOn(plot, axis, value);
+    const halfWidth = ((textWidth(text) + 1) * COLUMN_PIXELS) / 2;
+    elements.push(svgBox(x - 0.5, plot.top, 1, plot.bottom - plot.top, GRID_COLOR));
+    if (x - halfWidth < freeFrom) continue;
+    elements.push(svgText(x, plot.bottom + 18, text, CENTERED));
+    freeFrom = x + halfWidth;
+  }
+  return elements;
+}
+
+const drawYAxis = (plot: Plot, axis: ChartAxis, name: string): string[] => [
+  svgText(MARGIN, plot.top - 20, name),
+  ...axis.ticks.flatMap(([value, text]) => [
+    svgBox(plot.left, yOn(plot, axis, value) - 0.5, plot.right - plot.left, 1, GRID_COLOR),
+    svgText(plot.left - 8, yOn(plot, axis, value) + 4, text, RIGHT_ALIGNED),
+  ]),
+];
+
+/** Ratios stand on a logarithmic axis, and their bars start at 1. */
+function drawBars({ unit, isRatio = false, bars }: Extract<Picture, { type: "bars" }>): Drawing {
+  const plot = { left: BAR.left, right: CHART_WIDTH - 60, top: BAR.top, bottom: BAR.top + bars.length * BAR.rowHeight };
+  const base = isRatio ? 1 : 0;
+  const axis = (isRatio ? logAxis : linearAxis)([base, ...bars.map(({ value }) => value).filter(Number.isFinite)]);
+  const rows = bars.flatMap(({ name, value }, row) => {
+    const middle = plot.top + (row + 0.5) * BAR.rowHeight;
+    const ends = [base, Number.isFinite(value) ? value : base].map((end) => xOn(plot, axis, end));
+    const [from, to] = [Math.min(...ends), Math.max(...ends)];
+    const lines = wrapped(name, BAR.nameColumns);
+    const firstLineY = middle + 4 - 6.5 * (lines.length - 1);
+    return [
+      ...lines.map((line, at) => svgText(plot.left - 8, firstLineY + 13 * at, line, RIGHT_ALIGNED)),
+      svgBox(from, middle - BAR.thickness / 2, to - from, BAR.thickness, CHART_COLORS.blue),
+      svgText(to + 4, middle + 4, shortFigure(value)),
+    ];
+  });
+  return { elements: [...drawXAxis(plot, axis, unit), ...rows], bottom: plot.bottom + X_AXIS_HEIGHT };
+}
+
+function axesOf(picture: CurvePicture): { readonly x: ChartAxis; readonly y: ChartAxis } {
+  const points = picture.curves.flatMap(({ points }) => points);
+  const xs = [...points, ...(picture.marks ?? []).map(({ x }) => [x])].map(([x = 0]) => x);
+  if (picture.type === "distribution") {
+    const isWide = Math.min(...xs) > 0 && Math.max(...xs) > LOG_FROM * Math.min(...xs);
+    return { x: isWide ? logAxis(xs) : linearAxis(xs), y: linearAxis([100]) };
+  }
+  const ys = points.flatMap(([, y, upTo = y]) => [y, upTo]);
+  const x = picture.xTicks === undefined ? (picture.xLog ? logAxis : linearAxis)(xs) : axisOfTicks(picture.xTicks);
+  return { x, y: (picture.yLog ? logAxis : linearAxis)(ys) };
+}
+
+const colorOf = (curve: number): string => COLORS[curve % COLORS.length] ?? CHART_COLORS.black;
+
+/** The colours repeat, so later curves are dashed. */
+const strokeOf = (curve: number): SvgAttributes => ({
+  "stroke-width": 1.8,
+  "stroke-dasharray": DASHES[Math.floor(curve / COLORS.length) % DASHES.length] ?? "none",
 });
 
-function optionsOf(picture: Picture, rows: number): EChartsOption {
-  const grid = { left: 76, right: 36, top: TOP, bottom: BOTTOM + rows * LEGEND_ROW + 12 };
-  const common: EChartsOption = {
-    animation: false,
-    backgroundColor: "#ffffff",
-    textStyle: { fontFamily: FONT, fontSize: 12 },
-    color: COLORS,
-    title: { text: picture.title, left: "center", top: 12, textStyle: { fontSize: 15, fontFamily: FONT } },
-    grid,
-  };
-  if (picture.type === "bars") return { ...common, ...bars(picture) };
+function drawCurves(picture: CurvePicture, translate: BenchTranslate): Drawing {
+  const plot = CURVE_PLOT;
+  const axes = axesOf(picture);
+  const pixelOf = (x: number, y: number): SvgPoint => [xOn(plot, axes.x, x), yOn(plot, axes.y, y)];
   const { curves, marks = [] } = picture;
-  const published = marks.length > 0 ? [PUBLISHED] : [];
-  const legend = [...curves.map(({ name }) => name), ...published].map(
-    legendAt(TOP + GRID_HEIGHT + BOTTOM, legendColumns(curves)),
-  );
-  const series = [...curves.map(lineOf(picture.type === "lines")), ...(marks.length > 0 ? [pointsOf(marks)] : [])];
-  return { ...common, legend, series, ...axes(picture) };
-}
+  const isDistribution = picture.type === "distribution";
 
-function bars({ unit, isRatio = false, bars: all }: Extract<Picture, { type: "bars" }>): EChartsOption {
-  return {
-    grid: { left: 400, right: 80, top: TOP, bottom: BOTTOM },
-    xAxis: { ...(isRatio ? { type: "log", startValue: 1 } : { type: "value" }), name: unit, ...below },
-    yAxis: {
-      type: "category",
-      inverse: true,
-      data: all.map(({ name }) => name),
-      // Without `interval`, the renderer leaves out labels that it finds too close.
-      axisLabel: { interval: 0, width: 380, overflow: "break" },
-    },
-    series: [
-      {
-        type: "bar",
-        data: all.map(({ value }) => value),
-        barMaxWidth: 28,
-        label: { show: true, position: "right", fontFamily: FONT, formatter: ({ value }) => short(Number(value)) },
-      },
-    ],
+  /** The share of samples at or below x rises in steps, from 0 at the smallest sample. */
+  const drawSteps = ({ points }: Curve, curve: number): string[] => {
+    const corners = points.flatMap(([x, y], at) => [pixelOf(x, points[at - 1]?.[1] ?? 0), pixelOf(x, y)]);
+    return [svgLine(corners, colorOf(curve), strokeOf(curve))];
   };
-}
+  const drawLine = ({ points }: Curve, curve: number): string[] => {
+    const color = colorOf(curve);
+    const hasRanges = points.some(([, , upTo]) => upTo !== undefined);
+    const gap = hasRanges ? Math.min(RANGE_SHIFT.each, RANGE_SHIFT.total / curves.length) : 0;
+    const shifted = ([x, y]: SvgPoint): SvgPoint => [x + gap * (curve - (curves.length - 1) / 2), y];
+    const dots = points.map(([x, y]) => shifted(pixelOf(x, y)));
+    const ranges = points.flatMap(([x, y, upTo]) => {
+      if (upTo === undefined) return [];
+      const [endX, endY] = shifted(pixelOf(x, upTo));
+      return [svgLine([shifted(pixelOf(x, y)), [endX, endY]], color), svgBox(endX - 4, endY - 0.75, 8, 1.5, color)];
+    });
+    return [...ranges, svgLine(dots, color, strokeOf(curve)), ...dots.map((dot) => svgDot(dot, color))];
+  };
 
-const lineOf =
-  (hasSymbols: boolean) =>
-  ({ name, points }: Curve, place: number): LineSeriesOption => ({
-    type: "line",
-    name,
-    data: points.map(([x, y]) => [x, y]),
-    showSymbol: hasSymbols,
-    // The colours repeat, so later curves differ in shape.
-    symbol: place < COLORS.length ? "circle" : "emptyTriangle",
-    symbolSize: 5,
-    lineStyle: { width: 1.6, type: place < COLORS.length ? "solid" : "dashed" },
+  const legendY = (row: number): number => plot.bottom + X_AXIS_HEIGHT + row * ROW_HEIGHT;
+  const legendText = (row: number, name: string): string => svgText(MARGIN + 34, legendY(row) + 4, name);
+  const legend = curves.flatMap(({ name }, row) => [
+    svgLine(
+      [
+        [MARGIN, legendY(row)],
+        [MARGIN + 26, legendY(row)],
+      ],
+      colorOf(row),
+      strokeOf(row),
+    ),
+    legendText(row, name),
+  ]);
+  const published = marks.flatMap(({ name, x, y }) => {
+    const [dotX, dotY] = pixelOf(x, y);
+    return [svgDot([dotX, dotY], CHART_COLORS.black), svgText(dotX, dotY - 7, name, { ...CENTERED, "font-size": 10 })];
   });
-
-function pointsOf(marks: readonly Mark[]): ScatterSeriesOption {
+  if (marks.length > 0)
+    legend.push(
+      svgDot([MARGIN + 13, legendY(curves.length)], CHART_COLORS.black),
+      legendText(curves.length, translate("chart.published")),
+    );
   return {
-    type: "scatter",
-    name: PUBLISHED,
-    symbol: "diamond",
-    symbolSize: 10,
-    color: "#000000",
-    data: marks.map(({ name, x, y }) => ({ name, value: [x, y] })),
-    label: { show: true, position: "right", fontSize: 10, fontFamily: FONT, formatter: ({ name }) => name },
+    elements: [
+      ...drawXAxis(plot, axes.x, isDistribution ? picture.unit : picture.xName),
+      ...drawYAxis(plot, axes.y, isDistribution ? translate("axis.share") : picture.yName),
+      ...curves.flatMap(isDistribution ? drawSteps : drawLine),
+      ...published,
+      ...legend,
+    ],
+    bottom: legendY(curves.length + Math.sign(marks.length)) + 4,
   };
-}
-
-function axes(picture: Exclude<Picture, { type: "bars" }>): Pick<EChartsOption, "xAxis" | "yAxis"> {
-  const xs = picture.curves.flatMap(({ points }) => points.map(([x]) => x));
-  if (picture.type === "distribution") {
-    const xAxis = axis(picture.unit, isWide(xs), xs);
-    const yAxis = { type: "value" as const, name: "% of trials", min: 0, max: 100 };
-    return { xAxis: { ...xAxis, ...below }, yAxis };
-  }
-  const ys = picture.curves.flatMap(({ points }) => points.map(([, y]) => y));
-  const { xName, yName, xLog = false, yLog = false } = picture;
-  return { xAxis: { ...axis(xName, xLog, xs), ...below }, yAxis: axis(yName, yLog, ys) };
-}
-
-const below = { nameLocation: "middle" as const, nameGap: 28 };
-
-function axis(name: string, isLog: boolean, values: readonly number[]) {
-  const label = { axisLabel: { formatter: (value: number) => short(value), fontFamily: FONT } };
-  if (!isLog) return { type: "value" as const, name, min: 0, ...label };
-  const positive = values.filter((value) => value > 0);
-  const powers = positive.map((value) => Math.log10(value));
-  const min = 10 ** Math.floor(Math.min(...powers, 0));
-  const max = 10 ** Math.ceil(Math.max(...powers));
-  return {
-    type: "log" as const,
-    name,
-    min: positive.length > 0 ? leastOf(positive, min) : 1,
-    max: Math.max(max, 10),
-    ...label,
-  };
-}
-
-/** Returns the largest power of ten that does not exceed the smallest value. */
-const leastOf = (values: readonly number[], floor: number): number =>
-  Math.max(floor, 10 ** Math.floor(Math.log10(Math.min(...values))));
-
-const isWide = (values: readonly number[]): boolean => {
-  const least = Math.min(...values);
-  return least > 0 && Math.max(...values) / least > LOG_FROM;
-};
-
-function short(value: number): string {
-  if (value >= 1000 && value % 1000 === 0) return `${value / 1000}k`;
-  return value >= 10_000 ? `${(value / 1000).toFixed(1)}k` : String(Number(value.toPrecision(3)));
 }

@@ -2,21 +2,25 @@
  * What `graft bench` and `npm run bench` share: their syntax, and the run of one benchmark from its options to its
  * output. The results so far are printed even after an interruption or a failure.
  */
+
 import { loadavg } from "node:os";
 import type { ExitCode } from "../../src/cli/command.ts";
 import type { CommandDefinition, CommandRun } from "../../src/cli/define-command.ts";
 import type { CommandEnvironment } from "../../src/cli/environment.ts";
 import type { BENCH_EN } from "../../src/i18n/en/bench.ts";
 import { tuneGarbageCollection } from "../../src/lab/cluster/memory.ts";
+import { wrapReport } from "../../src/lab/console/wrap.ts";
 import { type BenchRequest, benchRequestOf } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
+import { comparisonText } from "./comparison-report.ts";
 import { OWNERS } from "./flags.ts";
 import { benchText, benchTranslatorFor } from "./messages.ts";
 import { ProgressLine } from "./progress.ts";
 import { BenchRecorder } from "./record.ts";
-import { type BenchOutput, benchSummaryOf, print, printComparison, readEarlier, writeFiles } from "./report.ts";
+import { type BenchOutput, benchSummaryOf, createOutFolder, print, readEarlier, writeFiles } from "./report.ts";
 import { FORMAT, type ResultFile } from "./result-file.ts";
 import { type BenchSummary, machineInfo } from "./summary.ts";
+import { BenchSweep } from "./sweep.ts";
 
 /** The name of a benchmark, which has a line in the help. */
 export type BenchName<Key = keyof typeof BENCH_EN> = Key extends `about.${infer Name}` ? Name : never;
@@ -68,18 +72,21 @@ export async function measureAndReport(
   const output: BenchOutput = { out: run.stdout, err: run.stderr, translate: benchTranslatorFor(run.language) };
   const earlier = against === null ? null : readEarlier(output, against, name);
   if (against !== null && earlier === null) return 2;
+  if (out !== null && !createOutFolder(output, out)) return 1;
   clearClusterVariables();
   tuneGarbageCollection(Math.max(...options.nodes));
   const { result, error } = await measure(run, task, signal);
   if (run.json) emit(benchSummaryOf(result));
   else print(output, result, bench);
   // With `--json`, stdout holds only the JSON line, so the comparison goes to stderr.
-  const comparing = run.json ? { ...output, out: run.stderr } : output;
-  if (against !== null && earlier !== null) printComparison(comparing, against, result, earlier, bench);
+  if (against !== null && earlier !== null)
+    (run.json ? run.stderr : run.stdout).write(
+      `${comparisonText(output.translate, against, result, earlier, bench)}\n`,
+    );
   // An empty result must not overwrite the files of an earlier run.
   const isWritten = out === null || result.cases.length === 0 || (await writeFiles(output, out, result, bench));
   if (error !== null) throw error;
-  return isWritten ? 0 : 1;
+  return isWritten && result.failed === undefined ? 0 : 1;
 }
 
 /** An error ends the run, but the results measured before it are kept. */
@@ -89,16 +96,25 @@ async function measure(
   signal: AbortSignal,
 ): Promise<{ result: ResultFile; error: unknown }> {
   const record = new BenchRecorder();
-  const progress = new ProgressLine(stderr, benchTranslatorFor(language)("measuring"));
+  const simulation = options.simulated && bench.simulation;
+  const progress = new ProgressLine(stderr, benchTranslatorFor(language));
   progress.begin();
   const loadBefore = loadavg()[0] ?? 0;
   let error: unknown = null;
   const note: BenchRun["note"] = (line) => {
     progress.clear();
-    stderr.write(`${typeof line === "string" ? line : line(language)}\n`);
+    stderr.write(`${typeof line === "string" ? line : wrapReport(line(language))}\n`);
+    progress.begin();
   };
+  const run: BenchRun = { options, record, signal, note, progress: (done, of) => progress.show(done, of) };
+  const sweep = options.sweep && new BenchSweep(bench, run, options.sweep);
   try {
-    await bench.run({ options, record, signal, note, progress: (done, of) => progress.show(done, of) });
+    if (sweep !== undefined) await sweep.measure();
+    else if (simulation === undefined) await bench.run(run);
+    else
+      await simulation.run(run, [run], (_, failure) => {
+        throw failure;
+      });
   } catch (caught) {
     // An error after an interruption comes from the abandoned trial, and is ignored.
     if (!signal.aborted) error = caught;
@@ -113,9 +129,11 @@ async function measure(
     loadBefore,
     load: loadavg()[0] ?? 0,
     ...machineInfo(),
-    sync: bench.sync,
+    sync: (simulation ?? bench).sync,
     interrupted: signal.aborted || error !== null,
-    cases: record.recorded,
+    ...(simulation && { simulated: true }),
+    ...(sweep !== undefined && sweep.failed.length > 0 && { failed: sweep.failed }),
+    cases: (sweep ?? record).recorded,
   };
   return { result, error };
 }

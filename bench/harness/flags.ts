@@ -1,8 +1,8 @@
 /** The flags of the benchmarks, with their limits, and the benchmarks that accept each flag. */
-import { type Flag, valueFlag } from "../../src/cli/args/flags.ts";
+import { type Flag, switchFlag, valueFlag } from "../../src/cli/args/flags.ts";
 import type { BENCH_EN } from "../../src/i18n/en/bench.ts";
 import { benchText } from "./messages.ts";
-import { SETTING_FLAGS } from "./setting.ts";
+import { isSweptFlag, SETTING_FLAGS } from "./setting.ts";
 
 export const BENCH_BROKERS = ["embedded", "nats-server"] as const;
 export const PEERS = ["graft", "etcd", "jetstream", "redlock", "floor"] as const;
@@ -46,7 +46,12 @@ export const INSTALLED_BENCH_FLAGS: readonly Flag[] = [
   numbersFlag("nodes"),
   benchFlag("case", "NAME,...", benchText("allowed.case")),
   benchFlag("broker", BENCH_BROKERS.join("|"), benchText("allowed.broker"), BENCH_BROKERS[0]),
-  ...SETTING_FLAGS.map((flag) => ({ ...flag, variable: null })),
+  ...SETTING_FLAGS.map((flag) => ({
+    ...flag,
+    value: isSweptFlag(flag.name) ? `${flag.value},...` : flag.value,
+    variable: null,
+  })),
+  switchFlag("simulated", { help: benchText("help.simulated"), variable: null }),
   benchFlag("out", "DIR", benchText("allowed.folder")),
   benchFlag("against", "FILE", benchText("allowed.against")),
 ];
@@ -77,6 +82,7 @@ export const OWNERS: Readonly<Record<string, readonly string[]>> = {
   nodes: [...ON_ANY_BROKER, "figure16", "scale", "endurance"],
   broker: ON_ANY_BROKER,
   ...Object.fromEntries(SETTING_FLAGS.map(({ name }) => [name, ["election", "failover", "heartbeat", "quick"]])),
+  simulated: ["failover"],
   outstanding: ["commit"],
   connections: ["commit"],
   "value-bytes": ["commit"],

@@ -1,9 +1,11 @@
 /** Describes charts as plain values, which `chart.ts` renders. Curves are thinned to about a hundred points. */
+import type { AxisTick } from "./axis.ts";
 import type { Recorded } from "./record.ts";
 
 export interface Curve {
   readonly name: string;
-  readonly points: readonly (readonly [x: number, y: number])[];
+  /** With `upTo`, a line has a range at that point, such as from a median up to a p99. */
+  readonly points: readonly (readonly [x: number, y: number, upTo?: number])[];
 }
 
 /** A figure published elsewhere, which is drawn beside our curves. */
@@ -28,6 +30,8 @@ export type Picture =
       readonly title: string;
       readonly xName: string;
       readonly yName: string;
+      /** Replaces the round numbers on the x axis. */
+      readonly xTicks?: readonly AxisTick[];
       readonly xLog?: boolean;
       readonly yLog?: boolean;
       readonly curves: readonly Curve[];

@@ -1,4 +1,6 @@
 /** Shows a benchmark's progress on one line of a terminal, at most ten times a second. Nothing is written to a pipe. */
+import { formatSpan } from "../../src/i18n/format.ts";
+import type { BenchTranslate } from "./messages.ts";
 
 export interface ProgressStream {
   readonly isTTY?: boolean;
@@ -6,22 +8,25 @@ export interface ProgressStream {
 }
 
 const GAP_MS = 100;
+/** The time that is left is shown once this share is done. Before that, the start would distort it. */
+const ESTIMATE_FROM = 0.1;
 
 export class ProgressLine {
   readonly #stream: ProgressStream;
-  readonly #text: string;
+  readonly #translate: BenchTranslate;
+  readonly #beganMs = performance.now();
   #shownAtMs = Number.NEGATIVE_INFINITY;
   #isShown = false;
 
-  constructor(stream: ProgressStream, text: string) {
+  constructor(stream: ProgressStream, translate: BenchTranslate) {
     this.#stream = stream;
-    this.#text = text;
+    this.#translate = translate;
   }
 
   /** Shows the text alone, because the first trial may take a while. */
   begin(): void {
     this.#isShown = this.#stream.isTTY === true;
-    if (this.#isShown) this.#stream.write(this.#text);
+    if (this.#isShown) this.#stream.write(this.#translate("measuring"));
   }
 
   show(done: number, of: number): void {
@@ -29,7 +34,11 @@ export class ProgressLine {
     if (this.#stream.isTTY !== true || (nowMs - this.#shownAtMs < GAP_MS && done < of)) return;
     this.#shownAtMs = nowMs;
     this.#isShown = true;
-    this.#stream.write(`\r${done}/${of} ${this.#text}\u001b[K`);
+    const text =
+      done < ESTIMATE_FROM * of
+        ? this.#translate("measuring")
+        : this.#translate("measuring.left", { span: formatSpan(((nowMs - this.#beganMs) * (of - done)) / done) });
+    this.#stream.write(`\r${done}/${of} ${text}\u001b[K`);
   }
 
   /** Erases the line, so that other output can be written. */

@@ -4,17 +4,23 @@
 
 import { mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import { cappedHeartbeatNote } from "../../src/cli/commands/timing/report.ts";
+import { timingTranslator } from "../../src/cli/commands/timing/text.ts";
 import { wrapReport } from "../../src/lab/console/wrap.ts";
-import { codeOf, reasonOf } from "../../src/lib/errors.ts";
+import { reasonOf } from "../../src/lib/errors.ts";
 import { RESULT_FILE_BYTES_MAX, readTextFile, unreadableReason } from "../../src/lib/platform/text-file.ts";
+import { valuesOfRun } from "./arguments.ts";
 import type { Bench } from "./bench.ts";
-import { draw } from "./chart.ts";
-import { type Comparison, compare, type FigureChange } from "./compare.ts";
-import { type BenchTranslate, translateTerm } from "./messages.ts";
+import { drawPng, drawSvg } from "./chart.ts";
+import { resultCsv } from "./csv.ts";
+import { sweepPicture } from "./latency-picture.ts";
+import { type BenchTranslate, benchTranslatorFor, translateTerm } from "./messages.ts";
 import { plainCase, type Recorded } from "./record.ts";
 import { type EarlierResult, parseResult, type ResultFile, resultText } from "./result-file.ts";
+import { commonFlagsOf, withDefaults } from "./setting.ts";
 import { type BenchSummary, lineOf } from "./summary.ts";
-import { groupedTable, histogramLines, resultTable, supportsPercentile } from "./table.ts";
+import { failedSettingText } from "./sweep.ts";
+import { histogramLines, resultTable, supportsPercentile } from "./table.ts";
 
 export interface BenchOutput {
   readonly out: { write(text: string): unknown };
@@ -35,27 +41,37 @@ export const benchSummaryOf = ({
 export function print({ out, translate }: BenchOutput, result: ResultFile, { hasTable, hasHistogram }: Bench): void {
   if (result.interrupted) out.write(`${translate("interrupted")}\n`);
   if (result.cases.length === 0) out.write(`${translate("nothing")}\n`);
-  const { cases, loadBefore, load, cores, cpu, node } = result;
-  const sync = translateTerm(translate, result.sync);
-  const circumstances = translate("circumstances", {
-    loadBefore: loadBefore.toFixed(2),
-    load: load.toFixed(2),
-    cores,
-    cpu,
-    node,
-    sync,
-  });
+  const { cases, options } = result;
+  const conditions = conditionLines(translate, result);
   if (!hasTable || cases.length === 0) {
-    out.write(`${[...cases.map(lineOf), circumstances].join("\n")}\n`);
+    out.write(`${[...cases.map(lineOf), ...conditions].join("\n")}\n`);
     return;
   }
   const hasFewSamples = cases.some((one) => "n" in one && !supportsPercentile(one.n, "p99"));
+  const withHistogram = options.sweep === undefined ? cases.filter((one) => hasHistogram?.(one)) : [];
   const paragraphs = [
-    ...cases.filter((one) => hasHistogram?.(one)).map((one) => histogramOf(translate, one)),
-    [circumstances, ...(hasFewSamples ? [translate("fewSamples")] : [])],
-    resultTable(translate, cases),
+    ...withHistogram.map((one) => histogramOf(translate, one)),
+    [...conditions, ...(hasFewSamples ? [translate("fewSamples")] : [])],
+    resultTable(translate, result),
   ];
   out.write(`${wrapReport(paragraphs.map((lines) => lines.join("\n")).join("\n\n"))}\n`);
+}
+
+/** Says where the figures were measured, which values were really used, and which settings have failed. */
+function conditionLines(translate: BenchTranslate, result: ResultFile): string[] {
+  const { options, cores, cpu, node } = result;
+  const sync = translateTerm(translate, result.sync);
+  const loads = { loadBefore: result.loadBefore.toFixed(2), load: result.load.toFixed(2) };
+  const where = options.simulated
+    ? translate("simulated.conditions", { sync })
+    : translate("circumstances", { ...loads, cores, cpu, node, sync });
+  if (options.setting === undefined && options.sweep === undefined) return [where];
+  const settings = valuesOfRun(options);
+  const flags = [...commonFlagsOf(settings), ...(options.simulated ? [] : [`--broker ${options.broker}`])].join(" ");
+  const used = flags === "" ? [] : [translate(options.sweep === undefined ? "used.one" : "used.all", { flags })];
+  const failed = (result.failed ?? []).map((failure) => failedSettingText(failure)(translate.language));
+  const capped = cappedHeartbeatNote(timingTranslator(translate.language), settings.map(withDefaults));
+  return [where, ...used, ...capped, ...failed];
 }
 
 const histogramOf = (translate: BenchTranslate, { name, label, samples = [], unit }: Recorded): string[] => [
@@ -78,58 +94,15 @@ export function readEarlier({ err, translate }: BenchOutput, file: string, bench
   return null;
 }
 
-export function printComparison(
-  output: BenchOutput,
-  file: string,
-  result: ResultFile,
-  earlier: EarlierResult,
-  { hasTable }: Bench,
-): void {
-  const { out, translate } = output;
-  out.write(`${translate("against.head", { file, date: earlier.date })}\n`);
-  const [before, now] = [machine(earlier), machine(result)];
-  if (before !== now) out.write(`${translate("against.otherMachine", { before, now })}\n`);
-  const others = SIGNIFICANT_OPTIONS.filter(
-    (name) => name in earlier.options && `${earlier.options[name]}` !== `${result.options[name]}`,
-  );
-  const of = ({ options }: EarlierResult): string => others.map((name) => `${name} ${options[name]}`).join(", ");
-  if (others.length > 0) out.write(`${translate("against.otherOptions", { before: of(earlier), now: of(result) })}\n`);
-  if (hasTable) {
-    const lines = groupedTable(translate, result.cases, ["p50", "p99"], (one) =>
-      comparisonCells(translate, one, earlier),
-    );
-    out.write(`${wrapReport(lines.join("\n"))}\n`);
-  } else for (const one of compare(result.cases, earlier.cases)) out.write(`${comparisonLine(translate, one)}\n`);
-}
-
-/** A percentile is compared only if both runs support it. */
-function comparisonCells(translate: BenchTranslate, now: Recorded, earlier: EarlierResult): string[] {
-  const [one] = compare([now], earlier.cases);
-  const cell = ({ ratio, verdict }: FigureChange): string =>
-    translate("against.cell", { ratio: ratio.toFixed(2), verdict: translate(`verdict.${verdict}`) });
-  if (one === undefined || one.type === "missing") return [translate("against.new")];
-  if (one.type === "rate") return [cell(one.rate)];
-  const both = [now, ...earlier.cases.filter(({ name }) => name === now.name)];
-  return (["p50", "p99"] as const).map((name) =>
-    both.every((run) => "n" in run && supportsPercentile(run.n, name)) ? cell(one[name]) : "-",
-  );
-}
-
-/** These options affect the figures, but do not appear in the name of every case. */
-const SIGNIFICANT_OPTIONS = ["nodes", "broker", "valueBytes", "commits", "snapshotEvery", "seconds"] as const;
-
-const machine = ({ cpu, node }: Pick<BenchSummary, "cpu" | "node">): string => `${cpu}, node ${node}`;
-
-function comparisonLine(translate: BenchTranslate, one: Comparison): string {
-  const { name } = one;
-  const ratio = (change: FigureChange): string => change.ratio.toFixed(2);
-  const verdict = (change: FigureChange): string => translate(`verdict.${change.verdict}`);
-  if (one.type === "missing") return translate("against.missing", { name });
-  if (one.type === "rate")
-    return translate("against.rate", { name, ratio: ratio(one.rate), verdict: verdict(one.rate) });
-  const { p50, p99 } = one;
-  const verdicts = { medianVerdict: verdict(p50), tailVerdict: verdict(p99) };
-  return translate("against.spread", { name, median: ratio(p50), tail: ratio(p99), ...verdicts });
+/** Creates the folder of `--out` before the run, so that a bad path wastes no run. Returns false after printing the reason. */
+export function createOutFolder({ err, translate }: BenchOutput, folder: string): boolean {
+  try {
+    mkdirSync(folder, { recursive: true });
+    return true;
+  } catch (error) {
+    err.write(`${translate("out.failed", { folder, reason: reasonOf(error) })}\n`);
+    return false;
+  }
 }
 
 /** Writes the JSON first, so that a failure to draw does not lose the measurements. */
@@ -149,15 +122,14 @@ export async function writeFiles(
     written.push(file);
   };
   try {
-    mkdirSync(folder, { recursive: true });
     write("json", resultText(result));
-    const picture = bench.picture(result.cases);
-    const drawn =
-      picture === null ? translate("noPicture.nothing") : await drawnOrReason(translate, () => draw(picture));
-    if (typeof drawn === "string") err.write(`${drawn}\n`);
+    write("csv", resultCsv(result));
+    const svg = chartOf(translate, result, bench);
+    if (svg === null) err.write(`${translate("noPicture.nothing")}\n`);
     else {
-      write("svg", drawn.svg);
-      write("png", drawn.png);
+      write("svg", svg);
+      const png = await drawPng(chartOf(benchTranslatorFor("en"), result, bench) ?? svg);
+      if (png !== null) write("png", png);
     }
     err.write(`${translate("written", { files: written.join(", ") })}\n`);
     return true;
@@ -167,13 +139,19 @@ export async function writeFiles(
   }
 }
 
-async function drawnOrReason<T>(translate: BenchTranslate, make: () => Promise<T>): Promise<T | string> {
-  try {
-    return await make();
-  } catch (error) {
-    if (!isMissing(error)) throw error;
-    return translate("noPicture.packages");
-  }
+/** Returns the SVG, or null if there is nothing to draw. */
+function chartOf(translate: BenchTranslate, result: ResultFile, bench: Bench): string | null {
+  const { options, cases } = result;
+  const picture =
+    options.sweep !== undefined && bench.sweep !== undefined
+      ? sweepPicture(bench.sweep.chart, options.sweep, cases, translate)
+      : bench.picture(cases, translate);
+  if (picture === null) return null;
+  const trials = bench.hasTable ? [translate("chart.source", { bench: result.bench, trials: options.trials })] : [];
+  const notes = [
+    ...trials,
+    ...(result.interrupted ? [translate("interrupted")] : []),
+    ...conditionLines(translate, result),
+  ];
+  return drawSvg(picture, translate, notes);
 }
-
-const isMissing = (error: unknown): boolean => ["ERR_MODULE_NOT_FOUND", "MODULE_NOT_FOUND"].includes(codeOf(error));

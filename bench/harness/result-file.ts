@@ -5,11 +5,17 @@
  *       "cases": [{ "name", "unit", "better", "n", "p50", "p90", "p99", "max", "mean", "samples": [...] }
  *                 | { "name", "unit", "better", "rate" }], each with "place": { "line", "x" } if it is a point on a curve }
  *
+ * A rate that is a share has "trials". In a sweep, "options" has "sweep", and each case has "setting" (see `SettingValues`).
+ * "failed" lists the settings whose trial has failed, if any. A simulated run has "simulated": true.
+ *
  * `samples` holds up to 50,000 values (see `samples.ts`), in `unit`, rounded to thousandths. A file is validated when
  * it is read, and an unknown format is refused.
  */
+
 import type { BenchOptions } from "./arguments.ts";
-import type { Recorded } from "./record.ts";
+import { NUMBER_LIMITS } from "./flags.ts";
+import { type Recorded, SHARE_UNIT } from "./record.ts";
+import { isSweptFlag, type SettingValues, type SweptFlag } from "./setting.ts";
 import type { BenchSummary, Better, LinePosition } from "./summary.ts";
 
 export const FORMAT = 1;
@@ -24,6 +30,10 @@ export interface ResultFile extends Omit<BenchSummary, "cases"> {
 /** An earlier version may have had other options. */
 export interface EarlierResult extends Omit<ResultFile, "options"> {
   readonly options: Readonly<Partial<Record<keyof BenchOptions, unknown>>>;
+  /** Every size and setting that `options` name. */
+  readonly settings: readonly SettingValues[];
+  /** The flags that a sweep has varied. */
+  readonly varied: readonly SweptFlag[];
 }
 
 const rounded = (value: number): number => Math.round(value * 1000) / 1000;
@@ -36,11 +46,13 @@ export function parseResult(text: string): EarlierResult {
   const value = plainObject(JSON.parse(text), "the file");
   if (value.format !== FORMAT) throw new TypeError(`the format is ${JSON.stringify(value.format)}, not ${FORMAT}`);
   if (!Array.isArray(value.cases)) throw new TypeError("there are no cases");
+  const options = plainObject(value.options ?? {}, "options");
   return {
     format: FORMAT,
     bench: string(value, "bench"),
     date: string(value, "date"),
-    options: plainObject(value.options ?? {}, "options"),
+    options,
+    ...settingsIn(options),
     loadBefore: number(value, "loadBefore"),
     load: number(value, "load"),
     cores: number(value, "cores"),
@@ -48,18 +60,49 @@ export function parseResult(text: string): EarlierResult {
     node: string(value, "node"),
     sync: string(value, "sync"),
     interrupted: value.interrupted === true,
-    cases: value.cases.map(parseCase),
+    cases: value.cases.map((one: unknown) => parseCase(one, options.trials)),
   };
 }
 
-function parseCase(one: unknown): Recorded {
+function settingsIn({
+  nodes = [],
+  setting,
+  sweep,
+}: Readonly<Record<string, unknown>>): Pick<EarlierResult, "settings" | "varied"> {
+  if (sweep === undefined)
+    return { settings: list(nodes, "nodes").map((size) => valuesIn({ nodes: size, setting })), varied: [] };
+  const { combinations, varied } = plainObject(sweep, "sweep");
+  return {
+    settings: list(combinations, "combinations").map((one) => valuesIn(plainObject(one, "a combination"))),
+    varied: list(varied, "varied").map(String).filter(isSweptFlag),
+  };
+}
+
+function valuesIn({ nodes, setting = { cluster: {} } }: Readonly<Record<string, unknown>>): SettingValues {
+  const { timing = {}, conditions = {}, ...lease } = plainObject(plainObject(setting, "setting").cluster, "cluster");
+  return parseValues({ nodes, ...plainObject(timing, "timing"), ...lease, ...plainObject(conditions, "conditions") });
+}
+
+function parseValues(values: unknown): SettingValues {
+  const object = plainObject(values, "a setting");
+  return {
+    ...Object.fromEntries(Object.keys(object).map((key) => [key, number(object, key)])),
+    nodes: number(object, "nodes"),
+  };
+}
+
+/** A share of version 0.6.0 does not say how many trials it was taken from, so `plannedTrials` stand in. */
+function parseCase(one: unknown, plannedTrials: unknown): Recorded {
   const value = plainObject(one, "a case");
   const common = {
     name: string(value, "name"),
     unit: string(value, "unit"),
     better: betterOf(value.better),
     ...(value.place === undefined ? {} : { place: placeOf(value.place) }),
+    ...(value.setting === undefined ? {} : { setting: parseValues(value.setting) }),
   };
+  if (common.unit === SHARE_UNIT && value.rate !== undefined)
+    return { ...common, rate: percentage(value.rate), trials: trialCount(value.trials ?? plannedTrials ?? 1) };
   if (value.rate !== undefined) return { ...common, rate: number(value, "rate") };
   if (!Array.isArray(value.samples)) throw new TypeError(`${common.name} has no samples`);
   return {
@@ -87,6 +130,22 @@ function betterOf(value: unknown): Better {
 function plainObject(value: unknown, what: string): Readonly<Record<string, unknown>> {
   if (typeof value === "object" && value !== null && !Array.isArray(value)) return { ...value };
   throw new TypeError(`${what} is not an object`);
+}
+
+function list(value: unknown, what: string): readonly unknown[] {
+  if (Array.isArray(value)) return value;
+  throw new TypeError(`${what} is not a list`);
+}
+
+function percentage(value: unknown): number {
+  if (typeof value === "number" && value >= 0 && value <= 100) return value;
+  throw new TypeError(`the share ${JSON.stringify(value)} is not from 0 to 100`);
+}
+
+function trialCount(value: unknown): number {
+  const { min, max } = NUMBER_LIMITS.trials;
+  if (typeof value === "number" && Number.isInteger(value) && value >= min && value <= max) return value;
+  throw new TypeError(`trials is ${JSON.stringify(value)}, not a whole number from ${min} to ${max}`);
 }
 
 function string(object: Readonly<Record<string, unknown>>, key: string): string {

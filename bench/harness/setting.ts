@@ -1,10 +1,12 @@
-/** The flags with which `failover`, `election` and `heartbeat` try one timing on one network. */
-import { optionalFlag, timingOf } from "../../src/cli/args/arguments.ts";
-import { parseWaitMs } from "../../src/cli/args/duration.ts";
+/** The flags with which `failover`, `election` and `heartbeat` try a timing on a network, and the values that they stand for. */
+import { optionalFlag, required, timingOf } from "../../src/cli/args/arguments.ts";
+import { parseTimeoutRange, parseWaitMs } from "../../src/cli/args/duration.ts";
 import { type Flag, sharedFlags } from "../../src/cli/args/flags.ts";
 import { GivenValues } from "../../src/cli/args/given-values.ts";
 import { conditionFlags, timingConditionsOf, timingFlag } from "../../src/cli/commands/timing/arguments.ts";
-import type { TimingConditions } from "../../src/lab/timing/conditions.ts";
+import { heartbeatCell, lossPercentOf } from "../../src/cli/commands/timing/report.ts";
+import { DEFAULT_SETTING, heartbeatsToTry } from "../../src/lab/timing/choice.ts";
+import { type TimingConditions, type TimingSetting, usedHeartbeatMs } from "../../src/lab/timing/conditions.ts";
 import { defaultLeaseMs } from "../../src/lib/node/options.ts";
 import type { Timing } from "../../src/lib/raft/core/types.ts";
 
@@ -14,17 +16,34 @@ export interface BenchSetting {
   readonly cluster: { readonly timing: Timing; readonly leaseMs: number; readonly conditions: TimingConditions };
 }
 
+/** A size and a setting as plain numbers. Only `nodes` is present if no flag of a setting was typed. */
+export interface SettingValues extends Partial<TimingSetting & TimingConditions> {
+  readonly nodes: number;
+  /** The interval at which heartbeats were sent. It is less than `heartbeatMs` if the lease caps it. */
+  readonly usedHeartbeatMs?: number;
+}
+
+/** The flags that take lists, in the order of their columns. */
+export const SWEPT_FLAGS = ["election-timeout", "heartbeat", "nodes", "rtt", "loss", "sync"] as const;
+export type SweptFlag = (typeof SWEPT_FLAGS)[number];
+export type FlagTexts = Readonly<Record<SweptFlag | "lease" | "jitter" | "pause" | "pause-every", string>>;
+
+export const isSweptFlag = (name: string): name is SweptFlag => SWEPT_FLAGS.some((flag) => flag === name);
+
 export const SETTING_FLAGS: readonly Flag[] = [
-  ...conditionFlags(),
   ...sharedFlags("election-timeout", "heartbeat"),
   timingFlag("lease", "TIME", null, "lease"),
+  ...conditionFlags(),
 ];
 
-/** Returns null if none of the flags is given. @throws UsageError */
+const NO_CONDITIONS = timingConditionsOf(new GivenValues(new Map(), SETTING_FLAGS, {}));
+
+/** Takes one value for each flag. Returns null if none of the flags is given. @throws UsageError */
 export function benchSettingOf(values: ReadonlyMap<string, string>): BenchSetting | null {
   const typed = [...values].filter(([option]) => SETTING_FLAGS.some(({ name }) => name === option));
   if (typed.length === 0) return null;
-  const given = new GivenValues(new Map(typed), SETTING_FLAGS, {});
+  const heartbeat = String(defaultHeartbeatMs(new GivenValues(values, SETTING_FLAGS, {})));
+  const given = new GivenValues(new Map([["heartbeat", heartbeat], ...typed]), SETTING_FLAGS, {});
   const timing = timingOf(given);
   const parseLease = (text: string): number | null => {
     const ms = parseWaitMs(text);
@@ -38,6 +57,65 @@ export function benchSettingOf(values: ReadonlyMap<string, string>): BenchSettin
   return { flags, cluster: { timing, leaseMs, conditions: timingConditionsOf(given) } };
 }
 
+/** A timeout must cover three heartbeats. One that is too short for the usual heartbeat takes a fifth of its minimum. */
+function defaultHeartbeatMs(given: GivenValues): number {
+  const timeout = required(given, "election-timeout", parseTimeoutRange);
+  const { heartbeatMs } = DEFAULT_SETTING;
+  const [fifthMs = heartbeatMs] = heartbeatsToTry(timeout);
+  return 3 * heartbeatMs <= timeout.minMs ? heartbeatMs : fifthMs;
+}
+
 /** Returns what a setting adds to the name of a case. */
 export const settingSuffix = (setting: BenchSetting | undefined): string =>
   setting === undefined ? "" : `, ${setting.flags}`;
+
+export function settingValuesOf(nodes: number, setting: BenchSetting | undefined): SettingValues {
+  if (setting === undefined) return { nodes };
+  const { leaseMs, conditions } = setting.cluster;
+  const { electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs } = setting.cluster.timing;
+  const timing = { electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs, leaseMs };
+  return { nodes, ...timing, usedHeartbeatMs: usedHeartbeatMs(timing), ...conditions };
+}
+
+/** Fills in the default timing and an undisturbed network. */
+export const withDefaults = (values: SettingValues): SettingValues & TimingSetting & TimingConditions => ({
+  ...DEFAULT_SETTING,
+  ...NO_CONDITIONS,
+  ...values,
+});
+
+/** Returns the value that each flag really has, however it was typed. Times without a unit are in ms. */
+export function flagTextsOf(values: SettingValues): FlagTexts {
+  const all = withDefaults(values);
+  return {
+    "election-timeout": `${all.electionTimeoutMinMs}-${all.electionTimeoutMaxMs}`,
+    heartbeat: heartbeatCell(all),
+    lease: String(all.leaseMs),
+    nodes: String(all.nodes),
+    rtt: String(all.rttMs),
+    jitter: String(all.jitterMs),
+    loss: `${lossPercentOf(all)}%`,
+    sync: String(all.syncMs),
+    pause: String(all.pauseMs),
+    "pause-every": `${all.pauseEveryMs / 1000}s`,
+  };
+}
+
+/** Returns the flags that all the settings have in common: the timing, the size, and those conditions that are not the default. */
+export function commonFlagsOf(settings: readonly SettingValues[]): string[] {
+  const [first, ...others] = settings.map(flagTextsOf);
+  if (first === undefined) return [];
+  const usual = flagTextsOf({ nodes: 0 });
+  const hasTiming = settings.some(({ leaseMs }) => leaseMs !== undefined);
+  const timing = hasTiming ? ["election-timeout", "heartbeat", "lease"] : [];
+  return (Object.keys(first) as (keyof FlagTexts)[])
+    .filter((flag) => others.every((other) => other[flag] === first[flag]))
+    .filter((flag) => timing.includes(flag) || first[flag] !== usual[flag])
+    .map((flag) => `--${flag} ${first[flag]}`);
+}
+
+/** Returns the flags whose values differ between the settings. The heartbeat may do so only because it follows the timeout. */
+export function differingFlagsOf(settings: readonly SettingValues[]): SweptFlag[] {
+  const texts = settings.map(flagTextsOf);
+  return SWEPT_FLAGS.filter((flag) => texts.some((one) => one[flag] !== texts[0]?.[flag]));
+}

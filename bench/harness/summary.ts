@@ -1,6 +1,8 @@
 /** The summary of a benchmark: the statistics of each case, and the conditions under which they were measured. */
+
 import { availableParallelism, cpus } from "node:os";
 import { Samples } from "./samples.ts";
+import type { SettingValues } from "./setting.ts";
 
 /** Says whether a lower or a higher figure is better. */
 export type Better = "less" | "more";
@@ -32,6 +34,11 @@ export interface LinePosition {
   readonly x: number;
 }
 
+export interface FailedSetting {
+  readonly setting: SettingValues;
+  readonly reason: string;
+}
+
 export interface BenchSummary {
   readonly bench: string;
   readonly cases: readonly Case[];
@@ -44,6 +51,10 @@ export interface BenchSummary {
   readonly cores: number;
   /** True if the run stopped before it was complete. */
   readonly interrupted: boolean;
+  /** Present if the figures come from the simulator. */
+  readonly simulated?: true;
+  /** Present if settings of a sweep have failed. */
+  readonly failed?: readonly FailedSetting[];
 }
 
 const rounded = (value: number): number => Math.round(value * 1000) / 1000;

@@ -1,7 +1,10 @@
 /** Lays out results for a terminal of 100 columns: a table with a heading for each group of cases, and histograms. */
+
 import { padEndTo, padStartTo, textWidth } from "../../src/i18n/text-width.ts";
+import { type BenchOptions, valuesOfRun } from "./arguments.ts";
 import { type BenchTranslate, translateTerm } from "./messages.ts";
 import type { Recorded } from "./record.ts";
+import { differingFlagsOf, flagTextsOf, type SweptFlag } from "./setting.ts";
 
 const PERCENTILES = { p50: 50, p90: 90, p99: 99 } as const;
 const STATISTICS = ["p50", "p90", "p99", "max", "mean"] as const;
@@ -26,43 +29,103 @@ function statisticOf(one: Recorded, name: (typeof STATISTICS)[number]): string {
   return name === "max" || name === "mean" || supportsPercentile(one.n, name) ? threeDigits(one[name]) : "";
 }
 
-export function resultTable(translate: BenchTranslate, cases: readonly Recorded[]): string[] {
-  const shown = STATISTICS.filter((name) => cases.some((one) => statisticOf(one, name) !== ""));
-  const head = ["n", ...shown.map((name) => translateTerm(translate, name)), translate("column.unit")];
-  return groupedTable(translate, cases, head, (one) => [
-    "rate" in one ? "" : String(one.n),
-    ...shown.map((name) => statisticOf(one, name)),
-    translateTerm(translate, one.unit),
-  ]);
+/** The cases of a run, and the options that say whether it was a sweep. */
+export interface TableSource {
+  readonly options: BenchOptions;
+  readonly cases: readonly Recorded[];
 }
 
-/** A case without a label has its whole name as the heading. In each group, single figures follow the distributions. */
-export function groupedTable(
-  translate: BenchTranslate,
-  cases: readonly Recorded[],
-  head: readonly string[],
-  cellsOf: (one: Recorded) => readonly string[],
-): string[] {
-  const rows = cases.map((one) => {
+/** The columns that follow the name or the setting of a case. */
+export interface FigureColumns {
+  readonly head: readonly string[];
+  cellsOf(one: Recorded): readonly string[];
+}
+
+/** Returns the flags that have a column of their own, which only happens in a sweep. */
+export const settingColumnsOf = (options: BenchOptions): SweptFlag[] =>
+  options.sweep === undefined ? [] : differingFlagsOf(valuesOfRun(options));
+
+export function resultTable(translate: BenchTranslate, source: TableSource): string[] {
+  const shown = STATISTICS.filter((name) => source.cases.some((one) => statisticOf(one, name) !== ""));
+  // A sweep has the unit in its headings.
+  const hasUnit = source.options.sweep === undefined;
+  const head = [
+    "n",
+    ...shown.map((name) => translateTerm(translate, name)),
+    ...(hasUnit ? [translate("column.unit")] : []),
+  ];
+  const cellsOf = (one: Recorded): string[] => [
+    "rate" in one ? "" : String(one.n),
+    ...shown.map((name) => statisticOf(one, name)),
+    ...(hasUnit ? [translateTerm(translate, one.unit)] : []),
+  ];
+  return caseTable(translate, source, { head, cellsOf });
+}
+
+export const caseTable = (translate: BenchTranslate, source: TableSource, columns: FigureColumns): string[] =>
+  (source.options.sweep === undefined ? tableByCase : tableByMeasurement)(translate, source, columns);
+
+/** A case without a label has its whole name as the heading. */
+function tableByCase(translate: BenchTranslate, { cases }: TableSource, { head, cellsOf }: FigureColumns): string[] {
+  const rows = inTableOrder(cases, (one) => one.label?.(translate).group ?? one.name).map((one) => {
     const { group, row } = one.label?.(translate) ?? { group: one.name, row: "" };
-    return { group, isRate: "rate" in one, cells: [`  ${row}`, ...cellsOf(one)] };
+    return { heading: group, cells: [`  ${row}`, ...cellsOf(one)] };
   });
-  const top = [translate("column.case"), ...head];
+  return groupedLines([translate("column.case"), ...head], rows, (column) => column === 0 || column === head.length);
+}
+
+/** In a sweep, each measurement has a heading, so that its settings stand directly below each other. */
+function tableByMeasurement(
+  translate: BenchTranslate,
+  { options, cases }: TableSource,
+  columns: FigureColumns,
+): string[] {
+  const flags = settingColumnsOf(options);
+  const indented = ([first = "", ...others]: readonly string[]): string[] => [`  ${first}`, ...others];
+  const rows = inTableOrder(cases, (one) => one.label?.(translate).title ?? one.name).map((one) => {
+    const { title, row } = one.label?.(translate) ?? { title: one.name, row: "" };
+    const texts = one.setting && flagTextsOf(one.setting);
+    return {
+      heading: translate("sweep.heading", { title, row, unit: translateTerm(translate, one.unit) }),
+      cells: indented([...flags.map((flag) => texts?.[flag] ?? ""), ...columns.cellsOf(one)]),
+    };
+  });
+  const top = indented([...flags.map((flag) => translate(`column.${flag}`)), ...columns.head]);
+  return groupedLines(top, rows, (column) => column === 0);
+}
+
+/** Keeps each group together. In a group, single figures follow the distributions. */
+function inTableOrder(cases: readonly Recorded[], groupOf: (one: Recorded) => string): Recorded[] {
+  const groups = cases.map(groupOf);
+  return [...new Set(groups)].flatMap((group) =>
+    cases.filter((_, at) => groups[at] === group).sort((a, b) => Number("rate" in a) - Number("rate" in b)),
+  );
+}
+
+interface TableRow {
+  readonly heading: string;
+  readonly cells: readonly string[];
+}
+
+function groupedLines(
+  top: readonly string[],
+  rows: readonly TableRow[],
+  isText: (column: number) => boolean,
+): string[] {
   const widths = top.map((cell, at) =>
     Math.max(textWidth(cell), ...rows.map(({ cells }) => textWidth(cells[at] ?? ""))),
   );
   const aligned = (cells: readonly string[]): string =>
     cells
-      .map((cell, at) => (at === 0 || at === head.length ? padEndTo : padStartTo)(cell, widths[at] ?? 0))
+      .map((cell, at) => (isText(at) ? padEndTo : padStartTo)(cell, widths[at] ?? 0))
       .join("  ")
       .trimEnd();
-  const ordered = rows.toSorted((a, b) => Number(a.isRate) - Number(b.isRate));
-  const groups = [...new Set(rows.map(({ group }) => group))];
+  const headings = [...new Set(rows.map(({ heading }) => heading))];
   return [
     aligned(top),
-    ...groups.flatMap((group) => [
-      group,
-      ...ordered.filter((row) => row.group === group).map(({ cells }) => aligned(cells)),
+    ...headings.flatMap((heading) => [
+      heading,
+      ...rows.filter((row) => row.heading === heading).map(({ cells }) => aligned(cells)),
     ]),
   ];
 }

@@ -1,8 +1,10 @@
-/** Parses a command line of `npm run bench` for a test. */
-import type { BenchTask } from "../../bench/harness/command.ts";
+/** Parses and runs command lines of `npm run bench` in the process of a test. */
+
+import type { Benches, BenchTask } from "../../bench/harness/command.ts";
 import { npmBenchCommand } from "../../bench/npm-command.ts";
 import { BENCHES } from "../../bench/registry.ts";
 import { problemSentence } from "../../src/cli/args/usage.ts";
+import { runCommand } from "../../src/cli/command.ts";
 import { translatorFor } from "../../src/i18n/messages.ts";
 
 /** @throws Error with the English message, if the command line is refused */
@@ -13,4 +15,21 @@ export function requestOf(...args: readonly string[]): BenchTask {
   throw new Error(
     invocation.type === "misused" ? problemSentence(translatorFor("en"), invocation.problem, command) : invocation.type,
   );
+}
+
+/** Aborting `stop` stands for Ctrl-C. */
+export async function runBenches(
+  args: readonly string[],
+  benches: Benches,
+  { isTTY = false, stop = new AbortController() } = {},
+) {
+  const out: string[] = [];
+  const err: string[] = [];
+  const streamTo = (texts: string[]) => ({ isTTY, write: (text: string) => texts.push(text), on: () => undefined });
+  const environment = { args, env: { LANG: "en" }, stdout: streamTo(out), stderr: streamTo(err), nowMs: () => 0 };
+  const code = await runCommand(
+    npmBenchCommand(benches, () => stop.signal),
+    environment,
+  );
+  return { code, out: out.join(""), err: err.join("") };
 }

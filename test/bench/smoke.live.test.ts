@@ -96,6 +96,22 @@ describe("graft bench", { timeout: 100_000 }, () => {
     expect(Math.max(...text.split("\n").map(textWidth))).toBeLessThanOrEqual(100);
   });
 
+  test("a live sweep starts a cluster for each setting", async () => {
+    const { cases } = JSON.parse(await graftBench("failover --case nats-lost --rtt 0,100 --trials 1 --json"));
+    const led = cases.filter(({ name }) => name.endsWith("to a new leader"));
+    expect(led).toMatchObject([0, 100].map((rttMs) => ({ n: 1, setting: { rttMs } })));
+    expect(led[1].max).toBeGreaterThanOrEqual(100);
+  });
+
+  test("--simulated says so, and gives each setting all its trials", async () => {
+    const line = "failover --case pause --election-timeout 150-300,1s-2s --trials 26 --simulated --json";
+    const { simulated, cases } = JSON.parse(await graftBench(line));
+    const [short, long] = cases.filter(({ name }) => /, simulated, .*to a new leader/.test(name));
+    expect([simulated, short.n, long.n]).toEqual([true, 26, 26]);
+    expect(short.p50).toBeLessThan(300);
+    expect(long.p50).toBeGreaterThan(1000);
+  });
+
   test("a child process does not inherit the settings of the user's cluster", async () => {
     const data = await mkdtemp(join(tmpdir(), "graft-bench-"));
     onTestFinished(() => rm(data, { recursive: true }));

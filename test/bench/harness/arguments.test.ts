@@ -30,6 +30,21 @@ describe("the command line of the benchmarks", () => {
   });
 
   test.each([
+    ["150-300", 30],
+    ["299-600", 59],
+    ["300-600", 100],
+    ["3-6", 1],
+  ])("without --heartbeat, the timeout %s takes a heartbeat of %i ms", (timeout, heartbeatMs) => {
+    const { setting } = requestOf("failover", "--election-timeout", timeout).options;
+    expect(setting).toMatchObject({ flags: `--election-timeout ${timeout}`, cluster: { timing: { heartbeatMs } } });
+  });
+
+  test("measures a value once however it is spelled, and takes lists from a Chinese keyboard", () => {
+    expect(requestOf("failover", "--sync", "1s,1000").options).not.toHaveProperty("sweep");
+    expect(requestOf("failover", "--nodes", "３，５　--rtt", "1、2").options.sweep?.combinations).toHaveLength(4);
+  });
+
+  test.each([
     [[], "the commands are election"],
     [["failver"], 'there is no command "failver"; did you mean failover?'],
     [["zzz"], 'there is no command "zzz"; the commands are election'],
@@ -54,6 +69,21 @@ describe("the command line of the benchmarks", () => {
     [["commit", "--peers", "etcd", "--nodes", "3,5"], "--nodes 3,5: with --peers it takes one number"],
     [["commit", "--peers", "etcd", "--value-bytes", "1,2"], "--value-bytes 1,2: with --peers it takes one number"],
     [["commit", "--peers", "etcd", "--case", "put"], "--case cannot be combined with --peers"],
+    [
+      ["failover", "--election-timeout", "150-300,1s-2s", "--heartbeat", "100"],
+      "too slow for election timeouts from 150 ms",
+    ],
+    [["failover", "--election-timeout", "150-300,1s-2s", "--lease", "200"], "below the shortest election timeout"],
+    [["failover", "--election-timeout", "150-300", "--rtt", "0,100"], "--rtt 100, a lease of 90 ms ends before"],
+    [["election", "--loss", "1%,100%"], "with --loss 100%, every message is lost"],
+    [["failover", "--rtt", "1,,2"], '--rtt cannot be "1,,2"'],
+    [["failover", "--sync", "1,x"], '--sync cannot be "x"'],
+    [["failover", "--rtt", "1,2,3,4,5,6", "--sync", "1,2,3,4,5,6", "--nodes", "3,4,5,6,7,8"], "216 settings"],
+    [["failover", "--rtt", "1,2", "--case", "kill"], '--case cannot be "kill"'],
+    [["failover", "--rtt", "1,2", "--peers", "graft"], "cannot be combined with --peers"],
+    [["failover", "--simulated", "--case", "kill"], "only these can be simulated"],
+    [["failover", "--simulated", "--broker", "embedded"], "--broker cannot be combined with --simulated"],
+    [["quick", "--simulated"], "--simulated has no meaning for quick"],
     [["election", "--out", ""], "--out needs a value"],
   ])("refuses %j, and says what is allowed", (args, expected) => {
     expect(() => requestOf(...args)).toThrow(expected);

@@ -1,8 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { draw } from "../../../bench/harness/chart.ts";
+import { drawPng, drawSvg } from "../../../bench/harness/chart.ts";
+import { benchTranslatorFor } from "../../../bench/harness/messages.ts";
 import { distributionOf, linesOf, type Picture } from "../../../bench/harness/picture.ts";
 import { BenchRecorder } from "../../../bench/harness/record.ts";
 
+const draw = (picture: Picture): string => drawSvg(picture, benchTranslatorFor("en"));
 const PNG = [0x89, 0x50, 0x4e, 0x47];
 const many = Array.from({ length: 10_000 }, (_, place) => 1 + place / 100);
 
@@ -31,18 +33,27 @@ const PICTURES: readonly Picture[] = [
       },
     ],
   },
-  { type: "bars", title: "CPU", unit: "% of a core", bars: [{ name: "idle", value: 2.5 }] },
+  {
+    type: "bars",
+    title: "CPU",
+    unit: "% of a core",
+    bars: [
+      { name: "idle", value: 2.5 },
+      { name: "a hundred writes a second", value: 40 },
+    ],
+  },
 ];
 
 describe("a chart", () => {
-  test("of many bars has a label for each", async () => {
+  test("of many bars has a label for each", () => {
     const bars = Array.from({ length: 40 }, (_, at) => ({ name: `bar ${at}`, value: at }));
-    const { svg } = await draw({ type: "bars", title: "Many", unit: "ms", bars });
+    const svg = draw({ type: "bars", title: "Many", unit: "ms", bars });
     expect(svg.match(/>bar \d+</g)).toHaveLength(40);
   });
 
   test.each(PICTURES)("of type $type is drawn as an SVG with its labels, and as a PNG", async (picture) => {
-    const { svg, png } = await draw(picture);
+    const svg = draw(picture);
+    const png = (await drawPng(svg)) ?? [];
     expect(svg.startsWith("<svg ")).toBe(true);
     expect(svg).toContain(picture.title);
     for (const { name } of picture.type === "bars" ? picture.bars : picture.curves) expect(svg).toContain(`>${name}<`);
@@ -52,12 +63,9 @@ describe("a chart", () => {
     expect(png.length).toBeGreaterThan(5_000);
   });
 
-  test("gives the same SVG when it is drawn twice", async () => {
-    const [picture] = PICTURES;
-    if (picture === undefined) throw new Error("none");
-    const ids = /zr\d+|-?cls-\d+/g;
-    const [one, other] = [await draw(picture), await draw(picture)];
-    expect(other.svg.replace(ids, "")).toBe(one.svg.replace(ids, ""));
+  test("keeps a name as text, and has finite coordinates even if all samples are 0", () => {
+    const svg = draw({ type: "distribution", title: "a & b", unit: "ms", curves: [distributionOf("<b>", [0, 0])] });
+    expect(svg).not.toMatch(/<b>|a & b|NaN|Infinity/);
   });
 });
 

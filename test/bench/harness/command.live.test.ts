@@ -5,8 +5,7 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { Bench, BenchRun } from "../../../bench/harness/bench.ts";
 import { distributions } from "../../../bench/harness/picture.ts";
 import { profilesIn, topOfProfiles } from "../../../bench/harness/profiles.ts";
-import { npmBenchCommand } from "../../../bench/npm-command.ts";
-import { runCommand } from "../../../src/cli/command.ts";
+import { runBenches } from "../request.ts";
 
 let folder = "";
 beforeEach(() => {
@@ -32,20 +31,8 @@ const counting = (also: (run: BenchRun, trial: number) => void = () => undefined
   picture: (recorded) => ({ type: "distribution", title: "Wait", unit: "ms", curves: distributions(recorded, "ms") }),
 });
 
-async function command(
-  args: readonly string[],
-  bench = counting(),
-  { isTTY = false, stop = new AbortController() } = {},
-) {
-  const [out, err]: [string[], string[]] = [[], []];
-  const streamTo = (texts: string[]) => ({ isTTY, write: (text: string) => texts.push(text), on: () => undefined });
-  const environment = { args, env: { LANG: "en" }, stdout: streamTo(out), stderr: streamTo(err), nowMs: () => 0 };
-  const code = await runCommand(
-    npmBenchCommand({ transfer: bench }, () => stop.signal),
-    environment,
-  );
-  return { code, out: out.join(""), err: err.join("") };
-}
+const command = (args: readonly string[], bench = counting(), options = {}) =>
+  runBenches(args, { transfer: bench }, options);
 
 describe("the benchmark command", () => {
   test("prints each case and the measuring conditions, and no progress into a pipe", async () => {
@@ -85,10 +72,10 @@ describe("the benchmark command", () => {
   test("writes samples and charts with --out, and compares a later run with them with --against", async () => {
     const first = await command(["transfer", "--trials", "300", "--out", folder]);
     expect(first.code).toBe(0);
-    expect(readdirSync(folder).sort()).toEqual(["transfer.json", "transfer.png", "transfer.svg"]);
+    expect(readdirSync(folder).sort()).toEqual(["transfer.csv", "transfer.json", "transfer.png", "transfer.svg"]);
     const against = ["transfer", "--trials", "300", "--against", join(folder, "transfer.json")];
     expect((await command(against)).out).toContain(
-      "wait: p50 1.00 times (within noise), p99 1.00 times (within noise)",
+      "wait: p50 1.00 times (within noise), p99 1.00 times (too few trials)",
     );
     expect((await command(against, counting(undefined, 3))).out).toContain("wait: p50 3.00 times (worse)");
     expect((await command([...against, "--lang", "zh"])).out).toContain("在误差之内");
@@ -97,11 +84,11 @@ describe("the benchmark command", () => {
     expect(err).toContain("wait: p50 1.00 times (within noise)");
   });
 
-  test("warns when the run that it compares with had a different number of nodes", async () => {
+  test("names the number of nodes if the run that it compares with had another", async () => {
     await command(["transfer", "--out", folder]);
     const against = ["transfer", "--against", join(folder, "transfer.json")];
-    expect((await command(against)).out).not.toContain("compare with care");
-    expect((await command([...against, "--nodes", "5"])).out).toContain("used nodes 3, and this one uses nodes 5");
+    expect((await command(against)).out).not.toContain("differ");
+    expect((await command([...against, "--nodes", "5"])).out).toContain("--nodes: 3 before, 5 now");
   });
 
   test("does not overwrite earlier results if it has measured nothing", async () => {

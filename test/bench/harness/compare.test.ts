@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { compare, interval } from "../../../bench/harness/compare.ts";
+import { compareCases, interval } from "../../../bench/harness/compare.ts";
 import { BenchRecorder } from "../../../bench/harness/record.ts";
+import { rankTest, shareTest } from "../../../bench/harness/significance.ts";
 import type { Better } from "../../../bench/harness/summary.ts";
 import { Rng } from "../../../src/lab/rng.ts";
 import { SEED } from "../../support/seed.ts";
@@ -14,19 +15,60 @@ function spreadOf(samples: readonly number[], better: Better = "less") {
   return record.recorded;
 }
 
+const compare = ([now], [before]) => [compareCases(now, before)];
+const medianVerdict = (now: number[], before: number[]) => compare(spreadOf(now), spreadOf(before))[0].p50.verdict;
+
 const around = (middle: number, count: number): number[] =>
   Array.from({ length: count }, (_, place) => middle * (0.9 + (0.2 * place) / count));
 
 describe("a comparison", () => {
-  test("rates identical samples as noise", () => {
-    const many = fc.array(fc.double({ min: 0.1, max: 1000, noNaN: true }), { minLength: 1, maxLength: 300 });
+  test("rates four or more identical samples as noise", () => {
+    const many = fc.array(fc.double({ min: 0.1, max: 1000, noNaN: true }), { minLength: 4, maxLength: 300 });
     fc.assert(
       fc.property(many, (samples) => {
         expect(compare(spreadOf(samples), spreadOf(samples))).toMatchObject([
-          { p50: { ratio: 1, verdict: "noise" }, p99: { ratio: 1, verdict: "noise" } },
+          { p50: { ratio: 1, verdict: "noise" }, p99: { ratio: 1, verdict: expect.stringMatching(/noise|tooFew/) } },
         ]);
       }),
     );
+  });
+
+  test("decides with four samples on each side, and says that three are too few", () => {
+    expect(medianVerdict(around(120, 4), around(10, 4))).toBe("worse");
+    expect(medianVerdict(around(120, 3), around(10, 4))).toBe("tooFew");
+    expect(medianVerdict(around(10, 100), around(10, 3))).toBe("tooFew");
+  });
+
+  test("does not call a tenfold change noise when one outlier keeps the test from confirming it", () => {
+    expect(medianVerdict([100, 101, 102, 103], [10, 11, 12, 500])).toBe("tooFew");
+  });
+
+  /** The time to a new leader is about the earlier of two election timeouts. */
+  const failovers = (count: number, minMs: number): number[] =>
+    Array.from({ length: count }, () => minMs * (1 + Math.min(rng.unit(), rng.unit())));
+
+  test.each([4, 5, 10, 100])(
+    "calls two runs of %i samples of one distribution different at most one time in twenty",
+    (count) => {
+      const verdicts = Array.from({ length: 2000 }, () => medianVerdict(failovers(count, 500), failovers(count, 500)));
+      expect(verdicts.filter((verdict) => verdict === "better" || verdict === "worse").length).toBeLessThanOrEqual(100);
+    },
+  );
+
+  test("reports a doubling with five samples", () => {
+    for (let round = 0; round < 200; round += 1)
+      expect(medianVerdict(failovers(5, 1000), failovers(5, 500))).toBe("worse");
+  });
+
+  test("judges a share by the number of its trials", () => {
+    const shareOf = (hits: number, trials: number) => {
+      const record = new BenchRecorder();
+      for (let trial = 0; trial < trials; trial += 1) record.share("split", trial < hits, {});
+      return record.recorded;
+    };
+    expect(compare(shareOf(1, 4), shareOf(0, 4))).toMatchObject([{ rate: { verdict: "tooFew" } }]);
+    expect(compare(shareOf(12, 200), shareOf(10, 200))).toMatchObject([{ rate: { verdict: "noise" } }]);
+    expect(compare(shareOf(30, 200), shareOf(10, 200))).toMatchObject([{ rate: { ratio: 3, verdict: "worse" } }]);
   });
 
   test("rates a clearly shorter time or higher rate as better, and the reverse as worse", () => {
@@ -40,9 +82,9 @@ describe("a comparison", () => {
     expect(compare(spreadOf(slow, "more"), spreadOf(fast, "more"))).toMatchObject([{ p50: { verdict: "better" } }]);
   });
 
-  test("rates a p99 of few samples as noise, however large the difference", () => {
+  test("says that 50 samples are too few for a p99, however large the difference", () => {
     expect(compare(spreadOf(around(10, 50)), spreadOf(around(100, 50)))).toMatchObject([
-      { p50: { verdict: "better" }, p99: { verdict: "noise" } },
+      { p50: { verdict: "better" }, p99: { verdict: "tooFew" } },
     ]);
   });
 
@@ -65,13 +107,47 @@ describe("a comparison", () => {
     expect(compare(rate(0, "less"), rate(0, "less"))).toMatchObject([{ rate: { ratio: 1, verdict: "noise" } }]);
   });
 
-  test("reports a case as missing if the earlier run lacks it or has another unit", () => {
+  test("reports a case as missing if the earlier run lacks it or has a rate in its place", () => {
     const record = new BenchRecorder();
     record.rate("x", "MiB", 1, { better: "less" });
-    expect(compare(spreadOf([1]), [])).toEqual([{ name: "x", type: "missing" }]);
-    expect(compare(spreadOf([1]), record.recorded)).toEqual([{ name: "x", type: "missing" }]);
-    const inSeconds = spreadOf([1]).map((one) => ({ ...one, unit: "s" }));
-    expect(compare(spreadOf([1]), inSeconds)).toEqual([{ name: "x", type: "missing" }]);
+    expect(compare(spreadOf([1]), [])).toEqual([{ type: "missing" }]);
+    expect(compare(spreadOf([1]), record.recorded)).toEqual([{ type: "missing" }]);
+  });
+});
+
+describe("the statistical tests", () => {
+  test("the rank test gives the probability that counting all divisions of the samples gives, also with ties", () => {
+    const few = fc.array(fc.integer({ min: 0, max: 6 }), { minLength: 1, maxLength: 5 });
+    fc.assert(
+      fc.property(few, few, (one, other) => {
+        const pooled = [...one, ...other];
+        const lead = (mask: number): number => {
+          const sides = [1, 0].map((bit) => pooled.filter((_, at) => ((mask >> at) & 1) === bit));
+          return Math.abs(sides[0].flatMap((a) => sides[1].map((b) => Math.sign(a - b))).reduce((a, b) => a + b));
+        };
+        const masks = [...Array(2 ** pooled.length).keys()].filter(
+          (mask) => mask.toString(2).replaceAll("0", "").length === one.length,
+        );
+        const extreme = masks.filter((mask) => lead(mask) >= lead(2 ** one.length - 1));
+        expect(rankTest(one, other)).toBeCloseTo(extreme.length / masks.length, 9);
+      }),
+    );
+  });
+
+  test("for many samples, the rank test follows the normal distribution", () => {
+    // U is 4186 of 10000 pairs, which is 1.988 standard deviations from its mean.
+    const one = [...Array(100).keys()];
+    expect(
+      rankTest(
+        one,
+        one.map((value) => value + 8.5),
+      ),
+    ).toBeCloseTo(0.047, 3);
+  });
+
+  test("the test of shares gives the hypergeometric probability", () => {
+    expect(shareTest({ hits: 4, trials: 4 }, { hits: 0, trials: 4 })).toBeCloseTo(2 / 70, 9);
+    expect(shareTest({ hits: 1, trials: 4 }, { hits: 3, trials: 4 })).toBeCloseTo(34 / 70, 9);
   });
 });
 

@@ -42,7 +42,12 @@ describe("the result file of a run", () => {
     const kept = result();
     const [latency, rate] = kept.cases;
     const read = parseResult(resultText(result()));
-    expect(read).toEqual({ ...kept, cases: [{ ...latency, samples: [1.235, 2, 3] }, rate] });
+    expect(read).toEqual({
+      ...kept,
+      settings: [{ nodes: 3 }],
+      varied: [],
+      cases: [{ ...latency, samples: [1.235, 2, 3] }, rate],
+    });
   });
 
   test.each([
@@ -53,6 +58,12 @@ describe("the result file of a run", () => {
     ["no cases", changed({ cases: null }), "there are no cases"],
     ["a case that is none", changed({ cases: [3] }), "a case is not an object"],
     ["a spread without samples", changed({ cases: [{ name: "x", unit: "ms", better: "less" }] }), "x has no samples"],
+    ["a setting that is none", changed({ options: { nodes: [3], setting: 5 } }), "setting is not an object"],
+    [
+      "a share above all trials",
+      changed({ cases: [{ name: "x", unit: "% of trials", better: "less", rate: 101 }] }),
+      "not from 0 to 100",
+    ],
     ["a number that is none", changed({ load: "high" }), "load is not a number"],
     [
       "a direction that is none",

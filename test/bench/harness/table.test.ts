@@ -1,8 +1,10 @@
 /** The table and the histogram show no more than the samples support. */
+
 import { expect, test } from "vitest";
 import { benchTranslatorFor } from "../../../bench/harness/messages.ts";
 import { BenchRecorder } from "../../../bench/harness/record.ts";
 import { histogramLines, resultTable, threeDigits } from "../../../bench/harness/table.ts";
+import { requestOf } from "../request.ts";
 
 test.each([
   [2, ""],
@@ -14,7 +16,10 @@ test.each([
 ])("a table of %i samples has the percentiles %j", (n, percentiles) => {
   const record = new BenchRecorder();
   record.spread("wait", "ms").addAll(Array(n).fill(1));
-  const [head] = resultTable(benchTranslatorFor("en"), record.recorded);
+  const [head] = resultTable(benchTranslatorFor("en"), {
+    options: requestOf("failover").options,
+    cases: record.recorded,
+  });
   expect(head?.replace(/ +/g, " ")).toBe(`measurement n ${percentiles}max mean unit`);
 });
 

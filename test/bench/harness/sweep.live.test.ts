@@ -1,0 +1,161 @@
+/** Sweeps and comparisons through the whole command, with a `failover` whose trials take no time. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { failover } from "../../../bench/elections/failover.ts";
+import { recordFailover } from "../../../bench/elections/failover-record.ts";
+import type { BenchRun } from "../../../bench/harness/bench.ts";
+import { benchText } from "../../../bench/harness/messages.ts";
+import { textWidth } from "../../../src/i18n/text-width.ts";
+import { runBenches } from "../request.ts";
+
+let folder = "";
+/** The size and the number of trials of each cluster so far. */
+let turns: string[] = [];
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), "graft-bench-test-"));
+  turns = [];
+});
+afterEach(() => rmSync(folder, { recursive: true, force: true }));
+
+/** A trial takes the shortest timeout, and 1 ms for each node. The trials of the first turn have a split vote. */
+function bench(line: string, afterTurn = (): void => undefined, options = {}) {
+  const run = async (run: BenchRun): Promise<void> => {
+    const { nodes, trials, setting } = run.options;
+    const ledMs = (setting?.cluster.timing.electionTimeoutMinMs ?? 500) + nodes[0];
+    const moments = { noticedMs: 0, ledMs, leasedMs: ledMs, wroteMs: null, lostTerms: Number(turns.length === 0) };
+    for (let trial = 1; trial <= trials; trial += 1) {
+      recordFailover(run, benchText("failover.pause"), moments);
+      run.progress(trial, trials);
+    }
+    turns.push(`${nodes}x${trials}`);
+    afterTurn();
+  };
+  const args = line.split(" ").map((word) => word.replace("DIR", folder));
+  return runBenches(["failover", "--case", "pause", ...args], { failover: { ...failover, run } }, options);
+}
+
+const written = (ending: string): string => readFileSync(join(folder, `failover.${ending}`), "utf8");
+const SIX = "--election-timeout 150-300,500-1000 --nodes 3,5,7";
+
+describe("a sweep", () => {
+  test("prints one table, with a column for each option that varies", async () => {
+    const { code, out, err } = await bench(SIX);
+    expect(code).toBe(0);
+    expect(err).toMatch(/^Measuring 6 settings in 2 rounds, which takes about \d/);
+    expect(out.replace(/ +/g, " ")).toContain(
+      [
+        " election-timeout heartbeat nodes n p50 max mean",
+        "pause of the leader's thread: to a new leader, ms",
+        ...[3, 5, 7].map((nodes) => ` 150-300 30 ${nodes} 4 15${nodes} 15${nodes} 15${nodes}`),
+        " 500-1000 100 3 4 503 503 503",
+      ].join("\n"),
+    );
+  });
+
+  test("lets the settings take turns, and takes a share over all rounds", async () => {
+    const { out, err } = await bench("--nodes 3,5 --trials 7 --json", undefined, { isTTY: true });
+    expect(turns).toEqual(["3x3", "5x3", "5x2", "3x2", "3x2", "5x2"]);
+    expect(err).toContain("\r14/14");
+    const name = "pause of the leader's thread, 3 nodes, embedded: terms without a leader";
+    expect(JSON.parse(out).cases).toContainEqual({ name, rate: 42.857, unit: "% of trials", setting: { nodes: 3 } });
+  });
+
+  test.each(["en", "zh"])("fits 100 columns in %s when every option varies", async (language) => {
+    const lists =
+      "--election-timeout 1s-2s,10s-20s --heartbeat 50,300 --nodes 3,5 --rtt 0,150 --loss 0,0.5% --sync 0,100";
+    const { out, err } = await bench(`${lists} --trials 100 --lang ${language}`);
+    expect(out).toMatch(/\n {2}1000-2000 +200 \(300\) +5 +150 +0.5% +100 +100( +1010){5}\n/);
+    expect(Math.max(...(out + err).split("\n").map(textWidth))).toBeLessThanOrEqual(100);
+  });
+
+  test("keeps what it has when it is interrupted", async () => {
+    const stop = new AbortController();
+    const { out } = await bench(`${SIX} --out DIR`, () => stop.abort(), { stop });
+    expect(turns).toHaveLength(1);
+    expect(out).toMatch(/stopped early.*150-300 +30 +3 +2 /s);
+    expect(written("csv")).toContain("150-300,30,3,2,153");
+    expect(written("svg")).not.toContain("NaN");
+  });
+
+  test("names a setting whose trial has failed, measures the others in full, and exits with 1", async () => {
+    const { code, out } = await bench("--nodes 3,5 --out DIR", () => {
+      if (turns.length === 1) throw new Error("no leader");
+    });
+    expect([code, turns]).toEqual([1, ["3x2", "5x2", "5x2"]]);
+    expect(out).toMatch(/The setting --nodes 3 has failed.*: no leader/);
+    expect(JSON.parse(written("json")).failed).toEqual([{ setting: { nodes: 3 }, reason: "no leader" }]);
+  });
+
+  test("writes a CSV with a row for each setting and measurement", async () => {
+    await bench(`${SIX} --trials 10 --out DIR`);
+    const [head, first, ...others] = written("csv").trimEnd().split("\r\n");
+    expect(head).toBe("case,measurement,election-timeout,heartbeat,nodes,n,p50,p90,p99,max,mean,unit");
+    expect(first).toBe("pause of the leader's thread,to a new leader,150-300,30,3,10,153,153,,153,153,ms");
+    expect(others).toHaveLength(6 * 3 - 1);
+  });
+
+  test("draws distributions for a few settings, and the median against the option with the most values for more", async () => {
+    await bench("--nodes 3,5 --out DIR");
+    expect(written("svg")).toMatch(/% of the samples.*--nodes 3, n = 4<.*--nodes 5, n = 4</s);
+    await bench(`${SIX} --out DIR --lang zh`);
+    expect(written("svg")).toMatch(/>节点数<.*--election-timeout 150-300<.*--election-timeout 500-1000</s);
+    expect(written("svg").match(/<circle/g)).toHaveLength(6);
+  });
+});
+
+test("a heartbeat that the lease caps is printed with its real interval", async () => {
+  const { out } = await bench("--heartbeat 150ms --out DIR");
+  expect(out).toMatch(/used --election-timeout 500-1000 --heartbeat 100 \(150\) --lease 300 .*capped/s);
+  expect(out).not.toContain("150ms");
+  expect(JSON.parse(written("json")).cases[0].name).toContain("embedded, --heartbeat 150ms: to a new leader");
+  await bench("--heartbeat 50,150 --out DIR");
+  expect(written("csv")).toMatch(/,heartbeat,heartbeat-asked,.*,50,50,.*,100,150,/s);
+});
+
+describe("a comparison", () => {
+  const comparedWith = async (line: string): Promise<string> =>
+    (await bench(`${line} --against DIR/failover.json`)).out.split("compared with")[1].replace(/ +/g, " ");
+
+  test("with a run that had other flags names those flags, and gives the ratio", async () => {
+    await bench("--out DIR");
+    const text = await comparedWith("--election-timeout 200ms-400ms --nodes 5");
+    expect(text).toContain("--election-timeout: 500-1000 before, 200-400 now\n --heartbeat: 100 before, 40 now\n");
+    expect(text).toContain("--nodes: 3 before, 5 now");
+    expect(text).toContain("to a new leader 0.41 times (better)");
+  });
+
+  test("with a sweep pairs each setting with its own earlier result, or with none", async () => {
+    await bench(`${SIX} --out DIR`);
+    const text = await comparedWith("--election-timeout 150ms-300ms,1s-2s --nodes 5 --rtt 1");
+    expect(text).toContain(" 150-300 30 1.00 times (within noise) -\n 1000-2000 100 not in the earlier run\n");
+  });
+
+  test("reads a file of version 0.6.0", async () => {
+    const name = "pause of the leader's thread, 3 nodes, embedded, --rtt 5ms";
+    const timing = { electionTimeoutMinMs: 500, electionTimeoutMaxMs: 1000, heartbeatMs: 100, earlyStartStepMs: 10 };
+    const conditions = { rttMs: 5, jitterMs: 0, loss: 0, syncMs: 0, pauseMs: 0, pauseEveryMs: 60_000 };
+    const figures = { n: 4, p50: 41, p90: 43, p99: 43, max: 43, mean: 41.5, samples: [40, 41, 42, 43] };
+    const earlier = {
+      ...{ format: 1, bench: "failover", date: "2026-12-01T00:00:00.000Z", interrupted: false },
+      ...{ loadBefore: 0, load: 0, cores: 2, cpu: "2 x a processor", node: "v20.20.2", sync: "fdatasync" },
+      options: {
+        trials: 4,
+        nodes: [3],
+        setting: { flags: "--rtt 5ms", cluster: { timing, leaseMs: 300, conditions } },
+      },
+      cases: [
+        { name: `${name}: to a new leader`, unit: "ms", better: "less", ...figures },
+        { name: `${name}: to its lease`, unit: "s", better: "less", ...figures },
+        { name: `${name}: terms without a leader`, unit: "% of trials", better: "less", rate: 25 },
+      ],
+    };
+    writeFileSync(join(folder, "failover.json"), JSON.stringify(earlier));
+    const text = await comparedWith("--trials 4");
+    expect(text).toContain("--rtt: 5 before, 0 now");
+    expect(text).toMatch(
+      /leader 12.27 times \(worse\) -\n.*lease not in the earlier run\n.*4.00 times \(too few trials\)/,
+    );
+  });
+});
