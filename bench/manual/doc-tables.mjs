@@ -11,6 +11,8 @@
 const BUSY_CASES =
   "puts,gets,memory,latency,fleet-puts,fleet-locks,lock-latency,large,lock,fan-out,kill,stop,term,hand-over";
 
+const SWEEP = "failover --case pause --election-timeout 150-300,500-1000 --nodes 3,5,7 --simulated";
+
 /** Maps the name of each run, which is also the folder of its results, to its arguments. */
 export const RUNS = {
   deployed: `deployed --peers etcd,jetstream,redlock,floor --runs 3 --seconds 1 --trials 1 --case ${BUSY_CASES}`,
@@ -18,17 +20,24 @@ export const RUNS = {
   neighbours: "neighbours --lines 100mbit --case reads,writes,watches,resumes,burst,locks",
   degraded: "degraded",
   growth: "scale --case keys,clients --keys 1000000 --trials 1",
-  failover: "failover --case crash,pause,cut-out,cut-in,nats-lost,nats-restart --trials 9",
+  failover: "failover --case crash,cut-in,nats-lost,nats-restart --trials 9",
   graft: "failover --peers graft --trials 6",
   coordination: "coordination --trials 9 --broker nats-server",
   election: "election --trials 15",
   heartbeat: "heartbeat --case idle --trials 30",
   figure16: "figure16 --case 150-150,150-155,150-200,12-24 --trials 20",
+  sweep: `${SWEEP} --lang en`,
+  "sweep-zh": `${SWEEP} --lang zh`,
   timing: "timing --rtt 80ms --sync 20ms --pause 700ms --live-trials 0",
 };
 
 /** Maps each chart in docs/images to the run that draws it. */
-export const CHARTS = { "bench-deployed.svg": "deployed", "timing.svg": "timing" };
+export const CHARTS = {
+  "bench-deployed.svg": "deployed",
+  "bench-sweep.svg": "sweep",
+  "bench-sweep.zh.svg": "sweep-zh",
+  "timing.svg": "timing",
+};
 
 /** @type {(casePart: string, ...names: string[]) => Cell[]} */
 const fields = (casePart, ...names) => names.map((name) => [casePart, name]);
@@ -197,8 +206,6 @@ export const TABLES = {
       fault(["worker crash", "工作线程崩溃"], "leader's worker"),
       fault(["leader loses NATS", "领导者与 NATS 断开"], "connection to NATS"),
       fault(["NATS down for 100 ms", "NATS 停机 100 毫秒"], "down for 100 ms"),
-      fault(["leader paused", "领导者暂停"], "leader's thread"),
-      fault(["leader cannot send", "领导者发不出消息"], "is not heard"),
       fault(["leader cannot receive", "领导者收不到消息"], "does not hear"),
     ],
   },
