@@ -8,6 +8,7 @@ import { dirname, join, relative } from "node:path";
 import { buildStamp } from "./build-stamp.mjs";
 import { bundleViolations } from "./bundle-rules.mjs";
 import { bundleClusterWorkers, bundleCommonJs, bundleModules, bundlePage, PACKAGE_ENTRIES } from "./bundles.mjs";
+import { LESSONS_PAGE, lessonsPage } from "./lessons.mjs";
 import { thirdPartyNotices } from "./notices.mjs";
 import { ROOT, readJson, withScratchFolder } from "./project.mjs";
 import { compactSourceMap } from "./source-maps.mjs";
@@ -85,8 +86,9 @@ async function build({ isWholePackage }) {
   const violations = bundleViolations(outputs);
   if (violations.length > 0) throw new Error(`The bundles break the import rules:\n${violations.join("\n")}`);
   const files = results.flatMap(filesOf);
-  if (isWholePackage) install([...files, ...(await packageFiles(outputs))], () => true);
+  if (isWholePackage) install([...files, ...(await packageFiles(outputs))], (name) => name !== LESSONS_PAGE);
   else install(files, (name) => CHUNK.test(name));
+  install([[LESSONS_PAGE, await lessonsPage()]], () => false);
   stamp.write();
 }
 

@@ -162,11 +162,14 @@ export const bundleClusterWorkers = (version, { plugins = [], outdir, ...options
     ...options,
   });
 
-/** Bundles the dashboard's script and style sheet for browsers, and copies its HTML. */
+/** Bundles the scripts and style sheets of the dashboard and of a replay for browsers, and copies the dashboard's HTML. */
 export const bundlePage = (options) =>
   build({
     absWorkingDir: ROOT,
-    entryPoints: ["main.ts", "page.css", "page.html"].map((file) => ({ in: `${PAGE}/${file}`, out: "page" })),
+    entryPoints: [
+      ...["main.ts", "page.css", "page.html"].map((file) => ({ in: `${PAGE}/${file}`, out: "page" })),
+      ...["main.ts", "replay.css"].map((file) => ({ in: `${PAGE}/replay/${file}`, out: "replay" })),
+    ],
     loader: { ".html": "copy" },
     bundle: true,
     minify: true,

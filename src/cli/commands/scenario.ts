@@ -7,6 +7,7 @@
  */
 
 import { writeFile } from "node:fs/promises";
+import { resolve } from "node:path";
 import { failureExitCode, failureMessage } from "../../i18n/error-message.ts";
 import type { Translate } from "../../i18n/messages.ts";
 import { clipText, printable, printableJson } from "../../i18n/text-width.ts";
@@ -18,7 +19,7 @@ import type { Scenario, Statement } from "../../lab/scenario/language/syntax.ts"
 import { type ScenarioFailure, unfitFor } from "../../lab/scenario/play.ts";
 import { type ErrorCode, isGraftError } from "../../lib/errors.ts";
 import { readTextFile, unreadableReason } from "../../lib/platform/text-file.ts";
-import { fileName, optionalFlag, required, wholeNumber } from "../args/arguments.ts";
+import { fileName, optionalFlag, wholeNumber } from "../args/arguments.ts";
 import { type ClusterServers, natsSourceOf } from "../args/cluster-arguments.ts";
 import { PROGRAM, sharedFlags, valueFlag } from "../args/flags.ts";
 import { NATS_FLAGS } from "../args/nats-flags.ts";
@@ -27,6 +28,7 @@ import type { CliCommand, CommandRequest, ExitCode } from "../command.ts";
 import { defineCommand, type TypedCommand } from "../define-command.ts";
 import type { CommandEnvironment } from "../environment.ts";
 import { exitWith, thisProcess } from "../this-process.ts";
+import type { ReplayCollector } from "./scenario-replays.ts";
 import { SIMULATE_PROGRAM, simulatorBeside } from "./simulate/program.ts";
 
 export type ScenarioVerdict = {
@@ -50,14 +52,19 @@ export interface ScenarioCommandEnvironment extends CommandEnvironment {
 
 interface ScenarioSettings extends ClusterServers {
   readonly files: readonly string[];
-  readonly seed: number;
+  /** Null leaves the seed to each scenario. */
+  readonly seed: number | null;
   readonly trace: string | null;
+  readonly html: string | null;
 }
+
+const DEFAULT_SEED = 1;
 
 type Run = CommandRequest<ScenarioSettings>;
 
 interface ScenarioFile {
   readonly file: string;
+  readonly text: string;
   readonly scenario: Scenario;
 }
 
@@ -74,8 +81,13 @@ export function scenarioCommand(
     intro: isLive ? "scenario.introLive" : "scenario.intro",
     flags: [
       ...sharedFlags("scenario"),
-      valueFlag("seed", "N", "1", { help: isLive ? "scenario.seedLive" : "scenario.seed" }),
-      ...(isLive ? [...sharedFlags("nats", "broker"), ...NATS_FLAGS] : [valueFlag("trace", "FILE")]),
+      valueFlag("seed", "N", null, { help: isLive ? "scenario.seedLive" : "scenario.seed" }),
+      ...(isLive
+        ? [...sharedFlags("nats", "broker"), ...NATS_FLAGS]
+        : [
+            valueFlag("trace", "FILE"),
+            valueFlag("html", "FILE", null, { help: "scenario.html", allowed: "allowed.trace" }),
+          ]),
     ],
     flagHelp: { scenario: "scenario.file", json: "scenario.json" },
     examples: [["--scenario failover.scenario --seed 7", "scenario.example"]],
@@ -105,8 +117,9 @@ function settingsOf({ given, env, every }: TypedCommand): ScenarioSettings {
   const files = every("scenario");
   const trace = optionalFlag(given, "trace", fileName);
   if (trace !== null && files.length > 1) throw new UsageError({ type: "traceOfMany" });
-  const seed = required(given, "seed", wholeNumber(0, SEED_MAX));
-  return { ...natsSourceOf(given, env), files, seed, trace };
+  const html = optionalFlag(given, "html", fileName);
+  const seed = optionalFlag(given, "seed", wholeNumber(0, SEED_MAX));
+  return { ...natsSourceOf(given, env), files, seed, trace, html };
 }
 
 const errorJson = (code: ErrorCode, message: string): string => `${printableJson({ error: { code, message } })}\n`;
@@ -120,8 +133,8 @@ async function readAndPlay(environment: ScenarioCommandEnvironment, run: Run): P
   const { language, translate, settings } = run;
   try {
     const scenarioFiles: ScenarioFile[] = [];
-    for (const file of settings.files)
-      scenarioFiles.push({ file, scenario: await readScenario(environment, translate, file) });
+    for (const file of settings.files) scenarioFiles.push(await readScenario(environment, translate, file));
+    refuseOverwrite(run);
     return await playAll(environment, run, scenarioFiles);
   } catch (error) {
     if (error instanceof UnusableFileError) {
@@ -139,7 +152,7 @@ async function readScenario(
   { readFile, backend }: ScenarioCommandEnvironment,
   translate: Translate,
   file: string,
-): Promise<Scenario> {
+): Promise<ScenarioFile> {
   const text = await readFile(file).catch((error: unknown) => {
     throw new UnusableFileError(
       translate("scenario.unreadable", { file: printable(file), reason: shownReasonOf(error) }),
@@ -148,13 +161,36 @@ async function readScenario(
   try {
     const scenario = parseScenario(text);
     const unfit = unfitFor(backend, scenario);
-    if (unfit === null) return scenario;
+    if (unfit === null) return { file, text, scenario };
     const where = { file: printable(file), line: unfit.line, text: clipText(printable(unfit.text), 300) };
     throw new UnusableFileError(translate("scenario.unfit", where));
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
     throw new UnusableFileError(parseProblemText(translate, printable(file), error.problem));
   }
+}
+
+function refuseOverwrite({ settings: { files, trace, html }, translate }: Run): void {
+  if (html !== null && [...files, trace].some((other) => other !== null && resolve(other) === resolve(html)))
+    throw new UnusableFileError(translate("scenario.overwrites", { file: printable(html) }));
+}
+
+async function save(
+  { writeFile }: ScenarioCommandEnvironment,
+  { translate }: Run,
+  file: string,
+  text: string,
+): Promise<void> {
+  await writeFile(file, text).catch((error: unknown) => {
+    throw new UnusableFileError(
+      translate("scenario.unwritable", { file: printable(file), reason: shownReasonOf(error) }),
+    );
+  });
+}
+
+async function openCollector({ language, stderr }: Run): Promise<ReplayCollector> {
+  const replays = await import("./scenario-replays.ts");
+  return new replays.ReplayCollector(language, (message) => stderr.write(`${printable(message)}\n`));
 }
 
 const shownReasonOf = (error: unknown): string => printable(unreadableReason(error));
@@ -164,39 +200,37 @@ async function playAll(
   run: Run,
   scenarioFiles: readonly ScenarioFile[],
 ): Promise<0 | 1> {
-  const { json, settings } = run;
+  const { json, settings, translate, stdout } = run;
+  const { html } = settings;
+  const collector = html === null ? null : await openCollector(run);
   let failures = 0;
-  for (const scenarioFile of scenarioFiles) if (!(await playOne(environment, run, scenarioFile))) failures += 1;
-  if (json) run.stdout.write(`${printableJson({ scenarios: scenarioFiles.length, failures, seed: settings.seed })}\n`);
+  for (const scenarioFile of scenarioFiles)
+    if (!(await playOne(environment, run, scenarioFile, collector))) failures += 1;
+  if (html !== null && collector !== null) await save(environment, run, html, collector.html());
+  const summary = { scenarios: scenarioFiles.length, failures, seed: settings.seed ?? DEFAULT_SEED };
+  if (json) stdout.write(`${printableJson(html === null ? summary : { ...summary, html })}\n`);
+  else if (html !== null) stdout.write(`${translate("scenario.wroteHtml", { file: printable(html) })}\n`);
   return failures === 0 ? 0 : 1;
 }
 
 async function playOne(
   environment: ScenarioCommandEnvironment,
   run: Run,
-  { file, scenario }: ScenarioFile,
+  { file, text, scenario }: ScenarioFile,
+  collector: ReplayCollector | null,
 ): Promise<boolean> {
-  const { writeFile, backend } = environment;
+  const { backend } = environment;
   const { translate, json, settings, stdout, stderr } = run;
-  const { seed, trace, nats, broker } = settings;
+  const { trace, nats, broker } = settings;
+  const seed = settings.seed ?? scenario.cluster.seed ?? DEFAULT_SEED;
   const lines: string[] = [];
-  const onStatement = ({ line, text }: Statement, atMs: number): void => {
-    if (stderr.isTTY && !json) stderr.write(`  ${(atMs / 1_000).toFixed(3)} s  ${line}: ${text}\n`);
+  const onStatement = (statement: Statement, atMs: number): void => {
+    if (stderr.isTTY && !json) stderr.write(`  ${(atMs / 1_000).toFixed(3)} s  ${statement.line}: ${statement.text}\n`);
   };
   const onLine = (line: string): void => void lines.push(line);
-  const verdict = await environment.play(scenario, {
-    nats,
-    broker,
-    seed,
-    onStatement,
-    ...(trace === null ? {} : { onLine }),
-  });
-  if (trace !== null)
-    await writeFile(trace, `${lines.join("\n")}\n`).catch((error: unknown) => {
-      throw new UnusableFileError(
-        translate("scenario.unwritable", { file: printable(trace), reason: shownReasonOf(error) }),
-      );
-    });
+  const options = { nats, broker, seed, onStatement, ...(trace === null ? {} : { onLine }) };
+  const verdict = await (collector?.play(file, text, scenario, options) ?? environment.play(scenario, options));
+  if (trace !== null) await save(environment, run, trace, `${lines.join("\n")}\n`);
   const { failure, seed: _, ...measured } = verdict;
   const statements = scenario.statements.length;
   const { leaseMs } = scenario.cluster;

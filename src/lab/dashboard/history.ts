@@ -12,6 +12,8 @@ export type TimeRange = readonly [fromMs: number, untilMs: number];
 export interface NodeAt {
   readonly id: string;
   readonly isDown: boolean;
+  /** The node is down only because its first start is still under way. */
+  readonly isStarting: boolean;
   /** The last known state, which for a node that is down is what its disk holds. Null if none is known. */
   readonly view: NodeView | null;
   /** When `view` was recorded. */
@@ -24,6 +26,8 @@ const ELECTION_MS_MAX = 3000;
 const FIRST_COMMIT_MS = 1000;
 const ELECTIONS_KEPT = 8;
 const MARGIN_MS = 300;
+/** The times of records are rounded to this. */
+const RESOLUTION_MS = 0.001;
 
 /** Returns the number of records up to and including the time `atMs`. */
 function countUpTo(records: readonly TraceRecord[], atMs: number): number {
@@ -61,7 +65,7 @@ export class DashboardHistory {
       if (latest === undefined || latest.status === "removed") return [];
       while (at > 0 && records[at]?.view === undefined) at -= 1;
       const { view = null, atMs: viewAtMs } = records[at] ?? latest;
-      return [{ id, isDown: latest.status === "down", view, viewAtMs }];
+      return [{ id, isDown: latest.status !== undefined, isStarting: latest.status === "starting", view, viewAtMs }];
     });
   }
 
@@ -100,6 +104,12 @@ export class DashboardHistory {
       wonMs: won.atMs,
       endMs: Math.max(won.atMs, committed?.atMs ?? 0),
     };
+  }
+
+  /** Returns the last moment before any node campaigns for the first leadership. */
+  beforeFirstCampaign({ preVoteMs }: ElectionMoments): number {
+    const first = this.between(0, preVoteMs).find(({ view }) => view !== undefined && view.role !== "follower");
+    return (first?.atMs ?? preVoteMs) - RESOLUTION_MS;
   }
 
   /**

@@ -7,8 +7,8 @@ import { within } from "../../lib/platform/deadline.ts";
 import type { Timing } from "../../lib/raft/core/types.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { ClusterEvent } from "../cluster/events.ts";
-import { isBroken, linkFaults } from "../faults/links.ts";
 import type { CancellableTimers } from "./cancellable-timers.ts";
+import { faultMark } from "./fault-mark.ts";
 import { FEED_PERIOD_MS, type Feed } from "./feed.ts";
 import type { FaultMark } from "./protocol.ts";
 import { sharedClockMs } from "./shared-clock.ts";
@@ -47,7 +47,7 @@ export class LabObserver {
 
   start(cluster: Cluster, timing: Timing): void {
     this.#running = { cluster, timing };
-    this.#feed.record(cluster.nodeIds.map((node) => ({ atMs: 0, node, status: "down" })));
+    this.#feed.record(cluster.nodeIds.map((node) => ({ atMs: 0, node, status: "starting" })));
   }
 
   event(event: ClusterEvent, atMs: number): void {
@@ -64,7 +64,7 @@ export class LabObserver {
       case "nodeRemoved":
         return this.#stopped(event.node, event.type === "nodeStopped" ? "down" : "removed", atMs);
       case "faultBegan":
-        return feed.fault(faultMark(event, atMs));
+        return feed.fault(faultMark(event.active.id, event.active.fault, atMs, event.statement));
       case "faultEnded":
         return feed.faultEnded(event.active.id, atMs);
     }
@@ -152,15 +152,4 @@ export class LabObserver {
     this.#feed.measure(trace.measurements);
     if (trace.store !== null) this.#feed.set({ type: "store", node, prefix, store: trace.store });
   }
-}
-
-function faultMark({ statement, active }: Extract<ClusterEvent, { statement: string }>, fromMs: number): FaultMark {
-  const { id, fault } = active;
-  const nodes = "nodes" in fault ? fault.nodes : "node" in fault ? [fault.node] : [];
-  const links = linkFaults(fault).map((link) => ({
-    from: link.from,
-    to: link.to,
-    isCut: link.types === null && isBroken(link),
-  }));
-  return { type: "fault", id, statement, kind: fault.type, nodes, links, fromMs, untilMs: null };
 }

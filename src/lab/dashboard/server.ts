@@ -6,6 +6,7 @@
  * skips states, which are sent again anyway, and is disconnected before too many lines are buffered for it.
  *
  *     GET   /, /page.css, /page.js    the page
+ *     GET   /lessons.html             the lessons, which are a replay file and know nothing of the cluster
  *     GET   /labels                   the page's labels, in the language of the command: {language, labels}
  *     GET   /stream                   needs the secret: one JSON object per line, while the cluster runs
  *     GET   /stream?trace             the same, with the messages of `protocol.ts` added
@@ -19,13 +20,13 @@
 
 import { randomBytes, timingSafeEqual } from "node:crypto";
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { Language } from "../../i18n/language.ts";
 import { parseLanguageTag } from "../../i18n/language-tag.ts";
 import { invalidOption, reasonOf } from "../../lib/errors.ts";
 import { parseAction } from "./actions.ts";
+import { readAsset } from "./assets.ts";
 import type { PageAction, PageMessage } from "./protocol.ts";
 
 export interface DashboardOptions {
@@ -68,13 +69,13 @@ const LINES_MAX = 200;
 /** The limit of unread bytes for one browser. */
 const BACKLOG_BYTES_MAX = 4 * 1024 * 1024;
 
-/** The build writes the page's files to dist/dashboard. */
-const ASSETS = new URL(import.meta.url.endsWith(".ts") ? "../../../dist/dashboard/" : "./dashboard/", import.meta.url);
+const LESSONS_PATH = "/lessons.html";
 
 const PAGE: Readonly<Record<string, readonly [file: string, type: string]>> = {
   "/": ["page.html", "text/html"],
   "/page.css": ["page.css", "text/css"],
   "/page.js": ["page.js", "text/javascript"],
+  [LESSONS_PATH]: ["lessons.html", "text/html"],
 };
 
 const HEADERS = {
@@ -159,6 +160,8 @@ class DashboardServer implements Dashboard {
     if (status !== null) return void response.writeHead(status).end();
     const { method, url = "" } = request;
     const file = PAGE[url];
+    // A replay file has its script inline, and brings a stricter policy of its own.
+    if (url === LESSONS_PATH) response.setHeader("content-security-policy", "frame-ancestors 'none'");
     if (method === "GET" && file !== undefined) return sendFile(response, file);
     if (method === "GET" && url === "/labels") return this.#sendLabels(response);
     const [path, search] = url.split("?");
@@ -253,7 +256,7 @@ async function bodyOf(request: IncomingMessage, response: ServerResponse): Promi
 }
 
 function sendFile(response: ServerResponse, [file, type]: readonly [string, string]): void {
-  response.writeHead(200, { "content-type": `${type}; charset=utf-8` }).end(readFileSync(new URL(file, ASSETS)));
+  response.writeHead(200, { "content-type": `${type}; charset=utf-8` }).end(readAsset(file));
 }
 
 /** The time that this takes does not reveal where the strings differ. */

@@ -31,8 +31,9 @@ async function* election(tools: StoryTools): AsyncGenerator<Scene, void> {
   const { startMs, preVoteMs, candidateMs, wonMs, endMs } = moments;
   const size = tools.feed.history.nodesAt(wonMs).length;
   const values = { leader: first.leader, term: first.term, size, majority: majorityOf(size) };
-  yield replay(values, startMs, startMs);
-  yield replay(values, startMs, preVoteMs);
+  const quietMs = tools.feed.history.beforeFirstCampaign(moments);
+  yield replay(values, quietMs, quietMs);
+  yield replay(values, Math.max(quietMs, startMs), preVoteMs);
   yield replay(values, preVoteMs, candidateMs);
   yield replay(values, candidateMs, wonMs);
   yield replay(values, wonMs, endMs);

@@ -73,6 +73,8 @@ class Failed extends Error {
 }
 
 export interface PlayHandlers {
+  /** Called once the previous statement is done, before the wait until `statement` is due. */
+  onNext?(statement: Statement): void;
   /** Called before each statement, once the statement is due. */
   onStatement?(statement: Statement, atMs: number): void;
 }
@@ -149,6 +151,7 @@ class Play {
   async #performed(statement: Statement): Promise<Problem | null> {
     let problem: Problem | null = null;
     try {
+      this.#handlers.onNext?.(statement);
       await this.#awaitDue(statement);
       this.#handlers.onStatement?.(statement, this.#backend.nowMs);
       if (this.#backend.refresh !== undefined) await this.#backend.refresh();

@@ -7,6 +7,8 @@ import { runScenarioCommand } from "../commands.ts";
 
 const FILES: Readonly<Record<string, string>> = {
   "good.scenario": "# a story\ncluster of 3\nwait leader\ncrash leader\n",
+  "seeded.scenario": "cluster of 1, seed 9\nwait leader\n",
+  "other/seeded.scenario": "cluster of 1\nwait leader\n",
   "bad.scenario": "cluster of 3\ncrsh leader\n",
   "held.scenario": "cluster of 3\nwait leader\nhold RequestVote\n",
   "formed.scenario": "cluster of 3, formed by themselves\nwait leader\n",
@@ -47,6 +49,29 @@ describe("npm run simulate -- --scenario", () => {
     expect(out.join("")).toBe("good.scenario: passed; 2 statements, 1.2 s of virtual time, lease 450 ms\n");
     expect(errors).toEqual([]);
     expect(played).toMatchObject([{ seed: 7, scenario: { nodes: 3 } }]);
+  });
+
+  test.each([
+    [[], 9],
+    [["--seed", "1"], 1],
+  ])("with the options %j, plays a scenario that pins seed 9 with seed %i", async (options, seed) => {
+    const { run, played } = setup(["--scenario", "seeded.scenario", ...options]);
+    expect([await run(), played]).toMatchObject([0, [{ seed }]]);
+  });
+
+  test("--html writes the replays of all scenarios to one file, each under a name of its own", async () => {
+    const files = ["--scenario", "seeded.scenario", "--scenario", "other/seeded.scenario"];
+    const { run, out, written } = setup([...files, "--html", "out.html", "--json"]);
+    expect(await run()).toBe(0);
+    expect(JSON.parse(out.at(-1))).toMatchObject({ scenarios: 2, failures: 0, html: "out.html" });
+    const replays = JSON.parse(/id="replays">(.*?)<\/script>/.exec(written.get("out.html"))[1]);
+    expect(replays.map(({ name }) => name)).toEqual(["seeded", "seeded-2"]);
+  });
+
+  test("--html refuses to overwrite the scenario", async () => {
+    const { run, errors, written } = setup(["--scenario", "good.scenario", "--html", "./good.scenario"]);
+    expect([await run(), written.size]).toEqual([2, 0]);
+    expect(errors.join("")).toContain("--html would overwrite ./good.scenario");
   });
 
   test.each([

@@ -3,8 +3,6 @@
  * Each test has its own cluster and its own page.
  */
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { CHROMIUM, launchChromium } from "../../../scripts/chromium.mjs";
@@ -17,8 +15,8 @@ import { type OperatorChannel, openOperatorChannel } from "../../../src/lib/oper
 import { requestStatus } from "../../../src/lib/operations/operator/status.ts";
 import { Running } from "../../e2e/run-cluster.ts";
 import { storedRun, storedState } from "../../lib/operations/jobs/records.ts";
+import { expectAccessible } from "./accessibility.ts";
 
-const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 const MARKUP = '<img src=x onerror="document.title=1">';
 
 describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
@@ -101,14 +99,6 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await agreesWithApi();
     }
 
-    async function expectAccessible(on = page): Promise<void> {
-      await on.evaluate(`window.axe ?? (() => { ${AXE} })(); undefined`);
-      const faults = await on.evaluate(`axe.run({ resultTypes: ["violations"] }).then(({ violations }) => violations
-      .filter(({ impact }) => impact === "serious" || impact === "critical")
-      .flatMap(({ id, nodes }) => nodes.map(({ html, failureSummary }) => [id, html, failureSummary].join(" "))))`);
-      expect(faults).toEqual([]);
-    }
-
     /** Plays a story to its end. `check` is called at each step. */
     async function story(name: string, check: (step: number) => Promise<unknown>): Promise<void> {
       await click(name);
@@ -156,7 +146,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       );
       await click("Next message");
       await shows("#caption").toBe(captions.at(-2));
-      await expectAccessible();
+      await expectAccessible(page);
 
       await click("Earlier election");
       await shows("#why-title").toBe(`Why ${old} won term ${oldTerm}`);
@@ -210,7 +200,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       }
       await page.locator(onNode).click();
       await shows("#menu dd").toContain(`Follower|${(await status()).term}|`);
-      await expectAccessible();
+      await expectAccessible(page);
       await click("Crash");
       await hasEvent({ type: "nodeStopped", node });
       await shows(`${onNode} .role`).toBe("Down");
@@ -237,7 +227,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
         await shows(`[data-chart=${name}] figcaption`).toMatch(/mean \d/);
       await shows("[data-chart=commits] figcaption span").toMatch(/^[1-9]/);
       await count("#charts canvas").toBe(4);
-      await expectAccessible();
+      await expectAccessible(page);
       const { node: old } = lastEvent("leaderChange");
       await click("Split the network");
       await count(".link.cut").toBe(2);
@@ -259,7 +249,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await shows("#keys td").toMatch(/^cart\|full\|\d+$/);
       await shows("#store h3").toContain("264B of 1.0KB");
       await count("#store form:visible").toBe(0);
-      await expectAccessible();
+      await expectAccessible(page);
       await admin.deleteNamespace("shop");
       await count("#store select:visible").toBe(0);
       await count("#store form:visible").toBe(1);
@@ -277,7 +267,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await graft.locks.request(MARKUP, async ({ fencingToken }) => {
         await shows("#locks code, #locks li").toBe(`${MARKUP}|tester holds token ${fencingToken}`);
         await shows("#leases").toMatch(/tester[\d.]+ m?s \/ 7\.5 s/);
-        await expectAccessible();
+        await expectAccessible(page);
       });
       await tab("Events");
       await page.getByLabel("Command, such as help").fill("get <b>名</b>");
@@ -289,13 +279,18 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
     test("the story of the first election replays it", async () => {
       const { node } = cluster.events.find(({ type }: { type: string }) => type === "leaderChange");
       await story("First election", async (step) => {
-        if (step === 1) await count("#ring .leader").toBe(0);
+        if (step === 1) await shows("#ring .role").toMatch(/^(Starting\|)*Follower(\|Follower|\|Starting)*$/);
         if (step === 3) await shows(`#ring [data-node=${node}] .role`).toBe("Candidate");
         if (step !== 4) return;
         await shows("#ring .leader .id").toBe(node);
         await click("Show again");
         await shows("#replay-badge").toContain("Replay");
       });
+    });
+
+    test("the page links to the lessons, which its server serves", async () => {
+      const lessons = await open(new URL(await page.locator("#lessons-link").getAttribute("href"), cluster.url).href);
+      await shows("#step-position", lessons).toMatch(/^Step 1 of/);
     });
 
     test("the story of a crash elects another leader, and leaving a story heals its faults", async () => {
@@ -314,7 +309,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
     test("the story of a partition shows a divergent log and its repair", async () => {
       await story("Partition", async (step) => {
         if (step === 3) await shows("#logs .conflict small").toBe("p|q|r");
-        if (step === 3) await expectAccessible();
+        if (step === 3) await expectAccessible(page);
         if (step === 4) await count("#logs .conflict").toBe(0);
         if (step === 5) await shows("#keys td").toContain("demo/x|kept");
       });
@@ -401,7 +396,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await shows("#notices .alarm", other).toContain("告警：命名空间 default");
       await count("#summary.unhealthy").toBe(1);
       await shows("#schedules .bad", other).toMatch(/^失败\|记录已损坏\|已逾期 2 h/);
-      await expectAccessible();
+      await expectAccessible(page);
       await other.setViewportSize({ width: 360, height: 740 });
       await expect.poll(() => other.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
       await other.getByLabel("按名称或命名空间筛选").fill("-2996");
@@ -428,7 +423,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       }
       await shows("#lines").toContain("领导者");
       expect(await page.locator("#ring [data-kind]").count()).toBe(0);
-      await expectAccessible();
+      await expectAccessible(page);
     });
 
     test("the page says when its secret is wrong or its server is silent, and follows a new address", async () => {

@@ -7,6 +7,7 @@ import { DashboardHistory } from "../../../src/lab/dashboard/history.ts";
 import { columnsOf } from "../../../src/lab/dashboard/page/logs.ts";
 import { Model } from "../../../src/lab/dashboard/page/model.ts";
 import { Player } from "../../../src/lab/dashboard/page/player.ts";
+import { roleName } from "../../../src/lab/dashboard/page/ring-nodes.ts";
 import { ScreenSchedule } from "../../../src/lab/dashboard/page/schedule.ts";
 import { seconds } from "../../../src/lab/dashboard/page/text.ts";
 import { KEPT, type PageMessage, STORY_STEPS } from "../../../src/lab/dashboard/protocol.ts";
@@ -86,6 +87,18 @@ describe("the history", () => {
     const rolesAt = (atMs: number) => history.nodesAt(atMs).map((node) => (node.isDown ? "down" : node.view?.role));
     expect(rolesAt(999)).toEqual(["leader", "follower", "follower"]);
     expect(rolesAt(1001.5)).toEqual(["down", "candidate", "follower"]);
+  });
+
+  test("finds a moment before the first election at which each node is a follower or still starting", () => {
+    const { history } = modelOf([
+      ...["n1", "n2", "n3"].map((node) => ({ atMs: 0, node, status: "starting" }) as const),
+      { atMs: 90, node: "n2", view: view({ term: 0 }) },
+      { atMs: 95, node: "n2", view: view({ term: 0, role: "preCandidate" }) },
+      { atMs: 100, node: "n1", view: view({ term: 0 }) },
+      { atMs: 100.2, node: "n1", view: view({ term: 0, role: "preCandidate" }) },
+    ]);
+    const nodes = history.nodesAt(history.beforeFirstCampaign({ preVoteMs: 100.2 }));
+    expect(nodes.map((node) => roleName(node, false))).toEqual(["Starting", "Follower", "Starting"]);
   });
 
   test("keeps a pinned election and the last state of a dead node when it drops old records", () => {

@@ -10,6 +10,8 @@ export interface Layout {
   /** Nodes are drawn smaller when there are many. */
   readonly scale: number;
   readonly viewBox: string;
+  /** The upper left corner of the view box. */
+  readonly corner: Point;
 }
 
 export const NODE_RADIUS = 40;
@@ -34,7 +36,12 @@ export function layoutOf(ids: readonly string[], aspect: number): Layout {
     return [id, { x: Math.round(x), y: Math.round(y) }];
   });
   const viewBox = [-halfWidth, -halfHeight, 2 * halfWidth, 2 * halfHeight].map(Math.round).join(" ");
-  return { places: new Map(places), scale: Math.min(1, 8 / length), viewBox };
+  return {
+    places: new Map(places),
+    scale: Math.min(1, 8 / length),
+    viewBox,
+    corner: { x: -halfWidth, y: -halfHeight },
+  };
 }
 
 /** Returns the point at `share` of the way between the rims of two nodes, moved `aside` to the right of the way. */

@@ -39,19 +39,32 @@ function switchTheme(): void {
   set(root, { "data-theme": remembered("theme", isDark ? "light" : "dark") });
 }
 
-export function headerView({ model }: Context, stories: Element): View {
+export function switchesView(): HTMLElement {
   set(document.documentElement, { "data-theme": remembered("theme") });
-  const [name, leader, running] = [html("span", { id: "name" }, "graft"), html("b"), html("span")];
-  const summary = html("p", { id: "summary", role: "status" }, leader, running);
-  const readOnly = html("span", { class: "tag" }, label("header.readOnly"));
-  const switches = html(
+  return html(
     "div",
     { class: "buttons" },
     button({ id: "language" }, switchLanguage, label("header.language")),
     named(button({}, switchTheme, icon("theme")), "header.theme", "title"),
   );
+}
+
+export function headerView({ model }: Context, stories: Element): View {
+  const lessons = html("a", { id: "lessons-link", href: "lessons.html", target: "_blank" }, label("lesson.label"));
+  const [name, leader, running] = [html("span", { id: "name" }, "graft"), html("b"), html("span")];
+  const summary = html("p", { id: "summary", role: "status" }, leader, running);
+  const readOnly = html("span", { class: "tag" }, label("header.readOnly"));
   return {
-    element: html("header", {}, html("h1", {}, icon("logo"), name), summary, readOnly, stories, switches),
+    element: html(
+      "header",
+      {},
+      html("h1", {}, icon("logo"), name),
+      summary,
+      readOnly,
+      stories,
+      lessons,
+      switchesView(),
+    ),
     show() {
       const { about } = model;
       set(readOnly, { hidden: about?.takesCommands !== false });

@@ -1,13 +1,21 @@
 /** Shows the ends of all logs side by side, as in the figures of the Raft paper. */
 import type { PlainPageKey } from "../../../i18n/page-messages.ts";
-import type { NodeView } from "../../../lib/raft/ports/trace.ts";
+import type { EntryView, NodeView } from "../../../lib/raft/ports/trace.ts";
 import type { NodeAt } from "../history.ts";
-import type { Context, View } from "./context.ts";
-import { html, label, rebuild, termClass } from "./dom.ts";
-import { type Model, shownLeaderOf } from "./model.ts";
-import { roleName } from "./ring-nodes.ts";
+import type { View } from "./context.ts";
+import { html, label, rebuild, set, termClass } from "./dom.ts";
+import { shownLeaderOf } from "./model.ts";
+import { roleName, stateClass } from "./ring-nodes.ts";
 import { shownTermAt } from "./steps.ts";
 import { t } from "./text.ts";
+
+export interface LogsSource {
+  entry(index: number, term: number): EntryView | undefined;
+  isAttached(): boolean;
+  /** The highest index that any log will reach. The table ends with one empty column after it. */
+  lastIndex(): number;
+  hasSnapshots(): boolean;
+}
 
 const CELL_PX = 48;
 const HEADING_PX = 110;
@@ -41,7 +49,7 @@ interface Cell {
   readonly title?: string;
 }
 
-function cellOf(model: Model, view: NodeView | null, leader: NodeView | null, index: number | null): Cell {
+function cellOf(source: LogsSource, view: NodeView | null, leader: NodeView | null, index: number | null): Cell {
   if (index === null) return { classes: "gap" };
   if (view?.isPartial) return { classes: "unknown" };
   if (view === null || index > view.last) return { classes: "empty" };
@@ -52,7 +60,7 @@ function cellOf(model: Model, view: NodeView | null, leader: NodeView | null, in
   // Beyond the leader's log, an entry of an older term can never be committed either.
   const leaderTerm = leader === null ? null : index > leader.last ? leader.term : shownTermAt(leader, index);
   const isConflict = leaderTerm !== null && leaderTerm !== term && view.term <= (leader?.term ?? 0);
-  const entry = model.entry(index, term);
+  const entry = source.entry(index, term);
   const kind = entry === undefined ? "" : t(`entry.${entry.kind}`);
   const facts = [t("logs.entry", { index, term }), `${kind} ${entry?.name ?? ""}`.trim(), t(`logs.${state}`)];
   return {
@@ -71,10 +79,11 @@ const cellElement = ({ classes, term, text = "", title }: Cell): HTMLElement =>
     term !== undefined && html("small", {}, text),
   );
 
-export function logsView({ model }: Context): View {
+export function logsView(source: LogsSource): View {
   const table = html("table", { id: "logs" });
   const sample = (classes: string, key: PlainPageKey) =>
     html("li", {}, html("i", { class: `entry ${classes}` }), label(key));
+  const snapshotSample = sample("snapshot", "logs.snapshot");
   const legend = html(
     "ul",
     { class: "legend" },
@@ -82,7 +91,7 @@ export function logsView({ model }: Context): View {
     sample("term-1 committed", "logs.committed"),
     sample("term-1 applied", "logs.applied"),
     sample("term-1 uncommitted conflict", "logs.conflict"),
-    sample("snapshot", "logs.snapshot"),
+    snapshotSample,
     html("li", {}, label("logs.term")),
   );
   const element = html("div", {}, table, legend);
@@ -93,22 +102,23 @@ export function logsView({ model }: Context): View {
 
   const headingOf = (node: NodeAt) => ({
     id: node.id,
-    role: roleName(node, model.about?.isAttached === true),
+    role: roleName(node, source.isAttached()),
     commit: node.view === null || node.view.isPartial ? "" : t("logs.position", { commit: node.view.commit }),
-    classes: node.isDown ? "down" : (node.view?.role ?? ""),
+    classes: stateClass(node),
   });
 
   return {
     element,
     show({ nodes }) {
+      set(snapshotSample, { hidden: !source.hasSnapshots() });
       const leader = shownLeaderOf(nodes)?.view ?? null;
       const columns = columnsOf(
         nodes.flatMap(({ view }) => view ?? []),
-        count,
+        Math.min(count, source.lastIndex() + 1),
       );
       const rows = nodes.map((node) => ({
         ...headingOf(node),
-        cells: columns.map((index) => cellOf(model, node.view, leader, index)),
+        cells: columns.map((index) => cellOf(source, node.view, leader, index)),
       }));
       rebuild(table, [columns, rows], () => [
         html(

@@ -95,7 +95,7 @@ export class Model {
   }
 
   faultsAt(atMs: number): FaultMark[] {
-    return this.faults.filter(({ fromMs, untilMs }) => fromMs <= atMs && (untilMs === null || atMs < untilMs));
+    return this.faults.filter((fault) => isActiveAt(fault, atMs));
   }
 
   #setFault(mark: FaultMark): void {
@@ -110,6 +110,9 @@ export class Model {
     this.history.prune(this.#serverMs - RECENT_MS, pinned, RECORDS_MAX);
   }
 }
+
+export const isActiveAt = ({ fromMs, untilMs }: FaultMark, atMs: number): boolean =>
+  fromMs <= atMs && (untilMs === null || atMs < untilMs);
 
 /** Returns the state of the link from one node to another. */
 export function linkState(faults: readonly FaultMark[], from: string, to: string): LinkState {

@@ -9,7 +9,13 @@ import { logsView } from "./logs.ts";
 import { storeView } from "./store.ts";
 
 const VIEWS: Readonly<Record<PanelName, (context: Context) => View>> = {
-  logs: logsView,
+  logs: ({ model }) =>
+    logsView({
+      entry: (index, term) => model.entry(index, term),
+      isAttached: () => model.about?.isAttached === true,
+      lastIndex: () => Number.POSITIVE_INFINITY,
+      hasSnapshots: () => true,
+    }),
   store: storeView,
   charts: chartsView,
   events: eventsView,

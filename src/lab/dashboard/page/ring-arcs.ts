@@ -1,13 +1,13 @@
 /** Draws an arc around each node, for what is left of its election timer or, on the leader, of its lease. */
 import { KeyedChildren, set, svg } from "./dom.ts";
 import { ARC_RADIUS, type Layout, translate } from "./geometry.ts";
-import type { Model, Moment } from "./model.ts";
+import type { Moment } from "./model.ts";
 import { timeLeftMs } from "./ring-nodes.ts";
 
 /** In the live view an arc moves by this share of the way in each frame, because every heartbeat draws a new timeout. */
 const EASING = 0.4;
 
-export function ringArcs(model: Model) {
+export function ringArcs(timeoutMaxMs: () => number | undefined) {
   const element = svg("g");
   const children = new KeyedChildren(element, () => ({
     element: svg("circle", { r: ARC_RADIUS, pathLength: 100 }),
@@ -21,7 +21,7 @@ export function ringArcs(model: Model) {
         const place = places.get(node.id);
         if (place === undefined) return;
         const isLease = node.view?.role === "leader";
-        const fullMs = (isLease ? node.view.fullLeaseMs : model.about?.electionTimeoutMaxMs) || 1;
+        const fullMs = (isLease ? node.view.fullLeaseMs : timeoutMaxMs()) || 1;
         const share = Math.min(1, (timeLeftMs(node, atMs) ?? 0) / fullMs);
         drawn.share = isLive && !isStill && share > 0 ? drawn.share + (share - drawn.share) * EASING : share;
         set(drawn.element, {

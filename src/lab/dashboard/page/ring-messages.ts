@@ -1,14 +1,13 @@
 /** Draws the messages on their way. Each family has a shape of its own, so colour is never the only difference. */
-import type { MessageKind, MessageView } from "../../../lib/raft/ports/trace.ts";
+import type { TransitMessage } from "../replay/format.ts";
 import { KeyedChildren, rebuild, set, svg } from "./dom.ts";
 import { ARC_RADIUS, between, type Layout, translate } from "./geometry.ts";
-import type { Player } from "./player.ts";
 import { entriesOf } from "./steps.ts";
 import { t } from "./text.ts";
 
-type Family = "heartbeat" | "vote" | "append" | "snapshot";
+type Family = "heartbeat" | "vote" | "append" | "snapshot" | "client";
 
-const FAMILIES: Readonly<Record<MessageKind, Family>> = {
+const FAMILIES: Readonly<Record<TransitMessage["kind"], Family>> = {
   preVoteRequest: "vote",
   preVoteResponse: "vote",
   voteRequest: "vote",
@@ -23,6 +22,7 @@ const FAMILIES: Readonly<Record<MessageKind, Family>> = {
   appendRefusal: "append",
   installSnapshot: "snapshot",
   snapshotAck: "snapshot",
+  write: "client",
 };
 
 const SHAPES: Readonly<Record<Family, string>> = {
@@ -30,9 +30,10 @@ const SHAPES: Readonly<Record<Family, string>> = {
   vote: "M0-11l11 11-11 11-11-11z",
   append: "M-8-8h16v16h-16z",
   snapshot: "M-6-11h12l6 11-6 11h-12l-6-11z",
+  client: "M0-10l10 18h-20z",
 };
 
-export function messageShape({ kind, ok }: Pick<MessageView, "kind" | "ok">): SVGGElement {
+export function messageShape({ kind, ok }: Pick<TransitMessage, "kind" | "ok">): SVGGElement {
   const family = FAMILIES[kind];
   const isHollow = ok !== undefined || kind === "preVoteRequest" || kind === "heartbeatAck";
   const shape = svg("g", { class: `message ${family}${isHollow ? " hollow" : ""}` });
@@ -41,8 +42,9 @@ export function messageShape({ kind, ok }: Pick<MessageView, "kind" | "ok">): SV
   return shape;
 }
 
-function labelOf(message: MessageView): string {
+export function messageLabel(message: TransitMessage): string {
   const { kind, ok, index, count } = message;
+  if (kind === "write") return message.text ?? "";
   if (kind === "preVoteRequest") return t("message.preVote");
   if (kind === "voteRequest") return t("message.vote");
   if (kind === "installSnapshot") return t("message.snapshot");
@@ -54,33 +56,45 @@ function labelOf(message: MessageView): string {
 
 /** Messages keep to the right of their link, so that a request and a reply do not overlap. */
 const ASIDE = 9;
+const LABEL_HEIGHT = 11;
 
-export function ringMessages(player: Player) {
+export interface DrawnMessage {
+  readonly key: string;
+  readonly message: TransitMessage;
+  /** The part of its way that the message has gone. */
+  readonly share: number;
+  readonly label: string;
+  readonly opacity: number;
+  readonly isHeld: boolean;
+}
+
+export function ringMessages() {
   const element = svg("g", { class: "flights" });
   const children = new KeyedChildren(element, () => ({ element: svg("g") }));
 
-  function animate({ places, scale }: Layout, isLive: boolean, isHidden: boolean): void {
-    const flights = isHidden ? [] : player.flights();
+  function draw({ places, scale }: Layout, messages: readonly DrawnMessage[]): void {
     children.update(
-      flights.map(
-        (flight) => [`${flight.message.kind} ${flight.message.from} ${flight.to} ${flight.start}`, flight] as const,
-      ),
-      (drawn, { message, to, progress, isLost }) => {
-        const [start, end] = [places.get(message.from), places.get(to)];
+      messages.map((one) => [one.key, one] as const),
+      (drawn, { message, share, label, opacity, isHeld }) => {
+        const [start, end] = [places.get(message.from), places.get(message.to)];
         if (start === undefined || end === undefined) return;
-        const share = isLost ? Math.min(progress, 0.42) : progress;
         const place = between(start, end, share, (ARC_RADIUS + 14) * scale, ASIDE * scale);
-        // Beside a node, a label would cover the node and the labels of other messages.
-        const text = isLive || isLost || Math.abs(progress - 0.5) > 0.35 ? "" : labelOf(message);
-        rebuild(drawn.element, text, () => [messageShape(message), text !== "" && svg("text", { y: -16 }, text)]);
+        // The label lies on the side that is away from the sender, which it would cover otherwise.
+        const gap = isHeld ? 23 : 16;
+        const labelY = end.y > start.y ? gap + LABEL_HEIGHT : -gap;
+        rebuild(drawn.element, [message.kind, message.ok, label, labelY], () => [
+          isHeld && svg("circle", { class: "held-mark", r: 17 }),
+          messageShape(message),
+          label !== "" && svg("text", { y: labelY }, label),
+        ]);
         set(drawn.element, {
           "data-kind": message.kind,
           transform: `${translate(place)} scale(${Math.max(scale, 0.5)})`,
-          opacity: isLost ? Math.min(0.7, 1.4 * (1 - progress)).toFixed(1) : null,
+          opacity: opacity < 1 ? opacity.toFixed(1) : null,
         });
       },
     );
   }
 
-  return { element, animate };
+  return { element, draw };
 }

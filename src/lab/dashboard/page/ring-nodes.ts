@@ -1,7 +1,6 @@
 /** Draws the nodes of the ring: role, term, vote and faults. */
 import type { NodeAt } from "../history.ts";
 import type { FaultMark } from "../protocol.ts";
-import type { Context } from "./context.ts";
 import { KeyedChildren, set, setText, svg, termClass } from "./dom.ts";
 import { ARC_RADIUS, type Layout, NODE_RADIUS, translate } from "./geometry.ts";
 import type { Moment } from "./model.ts";
@@ -11,10 +10,14 @@ import { t } from "./text.ts";
 const ID_LENGTH_FITTING = 5;
 const ID_LENGTH_MAX = 11;
 
-export function roleName({ isDown, view }: NodeAt, isAttached: boolean): string {
+export function roleName({ isDown, isStarting, view }: NodeAt, isAttached: boolean): string {
+  if (isStarting) return t("role.starting");
   if (isDown || view === null) return t(isAttached ? "role.silent" : "role.stopped");
   return t(view.role === "follower" && !view.isVoter ? "role.learner" : `role.${view.role}`);
 }
+
+export const stateClass = ({ isDown, isStarting, view }: NodeAt): string =>
+  isStarting ? "starting" : isDown ? "down" : (view?.role ?? "");
 
 /** Returns what is left at `atMs` of the node's lease if it leads, or else of its election timer. */
 export function timeLeftMs({ view, viewAtMs, isDown }: NodeAt, atMs: number): number | null {
@@ -25,6 +28,7 @@ export function timeLeftMs({ view, viewAtMs, isDown }: NodeAt, atMs: number): nu
 function faultName({ id, view, isDown }: NodeAt, faults: readonly FaultMark[]): string | null {
   const kind = faults.find(({ nodes }) => nodes.includes(id))?.kind;
   if (isDown) return null;
+  if (kind === "suspend") return t("fault.pause");
   if (kind === "pause" || kind === "isolate" || kind === "disk") return t(`fault.${kind}`);
   if (kind === "disconnect" || view?.connected === false) return t("fault.disconnect");
   return kind === undefined ? null : t("fault.other");
@@ -41,12 +45,12 @@ function detailOf(node: NodeAt, { nodes, atMs }: Moment): string {
   return view.votedFor === null ? "" : t("ring.votedFor", { node: view.votedFor });
 }
 
-function createNode(id: string) {
+function createNode(id: string, hasMenu: boolean) {
   const shownId = id.length > ID_LENGTH_MAX ? `…${id.slice(1 - ID_LENGTH_MAX)}` : id;
   const [term, role, detail] = [svg("text", { class: "term", y: 24 }), svg("text", { class: "role" }), svg("text")];
   const element = svg(
     "g",
-    { role: "button", tabindex: 0, "aria-haspopup": "dialog", "data-node": id },
+    { "data-node": id, ...(hasMenu && { role: "button", tabindex: 0, "aria-haspopup": "dialog" }) },
     svg("circle", { class: "halo", r: ARC_RADIUS + 9 }),
     svg("circle", { class: "track", r: ARC_RADIUS }),
     svg("circle", { class: "disc", r: NODE_RADIUS }),
@@ -59,27 +63,27 @@ function createNode(id: string) {
   return { element, term, role, detail };
 }
 
-export function ringNodes({ model, player }: Context) {
-  const element = svg("g");
-  const children = new KeyedChildren(element, createNode);
+interface NodeOptions {
+  /** The node that the current message or event concerns. */
+  readonly active: string | null;
+  readonly isAttached: boolean;
+}
 
-  function show(moment: Moment, { places, scale }: Layout): void {
-    const active = player.step?.node;
+export function ringNodes({ hasMenu }: { readonly hasMenu: boolean }) {
+  const element = svg("g");
+  const children = new KeyedChildren(element, (id) => createNode(id, hasMenu));
+
+  function show(moment: Moment, { places, scale }: Layout, { active, isAttached }: NodeOptions): void {
     children.update(
       moment.nodes.map((node) => [node.id, node] as const),
       (drawn, node) => {
-        const { id, view, isDown } = node;
+        const { id, view } = node;
         const place = places.get(id) ?? { x: 0, y: 0 };
-        const role = roleName(node, model.about?.isAttached === true);
+        const role = roleName(node, isAttached);
         const fault = faultName(node, moment.faults);
         const detail = fault ?? detailOf(node, moment);
         const term = view === null ? "" : t("ring.term", { term: view.term });
-        const states = [
-          isDown ? "down" : view?.role,
-          termClass(view?.term ?? 0),
-          fault && "faulty",
-          id === active && "active",
-        ];
+        const states = [stateClass(node), termClass(view?.term ?? 0), fault && "faulty", id === active && "active"];
         set(drawn.element, {
           class: ["node", ...states].filter(Boolean).join(" "),
           transform: `${translate(place)} scale(${scale})`,

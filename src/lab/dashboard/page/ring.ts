@@ -5,35 +5,52 @@ import { layoutOf } from "./geometry.ts";
 import { menuView } from "./menu.ts";
 import type { Moment } from "./model.ts";
 import { ringArcs } from "./ring-arcs.ts";
+import { arcSample, legendItem } from "./ring-legend.ts";
 import { ringLinks } from "./ring-links.ts";
-import { messageShape, ringMessages } from "./ring-messages.ts";
+import { type DrawnMessage, messageLabel, messageShape, ringMessages } from "./ring-messages.ts";
 import { ringNodes } from "./ring-nodes.ts";
+import type { MessageFlight } from "./schedule.ts";
 import { seconds, t } from "./text.ts";
 
 /** While the cluster is traced, every running node has a record within this time. */
 const RECORDED_WITHIN_MS = 1500;
 
 function legend(): HTMLElement {
-  const item = (shape: SVGElement, text: Text) =>
-    html("li", {}, svg("svg", { viewBox: "-13 -13 26 26", "aria-hidden": "true" }, shape), text);
-  const arc = (name: string) => svg("path", { class: name, d: "M0-9a9 9 0 11-9 9" });
   return html(
     "ul",
     { class: "legend" },
-    item(arc("timer-arc"), label("node.timer")),
-    item(arc("lease-arc"), label("node.lease")),
-    item(messageShape({ kind: "heartbeat" }), label("legend.heartbeat")),
-    item(messageShape({ kind: "voteRequest" }), label("legend.vote")),
-    item(messageShape({ kind: "appendEntries" }), label("legend.append")),
-    item(messageShape({ kind: "installSnapshot" }), label("legend.snapshot")),
-    item(messageShape({ kind: "appendAck", ok: true }), label("legend.reply")),
+    legendItem(arcSample("timer-arc"), label("node.timer")),
+    legendItem(arcSample("lease-arc"), label("node.lease")),
+    legendItem(messageShape({ kind: "heartbeat" }), label("legend.heartbeat")),
+    legendItem(messageShape({ kind: "voteRequest" }), label("legend.vote")),
+    legendItem(messageShape({ kind: "appendEntries" }), label("legend.append")),
+    legendItem(messageShape({ kind: "installSnapshot" }), label("legend.snapshot")),
+    legendItem(messageShape({ kind: "appendAck", ok: true }), label("legend.reply")),
   );
+}
+
+function drawnFlight(flight: MessageFlight & { readonly progress: number }, isLive: boolean): DrawnMessage {
+  const { to, start, progress, isLost } = flight;
+  const message = { ...flight.message, to };
+  // Beside a node, a label would cover the node and the labels of other messages.
+  const hasLabel = !isLive && !isLost && Math.abs(progress - 0.5) <= 0.35;
+  return {
+    key: `${message.kind} ${message.from} ${to} ${start}`,
+    message,
+    share: isLost ? Math.min(progress, 0.42) : progress,
+    label: hasLabel ? messageLabel(message) : "",
+    opacity: isLost ? Math.min(0.7, 1.4 * (1 - progress)) : 1,
+    isHeld: false,
+  };
 }
 
 export function ringView(context: Context): View & { animate(moment: Moment, isStill: boolean): void } {
   const { model, player } = context;
-  const [links, nodes, messages, menu] = [ringLinks(), ringNodes(context), ringMessages(player), menuView(context)];
-  const arcs = ringArcs(model);
+  const links = ringLinks();
+  const nodes = ringNodes({ hasMenu: true });
+  const messages = ringMessages();
+  const menu = menuView(context);
+  const arcs = ringArcs(() => model.about?.electionTimeoutMaxMs);
   const drawing = named(svg("svg", { role: "group" }, links.element, nodes.element), "ring.label");
   // The moving parts have a layer of their own, so that a frame does not paint the nodes and their text again.
   const motion = svg("svg", { class: "motion", "aria-hidden": "true" }, arcs.element, messages.element);
@@ -69,7 +86,7 @@ export function ringView(context: Context): View & { animate(moment: Moment, isS
       const takesCommands = model.about?.takesCommands === true;
       const isRecorded = isLive || model.history.between(atMs - RECORDED_WITHIN_MS, atMs).length > 0;
       links.show(moment, layout, takesCommands);
-      nodes.show(moment, layout);
+      nodes.show(moment, layout, { active: player.step?.node ?? null, isAttached: model.about?.isAttached === true });
       menu.show(moment);
       set(stage, { class: isRecorded ? null : "unknown" });
       setText(set(badge, { hidden: isLive }), isLive ? "" : t("player.replay", { time: seconds(atMs) }));
@@ -79,7 +96,11 @@ export function ringView(context: Context): View & { animate(moment: Moment, isS
     },
     animate(moment, isStill) {
       arcs.animate(moment, layout, isStill);
-      messages.animate(layout, moment.isLive, isStill && moment.isLive);
+      const flights = isStill && moment.isLive ? [] : player.flights();
+      messages.draw(
+        layout,
+        flights.map((flight) => drawnFlight(flight, moment.isLive)),
+      );
     },
   };
 }

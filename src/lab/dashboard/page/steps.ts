@@ -6,13 +6,13 @@ import { t } from "./text.ts";
 export const isHeartbeat = ({ kind }: MessageView): boolean => kind === "heartbeat" || kind === "heartbeatAck";
 
 /** Names the entries in an AppendEntries. */
-export const entriesOf = ({ index, count = 0 }: MessageView): string =>
+export const entriesOf = ({ index, count = 0 }: Pick<MessageView, "index" | "count">): string =>
   t(count === 1 ? "message.entry" : "message.entries", { first: index + 1, last: index + count });
 
 /** Returns null if the record is not a step. A heartbeat that changes nothing is a step only `withHeartbeats`. */
 export function describeStep(history: DashboardHistory, record: TraceRecord, withHeartbeats: boolean): string | null {
   const { node, status, received, view, isKey } = record;
-  if (status !== undefined) return isKey ? t(`step.${status}`, { node }) : null;
+  if (status !== undefined) return isKey && status !== "starting" ? t(`step.${status}`, { node }) : null;
   if (view === undefined || (received === undefined && !isKey)) return null;
   const change = changeOf(node, history.viewBefore(record), view);
   if (received === undefined) return change;

@@ -26,7 +26,7 @@ import { ObservedStore, observedCodec, observedStorage } from "./observers.ts";
 import type { Trace } from "./trace.ts";
 
 /** Watches every step of every node. `name` is the name of a process, which two processes with one `id` do not share. */
-export interface NodeObserver {
+export interface InstanceObserver {
   /** Called for each instance before its first step. */
   nodeStarted(name: string, id: string, viewer: Viewer): StepTracer;
   nodeEnded(name: string): void;
@@ -48,7 +48,7 @@ export interface SharedEnvironment {
   readonly cpuFactor?: number;
   /** Whether a node also runs all that only observes it, as a real node does. This makes a run slower. */
   readonly hasDiagnostics?: boolean;
-  readonly observer?: NodeObserver | undefined;
+  readonly observer?: InstanceObserver | undefined;
 }
 
 export interface NodeInstance {

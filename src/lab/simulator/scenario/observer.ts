@@ -2,9 +2,9 @@
 import type { Message } from "../../../lib/raft/core/message.ts";
 import type { Fault } from "../../faults/fault.ts";
 import type { ScenarioAnswer, ScenarioRequest } from "../../scenario/backend.ts";
-import type { NodeObserver } from "../environment/instance.ts";
+import type { InstanceObserver } from "../environment/instance.ts";
 
-export interface ScenarioObserver extends NodeObserver {
+export interface ScenarioObserver extends InstanceObserver {
   /** Called before the first node starts. `nowMs` returns the virtual time. */
   begin(nowMs: () => number): void;
   /** Called just before the fault is injected. */

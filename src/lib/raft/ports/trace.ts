@@ -131,7 +131,7 @@ export interface TraceRecord {
   readonly sent?: MessageView;
   readonly received?: MessageView;
   /** The node does not run from this moment until its next record. */
-  readonly status?: "down" | "removed";
+  readonly status?: "starting" | "down" | "removed";
   /** The record changes more than timers and indexes. Such records are never sampled away. */
   readonly isKey?: true;
 }

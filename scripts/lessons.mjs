@@ -1,0 +1,22 @@
+// Makes the page of the lessons with the command that has just been built, so that it replays the core of this build.
+import { spawnSync } from "node:child_process";
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { ROOT, withScratchFolder } from "./project.mjs";
+
+/** The files of examples/lessons, in the order in which a student should take them. */
+export const LESSONS = ["election", "write", "split-vote", "partition", "figure-8"];
+
+/** The page's path in dist/. */
+export const LESSONS_PAGE = join("dashboard", "lessons.html");
+
+/** A lesson that fails is replayed up to its failure, because a student may have broken a rule on purpose. A test plays each lesson too. */
+export const lessonsPage = () =>
+  withScratchFolder((folder) => {
+    const page = join(folder, "lessons.html");
+    const scenarios = LESSONS.flatMap((name) => ["--scenario", `examples/lessons/${name}.scenario`]);
+    const command = ["dist/simulate.js", ...scenarios, "--html", page, "--lang", "en"];
+    spawnSync(process.execPath, command, { cwd: ROOT, stdio: ["ignore", "ignore", "inherit"] });
+    if (!existsSync(page)) throw new Error("graft simulate did not write the page of the lessons.");
+    return readFileSync(page, "utf8");
+  });

@@ -1,0 +1,67 @@
+/** The card with the current step's caption, and the controls that move between the steps. */
+import { button, html, icon, label, named, set, setText } from "../dom.ts";
+import { language, t } from "../text.ts";
+import type { MessageChoice } from "./step-schedule.ts";
+import type { ReplayView, Stepper } from "./stepper.ts";
+
+export function captionView(stepper: Stepper, timeline: Element): ReplayView {
+  const position = html("h2", { id: "step-position" });
+  const text = html("p", { id: "step-caption", "aria-live": "polite" });
+  const ending = html("pre", { id: "step-ending", tabindex: 0 });
+  const previous = button(
+    { id: "previous", "aria-keyshortcuts": "ArrowLeft" },
+    () => stepper.previous(),
+    icon("left"),
+    label("replay.previous"),
+  );
+  const again = button({ id: "again" }, () => stepper.goTo(stepper.index), label("story.again"));
+  const nextLabel = html("span");
+  const next = button(
+    { id: "next", class: "primary", "aria-keyshortcuts": "ArrowRight" },
+    () => stepper.next(),
+    nextLabel,
+    icon("right"),
+  );
+  const element = html(
+    "section",
+    { id: "step", class: "card", "aria-labelledby": "step-position" },
+    html("div", { class: "card-head" }, position, html("span", { class: "note keys" }, label("replay.keys"))),
+    html("div", { class: "texts" }, text, ending),
+    timeline,
+    html("div", { class: "buttons" }, previous, again, next),
+  );
+
+  return {
+    element,
+    show({ played }) {
+      const { index, isAtLastStep, nextReplay } = stepper;
+      const { steps, failure, isCutShort } = stepper.run.replay;
+      const endings = isAtLastStep ? [isCutShort && t("replay.cutShort"), failure?.[language]].filter(Boolean) : [];
+      const isLeavingReplay = isAtLastStep && nextReplay !== undefined;
+      set(element, { "data-resting": played === 1 });
+      setText(position, t("story.step", { step: index + 1, count: steps.length }));
+      setText(text, steps[index]?.caption?.[language] ?? t("replay.noCaption"));
+      setText(set(ending, { hidden: endings.length === 0 }), endings.join("\n"));
+      setText(nextLabel, isLeavingReplay ? t("replay.next", { title: nextReplay.title[language] }) : t("story.next"));
+      set(previous, { "aria-disabled": String(index === 0) });
+      set(next, { "aria-disabled": String(isAtLastStep && !isLeavingReplay) });
+    },
+  };
+}
+
+/** The checkboxes for the messages that are hidden at first. */
+export function messageChoiceView(stepper: Stepper): Element {
+  const checkbox = (name: keyof MessageChoice, text: Text): HTMLElement => {
+    const input = html("input", { type: "checkbox", autocomplete: "off" });
+    input.addEventListener("change", () => stepper.choose({ [name]: input.checked }));
+    return html("label", {}, input, text);
+  };
+  const element = html(
+    "div",
+    { id: "choices", role: "group" },
+    html("span", {}, label("replay.alsoShow")),
+    checkbox("withPreVotes", label("replay.preVotes")),
+    checkbox("withHeartbeats", label("replay.heartbeats")),
+  );
+  return named(element, "replay.alsoShow");
+}

@@ -1,0 +1,95 @@
+/**
+ * The page of a replay file. It shows the ring, the logs and the caption of one step of a simulated scenario, and makes
+ * no request. The fragment of its address names the replay and the step, as in `#figure-8/3`.
+ */
+import { REPLAYS_ELEMENT, type ScenarioReplay } from "../../replay/format.ts";
+import { html, icon, named, rebuild, set, setText } from "../dom.ts";
+import { chooseLanguage, switchesView } from "../header.ts";
+import { logsView } from "../logs.ts";
+import { language } from "../text.ts";
+import { captionView, messageChoiceView } from "./caption.ts";
+import { replayRingView } from "./ring.ts";
+import { Stepper } from "./stepper.ts";
+import { stepTimelineView } from "./timeline.ts";
+
+const stepper = new Stepper(JSON.parse(document.getElementById(REPLAYS_ELEMENT)?.textContent ?? ""));
+const title = html("span");
+const list = named(html("nav", { id: "lessons", hidden: stepper.replays.length === 1 }), "lesson.label");
+const ring = replayRingView(stepper);
+const timeline = stepTimelineView(stepper);
+const caption = captionView(stepper, timeline.element);
+const logs = logsView({
+  entry: (index, term) => stepper.run.entry(index, term),
+  isAttached: () => false,
+  lastIndex: () => stepper.run.lastIndex,
+  hasSnapshots: () => stepper.run.hasSnapshots,
+});
+
+const fragmentOf = ({ name }: ScenarioReplay, index = 0): string =>
+  `#${encodeURIComponent(name)}${index === 0 ? "" : `/${index + 1}`}`;
+
+function followAddress(): void {
+  const [fragment, step] = location.hash.split("/");
+  const replay = stepper.replays.find((one) => fragmentOf(one) === fragment);
+  stepper.goTo(Number.parseInt(step ?? "", 10) - 1 || 0, replay ?? stepper.replays[0]);
+}
+
+function showHeader(): void {
+  const { replay } = stepper.run;
+  const fragment = fragmentOf(replay, stepper.index);
+  if (location.hash !== fragment) history.replaceState(null, "", fragment);
+  setText(title, replay.title[language]);
+  document.title = `${replay.title[language]} · graft-ts`;
+  rebuild(list, null, () => stepper.replays.map((one) => html("a", { href: fragmentOf(one) }, one.title[language])));
+  for (const [at, link] of [...list.children].entries())
+    set(link, { "aria-current": stepper.replays[at] === replay && "page" });
+}
+
+let frameRequest = 0;
+
+/** Draws frames until the step rests. */
+function draw(): void {
+  cancelAnimationFrame(frameRequest);
+  const frame = stepper.frame();
+  for (const view of [caption, timeline]) view.show(frame);
+  logs.show(frame.moment);
+  ring.show(frame);
+  if (frame.played < 1) frameRequest = requestAnimationFrame(draw);
+}
+
+function update(): void {
+  showHeader();
+  draw();
+}
+
+const KEYS: Readonly<Record<string, () => void>> = {
+  ArrowRight: () => stepper.next(),
+  ArrowLeft: () => stepper.previous(),
+  Home: () => stepper.goTo(0),
+  End: () => stepper.goTo(Number.POSITIVE_INFINITY),
+};
+
+addEventListener("keydown", (event) => {
+  const act = KEYS[event.key];
+  if (act === undefined || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
+  event.preventDefault();
+  act();
+  update();
+});
+addEventListener("hashchange", () => {
+  followAddress();
+  update();
+});
+for (const type of ["click", "change"]) addEventListener(type, update);
+
+chooseLanguage(document.documentElement.lang);
+const logsCard = html("section", { id: "logs-card", class: "card" }, logs.element, messageChoiceView(stepper));
+document.body.append(
+  html("header", {}, html("h1", {}, icon("logo"), title), list, switchesView()),
+  html("main", {}, ring.element, logsCard, caption.element),
+);
+followAddress();
+update();
+// The ring and the logs fit their drawing to their size.
+const resizing = new ResizeObserver(() => requestAnimationFrame(draw));
+for (const element of [ring.element, logsCard]) resizing.observe(element);

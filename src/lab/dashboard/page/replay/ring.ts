@@ -1,0 +1,98 @@
+/** The ring of a replay: the dashboard's nodes, links and messages, with the client and the messages that are held. */
+import { CLIENT_END, type TransitMessage } from "../../replay/format.ts";
+import { html, named, rebuild, set, svg } from "../dom.ts";
+import { layoutOf } from "../geometry.ts";
+import { ringArcs } from "../ring-arcs.ts";
+import { arcSample, legendItem } from "../ring-legend.ts";
+import { ringLinks } from "../ring-links.ts";
+import { type DrawnMessage, messageLabel, messageShape, ringMessages } from "../ring-messages.ts";
+import { ringNodes } from "../ring-nodes.ts";
+import { t } from "../text.ts";
+import { clientBox, clientPlace } from "./client.ts";
+import type { RecordedRun } from "./run.ts";
+import type { PlacedMessage } from "./step-schedule.ts";
+import type { ReplayView, Stepper } from "./stepper.ts";
+
+const isWaiting = ({ state }: PlacedMessage): boolean => state === "held" || state === "resting";
+
+function drawnMessage(placed: PlacedMessage): DrawnMessage {
+  const { id, message, share, state, progress } = placed;
+  // Beside a node, a label would cover the node and the labels of other messages.
+  const hasLabel = isWaiting(placed) || (state === "moving" && Math.abs(share - 0.5) < 0.35);
+  return {
+    key: String(id),
+    message,
+    share,
+    label: hasLabel ? messageLabel(message) : "",
+    opacity: state === "lost" ? Math.min(0.7, 1.4 * (1 - progress)) : 1,
+    isHeld: state === "held",
+  };
+}
+
+/** The messages that wait on one link would cover each other, so the oldest stands for all. It counts those that differ. */
+function drawnQueue(oldest: DrawnMessage, queue: readonly DrawnMessage[]): DrawnMessage {
+  const first = queue.find(({ label }) => label !== "") ?? oldest;
+  const more = new Set(queue.map(({ label }) => label).filter(Boolean)).size - 1;
+  if (first.message.kind === "heartbeat") return { ...first, label: t("message.heartbeat") };
+  return more > 0 ? { ...first, label: `${first.label} +${more}` } : first;
+}
+
+function drawnMessages(messages: readonly PlacedMessage[]): DrawnMessage[] {
+  const queues = new Map<string, [DrawnMessage, ...DrawnMessage[]]>();
+  for (const waiting of messages.filter(isWaiting).map(drawnMessage)) {
+    const link = `${waiting.message.from} ${waiting.message.to}`;
+    const queue = queues.get(link);
+    if (queue === undefined) queues.set(link, [waiting]);
+    else queue.push(waiting);
+  }
+  const moving = messages.filter((placed) => !isWaiting(placed)).map(drawnMessage);
+  return [...[...queues.values()].map((queue) => drawnQueue(queue[0], queue)), ...moving];
+}
+
+/** The legend lists only what the replay shows. */
+function legendOf(run: RecordedRun): (HTMLElement | false)[] {
+  const { transits, steps } = run.replay;
+  const shown = transits.filter(({ sentMs }) => sentMs > (steps[0]?.fromMs ?? 0));
+  const kindItem = (kind: TransitMessage["kind"], text: string): HTMLElement | false =>
+    shown.some(({ message }) => message.kind === kind) && legendItem(messageShape({ kind }), text);
+  return [
+    legendItem(arcSample("timer-arc"), t("node.timer")),
+    run.hasLeases && legendItem(arcSample("lease-arc"), t("node.lease")),
+    kindItem("heartbeat", t("legend.heartbeat")),
+    kindItem("voteRequest", t("legend.vote")),
+    kindItem("appendEntries", t("legend.append")),
+    kindItem("installSnapshot", t("legend.snapshot")),
+    legendItem(messageShape({ kind: "appendAck", ok: true }), t("legend.reply")),
+    shown.some(({ heldMs }) => heldMs !== undefined) &&
+      legendItem(svg("circle", { class: "held-mark", r: 10 }), t("legend.held")),
+  ];
+}
+
+export function replayRingView(stepper: Stepper): ReplayView {
+  const links = ringLinks();
+  const nodes = ringNodes({ hasMenu: false });
+  const arcs = ringArcs(() => stepper.run.replay.electionTimeoutMaxMs);
+  const messages = ringMessages();
+  const client = clientBox();
+  const drawing = named(svg("svg", { role: "group" }, links.element, nodes.element, client.element), "ring.label");
+  const motion = svg("svg", { class: "motion", "aria-hidden": "true" }, arcs.element, messages.element);
+  const stage = html("div", { id: "ring" }, drawing, motion);
+  const legend = html("ul", { class: "legend" });
+
+  return {
+    element: html("section", { class: "ring card" }, stage, legend),
+    show({ moment, messages: placed }) {
+      const { run } = stepper;
+      rebuild(legend, run.replay.name, () => legendOf(run));
+      const ids = moment.nodes.map(({ id }) => id);
+      const layout = layoutOf(ids, stage.clientWidth / (stage.clientHeight || 1));
+      for (const layer of [drawing, motion]) set(layer, { viewBox: layout.viewBox });
+      links.show(moment, layout, false);
+      nodes.show(moment, layout, { active: null, isAttached: false });
+      client.show(run.writesUpTo(moment.atMs), moment.atMs, layout);
+      arcs.animate(moment, layout, true);
+      const places = new Map([...layout.places, [CLIENT_END, clientPlace(layout)]]);
+      messages.draw({ ...layout, places }, drawnMessages(placed));
+    },
+  };
+}

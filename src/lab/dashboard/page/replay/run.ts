@@ -1,0 +1,59 @@
+/** Answers what a replay's cluster looked like at any moment of its run. */
+import type { EntryView, NodeView, TraceRecord } from "../../../../lib/raft/ports/trace.ts";
+import { DashboardHistory } from "../../history.ts";
+import type { ClientWrite, ScenarioReplay } from "../../replay/format.ts";
+import { isActiveAt, type Moment } from "../model.ts";
+
+/** Without its pre-votes, a pre-candidate is what the paper would call it: still a follower, or still a candidate. */
+function withoutPreCandidates(records: readonly TraceRecord[]): TraceRecord[] {
+  const earlier = new Map<string, NodeView>();
+  return records.map((record) => {
+    const { node, view } = record;
+    if (view === undefined) return record;
+    if (view.role !== "preCandidate") earlier.set(node, view);
+    const { role = "follower", votes = [] } = earlier.get(node) ?? {};
+    return { ...record, view: { ...view, role, votes } };
+  });
+}
+
+function historyOf(records: readonly TraceRecord[]): DashboardHistory {
+  const history = new DashboardHistory();
+  history.add(records);
+  return history;
+}
+
+export class RecordedRun {
+  readonly replay: ScenarioReplay;
+  /** The highest index that any log reaches. */
+  readonly lastIndex: number;
+  readonly hasSnapshots: boolean;
+  readonly hasLeases: boolean;
+  readonly #complete: DashboardHistory;
+  readonly #plain: DashboardHistory;
+  readonly #entries: ReadonlyMap<string, EntryView>;
+
+  constructor(replay: ScenarioReplay) {
+    this.replay = replay;
+    this.lastIndex = replay.records.reduce((last, { view }) => Math.max(last, view?.last ?? 0), 0);
+    this.hasSnapshots = replay.records.some(({ view }) => view !== undefined && view.base > 0);
+    this.hasLeases = replay.records.some(({ view }) => view !== undefined && view.fullLeaseMs > 0);
+    this.#complete = historyOf(replay.records);
+    this.#plain = historyOf(withoutPreCandidates(replay.records));
+    this.#entries = new Map(replay.entries.map((entry) => [`${entry.term}.${entry.index}`, entry]));
+  }
+
+  momentAt(atMs: number, withPreVotes: boolean): Moment {
+    const nodes = (withPreVotes ? this.#complete : this.#plain).nodesAt(atMs);
+    return { atMs, isLive: false, nodes, faults: this.replay.faults.filter((fault) => isActiveAt(fault, atMs)) };
+  }
+
+  entry(index: number, term: number): EntryView | undefined {
+    return this.#entries.get(`${term}.${index}`);
+  }
+
+  /** Returns the writes that were sent from the first step up to `atMs`. */
+  writesUpTo(atMs: number): ClientWrite[] {
+    const { writes, steps } = this.replay;
+    return writes.filter(({ sentMs }) => sentMs > (steps[0]?.fromMs ?? 0) && sentMs <= atMs);
+  }
+}

@@ -1,0 +1,46 @@
+/** Works out from a scenario's statements when each fault that the ring marks begins and ends. */
+import type { Fault } from "../../faults/fault.ts";
+import { isOfNetwork, nodesOf, split } from "../../faults/kinds-of-fault.ts";
+import { faultMark } from "../fault-mark.ts";
+import type { FaultMark } from "../protocol.ts";
+
+type ScenarioFault = Fault<string>;
+
+/** A block of one kind of message leaves the link intact, and the page shows those messages getting lost instead. */
+function isMarked(fault: ScenarioFault): boolean {
+  if (fault.type === "block") return fault.filter.kind === null;
+  if (fault.type === "disk") return fault.how.type !== "well";
+  return isOfNetwork(fault) || isFreeze(fault);
+}
+
+const isFreeze = ({ type }: ScenarioFault): boolean => type === "pause" || type === "suspend";
+
+/** The statements after which a frozen process is frozen no more. */
+const THAWS: readonly ScenarioFault["type"][] = ["resume", "crash", "powerLoss", "wipe"];
+
+function ends(statement: ScenarioFault, fault: ScenarioFault): boolean {
+  if (statement.type === "heal") return isOfNetwork(fault);
+  if (!nodesOf(fault).some((node) => nodesOf(statement).includes(node))) return false;
+  if (statement.type === "disk") return statement.how.type === "well" && fault.type === "disk";
+  return THAWS.includes(statement.type) && isFreeze(fault);
+}
+
+export class FaultLog {
+  readonly #faults: { readonly fault: ScenarioFault; mark: FaultMark }[] = [];
+
+  get marks(): FaultMark[] {
+    return this.#faults.map(({ mark }) => mark);
+  }
+
+  add(statement: ScenarioFault, atMs: number, forMs: number | null): void {
+    for (const known of this.#faults)
+      if ((known.mark.untilMs ?? Number.POSITIVE_INFINITY) > atMs && ends(statement, known.fault))
+        known.mark = { ...known.mark, untilMs: atMs };
+    if (!isMarked(statement)) return;
+    const lastsMs = forMs ?? ("forMs" in statement ? statement.forMs : null);
+    for (const fault of isOfNetwork(statement) ? [statement] : split(statement)) {
+      const mark = faultMark(this.#faults.length, fault, atMs);
+      this.#faults.push({ fault, mark: { ...mark, untilMs: lastsMs === null ? null : atMs + lastsMs } });
+    }
+  }
+}

@@ -1,0 +1,67 @@
+/**
+ * What a replay file holds about each scenario. The page imports this file too, so it uses neither Node's types nor
+ * the DOM's. Times are virtual times, moved by a few microseconds so that no two events have the same time.
+ */
+import type { EntryView, MessageKind, MessageView, TraceRecord } from "../../../lib/raft/ports/trace.ts";
+import type { FaultMark, InBothLanguages } from "../protocol.ts";
+
+export interface ScenarioReplay {
+  /** The name of the scenario's file without its extension. It selects the replay in the page's address. */
+  readonly name: string;
+  readonly title: InBothLanguages;
+  readonly electionTimeoutMaxMs: number;
+  /** There is at least one step. */
+  readonly steps: readonly ReplayStep[];
+  /** Each change of a node's state, in the order of time. */
+  readonly records: readonly TraceRecord[];
+  readonly entries: readonly EntryView[];
+  readonly transits: readonly Transit[];
+  readonly faults: readonly FaultMark[];
+  readonly writes: readonly ClientWrite[];
+  /** Why the scenario failed, or null if it passed. */
+  readonly failure: InBothLanguages | null;
+  /** True if the run had too many events, so that the replay ends before the scenario does. */
+  readonly isCutShort: boolean;
+}
+
+/** What happened from one caption to the next. */
+export interface ReplayStep {
+  /** Null if the scenario has no comment before this step's statements. */
+  readonly caption: InBothLanguages | null;
+  readonly fromMs: number;
+  readonly untilMs: number;
+}
+
+/** The end of a transit that is not a node. */
+export const CLIENT_END = "(client)";
+
+/** A Raft message, or a client's write. The answer to a write has `ok`. */
+export interface TransitMessage extends Omit<MessageView, "kind" | "to"> {
+  readonly kind: MessageKind | "write";
+  readonly to: string;
+  /** The key and the value of a write. */
+  readonly text?: string;
+}
+
+/** The way of one message to one receiver. */
+export interface Transit {
+  readonly message: TransitMessage;
+  readonly sentMs: number;
+  readonly heldMs?: number;
+  /** When the scenario delivered or dropped the held message. */
+  readonly releasedMs?: number;
+  /** Absent if the message was lost, or is held until the end. */
+  readonly arrivedMs?: number;
+  /** True if the receiver's state changed in more than its timer, or if the receiver answered with entries. */
+  readonly hasEffect?: boolean;
+}
+
+export interface ClientWrite {
+  /** The key and the value, such as `x = 1`. */
+  readonly text: string;
+  readonly sentMs: number;
+  readonly answer?: { readonly atMs: number; readonly type: "done" | "refused" | "unknown" };
+}
+
+/** The id of the element that holds the list of replays as JSON. */
+export const REPLAYS_ELEMENT = "replays";

@@ -1,0 +1,90 @@
+/** Plays a scenario in the simulator, and turns the run into a replay with one step for each caption. */
+import type { Language } from "../../../i18n/language.ts";
+import type { Scenario } from "../../scenario/language/syntax.ts";
+import type { ScenarioFailure } from "../../scenario/play.ts";
+import { latencyOf } from "../../simulator/environment/link-conditions.ts";
+import { type ScriptOptions, type ScriptVerdict, simulateScenario } from "../../simulator/scenario/backend.ts";
+import { type Caption, narrationOf } from "./captions.ts";
+import type { ReplayStep, ScenarioReplay, Transit } from "./format.ts";
+import { ReplayRecorder } from "./recorder.ts";
+
+export interface ReplaySource {
+  /** The name of the scenario's file without its extension. */
+  readonly name: string;
+  readonly text: string;
+  readonly scenario: Scenario;
+  readonly describeFailure: (language: Language, failure: ScenarioFailure) => string;
+}
+
+/** Divides a run into steps. A step ends when the last statement before the next caption is done. */
+class StepDivider {
+  readonly #recorder: ReplayRecorder;
+  readonly #waiting: Caption[];
+  readonly #begun: Omit<ReplayStep, "untilMs">[] = [];
+
+  constructor(recorder: ReplayRecorder, captions: readonly Caption[]) {
+    this.#recorder = recorder;
+    this.#waiting = [...captions];
+  }
+
+  /** Begins the step of each caption before `line`. */
+  reach(line: number): void {
+    while (!this.#recorder.isFull && this.#waiting[0] !== undefined && this.#waiting[0].line < line) {
+      this.#begun.push({ caption: this.#waiting[0].text, fromMs: this.#recorder.tick() });
+      this.#waiting.shift();
+    }
+  }
+
+  /** The statements before the first caption only prepare the cluster, unless the run has reached no caption. */
+  finish(): ReplayStep[] {
+    const endMs = this.#recorder.tick();
+    const begun = this.#begun.length > 0 ? this.#begun : [{ caption: null, fromMs: 0 }];
+    return begun.map((step, at) => ({ ...step, untilMs: begun[at + 1]?.fromMs ?? endMs }));
+  }
+}
+
+const BRIEF_HOLD_MS = 20;
+
+/** A scenario can wait for a message only by holding it. Such a brief hold within one step is not worth a mark. */
+function withoutBriefHold(transit: Transit, steps: readonly ReplayStep[]): Transit {
+  const { heldMs, releasedMs, ...unheld } = transit;
+  if (heldMs === undefined || releasedMs === undefined || releasedMs - heldMs > BRIEF_HOLD_MS) return transit;
+  return steps.some(({ fromMs }) => heldMs < fromMs && fromMs < releasedMs) ? transit : unheld;
+}
+
+/** The run has the same trace as without a replay. If the scenario fails, the replay ends at the failure. */
+export async function recordReplay(
+  { name, text, scenario, describeFailure }: ReplaySource,
+  options: Omit<ScriptOptions, "observer" | "onNext">,
+): Promise<{ readonly verdict: ScriptVerdict; readonly replay: ScenarioReplay }> {
+  const { title, captions } = narrationOf(text);
+  const recorder = new ReplayRecorder();
+  const divider = new StepDivider(recorder, captions);
+  const verdict = await simulateScenario(scenario, {
+    ...options,
+    observer: recorder,
+    onNext: ({ line }) => divider.reach(line),
+  });
+  const { failure } = verdict;
+  if (failure === null) divider.reach(Number.POSITIVE_INFINITY);
+  const steps = divider.finish();
+  // A message that has left just before the end may be lost or on its way, so it is left out.
+  const roundTripMs = 2 * latencyOf(scenario.cluster.network).hopMs[1];
+  const unknownFromMs = (steps.at(-1)?.untilMs ?? 0) - roundTripMs;
+  const hasKnownFate = ({ sentMs, heldMs, arrivedMs }: Transit): boolean =>
+    arrivedMs !== undefined || heldMs !== undefined || sentMs < unknownFromMs;
+  const replay: ScenarioReplay = {
+    name,
+    title: title ?? { en: name, zh: name },
+    electionTimeoutMaxMs: scenario.cluster.electionTimeoutMs[1],
+    steps,
+    records: recorder.records,
+    entries: recorder.entries,
+    transits: recorder.transits.all.filter(hasKnownFate).map((transit) => withoutBriefHold(transit, steps)),
+    faults: recorder.faults.marks,
+    writes: recorder.writes,
+    failure: failure && { en: describeFailure("en", failure), zh: describeFailure("zh", failure) },
+    isCutShort: recorder.isFull,
+  };
+  return { verdict, replay };
+}

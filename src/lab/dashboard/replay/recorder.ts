@@ -1,0 +1,132 @@
+/**
+ * Records everything that a replay shows of a simulated scenario. Unlike the live dashboard it neither samples nor
+ * prunes, because a gap would draw a state that the cluster never had. It stops altogether when it is full.
+ *
+ * Invariant: every event has a later time than the one before. Virtual time stands still while code runs, so the
+ * recorder moves events of one instant a microsecond apart.
+ */
+import { messageView } from "../../../lib/operations/diagnostics/trace/sampling.ts";
+import type { Event } from "../../../lib/raft/core/event.ts";
+import type { Message } from "../../../lib/raft/core/message.ts";
+import type { EntryView, NodeView, StepTracer, TraceRecord, Viewer } from "../../../lib/raft/ports/trace.ts";
+import type { Fault } from "../../faults/fault.ts";
+import type { ScenarioAnswer, ScenarioRequest } from "../../scenario/backend.ts";
+import type { ScenarioObserver } from "../../simulator/scenario/observer.ts";
+import { FaultLog } from "./faults.ts";
+import { CLIENT_END, type ClientWrite } from "./format.ts";
+import { TransitLog } from "./transits.ts";
+
+/** The limit of states, messages and writes together. */
+export const REPLAY_EVENTS_MAX = 40_000;
+const WRITE_LENGTH_MAX = 14;
+
+/** Returns a text that changes with everything in the view except the time that is left of a timer. */
+const stateKeyOf = (view: NodeView): string =>
+  JSON.stringify({ ...view, timerMs: view.timerMs !== null, leaseMs: view.leaseMs !== null });
+
+export class ReplayRecorder implements ScenarioObserver {
+  readonly records: TraceRecord[] = [];
+  readonly transits = new TransitLog();
+  readonly faults = new FaultLog();
+  readonly writes: ClientWrite[] = [];
+  readonly #entries = new Map<string, EntryView>();
+  /** The node id of each process that has started, by the name of the process. */
+  readonly #ids = new Map<string, string>();
+  readonly #latest = new Map<string, { readonly view: NodeView; readonly atMs: number }>();
+  #nowMs: () => number = () => 0;
+  #micros = 0;
+
+  get entries(): EntryView[] {
+    return [...this.#entries.values()];
+  }
+
+  get isFull(): boolean {
+    return this.records.length + this.transits.all.length + this.writes.length >= REPLAY_EVENTS_MAX;
+  }
+
+  /** Returns the time for a new event. Once the recorder is full, that time no longer follows the run. */
+  tick(): number {
+    this.#micros = Math.max(this.#micros + 1, this.isFull ? 0 : Math.round(this.#nowMs() * 1000));
+    return this.#micros / 1000;
+  }
+
+  begin(nowMs: () => number): void {
+    this.#nowMs = nowMs;
+  }
+
+  nodeStarted(name: string, id: string, viewer: Viewer): StepTracer {
+    this.#ids.set(name, id);
+    return { stepped: (event) => this.#stepped(name, viewer, event), sent: (message) => this.#sent(name, message) };
+  }
+
+  nodeEnded(name: string): void {
+    this.#latest.delete(name);
+    if (!this.isFull) this.records.push({ atMs: this.tick(), node: name, status: "down", isKey: true });
+  }
+
+  fault(fault: Fault<string>, forMs: number | null): void {
+    if (this.isFull) return;
+    this.faults.add(fault, this.tick(), forMs);
+    if (fault.type === "wipe") for (const node of fault.nodes) this.#wiped(node);
+  }
+
+  hold(message: Message, to: string, isHeld: boolean): void {
+    if (this.isFull) return;
+    if (isHeld) this.transits.held(messageView(message), to, this.tick());
+    else this.transits.released(messageView(message), to, this.tick());
+  }
+
+  request(request: ScenarioRequest): (answer: ScenarioAnswer) => void {
+    if (request.type !== "write" || this.isFull) return () => undefined;
+    const characters = [...`${request.key} = ${request.value.slice(0, 2 * WRITE_LENGTH_MAX)}`];
+    const text = characters.slice(0, WRITE_LENGTH_MAX).join("") + (characters.length > WRITE_LENGTH_MAX ? "…" : "");
+    const write = { text, sentMs: this.tick() };
+    const at = this.writes.push(write) - 1;
+    // The way of a write is known only if the scenario names the node that receives it.
+    const { on: node } = request;
+    const message = { kind: "write", term: 0, index: 0, text } as const;
+    if (node !== null) this.transits.add({ ...message, from: CLIENT_END, to: node }, write.sentMs, this.tick());
+    return ({ type }) => {
+      if (this.isFull) return;
+      const ok = type === "done";
+      if (node !== null) this.transits.add({ ...message, from: node, to: CLIENT_END, ok }, this.tick(), this.tick());
+      this.writes[at] = { ...write, answer: { atMs: this.tick(), type } };
+    };
+  }
+
+  #stepped(name: string, viewer: Viewer, event: Event): void {
+    if (this.isFull) return;
+    const atMs = this.tick();
+    const view = viewer.view();
+    const before = this.#latest.get(name);
+    const hasEffect = before === undefined || stateKeyOf(before.view) !== stateKeyOf(view);
+    if (event.type === "receive") this.transits.arrived(messageView(event.message), name, atMs, hasEffect);
+    if (!hasEffect && !hasNewDeadline(before.view, view, atMs - before.atMs)) return;
+    this.#latest.set(name, { view, atMs });
+    this.records.push({ atMs, node: name, view });
+    if (hasEffect) for (const entry of viewer.entries()) this.#entries.set(`${entry.term}.${entry.index}`, entry);
+  }
+
+  #sent(name: string, message: Message): void {
+    if (this.isFull) return;
+    const atMs = this.tick();
+    for (const [receiver, id] of this.#ids)
+      if (receiver !== name && (message.to ?? id) === id)
+        this.transits.sent(messageView(message), name, receiver, atMs);
+  }
+
+  /** A node that is down is shown with its last state, which must not keep the log of an erased disk. */
+  #wiped(node: string): void {
+    const last = this.records.findLast((record) => record.node === node && record.view !== undefined)?.view;
+    if (last === undefined) return;
+    const view = { ...last, term: 0, votedFor: null, base: 0, last: 0, commit: 0, applied: 0, terms: [] };
+    this.records.push({ atMs: this.tick(), node, status: "down", view });
+  }
+}
+
+/** A view rounds its times to milliseconds, so a smaller difference means the same deadline. */
+function hasNewDeadline(before: NodeView, view: NodeView, elapsedMs: number): boolean {
+  const hasMoved = (wasMs: number | null, isMs: number | null): boolean =>
+    wasMs !== null && isMs !== null && Math.abs(Math.max(0, wasMs - elapsedMs) - isMs) > 1;
+  return hasMoved(before.timerMs, view.timerMs) || hasMoved(before.leaseMs, view.leaseMs);
+}

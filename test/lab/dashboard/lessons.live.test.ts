@@ -1,0 +1,213 @@
+/** Opens the lessons, and files of `graft simulate --html`, from file:// in Chromium, and steps through them. */
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import type { Browser, Page } from "playwright-core";
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { CHROMIUM, launchChromium } from "../../../scripts/chromium.mjs";
+import { LESSONS_PAGE } from "../../../scripts/lessons.mjs";
+import { ROOT } from "../../../scripts/project.mjs";
+import { narrationOf } from "../../../src/lab/dashboard/replay/captions.ts";
+import { expectAccessible } from "./accessibility.ts";
+
+const LESSONS_FILE = join(ROOT, "dist", LESSONS_PAGE);
+const DESKTOP = { viewport: { width: 1280, height: 720 }, locale: "en-US" };
+const PHONE = { viewport: { width: 390, height: 844 }, locale: "zh-CN" };
+const STILL = { reducedMotion: "reduce" } as const;
+
+/**
+ * What each step rests on. A node is its role's initial (D if it is down), its term, and the terms of its entries, with
+ * `?` after those that it has not committed. The messages that wait on the links follow, with `!` if they are held.
+ */
+const PICTURES = {
+  election: [
+    "L1:1 F1:1 F1:1 | 2 heartbeat",
+    "L1:1 F1:1 F1:1 |",
+    "L1:1 C2:1 F1:1 | 2 voteRequest",
+    "L1:1 C2:1 F2:1 | 1 voteRequest, 1 voteResponse",
+    "L1:1 L2:12 F2:12? | 1 voteRequest",
+    "F2:12 L2:12 F2:12 |",
+    "F2:12 L2:12 F2:12 |",
+  ],
+  write: [
+    "L1:1 F1:1 F1:1 |",
+    "L1:11? F1:1 F1:1 | 1 appendEntries, 1 appendEntries!",
+    "L1:11? F1:11? F1:1 | 1 appendAck, 1 appendEntries!",
+    "L1:11 F1:11? F1:1 | 1 appendEntries!",
+    "L1:11 F1:11 F1:1 | 1 appendEntries!",
+    "L1:11 F1:11 F1:11 |",
+    "L1:11 F1:11 F1:11 |",
+  ],
+  "split-vote": [
+    "D1:1 F1:1 F1:1 F1:1 F1:1 |",
+    "D1:1 C2:1 F1:1 F1:1 C2:1 | 6 voteRequest!",
+    "D1:1 C2:1 F2:1 F2:1 C2:1 | 4 voteRequest!",
+    "D1:1 C2:1 F2:1 F2:1 C2:1 | 4 voteResponse",
+    "D1:1 C2:1 F2:1 F2:1 C3:1 | 3 voteRequest",
+    "D1:1 F3:13 F3:13 F3:13 L3:13 |",
+    "D1:1 F3:13 F3:13 F3:13 L3:13 |",
+  ],
+  partition: [
+    "L1:1 F1:1 F1:1 F1:1 F1:1 |",
+    "L1:11? F1:11? F1:1 F1:1 F1:1 |",
+    "L1:11? F1:11? F2:12? L2:12 F2:12? |",
+    "L1:11? F1:11? F2:122? L2:122 F2:122? |",
+    "F1:11? F1:11? F2:122 L2:122 F2:122 |",
+    "F2:11? F2:11? F2:122 L2:122 F2:122 | 2 appendEntries",
+    "F2:122 F2:122 F2:122 L2:122 F2:122 |",
+    "F2:122 F2:122 F2:122 L2:122 F2:122 |",
+  ],
+  "figure-8": [
+    "L1:1 F1:1 F1:1 F1:1 F1:1 |",
+    "L1:11? F1:11? F1:1 F1:1 F1:1 | 3 appendEntries!",
+    "D1:11? F2:11? F2:1 F2:1 L2:12? | 3 appendEntries!",
+    "L3:1?1?3? F3:11? F3:1 F3:1 D2:12? | 3 appendEntries!",
+    "L3:1?1?3? F3:11? F3:11? F3:11? D2:12? | 3 appendEntries!",
+    "L3:1?1?3? F3:11? F3:11? F3:11? D2:12? | 3 appendEntries!",
+    "D3:1?1?3? F4:11? F4:11? F4:11? L4:1?2?4? | 3 appendEntries!",
+    "D3:1?1?3? F4:124 F4:124 F4:124 L4:124 |",
+    "D3:1?1?3? F4:124 F4:124 F4:124 L4:124 |",
+  ],
+};
+
+/** Runs in the page. */
+function describePicture(): string {
+  const all = (selector: string) => [...document.querySelectorAll(selector)];
+  const nodes = all("#ring .node").map((node) => {
+    const entries = all(`#logs [data-node=${node.getAttribute("data-node")}] .entry:has(b)`).map(
+      (entry) => entry.querySelector("b").textContent + (entry.matches(".uncommitted") ? "?" : ""),
+    );
+    const term = node.querySelector(".term").textContent.replace(/\D/g, "");
+    return `${node.classList[1][0].toUpperCase()}${term}:${entries.join("")}`;
+  });
+  const kinds = all(".flights [data-kind]").map(
+    (message) => message.getAttribute("data-kind") + (message.querySelector(".held-mark") ? "!" : ""),
+  );
+  const counts = [...new Set(kinds)].sort().map((kind) => `${kinds.filter((one) => one === kind).length} ${kind}`);
+  return `${nodes.join(" ")} | ${counts.join(", ")}`.trim();
+}
+
+/** Runs in the page. Returns whether the ring, the logs and the whole caption can be seen without scrolling. */
+function fitsScreen(): boolean {
+  const box = (selector: string) => document.querySelector(selector).getBoundingClientRect();
+  const [logs, card] = [box("#logs"), box("#step")];
+  const texts = document.querySelector("#step .texts");
+  const isUncovered = logs.bottom <= card.top || logs.top >= card.bottom;
+  const isInside = Math.max(logs.bottom, card.bottom) <= innerHeight + 1;
+  const isNarrow = document.documentElement.scrollWidth <= innerWidth;
+  return isUncovered && isInside && isNarrow && texts.scrollHeight <= texts.clientHeight + 1;
+}
+
+describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
+  "a replay file (needs chromium)",
+  { timeout: 120_000 },
+  () => {
+    let browser: Browser;
+    /** Exceptions, messages on the console, and requests for anything but the file. */
+    const problems: string[] = [];
+
+    beforeAll(async () => {
+      browser = await launchChromium();
+    });
+    afterEach(() => expect(problems.splice(0)).toEqual([]));
+    afterAll(() => browser?.close());
+
+    async function open(file: string, fragment: string, options: object): Promise<Page> {
+      const { href } = pathToFileURL(file);
+      const page = await browser.newPage(options);
+      onTestFinished(() => page.close());
+      page.on("pageerror", (error) => problems.push(String(error.stack)));
+      page.on("console", (message) => problems.push(message.text()));
+      page.on("request", (request) => request.url().startsWith(href) || problems.push(request.url()));
+      await page.goto(href + fragment);
+      return page;
+    }
+
+    const shows = (page: Page, selector: string) => expect.poll(() => page.locator(selector).textContent());
+
+    describe.each(Object.entries(PICTURES))("the lesson %s", (name, pictures) => {
+      const { captions } = narrationOf(readFileSync(join(ROOT, `examples/lessons/${name}.scenario`), "utf8"));
+
+      test.each([
+        ["in English on a desktop, by key", "en", DESKTOP, (page: Page) => page.keyboard.press("ArrowRight")],
+        ["in Chinese on a phone, by button", "zh", PHONE, (page: Page) => page.locator("#next").click()],
+      ])("shows each caption beside its picture %s", async (_, language, device, next) => {
+        const page = await open(LESSONS_FILE, `#${name}`, { ...device, ...STILL });
+        const seen: string[] = [];
+        for (const [at, { text }] of captions.entries()) {
+          if (at > 0) await next(page);
+          await shows(page, "#step-caption").toBe(text[language]);
+          await expect.poll(() => page.evaluate(fitsScreen)).toBe(true);
+          seen.push(await page.evaluate(describePicture));
+        }
+        expect(seen).toEqual(pictures);
+        expect(await page.locator("#step-ending").isHidden()).toBe(true);
+      });
+    });
+
+    test("Previous plays the messages of its step and then rests, and pre-votes appear on request", async () => {
+      const page = await open(LESSONS_FILE, "#election/4", DESKTOP);
+      await page.evaluate(() => {
+        const kinds = new Set();
+        const note = () => {
+          for (const message of document.querySelectorAll("[data-kind]")) kinds.add(message.getAttribute("data-kind"));
+        };
+        new MutationObserver(note).observe(document.querySelector(".flights"), { childList: true });
+        Object.assign(window, { kinds });
+      });
+      const kindsAtRest = async () => {
+        await page.locator("#step[data-resting]").waitFor();
+        return page.evaluate("[...kinds]");
+      };
+      await page.keyboard.press("ArrowLeft");
+      expect(await kindsAtRest()).not.toContain("preVoteRequest");
+      expect(await page.evaluate(describePicture)).toBe(PICTURES.election[2]);
+      await page.getByLabel("Pre-votes").check();
+      expect(await kindsAtRest()).toContain("preVoteRequest");
+    });
+
+    test("the timeline, the list of lessons and the language switch lead where they say, and the address follows", async () => {
+      const page = await open(LESSONS_FILE, "#no-such-lesson/x", { ...DESKTOP, ...STILL });
+      await shows(page, "h1").toBe("An election");
+      await page.keyboard.press("End");
+      await page.getByRole("button", { name: "Next: A write" }).click();
+      await page.getByRole("button", { name: "Step 4 of 7" }).click();
+      await shows(page, "#client").toContain("x = 1 done");
+      await page.getByRole("link", { name: "Figure 8" }).click();
+      await page.getByRole("button", { name: "Step 6 of 9 · n1 leads term 3" }).click();
+      expect(page.url()).toMatch(/#figure-8\/6$/);
+      await expectAccessible(page);
+      await page.locator("#language").click();
+      await shows(page, "#step-position").toBe("第 6 步，共 9 步");
+    });
+
+    test("a scenario that fails is written up to its failure, and its comments, keys and name stay text", async () => {
+      const folder = mkdtempSync(join(tmpdir(), "graft-replay-"));
+      onTestFinished(() => rmSync(folder, { recursive: true }));
+      const markup = '</script><!--<img src=x onerror="console.log(1)"> $& {step}';
+      const text = `# ${markup}\ncluster of 3\nwrite "<b>" = 1\n# Second.\nexpect no leader\n# Never reached.\nheal`;
+      writeFileSync(join(folder, "a&b #1.scenario"), text);
+      const args = [
+        join(ROOT, "dist/simulate.js"),
+        "--scenario",
+        "a&b #1.scenario",
+        "--html",
+        "out.html",
+        "--lang",
+        "en",
+      ];
+      const { status, stdout } = spawnSync(process.execPath, args, { cwd: folder, encoding: "utf8" });
+      expect([status, stdout]).toEqual([1, "Open out.html in a browser to step through the run.\n"]);
+      const page = await open(join(folder, "out.html"), "", { ...DESKTOP, ...STILL });
+      await shows(page, "#step-caption").toBe(markup);
+      await shows(page, "h1").toBe("a&b #1");
+      await shows(page, "#client").toContain("<b> = 1");
+      await page.keyboard.press("ArrowRight");
+      await page.reload();
+      await shows(page, "#step-position").toBe("Step 2 of 2");
+      await shows(page, "#step-ending").toMatch(/^a&b #1.scenario:5: failed after .* expect no leader\n/);
+    });
+  },
+);

@@ -1,0 +1,177 @@
+/** The lessons hold on today's core, and a scenario's run becomes a replay that shows what really happened. */
+import { readdirSync, readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import { LESSONS } from "../../../scripts/lessons.mjs";
+import { RecordedRun } from "../../../src/lab/dashboard/page/replay/run.ts";
+import { STEP_SCREEN_MS_MAX, StepSchedule } from "../../../src/lab/dashboard/page/replay/step-schedule.ts";
+import { narrationOf } from "../../../src/lab/dashboard/replay/captions.ts";
+import { recordReplay } from "../../../src/lab/dashboard/replay/record.ts";
+import { REPLAY_EVENTS_MAX } from "../../../src/lab/dashboard/replay/recorder.ts";
+import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
+import { simulateScenario } from "../../../src/lab/simulator/scenario/backend.ts";
+
+const fileOf = (path: string): URL => new URL(`../../../${path}`, import.meta.url);
+const read = (path: string): string => readFileSync(fileOf(path), "utf8");
+const PLAIN = { withPreVotes: false, withHeartbeats: false };
+
+async function record(text: string) {
+  const scenario = parseScenario(text);
+  const source = { name: "story", text, scenario, describeFailure: (language, { line }) => `${language} ${line}` };
+  const { verdict, replay } = await recordReplay(source, { seed: scenario.cluster.seed ?? 1 });
+  const run = new RecordedRun(replay);
+  const schedules = replay.steps.map((step) => new StepSchedule(replay.transits, step, PLAIN));
+  const momentsAtRest = schedules.map((schedule) => run.momentAt(schedule.momentAt(1), false));
+  return { scenario, verdict, replay, schedules, momentsAtRest };
+}
+
+test("the page of the lessons has every file of examples/lessons", () => {
+  expect(readdirSync(fileOf("examples/lessons")).sort()).toEqual(LESSONS.map((name) => `${name}.scenario`).sort());
+});
+
+describe.each(LESSONS)("the lesson %s", (name) => {
+  const text = read(`examples/lessons/${name}.scenario`);
+  const { title, captions } = narrationOf(text);
+
+  test("passes with its own seed, and has the same trace with and without a replay", async () => {
+    const { scenario, verdict, replay } = await record(text);
+    expect(verdict.failure).toBeNull();
+    expect(verdict).toEqual(await simulateScenario(scenario, { seed: scenario.cluster.seed }));
+    expect(replay.steps.map(({ caption }) => caption)).toEqual(captions.map((caption) => caption.text));
+  });
+
+  test("has its title and every caption in both languages, and an expectation below every caption", () => {
+    for (const { en, zh } of [title, ...captions.map((caption) => caption.text)]) {
+      expect(en).not.toMatch(/\p{Script=Han}/u);
+      expect(zh).toMatch(/\p{Script=Han}/u);
+    }
+    const expectations = parseScenario(text).statements.filter((one) => one.text.startsWith("expect"));
+    const isChecked = ({ line }, at: number) =>
+      expectations.some((one) => one.line > line && one.line < (captions[at + 1]?.line ?? Number.POSITIVE_INFINITY));
+    expect(captions.filter((caption, at) => !isChecked(caption, at))).toEqual([]);
+  });
+
+  test("ends by naming a section of the paper, and a function that the core has", () => {
+    const { en, zh } = captions.at(-1).text;
+    const [, section, functionName, path] =
+      /(§[\d.]+) of the Raft paper, and (\w+) in (src\/lib\/raft\/core\/\S+)\.$/.exec(en);
+    expect(read(path)).toContain(`function ${functionName}(`);
+    for (const part of [section, functionName, path]) expect(zh).toContain(part);
+  });
+});
+
+describe("captions", () => {
+  const captionsOf = (text: string) => narrationOf(text).captions.map(({ line, text }) => [line, text.en, text.zh]);
+
+  test("are the blocks of comment lines, in a file with a byte order mark and CRLF too", () => {
+    const text = "\uFEFF# One\r\n# two.\r\n\r\n# Three.\r\ncrash n1 # not this\r\n########\r\nheal\r\n  ＃ 四";
+    expect(captionsOf(text)).toEqual([
+      [1, "One two.", "One two."],
+      [4, "Three.", "Three."],
+      [8, "四", "四"],
+    ]);
+  });
+
+  test("have a Chinese text of their own, whose lines are joined without a space", () => {
+    const text = "## Title\n## zh: 标题\n# Hello.\n# zh: 你好，\n# zh：世界\n# zh: 和\n# zh: n1";
+    expect(narrationOf(text).title).toEqual({ en: "Title", zh: "标题" });
+    expect(captionsOf(text)).toEqual([[3, "Hello.", "你好，世界和 n1"]]);
+  });
+});
+
+describe("a replay", () => {
+  const START = "cluster of 3, lease none\nwait n1 commit 1\nwait all applied\nwait 10ms\n";
+
+  test("rests before the wait of a statement that is due later, and leaves out what precedes the first caption", async () => {
+    const { replay } = await record(`${START}# a\nwait 100ms\n# b\nafter 2100ms crash n2\n# c`);
+    expect(replay.steps.map(({ fromMs, untilMs }) => Math.round(untilMs - fromMs))).toEqual([100, 2000, 0]);
+    expect(replay.steps[0].fromMs).toBeGreaterThan(10);
+  });
+
+  test.each(["docs", "docs/zh"])("of the example in %s has a title and two steps", async (folder) => {
+    const { replay } = await record(/^```\n(## [\s\S]*?)^```$/m.exec(read(`${folder}/reference/scenarios.md`))[1]);
+    expect(replay).toMatchObject({ title: { en: "A crash" }, steps: { length: 2 }, failure: null });
+  });
+
+  test("of a scenario without comments has one step from the start", async () => {
+    expect((await record(START)).replay.steps).toMatchObject([{ caption: null, fromMs: 0 }]);
+  });
+
+  test("of a scenario that fails ends with the step of the failure", async () => {
+    const { replay, momentsAtRest } = await record(`${START}# a\n\n# b\ncrash n2\nexpect n2 running\n# c\nheal`);
+    expect(replay.steps.map(({ caption }) => caption.en)).toEqual(["a", "b"]);
+    expect(replay.failure).toEqual({ en: "en 9", zh: "zh 9" });
+    expect(momentsAtRest.map(({ nodes }) => nodes[1].isDown)).toEqual([false, true]);
+  });
+
+  test("keeps a held message on its link across steps, until it is delivered or dropped", async () => {
+    const { schedules } = await record(
+      `${START}# held\nhold AppendEntries\nbegin write x = 1 on n1\nwait 10ms\n# still held\nwait 1ms
+      # one dropped\ndrop held any to n3\n# one on its way\ndeliver held any to n2\n# arrived\nwait 10ms`,
+    );
+    const atRest = schedules.map((one) => one.messagesAt(1).map(({ message, state }) => `${message.to} ${state}`));
+    expect(atRest.map((messages) => messages.sort())).toEqual([
+      ["n2 held", "n3 held"],
+      ["n2 held", "n3 held"],
+      ["n2 held"],
+      ["n2 resting"],
+      [],
+    ]);
+  });
+
+  test("shows a reply only after its request has arrived, and a message to a crashed node as lost", async () => {
+    const { schedules } = await record(`${START}# a\ncrash n3\nwrite x = 1 on n1\nwait 10ms`);
+    const frames = Array.from({ length: 100 }, (_, at) =>
+      schedules[0].messagesAt(at / 100).map(({ message, state }) => `${message.kind} to ${message.to} ${state}`),
+    );
+    const pictures = frames.map(String).filter((one, at, all) => one !== "" && one !== all[at - 1]);
+    expect(pictures).toEqual([
+      "write to n1 moving",
+      "appendEntries to n2 moving,appendEntries to n3 lost",
+      "appendEntries to n2 moving",
+      "appendAck to n1 moving",
+      "write to (client) moving",
+    ]);
+  });
+
+  test("shows a heartbeat that repairs a log, with the answer that asks for the entries, and hides the others", async () => {
+    const { schedules } = await record(`${START}isolate n3\nwrite x = 1 on n1\nwait 150ms\n# a\nheal\nwait 500ms`);
+    const messages = Array.from({ length: 300 }, (_, at) => schedules[0].messagesAt(at / 300)).flat();
+    const answers = messages.filter(({ message }) => message.kind === "heartbeatAck");
+    expect([...new Map(answers.map(({ id, message }) => [id, message.from])).values()]).toEqual(["n3"]);
+  });
+
+  test("marks a fault from its statement until it is healed, resumed or over", async () => {
+    const { momentsAtRest } = await record(
+      `${START}# a\nisolate n3\npause n2 n3\n# b\nresume n2\n# c\nheal\ncut n1 > n2 for 5ms\n# d\nwait 10ms\nwipe n3`,
+    );
+    expect(momentsAtRest.map(({ faults }) => faults.map(({ kind, nodes }) => `${kind} ${nodes}`.trim()))).toEqual([
+      ["isolate n3", "pause n2", "pause n3"],
+      ["isolate n3", "pause n3"],
+      ["pause n3", "cut"],
+      [],
+    ]);
+    expect(momentsAtRest[3].nodes[2]).toMatchObject({ isDown: true, view: { last: 0 } });
+  });
+
+  test("shows pre-votes and pre-candidates only on request", async () => {
+    const { replay } = await record(`${START}# a\nisolate n3\nwait n3 candidate\nwait 10ms`);
+    const [step] = replay.steps;
+    const shown = (withPreVotes: boolean) => {
+      const schedule = new StepSchedule(replay.transits, step, { ...PLAIN, withPreVotes });
+      const messages = Array.from({ length: 200 }, (_, at) => schedule.messagesAt(at / 200)).flat();
+      const { role } = new RecordedRun(replay).momentAt(step.untilMs, withPreVotes).nodes[2].view;
+      return [role, messages.some(({ message }) => message.kind === "preVoteRequest")];
+    };
+    expect(shown(false)).toEqual(["follower", false]);
+    expect(shown(true)).toEqual(["preCandidate", true]);
+  });
+
+  test("of a long run is cut short, with distinct times and a step of a few seconds, and the scenario goes on", async () => {
+    const { replay, verdict, schedules } = await record("cluster of 9\n# a\nwait 3m\n# b\nexpect no leader");
+    expect(replay).toMatchObject({ isCutShort: true, steps: [{ caption: { en: "a" } }] });
+    expect(replay.records.length + replay.transits.length).toBeLessThan(REPLAY_EVENTS_MAX + 9);
+    expect(new Set(replay.records.map(({ atMs }) => atMs)).size).toBe(replay.records.length);
+    expect(schedules[0].duration).toBe(STEP_SCREEN_MS_MAX);
+    expect(verdict.failure).toMatchObject({ line: 5 });
+  });
+});
