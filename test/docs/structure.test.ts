@@ -23,6 +23,8 @@ function resolved(page: string, link: string): { path: string; anchor: string | 
 function isBroken(page: string, link: string): boolean {
   const { path, anchor } = resolved(page, link);
   if (!existsSync(join(ROOT, path))) return true;
+  // The fragment of a replay file names one of its scenarios.
+  if (path.endsWith(".html")) return anchor !== undefined && !read(path).includes(`{"name":"${anchor}",`);
   return anchor !== undefined && !anchorsOf(read(path)).includes(anchor);
 }
 
