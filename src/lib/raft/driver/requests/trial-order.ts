@@ -2,7 +2,9 @@
  * The order in which clients get their typed commands tried (`command-trials.ts`). The client whose trials have used the least time
  * goes first, so a quick command passes the bursts of other clients. This is start-time fair queuing, in turns of the event loop.
  *
- * A client earns no credit while it is idle. It starts at the level at which the latest client began its turn.
+ * A client earns no credit while it is idle, because no client counts as having used less than a common level. The level rises to the
+ * time that a client has used when its turn begins. New clients start at the level, so a steady stream of them would never raise it,
+ * and would pass the other clients for ever. The first trial of a new client therefore raises the level too, by a share of its time.
  */
 
 interface Usage {
@@ -23,10 +25,15 @@ export class TrialOrder {
   #levelMs = 0;
   /** The client whose commands are being tried in this turn, or null before the first trial. */
   #current: number | null = null;
+  #waitingClients = 0;
 
   /** Sorts `items` for the next turn. The items of one client keep their order, and those of no client come first. */
   beginTurn<Item>(items: Item[], clientOf: (item: Item) => number | undefined): Item[] {
     this.#current = null;
+    const waiting = new Set(items.map(clientOf));
+    this.#waitingClients = waiting.size;
+    for (const [clientId, { usedMs }] of this.#usages)
+      if (usedMs < this.#levelMs && !waiting.has(clientId)) this.#usages.delete(clientId);
     if (this.#usages.size === 0) return items;
     const rankOf = (item: Item): number => {
       const clientId = clientOf(item);
@@ -37,9 +44,13 @@ export class TrialOrder {
 
   /** Records a trial. A client whose turn begins has used the least time of all that still wait. */
   charge(clientId: number, startMs: number, endMs: number): void {
-    if (clientId !== this.#current) this.#raiseLevel(this.#usedMs(clientId));
+    const usedMs = this.#usedMs(clientId);
+    const trialMs = endMs - startMs;
+    if (clientId !== this.#current) this.#levelMs = usedMs;
+    // The share is so small that clients who arrive together all get a turn before the level has reached the first of them again.
+    if (!this.#usages.has(clientId)) this.#levelMs += trialMs / (this.#waitingClients + 1);
     this.#current = clientId;
-    this.#usages.set(clientId, { usedMs: this.#usedMs(clientId) + endMs - startMs, triedAtMs: endMs });
+    this.#usages.set(clientId, { usedMs: usedMs + trialMs, triedAtMs: endMs });
   }
 
   /** Call this when no command waits any more. */
@@ -59,11 +70,6 @@ export class TrialOrder {
   }
 
   #usedMs(clientId: number): number {
-    return this.#usages.get(clientId)?.usedMs ?? this.#levelMs;
-  }
-
-  #raiseLevel(levelMs: number): void {
-    this.#levelMs = levelMs;
-    for (const [clientId, { usedMs }] of this.#usages) if (usedMs < levelMs) this.#usages.delete(clientId);
+    return Math.max(this.#usages.get(clientId)?.usedMs ?? 0, this.#levelMs);
   }
 }
