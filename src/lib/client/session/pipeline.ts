@@ -182,6 +182,7 @@ export class Pipeline {
       else await this.#sendRound(this.#session);
     }
     this.#isRunning = false;
+    this.#setbackCode = OUT_OF_ORDER.code;
   }
 
   /** Brings the call's deadline up to date. Deadlines never decrease from one call to the next. */

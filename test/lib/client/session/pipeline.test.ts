@@ -282,6 +282,15 @@ test("commands that are sent again behind a refused one count as retries for tha
   expect(activity.retries).toEqual({ INVALID_REQUEST: 2 });
 });
 
+test("a refusal is not blamed for the retries of commands that are called after it has ended", async () => {
+  const activity = new SessionActivity("graft", new VirtualClock());
+  const answers = [refusal("INVALID_REQUEST"), ok(), refusal("OUT_OF_ORDER"), ok()];
+  const { outcomes, execute } = rig(() => answers.shift() ?? null, { activity });
+  expect(await outcomes(execute(1), 0)).toEqual(["INVALID_REQUEST"]);
+  expect(await outcomes(execute(2), 0)).toEqual(["ok", "ok"]);
+  expect(activity.retries).toEqual({ TIMED_OUT: 1 });
+});
+
 test("the refusal of a later command does not extend the time limit of an unanswered one", async () => {
   const { pass, outcomes, execute } = rig((line) => (line.startsWith("1/1 ") ? null : refusal("INVALID_REQUEST")));
   const first = outcomes(execute(1), 0);
