@@ -15,7 +15,7 @@ import type { TraceObserver, Tracing } from "../src/lib/operations/diagnostics/t
 const MESSAGE_CHARACTERS_MAX = 1024;
 
 const data: LabWorkerData = workerData;
-const { clusterName, nodeId, interruptions } = data;
+const { clusterName, nodeId, busyLimit } = data;
 const emit = (event: LabEvent): void => data.events.postMessage(event);
 
 /** A torn write is a requested crash, so the worker reports a stop without an error. */
@@ -25,7 +25,7 @@ function exitInMidWrite(): void {
   process.exit();
 }
 
-const ports = new FaultPorts({ clusterName, nodeId, interruptions, onTorn: exitInMidWrite });
+const ports = new FaultPorts({ clusterName, nodeId, busyLimit, onTorn: exitInMidWrite });
 const freezeCell = new FreezeCell(data.freeze);
 
 const faultApi: FaultApi = {

@@ -491,6 +491,7 @@ export const PUBLIC_API = {
     why: [],
     waitForLeader: [tolerating(absent(record({ timeoutMs: absent(number()) })), "number")],
     waitForSync: [tolerating(absent(record({ timeoutMs: absent(number()) })), "number")],
+    timeline: [absent(record({ language: absent(only("zh")) }))],
     access: [],
     connect: [absent(record(coordinationFields))],
     observe: [work],

@@ -293,11 +293,8 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
   /** @internal */
   async setFaults(faults: NodeFaults): Promise<void> {
     if (JSON.stringify(faults) === JSON.stringify(this.#faults)) return;
-    const endsBusyPattern = JSON.stringify(faults.busy) !== JSON.stringify(this.#faults.busy);
     this.#faults = faults;
-    const sent = this.#sendFaults();
-    if (endsBusyPattern) this.worker.interruptBusyLoop();
-    await sent;
+    await this.#sendFaults();
   }
 
   /** A new worker receives the active faults before any other call. @internal */
@@ -310,6 +307,7 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
   async #sendFaults(): Promise<void> {
     const faults = this.#faults;
     if (!this.running) return;
+    this.worker.limitBusyLoop(faults.busy);
     const sent = this.worker.call((api) => api.setFaults(faults)).catch(() => undefined);
     await within(sent, ACKNOWLEDGE_MS);
   }

@@ -9,8 +9,8 @@ import type { NodeFaults } from "../faults/node-faults.ts";
 export interface LabWorkerData extends NodeWorkerData {
   /** The memory of the worker's `FreezeCell`. */
   readonly freeze: SharedArrayBuffer;
-  /** The cell that interrupts the worker's `BusyLoop`. */
-  readonly interruptions: Int32Array;
+  /** The cell that limits the worker's `BusyLoop`. */
+  readonly busyLimit: Int32Array;
 }
 
 export interface FaultApi {

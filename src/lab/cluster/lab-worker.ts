@@ -1,7 +1,7 @@
 /** The parent thread's side of `workers/lab-node.ts`: a node worker that accepts faults and can be frozen. */
 import { NodeWorker, type NodeWorkerOptions } from "../../lib/node/worker/node-worker.ts";
 import type { NodeApi, NodeEvent } from "../../lib/node/worker/protocol.ts";
-import { interruptBusyLoop, newInterruptions } from "../faults/busy-loop.ts";
+import { type BusyPattern, newBusyLimit, setBusyLimit } from "../faults/busy-loop.ts";
 import { FreezeCell, newFreezeBuffer } from "./freeze-cell.ts";
 import type { FaultApi, HandlerError, LabEvent, ReplicaApi, TraceApi } from "./lab-protocol.ts";
 import { threadStarts } from "./memory.ts";
@@ -14,7 +14,7 @@ export interface LabWorkerHooks {
 
 export class LabWorker extends NodeWorker<NodeApi & FaultApi & TraceApi & ReplicaApi> {
   readonly #freezeCell: FreezeCell;
-  readonly #interruptions: Int32Array;
+  readonly #busyLimit: Int32Array;
   readonly #onStarted: () => void;
   readonly #hooks: LabWorkerHooks;
   #freezing: Promise<void> = Promise.resolve();
@@ -22,11 +22,11 @@ export class LabWorker extends NodeWorker<NodeApi & FaultApi & TraceApi & Replic
 
   constructor(options: NodeWorkerOptions, onEvent: (event: NodeEvent) => void, hooks: LabWorkerHooks = {}) {
     const freeze = newFreezeBuffer();
-    const interruptions = newInterruptions();
+    const busyLimit = newBusyLimit();
     const onStarted = threadStarts();
-    super(options, onEvent, { file: "lab-node.cjs", data: { freeze, interruptions } });
+    super(options, onEvent, { file: "lab-node.cjs", data: { freeze, busyLimit } });
     this.#freezeCell = new FreezeCell(freeze);
-    this.#interruptions = interruptions;
+    this.#busyLimit = busyLimit;
     this.#onStarted = onStarted;
     this.#hooks = hooks;
     void this.ended.then(onStarted);
@@ -49,8 +49,9 @@ export class LabWorker extends NodeWorker<NodeApi & FaultApi & TraceApi & Replic
     this.#freezeCell.thaw();
   }
 
-  interruptBusyLoop(): void {
-    interruptBusyLoop(this.#interruptions);
+  /** Shortens a busy period that is under way to the length that `busy` allows. */
+  limitBusyLoop(busy: BusyPattern | null): void {
+    setBusyLimit(this.#busyLimit, busy);
   }
 
   protected override handle(event: LabEvent): void {

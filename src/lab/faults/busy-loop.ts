@@ -6,19 +6,23 @@ export interface BusyPattern {
   readonly everyMs: number;
 }
 
-/** A shared cell that counts the interruptions of a busy loop. A busy thread reads no messages, so only this can reach it. */
-export const newInterruptions = (): Int32Array => new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+/**
+ * Returns a shared cell that limits the length of a busy period, in ms. A busy thread reads no messages, so another thread ends the period
+ * that is under way by lowering this limit.
+ */
+export const newBusyLimit = (): Int32Array =>
+  new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)).fill(2 ** 31 - 1);
 
-/** Ends the busy period that is under way. Any thread may call this. */
-export const interruptBusyLoop = (interruptions: Int32Array): void => void Atomics.add(interruptions, 0, 1);
+export const setBusyLimit = (limit: Int32Array, busy: BusyPattern | null): void =>
+  void Atomics.store(limit, 0, Math.ceil(busy?.busyMs ?? 0));
 
 export class BusyLoop {
-  readonly #interruptions: Int32Array;
+  readonly #limit: Int32Array;
   #busy: BusyPattern | null = null;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(interruptions = newInterruptions()) {
-    this.#interruptions = interruptions;
+  constructor(limit = newBusyLimit()) {
+    this.#limit = limit;
   }
 
   /**
@@ -33,11 +37,10 @@ export class BusyLoop {
   }
 
   #work(busy: BusyPattern): void {
-    const seen = Atomics.load(this.#interruptions, 0);
     this.#timer = setTimeout(
       () => {
-        const untilMs = performance.now() + busy.busyMs;
-        while (performance.now() < untilMs && Atomics.load(this.#interruptions, 0) === seen);
+        const beganMs = performance.now();
+        while (performance.now() - beganMs < Math.min(busy.busyMs, Atomics.load(this.#limit, 0)));
         if (this.#busy === busy) this.#work(busy);
       },
       Math.max(0, busy.everyMs - busy.busyMs),

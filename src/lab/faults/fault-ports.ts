@@ -29,7 +29,7 @@ export interface FaultPortsOptions {
   /** Ends the thread at once after a torn write (`faulty-file-system.ts`). */
   readonly onTorn: () => void;
   /** The cell through which another thread ends a busy period (`busy-loop.ts`). */
-  readonly interruptions?: Int32Array;
+  readonly busyLimit?: Int32Array;
 }
 
 export class FaultPorts {
@@ -42,7 +42,7 @@ export class FaultPorts {
 
   constructor(options: FaultPortsOptions) {
     this.#options = options;
-    this.#busy = new BusyLoop(options.interruptions);
+    this.#busy = new BusyLoop(options.busyLimit);
   }
 
   set(faults: NodeFaults): void {

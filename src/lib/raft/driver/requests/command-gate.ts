@@ -60,7 +60,9 @@ export class CommandGate {
     const { role, appliedIndex, timing } = this.#state;
     if (this.#names.unused.length === 0 || nowMs < this.#nextRecordMs) return null;
     if (role.name !== "leader" || appliedIndex < role.firstIndex) return null;
-    const agreed = this.#names.unused.filter((name) => membersWithout(role, this.#names.matcher(name)).length === 0);
+    const isAgreed = (name: string): boolean =>
+      this.#names.matcher(name)(this.#announcedByAll()) || membersWithout(role, this.#names.matcher(name)).length === 0;
+    const agreed = this.#names.unused.filter(isAgreed);
     if (agreed.length === 0) return null;
     // The record is repeated if it has not been applied by then. A second copy changes nothing.
     this.#nextRecordMs = nowMs + timing.electionTimeoutMaxMs;

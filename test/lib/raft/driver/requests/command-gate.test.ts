@@ -166,6 +166,7 @@ describe("a command that the leader does not know", () => {
 test("a command that all members announced to their supervisor is logged while one is down, unless a member responds without it", async () => {
   const rig = await readyLeader({ ...options(), announcedByAll: () => announcementOf(OLD) });
   silenceOfN3(rig);
+  expect(logged(rig, '{"inUse":["add"]}')).toBeGreaterThan(0);
   expect([call(rig, "add"), call(rig, "take")]).toMatchObject(["logged", notEnabled("take", "n3")]);
   expect(call(rig, "take")).toMatchObject({ message: expect.stringContaining("do not answer the leader") });
   announce(rig, "n3", []);
