@@ -9,7 +9,7 @@ import { sharedClockMs } from "../src/lab/dashboard/shared-clock.ts";
 import { FaultPorts } from "../src/lab/faults/fault-ports.ts";
 import { type NodeEnvironment, realEnvironment } from "../src/lib/node/environment.ts";
 import { serveNode } from "../src/lib/node/worker/serve-node.ts";
-import type { Replica } from "../src/lib/operations/diagnostics/divergence/compared-state.ts";
+import type { ComparedReplica } from "../src/lib/operations/diagnostics/divergence/compared-state.ts";
 import type { TraceObserver, Tracing } from "../src/lib/operations/diagnostics/trace/tracing.ts";
 
 const MESSAGE_CHARACTERS_MAX = 1024;
@@ -43,7 +43,7 @@ const traceApi: TraceApi = {
   inspect: () => tracing?.inspect() ?? null,
 };
 
-let replica: Replica | null = null;
+let replica: ComparedReplica | null = null;
 let announcement = "";
 let announcedByAll = "";
 

@@ -4,7 +4,7 @@
  */
 import { createHash } from "node:crypto";
 import { GraftError } from "../../lib/errors.ts";
-import type { Replica } from "../../lib/operations/diagnostics/divergence/compared-state.ts";
+import type { ComparedReplica } from "../../lib/operations/diagnostics/divergence/compared-state.ts";
 import type { NodeId } from "../../lib/raft/core/types.ts";
 import { inTimeSlices } from "../../lib/raft/driver/apply/time-slices.ts";
 import type { Clock } from "../../lib/raft/ports/clock.ts";
@@ -14,7 +14,7 @@ import type { StateDigest, StatePart } from "../../lib/raft/ports/divergence.ts"
 const BYTES_PER_MS = 10_000;
 
 /** Runs in a node's worker. Returns the digests that it can compute within `withinMs`, which may be none. */
-export async function digestsOf(replica: Replica, withinMs: number, clock: Clock): Promise<StateDigest[]> {
+export async function digestsOf(replica: ComparedReplica, withinMs: number, clock: Clock): Promise<StateDigest[]> {
   const { state } = replica;
   const index = replica.index();
   if (index === null || state.isBusy?.() || state.bytes() > withinMs * BYTES_PER_MS) return [];

@@ -7,7 +7,7 @@
 import { randomBytes, randomInt } from "node:crypto";
 import { adoptNats, connectNats } from "../nats/connection.ts";
 import type { NatsOptions } from "../nats/options.ts";
-import type { Replica } from "../operations/diagnostics/divergence/compared-state.ts";
+import type { ComparedReplica } from "../operations/diagnostics/divergence/compared-state.ts";
 import type { WhyUpdate } from "../operations/diagnostics/leader-change/history.ts";
 import type { Observation } from "../operations/diagnostics/leader-change/observation.ts";
 import type { Tracing } from "../operations/diagnostics/trace/tracing.ts";
@@ -71,7 +71,7 @@ export interface NodeEnvironment {
   /** Receives the object through which the node can be traced, before its first step. */
   onTracing?(tracing: Tracing): void;
   /** Receives the node's replicated state, so that it can be compared with that of other nodes. */
-  onReplica?(replica: Replica): void;
+  onReplica?(replica: ComparedReplica): void;
   /** Receives what the application's state machine throws. A client gets only the message. */
   readonly onHandlerError?: HandlerErrorListener;
   /** Returns the announcement of typed commands that every member is known to have made, or "" if there is none. */

@@ -11,7 +11,7 @@ import type { Store } from "../../../store/store.ts";
 import type { ComparedState } from "./state-digests.ts";
 
 /** The compared state of a running node. */
-export interface Replica {
+export interface ComparedReplica {
   readonly state: ComparedState;
   /** Returns the index that the state belongs to, or null while a snapshot is being restored. */
   index(): Index | null;
