@@ -44,6 +44,9 @@ const PLACEHOLDERS =
 /** The examples of the API reference name these types without importing them. */
 const TYPES = ["NatsSource", "NodeHandle", "PositionHooks", "Timing"];
 
+/** Node.js has had this property since version 20.12, but the types for version 20 lack it. */
+const TEST_CONTEXT = 'declare module "node:test" { interface TestContext { readonly passed: boolean } }';
+
 /** This snippet has to fail, which shows that the compiler has seen the real types. */
 const WRONG_SNIPPET = ["wrong.ts", "await graft.kv.put(42);"] as const;
 
@@ -74,7 +77,7 @@ test("the snippets of all pages compile", () => {
   const files = [
     ...snippets,
     WRONG_SNIPPET,
-    ["globals.d.ts", `export {};\ndeclare global {\n${globals.join("\n")}\n}`],
+    ["globals.d.ts", `export {};\ndeclare global {\n${globals.join("\n")}\n}\n${TEST_CONTEXT}`],
     ["tsconfig.json", JSON.stringify(config)],
     ["package.json", '{ "type": "module" }'],
   ] as const;
