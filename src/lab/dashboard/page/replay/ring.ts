@@ -13,6 +13,9 @@ import type { RecordedRun } from "./run.ts";
 import type { PlacedMessage } from "./step-schedule.ts";
 import type { ReplayView, Stepper } from "./stepper.ts";
 
+/** The messages that wait on one link, oldest first. */
+type Queue = [DrawnMessage, ...DrawnMessage[]];
+
 const isWaiting = ({ state }: PlacedMessage): boolean => state === "held" || state === "resting";
 
 function drawnMessage(placed: PlacedMessage): DrawnMessage {
@@ -30,15 +33,15 @@ function drawnMessage(placed: PlacedMessage): DrawnMessage {
 }
 
 /** The messages that wait on one link would cover each other, so the oldest stands for all. It counts those that differ. */
-function drawnQueue(oldest: DrawnMessage, queue: readonly DrawnMessage[]): DrawnMessage {
-  const first = queue.find(({ label }) => label !== "") ?? oldest;
+function drawnQueue(queue: Queue): DrawnMessage {
+  const first = queue.find(({ label }) => label !== "") ?? queue[0];
   const more = new Set(queue.map(({ label }) => label).filter(Boolean)).size - 1;
   if (first.message.kind === "heartbeat") return { ...first, label: t("message.heartbeat") };
   return more > 0 ? { ...first, label: `${first.label} +${more}` } : first;
 }
 
 function drawnMessages(messages: readonly PlacedMessage[]): DrawnMessage[] {
-  const queues = new Map<string, [DrawnMessage, ...DrawnMessage[]]>();
+  const queues = new Map<string, Queue>();
   for (const waiting of messages.filter(isWaiting).map(drawnMessage)) {
     const link = `${waiting.message.from} ${waiting.message.to}`;
     const queue = queues.get(link);
@@ -46,7 +49,7 @@ function drawnMessages(messages: readonly PlacedMessage[]): DrawnMessage[] {
     else queue.push(waiting);
   }
   const moving = messages.filter((placed) => !isWaiting(placed)).map(drawnMessage);
-  return [...[...queues.values()].map((queue) => drawnQueue(queue[0], queue)), ...moving];
+  return [...[...queues.values()].map(drawnQueue), ...moving];
 }
 
 /** The legend lists only what the replay shows. */
