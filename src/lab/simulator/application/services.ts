@@ -142,7 +142,11 @@ export class Services {
       loop.at(arrivalMs, () => replica.host.input(() => void run().then(answer(resolve), answer(reject))));
     };
     // The promise belongs to the replica. If the fake ignores it, an error of the callback is thus an unhandled one of the replica.
-    return replica.scope.runInAsyncScope(() => new Promise(exchange));
+    if (replica.isAlive) return replica.scope.runInAsyncScope(() => new Promise(exchange));
+    // Entering a dead replica would count as waking it. A fake may ignore this timeout.
+    const timedOut = new Promise(exchange);
+    timedOut.catch(() => undefined);
+    return timedOut;
   }
 
   #connectionOf(replica: ReplicaProcess): Connection {

@@ -20,6 +20,7 @@ describe.each(Object.keys(wrong))("the application with %s", (name) => {
     const seeds = repeats(4, 300);
     const report = await simulate(create, { ...options, seeds });
     expect(report.seeds).toBe(seeds);
+    expect(report.warnings.join()).not.toContain("woke");
     expect(report.faults).toBeGreaterThan(0);
     if (name === "elections") expect(report.lostClaims).toBeGreaterThan(0);
     if (name === "uncertainWrites") expect(report.uncertainWrites).toBeGreaterThan(0);

@@ -99,8 +99,8 @@ describe("a callback that is passed to a service", () => {
     return { bus, publish: (id) => Array.from(subscribers, (onMessage) => onMessage(id)) };
   };
 
-  test("receives its calls in order, freezes and dies with its replica, and times out for the fake", () =>
-    run(({ service }) => {
+  test("receives its calls in order, freezes and dies with its replica, and times out for the fake", async () => {
+    const { warnings } = await run(({ service }) => {
       const { bus, publish } = busOf(service);
       const seen: number[] = [];
       return {
@@ -119,7 +119,9 @@ describe("a callback that is passed to a service", () => {
           expect(seen).toEqual([1, 2, 3, 4]);
         },
       };
-    }));
+    });
+    expect(warnings).toEqual([]);
+  });
 
   test("can be unsubscribed", () =>
     run(({ service }) => {
