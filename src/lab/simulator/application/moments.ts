@@ -10,7 +10,7 @@ export interface OutgoingCall {
   lostPart?: "request" | "reply";
 }
 
-export interface Moment {
+export interface ReplicaMoment {
   /** What the replica does, such as "writes" or "calls bank.pay". It holds no key or argument, because those may be random. */
   readonly step: string;
   /** The ids of the work that the replica is running. */
@@ -28,10 +28,10 @@ export const ANY_CALL = "any call";
 const NO_WORK = "no work";
 
 /** Returns the aim of the moment's step for each work that is running. */
-export const stepAimsOf = ({ step, work }: Moment): { readonly work: string; readonly aim: string }[] =>
+export const stepAimsOf = ({ step, work }: ReplicaMoment): { readonly work: string; readonly aim: string }[] =>
   (work.length === 0 ? [NO_WORK] : work).map((id) => ({ work: id, aim: `${id}: ${step}` }));
 
-export const generalAimsOf = ({ call }: Moment): string[] =>
+export const generalAimsOf = ({ call }: ReplicaMoment): string[] =>
   call === undefined ? [ANY_MOMENT] : [ANY_MOMENT, ANY_CALL];
 
 /** Timers count as one step if their delays have as many digits, so that a frequent poll does not hide a rare wait. */

@@ -24,7 +24,7 @@ export interface ClientOwner extends SimulatedProcess {
   isExplained(error: unknown): boolean;
 }
 
-export type SimulatedClientOptions = Pick<
+type ReplicaClientOptions = Pick<
   GraftOverDeps,
   "name" | "ttlMs" | "callTimeoutMs" | "releaseOnDisconnect" | "maxRuns" | "logger"
 >;
@@ -60,7 +60,7 @@ export class ReplicaClients {
   }
 
   /** Each client needs a link of its own, which is closed with it. */
-  open(link: SimulatedLink, options: SimulatedClientOptions): Graft {
+  open(link: SimulatedLink, options: ReplicaClientOptions): Graft {
     const { name, clientDeps } = this.#owner;
     const deps = graftDepsOver({ name, ...options, ...clientDeps, link, logger: this.#logger(options.logger) });
     const graft = new Graft({

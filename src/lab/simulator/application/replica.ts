@@ -7,7 +7,7 @@ import type { Clock } from "../../../lib/raft/ports/clock.ts";
 import { SimulatedProcess } from "../environment/process.ts";
 import { errorNameOf, isInterruption } from "./blame.ts";
 import type { RequestChain } from "./deadlocks.ts";
-import { type Moment, type OutgoingCall, waitStepOf } from "./moments.ts";
+import { type OutgoingCall, type ReplicaMoment, waitStepOf } from "./moments.ts";
 import type { ReplicaContext, SimulatedApplication } from "./options.ts";
 import type { RunRecord } from "./record.ts";
 import { type ClientOwner, ReplicaClients } from "./replica-clients.ts";
@@ -16,7 +16,7 @@ import { claimLabel, type StoryEvent } from "./story.ts";
 import { countCrashes } from "./tally.ts";
 
 export interface ReplicaSupervisor {
-  onMoment(moment: Moment, replica: ReplicaProcess): void;
+  onMoment(moment: ReplicaMoment, replica: ReplicaProcess): void;
   /** Called when the process has ended itself, and was not asked to stop. */
   onExit(replica: ReplicaProcess): void;
 }

@@ -6,7 +6,7 @@
 import { JOBS_PREFIX } from "../../../lib/client/jobs/records.ts";
 import { extendedCommands } from "../../../lib/wire/store-codec.ts";
 import type { ExecutedCommand } from "../environment/checkers.ts";
-import { generalAimsOf, type Moment, stepAimsOf, WRITE_STEP } from "./moments.ts";
+import { generalAimsOf, type ReplicaMoment, stepAimsOf, WRITE_STEP } from "./moments.ts";
 import { calmMsFor, hasFaults, type SimulateSettings } from "./options.ts";
 import type { RunFailure } from "./record.ts";
 import { observeApplication } from "./workload.ts";
@@ -46,7 +46,7 @@ export async function surveyApplication(given: SimulateSettings): Promise<Survey
   let forMs = given.forMs;
   let longestTtlMs = 0;
 
-  function onMoment(moment: Moment, atMs: number): void {
+  function onMoment(moment: ReplicaMoment, atMs: number): void {
     const general = generalAimsOf(moment).map((aim) => ({ aim, work: null }));
     for (const { aim, work } of [...general, ...stepAimsOf(moment)]) {
       const surveyed = aims.get(aim) ?? { aim, work, isCall: moment.call !== undefined, timesMs: [] };

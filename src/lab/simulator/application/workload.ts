@@ -13,7 +13,7 @@ import { runWorkloads } from "../search/run.ts";
 import { drawSetup, type Setup } from "../workloads/setup.ts";
 import { type ApplicationFault, injectFaults } from "./faults.ts";
 import { installComparedMachine } from "./machine.ts";
-import type { Moment } from "./moments.ts";
+import type { ReplicaMoment } from "./moments.ts";
 import type { ReplicaContext, SimulatedApplication, SimulateSettings } from "./options.ts";
 import { RunRecord } from "./record.ts";
 import { ReplicaProcess } from "./replica.ts";
@@ -57,7 +57,7 @@ export const runApplication = (
 ): Promise<RunRecord> => runOnCluster(settings, seed, (record) => playSeed(record, plan));
 
 export interface ApplicationObserver {
-  onMoment(moment: Moment, atMs: number): void;
+  onMoment(moment: ReplicaMoment, atMs: number): void;
   onCommand(executed: ExecutedCommand): void;
 }
 
