@@ -26,7 +26,7 @@ const PACKAGE = JSON.parse(read("package.json"));
 
 /** These lines build, test or install the package, so running them here would be a recursion. */
 const SETUP = [
-  "npm ci && npm start",
+  `npm ci && ${PACKAGE.scripts.start}`,
   "npm ci && npm test",
   "npm ci && npm pack",
   "mkdir ../demo && cd ../demo",
@@ -169,7 +169,7 @@ test.each([
   expect(await follow(page, task)).toEqual(counts);
 });
 
-test("the README's `npm start` elects a leader, and stops on Ctrl-C", async () => {
+test("the README's first command, which is `npm start`, elects a leader, and stops on Ctrl-C", async () => {
   const terminal = new Terminal(`exec ${PACKAGE.scripts.start}`, ROOT, { LC_ALL: "C" });
   await expect.poll(() => terminal.output).toMatch(/n\d leads term/);
   await terminal.interrupt();
