@@ -1,6 +1,6 @@
 /** Chinese messages of `graft lock`, `graft elect` and `graft locks`. */
 const GUARANTEE =
-  "程序从 GRAFT_FENCING_TOKEN 获得隔离令牌，中间不经过 shell。如果无法续约，\n" +
+  "程序从 GRAFT_FENCING_TOKEN 获得防护令牌，中间不经过 shell。如果无法续约，\n" +
   "程序的进程组会先收到 SIGTERM，再收到 SIGKILL，之后才会轮到其他客户端。";
 
 export const LOCK_ZH = {
@@ -54,7 +54,7 @@ export const LOCK_ZH = {
   "locks.waiter": "等待者",
   "locks.shared": "{client}，共享",
   "locks.exclusive": "{client}，独占",
-  "locks.token": "{client}，隔离令牌 {fencingToken}",
+  "locks.token": "{client}，防护令牌 {fencingToken}",
   "locks.age": "{claim}，已持续 {age}",
   "locks.more": "另有 {count} 个",
 } as const;

@@ -49,7 +49,7 @@ export const MANAGE_ZH = {
   "clients.evicted": "已驱逐 {namespace} 的客户端 {client}，它的租约将在 {ttl} 内到期。",
   "clients.ended": "{namespace} 的客户端 {client} 的租约已结束，该客户端可能还不知情。",
   "help.namespace": "只看这个命名空间的客户端（默认：全部）",
-  "help.now": "立即结束租约，此时客户端可能还在工作；只适用于受隔离令牌保护的工作",
+  "help.now": "立即结束租约，此时客户端可能还在工作；只适用于受防护令牌保护的工作",
 
   "column.namespace": "命名空间",
   "column.size": "大小",

@@ -13,7 +13,7 @@ export const WHY_ZH: Readonly<Record<keyof typeof WHY_EN, string>> = {
   "why.cause.eventLoopBlocked": "{node} 的事件循环被阻塞{time}",
   "why.cause.overloaded": "{node} 过载：事件循环一直忙于处理客户端的请求{time}",
   "why.cause.lowMemory": "{node} 内存不足：垃圾回收使事件循环停顿{time}",
-  "why.cause.paused": "{node} 被暂停{time}（定时器迟到，其间没有运行）",
+  "why.cause.paused": "{node} 被冻结{time}（定时器迟到，其间没有运行）",
   "why.cause.diskStalled": "{node} 的磁盘没有响应{time}",
   "why.cause.diskFailed": "{node} 的磁盘发生故障",
   "why.cause.diskFull": "{node} 的磁盘已满",
