@@ -74,7 +74,8 @@ export class DataFolder {
  * @throws GraftError DATA_FOLDER_UNREADABLE if no temporary folder can be created
  */
 export async function openDataFolder(named: string | undefined): Promise<DataFolder> {
-  if (named !== undefined) await keepFolder(named);
+  // The named folder may be a left-over one, or the folder of one of its nodes.
+  if (named !== undefined) for (const path of [named, join(named, "..")]) await keepFolder(path);
   await removeAbandonedFolders();
   if (named !== undefined) return new DataFolder(named, false);
   const made = await makeTemporaryFolder().catch((error: unknown) => {

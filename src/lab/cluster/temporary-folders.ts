@@ -4,18 +4,22 @@
  * An exit listener removes the folders of this process. Ctrl-C and other signals end a process without that listener, and a library
  * must not install signal handlers. So each folder has a file that names its owner, and a later start removes abandoned folders.
  *
- * Invariant: a folder is removed by another process only if its owner is surely gone. In any doubt the folder stays.
+ * Invariant: a folder is removed by another process only if its owner is surely gone, it holds nothing but the folders of nodes, and no
+ * node runs on any of those. In any doubt the folder stays.
  */
 import { readFileSync, readlinkSync, rmSync, writeFileSync } from "node:fs";
 import { lstat, mkdtemp, readdir, readFile, rm } from "node:fs/promises";
 import { hostname, tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { codeOf } from "../../lib/errors.ts";
+import { isFolderLocked } from "../../lib/storage/folder-lock.ts";
 
 const PREFIX = "graft-";
 /** `mkdtemp` appends six characters. */
 const NAME = /^graft-[A-Za-z0-9]{6}$/;
 const OWNER_FILE = "temporary.json";
+/** The folder of a node, or one that `DataFolder` has moved aside. */
+const NODE_FOLDER = /^n[0-9]+(\.lost-[0-9]+)?$/;
 
 /** Removal is retried, because workers that are being terminated may still be writing. */
 const REMOVAL = { recursive: true, force: true, maxRetries: 10, retryDelay: 20 } as const;
@@ -58,7 +62,7 @@ export async function removeFolder(path: string): Promise<void> {
   if (ownFolders.delete(path) && ownFolders.size === 0) process.off("exit", removeOwnFolders);
 }
 
-/** Protects a folder that an interrupted run has left, because the user now starts a cluster from it. Other folders are not changed. */
+/** Protects a folder that an interrupted run has left, because the user now starts a cluster in it. Other folders are not changed. */
 export async function keepFolder(path: string): Promise<void> {
   const owner = await ownerOf(path).catch(() => null);
   if (owner !== null && NAME.test(owner.folder)) await rm(join(path, OWNER_FILE)).catch(() => undefined);
@@ -70,7 +74,7 @@ export async function removeAbandonedFolders(): Promise<void> {
   const paths = names.filter((name) => NAME.test(name)).map((name) => join(tmpdir(), name));
   for (const path of paths)
     try {
-      if (await isAbandoned(path)) await rm(path, { recursive: true, force: true });
+      if ((await isAbandoned(path)) && !(await isUsedByOthers(path))) await rm(path, { recursive: true, force: true });
     } catch {
       // The folder is not one of ours, or another process is removing it too.
     }
@@ -82,6 +86,13 @@ async function isAbandoned(path: string): Promise<boolean> {
   if (!stats.isDirectory() || stats.uid !== (process.getuid?.() ?? stats.uid)) return false;
   const { folder, pid, pidScope } = await ownerOf(path);
   return folder === basename(path) && pidScope === currentPidScope() && isGone(pid);
+}
+
+/** Somebody who examines an interrupted run may save files in its folder, or start a node on the data. */
+async function isUsedByOthers(path: string): Promise<boolean> {
+  const names = (await readdir(path)).filter((name) => name !== OWNER_FILE);
+  for (const name of names) if (!NODE_FOLDER.test(name) || (await isFolderLocked(join(path, name)))) return true;
+  return false;
 }
 
 const ownerOf = async (path: string): Promise<Owner> => JSON.parse(await readFile(join(path, OWNER_FILE), "utf8"));

@@ -1,10 +1,20 @@
 /** The next start removes the temporary folders of interrupted runs, and no other folder. */
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { basename, join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { openDataFolder } from "../../../src/lab/cluster/data-folder.ts";
+import { lockFolder } from "../../../src/lib/storage/folder-lock.ts";
 import { ownTemporaryFolder } from "../../support/live-cluster.ts";
 
 const nextStart = async (named?: string): Promise<void> => (await openDataFolder(named)).remove();
@@ -49,6 +59,7 @@ test("a start on a named folder removes abandoned folders too, and several start
 
 test.each([
   ["belongs to another container or host", { pidScope: "another" }],
+  ["belongs to a running process", { pid: process.pid }],
   ["names no process", { pid: "none" }],
 ])("a folder that %s stays", async (_, changes) => {
   const path = await leftOver(changes);
@@ -64,9 +75,58 @@ test("a copy of an abandoned folder stays, and so does a folder that only has a 
   expect(readdirSync(join(path, "..")).sort()).toEqual(["graft-backup", "graft-copied"]);
 });
 
-test("an abandoned folder that the user has named as a data folder stays from then on", async () => {
+test.each([".", "n1"])("an abandoned folder stays once the user has named %s in it as a data folder", async (name) => {
   const path = await leftOver();
-  await nextStart(path);
+  mkdirSync(join(path, "n1"));
+  await nextStart(join(path, name));
   await nextStart();
-  expect(readdirSync(join(path, ".."))).toEqual([basename(path)]);
+  expect(readdirSync(path)).toEqual(["n1"]);
+});
+
+test("a named folder keeps a file of the user that is called like ours", async () => {
+  const path = await ownTemporaryFolder();
+  writeFileSync(join(path, "temporary.json"), '{ "folder": "mine" }');
+  await nextStart(path);
+  expect(readdirSync(path)).toEqual(["temporary.json"]);
+});
+
+test("an abandoned folder stays while a node runs on its data", async () => {
+  const path = await leftOver();
+  for (const name of ["n1", "n1.lost-1", "n2"]) mkdirSync(join(path, name));
+  const lock = await lockFolder(join(path, "n2"));
+  await nextStart();
+  expect(existsSync(path)).toBe(true);
+  await lock.release();
+  await nextStart();
+  expect(existsSync(path)).toBe(false);
+});
+
+test("an abandoned folder stays if the user has saved something in it", async () => {
+  const path = await leftOver();
+  mkdirSync(join(path, "recordings"));
+  await nextStart();
+  expect(existsSync(path)).toBe(true);
+});
+
+test("a folder stays if its name is not one that we make, whatever its file says", async () => {
+  const path = await leftOver({ folder: "mine" });
+  renameSync(path, join(path, "../mine"));
+  await nextStart();
+  expect(readdirSync(join(path, ".."))).toEqual(["mine"]);
+});
+
+test.skipIf(process.platform === "win32")("a link to an abandoned folder that has been moved stays", async () => {
+  const path = await leftOver();
+  renameSync(path, join(path, "../mine"));
+  symlinkSync("mine", path);
+  await nextStart();
+  expect(readdirSync(join(path, "..")).sort()).toEqual([basename(path), "mine"]);
+});
+
+test.skipIf(process.platform === "win32")("the abandoned folder of another user stays", async () => {
+  const path = await leftOver();
+  const otherUser = process.getuid() + 1;
+  const getuid = vi.spyOn(process, "getuid").mockReturnValue(otherUser);
+  await nextStart().finally(() => getuid.mockRestore());
+  expect(existsSync(path)).toBe(true);
 });
