@@ -195,6 +195,8 @@ async function openCollector({ language, stderr }: Run): Promise<ReplayCollector
 
 const shownReasonOf = (error: unknown): string => printable(unreadableReason(error));
 
+const seedOf = ({ cluster }: Scenario, { seed }: ScenarioSettings): number => seed ?? cluster.seed ?? DEFAULT_SEED;
+
 async function playAll(
   environment: ScenarioCommandEnvironment,
   run: Run,
@@ -207,7 +209,9 @@ async function playAll(
   for (const scenarioFile of scenarioFiles)
     if (!(await playOne(environment, run, scenarioFile, collector))) failures += 1;
   if (html !== null && collector !== null) await save(environment, run, html, collector.html());
-  const summary = { scenarios: scenarioFiles.length, failures, seed: settings.seed ?? DEFAULT_SEED };
+  // Scenarios that pin different seeds have no seed in common.
+  const [seed, ...otherSeeds] = new Set(scenarioFiles.map(({ scenario }) => seedOf(scenario, settings)));
+  const summary = { scenarios: scenarioFiles.length, failures, seed: otherSeeds.length === 0 ? seed : null };
   if (json) stdout.write(`${printableJson(html === null ? summary : { ...summary, html })}\n`);
   else if (html !== null) stdout.write(`${translate("scenario.wroteHtml", { file: printable(html) })}\n`);
   return failures === 0 ? 0 : 1;
@@ -222,7 +226,7 @@ async function playOne(
   const { backend } = environment;
   const { translate, json, settings, stdout, stderr } = run;
   const { trace, nats, broker } = settings;
-  const seed = settings.seed ?? scenario.cluster.seed ?? DEFAULT_SEED;
+  const seed = seedOf(scenario, settings);
   const lines: string[] = [];
   const onStatement = (statement: Statement, atMs: number): void => {
     if (stderr.isTTY && !json) stderr.write(`  ${(atMs / 1_000).toFixed(3)} s  ${statement.line}: ${statement.text}\n`);

@@ -59,6 +59,15 @@ describe("npm run simulate -- --scenario", () => {
     expect([await run(), played]).toMatchObject([0, [{ seed }]]);
   });
 
+  test.each([
+    [["seeded.scenario"], 9],
+    [["seeded.scenario", "good.scenario"], null],
+  ])("the JSON summary of %j gives the seed %s", async (files, seed) => {
+    const { run, out } = setup([...files.map((file) => `--scenario=${file}`), "--json"]);
+    await run();
+    expect(JSON.parse(out.at(-1))).toMatchObject({ seed });
+  });
+
   test("--html writes the replays of all scenarios to one file, each under a name of its own", async () => {
     const files = ["--scenario", "seeded.scenario", "--scenario", "other/seeded.scenario"];
     const { run, out, written } = setup([...files, "--html", "out.html", "--json"]);
