@@ -6,7 +6,15 @@
  *      │           │
  *      └──▶ final ◀┘      The tick or the trigger is over. A waiting run becomes final only if it is cancelled.
  */
-import type { StoredRun } from "./state.ts";
+
+/** The fields of a stored run from which its state follows. A run by a replica of 0.4.0 has none of the optional ones. */
+export interface StoredRunState {
+  readonly dueMs: number;
+  readonly outcome: "running" | "succeeded" | "failed";
+  readonly isInterrupted?: boolean;
+  readonly isFinal?: boolean;
+  readonly notBeforeMs?: number | undefined;
+}
 
 export type RunResult = "succeeded" | "failed" | "interrupted";
 
@@ -20,7 +28,7 @@ export type RunState =
 export type EndedState = Exclude<RunState, { readonly type: "running" }>;
 
 /** Version 0.4.0 stores no `isFinal`. Its run is final once the schedule's `nextMs` has moved on from the run's tick. */
-export function runStateOf(run: StoredRun, nextMs?: number): RunState {
+export function runStateOf(run: StoredRunState, nextMs?: number): RunState {
   const result = run.isInterrupted ? "interrupted" : run.outcome;
   if (result === "running") return { type: "running" };
   const isFinal = run.isFinal ?? run.dueMs !== nextMs;
@@ -28,7 +36,7 @@ export function runStateOf(run: StoredRun, nextMs?: number): RunState {
 }
 
 /** Returns the stored form of a run that has ended. `number` is its position in the history. */
-export function endedRun(run: StoredRun, state: EndedState, number: number | undefined): StoredRun {
+export function endedRun<Run extends StoredRunState>(run: Run, state: EndedState, number: number | undefined): Run {
   return {
     ...run,
     outcome: storedOutcomeOf(state),
@@ -40,7 +48,7 @@ export function endedRun(run: StoredRun, state: EndedState, number: number | und
 }
 
 /** An interrupted run that will be repeated stays "running", so that a replica of 0.4.0 uses up no retry for it. */
-function storedOutcomeOf({ type, result }: EndedState): StoredRun["outcome"] {
+function storedOutcomeOf({ type, result }: EndedState): StoredRunState["outcome"] {
   if (result !== "interrupted") return result;
   return type === "waiting" ? "running" : "failed";
 }

@@ -9,7 +9,7 @@ import { jsonOrUndefined } from "../../../platform/json.ts";
 import type { StoredEntry } from "../../kv/kv-entry.ts";
 import { escapedName, isTime, JOBS_PREFIX } from "../records.ts";
 import type { ScheduleTimes } from "../timetable.ts";
-import { runStateOf } from "./run-state.ts";
+import { runStateOf, type StoredRunState } from "./run-state.ts";
 
 export const SCHEDULES_PREFIX = `${JOBS_PREFIX}schedules/`;
 export const CONTROLS_PREFIX = `${JOBS_PREFIX}schedules-control/`;
@@ -57,12 +57,8 @@ export interface ScheduleStatus extends ScheduleTimes {
   readonly pendingTriggers: number;
 }
 
-/**
- * A run by a replica of 0.4.0 has none of the optional fields. `runStateOf` decodes `outcome`, `isInterrupted`, `isFinal` and
- * `notBeforeMs`.
- */
-export interface StoredRun extends Pick<ScheduleRun, "runner" | "outcome" | "attempt" | "error"> {
-  readonly dueMs: number;
+/** A run by a replica of 0.4.0 has none of the optional fields. */
+export interface StoredRun extends StoredRunState, Pick<ScheduleRun, "runner" | "attempt" | "error"> {
   readonly startedMs: number;
   readonly endedMs: number | null;
   /** The fencing token, which identifies the run. */
@@ -75,11 +71,8 @@ export interface StoredRun extends Pick<ScheduleRun, "runner" | "outcome" | "att
   readonly isRerun?: boolean | undefined;
   /** How many starts of this tick have counted towards `maxStarts`. */
   readonly interruptions?: number | undefined;
-  readonly isInterrupted?: boolean;
-  readonly isFinal?: boolean;
   /** The position of an ended run in the history, from 1. */
   readonly number?: number | undefined;
-  readonly notBeforeMs?: number | undefined;
 }
 
 /** What the next run of a tick takes over from its earlier ones. */
