@@ -77,8 +77,9 @@ export const TIMING_EN = {
     "Warning: the live cluster was not stable. If your hosts are as busy as this one, try a longer --pause.",
   written: "Written: {json}, {svg}",
   rule: "Rule: a setting is stable if it had no false election, never lost its lease, and completed every failover while a default client kept its lock, with time to spare for a split vote. The shortest stable timeout wins, with the heartbeat and lease that leave the most room for delays. Clients do not need the leader's lease, so for them it may lapse.",
-  none: "No setting works on this network. Try longer timeouts with --election-timeout, or shorter heartbeats.",
-  "none.lease": "No setting works for lead(), run() or isLeader() on this network. Try a longer --election-timeout.",
+  none: "None of the candidate settings works on this network. Try longer timeouts with --election-timeout, or shorter heartbeats.",
+  "none.lease":
+    "None of the candidate settings works for lead(), run() or isLeader() on this network. Try a longer --election-timeout.",
   "use.all": "Recommended, both for clients and for programs that use a node's lead(), run() or isLeader():",
   "use.clients": "Recommended for a cluster that only serves clients (keys, locks, elections, schedules, shards):",
   "use.lease": "Recommended for programs that use a node's lead(), run() or isLeader(), and safe for clients too:",

@@ -158,7 +158,7 @@ test("the timing benchmark says so if no setting works", SLOW, async () => {
   const result = await run(
     `dist/bench.js --lang zh timing ${SMALL} --rtt 400ms --election-timeout 500 --heartbeat 100`,
   );
-  expect(result).toEqual({ code: 3, stdout: expect.stringContaining("没有一组配置") });
+  expect(result).toEqual({ code: 3, stdout: expect.stringContaining("没有一组候选配置") });
 });
 
 test.each([
