@@ -45,9 +45,15 @@ export class WritingClient {
   /** Set while the client is paused, and null while it writes. */
   #rest: { readonly begun: () => void; readonly over: Promise<void>; readonly end: () => void } | null = null;
 
-  static async open(servers: readonly string[]): Promise<WritingClient> {
-    const { client, close } = await connectKv({ servers: [...servers], name: "bench", cluster: CLUSTER });
-    return new WritingClient(client, close);
+  /** Closes the cluster if the client cannot connect, so that it does not run beside the next setting of a sweep. */
+  static async open(cluster: { readonly servers: readonly string[]; close(): Promise<void> }): Promise<WritingClient> {
+    try {
+      const { client, close } = await connectKv({ servers: [...cluster.servers], name: "bench", cluster: CLUSTER });
+      return new WritingClient(client, close);
+    } catch (error) {
+      await cluster.close();
+      throw error;
+    }
   }
 
   private constructor(client: KvClient, close: () => Promise<void>) {

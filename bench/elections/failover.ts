@@ -187,7 +187,7 @@ async function runCase(
   onTrial: (trial: FailoverMoments) => void,
 ): Promise<void> {
   const { trialCluster, fault } = await one.setUp(sizeOf(options), options.broker, options.setting);
-  const writer = await WritingClient.open(trialCluster.servers);
+  const writer = await WritingClient.open(trialCluster);
   try {
     await runTrial(trialCluster, writer, fault, signal);
     for (let trial = 1; trial <= options.trials && !signal.aborted; trial += 1) {

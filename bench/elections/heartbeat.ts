@@ -108,9 +108,11 @@ async function gaps(run: BenchRun, name: Extract<CaseName, "idle" | "busy">, sec
   const folder = mkdtempSync(join(tmpdir(), "graft-bench-"));
   const busy = name === "busy" ? takeCores(options.trials) : [];
   const settings = { nodes: sizeOf(options), broker: options.broker, record: { bytes: RECORD_BYTES, folder } };
-  const { cluster, heartbeatMs } = await WorkerCluster.open({ ...settings, ...options.setting?.cluster });
+  let opened: WorkerCluster | undefined;
   let changes = 0;
   try {
+    opened = await WorkerCluster.open({ ...settings, ...options.setting?.cluster });
+    const { cluster, heartbeatMs } = opened;
     const leader = await cluster.waitForLeader();
     await pause(SETTLE_SECONDS * SECOND_MS);
     const followers = cluster.nodeIds.filter((id) => id !== leader);
@@ -132,7 +134,7 @@ async function gaps(run: BenchRun, name: Extract<CaseName, "idle" | "busy">, sec
     record.count(`leader changes, ${which}`, "changes", changes, row("row.changes"));
   } finally {
     for (const child of busy) child.kill("SIGKILL");
-    await cluster.close();
+    await opened?.cluster.close();
     rmSync(folder, { recursive: true, force: true });
   }
 }

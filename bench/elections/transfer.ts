@@ -38,7 +38,7 @@ export const transferBench: Bench = {
 async function benchTransfer({ options, record, signal, progress }: BenchRun): Promise<void> {
   const nodes = sizeOf(options);
   const trialCluster = await WorkerCluster.open({ nodes, broker: options.broker });
-  const writer = await WritingClient.open(trialCluster.servers);
+  const writer = await WritingClient.open(trialCluster);
   const { cluster } = trialCluster;
   const handOver = {
     do: (leader: string) => untilTaken(() => cluster.node(leader).transferLeadership(), signal),
