@@ -95,10 +95,12 @@ export function interval(sorted: ArrayLike<number>, share: number): Interval {
 function changeOf(now: number, before: number, better: Better, evidence: Evidence): FigureChange {
   const ratio = now === before ? 1 : now / before; // This also covers 0 / 0.
   if (evidence === "differ" && isApart(now, before, APART))
-    return { ratio, verdict: ratio < 1 === (better === "less") ? "better" : "worse" };
+    return { ratio, verdict: now < before === (better === "less") ? "better" : "worse" };
   return { ratio, verdict: evidence === "tooFew" || isApart(now, before, FAR_APART) ? "tooFew" : "noise" };
 }
 
-const isApart = (a: number, b: number, times: number): boolean => a > b * times || b > a * times;
+/** A figure can be negative, such as the growth of memory. */
+const isApart = (a: number, b: number, times: number): boolean =>
+  Math.abs(a - b) > (times - 1) * Math.min(Math.abs(a), Math.abs(b));
 
 const ascending = (samples: readonly number[]): Float64Array => Float64Array.from(samples).sort();

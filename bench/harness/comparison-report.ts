@@ -17,17 +17,19 @@ export function comparisonText(
   earlier: EarlierResult,
   { hasTable }: Bench,
 ): string {
-  // Both runs are seen as their files describe them.
-  const now = parseResult(resultText(result));
+  // The options of both runs are seen as their files describe them.
+  const now = parseResult(resultText({ ...result, cases: [] }));
+  // A ratio to zero has no value that could be compared.
+  const cases = result.cases.filter((one) => !("rate" in one) || Number.isFinite(one.rate));
   const heading = wrapReport(headingLines(translate, file, now, earlier).map(printable).join("\n"));
   if (!hasTable) {
     const lineOf = (one: Recorded): string =>
       comparisonLine(translate, one.name, compareCases(one, counterpartOf(one, now, earlier)));
-    return [heading, ...result.cases.map(lineOf)].join("\n");
+    return [heading, ...cases.map(lineOf)].join("\n");
   }
   const head = ["p50", "p99"];
   const cellsOf = (one: Recorded): string[] => comparisonCells(translate, one, counterpartOf(one, now, earlier));
-  return `${heading}\n${wrapReport(caseTable(translate, result, { head, cellsOf }).join("\n"))}`;
+  return `${heading}\n${wrapReport(caseTable(translate, { ...result, cases }, { head, cellsOf }).join("\n"))}`;
 }
 
 const hostOf = ({ cpu, node }: Pick<BenchSummary, "cpu" | "node">): string => `${cpu}, node ${node}`;

@@ -60,13 +60,14 @@ export function counterpartOf(one: Recorded, now: EarlierResult, earlier: Earlie
 }
 
 /** Removes the flags from the name of a case. If `commit` or `scale` measured a list of sizes, the size stays. */
-function measurementOf(name: string, { options, varied }: EarlierResult): string {
+function measurementOf(name: string, { bench, options, varied }: EarlierResult): string {
   const isList = (option: unknown): boolean => Array.isArray(option) && option.length > 1;
+  // With flags, `election` restarts the nodes of one process, which cannot be compared with its cold start.
+  const withoutFlags = name.replace(/, --[^:]*/, bench === "election" ? ", restart" : "");
   const patterns = [
-    /, --[^:]*/,
     /, (embedded|nats-server|simulated)(?=[,:]|$)/,
     ...(isList(options.nodes) && varied.length === 0 ? [] : [/(, )?\b\d+ nodes/]),
     ...(isList(options.valueBytes) ? [] : [/, \d+ B\b/]),
   ];
-  return patterns.reduce((rest, pattern) => rest.replace(pattern, ""), name);
+  return patterns.reduce((rest, pattern) => rest.replace(pattern, ""), withoutFlags);
 }

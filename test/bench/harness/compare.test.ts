@@ -88,6 +88,12 @@ describe("a comparison", () => {
     ]);
   });
 
+  test("gives a verdict on a p99 with 600 samples, as the manual says", () => {
+    expect(compare(spreadOf(around(10, 600)), spreadOf(around(10, 600)))).toMatchObject([
+      { p99: { verdict: "noise" } },
+    ]);
+  });
+
   test("rates a difference below 5% as noise, however many samples there are", () => {
     expect(compare(spreadOf(around(10.4, 100_000)), spreadOf(around(10, 100_000)))).toMatchObject([
       { p50: { verdict: "noise" } },
@@ -105,6 +111,8 @@ describe("a comparison", () => {
     expect(compare(rate(112, "less"), rate(100, "less"))).toMatchObject([{ rate: { verdict: "worse" } }]);
     expect(compare(rate(1, "less"), rate(0, "less"))).toMatchObject([{ rate: { verdict: "worse" } }]);
     expect(compare(rate(0, "less"), rate(0, "less"))).toMatchObject([{ rate: { ratio: 1, verdict: "noise" } }]);
+    expect(compare(rate(40, "less"), rate(-1, "less"))).toMatchObject([{ rate: { verdict: "worse" } }]);
+    expect(compare(rate(-1, "less"), rate(-1, "less"))).toMatchObject([{ rate: { verdict: "noise" } }]);
   });
 
   test("reports a case as missing if the earlier run lacks it or has a rate in its place", () => {

@@ -3,10 +3,12 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { electionBench } from "../../../bench/elections/election.ts";
 import { failover } from "../../../bench/elections/failover.ts";
 import { recordFailover } from "../../../bench/elections/failover-record.ts";
 import type { BenchRun } from "../../../bench/harness/bench.ts";
 import { benchText } from "../../../bench/harness/messages.ts";
+import { settingSuffix } from "../../../bench/harness/setting.ts";
 import { textWidth } from "../../../src/i18n/text-width.ts";
 import { runBenches } from "../request.ts";
 
@@ -130,6 +132,28 @@ describe("a comparison", () => {
     await bench(`${SIX} --out DIR`);
     const text = await comparedWith("--election-timeout 150ms-300ms,1s-2s --nodes 5 --rtt 1");
     expect(text).toContain(" 150-300 30 1.00 times (within noise) -\n 1000-2000 100 not in the earlier run\n");
+  });
+
+  test("pairs a restart of `election` with another restart, but not with a cold start", async () => {
+    const run = async ({ options, record }: BenchRun): Promise<void> =>
+      record.spread(`workers ready to leader, 3 nodes, embedded${settingSuffix(options.setting)}`, "ms").add(100);
+    const election = async (...args: string[]): Promise<string> =>
+      (await runBenches(["election", ...args], { election: { ...electionBench, run } })).out;
+    const against = ["--against", join(folder, "election.json")];
+    await election("--out", folder);
+    expect(await election("--rtt", "5", ...against, "--out", folder)).toContain("not in the earlier run");
+    expect(await election("--rtt", "9", ...against)).toContain("1.00 times");
+    expect(await election(...against)).toContain("not in the earlier run");
+  });
+
+  test("leaves out a ratio to zero, and the files are still written", async () => {
+    await bench("--out DIR");
+    const run = async ({ record }: BenchRun): Promise<void> => record.rate("ratio", "times", 1 / 0, { better: "more" });
+    const args = ["failover", "--against", join(folder, "failover.json"), "--out", folder];
+    const { code, out } = await runBenches(args, { failover: { ...failover, run } });
+    expect(code).toBe(0);
+    expect(out.split("compared with")[1]).not.toContain("ratio");
+    expect(written("csv")).toContain("ratio");
   });
 
   test("reads a file of version 0.6.0", async () => {
