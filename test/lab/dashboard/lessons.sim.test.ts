@@ -59,6 +59,31 @@ describe.each(LESSONS)("the lesson %s", (name) => {
   });
 });
 
+// The lessons block some pre-votes, so their expectations would also hold if another node's timer ran out first.
+test.each([
+  ["election", ["n2"]],
+  ["split-vote", ["n2", "n5", "n5"]],
+  ["partition", ["n4"]],
+])("in the lesson %s, the timers that run out are those that the captions name", async (name, nodes) => {
+  const { records, steps } = (await record(read(`examples/lessons/${name}.scenario`))).replay;
+  const roles = new Map<string, string>();
+  const timedOut: string[] = [];
+  for (const { node, view, atMs } of records) {
+    if (atMs > steps[0].fromMs && view?.role === "preCandidate" && roles.get(node) !== view.role) timedOut.push(node);
+    roles.set(node, view?.role);
+  }
+  expect(timedOut).toEqual(nodes);
+});
+
+test("in the lesson split-vote, the second campaign comes before an election timeout, by the function it names", async () => {
+  const text = read("examples/lessons/split-vote.scenario");
+  const { replay, scenario } = await record(text);
+  const [second, third] = [2, 3].map((term) => replay.records.find(({ view }) => view?.term === term).atMs);
+  expect(third - second).toBeLessThan(scenario.cluster.electionTimeoutMs[0]);
+  expect(text).toContain("retryDeadlineMs");
+  expect(read("src/lib/raft/core/candidate.ts")).toContain("function retryDeadlineMs(");
+});
+
 describe("captions", () => {
   const captionsOf = (text: string) => narrationOf(text).captions.map(({ line, text }) => [line, text.en, text.zh]);
 
@@ -69,6 +94,12 @@ describe("captions", () => {
       [4, "Three.", "Three."],
       [8, "四", "四"],
     ]);
+  });
+
+  test("do not include a title that stands between rules or empty comments", () => {
+    const text = "########\n#\n## Title\n########\ncluster of 3\n# One.\nheal\n## Two.";
+    expect(narrationOf(text).title.en).toBe("Title");
+    expect(captionsOf(text).map(([, en]) => en)).toEqual(["One.", "Two."]);
   });
 
   test("have a Chinese text of their own, whose lines are joined without a space", () => {
@@ -94,6 +125,11 @@ describe("a replay", () => {
 
   test("of a scenario without comments has one step from the start", async () => {
     expect((await record(START)).replay.steps).toMatchObject([{ caption: null, fromMs: 0 }]);
+  });
+
+  test("of a scenario whose only comment is at its end shows the run before that comment", async () => {
+    const { steps } = (await record(`${START}# The end.`)).replay;
+    expect(steps).toMatchObject([{ caption: null, fromMs: 0 }, { caption: { en: "The end." } }]);
   });
 
   test("of a scenario that fails ends with the step of the failure", async () => {
@@ -133,6 +169,13 @@ describe("a replay", () => {
     ]);
   });
 
+  test("shows a write to a crashed node as lost, and no answer from that node", async () => {
+    const { replay } = await record(`${START}# a\ncrash n1\ntry write x = 1 on n1\nwait 10ms`);
+    const writes = replay.transits.filter(({ message }) => message.kind === "write");
+    expect(writes.map(({ message, arrivedMs }) => [message.to, arrivedMs])).toEqual([["n1", undefined]]);
+    expect(replay.writes).toMatchObject([{ answer: { type: "refused" } }]);
+  });
+
   test("shows a heartbeat that repairs a log, with the answer that asks for the entries, and hides the others", async () => {
     const { schedules } = await record(`${START}isolate n3\nwrite x = 1 on n1\nwait 150ms\n# a\nheal\nwait 500ms`);
     const messages = Array.from({ length: 300 }, (_, at) => schedules[0].messagesAt(at / 300)).flat();
@@ -151,6 +194,14 @@ describe("a replay", () => {
       [],
     ]);
     expect(momentsAtRest[3].nodes[2]).toMatchObject({ isDown: true, view: { last: 0 } });
+  });
+
+  test.each([
+    ["a pause that a restart has ended", "crash n2\npause n2\nrestart n2\nwait n2 follower"],
+    ["a slow disk that a later one has replaced", "disk n2 n3 slow 200ms\ndisk n2 n3 slow 10ms for 5ms\nwait 10ms"],
+  ])("does not mark %s", async (_, statements) => {
+    const { verdict, momentsAtRest } = await record(`${START}# a\n${statements}`);
+    expect([verdict.failure, momentsAtRest[0].faults]).toEqual([null, []]);
   });
 
   test("shows pre-votes and pre-candidates only on request", async () => {

@@ -30,14 +30,16 @@ export function narrationOf(scenarioText: string): Narration {
   const titleLines: string[] = [];
   const blocks: { readonly line: number; readonly lines: string[] }[] = [];
   let isInBlock = false;
+  let hasCaption = false;
   for (const [at, line] of scenarioText.split(/\r\n?|\n/).entries()) {
     const [, marks = "", comment = ""] = COMMENT.exec(line) ?? [];
-    const isTitle = marks.length === 2 && blocks.length === 0;
+    const isTitle = marks.length === 2 && !hasCaption;
     const isCaption = marks !== "" && !isTitle;
     if (isTitle) titleLines.push(comment.trim());
     if (isCaption && !isInBlock) blocks.push({ line: at + 1, lines: [] });
     if (isCaption) blocks.at(-1)?.lines.push(comment.trim());
     isInBlock = isCaption;
+    if (isCaption && comment.trim() !== "") hasCaption = true;
   }
   const captions = blocks.flatMap(({ line, lines }) => {
     const text = textOf(lines);

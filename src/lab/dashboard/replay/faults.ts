@@ -1,6 +1,7 @@
 /** Works out from a scenario's statements when each fault that the ring marks begins and ends. */
 import type { Fault } from "../../faults/fault.ts";
 import { isOfNetwork, nodesOf, split } from "../../faults/kinds-of-fault.ts";
+import { replaces } from "../../faults/node-plan.ts";
 import { faultMark } from "../fault-mark.ts";
 import type { FaultMark } from "../protocol.ts";
 
@@ -20,6 +21,7 @@ const THAWS: readonly ScenarioFault["type"][] = ["resume", "crash", "powerLoss",
 
 function ends(statement: ScenarioFault, fault: ScenarioFault): boolean {
   if (statement.type === "heal") return isOfNetwork(fault);
+  if (split(statement).some((part) => replaces(part, fault))) return true;
   if (!nodesOf(fault).some((node) => nodesOf(statement).includes(node))) return false;
   if (statement.type === "disk") return statement.how.type === "well" && fault.type === "disk";
   return THAWS.includes(statement.type) && isFreeze(fault);
@@ -33,14 +35,23 @@ export class FaultLog {
   }
 
   add(statement: ScenarioFault, atMs: number, forMs: number | null): void {
-    for (const known of this.#faults)
-      if ((known.mark.untilMs ?? Number.POSITIVE_INFINITY) > atMs && ends(statement, known.fault))
-        known.mark = { ...known.mark, untilMs: atMs };
+    this.#end((fault) => ends(statement, fault), atMs);
     if (!isMarked(statement)) return;
     const lastsMs = forMs ?? ("forMs" in statement ? statement.forMs : null);
     for (const fault of isOfNetwork(statement) ? [statement] : split(statement)) {
       const mark = faultMark(this.#faults.length, fault, atMs);
       this.#faults.push({ fault, mark: { ...mark, untilMs: lastsMs === null ? null : atMs + lastsMs } });
     }
+  }
+
+  /** A new process is not frozen, even if the scenario has paused the node while it was down. */
+  nodeStarted(node: string, atMs: number): void {
+    this.#end((fault) => isFreeze(fault) && nodesOf(fault).includes(node), atMs);
+  }
+
+  #end(which: (fault: ScenarioFault) => boolean, atMs: number): void {
+    for (const known of this.#faults)
+      if ((known.mark.untilMs ?? Number.POSITIVE_INFINITY) > atMs && which(known.fault))
+        known.mark = { ...known.mark, untilMs: atMs };
   }
 }

@@ -35,10 +35,12 @@ class StepDivider {
     }
   }
 
-  /** The statements before the first caption only prepare the cluster, unless the run has reached no caption. */
-  finish(): ReplayStep[] {
+  /** The statements before the first caption only prepare the cluster, unless they are all that has run. */
+  finish(hasPassed: boolean): ReplayStep[] {
+    const begun = this.#begun;
+    if (begun.length === 0) begun.push({ caption: null, fromMs: 0 });
+    if (hasPassed) this.reach(Number.POSITIVE_INFINITY);
     const endMs = this.#recorder.tick();
-    const begun = this.#begun.length > 0 ? this.#begun : [{ caption: null, fromMs: 0 }];
     return begun.map((step, at) => ({ ...step, untilMs: begun[at + 1]?.fromMs ?? endMs }));
   }
 }
@@ -66,8 +68,7 @@ export async function recordReplay(
     onNext: ({ line }) => divider.reach(line),
   });
   const { failure } = verdict;
-  if (failure === null) divider.reach(Number.POSITIVE_INFINITY);
-  const steps = divider.finish();
+  const steps = divider.finish(failure === null);
   // A message that has left just before the end may be lost or on its way, so it is left out.
   const roundTripMs = 2 * latencyOf(scenario.cluster.network).hopMs[1];
   const unknownFromMs = (steps.at(-1)?.untilMs ?? 0) - roundTripMs;

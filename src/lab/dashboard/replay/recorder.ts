@@ -32,6 +32,7 @@ export class ReplayRecorder implements ScenarioObserver {
   readonly #entries = new Map<string, EntryView>();
   /** The node id of each process that has started, by the name of the process. */
   readonly #ids = new Map<string, string>();
+  /** The last recorded state of each process that runs. */
   readonly #latest = new Map<string, { readonly view: NodeView; readonly atMs: number }>();
   #nowMs: () => number = () => 0;
   #micros = 0;
@@ -56,6 +57,7 @@ export class ReplayRecorder implements ScenarioObserver {
 
   nodeStarted(name: string, id: string, viewer: Viewer): StepTracer {
     this.#ids.set(name, id);
+    if (!this.isFull) this.faults.nodeStarted(name, this.tick());
     return { stepped: (event) => this.#stepped(name, viewer, event), sent: (message) => this.#sent(name, message) };
   }
 
@@ -85,11 +87,15 @@ export class ReplayRecorder implements ScenarioObserver {
     // The way of a write is known only if the scenario names the node that receives it.
     const { on: node } = request;
     const message = { kind: "write", term: 0, index: 0, text } as const;
-    if (node !== null) this.transits.add({ ...message, from: CLIENT_END, to: node }, write.sentMs, this.tick());
+    if (node !== null) {
+      const arrivedMs = this.#latest.has(node) ? this.tick() : null;
+      this.transits.add({ ...message, from: CLIENT_END, to: node }, write.sentMs, arrivedMs);
+    }
     return ({ type }) => {
       if (this.isFull) return;
       const ok = type === "done";
-      if (node !== null) this.transits.add({ ...message, from: node, to: CLIENT_END, ok }, this.tick(), this.tick());
+      if (node !== null && this.#latest.has(node))
+        this.transits.add({ ...message, from: node, to: CLIENT_END, ok }, this.tick(), this.tick());
       this.writes[at] = { ...write, answer: { atMs: this.tick(), type } };
     };
   }

@@ -55,9 +55,9 @@ export class TransitLog {
     else this.#latestArrival = Object.assign(transit, { arrivedMs: atMs, hasEffect });
   }
 
-  /** Adds a message whose whole way is known. */
-  add(message: TransitMessage, sentMs: number, arrivedMs: number): void {
-    this.all.push({ message, sentMs, arrivedMs });
+  /** Adds a message whose whole way is known. `arrivedMs` is null if it was lost. */
+  add(message: TransitMessage, sentMs: number, arrivedMs: number | null): void {
+    this.all.push({ message, sentMs, ...(arrivedMs !== null && { arrivedMs }) });
   }
 
   #equalTo(message: MessageView, receiver: string): OpenTransit[] {
