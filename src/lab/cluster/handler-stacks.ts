@@ -2,7 +2,8 @@
  * Remembers the stacks of what the state machine has thrown in the nodes' workers. The errors that reach a test carry only the message,
  * so they get their stack from here.
  */
-import { isGraftError } from "../../lib/errors.ts";
+import type { RejectionHook } from "../../lib/client/machine.ts";
+import { type GraftError, isGraftError } from "../../lib/errors.ts";
 import type { PlainError } from "../../lib/node/worker/protocol.ts";
 import { realClock } from "../../lib/platform/real-clock.ts";
 import { nextTurn } from "../../lib/raft/ports/clock.ts";
@@ -23,18 +24,23 @@ export class HandlerStacks {
     if (this.#errors.size > KEPT_MAX) this.#errors.delete(oldest);
   }
 
-  /** Gives a MACHINE_REJECTED error the handler's own error as its `cause`. */
-  readonly addCause = async (rejection: unknown): Promise<void> => {
-    if (!isGraftError(rejection) || rejection.values.cause !== "threw") return;
+  /** Gives a MACHINE_REJECTED error a copy of the handler's error as its `cause`. */
+  readonly addCause: RejectionHook = (rejection) => {
+    if (!isGraftError(rejection) || rejection.values.cause !== "threw" || this.#addKnownCause(rejection)) return null;
     // The worker has posted the error before its answer left, but this thread may have read the answer first.
-    await nextTurn(realClock);
+    return nextTurn(realClock).then(() => void this.#addKnownCause(rejection));
+  };
+
+  /** Returns false if the handler's error has not arrived. */
+  #addKnownCause(rejection: GraftError): boolean {
     const thrown = this.#errors.get(keyOf(rejection.values.handler, rejection.values.reason));
-    if (thrown === undefined) return;
+    if (thrown === undefined) return false;
     const cause = new Error(thrown.message);
     Object.defineProperty(cause, "name", { value: thrown.name, writable: true, configurable: true });
     cause.stack = thrown.stack;
     Object.defineProperty(rejection, "cause", { value: cause, writable: true, configurable: true });
-  };
+    return true;
+  }
 
   /** Gives an APPLY_FAILED error the stack of the exception that its message quotes. */
   withStack(error: PlainError): PlainError {

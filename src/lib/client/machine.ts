@@ -59,8 +59,11 @@ export interface MachineClient<Definition extends MachineDefinition> {
 
 const UNTRACED: Pick<CallTracer, "call"> = { call: (_operation, _subject, call) => call() };
 
-/** Lets the lab add to the error of a rejected call before the caller gets it. It must not reject. */
-export type RejectionHook = (error: unknown) => Promise<void>;
+/**
+ * Lets the lab add to the error of a rejected call before the caller gets it. It returns a promise only if it has to wait, because later
+ * calls then settle first. It must not fail.
+ */
+export type RejectionHook = (error: unknown) => Promise<void> | null;
 
 /** Returns typed methods that send their calls through `client`. */
 export function machineClient<Definition extends MachineDefinition>(
@@ -68,23 +71,24 @@ export function machineClient<Definition extends MachineDefinition>(
   tracer: Pick<CallTracer, "call"> = UNTRACED,
   onRejection?: RejectionHook,
 ): MachineClient<Definition> {
-  const outcomeOf = async (kind: CallKind, name: string, result: Uint8Array): Promise<unknown> => {
+  const outcomeOf = (kind: CallKind, name: string, result: Uint8Array): unknown => {
     try {
       return valueIn(kind, name, result);
     } catch (error) {
-      await onRejection?.(error);
-      throw error;
+      const adding = onRejection?.(error);
+      if (!adding) throw error;
+      return adding.then(() => Promise.reject(error));
     }
   };
   const commands = methods(tracer, "machine.command", async (name, input, options) => {
     const signal = onlySignalIn("a command", options);
     const { result } = await client.execute(requestOf("command", name, input), { signal });
-    return await outcomeOf("command", name, result);
+    return outcomeOf("command", name, result);
   });
   const queries = methods(tracer, "machine.query", async (name, input, options) => {
     const { consistency, signal } = checkedQueryOptions(options);
     const { result } = await client.query(requestOf("query", name, input), consistency, { signal });
-    return await outcomeOf("query", name, result);
+    return outcomeOf("query", name, result);
   });
   return { commands, queries } as MachineClient<Definition>;
 }

@@ -69,6 +69,16 @@ test("the error of a typed handler reaches the caller and the timeline with its 
   expect(cluster.timeline()).toMatch(/n1: the state machine's handler broken threw\n +TypeError.*\n.*machine.mjs:4:/);
 });
 
+test("typed commands settle in the order of their calls, also if their handler throws", async () => {
+  const cluster = await started(TYPED, { size: 1 });
+  const { commands } = (await cluster.connect({ callTimeoutMs: 50_000 })).machine();
+  await commands.broken().catch(() => undefined);
+  const calls = Array.from({ length: 20 }, (_, at) => (at % 2 === 0 ? commands.broken() : commands.add(at)));
+  const settled: number[] = [];
+  await Promise.allSettled(calls.map((call, at) => call.finally(() => settled.push(at))));
+  expect(settled).toEqual([...calls.keys()]);
+});
+
 test("a state machine of bytes is not compared, and the stack of its exception comes with the node's stop", async () => {
   const events: ClusterEvent[] = [];
   const cluster = await started(BYTES, { timing: STEADY, onEvent: (event) => events.push(event) });
