@@ -51,6 +51,8 @@ export class FaultInjector {
   readonly #ending = new AbortController();
   /** The work of faults that are being activated or are expiring. */
   readonly #underWay = new Set<Promise<void>>();
+  /** The listed faults whose `#strike` is still to come. */
+  readonly #aboutToStrike = new WeakSet<ActiveFault>();
   #last = 0;
 
   constructor(cluster: FaultyCluster) {
@@ -110,6 +112,7 @@ export class FaultInjector {
   }
 
   async #activate(begun: readonly ActiveFault[]): Promise<void> {
+    for (const active of begun) this.#aboutToStrike.add(active);
     try {
       await this.#distribute();
       await allOrFirstError(begun.map((active) => this.#strike(active)));
@@ -234,19 +237,23 @@ export class FaultInjector {
   }
 
   #begin(requested: Fault<NodeId>, lifetimeMs: number | null): ActiveFault {
-    for (const earlier of this.faults) if (this.#replaces(requested, earlier.fault)) this.#forget(earlier);
+    for (const earlier of this.faults) if (this.#replaces(requested, earlier)) this.#forget(earlier);
     const active = this.#list("forMs" in requested ? { ...requested, forMs: lifetimeMs } : requested, lifetimeMs);
     if (lifetimeMs !== null) this.#endAfter(active, lifetimeMs);
     this.#cluster.onBegan(active);
     return active;
   }
 
-  /** A node that is starting again is no longer down because of an earlier fault, so only the new one keeps it down. */
-  #replaces(later: Fault<NodeId>, earlier: Fault<NodeId>): boolean {
-    if (!takesDown(later) || !takesDown(earlier)) return replaces(later, earlier);
+  /**
+   * A node that is starting again is no longer down because of an earlier fault, so only the new one keeps it down. That does not apply to
+   * a node that runs because the earlier fault has not struck yet.
+   */
+  #replaces(later: Fault<NodeId>, earlier: ActiveFault): boolean {
+    if (!takesDown(later) || !takesDown(earlier.fault)) return replaces(later, earlier.fault);
+    if (this.#aboutToStrike.has(earlier)) return false;
     const [id = ""] = nodesOf(later);
     const node = this.#nodeOf(id);
-    return nodesOf(earlier).includes(id) && node?.running === true && !node.isDismissed;
+    return nodesOf(earlier.fault).includes(id) && node?.running === true && !node.isDismissed;
   }
 
   #list(fault: Fault<NodeId>, lifetimeMs: number | null): ActiveFault {
@@ -266,6 +273,7 @@ export class FaultInjector {
 
   /** Applies the effects that the workers cannot apply themselves. */
   async #strike(active: ActiveFault): Promise<void> {
+    this.#aboutToStrike.delete(active);
     const { fault } = active;
     if (fault.type === "ofClient") return this.#settleClients();
     if (isOfBroker(fault)) return this.#settleBroker();
@@ -405,8 +413,13 @@ export class FaultInjector {
     const undoing = [this.#distribute(), this.#refreeze(ended.filter(({ type }) => type === "pause").flatMap(nodesOf))];
     if (ended.some(({ type }) => type === "ofClient")) undoing.push(this.#settleClients());
     if (ended.some((fault) => isOfBroker(fault) || fault.type === "broker")) undoing.push(this.#settleBroker());
-    await allOrFirstError(undoing);
-    await each([...new Set(ended.filter(mayTakeDown).flatMap(nodesOf))], (id) => this.#restarts.bringBack(id));
+    const returning = [...new Set(ended.filter(mayTakeDown).flatMap(nodesOf))];
+    await allOrFirstError(undoing).catch((error: unknown) => {
+      // Their faults are no longer listed, and `heal` must still find these nodes.
+      for (const id of returning) this.#restarts.isMissing(id);
+      throw error;
+    });
+    await each(returning, (id) => this.#restarts.bringBack(id));
   }
 
   /** Returns null if the node has been removed. */
