@@ -43,6 +43,7 @@ export const WHY_EN = {
   "timeline.waitsSuccessor": "waitForLeader has waited {time} for a leader other than {nodes}",
   "timeline.waitsCommit": "waitForSync has waited {time} for a leader that reaches a majority",
   "timeline.waitsApply": "waitForSync has waited {time} for {nodes} to apply index {index}",
+  "timeline.waitsDigests": "waitForSync has waited {time} for the nodes to hash their states",
   "timeline.closed": "the cluster was closed",
   "table.hung": "hung",
 } as const;

@@ -45,6 +45,7 @@ export const WHY_ZH: Readonly<Record<keyof typeof WHY_EN, string>> = {
   "timeline.waitsSuccessor": "waitForLeader 已等待 {time}，仍没有 {nodes} 以外的领导者",
   "timeline.waitsCommit": "waitForSync 已等待 {time}，仍没有能联系到多数派的领导者",
   "timeline.waitsApply": "waitForSync 已等待 {time}，{nodes} 仍未应用到索引 {index}",
+  "timeline.waitsDigests": "waitForSync 已等待 {time}，仍有节点没有算完状态的哈希",
   "timeline.closed": "集群已关闭",
   "table.hung": "无反应",
 };

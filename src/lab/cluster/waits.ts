@@ -58,7 +58,9 @@ export class ClusterWaits {
     const timeoutMs = timeoutOf(options);
     const deadlineMs = performance.now() + timeoutMs;
     await this.#untilAllApplied(timeoutMs);
-    const divergence = divergenceIn(await this.#digests(deadlineMs - performance.now()));
+    const text: WaitText = (translate, time) => translate("timeline.waitsDigests", { time });
+    const digests = await this.#deps.timeline.waiting(text, this.#digests(deadlineMs - performance.now()));
+    const divergence = divergenceIn(digests);
     if (divergence !== null) throw this.#withTimeline(divergence);
   }
 
