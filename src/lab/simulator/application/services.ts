@@ -24,8 +24,8 @@ export const SERVICE_TIMEOUT_MS = 5000;
 
 /** What the services keep for one process of a replica. */
 interface Connection {
-  /** A callback always gets the same stand-in, so that a fake can find it again to unsubscribe it. */
-  readonly standIns: WeakMap<AnyFunction, AnyFunction>;
+  /** A callback, or an object of callbacks, always gets the same stand-in, so that a fake can find it again to unsubscribe it. */
+  readonly standIns: WeakMap<object, object>;
   /** Callbacks arrive in order, and no reply overtakes one. */
   lastCallbackMs: number;
 }
@@ -37,6 +37,8 @@ export class Services {
   readonly #setup: ReplicaProcess;
   readonly #rng: Rng;
   readonly #connections = new WeakMap<ReplicaProcess, Connection>();
+  /** The objects of callbacks, by their stand-ins. A callback gets its own object as `this`. */
+  readonly #originals = new WeakMap<object, object>();
 
   constructor(record: RunRecord, setup: ReplicaProcess) {
     this.#record = record;
@@ -107,15 +109,25 @@ export class Services {
   /** Replaces a callback, or the callbacks in an object of options such as `{ onMessage }`. Anything else is passed as it is. */
   #withStandIns(value: unknown, method: string, replica: ReplicaProcess): unknown {
     const replaced = (member: unknown): unknown =>
-      typeof member === "function" ? this.#standInFor(member as AnyFunction, method, replica) : member;
-    if (!isPlainObject(value) || !Object.values(value).some((member) => typeof member === "function"))
-      return replaced(value);
-    return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, replaced(member)]));
+      isCallback(member) ? this.#standInFor(member, method, replica) : member;
+    if (!isPlainObject(value) || !Object.values(value).some(isCallback)) return replaced(value);
+    const { standIns } = this.#connectionOf(replica);
+    const standIn = standIns.get(value) ?? {};
+    standIns.set(value, standIn);
+    this.#originals.set(standIn, value);
+    for (const key of Object.keys(standIn)) Reflect.deleteProperty(standIn, key);
+    for (const [key, member] of Object.entries(value)) Reflect.set(standIn, key, replaced(member));
+    return standIn;
   }
 
-  #standInFor(callback: AnyFunction, method: string, replica: ReplicaProcess): AnyFunction {
+  #standInFor(callback: AnyFunction, method: string, replica: ReplicaProcess): object {
     const { standIns } = this.#connectionOf(replica);
-    const standIn = standIns.get(callback) ?? ((...args) => this.#callBack(callback, args, method, replica));
+    const callBack = (receiver: object, args: unknown[]): Promise<unknown> =>
+      this.#callBack(callback.bind(this.#originals.get(receiver) ?? receiver), args, method, replica);
+    function created(this: object, ...args: unknown[]): Promise<unknown> {
+      return callBack(this, args);
+    }
+    const standIn = standIns.get(callback) ?? created;
     standIns.set(callback, standIn);
     return standIn;
   }
@@ -169,6 +181,10 @@ const timeoutOf = (what: string): Error => new DOMException(`${what} has timed o
 
 const argumentsText = (args: readonly unknown[]): string =>
   args.map((value) => inspect(value, { depth: 1, breakLength: Infinity, maxArrayLength: 5 })).join(", ");
+
+/** A class, as in `db.find(User)`, is no callback. Unlike a function, it has a `prototype` that cannot be replaced. */
+const isCallback = (value: unknown): value is AnyFunction =>
+  typeof value === "function" && Object.getOwnPropertyDescriptor(value, "prototype")?.writable !== false;
 
 /** Under Jest, `Object.prototype` is another object in each context, so it is recognized as the end of the chain. */
 const isRootPrototype = (prototype: object | null): boolean =>

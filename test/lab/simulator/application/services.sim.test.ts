@@ -133,6 +133,41 @@ describe("a callback that is passed to a service", () => {
       };
     }));
 
+  test("keeps the object of which it is a member, as its `this` and for unsubscribing", () =>
+    run(({ service }) => {
+      const subscribers = new Set<{ onMessage(id: number): unknown }>();
+      const bus = service("bus", {
+        subscribe: (subscriber) => subscribers.add(subscriber),
+        unsubscribe: (subscriber) => subscribers.delete(subscriber),
+        publish: (id) => Promise.all(Array.from(subscribers, (subscriber) => subscriber.onMessage(id))),
+      });
+      const subscriber = {
+        lastId: 0,
+        onMessage(id) {
+          this.lastId = id;
+        },
+      };
+      return {
+        async replica() {
+          await bus.subscribe(subscriber);
+          await bus.publish(1);
+          await bus.unsubscribe(subscriber);
+        },
+        check: () => expect([subscriber.lastId, subscribers.size]).toEqual([1, 0]),
+      };
+    }));
+
+  test("is never a class, which reaches the fake as it is", () =>
+    run(({ service }) => {
+      class User {}
+      const find = vi.fn();
+      const db = service("db", { find });
+      return {
+        replica: () => db.find(User, { type: String }),
+        check: () => expect(find).toHaveBeenCalledWith(User, { type: String }),
+      };
+    }));
+
   test("fails its replica with an error that the fake ignores", async () => {
     const create = ({ service }) => {
       const { bus, publish } = busOf(service);
