@@ -1,7 +1,7 @@
 /** The tasks of `graft simulate --app`, which run in the threads of the pool. Each thread imports and surveys the user's module itself. */
 import { pathToFileURL } from "node:url";
+import type { FaultWindow } from "../src/lab/simulator/application/options.ts";
 import { type SimulateSettings, simulateSettings } from "../src/lab/simulator/application/options.ts";
-import type { FaultWindow } from "../src/lab/simulator/application/report.ts";
 import { type SeedOutcome, trySeed } from "../src/lab/simulator/application/search.ts";
 import { type Survey, surveyApplication } from "../src/lab/simulator/application/survey.ts";
 import { checkFunction } from "../src/lib/client/calls/arguments.ts";

@@ -90,6 +90,8 @@ export const APPLICATION_EN = {
     "No fault struck the work of {work}, because it first ran after the time of the faults. Pass forMs: {forMs}.",
   "warning.neverStruck":
     "No fault struck the work of {work}. Raise seeds, or allow more kinds in faults. Work that never waits cannot be struck, so wrap its fakes with service.",
+  "warning.nothingStruck":
+    "No fault struck in any seed. Raise seeds, or allow more kinds in faults. The kind service strikes only the calls of a fake that is wrapped with service.",
   "warning.wokenDead":
     "A fake woke {count} dead {count|replica|replicas}, whose work may have hidden a mistake. Wrap the fake with service, and give it a callback in place of a listener or a shared promise.",
   typeScript:

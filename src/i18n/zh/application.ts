@@ -85,6 +85,8 @@ export const APPLICATION_ZH: Readonly<Record<keyof typeof APPLICATION_EN, string
   "warning.afterFaults": "“{work}”的工作在故障期结束后才首次运行，所以从未遭遇故障。请传入 forMs: {forMs}。",
   "warning.neverStruck":
     "“{work}”的工作从未遭遇故障。请调大 seeds，或在 faults 中允许更多类别。从不等待的工作不会遭遇故障，请用 service 包装它的替身。",
+  "warning.nothingStruck":
+    "所有种子都没有发生故障。请调大 seeds，或在 faults 中允许更多类别。service 类别只作用于用 service 包装过的替身的调用。",
   "warning.wokenDead":
     "替身唤醒了 {count} 个已终止的实例，它们所做的工作可能掩盖了错误。请用 service 包装替身，并向它传入回调，不要用监听器或共享的 Promise。",
   typeScript:

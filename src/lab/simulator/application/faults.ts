@@ -25,7 +25,10 @@ export interface ApplicationFault {
   readonly seed: string;
 }
 
-/** A new schedule has no past. The replicas get this long to store theirs before a fault without a trigger, or an outage, begins. */
+/**
+ * A tick that is due before its schedule has been stored never runs, and the application is not to blame for that. So for this long there
+ * is no outage and no fault without a trigger, and the aimed faults leave one replica alone while it has not begun any work.
+ */
 const SPARED_MS = 1000;
 
 const isOutage = (kind: SimulatedFault): boolean => kind === "nodes" || kind === "nats";
@@ -35,6 +38,12 @@ export async function injectFaults(record: RunRecord, replicas: Replicas, plan: 
   const { environment, settings } = record;
   const active: Promise<void>[] = [];
   const waiting = new Map<string, { passed: number; readonly faults: ApplicationFault[] }>();
+  const aimedAtNames = new Set<string>();
+
+  function isSpared({ name, runningWork }: ReplicaProcess): boolean {
+    const isLastUnharmed = !aimedAtNames.has(name) && aimedAtNames.size === settings.replicas - 1;
+    return settings.hasSchedules === true && record.nowMs < SPARED_MS && isLastUnharmed && runningWork.length === 0;
+  }
 
   function strike({ kind, seed, forMs }: ApplicationFault, aimedAt?: ReplicaProcess, call?: OutgoingCall): void {
     const rng = new Rng(seed);
@@ -62,10 +71,12 @@ export async function injectFaults(record: RunRecord, replicas: Replicas, plan: 
     const aims = [...stepAimsOf(moment).map(({ aim }) => aim), ...generalAimsOf(moment)];
     const queues = aims.flatMap((aim) => waiting.get(aim) ?? []);
     for (const queue of queues) queue.passed += 1;
+    if (isSpared(replica)) return;
     for (const { passed, faults } of queues) {
       const due = faults.find(({ trigger }) => trigger !== null && trigger.skips < passed);
       if (due === undefined) continue;
       faults.splice(faults.indexOf(due), 1);
+      aimedAtNames.add(replica.name);
       return begin(due, replica, moment.call);
     }
   };

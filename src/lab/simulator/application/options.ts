@@ -115,9 +115,14 @@ export interface SimulateSettings extends Required<SimulateOptions> {
   readonly faults: readonly SimulatedFault[];
   /** The survey may raise a default, but not a given value. */
   readonly isDefault: Readonly<Record<"forMs" | "calmMs", boolean>>;
+  /** True if the survey has seen a schedule. */
+  readonly hasSchedules?: boolean;
 }
 
-export const hasFaults = ({ faults, forMs }: SimulateSettings): boolean => faults.length > 0 && forMs > 0;
+/** The settings that decide which work the faults can reach. */
+export type FaultWindow = Pick<SimulateSettings, "forMs" | "faults">;
+
+export const hasFaults = ({ faults, forMs }: FaultWindow): boolean => faults.length > 0 && forMs > 0;
 
 /** A dead replica keeps its claims for a lease, and its successors must have time for the work after that. */
 export const calmMsFor = (clientLimitsMs: readonly number[]): number =>

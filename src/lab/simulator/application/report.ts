@@ -1,13 +1,10 @@
 /** Turns the tally of a search into its report, with a warning for each work that no fault has reached. */
 import type { Language } from "../../../i18n/language.ts";
 import { clipText, printable, tableLines } from "../../../i18n/text-width.ts";
-import type { SimulateReport, SimulateSettings } from "./options.ts";
+import { type FaultWindow, hasFaults, type SimulateReport } from "./options.ts";
 import { applicationTranslator } from "./story.ts";
 import { AFTER_STEP_MS } from "./survey.ts";
 import type { Tally, WorkName, WorkTally } from "./tally.ts";
-
-/** The settings that decide which work the faults can reach. */
-export type FaultWindow = Pick<SimulateSettings, "forMs" | "faults">;
 
 /** The table and the warnings each print at most this many lines. The report itself has all of them. */
 const LINES_MAX = 20;
@@ -20,6 +17,9 @@ export function reportOfTally(tally: Tally, window: FaultWindow, language: Langu
   const { seeds, faults, lostClaims, uncertainWrites, wokenDead, crashes } = tally;
   const work = [...tally.work.values()];
   const warnings = work.filter(({ struck }) => struck === 0).map((row) => warningFor(row, window, language));
+  // An application without claims has no rows that could say so.
+  if (work.length === 0 && faults === 0 && hasFaults(window))
+    warnings.push(applicationTranslator(language)("warning.nothingStruck"));
   if (wokenDead > 0) warnings.unshift(applicationTranslator(language)("warning.wokenDead", { count: wokenDead }));
   return {
     seeds,

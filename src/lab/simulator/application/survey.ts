@@ -69,8 +69,9 @@ export async function surveyApplication(given: SimulateSettings): Promise<Survey
   // The key of a dead replica may keep the others from working until it expires.
   const calmMs = given.isDefault.calmMs ? Math.max(calmMsFor(clientLimitsMs), 2 * longestTtlMs) : given.calmMs;
   const reached = Array.from(aims.values(), (aim) => ({ ...aim, timesMs: aim.timesMs.filter((ms) => ms < forMs) }));
+  const hasSchedules = [...record.tally.work.values()].some(({ kind }) => kind === "schedule");
   return {
-    settings: { ...given, forMs, calmMs },
+    settings: { ...given, forMs, calmMs, hasSchedules },
     aims: reached.filter(({ timesMs }) => timesMs.length > 0),
     clientLimitsMs,
     longestTtlMs,

@@ -3,6 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { connect, GraftError, type SimulateOptions, simulate } from "../../../../src/index.ts";
 import { drawApplicationFaults } from "../../../../src/lab/simulator/application/fault-plan.ts";
+import { ANY_MOMENT } from "../../../../src/lab/simulator/application/moments.ts";
 import { simulateSettings } from "../../../../src/lab/simulator/application/options.ts";
 import { reportOfTally } from "../../../../src/lab/simulator/application/report.ts";
 import { toldEvents } from "../../../../src/lab/simulator/application/story.ts";
@@ -45,6 +46,17 @@ describe("the survey", () => {
     });
     expect(plansOf(surveyed).some(({ kind, forMs }) => kind === "freeze" && forMs > 30_000)).toBe(true);
     expect(surveyed.settings.calmMs).toBe(180_000);
+  });
+
+  test.each([1, 3])("lets one of %i replicas store a new schedule before its first tick", async (replicas) => {
+    const replica = (context) => {
+      setInterval(() => {}, 10_000);
+      return job("0 3 * * *")(context);
+    };
+    const { settings } = await survey(replica, { replicas, startAt: "2030-01-01T02:59:58Z", forMs: 500, calmMs: 4000 });
+    const freeze = { kind: "freeze", trigger: { aim: ANY_MOMENT, skips: 0 }, delayMs: 0, forMs: 3000, seed: "" };
+    const { tally } = await runApplication(settings, 1, Array(replicas).fill(freeze));
+    expect([tally.faults, tally.work.get("schedule billing")?.runs]).toEqual([replicas - 1, 1]);
   });
 
   test("gives a rare job about as many faults as a busy loop beside it", async () => {
@@ -108,6 +120,11 @@ describe("the report of a pass", () => {
   test("warns of work that never waits, and so is never struck", async () => {
     const { warnings } = await run(({ graft }) => graft.locks.request("a", () => {}), { forMs: 500, faults: ["kill"] });
     expect(warnings).toEqual([expect.stringContaining("Work that never waits cannot be struck")]);
+  });
+
+  test("warns if no fault has struck an application without claims", async () => {
+    const { warnings } = await run(({ graft }) => graft.kv.put("a", ""), { forMs: 500, faults: ["service"] });
+    expect(warnings).toEqual([expect.stringContaining("No fault struck in any seed")]);
   });
 
   test("counts the crashes by their cause, but no exit with the code 0", async () => {
