@@ -80,6 +80,14 @@ export const STORIES: Record<string, (service: Service) => Promise<void>> = {
   "one replica is broken": besideBrokenReplica(0),
   "one replica is broken, and its clock is 1 s ahead": besideBrokenReplica(1000),
 
+  async "a frequent job fails now and then, and the other replica dies"(service) {
+    let runs = 0;
+    const [victim] = service.startMany(2, { jobs: jobsOf(1, { everyMs: 500 }, () => ++runs % 3 === 0 && fails()) });
+    await service.untilSecond(5.3);
+    victim.terminate();
+    await service.untilSecond(30.4);
+  },
+
   async "a frequent job shares its process with the last start of a long one"(service) {
     const long = { name: "export", options: { ...DAILY, maxStarts: 2 }, work: takes(120_000) };
     const replica = service.start({ jobs: [long, { name: "poll", options: { everyMs: 2000 }, work: takes(1500) }] });

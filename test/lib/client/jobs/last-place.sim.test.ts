@@ -1,6 +1,6 @@
 /** A replica whose run has failed goes last in the order of that schedule. */
 import { expect, test } from "vitest";
-import { onOneNode, replica, untilSecond } from "./schedule-replicas.ts";
+import { hang, onOneNode, replica, untilSecond } from "./schedule-replicas.ts";
 
 const fail = () => Promise.reject(new Error("the database is down"));
 
@@ -58,3 +58,23 @@ for (const count of [2, 4])
       expect(Math.max(...lateMs)).toBeLessThan(250);
     }),
   );
+
+test(
+  "a replica that has waited in vain for a busy peer does not wait again for a minute, and so skips few ticks",
+  onOneNode(async (sim) => {
+    const options = { everyMs: 500, catchUp: "none" };
+    const busy = sim.client({ maxRuns: 1, logger: { debug() {}, info() {}, warn() {}, error() {} } });
+    const long = busy.schedule("export", { cron: "@yearly" });
+    void long.run(hang);
+    await long.trigger();
+    await untilSecond(sim, 1);
+    void busy.schedule("job", options).run(() => {});
+    await untilSecond(sim, 3);
+    const { ticks } = replica(sim, options, fail);
+    await untilSecond(sim, 75);
+    // The first tick is the one that has waited for the busy replica.
+    expect(ticks[0]).toBe(1.5);
+    const ticksBeforeGaps = ticks.filter((tick, at) => at > 0 && ticks[at + 1] - tick > 0.5);
+    expect(gapsOf(ticksBeforeGaps)).toEqual([61.5]);
+  }),
+);

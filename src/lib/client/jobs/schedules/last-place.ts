@@ -10,6 +10,8 @@ import { outcomesOf } from "./state.ts";
 const FIRST_INTERVALS = 4;
 const GROWTH = 4;
 const INTERVALS_MAX = 64;
+/** A replica that has waited for the others in vain does not wait again for this long. */
+const NO_WAIT_MS = 60_000;
 
 interface OwnFailure {
   /** For how many intervals the replica goes last, and until when on its monotonic clock. */
@@ -25,6 +27,8 @@ export class LastPlace {
   readonly #intervalMs: number;
   /** The latest failure of this replica, unless it has succeeded since. */
   #failure: OwnFailure | null = null;
+  /** When the others last left a run to this replica although it had waited for them, on its monotonic clock. */
+  #waitedInVainMs = Number.NEGATIVE_INFINITY;
 
   constructor(job: ScheduleJob, intervalMs: number) {
     this.#job = job;
@@ -40,14 +44,23 @@ export class LastPlace {
    * had a run each and the latest has failed too. While all replicas fail, one of them therefore always begins without that delay.
    */
   get mustAllowForSkew(): boolean {
-    const { dispatcher, record, settings } = this.#job;
+    const { deps, dispatcher, record, settings } = this.#job;
     if (!this.applies || this.#failure === null || record.state === null) return false;
+    if (deps.context.clock.nowMs() < this.#waitedInVainMs + NO_WAIT_MS) return false;
     const peers = dispatcher.peers.of(settings.name).length;
     if (peers === 0) return false;
     const last = lastRunOf(record.state);
     const hasSucceeded = last?.type === "final" && last.result === "succeeded";
     const runsOfOthers = (record.state.runs ?? 0) - this.#failure.runs;
     return hasSucceeded || runsOfOthers < peers;
+  }
+
+  /**
+   * Is called when this replica has allowed for skew, and no other has begun the run. The others may be busy or dead, or be a false match
+   * of `peers.ts`. A wait after each failure would then make a frequent job skip ticks.
+   */
+  noteVainWait(): void {
+    this.#waitedInVainMs = this.#job.deps.context.clock.nowMs();
   }
 
   /** Is called when the end of one of this replica's runs has been stored. */

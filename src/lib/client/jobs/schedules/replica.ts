@@ -44,6 +44,8 @@ export class ScheduleReplica implements Dispatched, CheckOwner {
   #timer: Timer | undefined;
   #turn: CheckTurn = { wokenMs: 0, hasYielded: false, isFirst: false };
   #sleepsUntilMs = 0;
+  /** Until when the previous check has left a due run to the others, if it has. */
+  #leftToOthersUntilMs: number | null = null;
   #checked: Promise<void> | undefined;
 
   constructor(job: ScheduleJob) {
@@ -102,6 +104,7 @@ export class ScheduleReplica implements Dispatched, CheckOwner {
     if (result.type === "noPlace") this.#turn = { ...this.#turn, wokenMs: this.job.deps.wallMs() };
     else dispatcher.runs.leave(this);
     if (result.type === "ran") this.#noteRun(result.ending);
+    this.#leftToOthersUntilMs = result.type === "tooEarly" ? result.untilMs : null;
     if (this.#check.hasStaleKeys) this.#wake(record.revisions.state);
     else this.#continueAfter(result);
     // A place may have become free while the check was ending.
@@ -129,6 +132,8 @@ export class ScheduleReplica implements Dispatched, CheckOwner {
   }
 
   #noteRun(ending: Ending): void {
+    const startedMs = this.job.record.state?.lastRun?.startedMs ?? 0;
+    if (this.#leftToOthersUntilMs !== null && startedMs >= this.#leftToOthersUntilMs) this.#lastPlace.noteVainWait();
     this.#lastPlace.noteRun(ending);
     this.#turn = { wokenMs: this.job.deps.wallMs(), hasYielded: false, isFirst: false };
   }
