@@ -102,6 +102,11 @@ export const STORIES: Record<string, (service: Service) => Promise<void>> = {
     4000,
   ),
   "a job crashes the process of three long ones": besideCrashingJob(DAILY, 60_000),
+  "a job crashes the process of three long ones, with maxStarts 2": besideCrashingJob(
+    { ...DAILY, maxStarts: 2 },
+    60_000,
+  ),
+  "a job of every minute crashes the process of three that take 25 s": besideCrashingJob({ everyMs: 60_000 }, 25_000),
 
   "a deployment while a host dies 0.7 s after each start": deploymentInCrashLoop(700),
   "a deployment while a host dies 10 s after each start": deploymentInCrashLoop(10_000),

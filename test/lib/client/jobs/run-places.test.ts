@@ -29,15 +29,23 @@ test.each([
   expect(called).toEqual(afterFirst);
 });
 
-test.each(["repeated", "last"])(
-  "a last start keeps a %s start away for only 15 s, and leaves no timer behind",
-  (kind) => {
-    const { places, owners, timers, called } = ask(["last", kind]);
-    const [timer] = timers;
-    expect([timer.atMs, called]).toEqual([15_000, []]);
-    timer.fire();
-    expect(called).toEqual([1]);
-    for (const owner of owners) places.leave(owner);
-    expect(timers.size).toBe(0);
-  },
-);
+test("a last start keeps a repeated start away for only 15 s, and leaves no timer behind", () => {
+  const { places, owners, timers, called } = ask(["last", "repeated"]);
+  const [timer] = timers;
+  expect([timer.atMs, called]).toEqual([15_000, []]);
+  timer.fire();
+  expect(called).toEqual([1]);
+  for (const owner of owners) places.leave(owner);
+  expect(timers.size).toBe(0);
+});
+
+test("a last start keeps another last start away until it ends, because that job may be the one that crashes", () => {
+  const { places, owners, timers, called } = ask(["last", "last"]);
+  const [timer] = timers;
+  timer.fire();
+  expect(called).toEqual([]);
+  places.leave(owners[0]);
+  expect(called).toEqual([1]);
+  places.leave(owners[1]);
+  expect(timers.size).toBe(0);
+});
