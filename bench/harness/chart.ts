@@ -113,7 +113,8 @@ function drawBars({ unit, isRatio = false, bars }: Extract<Picture, { type: "bar
   const rows = bars.flatMap(({ name, value }, row) => {
     const middle = plot.top + (row + 0.5) * BAR.rowHeight;
     const ends = [base, Number.isFinite(value) ? value : base].map((end) => xOn(plot, axis, end));
-    const [from, to] = [Math.min(...ends), Math.max(...ends)];
+    const from = Math.min(...ends);
+    const to = Math.max(...ends);
     const lines = wrapped(name, BAR.nameColumns);
     const firstLineY = middle + 4 - 6.5 * (lines.length - 1);
     return [

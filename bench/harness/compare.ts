@@ -42,7 +42,8 @@ export function compareCases(now: Recorded, before: Recorded | undefined): Compa
   if (before !== undefined && "rate" in now && "rate" in before)
     return { type: "rate", rate: changeOf(now.rate, before.rate, now.better, rateEvidence(now, before)) };
   if (now.samples === undefined || before?.samples === undefined) return { type: "missing" };
-  const [is, was] = [ascending(now.samples), ascending(before.samples)];
+  const is = ascending(now.samples);
+  const was = ascending(before.samples);
   const evidence = evidenceOf(rankTest(now.samples, before.samples), Math.min(is.length, was.length));
   const p50 = changeOf(atShare(is, 0.5), atShare(was, 0.5), now.better, evidence);
   return { type: "spread", p50, p99: tailChange(is, was, now.better) };
@@ -67,7 +68,8 @@ function rateEvidence(now: RecordedRate, before: RecordedRate): Evidence {
 }
 
 function tailChange(is: Float64Array, was: Float64Array, better: Better): FigureChange {
-  const [now, before] = [interval(is, 0.99), interval(was, 0.99)];
+  const now = interval(is, 0.99);
+  const before = interval(was, 0.99);
   if (now.low > before.high || now.high < before.low) return changeOf(now.value, before.value, better, "differ");
   return changeOf(now.value, before.value, better, Number.isFinite(now.high + before.high) ? "alike" : "tooFew");
 }

@@ -18,7 +18,8 @@ const OTHER_FLAGS = {
 } as const;
 
 export function changedFlags(now: EarlierResult, earlier: EarlierResult): FlagChange[] {
-  const [flagsNow, flagsBefore] = [flagsOfRun(now), flagsOfRun(earlier)];
+  const flagsNow = flagsOfRun(now);
+  const flagsBefore = flagsOfRun(earlier);
   return [...flagsNow].flatMap(([flag, value]) => {
     const before = flagsBefore.get(flag) ?? value;
     return before === value ? [] : [{ flag, before, now: value }];

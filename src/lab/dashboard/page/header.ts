@@ -51,7 +51,9 @@ export function switchesView(): HTMLElement {
 
 export function headerView({ model }: Context, stories: Element): View {
   const lessons = html("a", { id: "lessons-link", href: "lessons.html", target: "_blank" }, label("lesson.label"));
-  const [name, leader, running] = [html("span", { id: "name" }, "graft"), html("b"), html("span")];
+  const name = html("span", { id: "name" }, "graft");
+  const leader = html("b");
+  const running = html("span");
   const summary = html("p", { id: "summary", role: "status" }, leader, running);
   const readOnly = html("span", { class: "tag" }, label("header.readOnly"));
   return {

@@ -76,7 +76,8 @@ export function ringMessages() {
     children.update(
       messages.map((one) => [one.key, one] as const),
       (drawn, { message, share, label, opacity, isHeld }) => {
-        const [start, end] = [places.get(message.from), places.get(message.to)];
+        const start = places.get(message.from);
+        const end = places.get(message.to);
         if (start === undefined || end === undefined) return;
         const place = between(start, end, share, (ARC_RADIUS + 14) * scale, ASIDE * scale);
         // The label lies on the side that is away from the sender, which it would cover otherwise.

@@ -40,7 +40,8 @@ export class TimeScale {
 
   #interpolate(value: number, from: 0 | 1, to: 0 | 1): number {
     const index = this.#points.findLastIndex((point) => point[from] <= value);
-    const [before, after] = [this.#points[index], this.#points[index + 1]];
+    const before = this.#points[index];
+    const after = this.#points[index + 1];
     if (before === undefined || after === undefined) return (before ?? after)?.[to] ?? 0;
     return before[to] + ((after[to] - before[to]) * (value - before[from])) / (after[from] - before[from]);
   }
