@@ -60,7 +60,8 @@ export function parseResult(text: string): EarlierResult {
     node: string(value, "node"),
     sync: string(value, "sync"),
     interrupted: value.interrupted === true,
-    cases: value.cases.map((one: unknown) => parseCase(one, options.trials)),
+    // JSON has null for a rate that is not finite, such as a ratio to zero.
+    cases: value.cases.filter((one) => one?.rate !== null).map((one: unknown) => parseCase(one, options.trials)),
   };
 }
 

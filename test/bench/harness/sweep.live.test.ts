@@ -154,6 +154,7 @@ describe("a comparison", () => {
     expect(code).toBe(0);
     expect(out.split("compared with")[1]).not.toContain("ratio");
     expect(written("csv")).toContain("ratio");
+    expect((await runBenches(args, { failover: { ...failover, run } })).code).toBe(0);
   });
 
   test("reads a file of version 0.6.0", async () => {
