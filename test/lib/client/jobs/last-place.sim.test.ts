@@ -59,22 +59,39 @@ for (const count of [2, 4])
     }),
   );
 
+/** Starts a replica of the job that never has a place for a run. */
+async function startBusyPeer(sim, options) {
+  const busy = sim.client({ maxRuns: 1, logger: { debug() {}, info() {}, warn() {}, error() {} } });
+  const long = busy.schedule("export", { cron: "@yearly" });
+  void long.run(hang);
+  await long.trigger();
+  await untilSecond(sim, 1);
+  void busy.schedule("job", options).run(() => {});
+  await untilSecond(sim, 3);
+}
+
 test(
   "a replica that has waited in vain for a busy peer does not wait again for a minute, and so skips few ticks",
   onOneNode(async (sim) => {
     const options = { everyMs: 500, catchUp: "none" };
-    const busy = sim.client({ maxRuns: 1, logger: { debug() {}, info() {}, warn() {}, error() {} } });
-    const long = busy.schedule("export", { cron: "@yearly" });
-    void long.run(hang);
-    await long.trigger();
-    await untilSecond(sim, 1);
-    void busy.schedule("job", options).run(() => {});
-    await untilSecond(sim, 3);
+    await startBusyPeer(sim, options);
     const { ticks } = replica(sim, options, fail);
     await untilSecond(sim, 75);
     // The first tick is the one that has waited for the busy replica.
     expect(ticks[0]).toBe(1.5);
     const ticksBeforeGaps = ticks.filter((tick, at) => at > 0 && ticks[at + 1] - tick > 0.5);
     expect(gapsOf(ticksBeforeGaps)).toEqual([61.5]);
+  }),
+);
+
+test(
+  "a job whose four intervals are shorter than the wait for a busy peer skips few ticks too",
+  onOneNode(async (sim) => {
+    const options = { everyMs: 250, catchUp: "none" };
+    await startBusyPeer(sim, options);
+    let runs = 0;
+    const { ticks } = replica(sim, options, () => (++runs % 3 === 0 ? fail() : undefined));
+    await untilSecond(sim, 23);
+    expect(ticks.length).toBeGreaterThan(70);
   }),
 );

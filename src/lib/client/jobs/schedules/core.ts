@@ -97,7 +97,7 @@ export const RUNNER_GONE = { type: "interrupted", error: `the run was interrupte
 const STARTS_BY_DEFAULT = 10;
 /** Runs that are due together begin within this time: those of a burst, and those that a crash has interrupted. */
 const SPREAD_MS = 20_000;
-/** No tick waits longer than this for a last start. */
+/** A last start keeps repeated starts away for this long, and itself waits until it has delayed a later tick by this long. */
 export const APART_MS_MAX = 15_000;
 
 /** Returns this schedule's part of `jitterMs`, which is the same on every replica. */

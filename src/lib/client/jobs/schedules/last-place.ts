@@ -5,11 +5,13 @@
  */
 import { type Ending, lastRunOf } from "./core.ts";
 import type { ScheduleJob } from "./job.ts";
-import { outcomesOf } from "./state.ts";
+import { outcomesOf, SKEW_MS_MAX } from "./state.ts";
 
 const FIRST_INTERVALS = 4;
 const GROWTH = 4;
 const INTERVALS_MAX = 64;
+/** The time in last place outlasts the wait for skew. Otherwise the replica would never notice that it has waited in vain. */
+const LAST_MS_MIN = 2 * SKEW_MS_MAX;
 /** A replica that has waited for the others in vain does not wait again for this long. */
 const NO_WAIT_MS = 60_000;
 
@@ -73,7 +75,7 @@ export class LastPlace {
     const { deps, record } = this.#job;
     const lastSuccessMs = record.state && outcomesOf(record.state).lastSuccessMs;
     const intervals = this.#intervalsAfterFailure(lastSuccessMs);
-    const untilMs = deps.context.clock.nowMs() + intervals * this.#intervalMs;
+    const untilMs = deps.context.clock.nowMs() + Math.max(LAST_MS_MIN, intervals * this.#intervalMs);
     this.#failure = { intervals, untilMs, lastSuccessMs, runs: record.state?.runs ?? 0 };
   }
 
