@@ -85,7 +85,8 @@ test.each([
 });
 
 test.each(PROMPT_COMMANDS)("a file takes $example, unless that operates the terminal", ({ keyword, example }) => {
-  if (["status", "why", "chaos", "help", "quit"].includes(keyword)) expect(() => actionsOf(example)).toThrow();
+  if (["status", "why", "show", "log", "chaos", "help", "quit"].includes(keyword))
+    expect(() => actionsOf(example)).toThrow();
   else expect(actionsOf(example)).toHaveLength(1);
 });
 
