@@ -355,3 +355,22 @@ test(
     await sim.until(() => young.every(({ owned }) => owned.size === 4), 5500);
   }),
 );
+
+test(
+  "a proven replica whose offer as a newcomer is still stored deletes it, and gets its share",
+  simulated(async (sim) => {
+    const first = replica(sim, 4);
+    await sim.sleep(3000);
+    const second = replica(sim, 4);
+    const { kv } = first.client;
+    const newcomers = async () => (await kv.list({ prefix: "_graft/shards/group/newcomers/" })).items;
+    await sim.sleep(500);
+    const [offer] = await newcomers();
+    await sim.until(() => second.owned.size === 2);
+    // On slow disks a replica can become proven before its mirror shows its first offer, and then it writes both keys.
+    await kv.put(offer.key, offer.value);
+    await sim.sleep(1000);
+    expect(await newcomers()).toEqual([]);
+    expect([first.owned.size, second.owned.size]).toEqual([2, 2]);
+  }),
+);

@@ -92,8 +92,10 @@ export class ShardPlan<Shard> {
   async #writeWhatIsDue(): Promise<void> {
     const stored = this.#storedOffer;
     const ownKey = this.#offerKey(this.offer.isProven);
-    if (stored !== undefined && stored.key !== ownKey)
-      return await this.#write([{ delete: stored.key }, { put: ownKey, value: stored.string(), ephemeral: true }]);
+    // Both keys exist if this replica became proven before the mirror showed its first offer. The others would take it for a newcomer.
+    const outdatedKey = this.#offerKey(!this.offer.isProven);
+    if (stored !== undefined && this.#keys.has(outdatedKey))
+      return await this.#write([{ delete: outdatedKey }, { put: ownKey, value: stored.string(), ephemeral: true }]);
     const offer = this.offer.shards(this.#replicas.filter((entry) => entry !== stored));
     if (JSON.stringify(offer) !== (stored?.string() ?? "[]")) return await this.#writeOffer(ownKey, offer);
     if (this.#replicas[0]?.key === ownKey) await this.#rebalance();
