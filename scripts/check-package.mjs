@@ -11,7 +11,7 @@ import { newProject, node, npm, pack, step, TIMEOUT_MS } from "./packed.mjs";
 import { ROOT, readJson, runTool } from "./project.mjs";
 
 const PACKED_BYTES_MAX = 4_000_000;
-const INSTALL_SCRIPTS = ["preinstall", "install", "postinstall", "prepare"];
+const INSTALL_SCRIPTS = ["preinstall", "install", "postinstall"];
 /** Only this check needs Jest, so it is installed into the project that uses the package. */
 const JEST = ["jest@30.5.2", "jest-environment-jsdom@30.5.2"];
 
@@ -24,7 +24,8 @@ function checkedTarball(folder) {
   assert(paths.includes("dist/THIRD-PARTY-NOTICES.txt"), "The licence notices are missing.");
   const { scripts } = readJson(join(ROOT, "package.json"));
   const installScripts = INSTALL_SCRIPTS.filter((name) => name in scripts);
-  assert.deepEqual(installScripts, [], "npm 12 warns about these scripts when it installs the tarball.");
+  assert.deepEqual(installScripts, [], "The tarball must work although npm 12 blocks these scripts.");
+  assert("prepare" in scripts, "Without the script prepare, Yarn 1 installs an unbuilt package from a git URL.");
   const mapped = paths.filter((path) => path.endsWith(".map")).flatMap((path) => readJson(join(ROOT, path)).sources);
   const dependencies = mapped.filter((source) => source.includes("node_modules"));
   assert.deepEqual(dependencies, [], "The source maps must not cover dependencies.");
