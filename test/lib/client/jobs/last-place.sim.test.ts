@@ -95,3 +95,38 @@ test(
     expect(ticks.length).toBeGreaterThan(70);
   }),
 );
+
+for (const options of [
+  { everyMs: 100, retries: 1, retryDelayMs: 1000 },
+  { everyMs: 1000, retries: 1, retryDelayMs: 3000 },
+])
+  test(
+    `beside a busy peer, a replica retries its own run after ${options.retryDelayMs} ms, without the extra second`,
+    onOneNode(async (sim) => {
+      await startBusyPeer(sim, options);
+      const pausesMs = [];
+      let failedMs = 0;
+      replica(sim, options, ({ attempt }) => {
+        if (attempt > 1) return pausesMs.push(sim.now - failedMs);
+        failedMs = sim.now;
+        return fail();
+      });
+      await untilSecond(sim, 20);
+      expect(pausesMs.length).toBeGreaterThan(3);
+      expect(Math.max(...pausesMs)).toBeLessThan(options.retryDelayMs + 500);
+    }),
+  );
+
+for (const healthyCount of [1, 3])
+  test(
+    `a broken replica whose clock is 1 s ahead leaves its retries to ${healthyCount} healthy ones`,
+    onOneNode(async (sim) => {
+      const options = { everyMs: 2000, retries: 1, retryDelayMs: 500 };
+      for (let at = 0; at < healthyCount; at++) replica(sim, options);
+      await untilSecond(sim, 2.5);
+      const attempts = [];
+      fastReplica(sim, options, ({ attempt }) => attempts.push(attempt) && fail());
+      await untilSecond(sim, 60);
+      expect(attempts).toEqual([1, 1, 1]);
+    }),
+  );

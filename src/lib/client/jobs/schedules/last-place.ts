@@ -54,6 +54,8 @@ export class LastPlace {
     const last = lastRunOf(record.state);
     const hasSucceeded = last?.type === "final" && last.result === "succeeded";
     const runsOfOthers = (record.state.runs ?? 0) - this.#failure.runs;
+    // If its own run is to be repeated, the others measure the pause from when they saw the failure. Its clock gives it no lead there.
+    if (last?.type === "waiting" && runsOfOthers === 0) return false;
     return hasSucceeded || runsOfOthers < peers;
   }
 
