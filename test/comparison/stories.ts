@@ -80,6 +80,13 @@ export const STORIES: Record<string, (service: Service) => Promise<void>> = {
   "one replica is broken": besideBrokenReplica(0),
   "one replica is broken, and its clock is 1 s ahead": besideBrokenReplica(1000),
 
+  async "one replica is broken, and the pause before a retry lasts five intervals"(service) {
+    const options = { everyMs: 1000, retries: 1, retryDelayMs: 5000 };
+    service.start({ jobs: jobsOf(4, options, takes(10)) });
+    service.start({ jobs: jobsOf(4, options, fails) });
+    await service.untilSecond(60.5);
+  },
+
   async "a frequent job fails now and then, and the other replica dies"(service) {
     let runs = 0;
     const [victim] = service.startMany(2, { jobs: jobsOf(1, { everyMs: 500 }, () => ++runs % 3 === 0 && fails()) });

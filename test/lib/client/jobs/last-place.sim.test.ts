@@ -1,5 +1,6 @@
 /** A replica whose run has failed goes last in the order of that schedule. */
 import { expect, test } from "vitest";
+import { recordingClient } from "./recording-client.ts";
 import { hang, onOneNode, replica, untilSecond } from "./schedule-replicas.ts";
 
 const fail = () => Promise.reject(new Error("the database is down"));
@@ -101,7 +102,7 @@ for (const options of [
   { everyMs: 1000, retries: 1, retryDelayMs: 3000 },
 ])
   test(
-    `beside a busy peer, a replica retries its own run after ${options.retryDelayMs} ms, without the extra second`,
+    `beside a busy peer, only the first retry after ${options.retryDelayMs} ms waits for the extra second`,
     onOneNode(async (sim) => {
       await startBusyPeer(sim, options);
       const pausesMs = [];
@@ -113,20 +114,27 @@ for (const options of [
       });
       await untilSecond(sim, 20);
       expect(pausesMs.length).toBeGreaterThan(3);
-      expect(Math.max(...pausesMs)).toBeLessThan(options.retryDelayMs + 500);
+      expect(Math.max(...pausesMs.slice(1))).toBeLessThan(options.retryDelayMs + 500);
     }),
   );
 
-for (const healthyCount of [1, 3])
+for (const [aheadMs, options] of [
+  [0, { everyMs: 1000, retries: 1, retryDelayMs: 5000 }],
+  [1000, { everyMs: 2000, retries: 1, retryDelayMs: 500 }],
+] as const)
   test(
-    `a broken replica whose clock is 1 s ahead leaves its retries to ${healthyCount} healthy ones`,
+    `a broken replica whose clock is ${aheadMs} ms ahead leaves its retries after ${options.retryDelayMs} ms to a healthy one`,
     onOneNode(async (sim) => {
-      const options = { everyMs: 2000, retries: 1, retryDelayMs: 500 };
-      for (let at = 0; at < healthyCount; at++) replica(sim, options);
-      await untilSecond(sim, 2.5);
+      // Each schedule draws its own order, so several of them give many retries in a short time.
+      const [healthy, broken] = [recordingClient(sim), recordingClient(sim)];
+      broken.host.setWall(aheadMs);
       const attempts = [];
-      fastReplica(sim, options, ({ attempt }) => attempts.push(attempt) && fail());
-      await untilSecond(sim, 60);
-      expect(attempts).toEqual([1, 1, 1]);
+      for (let at = 0; at < 12; at++) {
+        void healthy.schedule(`job-${at}`, options).run(() => {});
+        void broken.schedule(`job-${at}`, options).run(({ attempt }) => attempts.push(attempt) && fail());
+      }
+      await untilSecond(sim, 30);
+      expect(attempts.length).toBeGreaterThan(15);
+      expect(new Set(attempts)).toEqual(new Set([1]));
     }),
   );

@@ -54,8 +54,6 @@ export class LastPlace {
     const last = lastRunOf(record.state);
     const hasSucceeded = last?.type === "final" && last.result === "succeeded";
     const runsOfOthers = (record.state.runs ?? 0) - this.#failure.runs;
-    // If its own run is to be repeated, the others measure the pause from when they saw the failure. Its clock gives it no lead there.
-    if (last?.type === "waiting" && runsOfOthers === 0) return false;
     return hasSucceeded || runsOfOthers < peers;
   }
 
@@ -77,8 +75,16 @@ export class LastPlace {
     const { deps, record } = this.#job;
     const lastSuccessMs = record.state && outcomesOf(record.state).lastSuccessMs;
     const intervals = this.#intervalsAfterFailure(lastSuccessMs);
-    const untilMs = deps.context.clock.nowMs() + Math.max(LAST_MS_MIN, intervals * this.#intervalMs);
+    const lengthMs = Math.max(LAST_MS_MIN, intervals * this.#intervalMs);
+    const untilMs = deps.context.clock.nowMs() + this.#pauseMs() + lengthMs;
     this.#failure = { intervals, untilMs, lastSuccessMs, runs: record.state?.runs ?? 0 };
+  }
+
+  /** The time until the run is repeated. If it used up the last place, a broken replica would compete for its own retry. */
+  #pauseMs(): number {
+    const { deps, record } = this.#job;
+    const last = record.state && lastRunOf(record.state);
+    return last?.type === "waiting" ? Math.max(0, last.untilMs - deps.wallMs()) : 0;
   }
 
   #intervalsAfterFailure(lastSuccessMs: number | null): number {
