@@ -118,23 +118,40 @@ for (const options of [
     }),
   );
 
-for (const [aheadMs, options] of [
-  [0, { everyMs: 1000, retries: 1, retryDelayMs: 5000 }],
-  [1000, { everyMs: 2000, retries: 1, retryDelayMs: 500 }],
+for (const [brokenCount, aheadMs, options] of [
+  [1, 0, { everyMs: 1000, retries: 1, retryDelayMs: 5000 }],
+  [1, 1000, { everyMs: 2000, retries: 1, retryDelayMs: 500 }],
+  [2, 0, { everyMs: 1000, retries: 2, retryDelayMs: 5000 }],
 ] as const)
   test(
-    `a broken replica whose clock is ${aheadMs} ms ahead leaves its retries after ${options.retryDelayMs} ms to a healthy one`,
+    `each of ${brokenCount} broken replicas, ${aheadMs} ms ahead, leaves its retries after ${options.retryDelayMs} ms to the others`,
     onOneNode(async (sim) => {
       // Each schedule draws its own order, so several of them give many retries in a short time.
-      const [healthy, broken] = [recordingClient(sim), recordingClient(sim)];
-      broken.host.setWall(aheadMs);
-      const attempts = [];
-      for (let at = 0; at < 12; at++) {
-        void healthy.schedule(`job-${at}`, options).run(() => {});
-        void broken.schedule(`job-${at}`, options).run(({ attempt }) => attempts.push(attempt) && fail());
+      const names = Array.from({ length: 12 }, (_, at) => `job-${at}`);
+      const healthy = recordingClient(sim);
+      for (const name of names) void healthy.schedule(name, options).run(() => {});
+      const failures = [];
+      for (let at = 0; at < brokenCount; at++) {
+        const broken = recordingClient(sim);
+        broken.host.setWall(aheadMs);
+        for (const name of names)
+          void broken.schedule(name, options).run(({ dueAt }) => failures.push(`${at} ${name} ${+dueAt}`) && fail());
       }
       await untilSecond(sim, 30);
-      expect(attempts.length).toBeGreaterThan(15);
-      expect(new Set(attempts)).toEqual(new Set([1]));
+      expect(failures.length).toBeGreaterThan(15);
+      expect(failures).toEqual([...new Set(failures)]);
     }),
   );
+
+test(
+  "a replica whose retry has been cancelled does not go last for the rest of the pause",
+  onOneNode(async (sim) => {
+    const options = { everyMs: 1000, retries: 1, retryDelayMs: 600_000 };
+    let runs = 0;
+    const replicas = [1, 2].map(() => replica(sim, options, () => ++runs === 3 && fail()));
+    await untilSecond(sim, 10);
+    await replicas[0].schedule.cancel();
+    await untilSecond(sim, 40);
+    for (const { ticks } of replicas) expect(ticks.filter((tick) => tick > 10).length).toBeGreaterThan(5);
+  }),
+);

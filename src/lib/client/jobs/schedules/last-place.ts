@@ -16,6 +16,8 @@ const LAST_MS_MIN = 2 * SKEW_MS_MAX;
 const NO_WAIT_MS = 60_000;
 
 interface OwnFailure {
+  /** Identifies the tick or trigger that has failed. */
+  readonly dueMs: number | undefined;
   /** For how many intervals the replica goes last, and until when on its monotonic clock. */
   readonly intervals: number;
   readonly untilMs: number;
@@ -37,8 +39,13 @@ export class LastPlace {
     this.#intervalMs = intervalMs;
   }
 
+  /** The pauses before retries may outlast the time in last place, and a broken replica must not use up the attempts of its tick. */
   get applies(): boolean {
-    return this.#failure !== null && this.#job.deps.context.clock.nowMs() < this.#failure.untilMs;
+    if (this.#failure === null) return false;
+    const { deps, record } = this.#job;
+    const last = record.state && lastRunOf(record.state);
+    const isUnfinished = last !== null && last.type !== "final" && last.run.dueMs === this.#failure.dueMs;
+    return isUnfinished || deps.context.clock.nowMs() < this.#failure.untilMs;
   }
 
   /**
@@ -75,16 +82,9 @@ export class LastPlace {
     const { deps, record } = this.#job;
     const lastSuccessMs = record.state && outcomesOf(record.state).lastSuccessMs;
     const intervals = this.#intervalsAfterFailure(lastSuccessMs);
-    const lengthMs = Math.max(LAST_MS_MIN, intervals * this.#intervalMs);
-    const untilMs = deps.context.clock.nowMs() + this.#pauseMs() + lengthMs;
-    this.#failure = { intervals, untilMs, lastSuccessMs, runs: record.state?.runs ?? 0 };
-  }
-
-  /** The time until the run is repeated. If it used up the last place, a broken replica would compete for its own retry. */
-  #pauseMs(): number {
-    const { deps, record } = this.#job;
-    const last = record.state && lastRunOf(record.state);
-    return last?.type === "waiting" ? Math.max(0, last.untilMs - deps.wallMs()) : 0;
+    const untilMs = deps.context.clock.nowMs() + Math.max(LAST_MS_MIN, intervals * this.#intervalMs);
+    const dueMs = record.state?.lastRun?.dueMs;
+    this.#failure = { dueMs, intervals, untilMs, lastSuccessMs, runs: record.state?.runs ?? 0 };
   }
 
   #intervalsAfterFailure(lastSuccessMs: number | null): number {
