@@ -155,3 +155,28 @@ test(
     for (const { ticks } of replicas) expect(ticks.filter((tick) => tick > 10).length).toBeGreaterThan(5);
   }),
 );
+
+test(
+  "a broken replica leaves its retry to a healthy one after a pause in which a trigger has run",
+  onOneNode(async (sim) => {
+    const options = { everyMs: 1000, retries: 1, retryDelayMs: 3000 };
+    const [healthy, broken] = [recordingClient(sim), recordingClient(sim)];
+    const attempts = [];
+    const play = async (name) => {
+      const schedule = healthy.schedule(name, options);
+      const own = [];
+      void schedule.run(() => {});
+      void broken.schedule(name, options).run(({ attempt }) => own.push(attempt) && fail());
+      await sim.until(() => own.length > 0);
+      await sim.sleep(200);
+      await schedule.pause();
+      await schedule.trigger();
+      await sim.sleep(10_000);
+      await schedule.resume();
+      await sim.sleep(2000);
+      attempts.push(...own);
+    };
+    await Promise.all(Array.from({ length: 12 }, (_, at) => play(`job-${at}`)));
+    expect(new Set(attempts)).toEqual(new Set([1]));
+  }),
+);

@@ -5,7 +5,7 @@
  */
 import { type Ending, lastRunOf } from "./core.ts";
 import type { ScheduleJob } from "./job.ts";
-import { outcomesOf, SKEW_MS_MAX } from "./state.ts";
+import { outcomesOf, type ScheduleState, SKEW_MS_MAX } from "./state.ts";
 
 const FIRST_INTERVALS = 4;
 const GROWTH = 4;
@@ -16,8 +16,8 @@ const LAST_MS_MIN = 2 * SKEW_MS_MAX;
 const NO_WAIT_MS = 60_000;
 
 interface OwnFailure {
-  /** Identifies the tick or trigger that has failed. */
-  readonly dueMs: number | undefined;
+  /** Identifies the tick or trigger that the failure has left unfinished, if there is one. */
+  readonly dueMs: number | null;
   /** For how many intervals the replica goes last, and until when on its monotonic clock. */
   readonly intervals: number;
   readonly untilMs: number;
@@ -43,9 +43,9 @@ export class LastPlace {
   get applies(): boolean {
     if (this.#failure === null) return false;
     const { deps, record } = this.#job;
-    const last = record.state && lastRunOf(record.state);
-    const isUnfinished = last !== null && last.type !== "final" && last.run.dueMs === this.#failure.dueMs;
-    return isUnfinished || deps.context.clock.nowMs() < this.#failure.untilMs;
+    const { dueMs, untilMs } = this.#failure;
+    const isUnfinished = dueMs !== null && dueMs === unfinishedDueMs(record.state);
+    return isUnfinished || deps.context.clock.nowMs() < untilMs;
   }
 
   /**
@@ -83,7 +83,7 @@ export class LastPlace {
     const lastSuccessMs = record.state && outcomesOf(record.state).lastSuccessMs;
     const intervals = this.#intervalsAfterFailure(lastSuccessMs);
     const untilMs = deps.context.clock.nowMs() + Math.max(LAST_MS_MIN, intervals * this.#intervalMs);
-    const dueMs = record.state?.lastRun?.dueMs;
+    const dueMs = unfinishedDueMs(record.state);
     this.#failure = { dueMs, intervals, untilMs, lastSuccessMs, runs: record.state?.runs ?? 0 };
   }
 
@@ -93,4 +93,12 @@ export class LastPlace {
     const hasOtherSucceeded = lastSuccessMs !== earlier.lastSuccessMs;
     return hasOtherSucceeded ? Math.min(INTERVALS_MAX, GROWTH * earlier.intervals) : earlier.intervals;
   }
+}
+
+/** Returns the due time of the tick or trigger that is running or will be repeated. In a pause, a tick is held while triggers run. */
+function unfinishedDueMs(state: ScheduleState | null): number | null {
+  if (state === null) return null;
+  if (state.heldTick) return state.heldTick.dueMs;
+  const last = lastRunOf(state);
+  return last === null || last.type === "final" ? null : last.run.dueMs;
 }
