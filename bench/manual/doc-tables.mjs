@@ -8,15 +8,16 @@
  * @typedef {{ head: Text, rows: readonly Row[], note?: Note }} Table The columns of `head` are separated by " | ". `note` gets the first run.
  */
 
-const BUSY_CASES =
-  "puts,gets,memory,latency,fleet-puts,fleet-locks,lock-latency,large,lock,fan-out,kill,stop,term,hand-over";
+/** The comparison is divided into the cases of one client and those of many, so that each part takes less than 20 minutes. */
+const DEPLOYED = "deployed --peers etcd,jetstream,redlock,floor --runs 3 --seconds 3";
 
 const SWEEP = "failover --case pause --election-timeout 150-300,500-1000 --nodes 3,5,7 --simulated";
 
 /** Maps the name of each run, which is also the folder of its results, to its arguments. */
 export const RUNS = {
-  deployed: `deployed --peers etcd,jetstream,redlock,floor --runs 3 --seconds 1 --trials 1 --case ${BUSY_CASES}`,
-  idle: "deployed --peers etcd,jetstream --seconds 2 --case idle",
+  fleet: `${DEPLOYED} --case fleet-puts,fleet-locks,lock,fan-out`,
+  deployed: `${DEPLOYED} --trials 1 --case puts,gets,memory,latency,lock-latency,large,kill,stop,term,hand-over`,
+  idle: "deployed --peers etcd,jetstream --seconds 3 --case idle",
   neighbours: "neighbours --lines 100mbit --case reads,writes,watches,resumes,burst,locks",
   degraded: "degraded",
   growth: "scale --case keys,clients --keys 1000000 --trials 1",
@@ -34,6 +35,7 @@ export const RUNS = {
 /** Maps each chart in docs/images to the run that draws it. */
 export const CHARTS = {
   "bench-deployed.svg": "deployed",
+  "bench-fleet.svg": "fleet",
   "bench-sweep.svg": "sweep",
   "bench-sweep.zh.svg": "sweep-zh",
   "timing.svg": "timing",
@@ -79,18 +81,22 @@ const IDLE = [
 /** @type {(title: string, ...names: string[]) => Cell[]} */
 const rates = (title, ...names) => names.map((name) => [`${title}: ${name}`, "rate"]);
 
-const deployedRow =
-  (run) =>
-  ([title, label, peers = STORES]) =>
-    row(label, run, [
-      ...rates(title, "graft-ts"),
-      ...PEERS.flatMap((peer) => (peers.includes(peer) ? rates(title, peer) : null)),
-    ]);
+/** @type {(title: string) => Row["run"]} */
+function runOf(title) {
+  if (title.includes("idle")) return "idle";
+  return title.includes("64 connections") || title.includes("16 clients") ? "fleet" : "deployed";
+}
+
+const deployedRow = ([title, label, peers = STORES]) =>
+  row(label, runOf(title), [
+    ...rates(title, "graft-ts"),
+    ...PEERS.flatMap((peer) => (peers.includes(peer) ? rates(title, peer) : null)),
+  ]);
 
 const floorRow = ([title, label]) =>
   row(
     label,
-    "deployed",
+    runOf(title),
     rates(title, "floor", "CPU of graft-ts", "CPU of floor", "NATS messages of graft-ts", "NATS messages of floor"),
   );
 
@@ -157,7 +163,7 @@ const spread = (label, run, casePart) => row(label, run, fields(casePart, "n", "
 export const TABLES = {
   deployed: {
     head: ["measure | graft-ts | etcd | JetStream | redlock", "指标 | graft-ts | etcd | JetStream | redlock"],
-    rows: [...[...WITH_FLOOR, ...WITHOUT_FLOOR].map(deployedRow("deployed")), ...IDLE.map(deployedRow("idle"))],
+    rows: [...WITH_FLOOR, ...WITHOUT_FLOOR, ...IDLE].map(deployedRow),
     note: peerVersions,
   },
   floor: {
