@@ -223,7 +223,11 @@ export const TABLES = {
     head: ["measurement | n | p50 | p99", "指标 | n | p50 | p99"],
     rows: [
       spread(["process start to first leader, ms", "从进程启动到选出领导者（毫秒）"], "election", "process start"),
-      spread(["heartbeat gap, idle host, ms", "心跳间隔，主机空闲（毫秒）"], "heartbeat", "heartbeats, idle machine"),
+      spread(
+        ["heartbeat gap, idle cluster, ms", "心跳间隔，集群空闲（毫秒）"],
+        "heartbeat",
+        "heartbeats, idle machine",
+      ),
     ],
   },
   succession: {
