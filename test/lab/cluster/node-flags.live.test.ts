@@ -3,7 +3,8 @@ import { execFile, spawn } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { simulationPool } from "../../../src/lab/simulator/search/pool.ts";
 import { freePort } from "../../support/free-port.ts";
 import { testFolder } from "../../support/live-cluster.ts";
 
@@ -57,6 +58,20 @@ test("a preload that fails in a thread of the simulator is named too", async () 
     code: 1,
     stderr: expect.stringMatching(/boom.* preloads in the thread simulation too/),
   });
+});
+
+test("the preload is named once in the error of each thread of the simulator, and of those that replace them", async () => {
+  vi.stubEnv("NODE_OPTIONS", "--require node:os");
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const pool = simulationPool(1);
+  onTestFinished(() => pool.destroy());
+  const notes = [];
+  const count = ({ message }) => notes.push(message.match(/preloads in the thread simulation/g)?.length);
+  pool.on("error", count);
+  const task = pool.run({}).catch(count);
+  for (const _ of ["first", "replacement"]) pool.threads[0].emit("error", new Error("boom"));
+  await task;
+  expect(notes).toEqual([1, 1]);
 });
 
 test("a cluster starts under the debugger, once the program has been continued", async () => {

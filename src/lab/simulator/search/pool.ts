@@ -1,4 +1,5 @@
 /** The threads on which simulations run. They load workers/simulation.ts. */
+import { errorMonitor } from "node:events";
 import { Piscina } from "piscina";
 import { withPreloads, withThreadFlags } from "../../../lib/node/worker/thread-flags.ts";
 
@@ -23,10 +24,18 @@ export function simulationPool<Task, Result>(threads: number): Piscina<Task, Res
     resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB },
   };
   const pool = withThreadFlags((flags) => new Piscina<Task, Result>({ ...options, ...flags }));
-  for (const thread of pool.threads)
-    thread.prependListener("error", (error: unknown) => {
-      if (pool.completed === 0 && error instanceof Error) notePreloads(error);
-    });
+  const noted = new WeakSet<Error>();
+  let failsAtStart = false;
+  const onError = (error: unknown): void => {
+    // Piscina also counts a failed task as completed, so the first error decides.
+    failsAtStart ||= pool.completed === 0;
+    if (!failsAtStart || !(error instanceof Error) || noted.has(error)) return;
+    noted.add(error);
+    notePreloads(error);
+  };
+  for (const thread of pool.threads) thread.prependListener("error", onError);
+  // Piscina replaces a thread that has failed, and reports the failure of the new thread only on the pool.
+  pool.on(errorMonitor, onError);
   return pool;
 }
 
