@@ -4,6 +4,6 @@ import type { Verdict } from "../src/lab/simulator/search/run.ts";
 
 export { simulateTiming } from "../src/lab/timing/simulated.ts";
 export { simulateFailovers } from "../src/lab/timing/simulated-failovers.ts";
-export { seedsOfModule, trySeedOfModule } from "./application-tasks.ts";
+export { seedsOfModuleInThread, trySeedOfModule } from "./application-tasks.ts";
 
 export default (task: SeedsTask): Promise<Verdict[]> => runSeeds(task);

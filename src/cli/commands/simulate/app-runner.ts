@@ -54,7 +54,7 @@ async function openInPool(task: ModuleTask, threads: number, print: Print): Prom
   const pool = simulationPool<object, never>(threads);
   for (const { stdout } of pool.threads) stdout.unpipe().setEncoding("utf8").on("data", print).resume();
   try {
-    const range: Required<ModuleTask["range"]> = await pool.run(task, { name: "seedsOfModule" });
+    const range: Required<ModuleTask["range"]> = await pool.run(task, { name: "seedsOfModuleInThread" });
     return {
       ...range,
       isInMainThread: false,

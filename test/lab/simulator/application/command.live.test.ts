@@ -60,6 +60,15 @@ test("connect of the CommonJS build returns a simulated client too", () => {
   expect(simulate(file, "--threads", "1")).toMatchObject({ status: 0 });
 });
 
+test.each([
+  ["a DOMException", 'throw new DOMException("no config", "NotFoundError");', "no config"],
+  ["an error that holds a function", 'throw new Error("no database", { cause: { retry() {} } });', "no database"],
+  ["null", "throw null;", "null"],
+])("a module that throws %s while it loads is refused with that reason", (_, source, reason) => {
+  const { status, stdout, stderr } = simulate(module(source), "--threads", "1", "--lang", "en");
+  expect([status, stdout, stderr]).toEqual([2, "", `--app app.mjs cannot be used: ${reason}\n`]);
+});
+
 describe("a module in TypeScript that needs a loader", () => {
   const source = `enum Count { Seeds = 2 }
     export default () => ({ replica: () => console.log("hello") });
