@@ -57,7 +57,7 @@ const replicaApi: ReplicaApi = {
 
 /** Other thrown values have no stack. The message is cut, because it may quote a whole command. */
 function reportHandlerError(handler: string, thrown: unknown): void {
-  if (!types.isNativeError(thrown)) return;
+  if (!types.isNativeError(thrown) && !(thrown instanceof DOMException)) return;
   const message = String(thrown.message).slice(0, MESSAGE_CHARACTERS_MAX);
   const stack = String(thrown.stack).replace(thrown.message, () => message);
   emit({ type: "handlerError", error: { handler, name: String(thrown.name), message, stack } });

@@ -13,7 +13,7 @@ const TYPED = `import { defineMachine } from "${ENTRY}";
 export default defineMachine({
   initial: () => ({ ids: [] }),
   commands: { add: (state, id) => state.ids.push(id ?? Math.random()), broken: (state) => state.missing.field },
-  queries: { broken: (state) => state.missing.field },
+  queries: { broken: (state) => state.missing.field, decode: (_, text) => atob(text) },
 });`;
 
 /** Its snapshots differ between nodes, which is allowed. It throws at the command "1". */
@@ -67,6 +67,14 @@ test("the error of a typed handler reaches the caller and the timeline with its 
   await expect(commands.broken()).rejects.toMatchObject(at(4));
   await expect(queries.broken()).rejects.toMatchObject(at(5));
   expect(cluster.timeline()).toMatch(/n1: the state machine's handler broken threw\n +TypeError.*\n.*machine.mjs:4:/);
+});
+
+test("a DOMException of a typed handler keeps its stack too", async () => {
+  const cluster = await started(TYPED, { size: 1 });
+  const { queries } = (await cluster.connect({ callTimeoutMs: 50_000 })).machine();
+  await expect(queries.decode("%")).rejects.toMatchObject({
+    cause: { name: "InvalidCharacterError", stack: expect.stringContaining("machine.mjs:5:") },
+  });
 });
 
 test("typed commands settle in the order of their calls, also if their handler throws", async () => {
