@@ -114,6 +114,8 @@ export const STORIES: Record<string, (service: Service) => Promise<void>> = {
     60_000,
   ),
   "a job of every minute crashes the process of three that take 25 s": besideCrashingJob({ everyMs: 60_000 }, 25_000),
+  "a job of every 2 min crashes the process of three that take 90 s": besideCrashingJob({ everyMs: 120_000 }, 90_000),
+  "a job of every 10 s crashes the process of three that take 8 s": besideCrashingJob({ everyMs: 10_000 }, 8000),
 
   "a deployment while a host dies 0.7 s after each start": deploymentInCrashLoop(700),
   "a deployment while a host dies 10 s after each start": deploymentInCrashLoop(10_000),

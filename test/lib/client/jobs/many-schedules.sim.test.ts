@@ -116,6 +116,56 @@ for (const maxStarts of [10, 2])
     }),
   );
 
+for (const [everyMs, waitMs] of [
+  [40_000, 40_000],
+  [3_600_000, 60_000],
+])
+  test(
+    `a job with an interval of ${everyMs} ms waits for the last start of a long one for ${waitMs} ms`,
+    onOneNode(async (sim) => {
+      const start = async (work) => {
+        const client = recordingClient(sim);
+        void client.schedule("export", { cron: "@yearly", maxStarts: 2 }).run(hang);
+        await sim.sleep(100);
+        void client.schedule("sync", { everyMs }).run(work);
+        return client;
+      };
+      const first = await start(hang);
+      for (const name of ["export", "sync"]) await first.schedule(name).trigger();
+      await untilSecond(sim, 5).then(first.kill);
+      await untilSecond(sim, 10);
+      const startsMs = [];
+      await start(() => startsMs.push(sim.now));
+      await untilSecond(sim, 80);
+      expect(startsMs[0] / 1000).toBeCloseTo(10 + waitMs / 1000, 0);
+    }),
+  );
+
+test(
+  "a job of every minute that crashes its process lets neighbours of 25 s finish",
+  onOneNode(async (sim) => {
+    const finished = new Set();
+    const startReplica = () => {
+      const client = recordingClient(sim);
+      let isDead = false;
+      void client.schedule("thumbnails", { everyMs: 60_000 }).run(async () => {
+        await sim.sleep(1000);
+        isDead = true;
+        client.kill();
+        void sim.sleep(1000).then(startReplica);
+      });
+      for (const name of ["a", "b", "c"])
+        void client.schedule(name, { everyMs: 60_000 }).run(async () => {
+          await sim.sleep(25_000);
+          if (!isDead) finished.add(name);
+        });
+    };
+    startReplica();
+    await untilSecond(sim, 600);
+    expect([...finished].sort()).toEqual(["a", "b", "c"]);
+  }),
+);
+
 test(
   "triggers that wait run one after another, although a read can overtake the release of the claim",
   simulated(async (sim) => {

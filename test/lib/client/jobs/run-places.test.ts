@@ -9,11 +9,16 @@ function ask(kinds, maxRuns) {
     timers.add(timer);
     return timer;
   };
-  const places = new RunPlaces({ nowMs: () => 0, at }, maxRuns);
+  let nowMs = 0;
+  const advanceTo = (atMs) => {
+    nowMs = atMs;
+    for (const timer of [...timers]) if (timer.atMs <= atMs && timers.delete(timer)) timer.fire();
+  };
+  const places = new RunPlaces({ nowMs: () => nowMs, at }, maxRuns);
   const called = [];
-  const owners = kinds.map((_, index) => ({ checkSoon: () => called.push(index) }));
+  const owners = kinds.map((_, index) => ({ patienceMs: 15_000 * index, checkSoon: () => called.push(index) }));
   const atOnce = [...kinds.keys()].filter((index) => places.take(owners[index], kinds[index]));
-  return { places, owners, timers, called, atOnce };
+  return { places, owners, timers, called, atOnce, advanceTo };
 }
 
 test.each([
@@ -29,23 +34,40 @@ test.each([
   expect(called).toEqual(afterFirst);
 });
 
-test("a last start keeps a repeated start away for only 15 s, and leaves no timer behind", () => {
-  const { places, owners, timers, called } = ask(["last", "repeated"]);
-  const [timer] = timers;
-  expect([timer.atMs, called]).toEqual([15_000, []]);
-  timer.fire();
+test("a last start keeps each repeated start away for only as long as that one's patience", () => {
+  const { called, advanceTo } = ask(["last", "repeated", "repeated"]);
+  advanceTo(14_999);
+  expect(called).toEqual([]);
+  advanceTo(15_000);
   expect(called).toEqual([1]);
-  for (const owner of owners) places.leave(owner);
+  advanceTo(29_999);
+  expect(called).toEqual([1]);
+  advanceTo(30_000);
+  expect(called).toEqual([1, 2]);
+});
+
+test("a repeated start whose patience is over still waits for a place under maxRuns", () => {
+  const { places, owners, called, advanceTo } = ask(["last", "repeated", "first"], 2);
+  advanceTo(15_000);
+  expect(called).toEqual([]);
+  places.leave(owners[2]);
+  expect(called).toEqual([1]);
+});
+
+test.each([
+  ["the last start ends", 0],
+  ["the repeated start gives up", 1],
+])("a wait leaves no timer behind if %s", (_, leaving) => {
+  const { places, owners, timers } = ask(["last", "repeated"]);
+  expect(timers.size).toBe(1);
+  places.leave(owners[leaving]);
   expect(timers.size).toBe(0);
 });
 
 test("a last start keeps another last start away until it ends, because that job may be the one that crashes", () => {
-  const { places, owners, timers, called } = ask(["last", "last"]);
-  const [timer] = timers;
-  timer.fire();
-  expect(called).toEqual([]);
+  const { places, owners, called, advanceTo } = ask(["last", "last"]);
+  advanceTo(3_600_000);
+  expect([places.take(owners[1], "last"), called]).toEqual([false, []]);
   places.leave(owners[0]);
   expect(called).toEqual([1]);
-  places.leave(owners[1]);
-  expect(timers.size).toBe(0);
 });

@@ -15,7 +15,7 @@ const TICK_MS = BEGAN_MS + 5000;
 const RECOVERY_MS = 32_000;
 /** A replica is proven after 40 s at the latest, and a dead one keeps its shards for a lease. */
 const IDLE_MS_MAX = 47_000;
-/** A last start runs apart for this long. After that, a job that kills its process can make it fail. */
+/** A last start runs apart for at least this long. After that, a job that kills its process can make it fail. */
 const APART_MS = 15_000;
 const STARTS_MAX = 10;
 const SHARDS = 20;

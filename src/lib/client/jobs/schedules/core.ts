@@ -97,8 +97,18 @@ export const RUNNER_GONE = { type: "interrupted", error: `the run was interrupte
 const STARTS_BY_DEFAULT = 10;
 /** Runs that are due together begin within this time: those of a burst, and those that a crash has interrupted. */
 const SPREAD_MS = 20_000;
-/** A last start keeps repeated starts away for this long, and itself waits until it has delayed a later tick by this long. */
-export const APART_MS_MAX = 15_000;
+const PATIENCE_MS_MIN = 15_000;
+const PATIENCE_MS_MAX = 60_000;
+
+/**
+ * Returns how long a schedule lets other interrupted ticks hold it up: one of its intervals, within bounds. A frequent job must soon go
+ * on. But the longer a job waits that crashes its process, the more of its neighbours finish.
+ */
+export function patienceMsOf(timetable: Timetable, atMs: number): number {
+  const tickMs = timetable.after(atMs);
+  const intervalMs = timetable.after(tickMs) - tickMs;
+  return Math.min(Math.max(intervalMs, PATIENCE_MS_MIN), PATIENCE_MS_MAX);
+}
 
 /** Returns this schedule's part of `jitterMs`, which is the same on every replica. */
 export const jitterOf = ({ name, jitterMs = 0 }: ScheduleSettings): number =>
@@ -241,7 +251,7 @@ function startKindOf(
   if (!run.interruptions) return { kind: "first", overdueMs: never };
   if (!isLastStart(state, settings, run, nowMs)) return { kind: "repeated", overdueMs: never };
   const laterTickMs = settings.timetable.after(state.nextMs) + jitterOf(settings);
-  const overdueMs = Math.max(seenMs, laterTickMs) + APART_MS_MAX;
+  const overdueMs = Math.max(seenMs, laterTickMs) + patienceMsOf(settings.timetable, state.nextMs);
   return { kind: nowMs < overdueMs ? "last" : "overdue", overdueMs };
 }
 

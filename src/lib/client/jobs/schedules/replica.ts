@@ -8,7 +8,7 @@
 import { CallbackScope } from "../../../platform/shared-timer.ts";
 import type { Timer } from "../../../raft/ports/clock.ts";
 import { type CheckOwner, type CheckResult, type CheckTurn, ScheduleCheck } from "./check.ts";
-import { type Ending, jitterOf } from "./core.ts";
+import { type Ending, jitterOf, patienceMsOf } from "./core.ts";
 import type { Dispatched } from "./dispatcher.ts";
 import type { ScheduleJob } from "./job.ts";
 import { LastPlace } from "./last-place.ts";
@@ -35,6 +35,7 @@ const HEAD_STARTS_OF_ALL = 4;
 
 export class ScheduleReplica implements Dispatched, CheckOwner {
   readonly job: ScheduleJob;
+  readonly patienceMs: number;
   readonly #check: ScheduleCheck;
   /** The work runs in the asynchronous context of the call of `run`. */
   readonly #scope = new CallbackScope("graft-ts schedule");
@@ -53,6 +54,7 @@ export class ScheduleReplica implements Dispatched, CheckOwner {
     const firstTickMs = timetable.after(job.startedMs);
     const intervalMs = timetable.after(firstTickMs) - firstTickMs;
     this.job = job;
+    this.patienceMs = patienceMsOf(timetable, job.startedMs);
     this.#check = new ScheduleCheck(job, this);
     this.#lastPlace = new LastPlace(job, intervalMs);
     this.#headStartMs = Math.min(HEAD_START_MS_MAX, intervalMs / 10);

@@ -2,13 +2,16 @@
  * A limited number of places, which those who must wait get in order.
  *
  * The last permitted start of an interrupted tick runs apart: it gets its place when no other interrupted tick has one, and keeps them
- * away. A job that crashes its process therefore does not use up the last starts of its neighbours. It keeps repeated starts away only for
- * `APART_MS_MAX`, because a long run would otherwise stop them for hours. Another last start waits for its end, or until it is overdue.
+ * away. A job that crashes its process therefore does not use up the last starts of its neighbours. It keeps a repeated start away only for
+ * that one's `patienceMs`, because a long run would otherwise stop it for hours. Another last start waits for its end, or until it is
+ * overdue.
  */
 import type { Clock, Timer } from "../../../raft/ports/clock.ts";
-import { APART_MS_MAX, type StartKind } from "./core.ts";
+import type { StartKind } from "./core.ts";
 
 export interface PlaceOwner {
+  /** A repeated start of this owner stays away from a last start until that has run for so long. */
+  readonly patienceMs: number;
   /** Is called when a place has been reserved for a waiting owner. */
   checkSoon(): void;
 }
@@ -20,10 +23,10 @@ export class RunPlaces {
   readonly #waiting = new Map<PlaceOwner, StartKind>();
   /** The owners that have a place for a repeated start. */
   readonly #repeating = new Set<PlaceOwner>();
-  /** The owner that has a place for a last start. */
-  #last: PlaceOwner | null = null;
-  /** Is set while that last start keeps the repeated starts away. */
-  #apartTimer: Timer | null = null;
+  /** The owner that has a place for a last start, and since when. */
+  #last: { readonly owner: PlaceOwner; readonly sinceMs: number } | null = null;
+  /** These end the waits of the repeated starts which that last start keeps away. */
+  readonly #timers = new Map<PlaceOwner, Timer>();
 
   constructor(clock: Clock, limit = Number.POSITIVE_INFINITY) {
     this.#clock = clock;
@@ -34,42 +37,48 @@ export class RunPlaces {
   take(owner: PlaceOwner, kind: StartKind = "first"): boolean {
     if (this.#taken.get(owner) === kind) return true;
     if (this.#taken.has(owner)) this.leave(owner);
-    if (this.#taken.size >= this.#limit || this.#mustStayAway(kind)) {
+    this.#cancelTimer(owner);
+    const apartUntilMs = this.#apartUntilMs(owner, kind);
+    const mustStayAway = this.#clock.nowMs() < apartUntilMs;
+    if (mustStayAway && kind === "repeated") {
+      const admit = (): void => this.#admit([[owner, kind]]);
+      this.#timers.set(owner, this.#clock.at(apartUntilMs, admit));
+    }
+    if (mustStayAway || this.#taken.size >= this.#limit) {
       this.#waiting.set(owner, kind);
       return false;
     }
     this.#waiting.delete(owner);
     this.#taken.set(owner, kind);
     if (kind === "repeated") this.#repeating.add(owner);
-    if (kind === "last") {
-      this.#last = owner;
-      this.#apartTimer = this.#clock.at(this.#clock.nowMs() + APART_MS_MAX, () => this.#endApart());
-    }
+    if (kind === "last") this.#last = { owner, sinceMs: this.#clock.nowMs() };
     return true;
   }
 
   /** Gives up the place of `owner`, or its wait. */
   leave(owner: PlaceOwner): void {
+    this.#cancelTimer(owner);
     this.#waiting.delete(owner);
     this.#repeating.delete(owner);
     if (!this.#taken.delete(owner)) return;
-    if (this.#last === owner) {
+    if (this.#last?.owner === owner) {
       this.#last = null;
-      this.#endApart();
-    } else this.#admit(this.#waiting);
-  }
-
-  #mustStayAway(kind: StartKind): boolean {
-    if (kind === "last") return this.#last !== null || this.#repeating.size > 0;
-    return kind === "repeated" && this.#apartTimer !== null;
-  }
-
-  /** The repeated starts go first, so that they do not wait for one last start after another. */
-  #endApart(): void {
-    this.#apartTimer?.cancel();
-    this.#apartTimer = null;
-    this.#admit([...this.#waiting].filter(([, kind]) => kind === "repeated"));
+      // The repeated starts go first, so that they do not wait for one last start after another.
+      this.#admit([...this.#waiting].filter(([, kind]) => kind === "repeated"));
+    }
     this.#admit(this.#waiting);
+  }
+
+  /** Returns until when the starts that have places now keep this one away. */
+  #apartUntilMs(owner: PlaceOwner, kind: StartKind): number {
+    if (kind === "last" && (this.#last !== null || this.#repeating.size > 0)) return Number.POSITIVE_INFINITY;
+    if (kind === "repeated" && this.#last !== null) return this.#last.sinceMs + owner.patienceMs;
+    return Number.NEGATIVE_INFINITY;
+  }
+
+  #cancelTimer(owner: PlaceOwner): void {
+    this.#timers.get(owner)?.cancel();
+    this.#timers.delete(owner);
   }
 
   #admit(waiting: Iterable<readonly [PlaceOwner, StartKind]>): void {
