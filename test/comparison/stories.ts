@@ -25,11 +25,13 @@ const besideBrokenReplica = (clockAheadMs: number) => async (service: Service) =
   await service.untilSecond(300.9);
 };
 
-const besideCrashingJob = (options: object, healthyMs: number) => async (service: Service) => {
-  const crashing = { name: "thumbnails", options, work: crashesAfter(1000) };
-  service.start({ jobs: [crashing, ...jobsOf(3, options, takes(healthyMs))] });
-  await service.untilSecond(600);
-};
+const besideCrashingJob =
+  (options: object, healthyMs: number, crashingOptions = options) =>
+  async (service: Service) => {
+    const crashing = { name: "thumbnails", options: crashingOptions, work: crashesAfter(1000) };
+    service.start({ jobs: [crashing, ...jobsOf(3, options, takes(healthyMs))] });
+    await service.untilSecond(600);
+  };
 
 const deploymentInCrashLoop = (lifeMs: number) => async (service: Service) => {
   const healthy = service.startMany(3, { shards: 30 });
@@ -114,6 +116,11 @@ export const STORIES: Record<string, (service: Service) => Promise<void>> = {
     60_000,
   ),
   "a job of every minute crashes the process of three that take 25 s": besideCrashingJob({ everyMs: 60_000 }, 25_000),
+  "a job of every minute crashes the process of three that take 8 s of every 10": besideCrashingJob(
+    { everyMs: 10_000 },
+    8000,
+    { everyMs: 60_000 },
+  ),
   "a job of every 2 min crashes the process of three that take 90 s": besideCrashingJob({ everyMs: 120_000 }, 90_000),
   "a job of every 10 s crashes the process of three that take 8 s": besideCrashingJob({ everyMs: 10_000 }, 8000),
 

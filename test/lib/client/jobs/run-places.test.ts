@@ -27,6 +27,8 @@ test.each([
   ["interrupted ticks wait for a last start", undefined, ["last", "repeated", "last", "repeated"], [0], [1, 3]],
   ["a repeated start does not wait for a second last start", undefined, ["last", "last", "repeated"], [0], [2]],
   ["an overdue start waits for nobody", undefined, ["last", "overdue"], [0, 1], []],
+  ["an overdue start keeps interrupted ticks away", undefined, ["overdue", "repeated", "last"], [0], [1]],
+  ["interrupted ticks wait for both of two last starts", undefined, ["last", "overdue", "repeated"], [0, 1], []],
 ])("%s", (_, maxRuns, kinds, expectedAtOnce, afterFirst) => {
   const { places, owners, called, atOnce } = ask(kinds, maxRuns);
   expect(atOnce).toEqual(expectedAtOnce);
@@ -44,6 +46,14 @@ test("a last start keeps each repeated start away for only as long as that one's
   expect(called).toEqual([1]);
   advanceTo(30_000);
   expect(called).toEqual([1, 2]);
+});
+
+test("an overdue start that joins a last start does not prolong the wait of a repeated start", () => {
+  const { places, called, advanceTo } = ask(["last", "repeated"]);
+  advanceTo(10_000);
+  expect(places.take({ patienceMs: 15_000, checkSoon() {} }, "overdue")).toBe(true);
+  advanceTo(15_000);
+  expect(called).toEqual([1]);
 });
 
 test("a repeated start whose patience is over still waits for a place under maxRuns", () => {

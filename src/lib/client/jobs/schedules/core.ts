@@ -50,7 +50,7 @@ export type StartKind =
   | "repeated"
   /** Another interruption would make the tick fail, so it runs apart from the other interrupted ticks. */
   | "last"
-  /** A last start that has held up a later tick of its schedule for too long, and so waits for nobody. */
+  /** A last start that has held up a later tick of its schedule for too long, and so waits for nobody. It still keeps others away. */
   | "overdue";
 
 export interface StartStep {
@@ -101,11 +101,10 @@ const PATIENCE_MS_MIN = 15_000;
 const PATIENCE_MS_MAX = 60_000;
 
 /**
- * Returns how long a schedule lets other interrupted ticks hold it up: one of its intervals, within bounds. A frequent job must soon go
- * on. But the longer a job waits that crashes its process, the more of its neighbours finish.
+ * Returns how long a schedule lets other interrupted ticks hold it up: the interval after `tickMs`, within bounds. A frequent job must
+ * soon go on. But the longer a crashing job waits, the more of its neighbours finish.
  */
-export function patienceMsOf(timetable: Timetable, atMs: number): number {
-  const tickMs = timetable.after(atMs);
+export function patienceMsOf(timetable: Timetable, tickMs: number): number {
   const intervalMs = timetable.after(tickMs) - tickMs;
   return Math.min(Math.max(intervalMs, PATIENCE_MS_MIN), PATIENCE_MS_MAX);
 }

@@ -35,7 +35,6 @@ const HEAD_STARTS_OF_ALL = 4;
 
 export class ScheduleReplica implements Dispatched, CheckOwner {
   readonly job: ScheduleJob;
-  readonly patienceMs: number;
   readonly #check: ScheduleCheck;
   /** The work runs in the asynchronous context of the call of `run`. */
   readonly #scope = new CallbackScope("graft-ts schedule");
@@ -54,10 +53,14 @@ export class ScheduleReplica implements Dispatched, CheckOwner {
     const firstTickMs = timetable.after(job.startedMs);
     const intervalMs = timetable.after(firstTickMs) - firstTickMs;
     this.job = job;
-    this.patienceMs = patienceMsOf(timetable, job.startedMs);
     this.#check = new ScheduleCheck(job, this);
     this.#lastPlace = new LastPlace(job, intervalMs);
     this.#headStartMs = Math.min(HEAD_START_MS_MAX, intervalMs / 10);
+  }
+
+  get patienceMs(): number {
+    const { timetable } = this.job.settings;
+    return patienceMsOf(timetable, this.job.record.state?.nextMs ?? timetable.after(this.job.startedMs));
   }
 
   /** Resolves when the job has stopped, and its work is drained. */

@@ -23,9 +23,11 @@ export class RunPlaces {
   readonly #waiting = new Map<PlaceOwner, StartKind>();
   /** The owners that have a place for a repeated start. */
   readonly #repeating = new Set<PlaceOwner>();
-  /** The owner that has a place for a last start, and since when. */
-  #last: { readonly owner: PlaceOwner; readonly sinceMs: number } | null = null;
-  /** These end the waits of the repeated starts which that last start keeps away. */
+  /** The owners that have a place for a last start. There are several only if some were overdue. */
+  readonly #lasts = new Set<PlaceOwner>();
+  /** Since when there has been one without a break. A further one therefore prolongs no wait of a repeated start. */
+  #lastSinceMs = 0;
+  /** These end the waits of the repeated starts that the last starts keep away. */
   readonly #timers = new Map<PlaceOwner, Timer>();
 
   constructor(clock: Clock, limit = Number.POSITIVE_INFINITY) {
@@ -51,7 +53,10 @@ export class RunPlaces {
     this.#waiting.delete(owner);
     this.#taken.set(owner, kind);
     if (kind === "repeated") this.#repeating.add(owner);
-    if (kind === "last") this.#last = { owner, sinceMs: this.#clock.nowMs() };
+    if (kind === "last" || kind === "overdue") {
+      if (this.#lasts.size === 0) this.#lastSinceMs = this.#clock.nowMs();
+      this.#lasts.add(owner);
+    }
     return true;
   }
 
@@ -61,18 +66,15 @@ export class RunPlaces {
     this.#waiting.delete(owner);
     this.#repeating.delete(owner);
     if (!this.#taken.delete(owner)) return;
-    if (this.#last?.owner === owner) {
-      this.#last = null;
-      // The repeated starts go first, so that they do not wait for one last start after another.
-      this.#admit([...this.#waiting].filter(([, kind]) => kind === "repeated"));
-    }
+    // The repeated starts go first, so that they do not wait for one last start after another.
+    if (this.#lasts.delete(owner)) this.#admit([...this.#waiting].filter(([, kind]) => kind === "repeated"));
     this.#admit(this.#waiting);
   }
 
   /** Returns until when the starts that have places now keep this one away. */
   #apartUntilMs(owner: PlaceOwner, kind: StartKind): number {
-    if (kind === "last" && (this.#last !== null || this.#repeating.size > 0)) return Number.POSITIVE_INFINITY;
-    if (kind === "repeated" && this.#last !== null) return this.#last.sinceMs + owner.patienceMs;
+    if (kind === "last" && (this.#lasts.size > 0 || this.#repeating.size > 0)) return Number.POSITIVE_INFINITY;
+    if (kind === "repeated" && this.#lasts.size > 0) return this.#lastSinceMs + owner.patienceMs;
     return Number.NEGATIVE_INFINITY;
   }
 
