@@ -56,6 +56,14 @@ test("an overdue start that joins a last start does not prolong the wait of a re
   expect(called).toEqual([1]);
 });
 
+test("an overdue start keeps a last start away for only that one's patience", () => {
+  const { called, advanceTo } = ask(["overdue", "last"]);
+  advanceTo(14_999);
+  expect(called).toEqual([]);
+  advanceTo(15_000);
+  expect(called).toEqual([1]);
+});
+
 test("a repeated start whose patience is over still waits for a place under maxRuns", () => {
   const { places, owners, called, advanceTo } = ask(["last", "repeated", "first"], 2);
   advanceTo(15_000);

@@ -50,7 +50,7 @@ export type StartKind =
   | "repeated"
   /** Another interruption would make the tick fail, so it runs apart from the other interrupted ticks. */
   | "last"
-  /** A last start that has held up a later tick of its schedule for too long, and so waits for nobody. It still keeps others away. */
+  /** A last start that has held up a later tick of its schedule for too long, and so waits for nobody. */
   | "overdue";
 
 export interface StartStep {
@@ -249,8 +249,9 @@ function startKindOf(
   const never = Number.POSITIVE_INFINITY;
   if (!run.interruptions) return { kind: "first", overdueMs: never };
   if (!isLastStart(state, settings, run, nowMs)) return { kind: "repeated", overdueMs: never };
-  const laterTickMs = settings.timetable.after(state.nextMs) + jitterOf(settings);
-  const overdueMs = Math.max(seenMs, laterTickMs) + patienceMsOf(settings.timetable, state.nextMs);
+  const { timetable } = settings;
+  const laterTickMs = run.trigger === undefined ? timetable.after(state.nextMs) : state.nextMs;
+  const overdueMs = Math.max(seenMs, laterTickMs + jitterOf(settings)) + patienceMsOf(timetable, state.nextMs);
   return { kind: nowMs < overdueMs ? "last" : "overdue", overdueMs };
 }
 

@@ -2,15 +2,16 @@
  * A limited number of places, which those who must wait get in order.
  *
  * The last permitted start of an interrupted tick runs apart: it gets its place when no other interrupted tick has one, and keeps them
- * away. A job that crashes its process therefore does not use up the last starts of its neighbours. It keeps a repeated start away only for
- * that one's `patienceMs`, because a long run would otherwise stop it for hours. Another last start waits for its end, or until it is
- * overdue.
+ * away. A job that crashes its process therefore does not use up the last starts of its neighbours. A long run must not stop those for
+ * hours, so the waits have limits:
+ * - A repeated start waits for its `patienceMs` at most.
+ * - A last start waits until it is overdue. It then begins out of turn, and so keeps even other last starts away only for their patience.
  */
 import type { Clock, Timer } from "../../../raft/ports/clock.ts";
 import type { StartKind } from "./core.ts";
 
 export interface PlaceOwner {
-  /** A repeated start of this owner stays away from a last start until that has run for so long. */
+  /** How long this owner waits for starts that run apart. The time counts from the first of those. */
   readonly patienceMs: number;
   /** Is called when a place has been reserved for a waiting owner. */
   checkSoon(): void;
@@ -23,11 +24,13 @@ export class RunPlaces {
   readonly #waiting = new Map<PlaceOwner, StartKind>();
   /** The owners that have a place for a repeated start. */
   readonly #repeating = new Set<PlaceOwner>();
-  /** The owners that have a place for a last start. There are several only if some were overdue. */
-  readonly #lasts = new Set<PlaceOwner>();
-  /** Since when there has been one without a break. A further one therefore prolongs no wait of a repeated start. */
-  #lastSinceMs = 0;
-  /** These end the waits of the repeated starts that the last starts keep away. */
+  /** The owner that has a place for a last start that was not overdue. */
+  #last: PlaceOwner | null = null;
+  /** That owner, and those that have a place for an overdue start. */
+  readonly #apart = new Set<PlaceOwner>();
+  /** Since when `#apart` has not been empty. A start that joins it therefore prolongs no wait. */
+  #apartSinceMs = 0;
+  /** These end the waits that last only as long as their owner's patience. */
   readonly #timers = new Map<PlaceOwner, Timer>();
 
   constructor(clock: Clock, limit = Number.POSITIVE_INFINITY) {
@@ -42,7 +45,7 @@ export class RunPlaces {
     this.#cancelTimer(owner);
     const apartUntilMs = this.#apartUntilMs(owner, kind);
     const mustStayAway = this.#clock.nowMs() < apartUntilMs;
-    if (mustStayAway && kind === "repeated") {
+    if (mustStayAway && Number.isFinite(apartUntilMs)) {
       const admit = (): void => this.#admit([[owner, kind]]);
       this.#timers.set(owner, this.#clock.at(apartUntilMs, admit));
     }
@@ -53,9 +56,10 @@ export class RunPlaces {
     this.#waiting.delete(owner);
     this.#taken.set(owner, kind);
     if (kind === "repeated") this.#repeating.add(owner);
+    if (kind === "last") this.#last = owner;
     if (kind === "last" || kind === "overdue") {
-      if (this.#lasts.size === 0) this.#lastSinceMs = this.#clock.nowMs();
-      this.#lasts.add(owner);
+      if (this.#apart.size === 0) this.#apartSinceMs = this.#clock.nowMs();
+      this.#apart.add(owner);
     }
     return true;
   }
@@ -66,16 +70,17 @@ export class RunPlaces {
     this.#waiting.delete(owner);
     this.#repeating.delete(owner);
     if (!this.#taken.delete(owner)) return;
+    if (this.#last === owner) this.#last = null;
     // The repeated starts go first, so that they do not wait for one last start after another.
-    if (this.#lasts.delete(owner)) this.#admit([...this.#waiting].filter(([, kind]) => kind === "repeated"));
+    if (this.#apart.delete(owner)) this.#admit([...this.#waiting].filter(([, kind]) => kind === "repeated"));
     this.#admit(this.#waiting);
   }
 
   /** Returns until when the starts that have places now keep this one away. */
   #apartUntilMs(owner: PlaceOwner, kind: StartKind): number {
-    if (kind === "last" && (this.#lasts.size > 0 || this.#repeating.size > 0)) return Number.POSITIVE_INFINITY;
-    if (kind === "repeated" && this.#lasts.size > 0) return this.#lastSinceMs + owner.patienceMs;
-    return Number.NEGATIVE_INFINITY;
+    if (kind === "first" || kind === "overdue") return Number.NEGATIVE_INFINITY;
+    if (kind === "last" && (this.#last !== null || this.#repeating.size > 0)) return Number.POSITIVE_INFINITY;
+    return this.#apart.size > 0 ? this.#apartSinceMs + owner.patienceMs : Number.NEGATIVE_INFINITY;
   }
 
   #cancelTimer(owner: PlaceOwner): void {
