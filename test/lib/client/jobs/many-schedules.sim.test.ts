@@ -141,26 +141,31 @@ for (const [everyMs, waitMs] of [
     }),
   );
 
-test(
-  "the last start of a triggered run holds up the next tick for only the job's patience",
-  onOneNode(async (sim) => {
-    const start = async (work) => {
-      const client = recordingClient(sim);
-      void client.schedule("export", { cron: "@yearly" }).run(hang);
-      await sim.sleep(100);
-      void client.schedule("sync", { everyMs: 50_000, maxStarts: 2 }).run(work);
-      return client;
-    };
-    const first = await start(hang);
-    for (const name of ["export", "sync"]) await first.schedule(name).trigger();
-    await untilSecond(sim, 5).then(first.kill);
-    await untilSecond(sim, 10);
-    const startsMs = [];
-    await start(() => startsMs.push(sim.now));
-    await untilSecond(sim, 110);
-    expect(startsMs[0] / 1000).toBeCloseTo(100, 0);
-  }),
-);
+for (const [title, isPaused, expectedSeconds] of [
+  ["holds up the next tick for only the job's patience", false, [100]],
+  ["goes on waiting in a pause, where it holds up no tick", true, []],
+])
+  test(
+    `the last start of a triggered run ${title}`,
+    onOneNode(async (sim) => {
+      const start = async (work) => {
+        const client = recordingClient(sim);
+        void client.schedule("export", { cron: "@yearly" }).run(hang);
+        await sim.sleep(100);
+        void client.schedule("sync", { everyMs: 50_000, maxStarts: 2 }).run(work);
+        return client;
+      };
+      const first = await start(hang);
+      if (isPaused) await first.schedule("sync").pause();
+      for (const name of ["export", "sync"]) await first.schedule(name).trigger();
+      await untilSecond(sim, 5).then(first.kill);
+      await untilSecond(sim, 10);
+      const seconds = [];
+      await start(({ triggered }) => triggered && seconds.push(Math.round(sim.now / 1000)));
+      await untilSecond(sim, 200);
+      expect(seconds).toEqual(expectedSeconds);
+    }),
+  );
 
 test(
   "a job of every minute that crashes its process lets neighbours of 25 s finish",

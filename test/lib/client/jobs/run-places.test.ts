@@ -64,6 +64,17 @@ test("an overdue start keeps a last start away for only that one's patience", ()
   expect(called).toEqual([1]);
 });
 
+test("a last start waits for an overdue start, although an earlier last start has outlasted its patience", () => {
+  const { places, owners, called, advanceTo } = ask(["last", "last"]);
+  advanceTo(100_000);
+  places.take({ patienceMs: 15_000, checkSoon() {} }, "overdue");
+  places.leave(owners[0]);
+  advanceTo(114_999);
+  expect(called).toEqual([]);
+  advanceTo(115_000);
+  expect(called).toEqual([1]);
+});
+
 test("a repeated start whose patience is over still waits for a place under maxRuns", () => {
   const { places, owners, called, advanceTo } = ask(["last", "repeated", "first"], 2);
   advanceTo(15_000);

@@ -213,7 +213,7 @@ function nextStart(records: ScheduleRecords, settings: ScheduleSettings, view: R
   const isRerun = trigger?.dueMs !== trigger?.askedMs || undefined;
   const run = { ...progress, trigger: trigger?.id, isRerun };
   const readyMs = Math.max(waitEndsMs, next === "tick" ? dueMs + jitterOf(settings) : 0);
-  return { type: "start", state, missed: 0, run, readyMs, ...startKindOf(state, settings, run, view) };
+  return { type: "start", state, missed: 0, run, readyMs, ...startKindOf(records, settings, run, view) };
 }
 
 /** If a tick and a trigger are both due, a waiting run is repeated first. Otherwise ticks and triggers alternate. */
@@ -241,7 +241,7 @@ const progressAfter = ({ run, result }: WaitingRun): TickProgress => ({
 });
 
 function startKindOf(
-  state: ScheduleState,
+  { state, control }: ScheduleRecords,
   settings: ScheduleSettings,
   run: NewRun,
   { nowMs, seenMs }: ReplicaView,
@@ -249,6 +249,8 @@ function startKindOf(
   const never = Number.POSITIVE_INFINITY;
   if (!run.interruptions) return { kind: "first", overdueMs: never };
   if (!isLastStart(state, settings, run, nowMs)) return { kind: "repeated", overdueMs: never };
+  // A triggered run holds up no tick in a pause.
+  if (control.paused) return { kind: "last", overdueMs: never };
   const { timetable } = settings;
   const laterTickMs = run.trigger === undefined ? timetable.after(state.nextMs) : state.nextMs;
   const overdueMs = Math.max(seenMs, laterTickMs + jitterOf(settings)) + patienceMsOf(timetable, state.nextMs);

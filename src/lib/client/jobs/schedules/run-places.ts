@@ -3,7 +3,7 @@
  *
  * The last permitted start of an interrupted tick runs apart: it gets its place when no other interrupted tick has one, and keeps them
  * away. A job that crashes its process therefore does not use up the last starts of its neighbours. A long run must not stop those for
- * hours, so the waits have limits:
+ * hours, so the waits for this purpose have limits:
  * - A repeated start waits for its `patienceMs` at most.
  * - A last start waits until it is overdue. It then begins out of turn, and so keeps even other last starts away only for their patience.
  */
@@ -11,7 +11,7 @@ import type { Clock, Timer } from "../../../raft/ports/clock.ts";
 import type { StartKind } from "./core.ts";
 
 export interface PlaceOwner {
-  /** How long this owner waits for starts that run apart. The time counts from the first of those. */
+  /** How long this owner waits for starts that run apart. */
   readonly patienceMs: number;
   /** Is called when a place has been reserved for a waiting owner. */
   checkSoon(): void;
@@ -28,8 +28,10 @@ export class RunPlaces {
   #last: PlaceOwner | null = null;
   /** That owner, and those that have a place for an overdue start. */
   readonly #apart = new Set<PlaceOwner>();
-  /** Since when `#apart` has not been empty. A start that joins it therefore prolongs no wait. */
+  /** Since when `#apart` has not been empty. Repeated starts count from here, because nothing else would limit their wait. */
   #apartSinceMs = 0;
+  /** When the latest start joined `#apart`. Last starts count from here. */
+  #joinedMs = 0;
   /** These end the waits that last only as long as their owner's patience. */
   readonly #timers = new Map<PlaceOwner, Timer>();
 
@@ -58,7 +60,8 @@ export class RunPlaces {
     if (kind === "repeated") this.#repeating.add(owner);
     if (kind === "last") this.#last = owner;
     if (kind === "last" || kind === "overdue") {
-      if (this.#apart.size === 0) this.#apartSinceMs = this.#clock.nowMs();
+      this.#joinedMs = this.#clock.nowMs();
+      if (this.#apart.size === 0) this.#apartSinceMs = this.#joinedMs;
       this.#apart.add(owner);
     }
     return true;
@@ -80,7 +83,8 @@ export class RunPlaces {
   #apartUntilMs(owner: PlaceOwner, kind: StartKind): number {
     if (kind === "first" || kind === "overdue") return Number.NEGATIVE_INFINITY;
     if (kind === "last" && (this.#last !== null || this.#repeating.size > 0)) return Number.POSITIVE_INFINITY;
-    return this.#apart.size > 0 ? this.#apartSinceMs + owner.patienceMs : Number.NEGATIVE_INFINITY;
+    if (this.#apart.size === 0) return Number.NEGATIVE_INFINITY;
+    return (kind === "last" ? this.#joinedMs : this.#apartSinceMs) + owner.patienceMs;
   }
 
   #cancelTimer(owner: PlaceOwner): void {
