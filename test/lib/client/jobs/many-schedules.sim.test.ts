@@ -141,31 +141,54 @@ for (const [everyMs, waitMs] of [
     }),
   );
 
-for (const [title, isPaused, expectedSeconds] of [
-  ["holds up the next tick for only the job's patience", false, [100]],
-  ["goes on waiting in a pause, where it holds up no tick", true, []],
-])
-  test(
-    `the last start of a triggered run ${title}`,
-    onOneNode(async (sim) => {
-      const start = async (work) => {
-        const client = recordingClient(sim);
-        void client.schedule("export", { cron: "@yearly" }).run(hang);
-        await sim.sleep(100);
-        void client.schedule("sync", { everyMs: 50_000, maxStarts: 2 }).run(work);
-        return client;
-      };
-      const first = await start(hang);
-      if (isPaused) await first.schedule("sync").pause();
-      for (const name of ["export", "sync"]) await first.schedule(name).trigger();
-      await untilSecond(sim, 5).then(first.kill);
-      await untilSecond(sim, 10);
-      const seconds = [];
-      await start(({ triggered }) => triggered && seconds.push(Math.round(sim.now / 1000)));
-      await untilSecond(sim, 200);
-      expect(seconds).toEqual(expectedSeconds);
-    }),
-  );
+/** Kills a replica that runs "sync" beside a job that never ends. Returns the second at which the last start of "sync" then begins. */
+async function secondOfLastStart(sim, { beforeKill, restartSecond, afterRestart = async () => {} }) {
+  const start = async (work) => {
+    const client = recordingClient(sim);
+    void client.schedule("export", { cron: "@yearly" }).run(hang);
+    await sim.sleep(100);
+    void client.schedule("sync", { everyMs: 50_000, maxStarts: 2 }).run(work);
+    return client;
+  };
+  const first = await start(hang);
+  const sync = sim.client().schedule("sync");
+  await first.schedule("export").trigger();
+  await beforeKill(sync);
+  await untilSecond(sim, restartSecond - 5).then(first.kill);
+  await untilSecond(sim, restartSecond);
+  const seconds = [];
+  await start(() => seconds.push(Math.round(sim.now / 1000)));
+  await afterRestart(sync);
+  await untilSecond(sim, 320);
+  return seconds[0];
+}
+
+test(
+  "the last start of a triggered run holds up the next tick for only the job's patience",
+  onOneNode(async (sim) => {
+    expect(await secondOfLastStart(sim, { beforeKill: (sync) => sync.trigger(), restartSecond: 10 })).toBe(100);
+  }),
+);
+
+test(
+  "in a pause, a last start waits as if the next tick were to come",
+  onOneNode(async (sim) => {
+    const beforeKill = (sync) => sync.pause().then(() => sync.trigger());
+    expect(await secondOfLastStart(sim, { beforeKill, restartSecond: 110 })).toBe(200);
+  }),
+);
+
+test(
+  "a last start is not overdue for the ticks that a pause has skipped",
+  onOneNode(async (sim) => {
+    const afterRestart = async (sync) => {
+      await sync.pause();
+      await untilSecond(sim, 210);
+      await sync.resume();
+    };
+    expect(await secondOfLastStart(sim, { beforeKill() {}, restartSecond: 60, afterRestart })).toBe(300);
+  }),
+);
 
 test(
   "a job of every minute that crashes its process lets neighbours of 25 s finish",

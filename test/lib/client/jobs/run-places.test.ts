@@ -75,6 +75,13 @@ test("a last start waits for an overdue start, although an earlier last start ha
   expect(called).toEqual([1]);
 });
 
+test("last starts that have waited for an overdue start follow each other without another wait", () => {
+  const { places, owners, called, advanceTo } = ask(["overdue", "last", "last"]);
+  advanceTo(30_000);
+  places.leave(owners[1]);
+  expect(called).toEqual([1, 2]);
+});
+
 test("a repeated start whose patience is over still waits for a place under maxRuns", () => {
   const { places, owners, called, advanceTo } = ask(["last", "repeated", "first"], 2);
   advanceTo(15_000);

@@ -241,20 +241,29 @@ const progressAfter = ({ run, result }: WaitingRun): TickProgress => ({
 });
 
 function startKindOf(
-  { state, control }: ScheduleRecords,
+  records: ScheduleRecords,
   settings: ScheduleSettings,
   run: NewRun,
   { nowMs, seenMs }: ReplicaView,
 ): Pick<StartStep, "kind" | "overdueMs"> {
+  const { state } = records;
+  const { timetable } = settings;
   const never = Number.POSITIVE_INFINITY;
   if (!run.interruptions) return { kind: "first", overdueMs: never };
   if (!isLastStart(state, settings, run, nowMs)) return { kind: "repeated", overdueMs: never };
-  // A triggered run holds up no tick in a pause.
-  if (control.paused) return { kind: "last", overdueMs: never };
-  const { timetable } = settings;
-  const laterTickMs = run.trigger === undefined ? timetable.after(state.nextMs) : state.nextMs;
-  const overdueMs = Math.max(seenMs, laterTickMs + jitterOf(settings)) + patienceMsOf(timetable, state.nextMs);
+  const laterTickMs = tickHeldUpBy(run, records, timetable, seenMs) + jitterOf(settings);
+  const overdueMs = Math.max(seenMs, laterTickMs) + patienceMsOf(timetable, state.nextMs);
   return { kind: nowMs < overdueMs ? "last" : "overdue", overdueMs };
+}
+
+/**
+ * Returns the first tick that a waiting run delays, which is none that a pause has skipped. During a pause it returns the tick that would
+ * have come, so that the wait has a limit there too.
+ */
+function tickHeldUpBy(run: NewRun, { state, control }: ScheduleRecords, timetable: Timetable, seenMs: number): number {
+  const ownUntilMs = run.trigger === undefined ? state.nextMs : state.nextMs - 1;
+  const skippedUntilMs = control.paused ? seenMs : (control.resumedMs ?? 0);
+  return timetable.after(Math.max(ownUntilMs, skippedUntilMs));
 }
 
 /** By default a tick is given up sooner if a later one is due that can stand in for it. */

@@ -30,8 +30,8 @@ export class RunPlaces {
   readonly #apart = new Set<PlaceOwner>();
   /** Since when `#apart` has not been empty. Repeated starts count from here, because nothing else would limit their wait. */
   #apartSinceMs = 0;
-  /** When the latest start joined `#apart`. Last starts count from here. */
-  #joinedMs = 0;
+  /** When the latest overdue start got its place. Last starts count from here. */
+  #overdueSinceMs = 0;
   /** These end the waits that last only as long as their owner's patience. */
   readonly #timers = new Map<PlaceOwner, Timer>();
 
@@ -59,9 +59,9 @@ export class RunPlaces {
     this.#taken.set(owner, kind);
     if (kind === "repeated") this.#repeating.add(owner);
     if (kind === "last") this.#last = owner;
+    if (kind === "overdue") this.#overdueSinceMs = this.#clock.nowMs();
     if (kind === "last" || kind === "overdue") {
-      this.#joinedMs = this.#clock.nowMs();
-      if (this.#apart.size === 0) this.#apartSinceMs = this.#joinedMs;
+      if (this.#apart.size === 0) this.#apartSinceMs = this.#clock.nowMs();
       this.#apart.add(owner);
     }
     return true;
@@ -84,7 +84,7 @@ export class RunPlaces {
     if (kind === "first" || kind === "overdue") return Number.NEGATIVE_INFINITY;
     if (kind === "last" && (this.#last !== null || this.#repeating.size > 0)) return Number.POSITIVE_INFINITY;
     if (this.#apart.size === 0) return Number.NEGATIVE_INFINITY;
-    return (kind === "last" ? this.#joinedMs : this.#apartSinceMs) + owner.patienceMs;
+    return (kind === "last" ? this.#overdueSinceMs : this.#apartSinceMs) + owner.patienceMs;
   }
 
   #cancelTimer(owner: PlaceOwner): void {
