@@ -191,6 +191,19 @@ test(
 );
 
 test(
+  "a pause that skips no tick does not prolong the wait of a last start",
+  onOneNode(async (sim) => {
+    const afterRestart = async (sync) => {
+      await untilSecond(sim, 110);
+      await sync.pause();
+      await untilSecond(sim, 111);
+      await sync.resume();
+    };
+    expect(await secondOfLastStart(sim, { beforeKill() {}, restartSecond: 60, afterRestart })).toBe(150);
+  }),
+);
+
+test(
   "a job of every minute that crashes its process lets neighbours of 25 s finish",
   onOneNode(async (sim) => {
     const finished = new Set();

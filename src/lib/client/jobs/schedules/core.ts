@@ -262,8 +262,11 @@ function startKindOf(
  */
 function tickHeldUpBy(run: NewRun, { state, control }: ScheduleRecords, timetable: Timetable, seenMs: number): number {
   const ownUntilMs = run.trigger === undefined ? state.nextMs : state.nextMs - 1;
-  const skippedUntilMs = control.paused ? seenMs : (control.resumedMs ?? 0);
-  return timetable.after(Math.max(ownUntilMs, skippedUntilMs));
+  if (control.paused) return timetable.after(Math.max(ownUntilMs, seenMs));
+  let tickMs = timetable.after(ownUntilMs);
+  for (const { fromMs, untilMs } of pausesOf(control))
+    if (fromMs <= tickMs && tickMs <= untilMs) tickMs = timetable.after(untilMs);
+  return tickMs;
 }
 
 /** By default a tick is given up sooner if a later one is due that can stand in for it. */
