@@ -7,7 +7,6 @@
  */
 import { randomBytes } from "node:crypto";
 import type { NodeSizes } from "../../../lib/node/environment.ts";
-import { within } from "../../../lib/platform/deadline.ts";
 import type { NatsAccess } from "../../../lib/raft/ports/nats.ts";
 import { KvHistory } from "../../checkers/history.ts";
 import { linearizabilityViolation } from "../../checkers/linearizability.ts";
@@ -41,9 +40,6 @@ export interface LiveVerdict {
   readonly failure: ScenarioFailure | null;
   readonly elapsedMs: number;
 }
-
-/** A refresh waits at most this long for a node that hangs. */
-const FRESH_MS = 100;
 
 /** Plays `scenario` on a new cluster. @throws GraftError if the cluster cannot be started */
 export async function playLive(scenario: Scenario, options: LiveOptions): Promise<LiveVerdict> {
@@ -124,9 +120,8 @@ class LiveBackend implements Backend {
     return this.#seen.view();
   }
 
-  /** Updates the view from the nodes that respond in time. */
-  async refresh(): Promise<void> {
-    await within(this.#seen.poll(), FRESH_MS);
+  refresh(): Promise<void> {
+    return this.#seen.refresh();
   }
 
   async until(check: (view: ClusterView) => boolean, withinMs: number): Promise<boolean> {

@@ -5,6 +5,7 @@
  *
  * The view also checks that no two nodes hold the lease at once, by reading the shared lease cells directly.
  */
+import { within } from "../../../lib/platform/deadline.ts";
 import type { RoleName } from "../../../lib/raft/core/effect.ts";
 import type { Index, NodeId, Term } from "../../../lib/raft/core/types.ts";
 import type { NodeReport } from "../../../lib/raft/driver/report.ts";
@@ -27,10 +28,14 @@ interface ObservedNode {
   stopCode: string | null;
   /** Counts the node's events, to detect a report that an event has overtaken. */
   eventCount: number;
-  isPolling: boolean;
+  pendingReports: number;
+  /** A refresh has waited for the node in vain, and the node has not responded since. */
+  isUnresponsive: boolean;
 }
 
 const POLL_MS = 20;
+/** A refresh waits at most this long for a node that hangs. */
+const FRESH_MS = 100;
 
 export class LiveView {
   readonly found: Finding[] = [];
@@ -90,8 +95,18 @@ export class LiveView {
   /** Requests a report from each running node that has no request pending. Resolves when all have responded. */
   async poll(): Promise<void> {
     this.#leases.poll(this.#nodes());
-    const due = this.#nodes().filter(({ id }) => this.isRunning(id) && !this.#observed(id).isPolling);
+    const due = this.#nodes().filter(({ id }) => this.isRunning(id) && this.#observed(id).pendingReports === 0);
     await Promise.all(due.map((node) => this.#pollNode(node)));
+  }
+
+  /**
+   * Updates the view from the nodes that respond in time. A node with a pending request is asked again, because that
+   * report may predate the scenario's last statement.
+   */
+  async refresh(): Promise<void> {
+    this.#leases.poll(this.#nodes());
+    const due = this.#nodes().filter(({ id }) => this.isRunning(id) && !this.#observed(id).isUnresponsive);
+    await Promise.all(due.map((node) => this.#refreshNode(node)));
   }
 
   view(): ClusterView {
@@ -145,7 +160,7 @@ export class LiveView {
     if (known !== undefined) return known;
     const observed: ObservedNode = {
       ...{ isRunning: false, role: "follower", term: 0 },
-      ...{ report: null, stopCode: null, eventCount: 0, isPolling: false },
+      ...{ report: null, stopCode: null, eventCount: 0, pendingReports: 0, isUnresponsive: false },
     };
     this.#observedNodes.set(node, observed);
     return observed;
@@ -173,12 +188,18 @@ export class LiveView {
     Object.assign(observed, { role, term, eventCount: observed.eventCount + 1 });
   }
 
+  async #refreshNode(node: SeenNode): Promise<void> {
+    const outcome = await within(this.#pollNode(node), FRESH_MS);
+    if (outcome === "late") this.#observed(node.id).isUnresponsive = true;
+  }
+
   async #pollNode(node: SeenNode): Promise<void> {
     const observed = this.#observed(node.id);
     const { eventCount } = observed;
-    observed.isPolling = true;
+    observed.pendingReports += 1;
     const report = await node.report().catch(() => null);
-    observed.isPolling = false;
+    observed.pendingReports -= 1;
+    observed.isUnresponsive = false;
     if (report === null || observed.eventCount !== eventCount || !observed.isRunning) return;
     Object.assign(observed, { role: report.role, term: report.term, report });
     this.#learn(report);

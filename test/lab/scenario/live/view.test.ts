@@ -32,3 +32,36 @@ test("a restarted voter that has not reported yet is still shown as a voter, wit
     { id: "n2", membership: "voter", appliedIndex: 0 },
   ]);
 });
+
+/** Returns a view of one node whose first report is pending. `requests` has a function that answers each request. */
+function viewWithPendingReport() {
+  const requests = [];
+  const node = { id: "n1", isLeader: () => false, report: () => new Promise((resolve) => requests.push(resolve)) };
+  const view = new LiveView(
+    () => [node],
+    [],
+    () => undefined,
+  );
+  view.handle({ type: "nodeStarted", node: "n1" });
+  return { view, requests };
+}
+
+test("a refresh shows a write that was committed while an older report was on its way", async () => {
+  const { view, requests } = viewWithPendingReport();
+  const refreshed = view.refresh();
+  for (const [at, answer] of requests.entries()) answer({ ...reportOf("n1"), commitIndex: 9 + at });
+  await refreshed;
+  expect(view.view().committedIndex).toBe(10);
+});
+
+test("a node that hangs delays only one refresh, and is asked again once it has responded", async () => {
+  const { view, requests } = viewWithPendingReport();
+  await view.refresh();
+  await view.refresh();
+  expect(requests).toHaveLength(2);
+
+  for (const answer of requests) answer(reportOf("n1"));
+  await expect.poll(() => view.report("n1")).not.toBeNull();
+  await view.refresh();
+  expect(requests).toHaveLength(3);
+});
