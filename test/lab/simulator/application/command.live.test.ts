@@ -66,7 +66,9 @@ test.each([
   ["null", "throw null;", "null"],
 ])("a module that throws %s while it loads is refused with that reason", (_, source, reason) => {
   const { status, stdout, stderr } = simulate(module(source), "--threads", "1", "--lang", "en");
-  expect([status, stdout, stderr]).toEqual([2, "", `--app app.mjs cannot be used: ${reason}\n`]);
+  // Node.js 26 itself prints three lines of its loader when a module throws null.
+  const message = stderr.replace(/^\nnode:internal\/modules\/.*\n.*\n *\^\n/, "");
+  expect([status, stdout, message]).toEqual([2, "", `--app app.mjs cannot be used: ${reason}\n`]);
 });
 
 describe("a module in TypeScript that needs a loader", () => {
