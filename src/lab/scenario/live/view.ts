@@ -100,12 +100,15 @@ export class LiveView {
   }
 
   /**
-   * Updates the view from the nodes that respond in time. A node with a pending request is asked again, because that
-   * report may predate the scenario's last statement.
+   * Updates the view from the nodes that respond in time. A leader with a pending request is asked again, because the
+   * commit index in that report may predate the last write. Other nodes are not, so that a slow follower does not hold
+   * up every statement.
    */
   async refresh(): Promise<void> {
     this.#leases.poll(this.#nodes());
-    const due = this.#nodes().filter(({ id }) => this.isRunning(id) && !this.#observed(id).isUnresponsive);
+    const isDue = ({ isRunning, role, pendingReports, isUnresponsive }: ObservedNode): boolean =>
+      isRunning && !isUnresponsive && (pendingReports === 0 || role === "leader");
+    const due = this.#nodes().filter(({ id }) => isDue(this.#observed(id)));
     await Promise.all(due.map((node) => this.#refreshNode(node)));
   }
 

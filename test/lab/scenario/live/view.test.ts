@@ -34,7 +34,7 @@ test("a restarted voter that has not reported yet is still shown as a voter, wit
 });
 
 /** Returns a view of one node whose first report is pending. `requests` has a function that answers each request. */
-function viewWithPendingReport() {
+function viewWithPendingReport(role) {
   const requests = [];
   const node = { id: "n1", isLeader: () => false, report: () => new Promise((resolve) => requests.push(resolve)) };
   const view = new LiveView(
@@ -43,19 +43,20 @@ function viewWithPendingReport() {
     () => undefined,
   );
   view.handle({ type: "nodeStarted", node: "n1" });
+  view.handle({ type: "stateChange", node: "n1", to: role, term: 1 });
   return { view, requests };
 }
 
-test("a refresh shows a write that was committed while an older report was on its way", async () => {
-  const { view, requests } = viewWithPendingReport();
+test("a refresh shows a write that was committed while an older report of the leader was on its way", async () => {
+  const { view, requests } = viewWithPendingReport("leader");
   const refreshed = view.refresh();
   for (const [at, answer] of requests.entries()) answer({ ...reportOf("n1"), commitIndex: 9 + at });
   await refreshed;
   expect(view.view().committedIndex).toBe(10);
 });
 
-test("a node that hangs delays only one refresh, and is asked again once it has responded", async () => {
-  const { view, requests } = viewWithPendingReport();
+test("a leader that hangs delays only one refresh, and is asked again once it has responded", async () => {
+  const { view, requests } = viewWithPendingReport("leader");
   await view.refresh();
   await view.refresh();
   expect(requests).toHaveLength(2);
@@ -64,4 +65,10 @@ test("a node that hangs delays only one refresh, and is asked again once it has 
   await expect.poll(() => view.report("n1")).not.toBeNull();
   await view.refresh();
   expect(requests).toHaveLength(3);
+});
+
+test("a refresh does not ask a slow follower again", async () => {
+  const { view, requests } = viewWithPendingReport("follower");
+  await view.refresh();
+  expect(requests).toHaveLength(1);
 });
