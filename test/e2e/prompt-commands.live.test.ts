@@ -118,7 +118,6 @@ const follower = (leader: string): string => cluster.nodeIds.find((id) => id !==
 
 describe("faults", () => {
   test("a partitioned leader is replaced, and `why` names the partition as the cause", async () => {
-    // A node that starts after the leader's last contact with a majority looks like one that crashed and came back.
     const leader = await settledLeader(cluster);
     await did("put settled yes");
     const blamed = event((one): one is Why => one.type === "why" && one.why.previous === leader && one.why.final);

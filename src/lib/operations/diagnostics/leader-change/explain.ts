@@ -22,7 +22,7 @@ import type { NodeId, Term } from "../../../raft/core/types.ts";
 import type { TransferBy } from "../../../raft/ports/leader-change.ts";
 import { MEMORY_WARNING_PERCENT } from "../../../raft/ports/memory.ts";
 import type { Hint, NodeHealth, Observation, Stall, ThreadLoad } from "./observation.ts";
-import { clipped, SLACK_MS, type TimeSpan, worstStall } from "./stalls.ts";
+import { clipped, middleOf, SLACK_MS, type TimeSpan, worstStall } from "./stalls.ts";
 
 /** All causes of a leader change. */
 export const WHY_CAUSES = [
@@ -368,8 +368,12 @@ function othersThatFailed(known: Facts, { node, quorumSilenceMs, atMs }: Lost): 
 /**
  * Detects that a node ended in the interval, from its supervisor's report, its own report, or a restart. A restart does
  * not count if the previous instance had ended earlier.
+ *
+ * A start without a known previous instance may be the node's first. It counts as a restart only if it came too late for
+ * the node to answer the leader, which is taken to be after the middle of the interval.
  */
-function endWithin(id: NodeId, { fromMs, untilMs }: TimeSpan, { leads, all }: Facts): Verdict | null {
+function endWithin(id: NodeId, time: TimeSpan, { leads, all }: Facts): Verdict | null {
+  const { fromMs, untilMs } = time;
   const ofNode = all.filter(({ node, atMs }) => node === id && atMs <= leads.atMs).sort((a, b) => a.atMs - b.atMs);
   const wasBack = (end: Observation): boolean =>
     end.atMs < fromMs &&
@@ -377,7 +381,11 @@ function endWithin(id: NodeId, { fromMs, untilMs }: TimeSpan, { leads, all }: Fa
   const then = ofNode.filter((one) => one.atMs >= fromMs - SLACK_MS && one.atMs <= untilMs + SLACK_MS && !wasBack(one));
   const ended = then.find((one) => one.type === "ended") ?? then.find(isEnd);
   if (ended !== undefined) return ended.type === "ended" ? endedVerdict(ended) : blame("shutdown", id);
-  const start = ofNode.find(({ type, atMs }) => type === "started" && atMs > fromMs);
+  const followsAnother = (start: Observation): boolean =>
+    ofNode.some(({ boot, atMs }) => boot !== start.boot && atMs < start.atMs);
+  const start = ofNode.find(
+    (one) => one.type === "started" && one.atMs > (followsAnother(one) ? fromMs : middleOf(time)),
+  );
   const before = ofNode.findLast(({ atMs }) => start !== undefined && atMs < start.atMs);
   const wasDown = before !== undefined && isEnd(before);
   if (start === undefined || wasDown) return null;
@@ -403,7 +411,7 @@ function ranWithoutContact(
   all: readonly Observation[],
 ): boolean {
   if (all.some((one) => one.type === "started" && one.boot === boot && one.atMs > time.fromMs)) return false;
-  return silenceMs === null || atMs - askedMs - silenceMs < (time.fromMs + time.untilMs) / 2;
+  return silenceMs === null || atMs - askedMs - silenceMs < middleOf(time);
 }
 
 function fromSilence({ leads, missed, all }: Facts, lead: LeaderTerm): Verdict {

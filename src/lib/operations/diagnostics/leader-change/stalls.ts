@@ -14,6 +14,8 @@ export interface TimeSpan {
   readonly untilMs: number;
 }
 
+export const middleOf = ({ fromMs, untilMs }: TimeSpan): number => (fromMs + untilMs) / 2;
+
 /** A stall's `atMs` is its end. */
 const overlapMs = ({ atMs, forMs }: Stall, { fromMs, untilMs }: TimeSpan): number =>
   Math.max(0, Math.min(atMs, untilMs) - Math.max(atMs - forMs, fromMs));

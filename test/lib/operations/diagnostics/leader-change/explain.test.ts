@@ -495,6 +495,31 @@ const TABLE: readonly Row[] = [
     cause: "partition",
   },
   {
+    what: "it was cut off just after n2 had first started",
+    output: [lost({ quorumSilenceMs: 900 }), started("n2", T - 850)],
+    cause: "partition",
+  },
+  {
+    what: "it was cut off just after the others had first started, and leads again",
+    leads: leads({ node: "n1", boot: "b1", silenceMs: null }),
+    output: [unanswered, started("n2", T - 3_950), started("n3", T - 3_900)],
+    cause: "partition",
+  },
+  {
+    what: "n2 started too late to answer it",
+    leads: leads({ silenceMs: null }),
+    output: [unanswered, started("n2", T - 3_100)],
+    cause: "crash",
+    blamed: ["n2"],
+  },
+  {
+    what: "n2 died just after its first start, and was restarted at once",
+    leads: leads({ silenceMs: null }),
+    output: [unanswered, { ...started("n2", T - 3_950), boot: "before" }, started("n2", T - 3_700)],
+    cause: "crash",
+    blamed: ["n2"],
+  },
+  {
     what: "its worker ended long after it had lost leadership",
     output: [lost({ health: hurt({ stops: [stop("paused", 3_100)] }) }), ended({ atMs: T + 60_000 })],
     cause: "paused",
