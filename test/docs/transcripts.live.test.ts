@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { hasTerminal, Terminal } from "../e2e/run-terminal.ts";
+import { hasTerminal, Terminal, THREE_NODES_COMMITTED } from "../e2e/run-terminal.ts";
 import { testFolder } from "../support/live-cluster.ts";
 import { codeBlocksOf, ROOT, read } from "./pages.ts";
 
@@ -41,8 +41,7 @@ describe.each([
     const { args, lines } = transcriptOf("cluster");
     // With a long timeout, NATS reports the crash first on a busy host too.
     const terminal = new Terminal([...args, "--election-timeout", "3000-6000"]);
-    // The table shows that all three nodes have committed the leader's first entry.
-    await terminal.seen(/(^n\d .* m?s +[1-9]\d* +[1-9].*\n){3}/m);
+    await terminal.seen(THREE_NODES_COMMITTED);
     terminal.type("crash leader\r");
     for (const line of lines) await expect.poll(() => shapeOf(terminal.text())).toContain(line);
     terminal.type("quit\r");

@@ -1,6 +1,6 @@
 /** The prompt of the built program, on a terminal, driven by key presses. */
 import { describe, expect, test } from "vitest";
-import { hasTerminal, Terminal } from "./run-terminal.ts";
+import { hasTerminal, Terminal, THREE_NODES_COMMITTED } from "./run-terminal.ts";
 
 const CTRL_C = "\x03";
 const LEADS = /(n\d) leads term (\d+)/;
@@ -10,7 +10,10 @@ describe.skipIf(!hasTerminal)(
   { timeout: 90_000 },
   () => {
     test("a user partitions the leader, sees a new leader, heals, and reads the cause with `why`", async () => {
-      const terminal = new Terminal(["--size", "3"]);
+      // With this timeout, a stall of a busy host neither starts an election nor is named as its cause.
+      const terminal = new Terminal(["--size", "3", "--election-timeout", "2000-4000"]);
+      // A follower that has never heard from the leader cannot report that it fell silent.
+      await terminal.seen(THREE_NODES_COMMITTED);
       const [, first] = await terminal.seen(LEADS);
       terminal.type("partition leader\r");
       await terminal.seen(/no message passes between n\d and n\d, n\d for 1 m 00 s/);

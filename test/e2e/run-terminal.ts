@@ -17,6 +17,9 @@ const COLUMNS = 400;
 export const hasTerminal =
   process.platform === "linux" && spawnSync("script", ["-qec", "true", "/dev/null"], { stdio: "ignore" }).status === 0;
 
+/** Matches the table once all three nodes have committed the leader's first entry. */
+export const THREE_NODES_COMMITTED = /(^n\d .* m?s +[1-9]\d* +[1-9].*\n){3}/m;
+
 export class Terminal {
   readonly #child: ChildProcess;
   readonly #finished: Promise<unknown>;
