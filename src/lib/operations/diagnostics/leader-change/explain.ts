@@ -357,7 +357,8 @@ function othersThatFailed(known: Facts, { node, quorumSilenceMs, atMs }: Lost): 
   const ends = [...ended].sort().flatMap((id) => endWithin(id, time, known) ?? []);
   const ran = [leads, ...missed].filter((one) => one.node !== node).sort((a, b) => (a.node < b.node ? -1 : 1));
   const stops = ran.flatMap((one) => stallWithin(one, time) ?? []);
-  const failed = [...ends, ...stops];
+  const isEndInDoubt = ends.flatMap(({ blamed }) => blamed).every((id) => mayHaveJustStarted(id, time, known));
+  const failed = isEndInDoubt ? stops : [...ends, ...stops];
   const [first] = failed;
   const newLeaderWasRunning = leads.node !== node && !failed.some(({ blamed }) => blamed.includes(leads.node));
   if (first === undefined || (newLeaderWasRunning && ranWithoutContact(leads, time, all))) return null;
@@ -368,12 +369,8 @@ function othersThatFailed(known: Facts, { node, quorumSilenceMs, atMs }: Lost): 
 /**
  * Detects that a node ended in the interval, from its supervisor's report, its own report, or a restart. A restart does
  * not count if the previous instance had ended earlier.
- *
- * A start without a known previous instance may be the node's first. It counts as a restart only if it came too late for
- * the node to answer the leader, which is taken to be after the middle of the interval.
  */
-function endWithin(id: NodeId, time: TimeSpan, { leads, all }: Facts): Verdict | null {
-  const { fromMs, untilMs } = time;
+function endWithin(id: NodeId, { fromMs, untilMs }: TimeSpan, { leads, all }: Facts): Verdict | null {
   const ofNode = all.filter(({ node, atMs }) => node === id && atMs <= leads.atMs).sort((a, b) => a.atMs - b.atMs);
   const wasBack = (end: Observation): boolean =>
     end.atMs < fromMs &&
@@ -381,15 +378,21 @@ function endWithin(id: NodeId, time: TimeSpan, { leads, all }: Facts): Verdict |
   const then = ofNode.filter((one) => one.atMs >= fromMs - SLACK_MS && one.atMs <= untilMs + SLACK_MS && !wasBack(one));
   const ended = then.find((one) => one.type === "ended") ?? then.find(isEnd);
   if (ended !== undefined) return ended.type === "ended" ? endedVerdict(ended) : blame("shutdown", id);
-  const followsAnother = (start: Observation): boolean =>
-    ofNode.some(({ boot, atMs }) => boot !== start.boot && atMs < start.atMs);
-  const start = ofNode.find(
-    (one) => one.type === "started" && one.atMs > (followsAnother(one) ? fromMs : middleOf(time)),
-  );
+  const start = ofNode.find(({ type, atMs }) => type === "started" && atMs > fromMs);
   const before = ofNode.findLast(({ atMs }) => start !== undefined && atMs < start.atMs);
   const wasDown = before !== undefined && isEnd(before);
   if (start === undefined || wasDown) return null;
   return start.atMs <= untilMs + QUICK_RESTART_MS ? blame("crash", id) : provisional("gone", id);
+}
+
+/**
+ * Returns whether the only sign of a node's end is a start in the first half of the interval. That start may have been its
+ * first, and it left the node time to answer the leader, so it does not by itself explain a lost quorum.
+ */
+function mayHaveJustStarted(id: NodeId, time: TimeSpan, { leads, all }: Facts): boolean {
+  const ofNode = all.filter(({ node, atMs }) => node === id && atMs <= leads.atMs);
+  const start = ofNode.find(({ type, atMs }) => type === "started" && atMs <= middleOf(time));
+  return start !== undefined && ofNode.every((one) => one.boot === start.boot && !isEnd(one));
 }
 
 /** Returns whether a supervisor saw the node end, or the node reported its own shutdown. */

@@ -506,6 +506,13 @@ const TABLE: readonly Row[] = [
     cause: "partition",
   },
   {
+    what: "the others died, and only n2 was back at once",
+    leads: leads({ silenceMs: null }),
+    output: [unanswered, started("n2", T - 3_800), started("n3", T - 50)],
+    cause: "crash",
+    blamed: ["n2", "n3"],
+  },
+  {
     what: "n2 started too late to answer it",
     leads: leads({ silenceMs: null }),
     output: [unanswered, started("n2", T - 3_100)],
