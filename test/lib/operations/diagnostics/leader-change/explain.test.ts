@@ -513,6 +513,18 @@ const TABLE: readonly Row[] = [
     blamed: ["n2", "n3"],
   },
   {
+    what: "it was cut off just after n2 had first started, and n2 died long after",
+    output: [lost({ quorumSilenceMs: 900 }), started("n2", T - 850), ended({ node: "n2", atMs: T + 60_000 })],
+    cause: "partition",
+  },
+  {
+    what: "n3 was shut down in its first run, and stayed down",
+    leads: leads({ node: "n1", boot: "b1", silenceMs: null }),
+    output: [unanswered, { ...started("n3", T - 60_000), boot: "before" }, goodbye("n3", T - 3_900)],
+    cause: "shutdown",
+    blamed: ["n3"],
+  },
+  {
     what: "n2 started too late to answer it",
     leads: leads({ silenceMs: null }),
     output: [unanswered, started("n2", T - 3_100)],
