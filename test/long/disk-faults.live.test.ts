@@ -11,6 +11,8 @@ import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { buildSync } from "esbuild";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { realFileSystem } from "../../src/lib/storage/file-system.ts";
+import { readFolder } from "../../src/lib/storage/read-folder.ts";
 
 const EIO = 5;
 const ENOSPC = 28;
@@ -101,6 +103,13 @@ let runs = 0;
 const start = (data: string): Promise<FaultyNode> => new FaultyNode(data).leading();
 const newData = (): string => join(folder, `data-${++runs}`);
 
+/** Returns the index after which the log on disk begins. */
+async function logBaseIndex(data: string): Promise<number> {
+  const contents = await readFolder(realFileSystem, data);
+  await contents.close();
+  return contents.recovered.base.index;
+}
+
 /** Starts again without faults: all of `acknowledged` is there, once each. */
 async function expectKept(data: string, acknowledged: readonly unknown[]): Promise<void> {
   const node = await start(data);
@@ -165,6 +174,19 @@ describe.skipIf(missing)("on the real file system", () => {
     while ((await node.request("report")).diskFull !== false);
     await node.propose(5, 300);
     expect(node.acknowledged).toHaveLength(26);
+    expect(await node.stop()).toMatchObject({ code: null });
+    await expectKept(data, node.acknowledged);
+  });
+
+  test("commands that a full disk has compacted out of the log are restored from the snapshot", async () => {
+    const data = newData();
+    const node = await start(data);
+    await node.propose(20, 300);
+    node.send("snapshot");
+    await expect.poll(async () => (await node.request("report")).snapshotIndex).toBeGreaterThan(20);
+    node.fault("enable", OPEN, ENOSPC);
+    while ((await node.request("report")).diskFull !== true) await node.propose(16, 1_000);
+    await expect.poll(() => logBaseIndex(data)).toBeGreaterThan(20);
     expect(await node.stop()).toMatchObject({ code: null });
     await expectKept(data, node.acknowledged);
   });

@@ -2,7 +2,7 @@
  * A cluster of one node in a process of its own, on the real file system, worked by lines on stdin. Invariant: what it prints as
  * `acknowledged` the node has told a client.
  *
- *   node disk-node.mjs FOLDER       propose COUNT BYTES | report | journal | close
+ *   node disk-node.mjs FOLDER       propose COUNT BYTES | snapshot | report | journal | close
  */
 
 import { randomBytes } from "node:crypto";
@@ -12,6 +12,7 @@ import { initialState } from "../../src/lib/raft/core/state.ts";
 import { configurationOfVoters } from "../../src/lib/raft/core/types.ts";
 import { Sessions } from "../../src/lib/raft/driver/apply/sessions.ts";
 import { Driver } from "../../src/lib/raft/driver/driver.ts";
+import { latestChunks } from "../../src/lib/raft/driver/snapshots/snapshot-manager.ts";
 import type { ClientListener } from "../../src/lib/raft/ports/client-listener.ts";
 import type { Logger } from "../../src/lib/raft/ports/log.ts";
 import type { Transport } from "../../src/lib/raft/ports/transport.ts";
@@ -46,6 +47,10 @@ const { hardState, base, entries } = storage.recovered;
 const self = { id: "n1", incarnation: "1".repeat(32) };
 const timing = { electionTimeoutMinMs: 100, electionTimeoutMaxMs: 200, heartbeatMs: 20, earlyStartStepMs: 5 };
 const machine = new JournalMachine();
+const stateMachine = new Sessions(machine, new Store());
+// A full disk makes the node take a snapshot and compact its log, whatever `snapshotEvery` says.
+const snapshot = storage.snapshots.latest;
+if (snapshot !== null) await stateMachine.restore(latestChunks(storage.snapshots));
 const driver = new Driver({
   state: initialState({
     self,
@@ -54,12 +59,13 @@ const driver = new Driver({
     timing,
     seed: 1,
     base,
+    snapshot,
     entries,
   }),
   identity: { clusterName: "c", clusterId: "c-id", nodeId: "n1", incarnation: self.incarnation },
   storage,
   listener,
-  stateMachine: new Sessions(machine, new Store()),
+  stateMachine,
   randomHex: () => randomBytes(16).toString("hex"),
   coordinator: idleCoordinator,
   snapshotEvery: Number.POSITIVE_INFINITY,
@@ -98,6 +104,7 @@ function propose(count: number, bytes: number): void {
 createInterface({ input: process.stdin }).on("line", (line) => {
   const [verb, count, bytes] = line.split(" ");
   if (verb === "propose") propose(Number(count), Number(bytes));
+  if (verb === "snapshot") driver.takeSnapshot();
   if (verb === "report") print({ type: "report", ...driver.report() });
   if (verb === "journal") print({ type: "journal", texts: machine.journal.map((text) => text.replaceAll(".", "")) });
   if (verb === "close") void driver.close();
