@@ -62,7 +62,7 @@ export const APPLICATION_EN = {
   "picture.fault": "fault",
   "picture.log": "log line or call of a service",
 
-  "help.intro": "Searches for faults that break your own application, in virtual time (docs/testing.md).",
+  "help.intro": "Searches for faults that break your own application, in virtual time (docs/simulating.md).",
   "help.app":
     'a JavaScript or TypeScript module whose default export creates your application; its export "options" holds the options of simulate',
   "help.seeds": "number of seeds (default 50, or 1 with --seed)",

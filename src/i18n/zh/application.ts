@@ -59,7 +59,7 @@ export const APPLICATION_ZH: Readonly<Record<keyof typeof APPLICATION_EN, string
   "picture.fault": "故障",
   "picture.log": "日志或对服务的调用",
 
-  "help.intro": "在虚拟时间中搜索能让你的应用出错的故障（docs/zh/testing.md）。",
+  "help.intro": "在虚拟时间中搜索能让你的应用出错的故障（docs/zh/simulating.md）。",
   "help.app": "一个 JavaScript 或 TypeScript 模块，其默认导出用于创建应用；它导出的 options 即 simulate 的选项",
   "help.seeds": "种子数量（默认 50，指定 --seed 时为 1）",
   "help.seed": "第一个种子（默认 1）",
