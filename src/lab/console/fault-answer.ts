@@ -5,14 +5,8 @@
 
 import { formatSpan } from "../../i18n/format.ts";
 import type { MessageKey, Translate } from "../../i18n/messages.ts";
-import {
-  type DiskFault,
-  type Fault,
-  type FaultLink,
-  type Filter,
-  isDoneOnce,
-  type LinkCondition,
-} from "../faults/fault.ts";
+import type { DiskFault, Fault, FaultLink, Filter, LinkCondition } from "../faults/fault.ts";
+import { isDoneOnce } from "../faults/kinds-of-fault.ts";
 
 /** `lastsMs` is null for a fault that lasts until it is healed. */
 export function faultAnswer(translate: Translate, fault: Fault<string>, lastsMs: number | null): string {
@@ -64,7 +58,18 @@ function clauses(translate: Translate, fault: Fault<string>): string[] {
     case "brokerStop":
     case "brokerPause":
       return [translate(`prompt.did.${fault.type}`)];
-    default:
+    // The prompt refuses these, or answers them itself.
+    case "heal":
+    case "ofClient":
+    case "clients":
+    case "hold":
+    case "release":
+    case "deliver":
+    case "drop":
+    case "duplicate":
+    case "suspend":
+    case "copy":
+    case "rival":
       return [fault.type];
   }
 }

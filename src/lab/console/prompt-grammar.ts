@@ -7,7 +7,7 @@
 
 import { toHalfWidth } from "../../lib/platform/full-width.ts";
 import { CHAOS_LEVELS } from "../chaos/plan.ts";
-import { SIMULATED_KEYWORDS } from "../faults/fault.ts";
+import { SIMULATED_KEYWORDS } from "../faults/kinds-of-fault.ts";
 import { type ExpectedToken, ParseError, type SyntaxProblem, TokenCursor } from "../scenario/language/cursor.ts";
 import { Names, NODE_ID, needNode, needNumber, takeLifetime, takeNode } from "../scenario/language/keywords.ts";
 import { takeFault, takeFaultEnding } from "../scenario/language/parse-fault.ts";

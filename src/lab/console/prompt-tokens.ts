@@ -3,7 +3,7 @@
  * disagree.
  */
 
-import { SIMULATED_KEYWORDS } from "../faults/fault.ts";
+import { SIMULATED_KEYWORDS } from "../faults/kinds-of-fault.ts";
 import { FAULT_KEYWORDS } from "../scenario/language/parse-fault.ts";
 
 /** A main command has its own line in the overview. */

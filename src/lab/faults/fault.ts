@@ -67,23 +67,6 @@ export type Fault<Node> =
   /** Runs `count` clients that write and read until the scenario ends or the count changes. */
   | { readonly type: "clients"; readonly count: number };
 
-/** Holding messages and suspending a host need virtual time, and a second process with one id needs a second host. */
-const SIMULATED: readonly Fault<string>["type"][] = [
-  ...(["hold", "release", "deliver", "drop", "duplicate"] as const),
-  ...(["suspend", "copy", "rival"] as const),
-];
-
-/** The keywords that begin a statement that only the simulator can play. */
-export const SIMULATED_KEYWORDS: readonly string[] = SIMULATED;
-
-export const isSimulatedOnly = ({ type }: Fault<string>): boolean => SIMULATED.includes(type);
-
-const ONCE: readonly Fault<string>["type"][] = ["restart", "resume", "heal", "corrupt", "broker"];
-
-/** Returns whether the fault is a single action, which does not last. */
-export const isDoneOnce = (fault: Fault<string>): boolean =>
-  ONCE.includes(fault.type) || (fault.type === "disk" && fault.how.type === "well");
-
 /** The two ends of a link. */
 export interface FaultLink<Node> {
   /** An end of null matches any node. */

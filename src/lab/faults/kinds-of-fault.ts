@@ -1,23 +1,92 @@
 /**
- * Classifies faults for a live cluster. A fault either lasts for a while, or is a one-time action, or is refused
- * because it needs virtual time.
+ * Sorts the kinds of fault into groups, and answers the questions that both backends ask about a fault. A new member of
+ * `Fault` does not compile until `GROUPS` lists it, and until each switch over its group or over all faults handles it.
  */
 import type { NodeId } from "../../lib/raft/core/types.ts";
 import { LIFETIME_DEFAULT_MS } from "./active-fault.ts";
-import { type Fault, isSimulatedOnly } from "./fault.ts";
+import type { Fault } from "./fault.ts";
 
-type Type = Fault<NodeId>["type"];
+type Group =
+  /** Keeps a node down until it is restarted. */
+  | "down"
+  /** Acts on the messages between nodes. The statement `heal` ends it. */
+  | "network"
+  /** Keeps the broker from forwarding messages while it lasts. */
+  | "broker"
+  /** Any other lasting condition of a node or a client. */
+  | "condition"
+  /** A single action, which does not last. */
+  | "action"
+  /** Needs the simulator's virtual time, or a second host for a process with the same id. */
+  | "simulated"
+  /** Belongs to a scenario, and not to its cluster. */
+  | "scenario";
 
-/** These faults keep a node down until it is restarted. */
-const DOWN: readonly Type[] = ["crash", "stop", "powerLoss", "wipe"];
-const NETWORK: readonly Type[] = ["cut", "partition", "isolate", "link", "block"];
+const GROUPS = {
+  crash: "down",
+  stop: "down",
+  powerLoss: "down",
+  wipe: "down",
+  cut: "network",
+  partition: "network",
+  isolate: "network",
+  link: "network",
+  block: "network",
+  brokerStop: "broker",
+  brokerPause: "broker",
+  pause: "condition",
+  clog: "condition",
+  disconnect: "condition",
+  slowLoop: "condition",
+  tornWrite: "condition",
+  drift: "condition",
+  jump: "condition",
+  disk: "condition",
+  ofClient: "condition",
+  restart: "action",
+  resume: "action",
+  heal: "action",
+  corrupt: "action",
+  broker: "action",
+  hold: "simulated",
+  release: "simulated",
+  deliver: "simulated",
+  drop: "simulated",
+  duplicate: "simulated",
+  suspend: "simulated",
+  copy: "simulated",
+  rival: "simulated",
+  clients: "scenario",
+} as const satisfies Record<Fault<NodeId>["type"], Group>;
 
-export const takesDown = ({ type }: Fault<NodeId>): boolean => DOWN.includes(type);
-export const isOfNetwork = ({ type }: Fault<NodeId>): boolean => NETWORK.includes(type);
+/** The values of `type` in a group. */
+export type TypeIn<G extends Group> = {
+  [Type in keyof typeof GROUPS]: (typeof GROUPS)[Type] extends G ? Type : never;
+}[keyof typeof GROUPS];
+
+/** The faults of a group. */
+export type FaultIn<G extends Group> = Fault<NodeId> & { readonly type: TypeIn<G> };
+
+/** A fault that does not last: an action, or the repair of a disk. */
+export type OneTimeFault =
+  | FaultIn<"action">
+  | { readonly type: "disk"; readonly nodes: readonly NodeId[]; readonly how: { readonly type: "well" } };
+
+export const takesDown = (fault: Fault<NodeId>): fault is FaultIn<"down"> => GROUPS[fault.type] === "down";
+export const isOfNetwork = (fault: Fault<NodeId>): fault is FaultIn<"network"> => GROUPS[fault.type] === "network";
 /** Matches only the lasting broker faults, not a broker restart. */
-export const isOfBroker = ({ type }: Fault<NodeId>): boolean => type === "brokerStop" || type === "brokerPause";
-/** `clients` is refused because the clients belong to a scenario, not to the cluster. */
-export const isRefused = (fault: Fault<NodeId>): boolean => isSimulatedOnly(fault) || fault.type === "clients";
+export const isOfBroker = ({ type }: Fault<NodeId>): boolean => GROUPS[type] === "broker";
+export const isSimulatedOnly = ({ type }: Fault<NodeId>): boolean => GROUPS[type] === "simulated";
+/** Returns whether `Cluster.inject` refuses the fault. */
+export const isRefused = (fault: Fault<NodeId>): boolean => isSimulatedOnly(fault) || GROUPS[fault.type] === "scenario";
+
+export const isDoneOnce = (fault: Fault<NodeId>): fault is OneTimeFault =>
+  GROUPS[fault.type] === "action" || (fault.type === "disk" && fault.how.type === "well");
+
+/** The keywords that begin a statement that only the simulator can play. */
+export const SIMULATED_KEYWORDS: readonly string[] = Object.entries(GROUPS)
+  .filter(([, group]) => group === "simulated")
+  .map(([type]) => type);
 
 /** Returns whether the fault can leave a node down. Such a node is restarted when the fault ends. */
 export const mayTakeDown = (fault: Fault<NodeId>): boolean =>

@@ -1,6 +1,7 @@
 /** Translates a network fault into rules for links. A link has one direction, and an end of null matches any node. */
 import type { NodeId } from "../../lib/raft/core/types.ts";
 import type { Fault, FaultLink } from "./fault.ts";
+import { isOfNetwork } from "./kinds-of-fault.ts";
 import { MESSAGE_KINDS } from "./message-kinds.ts";
 import type { LinkFault } from "./node-faults.ts";
 
@@ -12,6 +13,7 @@ const between = (sides: readonly (readonly NodeId[])[]): FaultLink<NodeId>[] =>
   );
 
 export function linkFaults(fault: Fault<NodeId>): readonly LinkFault[] {
+  if (!isOfNetwork(fault)) return [];
   switch (fault.type) {
     case "cut":
       return fault.links.map(cut);
@@ -31,8 +33,6 @@ export function linkFaults(fault: Fault<NodeId>): readonly LinkFault[] {
       const types = kind === null ? null : (MESSAGE_KINDS[kind] ?? []);
       return [{ from, to, types, effect: { type: "cut" } }];
     }
-    default:
-      return [];
   }
 }
 

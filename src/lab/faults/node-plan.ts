@@ -58,7 +58,33 @@ function withFault(plan: NodeFaults, fault: Fault<NodeId>, node: NodeId): NodeFa
       return { ...plan, busy: { busyMs: fault.busyMs, everyMs: fault.everyMs } };
     case "disk":
       return { ...plan, disk: diskWith(plan.disk, fault.how) };
-    default:
+    case "crash":
+    case "stop":
+    case "powerLoss":
+    case "wipe":
+    case "restart":
+    case "pause":
+    case "resume":
+    case "corrupt":
+    case "cut":
+    case "partition":
+    case "isolate":
+    case "link":
+    case "block":
+    case "heal":
+    case "broker":
+    case "brokerStop":
+    case "brokerPause":
+    case "ofClient":
+    case "clients":
+    case "hold":
+    case "release":
+    case "deliver":
+    case "drop":
+    case "duplicate":
+    case "suspend":
+    case "copy":
+    case "rival":
       return plan;
   }
 }

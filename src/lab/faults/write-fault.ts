@@ -36,6 +36,13 @@ const signed = (rate: number): string => `${rate < 1 ? "" : "+"}${percent(rate -
 
 export function faultText(fault: Fault<string>): string {
   switch (fault.type) {
+    case "crash":
+    case "restart":
+    case "stop":
+    case "wipe":
+    case "resume":
+    case "isolate":
+      return `${fault.type} ${list(fault.nodes)}`;
     case "pause":
     case "suspend":
     case "clog":
@@ -85,7 +92,5 @@ export function faultText(fault: Fault<string>): string {
       return `${fault.how.type} client ${fault.client}${fault.how.type === "delay" ? ` ${fault.how.ms}ms` : ""}`;
     case "clients":
       return fault.count === 0 ? "clients stop" : `clients ${fault.count}`;
-    default:
-      return `${fault.type} ${list(fault.nodes)}`;
   }
 }

@@ -56,8 +56,35 @@ export function checkFault(fault: Fault<NodeId>, known: readonly NodeId[], force
       return between("rate", fault.rate, 1 - DRIFT_MAX, 1 + DRIFT_MAX, "as leases assume; others by force");
     case "broker":
       return between("downMs", fault.downMs, 0, DURATION_MS_MAX);
-    default:
+    case "crash":
+    case "stop":
+    case "powerLoss":
+    case "wipe":
+    case "tornWrite":
+    case "restart":
+    case "pause":
+    case "resume":
+    case "clog":
+    case "disconnect":
+    case "jump":
+    case "corrupt":
+    case "cut":
+    case "isolate":
+    case "heal":
+    case "brokerStop":
+    case "brokerPause":
+    case "clients":
+    case "hold":
+    case "release":
+    case "deliver":
+    case "drop":
+    case "duplicate":
+    case "suspend":
+    case "copy":
+    case "rival":
+      return;
   }
+  return fault satisfies never;
 }
 
 /**

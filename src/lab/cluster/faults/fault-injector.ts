@@ -13,14 +13,17 @@ import { type ErrorCode, GraftError, isGraftError } from "../../../lib/errors.ts
 import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { Timer } from "../../../lib/raft/ports/clock.ts";
 import type { ActiveFault, InjectOptions } from "../../faults/active-fault.ts";
-import { type Fault, isDoneOnce } from "../../faults/fault.ts";
+import type { Fault } from "../../faults/fault.ts";
 import {
+  isDoneOnce,
   isOfBroker,
   isOfNetwork,
   lifetimeOf,
   mayTakeDown,
   nodesOf,
+  type OneTimeFault,
   split,
+  type TypeIn,
   takesDown,
 } from "../../faults/kinds-of-fault.ts";
 import { planFor, replaces } from "../../faults/node-plan.ts";
@@ -279,7 +282,8 @@ export class FaultInjector {
     if (isOfBroker(fault)) return this.#settleBroker();
     if (fault.type === "pause") return each(fault.nodes, () => this.#refreeze(fault.nodes));
     if (!takesDown(fault)) return;
-    await each(nodesOf(fault), (id) => this.#restarts.falls(id, this.#takeDown(id, fault.type)));
+    const { type } = fault;
+    await each(nodesOf(fault), (id) => this.#restarts.falls(id, this.#takeDown(id, type)));
     // If the fault ended while the nodes were still stopping, its end found them running and did not restart them.
     if (!this.#active.has(active.id)) await each(nodesOf(fault), (id) => this.#restarts.bringBack(id));
   }
@@ -289,13 +293,20 @@ export class FaultInjector {
     return this.#cluster.setClientFaults(this.#ending.signal.aborted ? [] : this.faults.map(({ fault }) => fault));
   }
 
-  async #takeDown(id: NodeId, type: Fault<NodeId>["type"]): Promise<void> {
+  async #takeDown(id: NodeId, type: TypeIn<"down">): Promise<void> {
     const node = this.#cluster.faultyNode(id);
-    if (type === "stop") return node.shutDown();
-    await node.terminate();
-    if (type !== "wipe") return;
-    this.#copies.lost(id);
-    await this.#cluster.loseDisk(id);
+    switch (type) {
+      case "stop":
+        return node.shutDown();
+      case "crash":
+      case "powerLoss":
+        return node.terminate();
+      case "wipe":
+        await node.terminate();
+        this.#copies.lost(id);
+        return this.#cluster.loseDisk(id);
+    }
+    return type satisfies never;
   }
 
   /**
@@ -325,7 +336,7 @@ export class FaultInjector {
     );
   }
 
-  #perform(fault: Fault<NodeId>): Promise<void> {
+  #perform(fault: OneTimeFault): Promise<void> {
     switch (fault.type) {
       case "restart":
         return this.#restart(fault.nodes);
@@ -337,7 +348,7 @@ export class FaultInjector {
         return this.#flip(fault.nodes, fault.file);
       case "broker":
         return this.#restartBroker(fault);
-      default:
+      case "heal":
         return this.#endAll(isOfNetwork);
     }
   }

@@ -6,6 +6,7 @@
 import { invalidOption, isRecord } from "../../../lib/errors.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { DiskFault, Fault, LinkCondition } from "../../faults/fault.ts";
+import type { TypeIn } from "../../faults/kinds-of-fault.ts";
 
 /** Throws INVALID_OPTION, naming `option`, if the value has the wrong shape. */
 type Check = (option: string, value: unknown) => void;
@@ -61,7 +62,7 @@ const LINK_CONDITIONS: Record<LinkCondition["type"], Fields> = {
 const DISK: Record<DiskFault["type"], Fields> = { slow: { ms: number }, stuck: {}, full: {}, failsFsync: {}, well: {} };
 
 /** The faults that a live cluster supports. `forMs` may be left out, and is checked together with the option of that name. */
-const FAULTS: Partial<Record<Fault<NodeId>["type"], Fields>> = {
+const FAULTS: Record<Exclude<Fault<NodeId>["type"], TypeIn<"simulated" | "scenario">>, Fields> = {
   crash: { nodes },
   restart: { nodes },
   stop: { nodes },

@@ -47,7 +47,30 @@ function stops(fault: Fault<NodeId>, node: NodeId): boolean {
       return fault.nodes.includes(node);
     case "disk":
       return fault.how.type !== "slow" && fault.how.type !== "well" && fault.nodes.includes(node);
-    default:
+    case "resume":
+    case "slowLoop":
+    case "drift":
+    case "jump":
+    case "corrupt":
+    case "cut":
+    case "partition":
+    case "isolate":
+    case "link":
+    case "block":
+    case "heal":
+    case "broker":
+    case "brokerStop":
+    case "brokerPause":
+    case "ofClient":
+    case "clients":
+    case "hold":
+    case "release":
+    case "deliver":
+    case "drop":
+    case "duplicate":
+    case "suspend":
+    case "copy":
+    case "rival":
       return false;
   }
 }

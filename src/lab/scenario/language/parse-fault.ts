@@ -1,14 +1,7 @@
 /** Parses fault statements, and the statements that undo them: `heal`, `release`, `resume`, `disk n2 well`. */
 
-import {
-  type DiskFault,
-  type Fault,
-  isDoneOnce,
-  isSimulatedOnly,
-  type LinkCondition,
-  NODE_FAULTS,
-  reorderingOf,
-} from "../../faults/fault.ts";
+import { type DiskFault, type Fault, type LinkCondition, NODE_FAULTS, reorderingOf } from "../../faults/fault.ts";
+import { isDoneOnce, isSimulatedOnly } from "../../faults/kinds-of-fault.ts";
 import type { TokenCursor } from "./cursor.ts";
 import {
   type Names,

@@ -15,7 +15,7 @@
  * all. `cluster of` must be the first statement and may appear only once.
  */
 
-import { isSimulatedOnly } from "../../faults/fault.ts";
+import { isSimulatedOnly } from "../../faults/kinds-of-fault.ts";
 import { TokenCursor } from "./cursor.ts";
 import { Names, needTime, takeTimeAfter } from "./keywords.ts";
 import { needClientStart, takeClientFault } from "./parse-client.ts";

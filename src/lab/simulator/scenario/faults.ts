@@ -1,7 +1,7 @@
 /** Injects a scenario's faults into the simulator. Each fault takes full effect at the instant of its line. */
 
 import type { Fault } from "../../faults/fault.ts";
-import { mayTakeDown, nodesOf, split } from "../../faults/kinds-of-fault.ts";
+import { mayTakeDown, nodesOf, split, type TypeIn } from "../../faults/kinds-of-fault.ts";
 import { UnsupportedAction } from "../../scenario/backend.ts";
 import type { SimulatedNode } from "../environment/node.ts";
 import { SimulatedClient } from "../workloads/key-client.ts";
@@ -85,10 +85,16 @@ export class ScriptFaults {
         return this.#intercept(fault);
       case "restart":
         return this.#each(fault.nodes, (node) => this.#environment.cluster.start(node));
-      default:
+      case "crash":
+      case "stop":
+      case "powerLoss":
+      case "wipe": {
+        const { type } = fault;
         this.#begin(fault, forMs);
-        return this.#each(fault.nodes, (node) => takeDown(node, fault.type));
+        return this.#each(fault.nodes, (node) => takeDown(node, type));
+      }
     }
+    return fault satisfies never;
   }
 
   #begin(fault: Fault<string>, forMs: number | undefined): void {
@@ -155,11 +161,19 @@ export class ScriptFaults {
   }
 }
 
-function takeDown(node: SimulatedNode, type: Fault<string>["type"]): void {
-  if (type === "stop") node.close();
-  else if (type === "crash") node.die("kill");
-  else node.die("power", () => 0);
-  if (type === "wipe") node.replaceDisk();
+function takeDown(node: SimulatedNode, type: TypeIn<"down">): void {
+  switch (type) {
+    case "stop":
+      return node.close();
+    case "crash":
+      return node.die("kill");
+    case "powerLoss":
+      return node.die("power", () => 0);
+    case "wipe":
+      node.die("power", () => 0);
+      return node.replaceDisk();
+  }
+  return type satisfies never;
 }
 
 /** Flips one bit in the middle of the written data of the snapshot, or of the first log segment. */
