@@ -30,7 +30,7 @@ export interface SimulatedBrokerOptions {
    * intercepted.
    */
   readonly intercept?: (transit: InTransit) => boolean;
-  /** The lines of the hosts, by the name of their connections. The bandwidth of any other host has no limit. */
+  /** The bandwidth limit of each host that has one, by the name of the host. */
   readonly lines?: ReadonlyMap<string, Line>;
 }
 
@@ -64,8 +64,9 @@ export class SimulatedBroker implements LinkServer {
   #connections = 0;
   #isUp = true;
   #downUntilMs = 0;
-  /** By the name of a host, the ends of the faults that hit all its connections, also later ones. */
+  /** For each host, when its clog ends. Connections that open before then are clogged too. */
   readonly #cloggedUntilMs = new Map<string, number>();
+  /** For each host, when its disconnect ends. The host cannot connect before then. */
   readonly #refusedUntilMs = new Map<string, number>();
 
   constructor(options: SimulatedBrokerOptions) {
@@ -95,7 +96,10 @@ export class SimulatedBroker implements LinkServer {
     for (const link of this.linksOf(name)) link.clog(untilMs - nowMs);
   }
 
-  /** Keeps the host `name` from NATS for `forMs`, or until an earlier disconnect ends if that is later. */
+  /**
+   * Closes the connections of the host `name`, and refuses new ones for `forMs`, or until an earlier disconnect ends if
+   * that is later.
+   */
   disconnectHost(name: string, forMs: number): void {
     const untilMs = this.options.loop.nowMs + forMs;
     this.#refusedUntilMs.set(name, Math.max(untilMs, this.#refusedUntilMs.get(name) ?? 0));
@@ -136,7 +140,7 @@ export class SimulatedBroker implements LinkServer {
     return [...this.#links].filter((link) => link.name === name);
   }
 
-  /** Drops all connections. Clients can reconnect after `downMs`, and after the end of every other restart. */
+  /** Drops all connections, and refuses new ones for `downMs`. If restarts overlap, the latest end counts. */
   restart(downMs: number): void {
     const { loop, rng } = this.options;
     this.#isUp = false;
@@ -194,7 +198,7 @@ export class SimulatedBroker implements LinkServer {
     if (this.options.intercept?.({ from, to: receiver.link.name, frame }) !== true) this.#carry(from, receiver, frame);
   }
 
-  /** Sends a delayed frame on. Unlike with `pass`, the link may still lose, duplicate or reorder it. */
+  /** Forwards a frame whose delay has ended. Link rules may still lose, duplicate or reorder it, unlike in `pass`. */
   forward({ from, to, frame }: InTransit): void {
     for (const receiver of this.#subscriptions.to(frame.subject).all)
       if (receiver.link.name === to) this.#carry(from, receiver, frame);

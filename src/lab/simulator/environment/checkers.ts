@@ -47,7 +47,7 @@ export interface ExecutedCommand {
   readonly index: Index;
   readonly command: Uint8Array;
   readonly kind: CommandKind;
-  /** That of the envelope. A logged command names its namespace itself. */
+  /** The namespace in the command's envelope. A command of the kind "logged" carries its own namespace instead. */
   readonly namespace: string;
 }
 
@@ -55,7 +55,7 @@ export class Checkers {
   readonly violations: Violation[] = [];
   readonly ledger = new Ledger();
   readonly durable = new DurableState();
-  /** These are called for each command that any node executes. */
+  /** Listeners that are called whenever a node executes a command. */
   readonly onExecuted: ((executed: ExecutedCommand) => void)[] = [];
   readonly #lastChecked = new LastChecked();
   readonly #nowMs: () => number;
@@ -88,9 +88,9 @@ export class Checkers {
   }
 
   /**
-   * Called after every event of a server. Its `durableIndex` is always compared with its disk, which can change
-   * independently. The other checks run only if the state has changed. The order matters: a leader's log is checked
-   * before its commits enter the ledger.
+   * Checks a server after one of its events. The server's `durableIndex` is compared with its disk every time, because
+   * the disk can change while the state does not. The other checks run only if the state has changed. Their order
+   * matters: a leader's log is checked before its commits enter the ledger.
    */
   check(view: ServerView): void {
     this.#persistBeforeReply.check(view);
@@ -108,7 +108,7 @@ export class Checkers {
     this.machines.applied(view.instance, view.state.appliedIndex);
   }
 
-  /** `state` is the sender's current state, or null if the sender has none yet. */
+  /** Checks a message that a node sends. `state` is the sender's current state, or null if it has none yet. */
   onSend(instance: string, message: Message, state: ServerState | null): void {
     this.#persistBeforeReply.onSend(instance, message, state);
     this.durable.onSend(message);
@@ -117,7 +117,7 @@ export class Checkers {
     this.restartMemory.onSend(message);
   }
 
-  /** Called with what a new instance recovered from its disk. */
+  /** Checks that a new instance has recovered everything that was durable on its disk. */
   found(instance: string, member: Member, recovered: Recovered, snapshot: LogPosition): void {
     const lost = this.durable.found(member, recovered, snapshot);
     if (lost !== null) this.report("durability", `${instance}: ${lost}`);

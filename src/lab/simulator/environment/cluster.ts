@@ -25,17 +25,18 @@ export class SimulatedCluster {
   /** The nodes that have a new disk and whose new incarnation is not a voter yet. */
   readonly #replaced = new Set<SimulatedNode>();
   /**
-   * The instances with an unanswered membership request. A suspended instance may still start the change when it
-   * resumes.
+   * For each node, the instance that has not answered a request to change the members. Even an old request counts,
+   * because a suspended instance may start the change when it resumes.
    */
   readonly #pendingChanges = new Map<SimulatedNode, string>();
   /** The settings with which the nodes form the cluster themselves, or null if the operator forms it. */
   #selfFormed: { readonly size: number; readonly leaseMs: number } | null = null;
-  /** The nodes that have run since the previous check. Each event concerns one process. */
+  /** The nodes that have run since the previous check. Only they need checking, which is usually one node. */
   readonly #touched: SimulatedNode[] = [];
 
   /**
-   * `nameOf` gives the process name for a node id. It is the id itself unless another process already has that name.
+   * `nameOf` returns the name of the process that runs a node. The default is the node's id. A rival cluster needs
+   * other names, because it has the same ids.
    */
   constructor(
     ids: readonly string[],
@@ -59,8 +60,8 @@ export class SimulatedCluster {
   }
 
   /**
-   * Forms the cluster from the first `voters` nodes. The others wait to be added. The nodes raise a lower
-   * `featureLevel` later.
+   * Forms the cluster from the first `voters` nodes. The other nodes wait to be added. If `featureLevel` is below the
+   * level that all nodes support, the cluster raises it later.
    */
   async form(voters: number, leaseMs: number, featureLevel = FEATURE_LEVEL_MAX): Promise<void> {
     this.preferLease(leaseMs);
@@ -200,7 +201,10 @@ export class SimulatedCluster {
     });
   }
 
-  /** Whether the other nodes are a majority of every configuration that may be in force, and have all features enabled. */
+  /**
+   * Returns whether the cluster can serve every request without the nodes in `absent`. The remaining undamaged nodes
+   * must be a majority of each configuration that may be in force, and the feature level must be the highest.
+   */
   worksWithout(absent: readonly SimulatedNode[]): boolean {
     const sound = this.nodes.filter((node) => !absent.includes(node) && !node.isDamaged);
     const hasMajority = (voters: readonly Member[]): boolean =>
@@ -214,7 +218,8 @@ export class SimulatedCluster {
   /** Describes what has not recovered yet, or returns null. */
   unsettled(): string | null {
     if (this.leader === null) return "nobody leads";
-    const [voters, { lastIndex }] = [this.voters(), this.#surroundings.checkers.ledger];
+    const voters = this.voters();
+    const { lastIndex } = this.#surroundings.checkers.ledger;
     const behind = voters.find(({ state }) => state === null || state.appliedIndex < lastIndex);
     if (behind !== undefined) return `${behind.id} has not caught up`;
     return voters.length < this.configuration().voters.length ? "a voter has not been replaced" : null;

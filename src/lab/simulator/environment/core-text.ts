@@ -175,7 +175,7 @@ function entryText(entry: Entry): string {
 const configurationText = ({ voters, outgoing, learners }: Configuration): string =>
   `${ids(voters)}${outgoing.length > 0 ? ` / ${ids(outgoing)}` : ""}${learners.length > 0 ? ` + ${ids(learners)}` : ""}`;
 
-/** A long list is shown by its first and last entries. */
+/** Formats a list of entries. A long list is shortened to its first and last entries. */
 function entriesText(entries: readonly Entry[]): string {
   const [first] = entries;
   const last = entries.at(-1);

@@ -21,7 +21,7 @@ const FORBIDDEN: readonly Forbidden[] = [
   { owner: performance, name: "now" },
   ...["randomBytes", "randomInt", "randomUUID", "randomFillSync"].map((name) => ({ owner: crypto, name })),
   { owner: process, name: "hrtime" },
-  // The bundles reach timers and clocks through this object.
+  // The bundled code calls `hostTime` instead of the global timers and clocks.
   ...["setTimeout", "setInterval", "setImmediate", "nowMs", "wallMs", "monotonicNs"].map((name) => ({
     owner: hostTime,
     name,

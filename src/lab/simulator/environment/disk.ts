@@ -17,13 +17,13 @@ export interface DiskState {
   stuckUntilMs: number;
   /** Extra time that each sync takes. Default: 0. */
   slowMs?: number;
-  /** While this list exists, syncs add a callback to it and wait until the callback is called. */
+  /** The callbacks of the syncs that wait for `unstickDisk`. The disk is stuck for as long as this is a list. */
   stuck?: (() => void)[] | null;
-  /** A scenario's faults hold syncs back on this line, as they do on a live cluster. */
+  /** The queue in which syncs wait while a scenario makes the disk slow or stuck. A live cluster has the same. */
   line?: SlowLine;
 }
 
-/** Lets the syncs go on that wait in `stuck`. */
+/** Ends a stall of the disk, and resumes the syncs that wait in `stuck`. */
 export function unstickDisk(disk: DiskState): void {
   for (const resume of disk.stuck ?? []) resume();
   disk.stuck = null;

@@ -1,4 +1,4 @@
-/** What a seed or a scenario runs in: virtual time, NATS, the nodes and the checkers. */
+/** The environment in which a seed or a scenario runs: virtual time, NATS, the nodes and the checkers. */
 
 import { type Graft, type GraftOverDeps, graftOver } from "../../../lib/client/graft.ts";
 import type { Logger } from "../../../lib/raft/ports/log.ts";
@@ -17,6 +17,7 @@ export { CLUSTER_NAME };
 
 const FORMING_MS_MAX = 10_000;
 
+/** The settings of an environment: its number of nodes, its network and disks, and the options of the nodes. */
 export interface Site
   extends Omit<NodeSurroundings, "loop" | "broker" | "checkers" | "trace" | "clusterName" | "onSend"> {
   readonly nodes: number;
@@ -32,7 +33,7 @@ export class SimulatedEnvironment {
   readonly conditions: LinkConditions;
   readonly broker: SimulatedBroker;
   readonly cluster: SimulatedCluster;
-  /** By the name of the host. The bandwidth of other hosts has no limit. */
+  /** The bandwidth limit of each host that has one, by the name of the host. */
   readonly lines = new Map<string, Line>();
   /** The number of frames that have arrived. */
   deliveries = 0;
@@ -64,7 +65,7 @@ export class SimulatedEnvironment {
     return this.checkers.violations;
   }
 
-  /** Reports only a first violation, because thousands of calls can fail in one event. */
+  /** Reports a violation, unless one has been reported already. Thousands of calls can fail in one event. */
   report(checker: string, what: string): void {
     if (this.violations.length === 0) this.checkers.report(checker, what);
   }
@@ -96,7 +97,7 @@ export class SimulatedEnvironment {
     return { debug: log, info: log, warn: log, error: log };
   }
 
-  /** Starts a client in a process that no fault strikes. Link rules and lines find it by `name`. */
+  /** Starts a client whose process is never paused or killed. `name` is its host in link rules and in `lines`. */
   connect(name: string, options: Partial<GraftOverDeps> = {}): Graft {
     const { clientDeps } = new SimulatedProcess(this.broker, name, (connection) => this.rng.fork(connection));
     return graftOver({ ...clientDeps, name, logger: this.loggerOf(name), ...options });

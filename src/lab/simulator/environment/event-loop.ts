@@ -20,7 +20,10 @@ export interface Scheduled {
 const BATCH = 512;
 const macrotask = hostTime.setImmediate;
 
-/** Most computing takes no virtual time, so code that keeps waking itself would never let a run end. */
+/**
+ * The most events that may run at one instant. Most work takes no virtual time, so without a limit, code that keeps
+ * scheduling itself would never let a run end.
+ */
 const EVENTS_AT_ONE_TIME_MAX = 1_000_000;
 
 export class EventLoop {
@@ -37,10 +40,10 @@ export class EventLoop {
   /** Called after each event, once all promises have settled. */
   afterEvent: () => void = () => undefined;
   events = 0;
-  /** False while Node's own event loop has its turn, in which real timers and real I/O call back. */
+  /** Whether a batch of simulated events is running. Real timers and real I/O call back only between batches. */
   isInBatch = false;
 
-  /** Timers on the true time, which belong to no process. */
+  /** Timers that run on true time. They belong to no process, so no pause or drift affects them. */
   readonly timers: FaultTimers = {
     nowMs: () => this.#nowMs,
     at: (atMs, callback) => {

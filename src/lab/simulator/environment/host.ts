@@ -5,21 +5,24 @@
  * Callbacks that become due during a pause run on resumption, in the order of Node's event loop: expired timers, then
  * input, then `afterInput` callbacks. A dead process never runs another callback.
  *
- * Work moves the process's clocks ahead of true time. Its messages and its next callback wait until true time has caught up.
+ * True time is the time of the simulation's event loop. It stands still during a callback, so `work` models the cost of
+ * computing: it moves the process's clocks ahead of true time. The process's messages and its next callback then wait
+ * until true time has caught up.
  */
 import type { Clock, Timer, WallClock } from "../../../lib/raft/ports/clock.ts";
 import type { EventLoop, Scheduled } from "./event-loop.ts";
 
-/** A monotonic clock begins at an arbitrary number. */
+/** The first reading of a monotonic clock. It is not 0, because a real one begins at an arbitrary number. */
 const CLOCK_BEGINS_MS = 1_000;
 const WALL_BEGAN_MS = 1_700_000_000_000;
 
 /**
- * The time that a node's work takes. A `call` applies a command, answers a query or encodes a message, and each of its bytes costs extra.
- * A `key` is one step of a long scan. It stands for dozens of real keys, so that a small store keeps a node as busy as a large one does.
+ * The time that a node's work takes. `call` is the cost of applying a command, answering a query or encoding a message,
+ * and `byte` is added for each byte of it. `key` is the cost of one step of a long scan. That is as much as dozens of
+ * real keys cost, so that a small simulated store keeps a node as busy as a large real one.
  */
 export const COST_MS = { call: 0.005, byte: 0.000_002, key: 0.1 };
-/** Less work than this does not delay the next callback, which saves most of the events. */
+/** The least work that delays the next callback. Each delay costs an event, and most work is shorter than this. */
 const BUSY_MS_MIN = 0.1;
 
 const PHASES = ["timer", "input", "afterInput"] as const;
@@ -29,20 +32,20 @@ export interface HostOptions {
   readonly loop: EventLoop;
   /** The speed of the monotonic clock relative to true time: 1 plus or minus the drift. Default: 1. */
   readonly clockRate?: number;
-  /** Multiplies the cost of calls. Default: no work takes any time. */
+  /** The factor for the costs of calls and bytes in `COST_MS`. Without it, work takes no time at all. */
   readonly cpuFactor?: number | undefined;
   /**
    * Called after each timer or `afterInput` callback, possibly before promises have settled. It is not called after
    * input, which is only queued and does not change the server's state.
    */
   readonly onTurn?: () => void;
-  /** Calls each callback of the process, for example in an asynchronous context. */
+  /** Wraps each callback of the process, for example to run it in an asynchronous context. */
   readonly enter?: (callback: () => void) => void;
 }
 
 export class Host {
   readonly #options: HostOptions;
-  /** The moment at which the current clock rate took effect, in true time minus suspensions and in clock time. */
+  /** When the current clock rate took effect: in true time without suspensions, and on the host's monotonic clock. */
   #rateFrom: { readonly trueTimeMs: number; readonly clockMs: number };
   #clockRate: number;
   readonly #waiting: Record<Phase, (() => void)[]> = { timer: [], input: [], afterInput: [] };
@@ -54,8 +57,9 @@ export class Host {
   #sleptMs = 0;
   /** The offset of the wall clock from true time. */
   #wallOffMs = 0;
-  /** The end of the work so far, in true time minus suspensions, and the callbacks that wait for it. */
+  /** When the process will have finished its work so far, in true time without suspensions. */
   #busyUntilMs = 0;
+  /** The callbacks that wait until the process has finished its work. */
   readonly #queued: (readonly [Phase, () => void])[] = [];
 
   constructor(options: HostOptions) {
@@ -83,12 +87,12 @@ export class Host {
     return this.#isPaused;
   }
 
-  /** How far the process's work reaches beyond the true time. */
+  /** The time that the process still needs for its work so far. */
   get busyMs(): number {
     return Math.max(0, this.#busyUntilMs - this.#awakeMs());
   }
 
-  /** Accounts for one call that handles `bytes` and scans `keys`. */
+  /** Keeps the process busy for the cost of one call that handles `bytes` and scans `keys`. */
   work(bytes: number, keys = 0): void {
     const { cpuFactor } = this.#options;
     if (cpuFactor === undefined) return;

@@ -25,7 +25,7 @@ import type { MemoryFileSystem } from "./memory/memory-file-system.ts";
 import { ObservedStore, observedCodec, observedStorage } from "./observers.ts";
 import type { Trace } from "./trace.ts";
 
-/** Watches every step of every node. `name` is the name of a process, which two processes with one `id` do not share. */
+/** An observer of every step of every node. `name` identifies a process, because two processes may share an `id`. */
 export interface InstanceObserver {
   /** Called for each instance before its first step. */
   nodeStarted(name: string, id: string, viewer: Viewer): StepTracer;
@@ -44,9 +44,9 @@ export interface SharedEnvironment {
   readonly sizes: Required<NodeSizes>;
   /** The maximum clock drift, as a fraction. */
   readonly driftMax: number;
-  /** See `HostOptions`. */
+  /** The factor for the time that a node's work takes (`HostOptions`). */
   readonly cpuFactor?: number;
-  /** Whether a node also runs all that only observes it, as a real node does. This makes a run slower. */
+  /** Whether each node also runs its diagnostics, as a real node does. They only observe, and make a run slower. */
   readonly hasDiagnostics?: boolean;
   readonly observer?: InstanceObserver | undefined;
 }
@@ -57,7 +57,7 @@ export interface NodeInstance {
   readonly lease: LeaseHold;
   link: SimulatedLink | null;
   driver: Driver | null;
-  /** Set only if the nodes form the cluster themselves. */
+  /** The driver of the formation protocol. It is null unless the nodes form the cluster themselves. */
   forming: FormationDriver | null;
   waitsOn: FormationWait | null;
   state: ServerState | null;

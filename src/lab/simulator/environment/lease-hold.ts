@@ -1,13 +1,15 @@
 /**
- * Tracks the intervals of true time in which `isLeader()` could have returned true on a node. It models the lease cell
- * that a node's threads share: a lease holds from when it is written, between its deadlines on the host's monotonic
- * clock, less what the wall clock has gained on that clock since. A suspended host runs no code, so
- * suspensions do not count.
+ * Tracks the intervals of true time in which `isLeader()` could have returned true on a node.
+ *
+ * It models the lease cell that a node's threads share. A lease holds once it is written to the cell, from its start to
+ * its end on the host's monotonic clock. If the wall clock jumps ahead of that clock, as it does during a suspension,
+ * the lease ends earlier by that much. A suspension itself belongs to no interval, because a suspended host runs no
+ * code.
  */
 import type { Lease } from "../../../lib/raft/core/effect.ts";
 import type { Host } from "./host.ts";
 
-/** The wall clock is read twice, and each reading is rounded to a whole ms. */
+/** The largest step of the wall clock that is not a jump. Two readings, each rounded to a ms, can err by this much. */
 const WALL_STEP_MS = 2;
 
 export class LeaseHold {
@@ -18,7 +20,9 @@ export class LeaseHold {
   #openedMs = 0;
   /** The wall clock minus the monotonic clock at the last `pause`. */
   #wallAheadMs = 0;
-  /** How far the wall clock has jumped ahead since the lease was set. Drift is covered by the margin. */
+  /**
+   * How far the wall clock has jumped ahead since the lease was set. Drift is left out: the lease has a margin for it.
+   */
   #jumpedMs = 0;
 
   /** `nowMs` returns true time. `held` is called with each interval after the interval ends. */

@@ -1,9 +1,10 @@
 /**
- * A host's line to NATS, which carries a limited number of bytes each second in each direction. All connections of the host share it,
- * and frames leave in the order in which they came. The queue has no limit, as the buffers of the NATS client and server hardly have.
+ * Limits the bandwidth between a host and NATS. A `Line` is that network link, and carries a fixed number of bytes each
+ * second in each direction. All connections of the host share it, and frames leave in the order in which they were
+ * queued. The queue has no limit, because the buffers of a real NATS client and server are very large.
  */
 
-/** What NATS and TCP add to a message, besides its subjects. */
+/** The bytes of the NATS and TCP headers of a message, not counting its subjects. */
 const HEADER_BYTES = 60;
 
 export const wireBytesOf = (subject: string, reply: string, payload: Uint8Array): number =>

@@ -33,10 +33,10 @@ export interface LinkRule {
   /** The probability of losing a frame. 1 cuts the link. */
   readonly loss: number;
   readonly duplication: number;
-  /** The probability that a frame leaves the order and is delayed by up to `reorderMs`. */
+  /** The probability that a frame is delayed by up to `reorderMs`, so that later frames can overtake it. */
   readonly reordering: number;
   readonly reorderMs: number;
-  /** The shortest such delay. Default: 0. */
+  /** The shortest delay of a reordered frame. Default: 0. */
   readonly reorderMinMs?: number;
   /** The rule applies only to frames larger than this. Default: all frames. */
   readonly overBytes?: number;
@@ -56,9 +56,9 @@ export class LinkConditions {
   readonly #rng: Rng;
   readonly #latency: Latency;
   readonly #rules = new Set<LinkRule>();
-  /** What each hop between a host and the broker takes besides the usual latency. */
+  /** For each slow host, the extra latency of each hop between that host and the broker. */
   readonly extraHopMs = new Map<string, number>();
-  /** While this is false, no hop takes longer than the usual latency. */
+  /** Whether a hop can have a latency spike. */
   hasSpikes = true;
 
   constructor(rng: Rng, latency: Latency) {

@@ -43,7 +43,7 @@ export class SimulatedLink implements NatsLink {
   readonly name: string;
   readonly #broker: LinkServer;
   readonly #host: Host;
-  /** Null if the bandwidth has no limit. */
+  /** The bandwidth limit of the connection's host, or null if it has none. */
   readonly #line: Line | null;
   readonly #watchers: LinkWatcher[] = [];
   readonly #subscriptions = new Set<SimulatedSubscription>();
@@ -77,7 +77,7 @@ export class SimulatedLink implements NatsLink {
     const { loop } = this.#broker.options;
     const era = this.#era;
     this.#host.work(bytes.length);
-    // The bytes are not copied. A publisher must not modify them afterwards, and the simulation exposes one that does.
+    // The bytes are not copied, so a publisher that wrongly modifies them afterwards corrupts its frame, and is caught.
     loop.hop(this.#arrivalMs(wireBytesOf(subject, reply, bytes)), () => {
       if (this.#era === era) this.#broker.publish(this, subject, bytes, reply);
     });
@@ -133,8 +133,8 @@ export class SimulatedLink implements NatsLink {
   }
 
   /**
-   * Delivers something from the broker to the client, which takes `wireBytes` of the line. With `extraMs`, it arrives that much later and
-   * out of order.
+   * Sends a frame or a reply from the broker to the client, and calls `receive` when it arrives. `wireBytes` counts
+   * against the host's bandwidth. With `extraMs`, it arrives that much later, and later frames can overtake it.
    */
   deliver(extraMs: number | null, receive: () => void, wireBytes = 0): void {
     if (this.#isLost) return;

@@ -1,9 +1,9 @@
 /**
  * Holds, blocks or delays messages as a scenario directs.
  *
- * A held message arrives only when it is released, at the process that has the receiver's name at that time. Delayed
- * frames go on when their delay ends, as on a live cluster. Presence frames and client frames are not Raft messages, and are never held or
- * blocked.
+ * A held message arrives only when it is released, at the process that has the receiver's name at that time. A delayed
+ * frame is forwarded early if the fault that delays it ends, as on a live cluster. Presence frames and client frames
+ * are not Raft messages, and are never held or blocked.
  */
 
 import type { Message } from "../../../lib/raft/core/message.ts";

@@ -32,7 +32,7 @@ export interface NodeSurroundings extends SharedEnvironment {
   readonly scripted?: Scripted;
 }
 
-/** A scenario's settings for what would otherwise be random or count as a violation. */
+/** The settings that a scenario imposes on its nodes. In a seed, priorities are random and an error is a violation. */
 export interface Scripted {
   readonly priorityOf: (id: string) => number;
   /** The error codes with which a node may stop or refuse to start. */
@@ -58,7 +58,7 @@ export class SimulatedNode {
   memoryShare = 0;
   readonly #rng: Rng;
   #surroundings: NodeSurroundings;
-  /** What `runOnCopy` has set aside. */
+  /** The node's own disk and surroundings while it runs on a copy (`runOnCopy`), and otherwise null. */
   #original: { readonly files: MemoryFileSystem; readonly surroundings: NodeSurroundings } | null = null;
   #preferences: Preferences = { featureLevel: FEATURE_LEVEL_MAX, leaseMs: 0 };
   #instanceCount = 0;
@@ -107,7 +107,7 @@ export class SimulatedNode {
     return members.some((one) => this.member !== null && sameMember(one, this.member));
   }
 
-  /** null unless the node is running as part of a formed cluster. */
+  /** The node's driver, or null unless the node is running as part of a formed cluster. */
   get driver(): Driver | null {
     return this.#instance?.driver ?? null;
   }
@@ -137,7 +137,8 @@ export class SimulatedNode {
   }
 
   /**
-   * Sets the lease duration that the node requests. A running node adopts it at once, which spares a rolling restart.
+   * Sets the lease duration that the node requests. Unlike a real node, a running one adopts it at once, so that a run
+   * needs no rolling restart.
    */
   preferLease(leaseMs: number): void {
     this.#preferences = { ...this.#preferences, leaseMs };
@@ -228,7 +229,7 @@ export class SimulatedNode {
     return this.#instance?.waitsOn ?? null;
   }
 
-  /** Reads as a program on the node's host would, whether or not the node leads. Returns false if the node is down. */
+  /** Reads directly from the node, without NATS, whether or not the node leads. Returns false if the node is down. */
   read(consistency: Consistency, query: Uint8Array, respond: Respond): boolean {
     const instance = this.#instance;
     if (instance === null || instance.driver === null) return false;
@@ -249,7 +250,7 @@ export class SimulatedNode {
     this.host?.input(() => this.driver?.request(request, respond));
   }
 
-  /** Asks the node to hand over, and ignores the outcome. With null, it chooses its successor. */
+  /** Asks the node to transfer leadership to `to`, and ignores the outcome. With null, the node chooses a successor. */
   transferLeadership(to: string | null): void {
     this.host?.input(() => void this.driver?.transferLeadership(to).catch(() => undefined));
   }
@@ -297,7 +298,10 @@ export class SimulatedNode {
     this.#instance?.lease.pause();
   }
 
-  /** `survives` chooses how much of the unsynced data survives a power loss. Default: a random amount. */
+  /**
+   * Kills the process or cuts the power. `survives` chooses which unsynced data survives a power loss, and is random by
+   * default.
+   */
   die(kind: CrashKind, survives: Choose = (bound) => this.#rng.below(bound)): void {
     const instance = this.#instance;
     if (instance === null) return;
@@ -315,10 +319,7 @@ export class SimulatedNode {
     this.hasRefused = false;
   }
 
-  /**
-   * Sets the disk aside. Until `discardCopy`, the node runs on a copy of it and reports to `checkers`. The node must be
-   * down.
-   */
+  /** Makes the node run on a copy of its disk and report to `checkers`, until `discardCopy`. The node must be down. */
   runOnCopy(checkers: Checkers): void {
     this.#original = { files: this.files, surroundings: this.#surroundings };
     this.files = this.files.copy();
@@ -333,7 +334,7 @@ export class SimulatedNode {
     this.#original = null;
   }
 
-  /** Called after each event of the process, once its promises have settled. */
+  /** Runs the checkers on the node's state. Call it after each event of the process, once its promises have settled. */
   check(): void {
     const instance = this.#instance;
     if (instance === null || instance.state === null || this.member === null) return;

@@ -67,7 +67,7 @@ const observedSnapshots = (store: SnapshotStore, onCommitted: (last: LogPosition
   },
 });
 
-/** `onSend` is called for every message as it is encoded. */
+/** Wraps a codec, and calls `onSend` for every message that it encodes. */
 export const observedCodec = (codec: Codec, onSend: (message: Message) => void): Codec => ({
   decode: (bytes) => codec.decode(bytes),
   encode: (frame) => {
@@ -76,7 +76,10 @@ export const observedCodec = (codec: Codec, onSend: (message: Message) => void):
   },
 });
 
-/** The production store, whose work also takes virtual time. As a subclass, it cannot hide a method of the store from the node. */
+/**
+ * The production store, extended to report each command to the checkers and to take virtual time for its work. It is a
+ * subclass and not a wrapper, so that a new method of the store reaches the node without a change here.
+ */
 export class ObservedStore extends Store {
   declare readonly kv: StateMachine;
   readonly #instance: string;
@@ -85,7 +88,9 @@ export class ObservedStore extends Store {
 
   constructor(instance: string, host: Host, checkers: Checkers) {
     super();
-    [this.#instance, this.#host, this.#checkers] = [instance, host, checkers];
+    this.#instance = instance;
+    this.#host = host;
+    this.#checkers = checkers;
     const { kv } = this as Store;
     this.kv = {
       ...kv,

@@ -15,7 +15,7 @@ export class SimulatedProcess {
   readonly clientDeps: Pick<GraftOverDeps, "cluster" | "link" | "clock" | "random">;
   readonly #broker: SimulatedBroker;
 
-  /** Link rules and lines find the process by `hostName`. */
+  /** `hostName` names the process in link rules and in bandwidth limits. */
   constructor(
     broker: SimulatedBroker,
     hostName: string,
@@ -33,14 +33,14 @@ export class SimulatedProcess {
     return this.host.isAlive;
   }
 
-  /** Stops all callbacks for `forMs`, unless they are stopped already. */
+  /** Pauses the process for `forMs`. Does nothing if it is paused already. */
   block(forMs: number): void {
     if (this.host.isPaused) return;
     this.host.pause();
     this.#broker.options.loop.after(forMs, () => this.host.resume());
   }
 
-  /** The broker notices after `noticedMs`. With `isSilent`, the frames in transit are lost. */
+  /** Kills the process. The broker notices after `noticedMs`. With `isSilent`, the frames in transit are lost. */
   kill(noticedMs = 0.1, isSilent = false): void {
     this.host.die();
     this.link.abandon(noticedMs, isSilent);

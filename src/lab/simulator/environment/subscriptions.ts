@@ -11,13 +11,16 @@ interface Listening {
 
 /** The subscriptions that match a subject. */
 export interface Matching<T> {
-  /** Every frame of this subject shares this string, so that V8 hashes and compares it only once. */
+  /** The subject. All its frames share this one string, so that V8 hashes and compares it only once. */
   readonly subject: string;
   readonly tokens: readonly string[];
   all: readonly T[];
 }
 
-/** Cluster subjects start with this token and are cached. All other subjects are inboxes, which are used once. */
+/**
+ * The first token of the cluster's subjects, whose matches are cached. Any other subject is an inbox, which is used
+ * only once.
+ */
 const LASTING = "graft";
 
 export class Subscriptions<T extends Listening> {

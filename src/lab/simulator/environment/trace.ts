@@ -9,10 +9,10 @@ import { crc32 } from "node:zlib";
 import { createCodec } from "../../../lib/wire/codec.ts";
 import { messageText } from "./core-text.ts";
 
-/** Records are buffered, because hashing a few bytes costs as much as hashing a few hundred. */
+/** The size of the buffer in which records wait to be hashed. Hashing a few bytes costs as much as a few hundred. */
 const BUFFER_BYTES = 64 * 1024;
 
-/** The header holds the time, the lengths of the two names and the length of the payload. */
+/** The size of a record's header: the time, the lengths of the two names, and the length of the payload. */
 const RECORD_BYTES = 8 + 1 + 1 + 4;
 
 export class Trace {
@@ -47,7 +47,7 @@ export class Trace {
     return this.#hash.digest("hex").slice(0, 32);
   }
 
-  /** Numbers are little-endian on every host. Names must be ASCII. */
+  /** Adds one record to the hash. Its numbers are little-endian, so that all hosts agree. Names must be ASCII. */
   #record(from: string, to: string, bytes: Uint8Array): void {
     const recordBytes = RECORD_BYTES + from.length + to.length;
     if (this.#length + recordBytes + bytes.length > BUFFER_BYTES) this.#flush();
@@ -67,7 +67,7 @@ export class Trace {
     this.#length += bytes.length;
   }
 
-  /** Decodes frames between nodes. Other frames, such as the clients', are shown by length and checksum. */
+  /** Formats a frame. A frame between nodes is decoded, and any other is shown by its length and checksum. */
   #frameText(bytes: Uint8Array): string {
     const decoded = this.#codec.decode(bytes);
     if (!decoded.ok) return `${bytes.length} ${crc32(bytes).toString(16)}`;

@@ -28,7 +28,7 @@ describe("rng", () => {
     expect(quiet.fork("disk").bits()).not.toBe(quiet.fork("net").bits());
   });
 
-  test("is close to uniform", () => {
+  test("draws numbers that are close to uniformly distributed", () => {
     const rng = new Rng("fair");
     const counts = [0, 0, 0, 0, 0, 0];
     for (let count = 0; count < 60_000; count++) {
@@ -65,7 +65,7 @@ describe("virtual time", () => {
     expect(seen).toEqual(["settled", "next"]);
   });
 
-  test("keeps its order with many events", async () => {
+  test("runs many events in the order of their due times", async () => {
     const loop = new EventLoop();
     const rng = new Rng("heap");
     const seen: number[] = [];
@@ -78,7 +78,7 @@ describe("virtual time", () => {
     expect(seen).toHaveLength(2_000);
   });
 
-  test("runs hops in order with other events, and calls afterEvent only for the other events", async () => {
+  test("runs the callbacks of hop() in order with other events, but calls afterEvent only for the other events", async () => {
     const loop = new EventLoop();
     const seen: string[] = [];
     loop.afterEvent = () => seen.push("look");
@@ -190,7 +190,7 @@ describe("the simulated NATS", () => {
     ["graft.c.from.n1.>", "graft.c.from.n1.to.n2", true],
     ["graft.c.from.n1.>", "graft.c.from.n1", false],
     ["a.b", "a.b.c", false],
-  ])("%s and %s match: %s", (pattern, subject, expected) => {
+  ])("whether the pattern %s matches the subject %s is %s", (pattern, subject, expected) => {
     expect(matches(pattern.split("."), subject.split("."))).toBe(expected);
   });
 
@@ -222,7 +222,7 @@ describe("the simulated NATS", () => {
     expect(answers).toEqual([true]);
   });
 
-  test("a cut link drops messages, and a lost connection notifies its client and returns with its subscriptions", async () => {
+  test("a cut link drops messages, and a client notices a lost connection, reconnects and subscribes again", async () => {
     const { loop, connect, conditions } = network();
     const [a, b] = [connect("a"), connect("b")];
     const seen: string[] = [];

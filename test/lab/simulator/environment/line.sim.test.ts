@@ -7,7 +7,7 @@ import { Host } from "../../../../src/lab/simulator/environment/host.ts";
 import { newLine, wireBytesOf } from "../../../../src/lab/simulator/environment/line.ts";
 import { LinkConditions } from "../../../../src/lab/simulator/environment/link-conditions.ts";
 
-/** The host "slow" has a line of 1,000 bytes a millisecond, and there is no latency. */
+/** The host "slow" has a bandwidth of 1,000 bytes a millisecond, and there is no latency. */
 async function network() {
   const loop = new EventLoop();
   const rng = new Rng("line");
@@ -42,14 +42,14 @@ test("a small frame waits behind a large one that another connection of its host
   expect(await arrivals()).toEqual(["c at 100", "d at 101"]);
 });
 
-test("frames from different senders queue on the line of the host that receives them", async () => {
+test("frames from different senders share the bandwidth of the host that receives them", async () => {
   const { c, d, arrivals } = await network();
   c("a", 100_000);
   d("b", 1_000);
   expect(await arrivals()).toEqual(["a at 100", "b at 101"]);
 });
 
-test("a busy line delays neither its other direction nor other hosts", async () => {
+test("a host's full link delays neither its other direction nor other hosts", async () => {
   const { a, c, arrivals } = await network();
   a("c", 100_000);
   c("b", 1_000);

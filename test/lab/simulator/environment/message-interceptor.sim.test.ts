@@ -1,4 +1,4 @@
-/** What a scenario does to messages, clocks and disks of the simulated environment. */
+/** The effects of a scenario's faults on simulated messages, clocks and disks. */
 import { describe, expect, test } from "vitest";
 import { Rng } from "../../../../src/lab/rng.ts";
 import { SimulatedBroker } from "../../../../src/lab/simulator/environment/broker.ts";
@@ -130,7 +130,7 @@ describe("messages", () => {
     expect(received.slice(1)).toEqual(Array.from({ length: 20 }, (_, at) => `n2 ${at + 1}`));
   });
 
-  test.each([false, true])("that are delayed go on when the delay is healed (reordering: %s)", async (reorders) => {
+  test.each([false, true])("that are delayed arrive early when the delay is healed (reordering: %s)", async (reorders) => {
     const { interceptor, received, send, pass } = post();
     await pass();
     interceptor.delay({ from: "n1", to: "n2", minMs: 30_000, maxMs: 30_000, reorders });

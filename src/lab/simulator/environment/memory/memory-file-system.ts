@@ -35,7 +35,7 @@ export interface FileOperation {
 
 interface NameChange {
   readonly name: string;
-  /** Null if the name is removed. */
+  /** The file that gets the name, or null if the name is removed. */
   readonly inode: Inode | null;
   /** The old name in a rename. It is removed atomically with this change. */
   readonly former: string | null;
@@ -49,7 +49,10 @@ interface Folder {
   unsynced: NameChange[];
 }
 
-/** The storage joins paths with the host's separator. Both separators name the same file here, so a simulation runs alike on Windows. */
+/**
+ * Replaces backslashes with slashes. The storage joins paths with the separator of the real host, and a simulation must
+ * run the same on Windows.
+ */
 const portable = (path: string): string => path.replaceAll("\\", "/");
 const dirname = (path: string): string => posix.dirname(portable(path));
 const basename = (path: string): string => posix.basename(portable(path));

@@ -49,7 +49,7 @@ export function syncInode(inode: Inode): void {
   inode.unsynced = [];
 }
 
-/** The unsynced writes will never become durable, but reads still return them. */
+/** Simulates a failed sync. The unsynced writes will never become durable, but reads still return them. */
 export function failSyncInode(inode: Inode): void {
   inode.unsynced = [];
 }
