@@ -125,6 +125,8 @@ export const EN = {
   "line.nodeNotReadmitted": "{node} came back with an empty folder and does not vote: {error}",
   "line.faultBegan": "fault: {fault}",
   "line.faultBeganFor": "fault: {fault}, heals after {duration}",
+  "line.faultHidden": "hidden by a later fault: {fault}",
+  "line.faultReturned": "in effect again: {fault}",
   "line.faultEnded": "healed: {fault}",
   "line.nodeRemoved": "{node} is not a member of the cluster",
   "line.clusterStopped": "cluster stopped after {duration}; leader changes: {leaderChanges}, last term: {term}",

@@ -120,6 +120,8 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "line.nodeNotReadmitted": "{node} 已用空目录重新启动，但还不能投票：{error}",
   "line.faultBegan": "注入故障：{fault}",
   "line.faultBeganFor": "注入故障：{fault}，{duration} 后自动解除",
+  "line.faultHidden": "故障被后来的故障遮盖：{fault}",
+  "line.faultReturned": "故障重新生效：{fault}",
   "line.faultEnded": "故障已解除：{fault}",
   "line.nodeRemoved": "{node} 不是集群成员",
   "line.clusterStopped": "集群已停止，运行了 {duration}；领导者更替 {leaderChanges} 次，最后的任期为 {term}",

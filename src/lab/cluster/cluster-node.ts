@@ -53,6 +53,7 @@ const ACKNOWLEDGE_MS = 2_000;
 
 export interface ClusterNodeHooks extends Omit<NodeHooks, "spawn"> {
   readonly inject: Inject;
+  readonly heal: (id: NodeId) => Promise<void>;
   readonly isDiskFull: (id: NodeId) => Promise<boolean>;
   readonly onCrashed: (id: NodeId) => void;
   /** Called when the node's worker is about to exit in the middle of a write. */
@@ -230,6 +231,16 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
    */
   corrupt(file: "log" | "snapshot", options?: Pick<FaultOptions, "force">): Promise<void> {
     return this.#do({ type: "corrupt", nodes: [this.id], file }, undefined, options);
+  }
+
+  /**
+   * Ends this node's own faults, such as an isolation or a crash, and restarts the node if they stopped it. Partitions
+   * and the faults of links stay.
+   * @throws the error of the node, if it cannot be restarted
+   * @example await cluster.node("n1").heal();
+   */
+  heal(): Promise<void> {
+    return this.#hooks.heal(this.id);
   }
 
   /** For the prompt. @internal */

@@ -117,9 +117,7 @@ export class Cluster {
     this.#namedClients = clients;
     this.#broker = openBroker(options.nats, options.broker, onBrokerDied, options.port, clients.brokerLines);
     this.#broker.catch(() => undefined);
-    const faults = new FaultInjector(
-      faultyCluster(this, data, this.#broker, options, emit, (all) => clients.setFaults(all)),
-    );
+    const faults = new FaultInjector(faultyCluster(this, data, this.#broker, options, emit, clients));
     this.#faults = faults;
     this.#waits = new ClusterWaits({
       clusterName: options.name,
@@ -315,7 +313,21 @@ export class Cluster {
     return this.#faults.heal();
   }
 
-  /** The faults that are in effect. A fault leaves the list when it ends, or when a later one replaces it. */
+  /**
+   * Ends one entry of `faults`, while the other faults go on. A node that only this fault kept down is restarted. An
+   * entry that has already ended is ignored.
+   * @throws GraftError INVALID_OPTION if `entry` is not a fault of this cluster; the error of a node that cannot be
+   * restarted
+   * @example await cluster.endFault(cluster.faults[0]);
+   */
+  endFault(entry: ActiveFault): Promise<void> {
+    return this.#faults.endFault(entry);
+  }
+
+  /**
+   * The faults that are in effect, oldest first. A slow disk, a slow event loop or a drift is not listed while a later
+   * one on the same node hides it.
+   */
   get faults(): readonly ActiveFault[] {
     return this.#faults.faults;
   }
@@ -491,6 +503,7 @@ export class Cluster {
       onEvent: (id: NodeId, event: NodeEvent) => this.#handleNodeEvent(id, event),
       onStopped: (id: NodeId, error: PlainError | null, end: WorkerExit) => this.#stopped(id, error, end),
       inject: (fault: Fault<NodeId>, options?: InjectOptions) => this.inject(fault, options),
+      heal: (id: NodeId) => this.#faults.healNode(id),
       isDiskFull: (id: NodeId) => this.#isDiskFull(id),
       onCrashed: (id: NodeId) => this.#faults.nodeCrashed(id),
       onTorn: (id: NodeId) => this.#faults.writeTorn(id),

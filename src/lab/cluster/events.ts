@@ -55,8 +55,16 @@ export type ClusterEvent =
   | { readonly type: "nodeRemoved"; readonly node: NodeId }
   /** A member that restarted with an empty folder votes again. If it does not, or not yet, `error` says why. */
   | { readonly type: "nodeReadmitted"; readonly node: NodeId; readonly error: EventError | null }
-  /** `statement` is the fault in the scenario language. */
-  | { readonly type: "faultBegan" | "faultEnded"; readonly statement: string; readonly active: ActiveFault }
+  /** A fault has entered or left `Cluster.faults`. `statement` is the fault in the scenario language. */
+  | {
+      readonly type: "faultBegan" | "faultEnded";
+      readonly statement: string;
+      readonly active: ActiveFault;
+      /** Set on `faultEnded` if a later fault only hides this one. */
+      readonly isHidden?: true;
+      /** Set on `faultBegan` if the fault was hidden: the wall-clock time at which it has come into effect again. */
+      readonly returnedAtMs?: number;
+    }
   /** The broker that this cluster started has died, and is being restarted. */
   | { readonly type: "brokerDied"; readonly reason: string }
   | { readonly type: "clusterStopped" };

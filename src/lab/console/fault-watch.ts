@@ -19,7 +19,7 @@ export class FaultWatch {
     if (event.type === "faultEnded") this.#endsAtMs.delete(event.active.id);
     if (event.type !== "faultBegan") return;
     const { id, beganAtMs, endsAtMs } = event.active;
-    const forMs = endsAtMs === null ? null : endsAtMs - beganAtMs;
+    const forMs = endsAtMs === null ? null : endsAtMs - (event.returnedAtMs ?? beganAtMs);
     this.#endsAtMs.set(id, { statement: event.statement, endsAtMs: forMs === null ? null : atMs + forMs });
   }
 

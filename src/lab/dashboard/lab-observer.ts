@@ -34,6 +34,9 @@ export class LabObserver {
   readonly #originMs: number;
   /** Each node has at most one outstanding request, so requests to a paused node do not pile up. */
   readonly #requests = new Map<string, Promise<void>>();
+  /** The id of each listed fault's mark. A fault that returns after it was hidden gets a new mark. */
+  readonly #markIds = new Map<number, number>();
+  #marks = 0;
   #running: { readonly cluster: Cluster; readonly timing: Timing } | null = null;
   #stopTicking: (() => void) | null = null;
   #cancelFirstCollection: (() => void) | null = null;
@@ -64,9 +67,12 @@ export class LabObserver {
       case "nodeRemoved":
         return this.#stopped(event.node, event.type === "nodeStopped" ? "down" : "removed", atMs);
       case "faultBegan":
-        return feed.fault(faultMark(event.active.id, event.active.fault, atMs, event.statement));
+        this.#marks += 1;
+        this.#markIds.set(event.active.id, this.#marks);
+        return feed.fault(faultMark(this.#marks, event.active.fault, atMs, event.statement));
       case "faultEnded":
-        return feed.faultEnded(event.active.id, atMs);
+        feed.faultEnded(this.#markIds.get(event.active.id) ?? 0, atMs);
+        this.#markIds.delete(event.active.id);
     }
   }
 

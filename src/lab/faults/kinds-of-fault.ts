@@ -103,6 +103,10 @@ export function split(fault: Fault<NodeId>): readonly Fault<NodeId>[] {
   return "nodes" in fault ? fault.nodes.map((node) => ({ ...fault, nodes: [node] })) : [fault];
 }
 
+/** Returns whether the fault is one of the node's own, unlike a partition or a fault of a link. */
+export const isOfNode = (fault: Fault<NodeId>, id: NodeId): boolean =>
+  ("nodes" in fault || "node" in fault) && nodesOf(fault).includes(id);
+
 /** Returns the nodes that the fault names. */
 export function nodesOf(fault: Fault<NodeId>): readonly NodeId[] {
   const named = (...nodes: readonly (NodeId | null)[]): NodeId[] => nodes.flatMap((node) => node ?? []);

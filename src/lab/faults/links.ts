@@ -36,7 +36,7 @@ export function linkFaults(fault: Fault<NodeId>): readonly LinkFault[] {
   }
 }
 
-/** Returns whether the link is unusable. Losing all messages of one kind counts the same as losing all messages. */
+/** Returns whether the link loses all the messages that the rule applies to. */
 export const isBroken = ({ effect }: LinkFault): boolean =>
   effect.type === "cut" || ((effect.type === "drop" || effect.type === "corrupt") && effect.chance >= 1);
 

@@ -2,7 +2,8 @@
  * Decides how faults combine, on both backends, and computes what they do to one node.
  *
  * - Faults of different kinds all act.
- * - A slow event loop, a slow disk and a clock's drift each have one strength, so a later one replaces an earlier one on its node.
+ * - A slow event loop, a slow disk and a clock's drift each have one strength, so a later one hides an earlier one on
+ *   its node. The earlier one has not ended, and acts again if it outlasts the later one.
  * - The conditions of a link add up, and so do the jumps of a clock.
  * - Any other condition, such as a stuck disk, lasts until the last fault that causes it has ended.
  */
@@ -23,8 +24,8 @@ export const NO_FAULTS: NodeFaults = {
   busy: null,
 };
 
-/** Returns whether `earlier` ends when `later` begins. Both must have been split, so that each names one node. */
-export function replaces(later: Fault<NodeId>, earlier: Fault<NodeId>): boolean {
+/** Returns whether `earlier` has no effect while `later` lasts. Both must have been split, so each names one node. */
+export function hides(later: Fault<NodeId>, earlier: Fault<NodeId>): boolean {
   const setting = settingOf(later);
   return setting !== null && setting === settingOf(earlier) && nodesOf(later)[0] === nodesOf(earlier)[0];
 }
@@ -36,6 +37,7 @@ function settingOf(fault: Fault<NodeId>): "busy" | "clockRate" | "slowMs" | null
   return fault.type === "disk" && fault.how.type === "slow" ? "slowMs" : null;
 }
 
+/** `faults` are all that have not ended, in the order in which they began, so a later one overwrites what it hides. */
 export const planFor = (node: NodeId, faults: readonly Fault<NodeId>[]): NodeFaults =>
   faults.reduce((plan, fault) => withFault(plan, fault, node), NO_FAULTS);
 

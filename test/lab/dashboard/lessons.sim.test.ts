@@ -198,10 +198,20 @@ describe("a replay", () => {
 
   test.each([
     ["a pause that a restart has ended", "crash n2\npause n2\nrestart n2\nwait n2 follower"],
-    ["a slow disk that a later one has replaced", "disk n2 n3 slow 200ms\ndisk n2 n3 slow 10ms for 5ms\nwait 10ms"],
+    ["a hidden slow disk whose time is over", "disk n2 slow 200ms for 2ms\ndisk n2 slow 10ms for 5ms\nwait 10ms"],
   ])("does not mark %s", async (_, statements) => {
     const { verdict, momentsAtRest } = await record(`${START}# a\n${statements}`);
     expect([verdict.failure, momentsAtRest[0].faults]).toEqual([null, []]);
+  });
+
+  test("marks a slow disk again when the later one that hid it has ended", async () => {
+    const { momentsAtRest } = await record(
+      `${START}# a\ndisk n2 slow 200ms\nwait 1ms\ndisk n2 slow 10ms for 5ms\nwait 1ms\n# b\nwait 10ms`,
+    );
+    expect(momentsAtRest.map(({ faults }) => faults.map(({ statement }) => statement))).toEqual([
+      ["disk n2 slow 10ms"],
+      ["disk n2 slow 200ms"],
+    ]);
   });
 
   test("shows pre-votes and pre-candidates only on request", async () => {

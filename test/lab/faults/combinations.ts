@@ -10,7 +10,11 @@ const RELEASED = "wait write a acknowledged within 8s";
 export const COMBINATIONS: Record<string, string> = {
   "a slow disk does not lift a stuck one": `disk f stuck; disk f slow 5ms; ${BLOCKED}; disk f well; ${RELEASED}`,
   "the end of a full disk does not lift a stuck one": `disk f stuck; disk f full 100ms; ${BLOCKED}`,
-  "a replaced slow disk does not come back": `disk f slow 1m; disk f slow 5ms for 100ms; wait 300ms; put a 1`,
+  "a later slow disk applies while it lasts": `disk f slow 1m; disk f slow 5ms; put a 1`,
+  "a hidden slow disk returns when the later one ends": `disk f slow 1m; disk f slow 5ms for 100ms; wait 1s; ${BLOCKED}`,
+  "a hidden slow disk whose time is over does not return":
+    "disk f slow 1m for 100ms; disk f slow 5ms for 300ms; wait 1s; put a 1",
+  "a repair ends a hidden slow disk too": "disk f slow 1m; disk f slow 5ms for 300ms; disk f well; wait 1s; put a 1",
   "a repaired disk does not come back": `disk f stuck; disk f well; disk f slow 5ms for 100ms; wait 300ms; put a 1`,
   "an fsync goes on when the slow disk ends": `disk f slow 1m for 2s; ${BLOCKED}; ${RELEASED}`,
   "a delay ends with heal": `link all > f delay 1m; ${BLOCKED}; heal; ${RELEASED}`,

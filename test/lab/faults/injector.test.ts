@@ -13,7 +13,7 @@ function rig() {
   };
   const broker = { stop: nothing, start: vi.fn(nothing), thaw: nothing };
   const injector = new FaultInjector({
-    ...{ nodeIds: ["n1"], hasBroker: true, onBegan: nothing, onEnded: nothing },
+    ...{ nodeIds: ["n1"], hasBroker: true, onListed: nothing, onUnlisted: nothing },
     faultyNode: () => node,
     faultyBroker: async () => broker,
   });

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { Fault } from "../../../src/lab/faults/fault.ts";
 import type { NodeFaults } from "../../../src/lab/faults/node-faults.ts";
-import { NO_FAULTS, planFor, replaces } from "../../../src/lab/faults/node-plan.ts";
+import { hides, NO_FAULTS, planFor } from "../../../src/lab/faults/node-plan.ts";
 import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
 
 const faultOf = (line: string) => parseScenario(`cluster of 3\n${line}`).statements[0]?.action as Fault<string>;
@@ -38,7 +38,7 @@ const actingIn = (plan: NodeFaults) => LINES.filter((line) => KINDS[line]?.(plan
 
 test.each(LINES)("after %s and a fault of any other kind, both act and nothing else does", (first) => {
   for (const second of LINES.filter((line) => line !== first)) {
-    expect(replaces(faultOf(second), faultOf(first)), second).toBe(false);
+    expect(hides(faultOf(second), faultOf(first)), second).toBe(false);
     expect(actingIn(planFor("n1", [first, second].map(faultOf))).sort()).toEqual([first, second].sort());
   }
 });
@@ -50,15 +50,15 @@ test.each(["crash n1", "stop n1", "wipe n1", "pause n1"])("%s changes no other f
       [faultOf(line), faultOf(other)],
       [faultOf(other), faultOf(line)],
     ] as const) {
-      expect(replaces(second, first)).toBe(false);
+      expect(hides(second, first)).toBe(false);
       expect(actingIn(planFor("n1", [first, second]))).toEqual([other]);
     }
 });
 
-test("only a slow disk, a slow event loop and a drift replace an earlier fault of their kind, and only on the same node", () => {
-  const replacing = LINES.filter((line) => replaces(faultOf(line), faultOf(line)));
-  expect(replacing).toEqual(["disk n1 slow 5ms", "slow n1 20ms every 100ms", "clock n1 drift +1%"]);
-  for (const line of replacing) expect(replaces(faultOf(line.replace("n1", "n2")), faultOf(line))).toBe(false);
+test("only a slow disk, a slow event loop and a drift hide an earlier fault of their kind, and only on the same node", () => {
+  const hiding = LINES.filter((line) => hides(faultOf(line), faultOf(line)));
+  expect(hiding).toEqual(["disk n1 slow 5ms", "slow n1 20ms every 100ms", "clock n1 drift +1%"]);
+  for (const line of hiding) expect(hides(faultOf(line.replace("n1", "n2")), faultOf(line))).toBe(false);
 });
 
 test("two jumps of a clock add up", () => {

@@ -1,5 +1,6 @@
 /**
- * The named clients of a cluster, as the targets of faults. A fault hits all clients of one name.
+ * The named clients of a cluster, as the targets of faults. A fault hits all clients of one name, but a pause hits
+ * only those that are open when it begins.
  *
  * The embedded broker slows a line itself, so that it works for any process. With another server, the line is part of the client's link.
  */
@@ -11,11 +12,11 @@ import type { RejectionHook } from "../../../lib/client/machine.ts";
 import { commandsOver } from "../../../lib/client/session/connect.ts";
 import { invalidOption } from "../../../lib/errors.ts";
 import { connectNats } from "../../../lib/nats/connection.ts";
-import type { NodeId } from "../../../lib/raft/core/types.ts";
-import type { Fault } from "../../faults/fault.ts";
+import type { ActiveFault } from "../../faults/active-fault.ts";
 import { GatedLink } from "../../faults/gated-link.ts";
 import { SlowLine } from "../../faults/slow-line.ts";
 import { allOrFirstError } from "../all.ts";
+import type { FaultyClients } from "../faults/faulty-cluster.ts";
 import type { CheckedOptions } from "../options.ts";
 import { BrokerLines } from "./broker-lines.ts";
 import { FaultySession } from "./faulty-session.ts";
@@ -26,11 +27,19 @@ const NAMES_SHOWN_MAX = 50;
 
 type NamedOptions = ConnectOptions & { readonly name: string; readonly servers: readonly string[] };
 
-export class ClusterClients {
+interface OpenClient {
+  readonly name: string;
+  readonly session: FaultySession;
+  readonly line: SlowLine;
+  /** The pauses that have struck this client and have not ended. */
+  pauses: readonly ActiveFault[];
+}
+
+export class ClusterClients implements FaultyClients {
   readonly brokerLines = new BrokerLines();
   readonly #isEmbedded: boolean;
   readonly #nodeConnection: RegExp;
-  readonly #open = new Set<{ readonly name: string; readonly session: FaultySession; readonly line: SlowLine }>();
+  readonly #open = new Set<OpenClient>();
   /** For each name, whether each of its next failing writes is executed. */
   readonly #writeFaults = new Map<string, boolean[]>();
   #delays = new Map<string, number>();
@@ -53,7 +62,7 @@ export class ClusterClients {
         revoke: (id) => revokeLease(options, given, id),
         takeWriteFault: () => this.#writeFaults.get(name)?.shift(),
       });
-      const client = { name, session, line };
+      const client: OpenClient = { name, session, line, pauses: [] };
       this.#open.add(client);
       return new Graft({
         ...deps,
@@ -86,7 +95,13 @@ export class ClusterClients {
   }
 
   async expire(name: string): Promise<void> {
-    await allOrFirstError([...this.#open].filter((one) => one.name === name).map(({ session }) => session.expire()));
+    await allOrFirstError(this.#named(name).map(({ session }) => session.expire()));
+  }
+
+  async pause(name: string, fault: ActiveFault): Promise<void> {
+    const clients = this.#named(name);
+    for (const client of clients) client.pauses = [...client.pauses, fault];
+    await allOrFirstError(clients.map(({ session }) => session.pause()));
   }
 
   failNextWrite(name: string, executed: boolean): void {
@@ -98,21 +113,25 @@ export class ClusterClients {
     this.#writeFaults.clear();
   }
 
-  /** Takes all active faults of the cluster. The delays of one name add up. */
-  async setFaults(faults: readonly Fault<NodeId>[]): Promise<void> {
+  /** The delays of one name add up. A client resumes when the last pause that has struck it has ended. */
+  async setFaults(faults: readonly ActiveFault[]): Promise<void> {
     const delays = new Map<string, number>();
-    const paused = new Set<string>();
-    for (const { client, how } of faults.filter((fault) => fault.type === "ofClient")) {
-      if (how.type === "pause") paused.add(client);
-      else delays.set(client, (delays.get(client) ?? 0) + (how.type === "delay" ? how.ms : Infinity));
+    for (const { fault } of faults) {
+      if (fault.type !== "ofClient" || fault.how.type === "pause") continue;
+      const { client, how } = fault;
+      delays.set(client, (delays.get(client) ?? 0) + (how.type === "delay" ? how.ms : Infinity));
     }
     this.#delays = delays;
-    const clients = [...this.#open].map(async ({ name, session, line }) => {
-      line.setDelay(delays.get(name) ?? 0);
-      if (paused.has(name)) await session.pause();
-      else session.resume();
-    });
-    await allOrFirstError([this.brokerLines.setDelays(delays), ...clients]);
+    for (const client of this.#open) {
+      client.line.setDelay(delays.get(client.name) ?? 0);
+      client.pauses = client.pauses.filter((pause) => faults.includes(pause));
+      if (client.pauses.length === 0) client.session.resume();
+    }
+    await this.brokerLines.setDelays(delays);
+  }
+
+  #named(name: string): readonly OpenClient[] {
+    return [...this.#open].filter((client) => client.name === name);
   }
 }
 

@@ -49,9 +49,9 @@ export class FaultySession implements ProposalClient {
     await revoked;
   }
 
+  /** A client that is paused already may have obtained a new lease, which ends too. */
   async pause(): Promise<void> {
-    if (this.#paused !== null) return;
-    this.#paused = { leaseId: this.#lease?.id ?? null, waiting: [] };
+    this.#paused = { leaseId: this.#lease?.id ?? null, waiting: this.#paused?.waiting ?? [] };
     await this.#revoke();
   }
 

@@ -161,7 +161,11 @@ export class LinkFaults {
     return this.#setCondition(reorderingOf(rangeOf(minMs, max), max === undefined), lifetime);
   }
 
-  /** Drops all messages of one kind, named as in scenarios: `AppendEntries`, `RequestVote` and so on. */
+  /**
+   * Drops all messages of one kind, named as in scenarios: `AppendEntries`, `RequestVote` and so on. A candidate that
+   * loses only its `RequestVoteAnswer` messages can keep the cluster without a leader until the fault ends, because
+   * each of its requests resets the voters' election timers.
+   */
   async block(kind: string, forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
     for (const { from, to } of this.#links)
       await this.#do({ type: "block", filter: { kind, from, to } }, forMs, options);

@@ -5,8 +5,8 @@
  * Ending a fault restores the previous conditions. Unless forced, a fault is refused if it would break the quorum at
  * any time before its end (`quorum.ts`).
  *
- * Invariant: `faults` lists what acts. After every change, each node receives its complete set of faults (`node-plan.ts`),
- * so the order in which faults end does not matter.
+ * Invariant: `faults` lists what acts. After every change, each node receives its complete set of faults
+ * (`node-plan.ts`), so the order in which faults end does not matter, and the other faults go on without a gap.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { type ErrorCode, GraftError, isGraftError } from "../../../lib/errors.ts";
@@ -18,6 +18,7 @@ import {
   isDoneOnce,
   isOfBroker,
   isOfNetwork,
+  isOfNode,
   lifetimeOf,
   mayTakeDown,
   nodesOf,
@@ -26,7 +27,7 @@ import {
   type TypeIn,
   takesDown,
 } from "../../faults/kinds-of-fault.ts";
-import { planFor, replaces } from "../../faults/node-plan.ts";
+import { planFor } from "../../faults/node-plan.ts";
 import { faultText } from "../../faults/write-fault.ts";
 import { allOrFirstError } from "../all.ts";
 import {
@@ -36,6 +37,7 @@ import {
   refuseOthersBroker,
   refuseUnsignedCorruption,
 } from "./check-fault.ts";
+import { FaultList } from "./fault-list.ts";
 import type { FaultyCluster, FaultyNode } from "./faulty-cluster.ts";
 import { LogCopies } from "./log-copies.ts";
 import { type QuorumShortage, shortageOf } from "./quorum.ts";
@@ -44,27 +46,27 @@ import { FaultRestarts } from "./restarts.ts";
 /** The errors of a membership change that `heal` does not retry. */
 const NOT_RETRIED: readonly ErrorCode[] = ["UNCERTAIN", "TIMED_OUT"];
 
+type FaultTest = (fault: Fault<NodeId>) => boolean;
+
 export class FaultInjector {
   readonly #cluster: FaultyCluster;
-  readonly #active = new Map<number, ActiveFault>();
-  /** For each fault that ends by itself, the timer that waits for its end. */
-  readonly #timers = new Map<number, Timer>();
+  readonly #list: FaultList;
   readonly #copies = new LogCopies();
   readonly #restarts: FaultRestarts;
   readonly #ending = new AbortController();
-  /** The work of faults that are being activated or are expiring. */
-  readonly #underWay = new Set<Promise<void>>();
+  /** The work of faults that are being activated or are ending, with those faults. */
+  readonly #underWay = new Map<Promise<void>, readonly ActiveFault[]>();
   /** The listed faults whose `#strike` is still to come. */
   readonly #aboutToStrike = new WeakSet<ActiveFault>();
-  #last = 0;
 
   constructor(cluster: FaultyCluster) {
     this.#cluster = cluster;
+    this.#list = new FaultList(cluster);
     this.#restarts = new FaultRestarts(cluster, this.#copies, (id) => this.holdsDown(id));
   }
 
   get faults(): readonly ActiveFault[] {
-    return [...this.#active.values()];
+    return this.#list.listed;
   }
 
   /** Returns whether an active fault keeps the node down. */
@@ -90,7 +92,7 @@ export class FaultInjector {
     }
     if (isDoneOnce(fault)) return this.#perform(fault);
     const begun = split(fault).map((part) => this.#begin(part, lifetimeMs));
-    await this.#awaited(this.#activate(begun));
+    await this.#awaited(begun, this.#activate(begun));
   }
 
   /**
@@ -98,19 +100,37 @@ export class FaultInjector {
    * @throws the error of a node that failed to restart, after all nodes were tried
    */
   async heal(): Promise<void> {
-    const [ended] = await Promise.allSettled([this.#endAll(() => true), ...this.#underWay]);
+    await this.#endAndWait(() => true);
+    if (this.#cluster.hasBroker) await this.#settleBroker();
+    await this.#restarts.tryAgain(this.#cluster.nodeIds);
+  }
+
+  /** Does what `heal` does, for one node's own faults. */
+  async healNode(id: NodeId): Promise<void> {
+    await this.#endAndWait((fault) => isOfNode(fault, id));
+    await this.#restarts.tryAgain([id]);
+  }
+
+  /** @throws GraftError INVALID_OPTION; the error of a node that failed to restart */
+  async endFault(entry: ActiveFault): Promise<void> {
+    const active = this.#list.find(entry);
+    if (active !== null) await this.#awaited([active], this.#end([active]));
+  }
+
+  /** Ends the matching faults, and waits for their work. It throws only the failures that a retry would not mend. */
+  async #endAndWait(which: FaultTest): Promise<void> {
+    const ending = this.#endAll(which);
+    const underWay = [...this.#underWay].filter(([, faults]) => faults.some(({ fault }) => which(fault)));
+    const [ended] = await Promise.allSettled([ending, ...underWay.map(([work]) => work)]);
     // After UNCERTAIN the node is running and stays so. Without a leader, an immediate retry would only time out again.
     if (ended.status === "rejected" && isGraftError(ended.reason) && NOT_RETRIED.includes(ended.reason.code))
       throw ended.reason;
-    // Other failures are retried once, now that no fault is in the way.
-    if (this.#cluster.hasBroker) await this.#settleBroker();
-    await this.#restarts.tryAgain();
   }
 
-  /** Registers `work` so that `heal` waits for it. */
-  #awaited(work: Promise<void>): Promise<void> {
+  /** Registers the work on `faults`, so that `heal` waits for it. */
+  #awaited(faults: readonly ActiveFault[], work: Promise<void>): Promise<void> {
     const awaited = work.finally(() => this.#underWay.delete(awaited));
-    this.#underWay.add(awaited);
+    this.#underWay.set(awaited, faults);
     return awaited;
   }
 
@@ -132,26 +152,23 @@ export class FaultInjector {
   nodeStarted(id: NodeId): void {
     this.#restarts.isBack(id);
     this.#release(id);
-    if (this.#active.size > 0) this.#distribute().catch(() => undefined);
+    if (this.#list.all.length > 0) this.#distribute().catch(() => undefined);
   }
 
   /** Forgets the faults that kept the node down or paused. */
   #release(id: NodeId): void {
-    for (const active of this.faults) {
-      const { fault } = active;
-      if ((takesDown(fault) || fault.type === "pause") && nodesOf(fault).includes(id)) this.#forget(active);
-    }
+    this.#list.remove(this.#matching((fault) => (takesDown(fault) || fault.type === "pause") && isOfNode(fault, id)));
   }
 
   /**
    * Called when a node tears a write. The fault turns into a crash that ends when the original fault would have ended.
    */
   writeTorn(id: NodeId): void {
-    for (const active of this.faults) {
-      const { fault, endsAtMs } = active;
-      if (fault.type !== "tornWrite" || !fault.nodes.includes(id) || !this.#forget(active)) continue;
+    const torn = this.#list.remove(this.#matching((fault) => fault.type === "tornWrite" && isOfNode(fault, id)));
+    for (const { endsAtMs } of torn) {
       const leftMs = endsAtMs === null ? null : Math.max(1, endsAtMs - Date.now());
-      this.#awaited(this.#strike(this.#begin({ type: "crash", nodes: [id] }, leftMs))).catch(() => undefined);
+      const crash = this.#begin({ type: "crash", nodes: [id] }, leftMs);
+      this.#awaited([crash], this.#strike(crash)).catch(() => undefined);
     }
     // The node's next instance must not tear a write too.
     this.#distribute().catch(() => undefined);
@@ -172,10 +189,8 @@ export class FaultInjector {
 
   /** Called when a node has been removed. Ends the faults that concerned only that node. */
   nodeIsGone(id: NodeId): void {
-    for (const active of this.faults) {
-      const nodes = nodesOf(active.fault);
-      if (nodes.includes(id) && nodes.every((node) => node === id)) this.#forget(active);
-    }
+    const namesOnlyNode = (nodes: readonly NodeId[]): boolean => nodes.length > 0 && nodes.every((node) => node === id);
+    this.#list.remove(this.#matching((fault) => namesOnlyNode(nodesOf(fault))));
   }
 
   /** Called when a node has caught up and become a voter. */
@@ -186,8 +201,7 @@ export class FaultInjector {
 
   /** Cancels all expiry timers and thaws all workers, because the cluster is closing for `reason`. */
   close(reason?: GraftError): void {
-    for (const timer of this.#timers.values()) timer.cancel();
-    this.#timers.clear();
+    this.#list.cancelTimers();
     this.#ending.abort(reason);
     if (this.faults.some(({ fault }) => fault.type === "ofClient")) void this.#settleClients();
     for (const id of this.#cluster.nodeIds) this.#cluster.faultyNode(id).thaw();
@@ -215,7 +229,7 @@ export class FaultInjector {
   #shortageWith(fault: Fault<NodeId>, lifetimeMs: number | null): QuorumShortage | null {
     const untilMs = lifetimeMs === null ? Infinity : Date.now() + lifetimeMs;
     const endOf = ({ endsAtMs }: ActiveFault): number => endsAtMs ?? Infinity;
-    const sooner = this.faults.filter((active) => endOf(active) < untilMs).sort((a, b) => endOf(a) - endOf(b));
+    const sooner = this.#list.all.filter((active) => endOf(active) < untilMs).sort((a, b) => endOf(a) - endOf(b));
     for (let over = 0; over <= sooner.length; over += 1) {
       const shortage = this.#shortageAfter(sooner.slice(0, over), fault);
       if (shortage !== null) return shortage;
@@ -232,7 +246,7 @@ export class FaultInjector {
     const back = over.flatMap((active) => (mayTakeDown(active.fault) ? nodesOf(active.fault) : []));
     const runs = (id: NodeId): boolean => back.includes(id) || this.#cluster.faultyNode(id).running;
     const running = nodes.filter((id) => runs(id) && this.#copies.isWhole(id));
-    const others = this.faults.filter((active) => !over.includes(active)).map((active) => active.fault);
+    const others = this.#list.all.filter((active) => !over.includes(active)).map((active) => active.fault);
     const without = shortageOf({ nodes, running, faults: others });
     const shortage = shortageOf({ nodes, running, faults: [...others, fault] });
     const isHarmless = without !== null && shortage?.together.length === without.together.length;
@@ -240,57 +254,50 @@ export class FaultInjector {
   }
 
   #begin(requested: Fault<NodeId>, lifetimeMs: number | null): ActiveFault {
-    for (const earlier of this.faults) if (this.#replaces(requested, earlier)) this.#forget(earlier);
-    const active = this.#list("forMs" in requested ? { ...requested, forMs: lifetimeMs } : requested, lifetimeMs);
-    if (lifetimeMs !== null) this.#endAfter(active, lifetimeMs);
-    this.#cluster.onBegan(active);
-    return active;
+    this.#list.remove(this.faults.filter((earlier) => this.#replaces(requested, earlier)));
+    const fault = "forMs" in requested ? { ...requested, forMs: lifetimeMs } : requested;
+    return this.#list.add(fault, lifetimeMs, (active) => (lifetimeMs === null ? null : this.#endAfter(active, lifetimeMs)));
   }
 
   /**
-   * A node that is starting again is no longer down because of an earlier fault, so only the new one keeps it down. That does not apply to
-   * a node that runs because the earlier fault has not struck yet.
+   * A node that is starting again is no longer down because of an earlier fault, so only the new one keeps it down.
+   * That does not apply to a node that runs because the earlier fault has not struck yet.
    */
   #replaces(later: Fault<NodeId>, earlier: ActiveFault): boolean {
-    if (!takesDown(later) || !takesDown(earlier.fault)) return replaces(later, earlier.fault);
-    if (this.#aboutToStrike.has(earlier)) return false;
+    if (!takesDown(later) || !takesDown(earlier.fault) || this.#aboutToStrike.has(earlier)) return false;
     const [id = ""] = nodesOf(later);
     const node = this.#nodeOf(id);
     return nodesOf(earlier.fault).includes(id) && node?.running === true && !node.isDismissed;
   }
 
-  #list(fault: Fault<NodeId>, lifetimeMs: number | null): ActiveFault {
-    const beganAtMs = Date.now();
-    this.#last += 1;
-    const endsAtMs = lifetimeMs === null ? null : beganAtMs + lifetimeMs;
-    const active: ActiveFault = { id: this.#last, fault, beganAtMs, endsAtMs };
-    this.#active.set(active.id, active);
-    return active;
-  }
-
   /** The timer is unreferenced, so that it does not keep the process alive. */
-  #endAfter(active: ActiveFault, lifetimeMs: number): void {
-    const timer = setTimeout(() => void this.#awaited(this.#end([active])).catch(() => undefined), lifetimeMs).unref();
-    this.#timers.set(active.id, { cancel: () => clearTimeout(timer) });
+  #endAfter(active: ActiveFault, lifetimeMs: number): Timer {
+    const timer = setTimeout(() => this.endFault(active).catch(() => undefined), lifetimeMs).unref();
+    return { cancel: () => clearTimeout(timer) };
   }
 
   /** Applies the effects that the workers cannot apply themselves. */
   async #strike(active: ActiveFault): Promise<void> {
     this.#aboutToStrike.delete(active);
     const { fault } = active;
-    if (fault.type === "ofClient") return this.#settleClients();
+    if (fault.type === "ofClient") return this.#strikeClients(active, fault);
     if (isOfBroker(fault)) return this.#settleBroker();
     if (fault.type === "pause") return each(fault.nodes, () => this.#refreeze(fault.nodes));
     if (!takesDown(fault)) return;
     const { type } = fault;
     await each(nodesOf(fault), (id) => this.#restarts.falls(id, this.#takeDown(id, type)));
     // If the fault ended while the nodes were still stopping, its end found them running and did not restart them.
-    if (!this.#active.has(active.id)) await each(nodesOf(fault), (id) => this.#restarts.bringBack(id));
+    if (!this.#list.has(active)) await each(nodesOf(fault), (id) => this.#restarts.bringBack(id));
+  }
+
+  async #strikeClients(active: ActiveFault, { client, how }: Extract<Fault<NodeId>, { type: "ofClient" }>): Promise<void> {
+    if (how.type !== "pause") return this.#settleClients();
+    if (this.#list.has(active) && !this.#ending.signal.aborted) await this.#cluster.clients.pause(client, active);
   }
 
   /** The clients of a closing cluster have no faults, so that they can close at once. */
   #settleClients(): Promise<void> {
-    return this.#cluster.setClientFaults(this.#ending.signal.aborted ? [] : this.faults.map(({ fault }) => fault));
+    return this.#cluster.clients.setFaults(this.#ending.signal.aborted ? [] : this.faults);
   }
 
   async #takeDown(id: NodeId, type: TypeIn<"down">): Promise<void> {
@@ -325,7 +332,7 @@ export class FaultInjector {
   /** Sends each node its faults. Paused nodes cannot respond, so they are not awaited. */
   async #distribute(): Promise<void> {
     const { nodeIds } = this.#cluster;
-    const faults = this.faults.map(({ fault }) => fault);
+    const faults = this.#list.all.map(({ fault }) => fault);
     const paused = new Set(faults.flatMap((fault) => (fault.type === "pause" ? fault.nodes : [])));
     await allOrFirstError(
       nodeIds.map(async (id) => {
@@ -384,15 +391,13 @@ export class FaultInjector {
 
   /** The time counts from the broker's stop, so that even a restart after 0 ms closes all connections. */
   async #restartBroker(fault: Extract<Fault<NodeId>, { type: "broker" }>): Promise<void> {
-    const active = this.#list(fault, fault.downMs);
     const ended = new AbortController();
-    this.#timers.set(active.id, { cancel: () => ended.abort() });
-    this.#cluster.onBegan(active);
+    const active = this.#list.add(fault, fault.downMs, () => ({ cancel: () => ended.abort() }));
     try {
       await this.#settleBroker();
       await pause(fault.downMs, undefined, { signal: ended.signal }).catch(() => undefined);
     } finally {
-      this.#forget(active);
+      this.#list.remove([active]);
     }
     await this.#settleBroker();
   }
@@ -410,8 +415,13 @@ export class FaultInjector {
     else await broker.freeze(longestMs(pauses));
   }
 
-  #endAll(which: (fault: Fault<NodeId>) => boolean): Promise<void> {
-    return this.#end(this.faults.filter(({ fault }) => which(fault)));
+  /** Includes the hidden faults. */
+  #matching(which: FaultTest): readonly ActiveFault[] {
+    return this.#list.all.filter(({ fault }) => which(fault));
+  }
+
+  #endAll(which: FaultTest): Promise<void> {
+    return this.#end(this.#matching(which));
   }
 
   /**
@@ -419,7 +429,7 @@ export class FaultInjector {
    * so that they find a working broker and network.
    */
   async #end(ending: readonly ActiveFault[]): Promise<void> {
-    const ended = ending.filter((active) => this.#forget(active)).map(({ fault }) => fault);
+    const ended = this.#list.remove(ending).map(({ fault }) => fault);
     if (ended.length === 0) return;
     const undoing = [this.#distribute(), this.#refreeze(ended.filter(({ type }) => type === "pause").flatMap(nodesOf))];
     if (ended.some(({ type }) => type === "ofClient")) undoing.push(this.#settleClients());
@@ -436,15 +446,6 @@ export class FaultInjector {
   /** Returns null if the node has been removed. */
   #nodeOf(id: NodeId): FaultyNode | null {
     return this.#cluster.nodeIds.includes(id) ? this.#cluster.faultyNode(id) : null;
-  }
-
-  /** Returns false if the fault has already ended. */
-  #forget(active: ActiveFault): boolean {
-    this.#timers.get(active.id)?.cancel();
-    this.#timers.delete(active.id);
-    if (!this.#active.delete(active.id)) return false;
-    this.#cluster.onEnded(active);
-    return true;
   }
 }
 

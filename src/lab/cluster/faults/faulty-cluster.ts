@@ -8,13 +8,13 @@ import type { NodeHandle } from "../../../lib/node/worker/node-handle.ts";
 import { within } from "../../../lib/platform/deadline.ts";
 import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { ActiveFault } from "../../faults/active-fault.ts";
-import type { Fault } from "../../faults/fault.ts";
 import type { NodeFaults } from "../../faults/node-faults.ts";
 import { faultText } from "../../faults/write-fault.ts";
 import type { DataFolder } from "../data-folder.ts";
 import type { ClusterEvent } from "../events.ts";
 import type { CheckedOptions } from "../options.ts";
 import { notOurBroker } from "./check-fault.ts";
+import type { FaultListener } from "./fault-list.ts";
 import { flipBit } from "./flip-bit.ts";
 
 /** A node, as the target of faults. */
@@ -35,6 +35,14 @@ export interface FaultyNode {
   setFaults(faults: NodeFaults): Promise<void>;
 }
 
+/** The application's clients, as the target of faults. */
+export interface FaultyClients {
+  /** Pauses the clients of this name that are open now, until `setFaults` no longer includes `fault`. */
+  pause(name: string, fault: ActiveFault): Promise<void>;
+  /** Takes all active faults of the cluster. */
+  setFaults(faults: readonly ActiveFault[]): Promise<void>;
+}
+
 export interface FaultyBroker {
   stop(): Promise<void>;
   /** Starts the broker again on the same port. */
@@ -43,7 +51,7 @@ export interface FaultyBroker {
   thaw(): void;
 }
 
-export interface FaultyCluster {
+export interface FaultyCluster extends FaultListener {
   readonly nodeIds: readonly NodeId[];
   /** Whether the nodes sign their frames, so that corruption is detected. */
   readonly isSigned: boolean;
@@ -62,10 +70,7 @@ export interface FaultyCluster {
   hasCaughtUp(id: NodeId): Promise<boolean>;
   /** The node must be down. */
   flipBit(id: NodeId, file: "log" | "snapshot"): Promise<void>;
-  /** Gives the clients all active faults. */
-  setClientFaults(faults: readonly Fault<NodeId>[]): Promise<void>;
-  onBegan(active: ActiveFault): void;
-  onEnded(active: ActiveFault): void;
+  readonly clients: FaultyClients;
   /** Called when a node failed to restart and will not be retried automatically. */
   onStaysDown(id: NodeId, error: unknown): void;
 }
@@ -87,9 +92,9 @@ export const faultyCluster = (
   broker: Promise<{ readonly faults: FaultyBroker | null }>,
   { nats, clusterKeyFile }: Pick<CheckedOptions, "nats" | "clusterKeyFile">,
   emit: (event: ClusterEvent) => void,
-  setClientFaults: FaultyCluster["setClientFaults"],
+  clients: FaultyClients,
 ): FaultyCluster => ({
-  setClientFaults,
+  clients,
   get nodeIds() {
     return cluster.nodeIds;
   },
@@ -116,8 +121,13 @@ export const faultyCluster = (
     );
   },
   flipBit: (id, file) => flipBit(join(data.path, id), file),
-  onBegan: (active) => emit({ type: "faultBegan", statement: faultText(active.fault), active }),
-  onEnded: (active) => emit({ type: "faultEnded", statement: faultText(active.fault), active }),
+  onListed(active, hasReturned) {
+    const returned = hasReturned ? { returnedAtMs: Date.now() } : {};
+    emit({ type: "faultBegan", statement: faultText(active.fault), active, ...returned });
+  },
+  onUnlisted(active, isHidden) {
+    emit({ type: "faultEnded", statement: faultText(active.fault), active, ...(isHidden && { isHidden }) });
+  },
   onStaysDown(node, reason) {
     const error = isGraftError(reason) ? reason : new GraftError("NODE_STOPPED", String(reason), { node });
     if (error.code === "CLUSTER_STOPPED" || !cluster.nodeIds.includes(node)) return;

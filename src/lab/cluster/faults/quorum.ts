@@ -2,12 +2,16 @@
  * Decides whether a cluster still has a quorum. It does if some working node has links in both directions to enough
  * other working nodes to form a majority. A node works if it is running, not paused, connected and able to write.
  *
+ * A link counts as broken if it loses all messages of a kind that is needed to elect a leader, to keep it or to commit.
+ *
  * A fault is judged over its whole duration, and a node with a new disk counts as lost until it votes.
  */
 import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { Fault } from "../../faults/fault.ts";
 import { isOfBroker } from "../../faults/kinds-of-fault.ts";
 import { covers, isBroken, linkFaults } from "../../faults/links.ts";
+import type { MessageType } from "../../faults/message-kinds.ts";
+import type { LinkFault } from "../../faults/node-faults.ts";
 
 export interface ClusterHealth {
   readonly nodes: readonly NodeId[];
@@ -21,10 +25,30 @@ export interface QuorumShortage {
   readonly needed: number;
 }
 
+/** Without the other messages, only a lagging follower, a transfer or a read on a follower has to wait. */
+const IS_NEEDED: Readonly<Record<MessageType, boolean>> = {
+  preVoteRequest: true,
+  preVoteResponse: true,
+  voteRequest: true,
+  voteResponse: true,
+  heartbeat: true,
+  heartbeatAck: true,
+  appendEntries: true,
+  appendAck: true,
+  appendRefusal: true,
+  installSnapshot: false,
+  snapshotAck: false,
+  readIndexRequest: false,
+  readIndexResponse: false,
+  timeoutNow: false,
+};
+
+const breaksLink = (rule: LinkFault): boolean => isBroken(rule) && (rule.types?.some((type) => IS_NEEDED[type]) ?? true);
+
 export function shortageOf({ nodes, running, faults }: ClusterHealth): QuorumShortage | null {
   const needed = Math.floor(nodes.length / 2) + 1;
   const working = faults.some(isOfBroker) ? [] : running.filter((node) => !faults.some((fault) => stops(fault, node)));
-  const broken = faults.flatMap(linkFaults).filter(isBroken);
+  const broken = faults.flatMap(linkFaults).filter(breaksLink);
   const receivesFrom = (one: NodeId, other: NodeId): boolean => !broken.some((link) => covers(link, other, one));
   const groups = working.map((one) =>
     working.filter((other) => one === other || (receivesFrom(one, other) && receivesFrom(other, one))),

@@ -70,9 +70,9 @@ export class FaultRestarts {
     return returning;
   }
 
-  /** Retries all missing nodes. Rejects with one of their errors after all were tried. */
-  async tryAgain(): Promise<void> {
-    await allOrFirstError([...this.#missing].map((id) => this.bringBack(id)));
+  /** Retries those of `ids` that are missing. Rejects with one of their errors after all were tried. */
+  async tryAgain(ids: readonly NodeId[]): Promise<void> {
+    await allOrFirstError(ids.filter((id) => this.#missing.has(id)).map((id) => this.bringBack(id)));
   }
 
   isMissing(id: NodeId): void {

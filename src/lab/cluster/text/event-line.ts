@@ -79,9 +79,10 @@ function sentence(language: Language, event: Exclude<ClusterEvent, { type: "clus
 
 function faultSentence(
   translate: Translate,
-  { type, statement: fault, active }: Extract<ClusterEvent, { type: "faultBegan" | "faultEnded" }>,
+  { type, statement: fault, active, isHidden, returnedAtMs }: Extract<ClusterEvent, { type: "faultBegan" | "faultEnded" }>,
 ): string {
-  if (type === "faultEnded") return translate("line.faultEnded", { fault });
+  if (type === "faultEnded") return translate(isHidden ? "line.faultHidden" : "line.faultEnded", { fault });
+  if (returnedAtMs !== undefined) return translate("line.faultReturned", { fault });
   const statesDuration = "forMs" in active.fault || "downMs" in active.fault;
   if (active.endsAtMs === null || statesDuration) return translate("line.faultBegan", { fault });
   return translate("line.faultBeganFor", { fault, duration: formatSpan(active.endsAtMs - active.beganAtMs) });

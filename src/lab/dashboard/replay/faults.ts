@@ -1,7 +1,7 @@
 /** Works out from a scenario's statements when each fault that the ring marks begins and ends. */
 import type { Fault } from "../../faults/fault.ts";
 import { isOfNetwork, nodesOf, split } from "../../faults/kinds-of-fault.ts";
-import { replaces } from "../../faults/node-plan.ts";
+import { hides } from "../../faults/node-plan.ts";
 import { faultMark } from "../fault-mark.ts";
 import type { FaultMark } from "../protocol.ts";
 
@@ -21,17 +21,32 @@ const THAWS: readonly ScenarioFault["type"][] = ["resume", "crash", "powerLoss",
 
 function ends(statement: ScenarioFault, fault: ScenarioFault): boolean {
   if (statement.type === "heal") return isOfNetwork(fault);
-  if (split(statement).some((part) => replaces(part, fault))) return true;
   if (!nodesOf(fault).some((node) => nodesOf(statement).includes(node))) return false;
   if (statement.type === "disk") return statement.how.type === "well" && fault.type === "disk";
   return THAWS.includes(statement.type) && isFreeze(fault);
 }
 
+/** Returns the parts of `mark` before and after `cover` in time. */
+function around(mark: FaultMark, cover: FaultMark): FaultMark[] {
+  const endMs = mark.untilMs ?? Number.POSITIVE_INFINITY;
+  const coverEndMs = cover.untilMs ?? Number.POSITIVE_INFINITY;
+  const before = { ...mark, untilMs: Math.min(endMs, cover.fromMs) };
+  const after = { ...mark, fromMs: Math.max(mark.fromMs, coverEndMs) };
+  return [...(mark.fromMs < cover.fromMs ? [before] : []), ...(coverEndMs < endMs ? [after] : [])];
+}
+
 export class FaultLog {
   readonly #faults: { readonly fault: ScenarioFault; mark: FaultMark }[] = [];
 
+  /** A fault is not marked while a later one hides it, so it may have several marks. */
   get marks(): FaultMark[] {
-    return this.#faults.map(({ mark }) => mark);
+    const marks = this.#faults.flatMap(({ fault, mark }, at) => {
+      let parts = [mark];
+      for (const later of this.#faults.slice(at + 1))
+        if (hides(later.fault, fault)) parts = parts.flatMap((part) => around(part, later.mark));
+      return parts;
+    });
+    return marks.map((mark, id) => ({ ...mark, id }));
   }
 
   add(statement: ScenarioFault, atMs: number, forMs: number | null): void {

@@ -5,7 +5,7 @@
 import type { Fault } from "../../faults/fault.ts";
 import { takesDown } from "../../faults/kinds-of-fault.ts";
 import { type DiskCondition, syncDelayMs } from "../../faults/node-faults.ts";
-import { NO_FAULTS, planFor, replaces } from "../../faults/node-plan.ts";
+import { NO_FAULTS, planFor } from "../../faults/node-plan.ts";
 import { SlowLine } from "../../faults/slow-line.ts";
 import type { FaultTimers } from "../../faults/timers.ts";
 import { diskError } from "../environment/disk.ts";
@@ -39,7 +39,7 @@ export class SimulatedNodeFaults {
 
   /** `fault` must name only this node. The caller takes the node down, if the fault says so. */
   begin(fault: Fault<string>): void {
-    this.#active = [...this.#active.filter((earlier) => !replaces(fault, earlier)), fault];
+    this.#active = [...this.#active, fault];
     this.hasLostDisk ||= fault.type === "wipe";
     this.#apply();
   }
