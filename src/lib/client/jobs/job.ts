@@ -1,4 +1,7 @@
-/** What schedules and shards share: their names, the options of `run`, their end, their reports, and how they take a claim. */
+/**
+ * The code that schedules and shards share: checking names and the options of `run`, stopping, logging, and taking a
+ * claim.
+ */
 
 import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
 import type { Logger } from "../../raft/ports/log.ts";
@@ -15,12 +18,15 @@ import type { BatcherDeps } from "../kv/write-batcher.ts";
 import { ClientLog } from "../monitor/client-log.ts";
 import { errorText, WARNINGS } from "../monitor/log-text.ts";
 
-/** Tells the claims from those of 0.4.0, which have no value. */
+/** The value of every job's claim. It distinguishes these claims from those of 0.4.0 replicas, whose value is empty. */
 const CLAIM_VALUE = new TextEncoder().encode("2");
 
 export const JOB_NAME_BYTES_MAX = 200;
 const RETRY_PAUSE: Backoff = { firstMs: 1000, maxMs: 30_000 };
-/** This many failures in a row are no accident, whether of calls, of a shard's work or of the starts of a tick. */
+/**
+ * After this many failures in a row, a problem counts as lasting. This applies to calls that time out, to a shard's
+ * work, and to the starts of a tick.
+ */
 export const FAILURES_MAX = 3;
 /** A replica or a shard's work that has lasted this long is not in a crash loop. */
 export const HEALTHY_MS = 60_000;
@@ -51,7 +57,7 @@ export function checkedJobName(option: string, name: string): string {
   return name;
 }
 
-/** Returns the pause after `failures` failures in a row. Another `firstMs` scales all pauses. */
+/** Returns the pause after `failures` failures in a row. It begins at `firstMs`, and doubles up to 30 times that. */
 export const pauseMsAfter = (failures: number, firstMs = RETRY_PAUSE.firstMs): number =>
   (backoffMs(RETRY_PAUSE, Math.max(0, failures - 1)) / RETRY_PAUSE.firstMs) * firstMs;
 
@@ -84,7 +90,10 @@ export class JobTask {
     this.end();
   };
 
-  /** Waits for the stop and then for `drain`. Rejects with the first error that was given to `fail`. */
+  /**
+   * Waits until the task has stopped, and then awaits `drain`. Rejects with the first error that was passed to `fail`,
+   * if any.
+   */
   async untilDrained(drain: () => unknown): Promise<void> {
     await new Promise((resolve) => onAbort(this.stop, resolve));
     await drain();
@@ -96,13 +105,19 @@ export class JobTask {
     this.#log.write(level, { ...this.#labels, ...values }, message);
   }
 
-  /** Deletes keys, also after the stop. Resolves after the first try, and further tries follow in the background. */
+  /**
+   * Deletes keys, even after the task has stopped. Resolves after the first try. If that fails, more tries follow in
+   * the background.
+   */
   async cleanUp(...keys: string[]): Promise<void> {
     const remove = (): Promise<unknown> => this.deps.kv.transact({ write: keys.map((key) => ({ delete: key })) });
     await remove().catch(() => void this.persist(remove, this.deps.context.closed).catch(() => undefined));
   }
 
-  /** Repeats `call` through any outage, and while a limit is in the way. Rejects with the reason of `signal` after that has aborted. */
+  /**
+   * Repeats `call` through any outage, and while a limit of the cluster refuses it. `onLimit` is called at each such
+   * refusal. Once `signal` has aborted, rejects with its reason.
+   */
   async persist<T>(call: () => Promise<T>, signal: AbortSignal = this.stop, onLimit?: () => void): Promise<T> {
     const { store, clock } = this.deps.context;
     for (let refusals = 0, timeouts = 0; ; ) {
@@ -124,7 +139,7 @@ export class JobTask {
   }
 }
 
-/** One call of `run`. */
+/** One call of `Schedule.run` or `Shards.run`, with its work and its checked options. */
 export class JobRun<Given> extends JobTask {
   readonly work: (given: Given) => unknown;
   readonly drainMs: number;
@@ -158,7 +173,10 @@ export class JobRun<Given> extends JobTask {
     this.log("warn", { ...values, drainMs: this.drainMs }, message);
   }
 
-  /** Returns true if the claim has lapsed although the cluster has answered since `sinceMs`. */
+  /**
+   * Logs a warning and returns true if the claim has lapsed without an outage since `sinceMs`. The likely cause is then
+   * a blocked event loop.
+   */
   warnIfBlocked(claim: ClientClaim, sinceMs: number, values: object): boolean {
     const { context } = this.deps;
     const hasLapsed = claim.lost.aborted ? claim.loss?.values.reason === "notRenewed" : claim.remainingMs === 0;
@@ -169,7 +187,10 @@ export class JobRun<Given> extends JobTask {
     return true;
   }
 
-  /** Waits for the claim through any outage. Returns null if `signal` aborts, or with `ifAvailable` if the claim is taken. */
+  /**
+   * Waits for the claim through any outage. Returns null if `signal` aborts, or if `ifAvailable` is set and the claim
+   * is taken.
+   */
   acquire(name: string, signal: AbortSignal, ifAvailable = false): Promise<ClientClaim | null> {
     const request = { kind: LockKind.ELECTION, name, value: CLAIM_VALUE, ifAvailable };
     const acquired = this.persist(() => acquire(this.deps.context, request, signal), signal);

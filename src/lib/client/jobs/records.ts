@@ -1,9 +1,14 @@
-/** What the records of schedules and shards have in common. Anybody can write to their keys, so no reader trusts them. */
+/**
+ * Helpers for the records of both schedules and shards. Any client can write to their keys, so every reader validates
+ * them.
+ */
 
 /** All keys and claims of schedules and shards begin with this. */
 export const JOBS_PREFIX = "_graft/";
 
-/** With a slash in its name, the keys of one job would lie among those of another. */
+/**
+ * Escapes `/` and `%` in a job's name. Otherwise the keys of the job "a/b" would lie under the prefix of the job "a".
+ */
 export const escapedName = (name: string): string => name.replace(/[%/]/g, encodeURIComponent);
 
 export const isTime = (ms: unknown): boolean => typeof ms === "number" && !Number.isNaN(new Date(ms).getTime());

@@ -1,12 +1,14 @@
 /**
- * The live replicas of a group of shards, or of all schedules, and whether this one is *proven*: too old to be in a crash loop. Each new
- * process has another name, so the replicas leave marks:
+ * Detects crash loops among the replicas of a group of shards, or of all schedules. A replica is *proven* once it has
+ * run for so long that it is unlikely to be in a crash loop. A restarted process cannot be recognised by its name, so
+ * each replica writes two marker keys, its *marks*:
  *
- *   alive/ID   ephemeral, with the name of the client
- *   young/ID   has a TTL, and is deleted when the replica stops in good order or has lived for a minute
+ * - `alive/ID` is ephemeral, and holds the name of the client.
+ * - `young/ID` has a TTL, and is deleted when the replica stops cleanly or has lived for a minute.
  *
- * A young mark without a live one shows an early death. The age at which a new replica is proven doubles with each of them, and so
- * soon exceeds the life of a replica that keeps dying. No safety rule rests on the marks.
+ * A `young/` key without its `alive/` key shows an *early death*: a replica has died within its first minute. Each
+ * early death doubles the time that a new replica needs to become proven, so that time soon exceeds the life of a
+ * replica that keeps dying. No safety rule depends on the marks.
  */
 import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
 import { abortablePause, onAbort } from "../calls/signals.ts";
@@ -14,7 +16,7 @@ import { textsUnder } from "../kv/texts.ts";
 import { HEALTHY_MS, type JobTask } from "./job.ts";
 import { JOBS_PREFIX } from "./records.ts";
 
-/** For how long an early death counts. */
+/** The TTL of a `young/` key, and so the time for which an early death is remembered. */
 const REMEMBERED_MS = 300_000;
 const PROVEN_MS = 1000;
 const PROVEN_AFTER_DEATHS: Backoff = { firstMs: 5000, maxMs: 40_000 };
@@ -35,7 +37,10 @@ export class ReplicaRoster {
     this.#prefix = marksOf(jobPrefix);
   }
 
-  /** Leaves the marks of this replica until it stops. Returns the number of early deaths that it has found. */
+  /**
+   * Writes this replica's marks, which are deleted when it stops. Returns the number of early deaths among the existing
+   * marks.
+   */
   async join(): Promise<number> {
     const { deps, stop } = this.task;
     const { context, kv, clientName } = deps;
@@ -61,7 +66,7 @@ export class ReplicaRoster {
   beginProof(deaths: number): void {
     const probationMs = deaths === 0 ? PROVEN_MS : backoffMs(PROVEN_AFTER_DEATHS, deaths - 1);
     const message = "replicas have died soon after their start, so this one at first takes no work from older ones";
-    // A single death is no crash loop.
+    // Warn only from the second death on, because a single death is not a crash loop.
     if (deaths > 0) this.task.log(deaths > 1 ? "warn" : "info", { deaths, probationMs }, message);
     this.isProven = false;
     void abortablePause(this.task.deps.context.clock, probationMs, this.task.stop).then(() => {
@@ -70,7 +75,7 @@ export class ReplicaRoster {
     });
   }
 
-  /** Whether a replica that is gone has left its young mark behind. */
+  /** Whether the departed replica `id` died within its first minute, which its remaining `young/` key shows. */
   async hasDiedYoung(id: string): Promise<boolean> {
     return (await this.task.deps.kv.get(this.#keyOf("young", id), { signal: this.task.stop })) !== null;
   }

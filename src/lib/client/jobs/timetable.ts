@@ -20,7 +20,7 @@ export interface ScheduleTimes {
 
 export interface Timetable {
   readonly times: ScheduleTimes;
-  /** What the author of the times may have meant in another way, in English. */
+  /** Warnings, in English, about an expression or a zone that is valid but probably a mistake. */
   readonly warnings: readonly string[];
   /** Returns the first tick after `ms`. */
   after(ms: number): number;
@@ -73,7 +73,7 @@ function cronTimetable(cron: string, givenZone: string | undefined): Timetable {
     warnings: [...warnings, ...ofZone],
     after: (ms) => tickAfter(rule, ms),
     latest: (ms) => tickBefore(rule, tickAfter(rule, ms)),
-    // A damaged record may name a time long before 1970.
+    // `fromMs` is raised to 0, because a damaged record may hold a time long before 1970.
     count: (fromMs, untilMs) =>
       tickAfter(rule, Math.max(fromMs, 0)) > untilMs ? 0 : countTicks(rule, Math.max(fromMs, 0), untilMs),
   };

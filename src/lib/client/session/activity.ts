@@ -1,4 +1,7 @@
-/** What the sessions of one connection report about their requests, for the client's `state` and `stats()`. */
+/**
+ * The statistics and the connection state that all sessions of one connection share. The client's `state` and `stats()`
+ * read them.
+ */
 
 import type { ErrorCode } from "../../errors.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
@@ -10,7 +13,7 @@ export class SessionActivity {
   readonly reachability: Reachability;
   readonly timing = new ClusterTiming();
   readonly route = new ReplyRoute();
-  /** The attempts that repeated a request, by the code with which the previous attempt had failed. */
+  /** The number of retries, by the error code with which the previous attempt had failed. */
   readonly retries: Partial<Record<ErrorCode, number>> = {};
   /** The memory of the calls that have not settled, as `QueueBudget` counts it. */
   queuedBytes = 0;

@@ -22,7 +22,9 @@ export interface QueryOptions extends CallOptions {
   readonly consistency?: Consistency;
 }
 
-/** Returns the signal of options whose names have been checked. As in `fetch`, null means none. */
+/**
+ * Returns the `signal` of `options`, whose names the caller has already checked. As in `fetch`, null means no signal.
+ */
 export const signalIn = (options: CallOptions | undefined): AbortSignal | undefined =>
   checkedSignal(options?.signal ?? undefined);
 

@@ -41,7 +41,10 @@ export interface Failure {
   readonly inDoubt: boolean;
   /** Another attempt cannot succeed. */
   readonly final: boolean;
-  /** The attempt went to a dead subscriber. Waiting does not improve the next one, so the backoff does not grow. */
+  /**
+   * True if the attempt went to a dead subscriber. Waiting would not help the next attempt, so the backoff does not
+   * grow.
+   */
   readonly isLost?: boolean;
   /** For FEATURE_NOT_ENABLED: the nodes that lack the feature. */
   readonly nodes?: string;
@@ -75,11 +78,14 @@ export interface RetryOptions {
 const ATTEMPT_TIMEOUT: Backoff = { firstMs: 1_000, maxMs: 4_000 };
 const RETRY_PAUSE: Backoff = { firstMs: 20, maxMs: 500 };
 
-/** `delayMs` is how long such requests have recently taken, and `holdMs` how long the leader may hold this one. */
+/**
+ * Returns the timeout of the next attempt. `delayMs` is how long such requests have recently taken, and `holdMs` is how
+ * long the leader may hold this one.
+ */
 export const attemptTimeoutMs = ({ count, deadlineMs }: Attempts, nowMs: number, delayMs = 0, holdMs = 0): number =>
   Math.min(deadlineMs - nowMs, holdMs + 2 * delayMs + backoffMs(ATTEMPT_TIMEOUT, count));
 
-/** Returns the outcome of an attempt, and notes what it shows about the cluster. */
+/** Converts a reply to an outcome or a failure, and tells `Reachability` whether a leader has answered. */
 export function classify(deps: AttemptDeps, reply: Reply, attempt: SentAttempt): Outcome | Failure {
   const answer = answerIn(deps, reply);
   const reachability = deps.activity?.reachability;
@@ -139,8 +145,9 @@ export async function repeat(
 }
 
 /**
- * Waits for a random time between half and all of the backoff. The deadline or a new leader ends the wait early. There is no wait if
- * a leader has announced itself since the failed attempt began, when the count of announcements was `announcements`.
+ * Waits for a random time between half and all of the backoff. The deadline or a new leader ends the wait early.
+ * `announcements` is the count of leader announcements when the failed attempt began. If another has arrived since
+ * then, there is no wait.
  */
 export async function backOff(
   deps: AttemptDeps,
@@ -174,7 +181,10 @@ export const NOT_SENT = failing("TIMED_OUT", "the time was up before it could be
 const GARBLED = failing("TIMED_OUT", "the answer was not understood", true);
 
 const NO_RESPONDERS = failing("NO_LEADER", "nobody leads the cluster", false);
-/** A leader that does not subscribe to the subjects of namespaces looks like no leader. */
+/**
+ * The "no responders" failure in a namespace. The client cannot tell whether there is no leader, or a leader that does
+ * not subscribe to the namespace's subjects.
+ */
 const unserved = (namespace: string): Failure =>
   failing(
     "NO_LEADER",
@@ -182,13 +192,13 @@ const unserved = (namespace: string): Failure =>
     false,
   );
 export const NO_ANSWER = failing("TIMED_OUT", "no answer in time", true);
-/** The new leader already listens, so the retry does not wait. */
+/** A new leader has announced that it listens, so the retry needs no backoff. */
 const LEADER_CHANGED = failing("TIMED_OUT", "the leader changed before it answered", true);
 
-/** The command is sent again as soon as those before it are done. */
+/** The command arrived before an earlier one of its session. It is sent again as soon as the earlier ones are done. */
 export const OUT_OF_ORDER = failing("TIMED_OUT", "an earlier command was not done in time", false);
 
-/** An older node refuses a kind of request that it does not know with this word in its message. */
+/** The end of the message with which an older node refuses a kind of request that it does not know. */
 const UNKNOWN_KIND = "(unknownBody)";
 
 function leaderTooOld(leader: string | null | undefined): Failure {
@@ -242,7 +252,10 @@ function refusal(response: Extract<ClientResponse, { type: "error" }>): Failure 
   }
 }
 
-/** A failure that is not final ends a call only when its time is over. The error then names the cluster, whose name may be wrong. */
+/**
+ * Returns the error for a call's last failure. If the failure is not final, the call has run out of time. The error
+ * then names the cluster, because a wrong name is a possible cause.
+ */
 export function errorOf(
   { transport: { cluster, namespace } }: AttemptDeps,
   failure: Failure,

@@ -1,18 +1,24 @@
 /**
- * The window of a client's commands or of its reads. Renewals of the client's lease share the line, and wait behind what is in flight.
+ * The flow window (`platform/flow-window.ts`) of a client's commands or of its reads. It keeps little data in flight,
+ * because the renewals of the client's lease share the connection and wait behind that data.
  *
- * Slow answers alone do not say whether the time is spent on a line or on a disk, so the window also pings the leader:
- * - A ping in front of a large message gives the delay that an empty one would have. The leader's part of that delay lags
- *   behind a change, so the ping is repeated while that may hold the client back.
- * - A ping beside very slow answers shows a queue on the line. A probe drains only this client's data, so clients that share a line
- *   would otherwise take each other's queue for the base delay, and lengthen it with every probe.
+ * Slow answers alone do not show whether the time is spent in the network or on a disk, so the window also pings the
+ * leader:
+ * - A ping just before a large message measures the delay that an empty message would have. The ping's answer adds the
+ *   leader's estimate of a commit. That estimate lags behind changes, so the ping is repeated while an outdated one may
+ *   hold the client back.
+ * - A ping during very slow answers detects a queue in the network. The window's own probe drains only this client's
+ *   data. Clients that share a link would therefore mistake each other's queue for the base delay, and lengthen that
+ *   queue with every probe.
  */
 import { BATCHED_PATH, type Flight, FlowWindow } from "../../platform/flow-window.ts";
 import type { AttemptDeps } from "./attempts.ts";
 
 const WINDOW = { ...BATCHED_PATH, targetMs: 40, bytesMin: 8 * 1024, bytesMax: 4 * 1024 * 1024 };
 
-/** A ping that takes longer than this has waited in a queue. The window then covers at most twice this time. */
+/**
+ * A ping that takes longer than this has waited in a queue. The window is then capped at the data of twice this time.
+ */
 const LINE_DELAY_MS_MAX = 350;
 const PING_INTERVAL_MS = 400;
 
@@ -48,7 +54,7 @@ export class ClientWindow extends FlowWindow {
     this.#commitMs = commitMs;
     if (path === "empty") this.#roundTripMs = tookMs;
     this.estimateChanged();
-    // A queue that the cap has shortened would return without it, so only slow commits lift the cap.
+    // A fast ping does not lift the cap, because the queue would return without it. Only slow commits lift it.
     if (tookMs > LINE_DELAY_MS_MAX) this.allowedMsMax = 2 * LINE_DELAY_MS_MAX;
     else if (WINDOW.gain * commitMs > this.allowedMsMax) this.allowedMsMax = Number.POSITIVE_INFINITY;
   }

@@ -4,19 +4,24 @@
  */
 import { DEFAULT_TIMING, WAIT_MS_MAX } from "../../raft/core/types.ts";
 
-/** Returns what a time that outlasts a failover with the default timeouts must become with others. It never shrinks. */
+/**
+ * Scales `ms`, a time that outlasts a failover with the default election timeout, to another timeout. The result is at
+ * least `ms`.
+ */
 export const scaledToTimeout = (ms: number, electionTimeoutMaxMs: number): number =>
   Math.max(ms, Math.ceil((ms * electionTimeoutMaxMs) / DEFAULT_TIMING.electionTimeoutMaxMs));
 
 export class ClusterTiming {
   #electionTimeoutMaxMs = 0;
 
-  /** 0 until a leader has stated it. Nodes of version 0.4 or older never do. */
+  /**
+   * The cluster's longest election timeout, or 0 until a leader has stated it. Nodes of version 0.4 or older never do.
+   */
   get electionTimeoutMaxMs(): number {
     return this.#electionTimeoutMaxMs;
   }
 
-  /** Ignores a value that no node can have. */
+  /** Stores the timeout that a leader has stated, unless it is outside the range that a node allows. */
   note(ms: number | undefined): void {
     if (ms !== undefined && ms > 0 && ms <= WAIT_MS_MAX) this.#electionTimeoutMaxMs = ms;
   }

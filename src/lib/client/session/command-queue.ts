@@ -1,14 +1,19 @@
 /**
- * The unsettled commands of a session, in the order in which they are to be executed. That is the order of the calls, except that
- * a release passes unsent requests for claims. Otherwise a lock would stay unused until a long batch of requests had been sent.
+ * The unsettled commands of a session, in the order in which they are to be executed. That is the order of the calls,
+ * with one exception: the release of a claim passes unsent requests for other claims. Otherwise a lock would stay
+ * unused until a long batch of requests had been sent.
  *
- * Invariant: a release passes no command that has ever been sent, no write, and no request that shares a key with it.
+ * Invariant: a release never passes a command that has been sent, a write, or a request that shares an order key with
+ * the release.
  */
 import type { ClientProposal, OrderKey } from "../../wire/proposal.ts";
 
 export interface Queued<T> {
   readonly proposal: ClientProposal;
-  /** Never decreases along the queue. */
+  /**
+   * Compares the places of commands. It never decreases from the front of the queue to the back, but neighbours may
+   * share a value.
+   */
   position: number;
   previous: T | null;
   next: T | null;
@@ -34,14 +39,16 @@ export class CommandQueue<T extends Queued<T>> {
     else for (const key of order.keys) this.#latestRequests.set(key, command);
   }
 
-  /** Commands must be sent in the order of the queue. */
+  /**
+   * Notes that `command` has been sent, so that no release passes it. Commands must be sent in the order of the queue.
+   */
   noteSent(command: T): void {
     if (command.previous === this.#barrier) this.#barrier = command;
   }
 
   /**
-   * A command that leaves is unlinked. Otherwise one dead command in V8's old generation would keep all later ones and their bytes
-   * alive until the next full garbage collection.
+   * Removes `command`, and clears its own links. Otherwise one dead command in V8's old generation would keep all later
+   * commands and their bytes alive until the next full garbage collection.
    */
   remove(command: T): void {
     if (this.#barrier === command) this.#barrier = command.previous;
@@ -60,7 +67,8 @@ export class CommandQueue<T extends Queued<T>> {
     }
     release.position = previous?.position ?? 0;
     this.#insertAfter(previous, release);
-    // A release that stays behind an unsent request must not keep other releases there.
+    // Move the barrier only if the release is directly behind it. If the release waits behind an unsent request, later
+    // releases may still pass both.
     if (previous === this.#barrier) this.#barrier = release;
   }
 

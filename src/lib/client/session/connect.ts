@@ -67,9 +67,9 @@ export interface ClientConnection<Client> {
 }
 
 export interface ClientDeps extends Pick<ClientConnectionOptions, "cluster" | "callTimeoutMs" | "concurrency"> {
-  /** The default is `default`. */
+  /** The client's namespace. If it is absent, the namespace `default` is used. */
   readonly namespace?: string;
-  /** Replies arrive one token below this subject. The default is a new inbox. */
+  /** The prefix of the reply subjects, each of which adds one token. The default is a new inbox. */
   readonly inbox?: string;
   /** The link is closed together with the client. */
   readonly link: NatsLink;

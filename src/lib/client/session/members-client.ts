@@ -143,7 +143,10 @@ export class MembersClient {
     }
   }
 
-  /** While a change goes unanswered, asks whether the leader is draining, and extends the call's deadline once if it is. */
+  /**
+   * Waits for the answer to one attempt. While a change is unanswered, it polls whether the leader is draining, and if
+   * so extends the call's deadline once.
+   */
   async #answerTo(request: MembersRequest, call: Call, inbox: string): Promise<Done | "retry" | "late"> {
     const next = call.next();
     if (request.type === "list") return within(next, Math.min(call.leftMs, LIST_WAIT_MS));
@@ -172,11 +175,11 @@ export class MembersClient {
  * then refers to this same change.
  */
 class Call {
-  /** The request was sent again although a leader may be executing an earlier attempt. */
+  /** True if the request was sent again although a leader may be executing an earlier attempt. */
   isInDoubt = false;
-  /** The request is a change, and a node may have received it. */
+  /** True if the request is a change, and a node may have received it. */
   mayBeDone = false;
-  /** The deadline was moved because of a drain. */
+  /** True once the deadline has been extended because the leader is draining. */
   isExtended = false;
   #endsAtMs: number;
   #retry: () => void = () => undefined;
@@ -218,7 +221,10 @@ class Call {
     else this.fail(membersErrorOf(answer));
   }
 
-  /** Another node may be the leader and may still answer, but the wait for that answer is over. */
+  /**
+   * Retries after a NOT_LEADER answer, when the wait for the real leader is over. That leader may still have received
+   * the first attempt.
+   */
   #retryInDoubt(): void {
     this.isInDoubt = true;
     this.#retry();

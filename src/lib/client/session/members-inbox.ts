@@ -1,6 +1,7 @@
 /**
- * Chooses where the replies about members arrive. Clients of `default` can read all of `_INBOX.>`, so the operator's inbox is preferred.
- * The permissions of version 0.1 do not have that inbox. A change is never sent twice, so a harmless request tries the inbox first.
+ * Chooses the inbox for the replies to requests about members. The operator's inbox is preferred, because clients of
+ * the namespace `default` can read all of `_INBOX.>`. But NATS permissions that were written for version 0.1 do not
+ * allow that inbox. A change of members is never sent twice, so a harmless status request tests the inbox first.
  */
 import { operatorInbox, operatorRequest } from "../../nats/subjects.ts";
 import { within } from "../../platform/deadline.ts";
@@ -25,7 +26,10 @@ export class MembersInbox {
     });
   }
 
-  /** Returns a function that makes the inboxes of one call. Nodes that are silent for `waitMs` are no reason to use `_INBOX`. */
+  /**
+   * Returns a function that creates the inboxes of one call. If the test gets no answer within `waitMs`, the operator's
+   * inbox is still used, because silence does not show that it is forbidden.
+   */
   async choose(waitMs: number): Promise<() => string> {
     const ofLink = (): string => this.#link.newInbox();
     const ofOperator = (): string => operatorInbox(this.#cluster, ofLink());

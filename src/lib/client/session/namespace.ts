@@ -1,4 +1,4 @@
-/** What a client does differently in a namespace other than `default`. */
+/** The checks, inboxes and errors of a client whose namespace is not `default`. */
 import { type GraftError, invalidOption } from "../../errors.ts";
 import { isNamespaceInbox, namespaceInboxes } from "../../nats/subjects.ts";
 import type { NatsLink } from "../../raft/ports/nats-link.ts";
@@ -31,7 +31,10 @@ export function newInboxIn(link: NatsLink, cluster: string, namespace: string): 
 export const machineUnavailable = (namespace: string): GraftError =>
   invalidOption("namespace", namespace, "default, because only that namespace reaches the state machine");
 
-/** A node answers a namespace only on its own inboxes, and NATS hides the inbox of a request from another account. */
+/**
+ * The error for a client that reaches the cluster through an import from another NATS account. A node answers a
+ * namespace only on that namespace's inboxes, and NATS hides the real inbox of a request that crosses accounts.
+ */
 export const namespaceImported = (namespace: string): GraftError =>
   invalidOption(
     "namespace",

@@ -42,10 +42,16 @@ import { ClientWindow } from "./client-window.ts";
 import { CommandQueue, type Queued } from "./command-queue.ts";
 import { nextExpectedBytes, QueueBudget, REQUEST_OVERHEAD_BYTES } from "./send-limits.ts";
 
-/** On a line that takes longer than this, a second large command would keep a renewal waiting too long. */
+/**
+ * A second command may exceed the window only while answers take less than this. On a slower connection, two large
+ * commands would delay a renewal too long.
+ */
 const SECOND_COMMAND_DELAY_MS_MAX = 500;
 
-/** A loop that makes calls for this long without yielding is a burst. It is looked for once in `BURST_CHECK_CALLS` calls. */
+/**
+ * A *burst* is code that makes calls for this long without yielding to the event loop. The clock is checked for a burst
+ * only once in `BURST_CHECK_CALLS` calls.
+ */
 const BURST_MS_MIN = 250;
 const BURST_CHECK_CALLS = 1024;
 
@@ -61,15 +67,18 @@ interface Call extends Attempts, Queued<Call> {
   stopListening: (() => void) | null;
   readonly resolve: (outcome: Outcome) => void;
   readonly reject: (error: unknown) => void;
-  /** 0 until the command is sent in the current session. */
+  /** The command's sequence number, or 0 until it is sent in the current session. */
   sequence: number;
-  /** A copy of the command may have been executed. */
+  /** True if a copy of the command may have been executed. */
   inDoubt: boolean;
   /** Why the last attempt failed. */
   failure: Failure;
   /** The count of leader announcements when the last attempt was sent. */
   announcements: number;
-  /** The command's place in the window. It outlasts an unanswered attempt, so a slow commit is measured from the first copy. */
+  /**
+   * The command's entry in the window. It is kept after an attempt that got no answer, so that a slow commit is
+   * measured from the first copy.
+   */
   flight: Flight | null;
   isInFlight: boolean;
   isSettled: boolean;
@@ -102,11 +111,17 @@ export class Pipeline {
   readonly #queue = new CommandQueue<Call>();
   #expectedResultBytes = 0;
   #calls = 0;
-  /** When the code that is now making calls was first seen. Null once it has yielded. */
+  /** When `#checkForBurst` first saw the code that is now making calls. It is null again once that code has yielded. */
   #burstSinceMs: number | null = null;
-  /** When the cluster last answered a command with a result or the oldest one as invalid, or a burst last kept it from doing so. */
+  /**
+   * The time from which the time limits of waiting calls count. It advances when a command gets a result, when the
+   * oldest command is refused as invalid, and during a burst, in which no answer can be read.
+   */
   #answeredAtMs: number;
-  /** Why a command last failed by itself. The commands that the cluster turned back behind it count as retries for that reason. */
+  /**
+   * The code of the latest failure other than OUT_OF_ORDER. Commands that were refused only for coming after the failed
+   * one count as retries with this code.
+   */
   #setbackCode: ErrorCode = OUT_OF_ORDER.code;
   #session: Session | null = null;
   #round: Round | null = null;
@@ -149,7 +164,8 @@ export class Pipeline {
       };
       if (signal !== undefined) call.stopListening = onAbort(signal, () => this.#abort(call, signal));
       this.#queue.add(call);
-      // Calls time out from the front of the queue, so a release must not outlast those that it has passed.
+      // A release that has passed other calls takes the deadline of the next one. Calls time out from the front of the
+      // queue, so deadlines must not decrease along it.
       if (call.next !== null) call.deadlineMs = call.next.deadlineMs;
       if (!this.#isRunning) return void this.#run();
       if (this.#round === null) return;
@@ -163,7 +179,10 @@ export class Pipeline {
     if (!call.isInFlight) this.#settle(call);
   }
 
-  /** No answer can be read during a burst, so its first calls would otherwise use up their time before its last ones are made. */
+  /**
+   * Restarts the time limits during a burst. No answer can be read until the burst ends, so its first calls would
+   * otherwise time out before its last ones are made.
+   */
   #checkForBurst(): void {
     const nowMs = this.#deps.clock.nowMs();
     if (this.#burstSinceMs === null) {
@@ -185,13 +204,19 @@ export class Pipeline {
     this.#setbackCode = OUT_OF_ORDER.code;
   }
 
-  /** Brings the call's deadline up to date. Deadlines never decrease from one call to the next. */
+  /**
+   * Extends the call's deadline to a full time limit after `#answeredAtMs`, and returns whether it has passed.
+   * Deadlines still never decrease along the queue.
+   */
   #isOverdue(call: Call): boolean {
     call.deadlineMs = Math.max(call.deadlineMs, this.#answeredAtMs + this.#options.timeoutMs());
     return this.#deps.clock.nowMs() >= call.deadlineMs;
   }
 
-  /** Makes the request that must precede `call`. If that fails, the call fails. */
+  /**
+   * Makes the request that must precede `call`: it registers a session, or checks that the cluster has the built-in
+   * store. If that request fails, the call fails.
+   */
   async #prepare(call: Call): Promise<void> {
     const { deadlineMs } = call;
     try {
@@ -203,7 +228,7 @@ export class Pipeline {
     }
   }
 
-  /** A registration with an unknown outcome is harmless. It is repeated, and the unused session expires. */
+  /** Opens a session. A registration whose outcome is unknown is simply repeated, because an unused session expires. */
   async #register({ deadlineMs, signal }: Call): Promise<Session> {
     const request = this.#deps.codec.encodeRequest({ type: "register" });
     const { index } = await retry(this.#deps, request, { subject: "propose", deadlineMs, signal });
@@ -251,13 +276,19 @@ export class Pipeline {
     return sequence - (oldest?.sequence ?? 0) < commandsMax && (call.flight !== null || this.#hasRoom(inFlight));
   }
 
-  /** A large command fills the window alone. Without a second one on its way, the leader's line would idle between the two. */
+  /**
+   * Whether another command may be sent. A second command may exceed the window, because one large command fills the
+   * window alone, and the leader's connection would then be idle between two commands.
+   */
   #hasRoom(inFlight: number): boolean {
     const window = this.#window;
     return window.admits() || (inFlight < 2 && !window.isProbing && window.delayMs < SECOND_COMMAND_DELAY_MS_MAX);
   }
 
-  /** The answer to an earlier command restarts the timeout of an attempt, as an acknowledgement does in TCP (RFC 6298, 5.3). */
+  /**
+   * Returns the new time at which an attempt times out. The answer to an earlier command restarts the timeout, as an
+   * acknowledgement does in TCP (RFC 6298, 5.3).
+   */
   #postponedToMs(call: Call, session: Session): number {
     if (session.answeredSequence >= call.sequence || this.#isOverdue(call)) return Number.NEGATIVE_INFINITY;
     return this.#answeredAtMs + attemptTimeoutMs(call, this.#answeredAtMs, this.#window.delayMs);
@@ -268,7 +299,7 @@ export class Pipeline {
     const { session } = round;
     call.sequence ||= ++session.lastSequence;
     this.#queue.noteSent(call);
-    const isOldForm = this.#fallback.usesOldForm(call); // Only the oldest call is sent in that form, because it is its own floor.
+    const isOldForm = this.#fallback.usesOldForm(call); // It has no floor, so it suits only the oldest call.
     const pipelining = { floor: this.#queue.first?.sequence ?? call.sequence, target: call.target };
     const bytes = call.proposal.inSession(session.clientId, call.sequence, isOldForm ? undefined : pipelining);
     if (call.announcements !== transport.leaderAnnouncements) this.#abandonFlight(call);
@@ -314,7 +345,8 @@ export class Pipeline {
     call.failure = failure;
     call.inDoubt ||= failure.inDoubt;
     if (failure !== OUT_OF_ORDER) this.#setbackCode = failure.code;
-    // The commands behind a refused one need another round, so many refusals in a row would use up their time.
+    // A refusal of the oldest command counts as progress. The commands behind it need another round, so many refusals
+    // in a row would otherwise use up their time.
     if (failure.code === "INVALID_REQUEST" && call === this.#queue.first) this.#answeredAtMs = this.#deps.clock.nowMs();
     if (failure.code === "SESSION_EXPIRED") round.session.expiry = failure;
     else if (failure.final) {
@@ -327,7 +359,10 @@ export class Pipeline {
     this.#settle(call).reject(errorOf(this.#deps, failure, call.inDoubt));
   }
 
-  /** `error` says that no further copy of the command was sent. */
+  /**
+   * Rejects a call with `error`, which was thrown before another copy was sent. If an earlier copy may have been
+   * executed, the call rejects with UNCERTAIN instead.
+   */
   #reject(call: Call, error: unknown): undefined {
     this.#settle(call).reject(call.inDoubt ? uncertain(reasonOf(error)) : error);
   }

@@ -1,22 +1,26 @@
 /**
  * Concludes from the outcomes of a client's attempts whether the cluster can be reached.
  *
- * It sends nothing and has no timer. A client that makes no requests therefore keeps its last conclusion, and a lease or a watch
- * keeps it current.
+ * It sends nothing and has no timer. An idle client therefore keeps its last conclusion. The requests of a lease or a
+ * watch keep the conclusion up to date.
  *
- * One failed attempt proves little, because every leader change causes some. The cluster counts as having no leader when attempts
- * have failed for `GRACE_MS`, when a call has used up its time on them, or when the client's lease has lapsed for want of an answer.
+ * One failed attempt proves little, because every leader change makes some fail. The cluster counts as having no leader
+ * when attempts have failed for `GRACE_MS`, when a call has timed out on such attempts, or when the client's lease has
+ * lapsed because its renewals got no answer.
  */
 import { GraftError } from "../../errors.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { NatsLink } from "../../raft/ports/nats-link.ts";
 
-/** An election takes about a second. A watch learns of a frozen cluster after 8 s, with its second failed attempt. */
+/**
+ * How long attempts must fail before the cluster counts as having no leader. It outlasts an election, which takes about
+ * a second. A watch thus notices a frozen cluster at its second failed attempt, after 8 s.
+ */
 const GRACE_MS = 2500;
 
 /**
- * A node announces itself only with the consent of a majority, so the grace period begins again. The limit is for a cluster that
- * elects one leader after another, and answers nothing.
+ * How often the announcement of a new leader may restart the grace period. An announcement is a sign of life, because
+ * it needs the votes of a majority. The limit is for a cluster that elects one leader after another and never answers.
  */
 const GRACE_RESTARTS_MAX = 4;
 
@@ -25,7 +29,7 @@ export interface SentAttempt {
   readonly sentAtMs: number;
   /** How long the leader may hold the request. */
   readonly holdMs: number;
-  /** The leader asks a majority just before it answers, as it does for a command or a renewal. */
+  /** True if the leader needs a majority just before it answers, as it does for a command or a renewal. */
   readonly needsMajority: boolean;
 }
 
@@ -46,7 +50,10 @@ export class Reachability {
   #leaderProblem: GraftError | null = null;
   #silence: Silence | null = null;
   #answeredAtMs = Number.NEGATIVE_INFINITY;
-  /** A leader without a majority still answers some reads until it steps down, so those do not undo the lapse of a lease. */
+  /**
+   * True from the lapse of a lease until an answer that needed a majority. Other answers do not clear the problem,
+   * because a leader that has lost its majority still answers some reads until it steps down.
+   */
   #awaitsMajority = false;
 
   constructor(cluster: string, clock: Clock) {
@@ -78,7 +85,7 @@ export class Reachability {
     this.onChange();
   }
 
-  /** A leader has served a request, or has refused it for a reason of its own. */
+  /** Notes that a leader has answered a request, with a result or with a refusal that only a leader gives. */
   answered(needsMajority: boolean): void {
     this.#answeredAtMs = this.#clock.nowMs();
     this.#silence = null;
@@ -88,7 +95,7 @@ export class Reachability {
     this.onChange();
   }
 
-  /** No leader has answered an attempt. `announcements` counts the nodes that have announced themselves so far. */
+  /** Notes that no leader has answered an attempt. `announcements` is the number of leader announcements so far. */
   failed({ sentAtMs, holdMs }: SentAttempt, reason: string, announcements: number): void {
     const nowMs = this.#clock.nowMs();
     const dueAtMs = Math.min(nowMs, sentAtMs + holdMs);
@@ -101,18 +108,21 @@ export class Reachability {
     if (this.#leaderProblem !== null || nowMs - silence.sinceMs >= GRACE_MS) this.#lackLeader(reason);
   }
 
-  /** A call has failed because its time was over. */
+  /** Notes that a call has timed out. If attempts have been failing, the cluster then counts as having no leader. */
   timedOut(): void {
     if (this.#silence !== null) this.#lackLeader(this.#silence.reason);
   }
 
-  /** The caller has waited since `sinceMs` for as long as it can, whatever becomes of the attempts that are under way. */
+  /**
+   * Notes that a caller has waited since `sinceMs` and gives up. Unless an answer has arrived since then, the cluster
+   * counts as having no leader, even if attempts are still in flight.
+   */
   unansweredSince(sinceMs: number): void {
     if (this.#linkProblem !== null || this.#answeredAtMs > sinceMs) return;
     this.#lackLeader(this.#silence?.reason ?? "no answer in time");
   }
 
-  /** The client's lease has lapsed although it was renewed in time. */
+  /** Notes that the client's lease has lapsed although its renewals were sent in time. */
   leaseLapsed(): void {
     if (this.#linkProblem !== null) return;
     this.#awaitsMajority = true;

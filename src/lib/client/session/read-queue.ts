@@ -1,9 +1,10 @@
 /**
- * Sends a client's reads, as many at a time as the line can bring the results of. The other reads wait here, in the order of the
- * calls, so that results never pile up in front of the answer to a renewal.
+ * Limits a client's reads in flight, so that their results fit the connection's bandwidth. The other reads wait here,
+ * in the order of the calls, so that results never pile up in front of the answer to a renewal.
  *
- * The size of a result is not known in advance. Each read reserves the size of recent results in the window, and names the largest
- * result that it accepts. For a larger one the leader sends only the size, and the read is sent again when there is room for that.
+ * The size of a result is not known in advance. Each read reserves the size of recent results in the window, and states
+ * the largest result that it accepts. If the result is larger, the leader sends only its size, and the read is sent
+ * again when the window has room.
  *
  * A read's time limit counts from its call, or from the last answer that arrived while it waited here.
  */
@@ -14,10 +15,10 @@ import { type AttemptDeps, abortError, errorOf, type Failure, NOT_SENT, type Out
 import { ClientWindow } from "./client-window.ts";
 import { nextExpectedBytes, QueueBudget, REQUEST_OVERHEAD_BYTES } from "./send-limits.ts";
 
-/** Half of what a leader lets one client have waiting. */
+/** The most reads in flight. This is half of the waiting reads that a leader allows one client. */
 const READS_IN_FLIGHT_MAX = 1024;
 
-/** A result of this size is always accepted, because a refusal would save little. */
+/** Every read accepts a result up to this size, because a refusal would save few bytes. */
 const ACCEPTED_BYTES_MIN = 512;
 
 export type ReadRequest = Extract<ClientRequest, { type: "read" }>;
@@ -39,12 +40,18 @@ export class ReadQueue {
   readonly #window: ClientWindow;
   readonly #budget: QueueBudget;
   readonly #unsent = new Fifo<Read>();
-  /** The reads whose results were too large. They are older than the unsent ones. */
+  /**
+   * The reads that must be sent again because their results were too large. They are older than `#unsent`, so they go
+   * first.
+   */
   readonly #deferred = new Fifo<Read>();
   #inFlight = 0;
   #expectedBytes = 0;
   #answeredAtMs = Number.NEGATIVE_INFINITY;
-  /** Why the last read failed, unless one has been answered since. The reads behind it time out for the same reason. */
+  /**
+   * Why the last read failed, unless one has been answered since. Reads that time out in the queue report this failure
+   * too.
+   */
   #failure: Failure = NOT_SENT;
 
   constructor(deps: AttemptDeps) {
@@ -53,7 +60,10 @@ export class ReadQueue {
     this.#budget = new QueueBudget(deps.activity);
   }
 
-  /** The bytes of the query must not change afterwards. An aborted read rejects at once, and leaves the queue unsent in its turn. */
+  /**
+   * Queues a read. The bytes of its query must not change afterwards. If `signal` aborts, the read rejects at once, and
+   * is dropped unsent when it reaches the front of the queue.
+   */
   read(request: ReadRequest, timeoutMs: number, signal?: AbortSignal): Promise<Outcome> {
     return new Promise((resolve, reject) => {
       if (signal?.aborted) return reject(signal.reason);
@@ -88,7 +98,7 @@ export class ReadQueue {
       const options = { subject: "read", signal: read.signal, delayMs: this.#window.delayMs } as const;
       answer = await repeat(this.#deps, this.#encoded(read), attempts, options);
     } catch (error) {
-      answer = await { error }; // Like every answer, it is handled after `#sendMore` has returned.
+      answer = await { error }; // The await lets `#sendMore` return first, as it does for any answer.
     }
     this.#inFlight -= 1;
     if ("result" in answer && attempts.count === 0)
@@ -98,7 +108,10 @@ export class ReadQueue {
     this.#sendMore();
   }
 
-  /** A read that is alone accepts any result. Otherwise it accepts twice what it has reserved, or its share of the window. */
+  /**
+   * Encodes a read with the largest result that it accepts: twice its reservation, or its share of the window if that
+   * is more. There is no limit if it is the only read in flight, or has reserved the size that the leader reported.
+   */
   #encoded({ request, resultBytes }: Read): Uint8Array {
     const { codec } = this.#deps;
     if (this.#inFlight === 1 || resultBytes !== null) return codec.encodeRequest(request);

@@ -5,14 +5,15 @@
 import { BATCH_REQUESTS_MAX } from "../../wire/client-batches.ts";
 
 /**
- * This is well below a server's usual limit of 1 MiB, so that several messages are in flight instead of a single large
- * one.
+ * The most bytes in a batch. This is well below a server's usual limit of 1 MiB, so that several messages are in flight
+ * instead of a single large one.
  */
 const MESSAGE_BYTES_MAX = 64 * 1024;
 
 /**
- * A full batch is sent at once, so the leader serves these reads while the client prepares the next ones. With one batch for all,
- * the two would take turns. Commands gain more from large batches, because each batch costs a sync.
+ * The most reads in a batch. A full batch is sent at once, so the leader serves it while the client prepares the next
+ * one. With a single large batch, each would wait for the other. Commands have a higher limit, because each of their
+ * batches costs a sync.
  */
 const MESSAGE_READS_MAX = 64;
 

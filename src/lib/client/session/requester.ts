@@ -2,20 +2,22 @@
  * Sends requests to the leader of a cluster over NATS, and matches the replies to them.
  *
  * Invariant: each request settles once, with a truthful outcome. `noResponders` and `wasSent: false` mean that no node
- * received the request. Every other outcome except a reply leaves its fate unknown. Nothing is sent while the link is
- * down, and a request that a node may have received is never sent twice. Requests on one subject are sent in order,
- * except those that are resent after a 503.
+ * received the request. After any other outcome except a reply, a node may or may not have received it. Nothing is sent
+ * while the link is down, and a request that a node may have received is never sent twice. Requests on one subject are
+ * sent in order, except those that are resent after a 503 ("no responders").
  *
- * Routing: requests go directly to the node that last announced that it listens, because a frozen former leader stays
- * in the leaders' queue group and would receive its share of them. If that node is unknown or in doubt, the requester
- * asks on `graft.<cluster>.who` and holds requests briefly. Without an answer, requests go to the queue group.
+ * Routing: requests go directly to the *listener*, the node that last announced that it accepts requests. The leaders'
+ * queue group is less reliable, because a frozen former leader stays in it and would receive a share of the requests.
+ * If the listener is unknown or in doubt, the requester *discovers* it: it asks on `graft.<cluster>.who`, and holds
+ * requests briefly. Without an answer, requests go to the queue group.
  *
- * Timeouts: on a slow line, a request or its reply may still be on its way when its time is over, and a second copy would only
- * add to the queue. The server answers a ping after both, so a request that can wait longer times out only after a ping.
+ * Timeouts: on a slow connection, a request or its reply may still be in transit when its timeout ends, and a second
+ * copy would only lengthen the queue. So if the request's deadline allows it, the requester first pings the NATS
+ * server, whose answer comes after everything that was in transit.
  *
  * Cost: a NATS message, a subscription and a timer each cost more than a request. So all requests share one inbox
- * subscription and one timer, and the requests of one event-loop turn share a message. If nothing is in flight, a
- * request is sent at once, and so is an urgent one.
+ * subscription and one timer, and the requests of one event-loop turn share a message. A request is sent at once only
+ * if it is urgent, or if nothing is in flight.
  */
 
 import type { GraftError } from "../../errors.ts";
@@ -38,18 +40,18 @@ import type { RequestOptions, RequestOutcome } from "./transport.ts";
 
 export type { RequestOutcome };
 
-/** Called exactly once, possibly before `submit` returns. */
+/** Receives the outcome of a request. It is called exactly once, possibly before `submit` returns. */
 export type Settle = (outcome: RequestOutcome) => void;
 
 interface QueuedRequest {
   readonly bytes: Uint8Array;
-  /** When the request is next looked at, if it has not settled. */
+  /** When the timer next checks whether the request has timed out. */
   deadlineMs: number;
-  /** When the request times out, however busy the line is. */
+  /** When the request times out, however busy the connection is. */
   finalDeadlineMs: number;
   readonly postponedToMs?: (() => number) | undefined;
   readonly takePush?: RequestOptions["takePush"];
-  /** How many more pings may put the timeout off. */
+  /** How many more pings of the server may postpone the timeout. */
   pingsLeft: number;
   readonly settle: Settle;
 }
@@ -73,28 +75,37 @@ interface HeldMessage {
 }
 
 /**
- * How long requests are held during discovery. An answer takes far less, and a request to a frozen node costs far more.
+ * How long requests are held during discovery. An answer normally comes much sooner, and sending a request to a frozen
+ * node would cost much more time.
  */
 const DISCOVERY_TIMEOUT_MS = 500;
 const LEADER_PING_TIMEOUT_MS = 5000;
 
-/** A ping that takes longer than this has waited in a queue. The requests before it get `AFTER_QUEUE_MS` more for their replies. */
+/**
+ * A ping that takes longer than this has waited in a queue. The requests that were sent before it then get
+ * `AFTER_QUEUE_MS` more for their replies.
+ */
 const PROMPT_PING_MS = 100;
 const AFTER_QUEUE_MS = 500;
 
 export interface RequesterOptions {
   readonly link: NatsLink;
   readonly clusterName: string;
-  /** The default is `default`. The subjects of all requests must be those of this namespace. */
+  /**
+   * The namespace to which the subjects of all requests must belong. If it is absent, the namespace `default` is used.
+   */
   readonly namespace?: string;
-  /** Replies arrive one token below this subject. The default is a new inbox. */
+  /** The prefix of the reply subjects, each of which adds one token. The default is a new inbox. */
   readonly inbox?: string | undefined;
   readonly route?: ReplyRoute | undefined;
   /** The default is the real clock. */
   readonly clock?: Clock;
-  /** Receives the timeout that a listener announces. */
+  /** Receives the election timeout that a listener announces. */
   readonly timing?: ClusterTiming;
-  /** Other replies are ignored, and the request keeps waiting for its answer. By default any reply is the answer. */
+  /**
+   * Recognises a valid answer. Other replies are ignored, and the request keeps waiting. By default any reply is the
+   * answer.
+   */
   readonly isAnswer?: (bytes: Uint8Array) => boolean;
 }
 
@@ -111,7 +122,7 @@ export class Requester {
   #answers: LinkSubscription;
   readonly #events: LinkSubscription;
   readonly #leaderWaiters = new Set<() => void>();
-  /** Keyed by the last token of the reply subject. */
+  /** The messages that await replies, by the last token of their reply subject. */
   readonly #sent = new Map<string, SentMessage>();
   /** The batches of the current event-loop turn, by subject. */
   readonly #batches = new Map<string, RequestBatch<QueuedRequest>>();
@@ -127,9 +138,9 @@ export class Requester {
   #tokens = 0;
   #timer: Timer | null = null;
   #timerAtMs = Number.POSITIVE_INFINITY;
-  /** Keyed by subject, which may be the inbox pattern. */
+  /** The subjects that the server has refused. The inbox pattern may be one of them. */
   readonly #refusals: PermissionRefusals;
-  /** Set when the connection is closed for good, or can never be served. */
+  /** The error for all further requests, once the connection is closed for good or can never be served. */
   #endedBy: GraftError | null = null;
   #isClosed = false;
 
@@ -245,7 +256,7 @@ export class Requester {
     return () => this.#leaderWaiters.delete(callback);
   }
 
-  /** Works as `ClientTransport` describes. */
+  /** Implements `ClientTransport.pingLeader`. */
   pingLeader(): Promise<number | null> {
     return new Promise((resolve) => {
       if (this.#isClosed || !this.#link.isUp || !this.#mayRequestDirectly) return resolve(null);
@@ -316,13 +327,17 @@ export class Requester {
     ]);
   }
 
-  /** `node` is null if discovery got no answer, or was ended by an announcement. */
+  /**
+   * Ends the discovery, and sends the held requests. `node` is null if the discovery got no answer, or an announcement
+   * ended it.
+   */
   #onListener(node: string | null): void {
     this.#listener ??= node;
     const held = this.#held ?? [];
     this.#held = null;
     for (const { subject, all } of held) this.#send(subject, unsettled(all));
-    // A former leader may have announced itself last. A stream that went to it would stay silent until its timeout.
+    // End the requests that went to another node. A former leader may have announced itself last, and a stream that
+    // went there would stay silent until its timeout.
     for (const [token, sent] of node === null ? [] : [...this.#sent])
       if (sent.to !== null && sent.to !== this.#listener) this.#settleMessage(token, sent, { kind: "leaderChanged" });
   }
@@ -371,7 +386,10 @@ export class Requester {
     for (let position = 0; position < sent.all.length; position += 1) this.#settleOne(token, sent, position, outcome);
   }
 
-  /** The message is forgotten when its last request settles. */
+  /**
+   * Settles the request at `position`, unless the reply is a push. The message is forgotten when its last request has
+   * settled.
+   */
   #settleOne(token: string, sent: SentMessage, position: number, outcome: RequestOutcome): void {
     const request = sent.all[position];
     if (request === null || request === undefined) return;
@@ -397,8 +415,8 @@ export class Requester {
   }
 
   /**
-   * Handles the announcement of a listener. Each sent request went to the previous listener, was lost, or is about to
-   * be answered.
+   * Handles the announcement of a listener. All sent requests settle as "leaderChanged", because each of them went to
+   * the previous listener, was lost, or is about to be answered.
    */
   #onEvent({ subject, bytes }: LinkFrame): void {
     if (this.#readAnnouncement(bytes) === null) return;
@@ -475,7 +493,10 @@ export class Requester {
     }
   }
 
-  /** The addressed node may be frozen, and the announcement of its successor may have been missed. */
+  /**
+   * Times a request out, and discovers the listener again. The addressed node may be frozen, and the announcement of
+   * its successor may have been missed.
+   */
   #timeOut(token: string, sent: SentMessage, position: number): void {
     this.#forgetListener(sent.to);
     this.#settleOne(token, sent, position, { kind: "timedOut" });
@@ -492,7 +513,11 @@ export class Requester {
     this.#settleAll({ kind: "timedOut" });
   }
 
-  /** The refusal may concern another user of the connection. Earlier messages on the subject may have been accepted. */
+  /**
+   * Handles the server's refusal of a publication. The affected requests settle as "timedOut", which leaves their
+   * outcome unknown: the refusal may concern another user of the connection, and earlier messages on the subject may
+   * have been accepted.
+   */
   #onPublicationRefused(subject: string, reason: string): void {
     const refused = [...this.#sent].filter(([, sent]) => addressOf(sent) === subject);
     if (refused.some(([, { to }]) => to === null)) this.#refuse(subject, "a request", reason);
@@ -519,7 +544,7 @@ export class Requester {
   }
 }
 
-/** Moves the timeout of a request past `untilMs`, if its sender wants that. Returns whether it has. */
+/** Postpones the timeout of a request if its `postponedToMs` returns a time after `untilMs`. Returns whether it did. */
 function postpone(request: QueuedRequest, untilMs: number): boolean {
   const deadlineMs = request.postponedToMs?.() ?? untilMs;
   if (deadlineMs <= untilMs) return false;

@@ -1,12 +1,15 @@
-/** The limits of what a client has in flight, and of what waits in its own queues. They apply to commands and to reads separately. */
+/**
+ * Limits the memory of a client's waiting calls, and estimates the size of those in flight. Commands and reads are
+ * counted separately.
+ */
 import { type GraftError, reasonError } from "../../errors.ts";
 
-/** What a request costs on the line, besides its own bytes and those of its result. */
+/** The bytes that a request adds on the connection, besides its own bytes and those of its result. */
 export const REQUEST_OVERHEAD_BYTES = 64;
 
 export const QUEUE_BYTES_MAX = 256 * 1024 * 1024;
 
-/** What a waiting call is taken to cost in memory, besides its bytes. */
+/** The estimated memory of a waiting call, besides its bytes. */
 const CALL_OVERHEAD_BYTES = 512;
 
 /** Counts the memory of the calls that have not settled. */
@@ -37,6 +40,9 @@ export class QueueBudget {
   }
 }
 
-/** Predicts the size of the next result. It rises at once and falls gradually, because too low a guess fills the line. */
+/**
+ * Predicts the size of the next result. The prediction rises at once and falls gradually, because a low guess would let
+ * too many results onto the connection.
+ */
 export const nextExpectedBytes = (expectedBytes: number, resultBytes: number): number =>
   Math.max(resultBytes, Math.floor((3 * expectedBytes + resultBytes) / 4));

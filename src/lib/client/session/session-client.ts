@@ -20,7 +20,10 @@ import { CREDIT_BYTES, type OnPush, receiveStream } from "./stream.ts";
 export type { Outcome };
 
 export interface SessionClientDeps extends AttemptDeps {
-  /** The time limit of each call. Waiting behind the client's own calls does not count while those are answered. */
+  /**
+   * The time limit of each call. Time spent behind the client's earlier calls does not count, as long as those are
+   * being answered.
+   */
   readonly timeoutMs?: number;
   /** The most commands in flight. The default is 1024. */
   readonly window?: number;
@@ -50,19 +53,22 @@ export interface StoreQueryOptions {
   readonly consistency?: Consistency;
   /** How long the leader may hold a query that waits for a change. The call's time limit is extended by this much. */
   readonly waitMs?: number;
-  /** Makes a held query a stream, and receives each of its results but the last. */
+  /** Turns a held query into a stream, and receives each of its results except the last. */
   readonly onPush?: OnPush | undefined;
   /** Replaces the client's time limit. */
   readonly timeoutMs?: number;
-  /** Ends the retries. A query that is neither held nor a renewal also rejects at once, with the reason. */
+  /**
+   * Ends the retries when it aborts. A query that is neither held nor a renewal also rejects at once, with the signal's
+   * reason.
+   */
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Reaches both the state machine and the built-in store. */
+/** A client that reaches both the state machine and the built-in store. */
 export interface ProposalClient extends CommandClient {
   /** Works like `execute`, for a command that is already copied. The default target is the state machine. */
   submit(proposal: ClientProposal, target?: Target, signal?: AbortSignal): Promise<Outcome>;
-  /** The bytes of `query` must not change afterwards. */
+  /** Runs a query on the built-in store. The bytes of `query` must not change afterwards. */
   queryStore(query: Uint8Array, options?: StoreQueryOptions): Promise<Outcome>;
 }
 
@@ -121,7 +127,8 @@ export class SessionClient implements ProposalClient {
     const request: ReadRequest = { type: "read", consistency, query, store };
     const priority = priorityOf(query);
     const isUrgent = priority === "renewal";
-    // In a namespace, a user who may only read must not be able to keep a lease alive.
+    // In a namespace, renewals and reads about claims use the subject of commands. Otherwise a user with only read
+    // permission could keep a lease alive.
     const subject = priority !== "bulk" && this.#deps.transport.namespace !== undefined ? "propose" : "read";
     if (isUrgent || waitMs > 0 || subject === "propose") {
       const deadlineMs = this.#deps.clock.nowMs() + waitMs + timeoutMs;

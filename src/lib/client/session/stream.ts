@@ -1,21 +1,28 @@
 /**
- * Receives a stream: a held read to which the leader pushes results until its time or its credit is used up (`StoreRead.credit_bytes`
- * in proto/raft.proto). The caller then asks again, from what it has received. A leader that knows no streams sends one result.
+ * Receives a stream: a held read to which the leader pushes results until its time or its credit is used up
+ * (`StoreRead.credit_bytes` in proto/raft.proto). The caller then sends a new request, which continues after the last
+ * result. A leader that does not support streams sends one result.
  *
- * Invariant: a result is delivered only if it follows the one that was delivered last. A gap ends the stream, and so does a failed
- * attempt after the first result, because the request is out of date by then.
+ * Invariant: a result is delivered only if it follows the one that was delivered last. A gap ends the stream. So does a
+ * failed attempt after the first result, because repeating the same request would deliver that result again.
  */
 import { type AttemptDeps, errorOf, type Outcome, type RetryOptions, repeat } from "./attempts.ts";
 
-/** This much may be on the line in front of the answer to a renewal. One result of a watch can be as large. */
+/**
+ * The credit of a stream: the bytes that may be in transit ahead of the answer to a renewal. One result of a watch can
+ * be this large.
+ */
 export const CREDIT_BYTES = 256 * 1024;
 
-/** Returns false if the result cannot be read. It then counts as lost. */
+/** Receives a pushed result. Returns false if the result cannot be read, which then counts as lost. */
 export type OnPush = (outcome: Outcome) => boolean;
 
 export const NO_NEWS: Outcome = { index: 0, result: new Uint8Array() };
 
-/** Calls `onPush` with each result but the last, and resolves with the last. That one is `NO_NEWS` if the stream has merely ended. */
+/**
+ * Calls `onPush` with each result except the last, and resolves with the last. Resolves with `NO_NEWS` if the stream
+ * ends without a further result.
+ */
 export async function receiveStream(
   deps: AttemptDeps,
   request: Uint8Array,
@@ -27,7 +34,8 @@ export async function receiveStream(
     const decoded = deps.codec.decodeResponse(bytes);
     if (!decoded.ok || decoded.response.type !== "ok" || !decoded.response.more) return false;
     const { response } = decoded;
-    // A repeated push is dropped. One after a gap settles the attempt instead, and fails the check below.
+    // Drop a repeated push. A push after a gap returns false, so it settles the attempt, and the check of `follows`
+    // below discards it.
     if (response.follows !== position) return response.index <= position;
     deps.activity?.reachability.answered(false);
     if (onPush(response)) position = response.index;

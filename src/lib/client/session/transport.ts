@@ -21,25 +21,37 @@ export type RequestOutcome =
   | { readonly kind: "closed"; readonly wasSent: boolean };
 
 export interface RequestOptions {
-  /** The request may wait until this time instead of its timeout, while the line is too busy to have carried it and its reply. */
+  /**
+   * The latest time for a timeout. The request may wait past its own timeout until then, if the connection is too busy
+   * to have carried the request and its reply.
+   */
   readonly deadlineMs?: number;
-  /** Called when the request's time is over. A later time replaces the timeout, and `deadlineMs` if that is earlier. */
+  /**
+   * Is called when the request is about to time out. If it returns a later time, that time replaces the timeout, and
+   * also `deadlineMs` if that is earlier.
+   */
   readonly postponedToMs?: () => number;
-  /** The request does not wait for others to share its message. */
+  /** Sends the request at once, instead of batching it with the other requests of this event-loop turn. */
   readonly isUrgent?: boolean;
-  /** Sees each reply first. If it returns true, the request keeps waiting. The bytes are valid only during the call. */
+  /**
+   * Is called with each reply. If it returns true, the reply was a push, and the request keeps waiting. The bytes are
+   * valid only during the call.
+   */
   readonly takePush?: ((bytes: Uint8Array) => boolean) | undefined;
 }
 
 export type Reply = RequestOutcome;
 
-/** If a method rejects, nothing was sent, and a retry would fail too. */
+/** Sends requests to the leader. If a method rejects, nothing was sent, and a retry would fail too. */
 export interface ClientTransport {
   /** Sends a request to `graft.<cluster>.propose`. */
   propose(bytes: Uint8Array, timeoutMs: number, options?: RequestOptions): Promise<Reply>;
   /** Sends a request to `graft.<cluster>.read`. */
   read(bytes: Uint8Array, timeoutMs: number, options?: RequestOptions): Promise<Reply>;
-  /** Resolves with the leader's estimate of the time for a commit, which is 0 before version 0.4, or with null if no leader answers. */
+  /**
+   * Pings the leader, and resolves with its estimate of the time for a commit, in ms. A leader before version 0.4 gives
+   * 0. Resolves with null if no leader answers.
+   */
   pingLeader?(): Promise<number | null>;
   /**
    * Calls `callback` once, when a node next announces that it listens or when the transport closes. Returns a cancel

@@ -6,14 +6,17 @@ import type { StoreState } from "../../store/state.ts";
 import { holderOf, keysUnder, type Reading, readText, shortText } from "./reading.ts";
 import type { GroupReport, OwnedShards } from "./report.ts";
 
-/** Two full lists fit, as in a deployment that renames all shards. */
+/**
+ * The most shard names that are read for one group. It fits two full lists, which exist while a deployment renames all
+ * shards.
+ */
 const SHARDS_MAX = 8192;
 const SHARES_MAX = 24;
 const NAMES_MAX = 40;
 const FAILURES_MAX = 3;
 const OFFERS = ["replicas/", "newcomers/"];
 
-/** Returns null if no record lists a shard. */
+/** Returns the report of the group `name`, or null if none of its records lists a shard. */
 export function* readGroup({ name: namespace, state }: Namespace, name: string): Reading<GroupReport | null> {
   const prefix = groupPrefixOf(name);
   const listed = yield* readShardNames(state, prefix);
@@ -48,7 +51,9 @@ const shareOf = ([client, shards]: readonly [string | null, readonly string[]]):
   shards: shortText(shards.slice(0, NAMES_MAX).join(", "), 80),
 });
 
-/** Replicas of 0.4.0 write no `list`, so the replicas' own lists count too. */
+/**
+ * Returns the group's shard names from its `list` key and from the replicas' offers. 0.4.0 replicas write no `list`.
+ */
 function* readShardNames(state: StoreState, prefix: string): Reading<Set<string>> {
   const names = new Set<string>();
   let previous: string | undefined;

@@ -1,6 +1,6 @@
 /**
- * Surveys the jobs of a node's store when somebody asks. A survey runs in the Raft thread, so it takes short slices with other input
- * between them, and the result of a long survey is used again for a while.
+ * Surveys the jobs in a node's store on request. A survey runs in the Raft thread, so it works in short slices and lets
+ * the thread handle other input between them. The result of a long survey is reused for a while.
  */
 import { GraftError } from "../../errors.ts";
 import { type Clock, nextTurn, type WallClock } from "../../raft/ports/clock.ts";
@@ -9,9 +9,9 @@ import type { Reading } from "./reading.ts";
 import type { JobsReport, JobsView } from "./report.ts";
 import { surveyJobs, viewJobs } from "./survey.ts";
 
-/** About a hundred schedules. */
+/** The cost of one slice, in the unit of `Reading`. It covers about a hundred schedules. */
 const SLICE_COST = 160 * 1024;
-/** A result stays valid for this long for each slice after its first. */
+/** A result is reused for this long, multiplied by the number of slices that its survey took after the first. */
 const REUSE_MS_PER_SLICE = 50;
 const FILTERS_MAX = 8;
 
@@ -33,7 +33,10 @@ class RepeatedReading<Result> {
     return this.#validUntilMs === Number.POSITIVE_INFINITY;
   }
 
-  /** The first slice runs before this returns. */
+  /**
+   * Returns the current result, and begins a new reading if that has expired. The first slice runs before this method
+   * returns.
+   */
   refresh(): Promise<Result> {
     if (this.#result === null || this.#clock.nowMs() >= this.#validUntilMs) this.#result = this.#run();
     return this.#result;
@@ -72,7 +75,10 @@ export class JobMonitor {
     this.#report = new RepeatedReading(clock, () => surveyJobs(store.namespaces, clock.wallMs()));
   }
 
-  /** A probe must not wait. If the survey needs several slices, this returns the previous one, or null at first. */
+  /**
+   * Returns the latest report without waiting, because a probe must answer at once. If the survey needs several slices,
+   * this is the previous report, or null before the first survey has ended.
+   */
   latest(): JobsReport | null {
     this.#report.refresh().catch((error: Error) => process.emitWarning(error));
     return this.#report.latest;

@@ -1,13 +1,16 @@
 /**
- * Reads a namespace in small steps. The store may change between two steps, so no cursor or view of a value outlasts one. Tenants write
- * these keys, so their number and size are not trusted.
+ * Reads a namespace in small steps. The store may change between two steps, so no cursor or view of a value is kept
+ * from one step to the next. Clients write these keys, so their number and size are not trusted.
  */
 import type { ShardOwner } from "../../client/jobs/shards/state.ts";
 import { byteStringOf, textOf } from "../../store/keys/bytes.ts";
 import type { StoreState } from "../../store/state.ts";
 import { LockKind } from "../../wire/store-codec.ts";
 
-/** Each step yields its cost, as the number of bytes that take as long to parse. */
+/**
+ * A read that proceeds in steps. Each step yields its cost, in bytes: the size of a text that would take as long to
+ * parse.
+ */
 export type Reading<Result> = Generator<number, Result>;
 
 export const LOOKUP_COST = 256;
@@ -35,6 +38,9 @@ export function holderOf({ queues }: StoreState, election: string): ShardOwner |
   return holder === undefined ? null : { client: holder.lease.client, fencingToken: holder.token };
 }
 
-/** Shortens a text for display. JSON takes at most three bytes for each character of the result. */
+/**
+ * Shortens a text for display, and replaces control characters with spaces. Each character of the result then takes at
+ * most three bytes in JSON.
+ */
 export const shortText = (text: string, lengthMax: number): string =>
   text.slice(0, lengthMax).replace(/[\p{Cc}\p{Cs}\p{Bidi_Control}]/gu, " ") + (text.length > lengthMax ? "…" : "");

@@ -43,21 +43,21 @@ export interface RunReport {
 }
 
 export interface ScheduleDetail {
-  /** An expression with its zone, or an interval in ms. */
+  /** The cron expression with its time zone, or the interval in ms. */
   readonly times: string | number;
   readonly timeZone?: string | undefined;
   readonly nextMs: number;
   /** Newest first. */
   readonly runs: readonly RunReport[];
-  /** The error of the latest failed run, which `runs` has only in short. */
+  /** The error of the latest failed run, at a greater length than in `runs`. */
   readonly error: string | null;
 }
 
 export interface OwnedShards {
-  /** Null for the shards that have no owner. */
+  /** The name of the owner's client, or null for the shards that have no owner. */
   readonly client: string | null;
   readonly count: number;
-  /** The first names, as one text. */
+  /** The names of the first few shards, joined for display. */
   readonly shards: string;
 }
 

@@ -17,7 +17,10 @@ import type { StoreState } from "../../store/state.ts";
 import { holderOf, type Reading, readText, shortText } from "./reading.ts";
 import type { ScheduleDetail, ScheduleReport } from "./report.ts";
 
-/** The slots of a history are parsed in one step. No replica writes a longer one. */
+/**
+ * A longer value in the history is ignored, because all values of a history are parsed in one step. No replica writes a
+ * longer one.
+ */
 const RUN_LENGTH_MAX = 8192;
 
 /** Returns null if the schedule has been removed meanwhile. */
@@ -50,7 +53,10 @@ export function* readSchedule(
   };
 }
 
-/** The wait for a retry is in order, and so is a long run of a live replica until it holds up the following tick. */
+/**
+ * Returns the time until which the schedule does not count as overdue, or 0. A wait for a retry is excused until it
+ * ends. A run whose replica still holds the claim is excused until the following tick is due.
+ */
 function excusedUntilMs({ lastRun, nextMs }: ScheduleState, isHeld: boolean): number {
   if (lastRun === null) return 0;
   const runState = runStateOf(lastRun, nextMs);

@@ -14,15 +14,21 @@ import {
 } from "./report.ts";
 import { readSchedule, readScheduleDetail } from "./schedules.ts";
 
-/** Bounds the number of series in the metrics, for schedules and for groups. */
+/** The most schedules, and the most groups, that a report lists. This bounds the number of series in the metrics. */
 const REPORTED_MAX = 100;
-/** A schedule keeps its series between two failures, so that an alert can count them. */
+/**
+ * For this long after a failed tick, a schedule is listed before the healthy ones. It thus keeps its series in the
+ * metrics between two failures, so that an alert can count them.
+ */
 const LATELY_MS = 3_600_000;
-/** These keep a view within one NATS message. */
+/** The most schedules and groups in a view. These limits keep a view within one NATS message. */
 const VIEWED_SCHEDULES_MAX = 40;
 const VIEWED_GROUPS_MAX = 12;
 
-/** Keeps the first items of each rank, so that the choice stays the same while the ranks do. */
+/**
+ * Selects up to `REPORTED_MAX` items, lowest rank first. Within a rank it keeps the items that were added first, so the
+ * selection stays the same as long as the ranks do.
+ */
 class Ranking<Item> {
   readonly #byRank: Item[][] = [];
 
@@ -79,7 +85,7 @@ class Survey {
   }
 }
 
-/** `filter` is a part of a job's name, or the whole name of a namespace. */
+/** Surveys the jobs whose name contains `filter`, and all jobs of a namespace whose name equals `filter`. */
 export function* surveyJobs(namespaces: Namespaces, atMs: number, filter = ""): Reading<JobsReport> {
   const survey = new Survey();
   for (const namespace of namespaces.all()) {
@@ -92,7 +98,7 @@ export function* surveyJobs(namespaces: Namespaces, atMs: number, filter = ""): 
   return { atMs, totals: survey.totals, schedules: survey.schedules.first(), groups: survey.groups.first() };
 }
 
-/** Works like `surveyJobs`, for fewer jobs with their runs. */
+/** Works like `surveyJobs`, but lists fewer jobs, and adds the details and the runs of each schedule. */
 export function* viewJobs(namespaces: Namespaces, atMs: number, filter: string): Reading<JobsView> {
   const report = yield* surveyJobs(namespaces, atMs, filter);
   const schedules: DetailedSchedule[] = [];

@@ -1,6 +1,6 @@
 /**
- * Reads the cron expressions of crontab, Kubernetes, Spring, Quartz and AWS. Where two of them give one text different meanings, the
- * meaning of crontab and Spring holds, and a warning names the other.
+ * Reads the cron expressions of crontab, Kubernetes, Spring, Quartz and AWS. If the dialects give an expression
+ * different meanings, it is read as crontab and Spring read it, and a warning names the other meaning.
  */
 import { invalidOption, reasonOf } from "../../../errors.ts";
 import { parseDurationMs } from "../../../platform/duration.ts";
@@ -41,7 +41,8 @@ function readCron(expression: string): CronReading {
   const [, wrapped] = /^cron\((.*)\)$/.exec(expression.trim()) ?? [];
   const fields = (wrapped ?? expression).trim().split(/\s+/);
   if (/^\s*(?:@every|rate\()/.test(expression)) throw new CronProblem("cron.interval");
-  // A command or a stray space shifts the fields, so that any other advice would name the wrong one.
+  // Look for a command or a stray space first. Either shifts the fields, so any later message would blame the wrong
+  // field.
   const command = fields.slice(fields[0]?.startsWith("@") ? 1 : 5).find(resemblesCommand);
   if (command !== undefined) throw new CronProblem("cron.command", command);
   if (fields.some((field) => /^,|,,|[,-]$/.test(field))) throw new CronProblem("cron.comma");
@@ -53,18 +54,21 @@ function readCron(expression: string): CronReading {
   return { pattern: expression, isSundayOne: false, warnings: [...dialectWarnings(fields), ...dayWarnings(fields)] };
 }
 
-/** A command is a path, or a word in lower case that names no weekday. */
+/** Whether a field looks like a shell command: a path, or a lower-case word that is not the name of a weekday. */
 const resemblesCommand = (field: string): boolean =>
   /^[.~]*\/\D|[a-z]{2}/.test(field.replace(/(?:sun|mon|tue|wed|thu|fri|sat)(?:\w*day)?/gi, "0"));
 
-/** Only a day field may be `?`. AWS has no seconds, so its day fields come one place earlier than those of Spring and Quartz. */
+/**
+ * Whether six fields look like the dialect of AWS. Only a day field may be `?`, and AWS has no seconds, so its day
+ * fields come one position earlier than those of Spring and Quartz.
+ */
 const resemblesAws = (fields: readonly string[]): boolean =>
   fields.length === 6 && (fields[2] === "?" || fields[4] === "?");
 
-/** The number in `MON#2` or after a slash is not a weekday. */
+/** Whether the last field gives a weekday as a number. The number in `MON#2` or after a slash does not count. */
 const hasWeekdayNumber = (fields: readonly string[]): boolean => /(?:^|[-,+])\d/.test(fields.at(-1) ?? "");
 
-/** Quartz and AWS end with the year, and require a `?` in one day field. */
+/** Reads an expression of Quartz or AWS. These dialects end with the year, and require a `?` in one day field. */
 function readWithYear(all: readonly string[]): CronReading {
   const fields = all.slice(0, -1);
   if (all.at(-1) !== "*") throw new CronProblem("cron.year");

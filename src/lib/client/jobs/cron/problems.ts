@@ -30,7 +30,10 @@ export class CronProblem extends Error {
 
 const numbers = (min: number, max: number): string[] => Array.from({ length: max - min + 1 }, (_, at) => `${min + at}`);
 
-/** For each field from the seconds on, its values in each of their spellings. */
+/**
+ * Returns the valid values of each of the six fields, seconds first. Months and weekdays have two lists: numbers and
+ * names.
+ */
 const fieldValues = (sunday: number): string[][][] => [
   [numbers(0, 59)],
   [numbers(0, 59)],
@@ -42,7 +45,10 @@ const fieldValues = (sunday: number): string[][][] => [
 
 const rangeOf = (values: readonly string[]): string => [...new Set([values[0], values.at(-1)])].join("-");
 
-/** Finds the first part of a field that the parser refuses on its own. */
+/**
+ * Explains why the parser refuses `rule`. It tries each comma-separated part of each field alone, and reports the first
+ * that fails.
+ */
 export function cronProblemOf(rule: CronRule): CronProblem | null {
   if (rule.pattern.trim().startsWith("@")) return new CronProblem("cron.name", rule.pattern);
   const fields = ["0", ...rule.pattern.trim().split(/\s+/)].slice(-6);

@@ -8,20 +8,23 @@ export interface CronRule {
   /** Five fields, six with the seconds first, or a name such as "@daily". */
   readonly pattern: string;
   readonly timeZone: string;
-  /** Quartz and AWS number the weekdays from 1, and crontab from 0. */
+  /** True if Sunday is weekday 1, as in Quartz and AWS. In crontab it is 0. */
   readonly isSundayOne: boolean;
 }
 
 interface Parsed {
   readonly cron: Cron;
-  /** The results of the last searches. Schedules of one pattern ask for the same ticks. */
+  /** A cache of the latest results of `tickAfter`, because schedules with the same pattern ask for the same ticks. */
   searches: readonly { readonly fromMs: number; readonly nextMs: number }[];
 }
 
 const PARSED_MAX = 16;
 const SEARCHES_MAX = 4;
 const DAY_MS = 86_400_000;
-/** No zone changes its offset and changes it back within this time. */
+/**
+ * If a zone has the same UTC offset at two times that are at most this far apart, the offset has not changed in
+ * between.
+ */
 const STEADY_OFFSET_MS = 20 * DAY_MS;
 
 const recent = new Map<string, Parsed>();
@@ -57,7 +60,8 @@ export const isValidRule = (rule: CronRule): boolean => succeeds(() => parsed(ru
 export const isStrictPattern = (pattern: string): boolean => succeeds(() => new CronPattern(pattern));
 
 /**
- * Returns 0 if the pattern's day does not exist. A pattern has no year, so one that is ever due is due again.
+ * Returns the first tick after `ms`, or 0 if the pattern's day does not exist. A pattern has no year, so a pattern that
+ * is due once is always due again.
  * @throws Error if the pattern is malformed
  */
 export function tickAfter(rule: CronRule, ms: number): number {
@@ -72,7 +76,9 @@ export function tickAfter(rule: CronRule, ms: number): number {
 export const tickBefore = (rule: CronRule, ms: number): number =>
   Number(parsed(rule).cron.previousRuns(1, new Date(ms))[0]);
 
-/** Counts the ticks after `fromMs` up to and including `untilMs`. It takes one step for each day, however many ticks that has. */
+/**
+ * Counts the ticks after `fromMs` up to and including `untilMs`. The cost grows with the days, and not with the ticks.
+ */
 export function countTicks(rule: CronRule, fromMs: number, untilMs: number): number {
   const pattern = new CronPattern(rule.pattern, undefined, syntaxOf(rule));
   const count = (from: number, until: number): number => {
@@ -94,7 +100,7 @@ function offsetAt({ timeZone }: CronRule, ms: number): number {
   return Date.UTC(year, month, day, hour, minute, second) - Math.floor(ms / 1000) * 1000;
 }
 
-/** The times are readings of the local clock, written as if they were in UTC. */
+/** Counts the ticks between two local times. `fromMs` and `untilMs` already include the zone's offset from UTC. */
 function countLocalTicks(pattern: CronPattern, fromMs: number, untilMs: number): number {
   const { hour, minute, second } = pattern;
   const firstOfDayMs = Date.UTC(1970, 0, 1, hour.indexOf(1), minute.indexOf(1), second.indexOf(1));

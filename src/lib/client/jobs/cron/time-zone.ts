@@ -2,10 +2,10 @@
 import { invalidOption } from "../../../errors.ts";
 import { checkedText } from "../../kv/kv-arguments.ts";
 
-/** The names of three letters that have only one meaning. */
+/** The three-letter zone names that have only one meaning, and so need no warning. */
 const CLEAR_NAMES = /^(?:UTC|UCT|GMT|PRC|ROC|ROK|CET|EET|MET|WET)$/i;
 
-/** Resolving a name is slow. Only valid names are kept, so their number is bounded. */
+/** A cache of resolved zone names, because resolving is slow. It holds only valid names, so its size is bounded. */
 const resolvedNames = new Map<string, string>([["UTC", "UTC"]]);
 
 function resolved(timeZone: string): string {

@@ -1,9 +1,10 @@
 /**
- * Checks a schedule: it reads the records, and performs the steps of `core.ts` until it must wait or has made one run. It takes the claim
- * only to begin a run or to end an interrupted one. `replica.ts` decides when to check, and what to do with the result.
+ * Checks a schedule: reads its records, and performs the steps that `core.ts` returns until the replica must wait or
+ * has made one run. A check takes the claim only to begin a run or to end an interrupted one. `replica.ts` decides when
+ * to check, and what to do with the result.
  *
- * Invariant: a run begins by a fenced write that expects both keys to be unchanged. It therefore follows neither a late completion of
- * the same tick nor a pause.
+ * Invariant: a run begins with a fenced write that expects both keys to be unchanged. So no run begins if another
+ * replica has meanwhile completed the same tick, or an operator has paused the schedule.
  */
 import type { ClientClaim } from "../../claims/claim.ts";
 import * as core from "./core.ts";
@@ -14,19 +15,21 @@ import type { PlaceOwner } from "./run-places.ts";
 import { RUNS_KEPT, type ScheduleState, SKEW_MS_MAX, type StoredRun } from "./state.ts";
 import { hasTimesOf } from "./ticks.ts";
 
-/** The replica, as its check sees it. The check takes places among the starts and the runs in its name. */
+/**
+ * What a check needs from its replica. The check takes places in the dispatcher's `starts` and `runs` for this owner.
+ */
 export interface CheckOwner extends PlaceOwner {
   /** Returns when the replica may begin a run that became due at `readyMs`, given the records that it has just read. */
   earliestStartMs(readyMs: number): number;
 }
 
-/** The replica's turn, in which a check is made. */
+/** A replica's turn to check the schedule. Replicas take turns in the order that `peers.ts` draws. */
 export interface CheckTurn {
-  /** The turn covers what was due by this time on the wall clock. Anything later needs a new turn. */
+  /** When the replica woke, on the wall clock. A run that falls due after this time needs a new turn. */
   readonly wokenMs: number;
-  /** The replica has let others go first, so one of them may have the claim. */
+  /** True if the replica has waited for the replicas before it in the order. One of them may then hold the claim. */
   readonly hasYielded: boolean;
-  /** A tick has just fallen due, and the replica is the first in its order. */
+  /** True if a tick has just fallen due, and this replica is the first in the order for that tick. */
   readonly isFirst: boolean;
 }
 
@@ -34,9 +37,11 @@ export type CheckResult =
   /** Nothing is due in this turn. */
   | { readonly type: "sleep"; readonly untilMs: number }
   | { readonly type: "ran"; readonly ending: core.Ending }
-  /** A run is due, and waits for a place among this client's runs. */
+  /** A run is due, but must wait for a place in the dispatcher's `runs`. */
   | { readonly type: "noPlace"; readonly kind: core.StartKind; readonly overdueMs: number }
-  /** A run is due, and the replica must still leave it to the others. */
+  /**
+   * A run is due, but this replica has failed recently, and must give the other replicas until `untilMs` to begin it.
+   */
   | { readonly type: "tooEarly"; readonly untilMs: number }
   | { readonly type: "paused" }
   /** Another replica has the claim. */
@@ -49,9 +54,13 @@ export class ScheduleCheck {
   readonly #owner: CheckOwner;
   /** The keys that may have changed since they were read. */
   readonly #stale = new Set<RecordPart>();
-  /** When the watch last reported a change, such as a removal. */
+  /** When the watch last reported that the records may have changed or been removed, on the wall clock. */
   #newsMs = 0;
-  /** A replica stores its times once, so that the status shows them. After that, replicas with different times leave them alone. */
+  /**
+   * True once this replica has seen its own times in the stored state. Until then it stores them at once, so that the
+   * status shows them. Afterwards it is in no hurry to replace other times, or replicas with different times would keep
+   * overwriting each other.
+   */
   #hasStoredTimes = false;
   #claim: ClientClaim | null = null;
   #released: Promise<void> | undefined;
@@ -72,14 +81,14 @@ export class ScheduleCheck {
     this.#stale.add("state");
   }
 
-  /** Either key may have changed. A run that is under way finds out at once whether it is still wanted. */
+  /** Handles a notification that either key may have changed. A run in progress checks at once whether it must stop. */
   onNews(): void {
     this.#newsMs = this.#job.deps.wallMs();
     this.#stale.add("control").add("state");
     this.#run?.onNews();
   }
 
-  /** Makes one check. The caller waits for its end before it makes another. */
+  /** Makes one check. The caller must not begin another before this one has ended. */
   async perform(turn: CheckTurn): Promise<CheckResult> {
     const read = this.#read(...this.#stale);
     read.catch(() => undefined);
@@ -96,7 +105,8 @@ export class ScheduleCheck {
       if (this.#isOver) return { type: "outdated" };
       throw error;
     } finally {
-      // Commands keep their order, so only a read of the holder must wait for the release.
+      // The release is not awaited, because later commands cannot overtake it. A read can, so `#acquire` waits for
+      // `#released` before it reads the holder.
       this.#released = this.#claim?.release() ?? this.#released;
       this.#claim = null;
       this.#run = undefined;
@@ -108,13 +118,14 @@ export class ScheduleCheck {
     return this.#job.stop.aborted || this.#claim?.lost.aborted === true;
   }
 
-  /** This method and those that it calls return null if another step follows. */
+  /** Performs one step. This method and its helpers return the result of the check, or null if another step follows. */
   async #step(turn: CheckTurn): Promise<CheckResult | null> {
     const { deps, record, settings } = this.#job;
     const { state, control } = record;
     const nowMs = deps.wallMs();
     if (state === null) {
-      // If the key was deleted unannounced while this replica slept, the tick that has woken it counts.
+      // No state is stored, so create one. If the key was deleted without a notification while this replica slept, the
+      // new state begins just before the tick that woke the replica, so that this tick still runs.
       const beforeTickMs = turn.wokenMs - core.jitterOf(settings) - 1;
       const newSinceMs = Math.min(nowMs, Math.max(this.#newsMs, beforeTickMs));
       return await this.#write({ state: core.newScheduleState(settings, newSinceMs) });
@@ -136,7 +147,10 @@ export class ScheduleCheck {
     return { nowMs, startedMs, connectedMs, seenMs, decidesAtOnce: isAlone || !this.#hasStoredTimes };
   }
 
-  /** A start takes a place, then the claim, and is then stored. The next step finds the run under this claim, and calls the work. */
+  /**
+   * Begins a run: takes a place, takes the claim, and stores the start. The next step then finds a run with the token
+   * of this claim, and calls the work.
+   */
   async #begin(step: core.StartStep, turn: CheckTurn, nowMs: number): Promise<CheckResult | null> {
     const { deps, dispatcher, record, settings } = this.#job;
     const { state, kind, missed, readyMs, overdueMs } = step;
@@ -145,7 +159,7 @@ export class ScheduleCheck {
       const earliestMs = this.#owner.earliestStartMs(readyMs);
       if (nowMs < earliestMs) return { type: "tooEarly", untilMs: earliestMs };
     }
-    // A tick that must wait for a place is stored as owed, so that no later replica takes it for missed.
+    // If no place is free, store that the tick is owed. Otherwise a replica that starts later would count it as missed.
     if (!dispatcher.runs.take(this.#owner, kind))
       return state === record.state ? { type: "noPlace", kind, overdueMs } : await this.#write({ state }, missed);
     if (this.#claim === null) return await this.#acquire(turn, { isRunning: false });
@@ -157,12 +171,16 @@ export class ScheduleCheck {
     });
   }
 
-  /** A run that is stored as running was interrupted if this replica can get the claim, and has not begun that run itself. */
+  /**
+   * Handles a run that is stored as running. If this replica has begun the run, it calls the work. If another replica
+   * has, and this one can get the claim, the runner is gone, and the run is stored as interrupted.
+   */
   async #handleRunning(state: ScheduleState, run: StoredRun, turn: CheckTurn): Promise<CheckResult | null> {
     const { deps, record } = this.#job;
     if (this.#claim === null) return await this.#acquire(turn, { isRunning: true });
     if (run.token === this.#claim.token) return await this.#runWork(this.#claim, state, run);
-    // A run that began as the cluster failed may have been seen only after the outage.
+    // Blame an outage even if it came up to `ttlMs` before this replica saw the run. A run that began just as the
+    // cluster failed may have become visible only after the outage.
     const cause = deps.context.outageAtMs > record.changedAtMs - deps.context.ttlMs ? core.OUTAGE : core.RUNNER_GONE;
     return await this.#write(this.#job.ended(state, run.token === record.control.cancel ? core.CANCELLED : cause));
   }
@@ -183,8 +201,9 @@ export class ScheduleCheck {
   }
 
   /**
-   * Whether the other replicas must learn that `run` has ended, because it will be repeated or the next tick is due already. After a
-   * success that was shorter than the interval, this replica runs the next tick itself.
+   * Whether the other replicas must be notified that `run` has ended, because it will be repeated or the next tick is
+   * already due. The exception is a success that took less than the interval: this replica then runs the next tick
+   * itself.
    */
   #leavesWorkForPeers(state: ScheduleState, run: StoredRun, ending: core.Ending): boolean {
     if (core.lastRunOf(state)?.type !== "final") return true;
@@ -194,7 +213,10 @@ export class ScheduleCheck {
     return isTickDue && !(ending.type === "succeeded" && wasShort);
   }
 
-  /** A refused request costs a log entry, so the holder of a claim that may be held is read first. */
+  /**
+   * Tries to take the claim. If another replica may hold it, the holder is read first, because a read is cheap and a
+   * refused request costs a log entry.
+   */
   async #acquire(turn: CheckTurn, { isRunning }: { readonly isRunning: boolean }): Promise<CheckResult | null> {
     const { dispatcher, record, stop } = this.#job;
     const revision = record.revisions.state;
@@ -203,7 +225,8 @@ export class ScheduleCheck {
     if (mayBeHeld) await this.#released;
     const holder = mayBeHeld ? await this.#persist(() => record.readHolder(stop)) : null;
     if (holder !== null) {
-      // A replica of 0.4.0, whose claim has no value, knows no triggers and never leaves the claim free. A trigger queues behind it.
+      // A claim with an empty value belongs to a 0.4.0 replica, which ignores triggers and never leaves the claim free.
+      // To run a trigger, this replica must therefore wait in the claim's queue.
       if (holder.value.length > 0 || !hasTrigger) return { type: "taken" };
       dispatcher.leavePlaces(this.#owner);
     } else if (isRunning) await this.#read("state");
@@ -219,7 +242,7 @@ export class ScheduleCheck {
     if (this.#claim !== null) await quotaRead;
   }
 
-  /** Makes a change if the records are still as they are known now, and otherwise reads them. */
+  /** Writes `change` if both keys are unchanged since they were read. After a conflict, reads them again. */
   async #write(change: core.RecordChange, skipped = 0): Promise<null> {
     const { dispatcher, record, stop: signal } = this.#job;
     const expect = record.unchanged("state", "control");
@@ -230,7 +253,10 @@ export class ScheduleCheck {
     return null;
   }
 
-  /** Takes back a start that may have been stored, but whose work was never called. It would otherwise count as a crash. */
+  /**
+   * Ends a run whose start may have been stored, but whose work was never called. The run is stored as interrupted by a
+   * shutdown or an outage, because it would otherwise count as a crash.
+   */
   #withdraw(state: ScheduleState): CheckResult {
     const { dispatcher, record, stop } = this.#job;
     const isKnown = record.state === state;
@@ -244,7 +270,10 @@ export class ScheduleCheck {
     return this.#persist(() => this.#job.record.read(this.#job.stop, parts));
   }
 
-  /** A schedule that waits for a limit, as a new one does in a full store, must not hold the others up. */
+  /**
+   * Repeats `call` through outages. If a limit refuses the call, as a full store refuses a new schedule, the schedule
+   * gives up its place in `starts`, so that it does not hold up the other schedules.
+   */
   #persist<T>(call: () => Promise<T>): Promise<T> {
     return this.#job.persist(call, this.#job.stop, () => this.#job.dispatcher.starts.leave(this.#owner));
   }

@@ -1,4 +1,7 @@
-/** What any client can do with a schedule, whether or not it runs the job: read it, store requests for its replicas, and remove it. */
+/**
+ * The operators' calls on a schedule: reading it, storing requests for its replicas, and removing it. Any client can
+ * make them, whether or not it runs the job.
+ */
 import { GraftError, invalidOption, invalidValue } from "../../../errors.ts";
 import { textsUnder } from "../../kv/texts.ts";
 import { type JobDeps, newJobLog } from "../job.ts";
@@ -9,12 +12,12 @@ import { runStateOf } from "./run-state.ts";
 import type { ScheduleControl, ScheduleRun, ScheduleState, ScheduleStatus, StoredRun } from "./state.ts";
 import { pausesOf, runOf, SCHEDULES_PREFIX, scheduleStateOf, scheduleStatusOf, storedRunsOf } from "./state.ts";
 
-/** Limits the open triggers, and the pauses that a schedule has yet to reach. */
+/** The most triggers that may be open. It also limits the ended pauses whose ticks have not been skipped yet. */
 const REQUESTS_MAX = 16;
 
 type Decide = (control: ScheduleControl, state: ScheduleState) => Partial<ScheduleControl> | null;
 
-/** Serves one call. */
+/** Performs one of these calls. `Schedule` creates a new instance for each call. */
 export class ScheduleControls extends ScheduleRecord {
   readonly #settings: ScheduleSettings | null;
   readonly signal: AbortSignal | undefined;
@@ -34,7 +37,7 @@ export class ScheduleControls extends ScheduleRecord {
     return runs.filter(isWanted).map((run) => runOf(run, this.deps.wallMs()));
   }
 
-  /** Returns the id of the trigger. */
+  /** Stores a request for an extra run, and returns the id of that trigger. */
   async trigger(dueAt: Date | undefined): Promise<string> {
     const askedMs = Math.floor(this.deps.wallMs());
     const trigger = { id: this.deps.context.randomId(), dueMs: dueAt?.getTime() ?? askedMs, askedMs };
@@ -67,7 +70,7 @@ export class ScheduleControls extends ScheduleRecord {
     throw this.signal?.aborted ? this.signal.reason : context.closing.reason;
   }
 
-  /** Returns the names of the replicas that ignore the pause. */
+  /** Pauses the schedule, and returns the names of the 0.4.0 replicas, which ignore the pause. */
   async pause(): Promise<string[]> {
     const ignoredBy = await this.#oldReplicas();
     await this.#change((control, { nextMs }) => {
@@ -94,7 +97,7 @@ export class ScheduleControls extends ScheduleRecord {
     }, true);
   }
 
-  /** A schedule that is not stored counts as new if the client knows its times. */
+  /** Reads both keys, and returns the state. If none is stored but the client knows the times, returns a new state. */
   async #read(): Promise<ScheduleState> {
     await this.read(this.signal);
     if (this.state !== null) return this.state;
@@ -102,7 +105,10 @@ export class ScheduleControls extends ScheduleRecord {
     return newScheduleState(this.#settings, this.deps.wallMs());
   }
 
-  /** Returns false if `decide` finds nothing to change. */
+  /**
+   * Applies the change that `decide` returns to the control, and tries again after a conflict. Returns false if
+   * `decide` returns null.
+   */
   async #change(decide: Decide, dependsOnState = false): Promise<boolean> {
     for (;;) {
       const state = await this.#read();
@@ -115,7 +121,11 @@ export class ScheduleControls extends ScheduleRecord {
     }
   }
 
-  /** A replica of 0.4.0 is always in the queue. It has no mark, and its claim has no value, which can be seen only of the holder. */
+  /**
+   * Returns the client names of the 0.4.0 replicas. Such a replica always holds the claim or waits for it. It writes no
+   * `alive/` key, and its claim has an empty value. Only the holder's value can be read, so waiters are recognised by
+   * the missing key.
+   */
   async #oldReplicas(): Promise<string[]> {
     const key = this.keys.state;
     const signal = this.signal;

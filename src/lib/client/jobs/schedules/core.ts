@@ -1,8 +1,9 @@
 /**
- * The scheduler as pure functions: from the records of a schedule, its settings and the time, they give the next records and what to
- * do. `check.ts` performs the steps.
+ * The scheduler as pure functions. They take the records of a schedule, its settings and the time, and return the next
+ * records and the next step. `check.ts` performs the steps.
  *
- * `nextStep` decides what a replica does next. `begun` and `ended` give the records after the start and the end of a run.
+ * `nextStep` decides what a replica does next. `begun` and `ended` return the records after the start and the end of a
+ * run.
  */
 import { crc32 } from "node:zlib";
 import { FAILURES_MAX, pauseMsAfter } from "../job.ts";
@@ -32,30 +33,39 @@ export interface ReplicaView {
   readonly nowMs: number;
   /** When the replica started the schedule. */
   readonly startedMs: number;
-  /** Since when it has been connected without a break. */
+  /** Since when the replica has been connected without a break. */
   readonly connectedMs: number;
-  /** When it first saw this version of the state. */
+  /** When the replica first saw this version of the state. */
   readonly seenMs: number;
-  /** True if it need not leave time for other replicas: it is alone, or has yet to store its new times. */
+  /**
+   * True if the replica may skip or move the stored tick without waiting for other replicas to run it. That is so if it
+   * is alone, or has not stored its own times yet.
+   */
   readonly decidesAtOnce: boolean;
 }
 
 /**
- * How a start relates to the other interrupted ticks of its process, any of which may be the one that crashes it. `run-places.ts` keeps
- * them apart.
+ * The kind of a start, which depends on how often its tick has been interrupted. Any interrupted tick may be the one
+ * that crashes the process, so `run-places.ts` uses the kind to keep such ticks from running at the same time.
  */
 export type StartKind =
   /** The tick has not been interrupted. */
   | "first"
   | "repeated"
-  /** Another interruption would make the tick fail, so it runs apart from the other interrupted ticks. */
+  /**
+   * The last start that `maxStarts` allows. One more interruption would make the tick fail, so it does not run together
+   * with other interrupted ticks.
+   */
   | "last"
-  /** A last start that has held up a later tick of its schedule for too long, and so waits for nobody. */
+  /**
+   * A last start that has delayed a later tick of its schedule for too long. It no longer waits for other interrupted
+   * ticks.
+   */
   | "overdue";
 
 export interface StartStep {
   readonly type: "start";
-  /** The state before the start, with its ticks decided. */
+  /** The state before the start, after `decideTicks` has skipped the ticks that will not run. */
   readonly state: ScheduleState;
   readonly missed: number;
   readonly run: NewRun;
@@ -70,7 +80,7 @@ export type ScheduleStep =
   | StartStep
   /** A change that begins no work, and so needs no claim. */
   | { readonly type: "update"; readonly change: RecordChange; readonly missed: number }
-  /** The run was interrupted if its claim is free. */
+  /** A run is stored as running. If nobody holds the claim, that run was interrupted. */
   | { readonly type: "running"; readonly run: StoredRun }
   | { readonly type: "sleep"; readonly untilMs: number }
   | { readonly type: "paused" };
@@ -93,23 +103,33 @@ export const OUTAGE = { type: "excused", error: "the run was interrupted by an o
 const GONE = "its runner died, was cut off, or blocked its event loop for longer than ttlMs";
 export const RUNNER_GONE = { type: "interrupted", error: `the run was interrupted: ${GONE}` } as const;
 
-/** A deployment that kills its processes looks like a series of crashes. */
+/**
+ * The default of `maxStarts`. It is generous, because a deployment that kills its processes looks like a series of
+ * crashes.
+ */
 const STARTS_BY_DEFAULT = 10;
-/** Runs that are due together begin within this time: those of a burst, and those that a crash has interrupted. */
+/**
+ * The time within which runs that are due together are expected to begin. This applies to a burst of ticks, and to the
+ * ticks that one crash has interrupted.
+ */
 const SPREAD_MS = 20_000;
 const PATIENCE_MS_MIN = 15_000;
 const PATIENCE_MS_MAX = 60_000;
 
 /**
- * Returns how long a schedule lets other interrupted ticks hold it up: the interval after `tickMs`, within bounds. A frequent job must
- * soon go on. But the longer a crashing job waits, the more of its neighbours finish.
+ * Returns a schedule's patience: how long it waits for the interrupted ticks of other schedules. This is the interval
+ * after `tickMs`, within bounds. A frequent job needs a short wait, or it would skip many ticks. But the longer a
+ * crashing job waits, the more of the other jobs in its process finish before the next crash.
  */
 export function patienceMsOf(timetable: Timetable, tickMs: number): number {
   const intervalMs = timetable.after(tickMs) - tickMs;
   return Math.min(Math.max(intervalMs, PATIENCE_MS_MIN), PATIENCE_MS_MAX);
 }
 
-/** Returns this schedule's part of `jitterMs`, which is the same on every replica. */
+/**
+ * Returns the delay of this schedule's ticks: a fraction of `jitterMs` that follows from its name, so all replicas
+ * agree on it.
+ */
 export const jitterOf = ({ name, jitterMs = 0 }: ScheduleSettings): number =>
   Math.floor((crc32(name) / 2 ** 32) * jitterMs);
 
@@ -125,7 +145,7 @@ type WaitingRun = Extract<LastRun, { readonly type: "waiting" }>;
 export const lastRunOf = ({ lastRun, nextMs }: ScheduleState): LastRun | null =>
   lastRun && { ...runStateOf(lastRun, nextMs), run: lastRun };
 
-/** Returns the last run if it is running or waiting, and its tick or its trigger is still the next one. */
+/** Returns the last run if it is running or waiting, and belongs to the next tick or to the first open trigger. */
 export function unfinishedRun({ state, control }: ScheduleRecords): LastRun | null {
   const last = lastRunOf(state);
   if (last === null || last.type === "final") return null;
@@ -152,18 +172,20 @@ export function nextStep(records: ScheduleRecords, settings: ScheduleSettings, v
   if (start !== null) return start.type === "start" ? { ...start, missed } : start;
   if (control.paused) return { type: "paused" };
 
-  // Nothing is due. A stored tick may lie too far ahead, until somebody resets the schedule.
+  // Nothing is due. The stored tick may lie too far ahead until somebody resets the schedule, so wake at the next tick
+  // of the timetable if that comes sooner.
   const { timetable, nowMs } = rules;
   const jitterMs = jitterOf(settings);
   const wakeMs = Math.min(state.nextMs, timetable.after(nowMs));
   if (state === stored) return { type: "sleep", untilMs: wakeMs + jitterMs };
-  // Another replica may still run the stored tick, because it has not missed that tick, or because it has the stored times.
+  // This replica would skip or move the stored tick. Another replica may still run that tick, because it has not missed
+  // it or because it uses the stored times. So leave the state alone until `SPREAD_MS` after the tick.
   const mayStillRun = (missed > 0 || !hasTimesOf(stored, timetable)) && nowMs < stored.nextMs + SPREAD_MS;
   if (view.decidesAtOnce || !mayStillRun) return { type: "update", change: { state }, missed };
   return { type: "sleep", untilMs: Math.min(wakeMs, stored.nextMs + SPREAD_MS) + jitterMs };
 }
 
-/** Jitter delays all ticks alike, so the rules see a clock that is behind by the jitter. */
+/** Returns the input of `decideTicks`. Jitter delays all ticks equally, so it is subtracted from the times. */
 function tickRulesOf({ state, control }: ScheduleRecords, settings: ScheduleSettings, view: ReplicaView): TickRules {
   const jitterMs = jitterOf(settings);
   const lastTickEndedMs = state.lastRun?.trigger === undefined ? (state.lastRun?.endedMs ?? 0) : 0;
@@ -177,7 +199,7 @@ function tickRulesOf({ state, control }: ScheduleRecords, settings: ScheduleSett
   };
 }
 
-/** Returns what the operator's requests change while nothing runs. */
+/** Returns the change that a cancellation, a finished trigger or a resume requires while nothing runs, or null. */
 function requestedChange(records: ScheduleRecords, timetable: Timetable, nowMs: number): RecordChange | null {
   const { state, control } = records;
   const waiting = waitingRun(records);
@@ -185,11 +207,13 @@ function requestedChange(records: ScheduleRecords, timetable: Timetable, nowMs: 
     const { run, result } = waiting;
     return withFinalRun(records, timetable, endedRun(run, { type: "final", result }, run.number));
   }
-  // Under a low limit of operations, a final run and the removal of its trigger are separate writes.
+  // Remove a trigger whose run is final. If `transactionOperations` is low, the run and the removal are separate
+  // writes, and the second may be missing.
   const last = lastRunOf(state);
   if (last?.type === "final" && control.triggers.some(({ id }) => id === last.run.trigger))
     return { control: withoutTrigger(control, last.run) };
-  // An operator whose clock is ahead must not make ticks after the pause count as skipped.
+  // If the pause ends in the future, the operator's clock was ahead. Move the pause back so that it ends now. Otherwise
+  // ticks that fall due after the resume would be skipped.
   const { pausedMs, resumedMs } = control;
   if (resumedMs === null || resumedMs < Math.max(state.nextMs, nowMs + SKEW_MS_MAX)) return null;
   return { control: { ...control, resumedMs: nowMs, pausedMs: pausedMs && pausedMs + nowMs - resumedMs } };
@@ -216,7 +240,10 @@ function nextStart(records: ScheduleRecords, settings: ScheduleSettings, view: R
   return { type: "start", state, missed: 0, run, readyMs, ...startKindOf(records, settings, run, view) };
 }
 
-/** If a tick and a trigger are both due, a waiting run is repeated first. Otherwise ticks and triggers alternate. */
+/**
+ * Chooses between the next tick and the first trigger. If both are due, the one whose run waits to be repeated goes
+ * first. Otherwise ticks and triggers alternate.
+ */
 function nextToRun(records: ScheduleRecords): "tick" | Trigger | null {
   const { state, control } = records;
   const [trigger] = control.triggers;
@@ -227,13 +254,19 @@ function nextToRun(records: ScheduleRecords): "tick" | Trigger | null {
   return wasTriggered ? "tick" : trigger;
 }
 
-/** The wait was stored by another clock. If that clock is ahead, the wait still lasts no longer than its length from `seenMs`. */
+/**
+ * Returns when a waiting run may be repeated. `untilMs` comes from another replica's clock, which may be ahead. So the
+ * wait ends no later than its full length after `seenMs`, when this replica first saw it.
+ */
 function endOfWait({ untilMs, run }: WaitingRun, seenMs: number): number {
   const lengthMs = untilMs - (run.endedMs ?? 0);
   return Math.min(untilMs, seenMs + lengthMs);
 }
 
-/** Only a failure uses up an attempt. */
+/**
+ * Returns the counters for the run that repeats a waiting run. A failure uses up an attempt, and an interruption does
+ * not.
+ */
 const progressAfter = ({ run, result }: WaitingRun): TickProgress => ({
   dueMs: run.dueMs,
   attempt: result === "failed" ? run.attempt + 1 : run.attempt,
@@ -257,8 +290,8 @@ function startKindOf(
 }
 
 /**
- * Returns the first tick that a waiting run delays, which is none that a pause has skipped. During a pause it returns the tick that would
- * have come, so that the wait has a limit there too.
+ * Returns the first tick that `run` delays by waiting. Ticks that a pause has skipped do not count. During a pause,
+ * returns the next tick of the timetable although it will not run, so that the wait still has a limit.
  */
 function tickHeldUpBy(run: NewRun, { state, control }: ScheduleRecords, timetable: Timetable, seenMs: number): number {
   const ownUntilMs = run.trigger === undefined ? state.nextMs : state.nextMs - 1;
@@ -269,7 +302,10 @@ function tickHeldUpBy(run: NewRun, { state, control }: ScheduleRecords, timetabl
   return tickMs;
 }
 
-/** By default a tick is given up sooner if a later one is due that can stand in for it. */
+/**
+ * Whether one more interruption would make the tick of `run` fail. Unless `maxStarts` is given, a tick gets fewer
+ * starts once a later tick is due that can replace it.
+ */
 function isLastStart(state: ScheduleState, settings: ScheduleSettings, run: NewRun, atMs: number): boolean {
   const { timetable, catchUp, maxStarts } = settings;
   const isOutdated = run.trigger === undefined && catchUp !== "all" && timetable.after(state.nextMs) <= atMs;
@@ -285,14 +321,17 @@ export function begun({ state, run }: StartStep, settings: ScheduleSettings, by:
   return { ...state, ...outcomesOf(state), lastRun, heldTick, jitterMs, timeoutMs };
 }
 
-/** In a pause, a triggered run replaces the last run of a tick that is waiting. Returns what that tick must remember. */
+/**
+ * Returns the `heldTick` to store when a triggered run begins. During a pause, that run may overwrite the `lastRun` of
+ * a tick that waits to be repeated, and the tick's counters must survive.
+ */
 function heldTickOf(state: ScheduleState): TickProgress | undefined {
   const last = lastRunOf(state);
   const isTickWaiting = last?.type === "waiting" && last.run.trigger === undefined && last.run.dueMs === state.nextMs;
   return isTickWaiting ? progressAfter(last) : state.heldTick;
 }
 
-/** Ends the running run. */
+/** Returns the change that ends the run in `state.lastRun`. */
 export function ended(
   { state, control }: ScheduleRecords,
   settings: ScheduleSettings,
@@ -327,12 +366,15 @@ function stateAfter(type: Ending["type"], ending: EndingRun, { endedMs, random }
   }
   if (type === "interrupted" && isLastStart(state, settings, run, run.startedMs))
     return { type: "final", result: "interrupted" };
-  // A random wait parts a job that crashes its process from the jobs that it has interrupted.
+  // From the second interruption on, wait for a random time. This separates a job that crashes its process from the
+  // other jobs that the crash has interrupted.
   const spreadMs = interruptions > 1 ? Math.min(SPREAD_MS, settings.timetable.after(endedMs) - endedMs) : 0;
   return { type: "waiting", result: "interrupted", untilMs: endedMs + Math.floor(spreadMs * random) };
 }
 
-/** A final run takes its trigger or its tick with it. */
+/**
+ * Returns the change that stores a final run. It also removes the run's trigger, or advances `nextMs` past its tick.
+ */
 function withFinalRun({ state, control }: ScheduleRecords, timetable: Timetable, lastRun: StoredRun): RecordChange {
   if (lastRun.trigger !== undefined) return { state: { ...state, lastRun }, control: withoutTrigger(control, lastRun) };
   const nextMs = Math.max(state.nextMs, followingTick(state, timetable, lastRun.dueMs));

@@ -1,6 +1,6 @@
 /**
- * Serves all schedules of one client. It watches the controls and the peers, lets a fixed number of due schedules start at a time, and
- * paces the calls of their work. An idle schedule costs a timer, and no message.
+ * Serves all schedules of one client. The dispatcher watches the controls and the peers, limits how many due schedules
+ * start at a time, and paces the calls of their work. An idle schedule costs one timer and no messages.
  */
 import { nextTurn } from "../../../raft/ports/clock.ts";
 import { abortablePause, onAbort } from "../../calls/signals.ts";
@@ -13,31 +13,46 @@ import { SchedulePeers } from "./peers.ts";
 import { type PlaceOwner, RunPlaces } from "./run-places.ts";
 import { CHANGED_KEY, CONTROLS_PREFIX, SCHEDULES_PREFIX, SKEW_MS_MAX } from "./state.ts";
 
-/** A start that waits in the session takes far more memory than a place in the queue. */
+/**
+ * The most schedules that may be checking their records at once. The others wait in a queue, which takes far less
+ * memory than their requests would take in the session.
+ */
 const STARTS_UNDER_WAY_MAX = 256;
-/** Work is called this often in as many milliseconds. Runs that begin together can also end by one log entry. */
+/**
+ * Work is called in groups of up to 16 calls, one group every 16 ms. Runs that begin together often end together, and
+ * their results then share one log entry.
+ */
 const CALLS_PER_GROUP = 16;
-/** The timers are set again when the wall clock has moved this far from the monotonic one. */
+/**
+ * A shift of the wall clock against the monotonic clock by this much counts as a jump, after which the timers are set
+ * again.
+ */
 const JUMP_MS_MIN = 50;
 
 /** A schedule, as its dispatcher sees it. */
 export interface Dispatched {
   readonly job: JobTask & { readonly settings: ScheduleSettings };
-  /** The records may have changed. `event` is a number that all replicas have for the cause. */
+  /** Is called when the records may have changed. `event` identifies the cause, and is the same on all replicas. */
   onNews(event: number): void;
-  /** Another client has stopped running schedules, or has died. */
+  /** Is called when another client has stopped running schedules, or has died. */
   onDeparture(): void;
   onClockJump(): void;
 }
 
-/** A client has a dispatcher while it runs a schedule. */
+/** The dispatcher of each client. It exists only while the client runs at least one schedule. */
 export const dispatchers = new WeakMap<JobDeps, Dispatcher>();
 
 export class Dispatcher extends JobTask {
   readonly peers = new SchedulePeers(this, SCHEDULES_PREFIX);
-  /** A schedule has a place here from the beginning of a check until the check ends or calls the work. */
+  /**
+   * Limits the checks in progress. A schedule holds a place from the beginning of a check until the check ends or calls
+   * the work.
+   */
   readonly starts = new RunPlaces(this.deps.context.clock, STARTS_UNDER_WAY_MAX);
-  /** A schedule has a place here from before it takes the claim until its run has ended. */
+  /**
+   * Limits the runs to `maxRuns`. A schedule takes a place before it takes the claim, and holds it until its run has
+   * ended.
+   */
   readonly runs = new RunPlaces(this.deps.context.clock, this.deps.maxRuns);
   readonly batcher = new WriteBatcher(this.deps);
   /** True if the store was under half of its quota at the last `readQuota`. */
@@ -98,7 +113,10 @@ export class Dispatcher extends JobTask {
     return this.#quotaRead;
   }
 
-  /** Resolves when work may be called. A group also ends when its time is over, so the sockets are read after work that has blocked the event loop. */
+  /**
+   * Resolves when the next work may be called. A group of calls ends when it is full, or when its time is over. In the
+   * second case the event loop gets a turn first, so that the sockets are read after work that has blocked the loop.
+   */
   pace(): Promise<void> {
     const { clock } = this.deps.context;
     this.#lastCall = this.#lastCall.then(async () => {
@@ -121,12 +139,16 @@ export class Dispatcher extends JobTask {
     await Promise.all([this.persist(() => this.#watchControls()), this.#maintain()]);
   }
 
-  /** Looks after the lease, the published names and the wall clock once a second. */
+  /**
+   * Once a second, makes sure that the client has a lease, publishes changed names, and checks for a jump of the wall
+   * clock.
+   */
   async #maintain(): Promise<void> {
     const { context, wallMs } = this.deps;
     const offsetMs = (): number => wallMs() - context.clock.nowMs();
     for (let knownMs = offsetMs(); !this.stop.aborted; await abortablePause(context.clock, SKEW_MS_MAX, this.stop)) {
-      // The lease shows since when the client is connected, so it is needed even if a full store has refused the roster's marks.
+      // The age of the lease shows how long the client has been connected. So request a lease even if a full store has
+      // refused the ephemeral keys that would have created one.
       context.lease();
       this.publishNames();
       if (Math.abs(offsetMs() - knownMs) < JUMP_MS_MIN) continue;
@@ -135,7 +157,9 @@ export class Dispatcher extends JobTask {
     }
   }
 
-  /** The prefix covers the controls and `CHANGED_KEY`, but not the states. */
+  /**
+   * Notifies each schedule of changes. The watched prefix covers the controls and `CHANGED_KEY`, but not the states.
+   */
   async #watchControls(): Promise<void> {
     for await (const batch of this.deps.kv.watch({ prefix: SCHEDULES_PREFIX.replace(/\/$/, "-"), signal: this.stop })) {
       this.#isWatching = true;

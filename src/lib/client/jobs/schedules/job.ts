@@ -1,4 +1,7 @@
-/** One call of `Schedule.run`: what its checks and its runs share. */
+/**
+ * The context of one call of `Schedule.run`: the settings, the record and the dispatcher that its checks and runs
+ * share.
+ */
 import type { Grant } from "../../claims/work.ts";
 import type { KvCondition } from "../../kv/transactions.ts";
 import { type JobDeps, type JobOptions, JobRun } from "../job.ts";
@@ -44,7 +47,7 @@ export class ScheduleJob extends JobRun<TickGrant> {
     return ended({ state, control }, this.settings, ending, { endedMs, random: this.deps.random() });
   }
 
-  /** Returns false after a conflict. */
+  /** Writes `change`, and logs what the change means. Returns false if a condition in `expect` has failed. */
   async store(change: RecordChange, expect: KvCondition[], options?: WriteOptions): Promise<boolean> {
     const before = this.record.state;
     const isDone = await this.record.write(change, expect, { ...options, hasRoom: this.dispatcher.hasRoom });
@@ -55,7 +58,10 @@ export class ScheduleJob extends JobRun<TickGrant> {
     return isDone;
   }
 
-  /** Tells the operator, and the peers, what a stored change has done to the ticks. */
+  /**
+   * Logs a warning if a stored change shows a backlog, new times or other time zone data. Also announces new times to
+   * the peers.
+   */
   #reportTicks(before: ScheduleState, { nextMs, decidedMs, times }: ScheduleState): void {
     const warn = (message: string, values: object): void => this.log("warn", values, message);
     const { timetable } = this.settings;
@@ -70,7 +76,8 @@ export class ScheduleJob extends JobRun<TickGrant> {
     const misfit = "a stored tick does not fit this replica's times; the replicas may differ in their time zone data";
     if (hasDecided && hasTimesOf(before, timetable) && !isTickOf(timetable, before.nextMs)) warn(misfit, { nextAt });
     if (!hasNewTimes) return;
-    // A peer that thinks it is alone would store its own times again.
+    // Let the peers know that this client runs the schedule. A peer that believes it is alone would store its own times
+    // again.
     this.dispatcher.publishNames();
     if (!this.isAlone) void this.record.announce();
   }

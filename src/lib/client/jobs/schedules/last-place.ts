@@ -1,7 +1,8 @@
 /**
- * Decides whether a replica goes last at a schedule, because its own run has failed or was interrupted. A broken replica thus costs few
- * ticks. A failure alone does not show that the replica is broken, since its database may be down for everybody. So the time in last
- * place is short at first, and grows only if other replicas succeed where this one fails.
+ * Decides whether a replica goes last in the order of a schedule's replicas, because its own run has failed or was
+ * interrupted. A broken replica thus makes few ticks fail. A failure alone does not show that the replica is broken,
+ * since a database may be down for all replicas. So the time in last place is short at first, and grows only if other
+ * replicas succeed where this one fails.
  */
 import { type Ending, lastRunOf } from "./core.ts";
 import type { ScheduleJob } from "./job.ts";
@@ -10,18 +11,24 @@ import { outcomesOf, type ScheduleState, SKEW_MS_MAX } from "./state.ts";
 const FIRST_INTERVALS = 4;
 const GROWTH = 4;
 const INTERVALS_MAX = 64;
-/** The time in last place outlasts the wait for skew. Otherwise the replica would never notice that it has waited in vain. */
+/**
+ * The shortest time in last place. It must exceed the extra wait of `mustAllowForSkew`, or the replica would leave last
+ * place before it could notice that no other replica took the run.
+ */
 const LAST_MS_MIN = 2 * SKEW_MS_MAX;
-/** A replica that has waited for the others in vain does not wait again for this long. */
+/** After an extra wait in which no other replica took the run, the replica omits that wait for this long. */
 const NO_WAIT_MS = 60_000;
 
 interface OwnFailure {
-  /** Identifies the tick or trigger that the failure has left unfinished, if there is one. */
+  /** The due time of the tick or trigger that the failure has left unfinished, or null if there is none. */
   readonly dueMs: number | null;
-  /** For how many intervals the replica goes last, and until when on its monotonic clock. */
+  /** The time in last place as a number of intervals. `untilMs` is its end, on the monotonic clock. */
   readonly intervals: number;
   readonly untilMs: number;
-  /** The schedule's latest success and its number of runs, just after the failure. */
+  /**
+   * The time of the schedule's latest success just after the failure. `runs` is the schedule's number of runs at that
+   * moment.
+   */
   readonly lastSuccessMs: number | null;
   readonly runs: number;
 }
@@ -31,7 +38,7 @@ export class LastPlace {
   readonly #intervalMs: number;
   /** The latest failure of this replica, unless it has succeeded since. */
   #failure: OwnFailure | null = null;
-  /** When the others last left a run to this replica although it had waited for them, on its monotonic clock. */
+  /** When this replica last made the extra wait and then had to begin the run itself, on the monotonic clock. */
   #waitedInVainMs = Number.NEGATIVE_INFINITY;
 
   constructor(job: ScheduleJob, intervalMs: number) {
@@ -39,7 +46,11 @@ export class LastPlace {
     this.#intervalMs = intervalMs;
   }
 
-  /** The pauses before retries may outlast the time in last place, and a broken replica must not use up the attempts of its tick. */
+  /**
+   * Whether the replica goes last now. It does so until `untilMs`, and also while the tick that it has failed is
+   * unfinished. The pauses before retries may last beyond `untilMs`, and a broken replica must not use up all attempts
+   * of that tick.
+   */
   get applies(): boolean {
     if (this.#failure === null) return false;
     const { deps, record } = this.#job;
@@ -49,8 +60,9 @@ export class LastPlace {
   }
 
   /**
-   * Whether the replica must also allow for its clock being ahead, which would otherwise make it first. It need not once the others have
-   * had a run each and the latest has failed too. While all replicas fail, one of them therefore always begins without that delay.
+   * Whether the replica must wait an extra `SKEW_MS_MAX`, because a clock that is ahead would make it first despite its
+   * last place. The extra wait is dropped once there have been as many runs since its failure as it has peers, and the
+   * latest has not succeeded either. So while all replicas fail, one of them always begins without that delay.
    */
   get mustAllowForSkew(): boolean {
     const { deps, dispatcher, record, settings } = this.#job;
@@ -65,8 +77,9 @@ export class LastPlace {
   }
 
   /**
-   * Is called when this replica has allowed for skew, and no other has begun the run. The others may be busy or dead, or be a false match
-   * of `peers.ts`. A wait after each failure would then make a frequent job skip ticks.
+   * Notes that this replica made the extra wait, and that no other replica began the run meanwhile. The others may be
+   * busy or dead, or be false matches of the Bloom filter in `peers.ts`. Waiting after each failure would then make a
+   * frequent job skip ticks.
    */
   noteVainWait(): void {
     this.#waitedInVainMs = this.#job.deps.context.clock.nowMs();
@@ -95,7 +108,10 @@ export class LastPlace {
   }
 }
 
-/** Returns the due time of the tick or trigger that is running or will be repeated. In a pause, a tick is held while triggers run. */
+/**
+ * Returns the due time of the tick or trigger that is running or will be repeated, or null. A tick in `heldTick` takes
+ * precedence over the triggered runs that have passed it during a pause.
+ */
 function unfinishedDueMs(state: ScheduleState | null): number | null {
   if (state === null) return null;
   if (state.heldTick) return state.heldTick.dueMs;

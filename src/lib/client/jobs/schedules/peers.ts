@@ -1,7 +1,10 @@
 /**
- * Knows which other clients run a schedule, because a namespace may have several services. Each client keeps a Bloom filter of its
- * names in an ephemeral key, followed by a byte that is 1 once it is proven.
- * A false match only delays a start, and an unknown peer only costs a refused request for the claim.
+ * Tracks which other clients run each schedule. Not all do, because a namespace may have several services. Each client
+ * keeps an ephemeral key with a Bloom filter of the names of its schedules, followed by a byte that is 1 once the
+ * client is proven (`roster.ts`).
+ *
+ * Errors are harmless: a false match only delays a start, and an unknown peer only costs a refused request for the
+ * claim.
  */
 import { crc32 } from "node:zlib";
 import { onAbort } from "../../calls/signals.ts";
@@ -10,7 +13,7 @@ import { JOBS_PREFIX } from "../records.ts";
 import { ReplicaRoster } from "../roster.ts";
 
 const PEERS_PREFIX = `${JOBS_PREFIX}starts/peers/`;
-/** A filter has this size for each 64 names, so that at most 3% of the other names match. */
+/** A filter has this many bytes for every 64 names, so that at most 3% of other names match by accident. */
 const FILTER_BYTES = 256;
 
 const placeOf = (hash: number, { length }: Uint8Array): [byte: number, mask: number] => [
@@ -28,7 +31,7 @@ export class SchedulePeers extends ReplicaRoster {
     const filters = await deps.kv.mirror({ prefix: PEERS_PREFIX, signal: stop });
     this.#filters = filters;
     filters.on("change", (changes) => changes.some(({ entry }) => entry === undefined) && onDeparture());
-    // What ends this mirror also ends the watch of the controls, which reports it.
+    // The error can be ignored here. Its cause also ends the dispatcher's watch of the controls, which reports it.
     filters.on("error", () => {});
     onAbort(stop, () => filters.close());
     onAbort(stop, () => this.task.cleanUp(this.#key));
@@ -42,11 +45,13 @@ export class SchedulePeers extends ReplicaRoster {
   }
 
   /**
-   * Returns the part of a schedule's replicas, in [0, 1), that come before this one in the order that all draw for `event`. Proven
-   * replicas have an order of their own, so that a crash loop does not delay them.
+   * Returns this replica's position in the order for `event`, as the fraction in [0, 1) of replicas that come before
+   * it. All replicas compute the same order. Proven and unproven replicas are ordered separately, so that a replica in
+   * a crash loop does not delay the proven ones.
    */
   positionFor(name: string, event: number): number {
-    // A CRC alone is linear, so some replicas would always stay neighbours in the order. Its decimal digits are not.
+    // A CRC is linear, so with a single CRC some replicas would always be neighbours in the order. Hashing the decimal
+    // digits of the CRC again breaks that pattern.
     const hashOf = (key: string): number => crc32(String(crc32(`${key} ${name} ${event}`)));
     const own = hashOf(this.#key);
     const others = this.of(name).filter((key) => this.#filters.get(key)?.value.at(-1) === Number(this.isProven));

@@ -1,7 +1,8 @@
 /**
- * What a client knows of the two keys of one schedule, and the one way to change them.
+ * A client's cached copy of the two keys of one schedule. Changes of those keys go through this class.
  *
- * Invariant: a write expects the revisions on which it was decided. Knowledge that is out of date therefore costs only another try.
+ * Invariant: a write expects the revisions that it was computed from. An outdated copy therefore causes only a conflict
+ * and another try.
  */
 import { isGraftError } from "../../../errors.ts";
 import { hasCode, type Result } from "../../calls/store-access.ts";
@@ -29,7 +30,7 @@ export type RecordPart = "state" | "control";
 export interface WriteOptions {
   readonly kv?: Pick<Kv, "transact">;
   readonly signal?: AbortSignal | undefined;
-  /** Whether the history may gain a key. */
+  /** True if the store has room for another key in the history. */
   readonly hasRoom?: boolean;
   readonly onFull?: () => void;
 }
@@ -38,14 +39,17 @@ type Commit = RecordChange & { readonly others?: KvWrite[]; readonly bytesMin?: 
 
 const PARTS: readonly RecordPart[] = ["state", "control"];
 
-/** A full store accepts a write that does not grow, so the state is padded to have room for a run with a short error. */
+/**
+ * The state is padded to this size, which fits a run with a short error. A full store still accepts a write that does
+ * not make a value larger, so the schedule can go on.
+ */
 const STATE_BYTES_MIN = 896;
 
 export class ScheduleRecord {
   readonly name: string;
-  /** The schedule's claim has the name of its state. */
+  /** The two keys. The key of the state is also the name of the schedule's claim. */
   readonly keys: Readonly<Record<RecordPart, string>>;
-  /** 0 for an absent key. */
+  /** The revision of each key when it was last read or written, or 0 if the key is absent. */
   readonly revisions = { state: 0, control: 0 };
   state: ScheduleState | null = null;
   control = NO_CONTROL;
@@ -91,7 +95,7 @@ export class ScheduleRecord {
     await Promise.allSettled([kv.put(CHANGED_KEY, this.name), kv.delete(CHANGED_KEY)]);
   }
 
-  /** Returns the conditions that these keys are still as they are known now. */
+  /** Returns the conditions for a transaction which require that these keys still have their cached revisions. */
   unchanged(...parts: RecordPart[]): KvCondition[] {
     return parts.map((part) => {
       const key = this.keys[part];
@@ -100,19 +104,23 @@ export class ScheduleRecord {
     });
   }
 
-  /** Returns the value that `write` would store now. */
+  /**
+   * Returns the JSON of `state` as `write` would store it now, padded to `bytesMin` or to the size of the stored value.
+   */
   textOf(state: ScheduleState, bytesMin = STATE_BYTES_MIN): string {
     const text = JSON.stringify(state);
     return text + " ".repeat(Math.max(0, Math.max(bytesMin, this.#stateBytes) - Buffer.byteLength(text)));
   }
 
   /**
-   * A run that has just ended also enters the history, unless the store is full. Returns false after a conflict, which may come from an
-   * earlier try of the same write, whose answer was lost.
+   * Writes `change` if the conditions in `expect` hold. A run that has just ended also enters the history, unless the
+   * store is full. Returns false after a conflict. The conflict may be with an earlier try of the same write, whose
+   * answer was lost.
    */
   async write(change: RecordChange, expect: KvCondition[], options: WriteOptions): Promise<boolean> {
     if (change.state === undefined) return await this.#commit(change, expect, options);
-    // If only the key of the state was deleted, the old history is still there.
+    // A new state begins with an empty history. Old runs are still stored if somebody deleted only the key of the
+    // state.
     if (this.state === null)
       return await this.#commit({ ...change, others: await this.#historyDeletions(options.signal) }, expect, options);
     const { state, history } = this.#withHistory(change.state, options.hasRoom === true);
@@ -123,7 +131,7 @@ export class ScheduleRecord {
     });
   }
 
-  /** Deletes even damaged keys, and returns whether there was a state. */
+  /** Deletes the state, the control and the history, even if they are damaged. Returns whether there was a state. */
   async remove(signal?: AbortSignal): Promise<boolean> {
     const existed = (await this.deps.context.reader.get(this.keys.state, { signal })) !== null;
     const deletions = [{ delete: this.keys.control }, { delete: this.keys.state }];
@@ -136,7 +144,10 @@ export class ScheduleRecord {
     return [...(await this.readHistory(signal)).keys()].map((key) => ({ delete: key }));
   }
 
-  /** Without room for another key, a run takes the place of the oldest one. */
+  /**
+   * Returns the writes that put the ended `lastRun` into the history, and the state with `kept` updated. If the store
+   * has no room for another key, the run replaces the oldest one.
+   */
   #withHistory(state: ScheduleState, hasRoom: boolean): { state: ScheduleState; history: KvWrite[] } {
     const run = state.lastRun;
     const earlier = this.state?.lastRun;
@@ -172,7 +183,8 @@ export class ScheduleRecord {
     } catch (error) {
       if (!isGraftError(error) || error.values.limit !== "transactionOperations") throw error;
     }
-    // The lowest limit allows one write with one condition. The condition on the other key is then checked by a read.
+    // The transaction exceeded `transactionOperations`. The lowest value of that limit allows one write with one
+    // condition, so write the keys one by one, and check the condition on the other key with a read.
     if (expect.length > 1) {
       await this.read(signal);
       if (JSON.stringify(expect) !== JSON.stringify(this.unchanged(...PARTS))) return false;
@@ -186,7 +198,7 @@ export class ScheduleRecord {
   }
 }
 
-/** Leaves out as much of the errors as it takes to fit into `bytes`. */
+/** Returns `state` without `lastError`, and with the error of `lastRun` cut until the JSON fits into `bytes`. */
 function shortened(state: ScheduleState, bytes: number, error = state.lastRun?.error ?? null): ScheduleState {
   const short = { ...state, lastError: null, lastRun: state.lastRun && { ...state.lastRun, error } };
   const fits = Buffer.byteLength(JSON.stringify(short)) <= bytes;

@@ -1,9 +1,10 @@
 /**
- * One schedule in one client: it decides when to check the records. Only the spread and the punctuality of the runs rest on this.
+ * Runs one schedule in one client, and decides when to check its records. This timing affects only how punctual the
+ * runs are and how they spread over the replicas. No safety rule depends on it.
  *
- * Whenever something falls due, all replicas draw the same order. The first one checks at once, and the others a
- * little later, when they usually find the run begun. A replica that is unproven, or that has failed at this schedule
- * (`last-place.ts`), checks last.
+ * Whenever something falls due, all replicas compute the same random order. The first replica checks at once. The
+ * others check a little later, and usually find that the run has begun. A replica checks last if it is not yet proven
+ * (`roster.ts`), or has failed at this schedule (`last-place.ts`).
  */
 import { CallbackScope } from "../../../platform/shared-timer.ts";
 import type { Timer } from "../../../raft/ports/clock.ts";
@@ -15,22 +16,25 @@ import { LastPlace } from "./last-place.ts";
 import { SKEW_MS_MAX } from "./state.ts";
 
 type Phase =
-  /** It waits, without a timer, for news or for a place among the runs. */
+  /** The replica has no timer set. It waits for a notification, or for a place in the dispatcher's `runs`. */
   | "waiting"
-  /** It waits until something is due. */
+  /** The replica waits until a tick or a retry is due. */
   | "sleeping"
-  /** It waits for the end of another replica's run. */
+  /** The replica waits for the end of another replica's run, or for a place for a last start. */
   | "following"
-  /** Something is due, and it leaves time for the replicas before it in the order. */
+  /** Something is due, and the replica gives those before it in the order time to begin the run. */
   | "yielding"
-  /** Its turn has come, and it waits for a place among the starts. */
+  /** The replica's turn has come, and it waits for a place in the dispatcher's `starts`. */
   | "queued"
-  /** It checks the records, which may include a run. */
+  /** The replica checks the records, and makes a run if one is due. */
   | "checking";
 
-/** The first replica has this long to store its start, or a tenth of the interval if that is less. */
+/**
+ * The head start is the time that the first replica has to store its start before the next one checks. It is a tenth of
+ * the schedule's interval, but no more than this.
+ */
 const HEAD_START_MS_MAX = 200;
-/** Every replica has had its turn after this many head starts. */
+/** After this many head starts, even the last replica has checked. */
 const HEAD_STARTS_OF_ALL = 4;
 
 export class ScheduleReplica implements Dispatched, CheckOwner {
@@ -44,7 +48,10 @@ export class ScheduleReplica implements Dispatched, CheckOwner {
   #timer: Timer | undefined;
   #turn: CheckTurn = { wokenMs: 0, hasYielded: false, isFirst: false };
   #sleepsUntilMs = 0;
-  /** Until when the previous check has left a due run to the others, if it has. */
+  /**
+   * If the previous check returned "tooEarly", the time until which it left the run to the other replicas. Otherwise
+   * null.
+   */
   #leftToOthersUntilMs: number | null = null;
   #checked: Promise<void> | undefined;
 
@@ -105,7 +112,8 @@ export class ScheduleReplica implements Dispatched, CheckOwner {
     this.#turn = { ...this.#turn, isFirst: false };
     this.#enter("waiting");
     dispatcher.starts.leave(this);
-    // A run that waits for a place has had its turn. If it needed another when the place is free, it would lose the place.
+    // Extend the current turn while the run waits for a place. If the replica had to wait for a new turn when the place
+    // becomes free, it would lose the place again.
     if (result.type === "noPlace") this.#turn = { ...this.#turn, wokenMs: this.job.deps.wallMs() };
     else dispatcher.runs.leave(this);
     if (result.type === "ran") this.#noteRun(result.ending);
@@ -129,7 +137,7 @@ export class ScheduleReplica implements Dispatched, CheckOwner {
       case "taken":
         return this.#follow();
       case "noPlace":
-        // A last start also stops waiting for other interrupted ticks when it becomes overdue.
+        // A last start needs a timer, because it stops waiting for other interrupted ticks when it becomes overdue.
         return result.kind === "last" ? this.#follow(result.overdueMs) : this.#check.markStateStale();
       case "paused":
         return this.#check.markStateStale();
@@ -144,8 +152,9 @@ export class ScheduleReplica implements Dispatched, CheckOwner {
   }
 
   /**
-   * Begins a turn, unless one has begun already. The replica checks the state after its delay in the order for `event`, which is a number
-   * that all replicas have for the cause. `isDue` says that the cause is the time of a tick or of a retry.
+   * Begins a turn, unless one has begun already: the replica waits for the delay that its position in the order gives
+   * it, and then checks. `event` identifies the cause and determines the order, so it must be the same on all replicas.
+   * `isDue` is true if the cause is that a tick or a retry has fallen due.
    */
   #wake(event: number, wokenMs = this.job.deps.wallMs(), { isDue = false } = {}): void {
     this.#check.markStateStale();
@@ -157,7 +166,10 @@ export class ScheduleReplica implements Dispatched, CheckOwner {
     else this.#enter("yielding", delayMs, () => this.checkSoon());
   }
 
-  /** The replica checks again before `untilMs`, because a failure of another replica may end its wait. */
+  /**
+   * Waits for the other replicas until `untilMs`, but checks in between, because a failure of one of them may end the
+   * wait.
+   */
   #yieldAgain(untilMs: number): void {
     const waitMs = Math.min(untilMs - this.job.deps.wallMs(), HEAD_STARTS_OF_ALL * this.#headStartMs);
     this.#check.markStateStale();
@@ -165,7 +177,10 @@ export class ScheduleReplica implements Dispatched, CheckOwner {
     this.#enter("yielding", waitMs, () => this.checkSoon());
   }
 
-  /** The first replica has no delay. The others follow after one to two head starts, and the last ones after three to four. */
+  /**
+   * Returns how long this replica waits before it checks. The first replica does not wait. The others wait for one to
+   * two head starts, and those that are unproven or in last place for three to four.
+   */
   #delayMs(event: number): number {
     const { peers } = this.job.dispatcher;
     if (this.job.isAlone) return 0;
@@ -174,7 +189,10 @@ export class ScheduleReplica implements Dispatched, CheckOwner {
     return position === 0 ? 0 : (1 + position) * this.#headStartMs;
   }
 
-  /** The timer runs on the monotonic clock, so the wall clock is read again when it fires. */
+  /**
+   * Sleeps until `untilMs` on the wall clock. The timer uses the monotonic clock, so the time is checked again when it
+   * fires.
+   */
   #sleep(untilMs: number): void {
     const leftMs = untilMs - this.job.deps.wallMs();
     this.#sleepsUntilMs = untilMs;
@@ -182,7 +200,10 @@ export class ScheduleReplica implements Dispatched, CheckOwner {
     else this.#enter("sleeping", Math.ceil(leftMs), () => this.#sleep(untilMs));
   }
 
-  /** The run usually ends before the next tick. If it does not, it is checked as often as its runner's lease may end. */
+  /**
+   * Waits while another replica runs a tick. That run usually ends before the next tick, so the replica wakes then. It
+   * also wakes after `ttlMs`, when the lease of a dead runner may have ended, and at `latestMs`.
+   */
   #follow(latestMs = Number.POSITIVE_INFINITY): void {
     const nowMs = this.job.deps.wallMs();
     const tickMs = this.#tickAfterRun(nowMs);
@@ -191,7 +212,7 @@ export class ScheduleReplica implements Dispatched, CheckOwner {
     this.#enter("following", untilMs - nowMs, () => this.#wake(untilMs, untilMs, { isDue: untilMs === tickMs }));
   }
 
-  /** Returns when the first tick falls due after the run that this replica has seen. */
+  /** Returns the due time, with jitter, of the first tick after the run that this replica last saw. */
   #tickAfterRun(nowMs: number): number {
     const { deps, record, settings } = this.job;
     const jitterMs = jitterOf(settings);

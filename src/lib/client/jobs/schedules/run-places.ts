@@ -1,17 +1,19 @@
 /**
- * A limited number of places, which those who must wait get in order.
+ * A semaphore for the runs of one client: it has a limited number of places, and gives them to waiting owners in order.
  *
- * The last permitted start of an interrupted tick runs apart: it gets its place when no other interrupted tick has one, and keeps them
- * away. A job that crashes its process therefore does not use up the last starts of its neighbours. A long run must not stop those for
- * hours, so the waits for this purpose have limits:
- * - A repeated start waits for its `patienceMs` at most.
- * - A last start waits until it is overdue. It then begins out of turn, and so keeps even other last starts away only for their patience.
+ * It also keeps interrupted ticks apart, so that a job that crashes its process does not make the other jobs there
+ * fail. A *last start* is the last run that `maxStarts` allows a tick. It gets a place only when no other interrupted
+ * tick has one, and other interrupted ticks wait while it runs. One long run must not block the others for hours, so
+ * these waits have limits:
+ * - A repeated start waits for its owner's `patienceMs` at most.
+ * - A last start waits until it is overdue, and then begins although other interrupted ticks are running. Other last
+ *   starts wait for such an overdue start only for their `patienceMs`.
  */
 import type { Clock, Timer } from "../../../raft/ports/clock.ts";
 import type { StartKind } from "./core.ts";
 
 export interface PlaceOwner {
-  /** How long this owner waits for starts that run apart. */
+  /** How long this owner waits for the last starts of other owners. */
   readonly patienceMs: number;
   /** Is called when a place has been reserved for a waiting owner. */
   checkSoon(): void;
@@ -24,15 +26,20 @@ export class RunPlaces {
   readonly #waiting = new Map<PlaceOwner, StartKind>();
   /** The owners that have a place for a repeated start. */
   readonly #repeating = new Set<PlaceOwner>();
-  /** The owner that has a place for a last start that was not overdue. */
+  /** The owner that has a place for a last start, unless that start was overdue. */
   #last: PlaceOwner | null = null;
-  /** That owner, and those that have a place for an overdue start. */
+  /**
+   * The owners that other interrupted ticks must wait for: `#last`, and those that have a place for an overdue start.
+   */
   readonly #apart = new Set<PlaceOwner>();
-  /** Since when `#apart` has not been empty. Repeated starts count from here, because nothing else would limit their wait. */
+  /**
+   * When `#apart` last became non-empty. The patience of a repeated start counts from this time, so that a series of
+   * overlapping last starts cannot prolong its wait.
+   */
   #apartSinceMs = 0;
-  /** When the latest overdue start got its place. Last starts count from here. */
+  /** When the latest overdue start got its place. The patience of a waiting last start counts from this time. */
   #overdueSinceMs = 0;
-  /** These end the waits that last only as long as their owner's patience. */
+  /** For each waiting owner whose wait is limited by its patience, the timer that ends the wait. */
   readonly #timers = new Map<PlaceOwner, Timer>();
 
   constructor(clock: Clock, limit = Number.POSITIVE_INFINITY) {
@@ -40,7 +47,7 @@ export class RunPlaces {
     this.#limit = limit;
   }
 
-  /** Returns false if `owner` must wait. */
+  /** Gives `owner` a place and returns true, or queues `owner` and returns false. */
   take(owner: PlaceOwner, kind: StartKind = "first"): boolean {
     if (this.#taken.get(owner) === kind) return true;
     if (this.#taken.has(owner)) this.leave(owner);
@@ -67,7 +74,7 @@ export class RunPlaces {
     return true;
   }
 
-  /** Gives up the place of `owner`, or its wait. */
+  /** Frees the place of `owner`, or removes `owner` from the queue. */
   leave(owner: PlaceOwner): void {
     this.#cancelTimer(owner);
     this.#waiting.delete(owner);
@@ -79,7 +86,7 @@ export class RunPlaces {
     this.#admit(this.#waiting);
   }
 
-  /** Returns until when the starts that have places now keep this one away. */
+  /** Returns the time until which a start of this `kind` must wait for the interrupted ticks that have places now. */
   #apartUntilMs(owner: PlaceOwner, kind: StartKind): number {
     if (kind === "first" || kind === "overdue") return Number.NEGATIVE_INFINITY;
     if (kind === "last" && (this.#last !== null || this.#repeating.size > 0)) return Number.POSITIVE_INFINITY;

@@ -7,7 +7,7 @@
  *      └──▶ final ◀┘      The tick or the trigger is over. A waiting run becomes final only if it is cancelled.
  */
 
-/** The fields of a stored run from which its state follows. A run by a replica of 0.4.0 has none of the optional ones. */
+/** The stored fields that determine the state of a run. A 0.4.0 replica writes none of the optional ones. */
 export interface StoredRunState {
   readonly dueMs: number;
   readonly outcome: "running" | "succeeded" | "failed";
@@ -27,7 +27,10 @@ export type RunState =
 
 export type EndedState = Exclude<RunState, { readonly type: "running" }>;
 
-/** Version 0.4.0 stores no `isFinal`. Its run is final once the schedule's `nextMs` has moved on from the run's tick. */
+/**
+ * Decodes the state of a stored run. A 0.4.0 replica stores no `isFinal`, so its run counts as final once the
+ * schedule's `nextMs` is no longer the run's tick.
+ */
 export function runStateOf(run: StoredRunState, nextMs?: number): RunState {
   const result = run.isInterrupted ? "interrupted" : run.outcome;
   if (result === "running") return { type: "running" };
@@ -47,7 +50,10 @@ export function endedRun<Run extends StoredRunState>(run: Run, state: EndedState
   };
 }
 
-/** An interrupted run that will be repeated stays "running", so that a replica of 0.4.0 uses up no retry for it. */
+/**
+ * Returns the `outcome` to store. An interrupted run that will be repeated is stored as "running", because a 0.4.0
+ * replica would count "failed" as an attempt.
+ */
 function storedOutcomeOf({ type, result }: EndedState): StoredRunState["outcome"] {
   if (result !== "interrupted") return result;
   return type === "waiting" ? "running" : "failed";

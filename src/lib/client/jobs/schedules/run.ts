@@ -1,12 +1,15 @@
 /**
- * One run of a schedule's work: it calls the work, watches over it, and records how it has ended.
+ * One run of a schedule: calls the work, stops it at its time limit or when it is cancelled, and records how it has
+ * ended.
  *
  * Invariants:
- * - Work that may have stopped early for its signal is never recorded as a success.
- * - The end is recorded only while the state is still that of the start. It has no fence, so that it outlasts an outage or a blocked
- *   event loop in which the lease lapses. Otherwise the tick would run again.
- * - The signal of work that has thrown aborts before the claim ends, but if possible after the failure is recorded. The abort may end the
- *   process, through a promise that the work has left behind. An unrecorded failure would then look like a crash, and be repeated.
+ * - Work that may have returned early because its signal aborted is never recorded as a success.
+ * - The end is recorded only if the stored state is still the one that the start wrote. That write is not fenced by the
+ *   claim, so it succeeds even if the lease has lapsed in an outage or while the event loop was blocked. Otherwise the
+ *   tick would run again.
+ * - When the work throws, its signal aborts before the claim ends, but if possible after the failure is recorded. The
+ *   abort may end the process, if a promise that the work has left behind rejects unhandled. An unrecorded failure
+ *   would then look like a crash, and the tick would be repeated.
  */
 import { GraftError } from "../../../errors.ts";
 import { workFailure } from "../../../platform/running-jobs.ts";
@@ -20,10 +23,12 @@ import type { ScheduleJob, TickGrant } from "./job.ts";
 import { ScheduleRecord } from "./record.ts";
 import { type ScheduleState, SKEW_MS_MAX, type StoredRun } from "./state.ts";
 
-/** Work throws this to leave its tick to the next run, as a shutdown does. A message is recorded as the cause. */
+/**
+ * Work throws this to have its tick run again, as after a shutdown. A non-empty message is recorded as the run's error.
+ */
 export class TickInterrupted extends Error {}
 
-/** The signal of work that has thrown waits at most this long for the failure to be recorded. */
+/** After the work has thrown, the abort of its signal waits at most this long for the failure to be recorded. */
 const RECORD_WAIT_MS_MAX = 1000;
 
 export class TickRun {
@@ -36,7 +41,9 @@ export class TickRun {
   readonly #timers = new Set<Timer>();
   #work: RunningWork<unknown> | undefined;
   #tick: TickGrant | undefined;
-  /** The first cause of the end counts. */
+  /**
+   * How the run has ended. If there are several causes, such as a time limit and then an error, the first one counts.
+   */
   #ending: Ending | undefined;
   #recorded: Promise<void> | undefined;
   #hasThrown = false;
@@ -64,7 +71,10 @@ export class TickRun {
     return this.#ending;
   }
 
-  /** Reads the records, and begins a drain if the run is no longer wanted. After a failed read, the next poll tries again. */
+  /**
+   * Reads the records, and stops the work if the run was cancelled, removed or taken over. A failed read is ignored,
+   * because the next poll tries again.
+   */
   onNews(): void {
     const latest = new ScheduleRecord(this.#job.settings.name, this.#job.deps);
     const { token, lost } = this.#claim;
@@ -77,7 +87,10 @@ export class TickRun {
     if (this.#mayBeAtWork) latest.read().then(haltIfUnwanted, () => undefined);
   }
 
-  /** True until the work has returned or was told to stop. Work that has thrown may have left parts of itself running. */
+  /**
+   * Whether the work may be running and has not been told to stop. This stays true after the work has thrown, until its
+   * signal aborts, because the work may have left tasks running.
+   */
   get #mayBeAtWork(): boolean {
     return this.#ending === undefined || (this.#hasThrown && this.#work?.signal.aborted === false);
   }
@@ -88,7 +101,8 @@ export class TickRun {
     const dueAt = new Date(this.#values.dueAt); // The work may change its copy.
     const tick = Object.assign(grant, this.#values, { name: settings.name, triggered, dueAt });
     this.#tick = tick;
-    // Work that throws at once is handled only when `#work` is set.
+    // The async wrapper turns a synchronous throw into a rejection, so the `catch` below runs only after `#work` is
+    // set.
     const call = async (): Promise<unknown> => await work(tick);
     let abortIfThrown = (): void => {};
     try {
@@ -118,7 +132,8 @@ export class TickRun {
   }
 
   #failure(error: unknown): Ending {
-    // The signal of the work is about to abort, which must not stop `onError` from sending an alert.
+    // Give `onError` a fresh signal. The work's own signal is about to abort, which must not stop `onError` from
+    // sending an alert.
     const tick = this.#tick && withSignal(this.#tick, new AbortController().signal);
     if (tick !== undefined) this.#job.workFailed(error, tick, this.#values);
     return { type: "failed", error: errorText(error) };
@@ -138,7 +153,10 @@ export class TickRun {
     this.#poll();
   }
 
-  /** Nobody announces that a run was taken over, or that its key was deleted by other means than `remove`. */
+  /**
+   * Reads the records every `ttlMs`. No notification comes when another replica takes the run over, or when the state
+   * is deleted without `remove`.
+   */
   #poll(): void {
     const { clock, ttlMs } = this.#job.deps.context;
     this.#at(clock.nowMs() + ttlMs, () => {
@@ -153,7 +171,10 @@ export class TickRun {
     this.#halt(this.#ending ?? this.#failure(error), error);
   }
 
-  /** Tells the work to stop at once. Work that has thrown needs no drain, and keeps its own failure. */
+  /**
+   * Aborts the work's signal, and gives the work `drainMs` to return. Work that has already thrown needs no drain, and
+   * its failure remains the run's ending.
+   */
   #halt(ending: Ending, reason: unknown): void {
     if (!this.#mayBeAtWork) return;
     this.#ending ??= ending;
@@ -179,7 +200,10 @@ export class TickRun {
     this.#timers.add(timer);
   }
 
-  /** At a shutdown the first try is sent in this turn of the event loop, so that it precedes the release of the claim. */
+  /**
+   * Stores the end of the run, and repeats the write through outages. At a shutdown the first try bypasses the batcher,
+   * so that it is sent in this turn of the event loop, before the release of the claim.
+   */
   #record(ending: Ending): Promise<void> {
     const job = this.#job;
     const endedMs = this.#job.deps.wallMs();
@@ -187,7 +211,8 @@ export class TickRun {
     const asAtStart = { key: record.keys.state, revision: this.#revision };
     const onFull = (): void => job.log("warn", {}, "the store is full, so a run is left out of the history");
     const write = async (): Promise<void> => {
-      // An operator's request has come between only if the state is still the same.
+      // After a conflict, try again only if the state is unchanged. The conflict then came from an operator's change of
+      // the control.
       for (; record.revisions.state === this.#revision; await record.read()) {
         const change = job.ended(this.#state, ending, endedMs);
         const expect = [asAtStart, ...(change.control ? record.unchanged("control") : [])];

@@ -1,8 +1,9 @@
 /**
- * The JSON records of a schedule, and what users see of them. Nothing here reads a clock or the store.
+ * The JSON records of a schedule, and their conversion to the public status. Nothing here reads a clock or the store.
  *
- * Replicas of 0.4.0 share the state. They keep fields that they do not know, but reject an unknown `outcome`, and they repeat a tick if
- * the state changes while it runs. An operator's requests therefore have a key of their own.
+ * 0.4.0 replicas read and write the same state. They keep fields that they do not know, but they reject an unknown
+ * `outcome`, and they repeat a tick if the state changes while the tick runs. An operator's requests are therefore
+ * stored in a separate key, the control.
  */
 import { invalidValue } from "../../../errors.ts";
 import { jsonOrUndefined } from "../../../platform/json.ts";
@@ -13,10 +14,13 @@ import { runStateOf, type StoredRunState } from "./run-state.ts";
 
 export const SCHEDULES_PREFIX = `${JOBS_PREFIX}schedules/`;
 export const CONTROLS_PREFIX = `${JOBS_PREFIX}schedules-control/`;
-/** Replicas watch no states, so the name of a schedule is put here for a moment when they should read its state. */
+/**
+ * A key that notifies replicas, which do not watch the states. Putting a schedule's name here, and deleting the key
+ * again, makes the replicas of that schedule read its state.
+ */
 export const CHANGED_KEY = `${JOBS_PREFIX}schedules-changed`;
 
-/** The ended runs form a ring of this many keys, so that a run writes only one. */
+/** The size of the history. It is a ring with one key for each ended run, so that a run writes only one of the keys. */
 export const RUNS_KEPT = 20;
 export const runsPrefixOf = (name: string): string => `${JOBS_PREFIX}runs/${escapedName(name)}/`;
 
@@ -57,7 +61,7 @@ export interface ScheduleStatus extends ScheduleTimes {
   readonly pendingTriggers: number;
 }
 
-/** A run by a replica of 0.4.0 has none of the optional fields. */
+/** A run as it is stored in the state and in the history. A 0.4.0 replica writes none of the optional fields. */
 export interface StoredRun extends StoredRunState, Pick<ScheduleRun, "runner" | "attempt" | "error"> {
   readonly startedMs: number;
   readonly endedMs: number | null;
@@ -67,7 +71,7 @@ export interface StoredRun extends StoredRunState, Pick<ScheduleRun, "runner" | 
   readonly followingMs?: number;
   /** The id of the trigger that asked for the run. */
   readonly trigger?: string | undefined;
-  /** The trigger has named its `dueMs`. */
+  /** True if the trigger gave an explicit `dueAt`, as a rerun of a failed tick does. */
   readonly isRerun?: boolean | undefined;
   /** How many starts of this tick have counted towards `maxStarts`. */
   readonly interruptions?: number | undefined;
@@ -75,7 +79,7 @@ export interface StoredRun extends StoredRunState, Pick<ScheduleRun, "runner" | 
   readonly number?: number | undefined;
 }
 
-/** What the next run of a tick takes over from its earlier ones. */
+/** The fields that the next run of a tick inherits from the earlier runs of that tick. */
 export type TickProgress = Pick<StoredRun, "dueMs" | "attempt" | "interruptions">;
 
 interface Outcomes {
@@ -83,27 +87,40 @@ interface Outcomes {
   /** The outcome of the latest final run. */
   readonly lastOutcome: "succeeded" | "failed" | null;
   readonly lastError: string | null;
-  /** The number of final failures, and the last failed tick. Replicas before 0.6.0 keep both, but do not update them. */
+  /**
+   * The number of final failures. `failedMs` is the latest failed tick. Replicas before 0.6.0 keep both fields, but do
+   * not update them.
+   */
   readonly failures: number | undefined;
   readonly failedMs: number | undefined;
-  /** The tick that keeps the schedule failed. A rerun of another time does not make up for it. */
+  /**
+   * The failed tick because of which `lastOutcome` is "failed". A successful rerun clears the failure only if it is a
+   * rerun of this tick.
+   */
   readonly owedMs: number | undefined;
 }
 
-/** The outcomes describe the runs before `lastRun`. */
+/**
+ * The value of a schedule's state key. Its `Outcomes` cover the runs before `lastRun`, and `outcomesOf` adds that run.
+ */
 export interface ScheduleState extends Partial<Outcomes> {
   readonly times: ScheduleTimes;
   /** The first tick that is neither complete nor skipped. */
   readonly nextMs: number;
-  /** `catchUp` has decided on all ticks up to this time. Those from `nextMs` on must run, however late it gets. */
+  /**
+   * Up to this time, it is decided which ticks run and which are skipped. The ticks from `nextMs` to `decidedMs` are
+   * *owed*: they must run, however late it gets.
+   */
   readonly decidedMs: number;
   readonly skipped: number;
   readonly lastRun: StoredRun | null;
   /** The number of runs that have entered the history. */
   readonly runs?: number;
-  /** How many of the latest of those have a key. By default all do. */
+  /**
+   * How many of the latest runs still have a key in the history. If this is absent, none was left out for lack of room.
+   */
   readonly kept?: number;
-  /** An unfinished tick that triggered runs have passed. */
+  /** The counters of an unfinished tick, kept here while a triggered run occupies `lastRun`. */
   readonly heldTick?: TickProgress | undefined;
   readonly jitterMs?: number | undefined;
   readonly timeoutMs?: number | undefined;
@@ -120,15 +137,18 @@ export interface Pause {
   readonly untilMs: number;
 }
 
-/** What operators have asked for. */
+/** The value of a schedule's control key, which holds the operators' requests. */
 export interface ScheduleControl {
   readonly paused: boolean;
-  /** The beginning and the end of the latest pause. Version 0.5.0 stores no beginning, and clears the end when it has skipped the ticks. */
+  /**
+   * When the latest pause began. `resumedMs` is when it ended. Version 0.5.0 stores no `pausedMs`, and clears
+   * `resumedMs` once it has skipped the ticks of the pause.
+   */
   readonly pausedMs?: number | undefined;
   readonly resumedMs: number | null;
-  /** The earlier pauses that the schedule had not yet reached when the latest one began. */
+  /** The earlier pauses whose ticks had not been skipped yet when the latest pause began. */
   readonly pauses?: readonly Pause[];
-  /** A trigger stays until the transaction that records its final run. */
+  /** The open triggers, oldest first. A trigger is removed by the transaction that records its final run. */
   readonly triggers: readonly Trigger[];
   /** The token of the run that was cancelled last. */
   readonly cancel: number | null;
@@ -195,7 +215,10 @@ export function undamaged<Parsed>(key: string, parsed: Parsed | null): Parsed {
 export const scheduleStateOf = (entry: StoredEntry): ScheduleState =>
   undamaged(entry.key, parseScheduleState(entry.string()));
 
-/** Adds `lastRun` to the stored outcomes. The result may be stored only by the write that replaces `lastRun`. */
+/**
+ * Returns the stored outcomes with `lastRun` added. Store the result only in a write that replaces `lastRun`, or that
+ * run would be counted twice.
+ */
 export function outcomesOf(state: ScheduleState): Outcomes {
   const { lastRun: run, lastSuccessMs = null, lastOutcome = null, lastError = null, failures, failedMs } = state;
   const owedMs = lastOutcome === "failed" ? state.owedMs : undefined;
@@ -231,7 +254,10 @@ export function scheduleStatusOf(name: string, { state, control }: ScheduleRecor
   };
 }
 
-/** Returns the latest runs, newest first. Slots that are damaged, or that are left from before a reset, do not count. */
+/**
+ * Returns the latest runs, newest first. `slots` are the values of the history's keys. Those that are damaged, or are
+ * left over from before a reset of the schedule, are ignored.
+ */
 export function storedRunsOf({ lastRun, runs = 0 }: ScheduleState, slots: readonly string[]): StoredRun[] {
   const earlier = slots
     .map((text): StoredRun => Object(jsonOrUndefined(text)))

@@ -1,8 +1,10 @@
 /**
- * Decides which ticks of a schedule are owed, and counts the others as skipped. Nothing here reads a clock or the store.
+ * Decides which ticks of a schedule are *owed*, which means that they must run, and counts the others as skipped.
+ * Nothing here reads a clock or the store.
  *
  * Invariants:
- * - `nextMs` lies after every completed tick. A clock decides when a tick runs, but cannot bring one back.
+ * - `nextMs` is later than every completed tick. A wrong clock can change when a tick runs, but cannot make a completed
+ *   tick run again.
  * - The ticks from `nextMs` to `decidedMs` will run. Neither a pause nor new times change that.
  */
 import { type Timetable, timetableOf } from "../timetable.ts";
@@ -13,7 +15,7 @@ export type CatchUp = "latest" | "all" | "none";
 
 export const MISSED_TICKS_KEPT: Readonly<Record<CatchUp, number>> = { latest: 1, all: 1000, none: 0 };
 
-/** Two versions of the time zone data differ by at most this much. */
+/** The largest shift of a tick that two versions of the time zone data can cause. */
 const ZONE_SHIFT_MS_MAX = 3_600_000;
 
 export interface TickRules {
@@ -34,7 +36,10 @@ export const isTickOf = (timetable: Timetable, ms: number): boolean => timetable
 export const hasTimesOf = ({ times }: ScheduleState, { times: own }: Pick<Timetable, "times">): boolean =>
   times.cron === own.cron && times.timeZone === own.timeZone && times.everyMs === own.everyMs;
 
-/** Moves on until the next tick is owed or lies in the future. `missed` counts the ticks that `catchUp` has skipped. */
+/**
+ * Advances the state until its next tick is owed or lies in the future. `missed` counts the ticks that were skipped
+ * because of `catchUp`, and not those of a pause.
+ */
 export function decideTicks(stored: ScheduleState, rules: TickRules): { state: ScheduleState; missed: number } {
   const { timetable, catchUp, pauses, nowMs, startedMs, missedUntilMs } = rules;
   const keep = MISSED_TICKS_KEPT[catchUp];
@@ -49,7 +54,8 @@ export function decideTicks(stored: ScheduleState, rules: TickRules): { state: S
       state = skipTicks(state, times, pause.untilMs, 0);
       skippedInPauses += state.skipped - skipped;
     } else if (!hasTimesOf(state, timetable)) {
-      // The new times replace only the latest tick that fell due before them. The earlier ones were missed.
+      // The times have changed. Of the old ticks that were due before this replica started, only the latest moves to
+      // the new times. The earlier ones count as missed.
       const earlierMs = times.latest(times.latest(Math.min(endMs, startedMs)) - 1);
       if (earlierMs >= nextMs) state = skipTicks(state, times, earlierMs, Math.max(0, keep - 1));
       else state = { ...state, times: timetable.times, nextMs: replacementOf(state, timetable, startedMs) };
@@ -64,7 +70,8 @@ export function decideTicks(stored: ScheduleState, rules: TickRules): { state: S
 export function followingTick(state: ScheduleState, own: Timetable, dueMs: number): number {
   const timetable = storedTimetable(state, own);
   const nextMs = timetable.after(dueMs);
-  // A tick that was computed from other time zone data stands for the nearest tick of this replica, which must not run as well.
+  // If a replica with other time zone data computed `dueMs`, it may lie just before this replica's version of the same
+  // tick. Pass over that tick, so that it does not run twice.
   const mayBeShifted = timetable.times.cron !== undefined && nextMs - dueMs <= ZONE_SHIFT_MS_MAX;
   return mayBeShifted && nearestTick(timetable, dueMs) === nextMs ? timetable.after(nextMs) : nextMs;
 }
@@ -86,7 +93,10 @@ function skipTicks(state: ScheduleState, timetable: Timetable, untilMs: number, 
   return { ...state, nextMs, decidedMs: untilMs, skipped: state.skipped + excess };
 }
 
-/** Finds the first of the last `count` ticks of a range by bisection, because a visit to each would block the event loop. */
+/**
+ * Returns the first of the last `count` ticks up to `untilMs`. It uses bisection, because visiting each tick would
+ * block the event loop.
+ */
 function firstOfLast(timetable: Timetable, fromMs: number, untilMs: number, count: number): number {
   if (count === 0) return timetable.after(untilMs);
   if (count === 1) return timetable.latest(untilMs);
@@ -102,7 +112,11 @@ function nearestTick(timetable: Timetable, ms: number): number {
   return ms - earlierMs <= laterMs - ms ? earlierMs : laterMs;
 }
 
-/** Returns the nearest new tick to the pending one. More frequent times begin sooner, but do not repeat the last run. */
+/**
+ * Returns the tick of the new `timetable` that replaces the stored `nextMs`. This is the nearest new tick, or the first
+ * new tick after `startedMs` if that comes sooner, as it does when the new times are more frequent. That first tick is
+ * passed over if it would only repeat the last run.
+ */
 function replacementOf({ nextMs, decidedMs, lastRun }: ScheduleState, timetable: Timetable, startedMs: number): number {
   const nearestMs = Math.max(nearestTick(timetable, nextMs), timetable.after(decidedMs));
   const firstMs = timetable.after(Math.max(decidedMs, startedMs));

@@ -3,14 +3,15 @@
 export interface Share {
   /** The shards that the replica can take. */
   readonly listed: ReadonlySet<string>;
-  /** The shards that it has. All of them are listed. */
+  /** The shards that the replica is assigned. Each of them is also in `listed`. */
   readonly assigned: Set<string>;
   readonly isProven: boolean;
 }
 
 /**
- * Changes the shares until each listed shard is in exactly one, and no replica could give a shard to one that has two fewer. Free
- * shards go to the smallest shares, and `afterEarlyDeath` to those of proven replicas.
+ * Changes `shares` in place until each listed shard is assigned to exactly one replica, and no replica could give a
+ * shard to one that has at least two fewer. An unassigned shard goes to the smallest share. If `afterEarlyDeath` is
+ * set, it goes to the smallest share of a proven replica, if there is one.
  */
 export function balance(shares: readonly Share[], afterEarlyDeath = false): void {
   const taken = new Set<string>();
@@ -35,8 +36,9 @@ export function balance(shares: readonly Share[], afterEarlyDeath = false): void
 }
 
 /**
- * Where some replicas have no shard, makes sure that these are the last ones. Each group has its own random order of replicas, so many
- * small groups do not all stay on the replica that started first.
+ * Moves shards from later replicas to earlier proven ones that have none, so that the idle replicas are the last in
+ * `shares`. Each group has its own random order of replicas, so many small groups spread out instead of all staying on
+ * the replica that started first.
  */
 export function preferFirst(shares: readonly Share[]): void {
   for (const [at, taker] of shares.entries())

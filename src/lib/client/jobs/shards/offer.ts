@@ -1,6 +1,7 @@
 /**
- * Decides which shards a replica offers to take. It holds back for a while after its work has kept failing, and for its first seconds
- * while replicas keep dying young. It always offers a shard that nobody else does, so holding back never leaves one without an owner.
+ * Decides which shards a replica offers to take. A replica withholds shards in two cases: for a while after their work
+ * has kept failing, and for its first seconds if other replicas keep dying early (`roster.ts`). It always offers a
+ * shard that no other replica offers, so withholding never leaves a shard without an owner.
  */
 
 import { type Backoff, backoffMs } from "../../../raft/ports/backoff.ts";
@@ -11,15 +12,16 @@ import { parseShardList } from "./state.ts";
 
 const REST: Backoff = { firstMs: 30_000, maxMs: 600_000 };
 /**
- * In a crash loop all new replicas are unproven for long, and unproven replicas are equals. A host that dies before this age still
- * takes nothing from the healthy ones. A higher age would pile the shards up on the old replicas during a deployment.
+ * During a crash loop, a new replica takes no shard that another one offers until it is this old. All new replicas then
+ * stay unproven for a long time, and unproven replicas share equally, so without this age the crashing replica would
+ * take shards from healthy new ones. A higher age would pile the shards up on the old replicas during a deployment.
  */
 const AGE_MS_MIN = 5000;
 
 export class ShardOffer<Shard> extends ReplicaRoster {
   readonly list: readonly Shard[];
   readonly #declined = new Set<Shard>();
-  /** The shards that this replica is too young to take from others. */
+  /** The shards that this replica withholds until it is `AGE_MS_MIN` old. */
   readonly #deferred = new Set<Shard>();
   #rests = 0;
   #blocks = 0;
@@ -32,7 +34,7 @@ export class ShardOffer<Shard> extends ReplicaRoster {
 
   override async join(): Promise<number> {
     const deaths = await super.join();
-    // A single death is no crash loop.
+    // A single death is not a crash loop.
     if (deaths > 1) void this.#deferUntilOfAge();
     return deaths;
   }
@@ -40,19 +42,26 @@ export class ShardOffer<Shard> extends ReplicaRoster {
   shards(otherOffers: readonly { string(): string }[]): readonly Shard[] {
     if (this.#declined.size === 0 && this.#deferred.size === 0) return this.list;
     const others = new Set([...new Set(otherOffers.map((entry) => entry.string()))].flatMap(parseShardList));
-    // A shard that was offered once stays so. Replicas that start together would otherwise keep leaving it to each other.
+    // Once this replica has offered a deferred shard, it keeps offering it. Otherwise replicas that start together
+    // would each withdraw the shard on seeing the other's offer, again and again.
     for (const shard of this.#deferred) if (!others.has(String(shard))) this.#deferred.delete(shard);
     const holdsBack = (shard: Shard): boolean => this.#declined.has(shard) || this.#deferred.has(shard);
     return this.list.filter((shard) => !holdsBack(shard) || !others.has(String(shard)));
   }
 
-  /** To the others, a replica that loses its lease to a blocked event loop has died and come back. */
+  /**
+   * Notes that a blocked event loop has cost this replica its lease. To the other replicas that looks like a death and
+   * a restart, so this replica becomes unproven again.
+   */
   noteBlock(): void {
     this.#noteTrouble();
     if (this.isProven) this.beginProof(this.#blocks++);
   }
 
-  /** Each rest is twice as long as the last one, so a shard that fails everywhere moves ever more rarely. */
+  /**
+   * Withholds `shards` until the end of a rest period, and begins one if none is running. Each rest is twice as long as
+   * the previous one, so a shard that fails on every replica moves less and less often.
+   */
   decline(shards: readonly Shard[]): void {
     this.#noteTrouble();
     if (this.#declined.size === 0) void this.#rest();

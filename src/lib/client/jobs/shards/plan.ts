@@ -1,9 +1,11 @@
 /**
- * Lets the replicas of a group agree on who should own which shard. Each replica offers shards in an ephemeral key, and mirrors the
- * keys of the group. The plan gives each replica positions in its own offer. It is written by the proven replica with the smallest
- * id, or else by the oldest newcomer, so that a crash loop does not hold it up.
+ * Lets the replicas of a group agree on which replica should own which shard. Each replica lists the shards that it can
+ * take in an ephemeral key, its *offer*, and mirrors all keys of the group. The *plan* assigns shards to each replica,
+ * as indexes into that replica's offer. The proven replica with the smallest id writes the plan. If none is proven, the
+ * oldest unproven replica (a *newcomer*) does, so that a replica in a crash loop cannot hold up the plan.
  *
- * The plan only says which claims a replica asks for. Exclusion rests on those claims, so an outdated plan does no harm.
+ * The plan only says which claims a replica requests. The claims ensure that a shard has one owner, so an outdated plan
+ * does no harm.
  */
 
 import { jsonOrUndefined } from "../../../platform/json.ts";
@@ -32,7 +34,7 @@ export class ShardPlan<Shard> {
   readonly #prefix: string;
   readonly offer: ShardOffer<Shard>;
   #keys: ReadonlyMap<string, StoredEntry> = new Map();
-  /** What `#shares` has returned since the last change. */
+  /** Caches the result of `#shares` until the next change. */
   #knownShares: ReadonlyMap<string, Share> | undefined;
   #hasJoined = false;
 
@@ -75,8 +77,9 @@ export class ShardPlan<Shard> {
   }
 
   /**
-   * Leaves a shard to another replica, and all shards if this replica fails at all that it has. Returns false if no other replica does
-   * better: while their database is down, for example, moves would only pile the shards up on one of them.
+   * Withdraws this replica's offer of `shard`, or of all shards if every shard that it owns is failing. Returns false
+   * and withdraws nothing unless another replica offers the shard and is not failing at all of its own. While a shared
+   * database is down, for example, moving shards would only pile them up on one replica.
    */
   passOn(shard: Shard): boolean {
     this.#knownShares ??= this.#shares();
@@ -92,7 +95,8 @@ export class ShardPlan<Shard> {
   async #writeWhatIsDue(): Promise<void> {
     const stored = this.#storedOffer;
     const ownKey = this.#offerKey(this.offer.isProven);
-    // Both keys exist if this replica became proven before the mirror showed its first offer. The others would take it for a newcomer.
+    // Move the offer from the outdated key to the right one. Both keys exist if this replica became proven before the
+    // mirror showed its first offer, and the other replicas would then take it for a newcomer.
     const outdatedKey = this.#offerKey(!this.offer.isProven);
     if (stored !== undefined && this.#keys.has(outdatedKey))
       return await this.#write([{ delete: outdatedKey }, { put: ownKey, value: stored.string(), ephemeral: true }]);
@@ -114,24 +118,31 @@ export class ShardPlan<Shard> {
     const listKey = `${this.#prefix}list`;
     const list = JSON.stringify(this.offer.list);
     if (list === this.#keys.get(listKey)?.string()) return;
-    // Only monitoring reads the list, so a full store must not hold the plan up for it.
+    // Ignore a full store here. Only monitoring reads the list, so it must not hold up the plan.
     const written = this.#write([{ put: listKey, value: list }]);
     await written.catch((error: unknown) => hasCode(error, "LIMIT_EXCEEDED") || Promise.reject(error));
   }
 
-  /** A replica that offers nothing has no key, so that it does not become the one that writes the plan. */
+  /**
+   * Stores this replica's offer. An empty offer deletes the key, so that an idle replica is not chosen to write the
+   * plan.
+   */
   async #writeOffer(key: string, offer: readonly Shard[]): Promise<void> {
     this.#hasJoined = true;
     const write = offer.length === 0 ? { delete: key } : { put: key, value: JSON.stringify(offer), ephemeral: true };
     if (!this.#keys.has(key)) return await this.#write([write]);
-    // The positions in the plan change with the offer. If both do not fit into one command, some shards move without need.
+    // The plan holds indexes into the offer, so write both in one transaction. If that is too large, write only the
+    // offer, although some shards then move needlessly.
     const positions = positionsOf(shardsAt(this.#plan[this.offer.id], this.#offered), offer);
     await this.#writePlan({ ...this.#plan, [this.offer.id]: positions }, write).catch((error: unknown) =>
       hasCode(error, "TOO_LARGE") || hasCode(error, "LIMIT_EXCEEDED") ? this.#write([write]) : Promise.reject(error),
     );
   }
 
-  /** After a conflict the mirror changes, which brings the next try. */
+  /**
+   * Writes the plan unless it has changed since the mirror showed it. After a conflict, the mirror's next change causes
+   * another try.
+   */
   async #writePlan(plan: Plan, ...others: KvWrite[]): Promise<void> {
     const key = `${this.#prefix}plan`;
     const revision = this.#keys.get(key)?.revision;
@@ -160,7 +171,7 @@ export class ShardPlan<Shard> {
     return this.offer.list.filter((shard) => stored.has(String(shard)));
   }
 
-  /** The offers of the proven replicas by id, and then those of the newcomers by age. */
+  /** The offers of all replicas: first the proven ones by id, and then the newcomers, oldest first. */
   get #replicas(): StoredEntry[] {
     const under = (folder: string): StoredEntry[] =>
       [...this.#keys.values()].filter(({ key }) => key.startsWith(this.#prefix + folder));
@@ -171,7 +182,7 @@ export class ShardPlan<Shard> {
   #shares(): Map<string, Share> {
     const plan = this.#plan;
     const shares = new Map<string, Share>();
-    // Most replicas have the same offer, which is parsed once.
+    // Most replicas have the same offer, so each distinct text is parsed only once.
     const lists = new Map<string, ReadonlySet<string>>();
     for (const entry of this.#replicas) {
       const id = idOf(entry);

@@ -1,4 +1,7 @@
-/** Shards: a replica asks for the claim of each shard that the plan gives it, and runs the work of each apart from all others. */
+/**
+ * The public calls of shards. A replica requests the claim of each shard that the plan assigns to it, and runs each
+ * shard's work independently of the others.
+ */
 import { invalidOption } from "../../../errors.ts";
 import { VALUE_BYTES_MAX } from "../../../store/keys/format.ts";
 import { checkedOptions, checkedWhole } from "../../calls/arguments.ts";
@@ -108,7 +111,7 @@ export class Shards<Shard extends string | number = string> {
     };
     const followed = plan.offer.join().then(() => job.persist(() => plan.follow(onShare)));
     await unlessAborted(followed, job.stop).catch(job.fail);
-    // The replica leaves before its work is drained, so that each shard passes on as soon as its own work has returned.
+    // Withdraw the offer without waiting for the drain, so that each shard moves as soon as its own work has returned.
     await job.untilDrained(() => Promise.all([plan.leave(), ...Array.from(workers.values(), ({ ended }) => ended)]));
   }
 }

@@ -1,4 +1,7 @@
-/** Serves one shard on one replica: it takes the shard's claim again and again, repeats the work under it, and reports its failures. */
+/**
+ * Serves one shard on one replica. While the shard is assigned, the worker takes its claim, and takes it again after a
+ * loss. Under the claim it calls the work repeatedly, and reports the work's failures.
+ */
 
 import { workFailure } from "../../../platform/running-jobs.ts";
 import { abortablePause, linkSignals, onAbort, sharedController } from "../../calls/signals.ts";
@@ -28,7 +31,7 @@ export class ShardWorker<Shard> {
   ended = Promise.resolve();
   readonly #group: Group<Shard>;
   readonly #shard: Shard;
-  /** Exists while the plan gives the shard to this replica. */
+  /** Aborts when the plan takes the shard away from this replica. It is null while the shard is not assigned. */
   #moved: AbortController | null = null;
   #showsFailure = false;
 
@@ -42,7 +45,7 @@ export class ShardWorker<Shard> {
     this.#moved?.abort();
     const moved = isAssigned ? new AbortController() : null;
     this.#moved = moved;
-    // A shard may come back while its work still drains.
+    // Wait for the previous ownership to end first, because a shard may be assigned again while its work still drains.
     if (moved !== null) this.ended = this.ended.then(() => this.#own(moved.signal)).catch(this.#group.job.fail);
   }
 
@@ -75,7 +78,10 @@ export class ShardWorker<Shard> {
     if (claim.lost.aborted) plan.passOn(shard);
   }
 
-  /** A call that has returned may have left its signal in use, so only a call that throws aborts and replaces it. */
+  /**
+   * Calls the work again and again until `over` aborts. A call that throws has its signal aborted, and the next call
+   * gets a new one. A call that returns keeps its signal, because tasks that it has started may still use it.
+   */
   async #repeat(ofClaim: ShardGrant<Shard>, over: AbortSignal): Promise<void> {
     const { deps, work } = this.#group.job;
     const { clock } = deps.context;
@@ -91,7 +97,7 @@ export class ShardWorker<Shard> {
         this.#clearFailure();
       } catch (error) {
         failures = clock.nowMs() - startedMs < HEALTHY_MS ? failures + 1 : 1;
-        // Work that passes its signal on ends with an error when that aborts, which is no failure.
+        // An error after `over` has aborted is not a failure: work that passes its signal to other calls ends that way.
         if (!over.aborted) this.#fail(error, ofClaim, failures);
         else this.#group.job.workDropped(error, grant);
         calls.abort(workFailure(`the shard "${ofClaim.shard}" of "${ofClaim.name}"`, error));
@@ -108,7 +114,7 @@ export class ShardWorker<Shard> {
     job.workFailed(error, grant, { shard });
     const failure = { client: job.deps.clientName, failures, error: errorText(error), atMs: job.deps.wallMs() };
     this.#showsFailure = true;
-    // The next failure brings the next try.
+    // If this write fails, it is not repeated. The work's next failure writes the key again.
     grant.kv.put(plan.failureKeyOf(shard), JSON.stringify(failure), { ephemeral: true }).catch(() => undefined);
     if (failures >= FAILURES_MAX && plan.passOn(shard))
       job.log("warn", { shard, failures }, "a shard that keeps failing is left to another replica");

@@ -1,6 +1,7 @@
 /**
- * Keeps an account for each client: what waits for it, and how much of the leader it has used. A client is a reply subject without
- * its last token, because a NATS client receives all its replies under one prefix.
+ * Keeps an account for each client: its waiting requests, and how much of the leader's bandwidth and CPU it has used. A
+ * client is identified by its reply subject without the last token, because a NATS client receives all its replies
+ * under one prefix.
  */
 import type { ClientUse } from "../../../raft/ports/client-load.ts";
 import { DEFAULT_NAMESPACE } from "../../../raft/ports/store.ts";
@@ -9,26 +10,32 @@ import { DEFAULT_NAMESPACE } from "../../../raft/ports/store.ts";
 const PERIOD_MS = 10_000;
 const REPORTED_CLIENTS_MAX = 5;
 
-/** Every request costs this much besides its bytes and those of its answer. */
+/** The fixed cost of a request, which is added to the bytes of the request and of its answer. */
 export const REQUEST_COST = 128;
 
-/** Costs are measured in bytes. A millisecond of CPU time counts as much as a millisecond on a line of 100 Mbit/s. */
+/**
+ * Converts CPU time to cost, which is measured in bytes. One millisecond counts as the bytes that a link of 100 Mbit/s
+ * carries in that time.
+ */
 export const COST_PER_MS = 12_500;
 
 export class ClientAccount {
   readonly id: string;
   readonly namespace: string;
-  /** The reads that have been neither served nor refused. A read that is held until a change no longer counts. */
+  /**
+   * The number of reads that have been neither served nor refused. A held read, which waits for a change, no longer
+   * counts.
+   */
   waitingReads = 0;
   /** The cost of the commands that wait in the fair queue. */
   queuedCommandCost = 0;
   /** The cost of the commands that were admitted and not answered. */
   admittedCommandCost = 0;
-  /** The highest admitted sequence of each session, until that command is answered. */
+  /** For each session, the highest sequence that was admitted, until that command is answered. It reveals retries. */
   readonly admittedSequences = new Map<number, number>();
-  /** The lease that the client has renewed last, or null. */
+  /** The id of the lease that the client renewed most recently, or null. */
   leaseId: string | null = null;
-  /** The use in the current period. */
+  /** The number of requests in the current period. `bytes` and `cpuMs` cover the same period. */
   requests = 0;
   bytes = 0;
   cpuMs = 0;
@@ -53,7 +60,10 @@ export class ClientAccounts {
     this.#periodStartMs = nowMs;
   }
 
-  /** `reply` must be an inbox of `namespace`, so no two namespaces share an account. */
+  /**
+   * Returns the account for the reply subject `reply`, and creates it if necessary. `reply` must be an inbox of
+   * `namespace`, so that no two namespaces share an account.
+   */
   of(reply: string, nowMs: number, namespace = DEFAULT_NAMESPACE): ClientAccount {
     this.#endPeriodIfDue(nowMs);
     const id = reply.slice(0, Math.max(0, reply.lastIndexOf(".")));
@@ -71,7 +81,10 @@ export class ClientAccounts {
     return this.#busiest;
   }
 
-  /** Returns null unless the lease's client was active in the last complete period, and had renewed the lease by then. */
+  /**
+   * Returns the use of the client that holds a lease. Returns null unless that client was active in the last complete
+   * period, and had renewed the lease by its end.
+   */
   useOfLease(namespace: string, leaseId: string, nowMs: number): ClientUse | null {
     this.#endPeriodIfDue(nowMs);
     return this.#byLease.get(`${namespace} ${leaseId}`) ?? null;

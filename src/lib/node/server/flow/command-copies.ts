@@ -1,21 +1,27 @@
 /**
- * Lets the retries of a command share its answer. A retry would otherwise be queued by itself, and the answer to the first
- * copy would go to an attempt that the client has given up.
+ * Gives the retries of a waiting command the same answer as its first copy. Otherwise each retry would be queued
+ * separately, and the first answer would go only to an attempt that the client has already given up.
  */
 import type { ClientRequest, Respond } from "../../../raft/ports/client-listener.ts";
 import type { ClientAccount } from "./client-accounts.ts";
 
-/** Further copies wait in the queue, which has limits. */
+/**
+ * The most copies that share one answer. Further copies are handled as new commands, so the queue's limits apply to
+ * them.
+ */
 const COPIES_MAX = 8;
 
-/** A command without a session has no identity. */
+/** Returns the key that all copies of a command have in common, or null if the command has no session. */
 const keyOf = (client: ClientAccount, command: ClientRequest): string | null =>
   command.type === "propose" && command.clientId !== 0 ? `${client.id} ${command.clientId} ${command.sequence}` : null;
 
 export class CommandCopies {
   readonly #responders = new Map<string | null, Respond[]>();
 
-  /** Notes a command that finds the window full. Returns the function that answers it and its copies. */
+  /**
+   * Begins to collect the retries of a command that has found the window full. Returns a function that answers all its
+   * copies.
+   */
   track(client: ClientAccount, command: ClientRequest, respond: Respond): Respond {
     const key = keyOf(client, command);
     if (key === null || this.#responders.has(key)) return respond;

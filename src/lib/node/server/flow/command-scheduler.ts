@@ -1,14 +1,16 @@
 /**
  * Admits the commands of many clients to the log by fair queuing: among namespaces first, and then among their clients.
  *
- * The log is first in, first out, and its entries travel on the same connection as the heartbeats. So only as many commands are
- * admitted as the cluster executes in a short time, whether the line, the disk or the state machine limits that. The others wait
- * here, where the command of another client can pass them.
+ * The log is first in, first out, and its entries travel on the same connection as the heartbeats. So a window admits
+ * only as many commands as the cluster executes in a short time, whether the network, the disk or the state machine is
+ * the bottleneck. The other commands wait here, where a command of another client can pass them. Each client also has a
+ * small *allowance* that bypasses the window. A client is *modest* while its commands fit into that allowance.
  *
  * Invariants:
  * - The commands of one client are admitted in the order of their arrival.
- * - A copy of a command that is refused here was never admitted.
- * - The allowances of modest clients may fill the window, but one command from the queue can always be in the log beside them.
+ * - When the scheduler refuses a command, it has not admitted that copy of the command.
+ * - Commands on allowances may fill the window, but they cannot starve the queue: one queued command may always be in
+ *   the log too.
  */
 import { BATCHED_PATH, type Flight, FlowWindow } from "../../../platform/flow-window.ts";
 import { freeIfLarge } from "../../../platform/large-buffers.ts";
@@ -30,28 +32,44 @@ import { NamespaceQueue } from "./namespace-queue.ts";
 
 const WINDOW = { ...BATCHED_PATH, targetMs: 10, bytesMin: 8 * 1024, bytesMax: 8 * 1024 * 1024 };
 
-/** A client may always have this much in the log, so the small commands of a modest client never wait in the fair queue. */
+/**
+ * A client's allowance: it may have this cost in the log even if the window is full. So a client with few small
+ * commands does not wait in the fair queue.
+ */
 const ALLOWANCE_COST = 2 * 1024;
 
-/** What all clients together may have in the log by their allowances. Anybody can pose as many clients. */
+/** The limit of all allowances together. It is needed because one sender can pose as many clients. */
 export const ALLOWANCES_COST_MAX = 128 * 1024;
 
-/** Commands that arrive one by one each take a frame to every follower, which is larger than a small command. */
+/**
+ * The fixed cost of a command. A command that arrives alone needs its own frame to every follower, and that frame is
+ * larger than a small command.
+ */
 const FRAME_COST = 256;
 
-/** While commands take longer than this, a second large one would keep heartbeats waiting for too much of the leader's lease. */
+/**
+ * A second command may follow an oversized one only while commands take less than this. On a slower path, the two would
+ * delay the heartbeats for too large a part of the leader's lease.
+ */
 const SECOND_COMMAND_DELAY_MS_MAX = 60;
 
-/** The limits of the commands that wait. The namespaces share `all`. A client of version 0.2 has up to 2 MiB in flight. */
+/**
+ * The most cost that may wait in the queue, for one client and in total. The namespaces share `all`. `client` leaves
+ * room for the 2 MiB that a client of version 0.2 may have in flight.
+ */
 export const QUEUED_COST_MAX = { client: 4 * 1024 * 1024, all: 64 * 1024 * 1024 };
 
 /**
- * Where each entry is slow, as with a slow disk or state machine, small commands take far longer than their bytes say. Without this
- * limit the largest command would wait for a thousand of them from each other client, and time out.
+ * The fair queue charges one command at most this cost. With a slow disk or state machine, small commands take far
+ * longer than their size suggests. Without this cap, the largest command would wait for a thousand small ones from each
+ * other client, and time out.
  */
 const CHARGED_COST_MAX = 16 * 1024;
 
-/** A client has given an attempt up after this time and twice the usual delay. The queue is searched for such commands at intervals. */
+/**
+ * A command is refused when it has waited for this time plus twice the usual delay, because its client has given the
+ * attempt up by then. The queue is searched for such commands every `EXPIRY_INTERVAL_MS`.
+ */
 export const ADMITTED_WITHIN_MS = 4000;
 const EXPIRY_INTERVAL_MS = 500;
 
@@ -81,9 +99,12 @@ export class CommandScheduler {
   readonly #copies = new CommandCopies();
   readonly #queuedCost = new FairBudget(QUEUED_COST_MAX.all);
   readonly #allowances = new FairBudget(ALLOWANCES_COST_MAX);
-  /** A command that is larger than the window. The next one may follow it, so that the line is busy while the disks sync. */
+  /**
+   * A command in the log that fills the window by itself. One more command may follow it, so that the connection stays
+   * busy while the disks sync.
+   */
   #oversized: Flight | null = null;
-  /** The commands in the log that were not admitted on an allowance. */
+  /** The number of commands in the log that were admitted by the window, and not on an allowance. */
   #admittedByWindow = 0;
   #isTurnRequested = false;
   #expiryTimer: Timer | null = null;
@@ -107,7 +128,7 @@ export class CommandScheduler {
     return this.#queue.firstJobs.reduce((longestMs, { queuedAtMs }) => Math.max(longestMs, nowMs - queuedAtMs), 0);
   }
 
-  /** The bytes of `command` need to be valid only during this call. */
+  /** Admits, queues or refuses `command`. Its bytes need to be valid only during this call. */
   submit(client: ClientAccount, command: ClientCommand, respond: Respond): void {
     if (this.#copies.joins(client, command, respond)) return;
     const cost = FRAME_COST + (command.type === "propose" ? command.command.length : 0);
@@ -163,7 +184,10 @@ export class CommandScheduler {
     });
   }
 
-  /** A client's later commands are refused with the one that has expired, because its session would not execute them out of order. */
+  /**
+   * Refuses the commands that have waited too long. A client's later commands are refused along with the expired one,
+   * because its session would not execute them out of order.
+   */
   #expire(): void {
     const expiredAtMs = this.#clock.nowMs() - ADMITTED_WITHIN_MS - 2 * this.#window.delayMs;
     const expired = this.#queue.firstJobs.filter(({ queuedAtMs }) => queuedAtMs <= expiredAtMs);
@@ -195,7 +219,10 @@ export class CommandScheduler {
     isInLog = true;
   }
 
-  /** A refusal, or a result that a session has kept, says nothing about the log. Nor does a retry, which shares the answer of its first copy. */
+  /**
+   * Removes an answered command from the window. Its delay counts as a measurement only if `wasExecuted`. A refusal or
+   * a result from the session's cache has not passed through the log, and a retry shares the answer of its first copy.
+   */
   #finish(flight: Flight, wasExecuted: boolean): void {
     if (this.#oversized === flight) this.#oversized = null;
     if (wasExecuted) this.#window.acknowledge(flight, this.#clock.nowMs());
@@ -203,7 +230,10 @@ export class CommandScheduler {
     this.#requestTurn();
   }
 
-  /** Commands are admitted in a turn of their own, because an answer comes in the middle of the driver's work. */
+  /**
+   * Admits queued commands in a later turn of the event loop. This cannot happen at once, because answers arrive while
+   * the driver is in the middle of its work.
+   */
   #requestTurn(): void {
     if (this.#isTurnRequested || this.#queue.size === 0 || !this.#hasRoom) return;
     this.#isTurnRequested = true;

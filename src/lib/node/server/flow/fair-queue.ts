@@ -1,9 +1,10 @@
 /**
  * Orders the jobs of many clients so that each client gets an equal share of the cost (start-time fair queueing).
  *
- * Virtual time is measured in cost. A client's next job starts, in virtual time, when its previous job has finished, but not before
- * the present. The job that is expected to finish first is next. So a client that has used little goes ahead of one that has used
- * much, and a client cannot save up a share by being idle.
+ * The queue keeps a virtual time, which is measured in cost. A client's next job starts, in virtual time, when its
+ * previous job has finished, but not before the current virtual time. The job that is expected to finish first runs
+ * next. So a client that has used little goes ahead of one that has used much, and a client cannot save up a share by
+ * being idle.
  *
  * Invariant: the jobs of one client keep their order.
  */
@@ -20,7 +21,7 @@ interface Flow<Queued> {
   start: number;
   /** The virtual time at which the next job is expected to finish. It orders the heap. */
   finish: number;
-  /** Orders flows with the same `finish` by their arrival in the heap. */
+  /** Breaks ties: of two flows with the same `finish`, the one that entered the heap first goes first. */
   arrival: number;
 }
 
@@ -31,7 +32,7 @@ const precedes = <Queued>(a: Flow<Queued>, b: Flow<Queued>): boolean =>
 
 export class FairQueue<Queued extends Job> {
   readonly #flows = new Map<string, Flow<Queued>>();
-  /** A binary heap of the flows that have jobs, or had some until `remove` took them. */
+  /** A binary heap of the flows that have jobs. It may also hold flows that `remove` has emptied. */
   readonly #heap: Flow<Queued>[] = [];
   readonly #chargedCostMax: number;
   #now = 0;
@@ -39,7 +40,9 @@ export class FairQueue<Queued extends Job> {
   #size = 0;
   #sweepAtFlows = SWEEP_FLOWS_MIN;
 
-  /** No job counts for more than `chargedCostMax`. That limits the jobs of others for which a large one waits. */
+  /**
+   * A job is charged at most `chargedCostMax`. This limits how many jobs of other clients a large job must wait for.
+   */
   constructor(chargedCostMax = Number.POSITIVE_INFINITY) {
     this.#chargedCostMax = chargedCostMax;
   }
@@ -57,8 +60,8 @@ export class FairQueue<Queued extends Job> {
   }
 
   /**
-   * Removes the next job and gives it to `run`, which returns what the job has cost. Returns false if there is none. `run` may use the
-   * queue, but does not get the jobs of its own client from it.
+   * Removes the next job and passes it to `run`, which returns what the job has cost. Returns false if the queue is
+   * empty. `run` may use the queue, but a nested `runNext` skips the client whose job is running.
    */
   runNext(run: (job: Queued) => number): boolean {
     let flow = this.#takeFirstFlow();
@@ -82,7 +85,9 @@ export class FairQueue<Queued extends Job> {
     return this.#heap.flatMap(({ jobs }) => jobs.first ?? []);
   }
 
-  /** Removes and returns the oldest `count` jobs of a client, at no cost to it. Do not call this from `run`. */
+  /**
+   * Removes and returns the oldest `count` jobs of a client, without charging for them. Do not call this from `run`.
+   */
   remove(client: string, count = Number.POSITIVE_INFINITY): Queued[] {
     const flow = this.#flows.get(client);
     const removed: Queued[] = [];
@@ -91,12 +96,15 @@ export class FairQueue<Queued extends Job> {
       flow?.jobs.shift();
     }
     this.#size -= removed.length;
-    // The empty flow stays in the heap until it is first, and the client's next job begins a new one.
+    // The empty flow stays in the heap until it reaches the top. The client's next job gets a new flow.
     if (flow?.jobs.size === 0) this.#flows.delete(client);
     return removed;
   }
 
-  /** Forgets the idle flows that are not ahead of the present, whenever their number has doubled. */
+  /**
+   * Creates the flow of a client. Whenever the number of flows has doubled, it first deletes the idle flows whose
+   * `start` is not in the future, because a new flow would behave the same.
+   */
   #newFlow(client: string): Flow<Queued> {
     if (this.#flows.size >= this.#sweepAtFlows) {
       for (const [name, { jobs, start }] of this.#flows)

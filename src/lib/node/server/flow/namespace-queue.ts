@@ -1,8 +1,10 @@
 /**
- * Orders jobs so that namespaces get equal shares of the cost, and the clients of a namespace get equal parts of its share. A namespace
- * therefore gains nothing by having many clients.
+ * Orders jobs so that namespaces get equal shares of the cost, and the clients of a namespace get equal parts of its
+ * share. A namespace therefore gains nothing by having many clients.
  *
- * Each job has a ticket in a fair queue of namespaces. A ticket runs whichever job of its namespace is next.
+ * There are two levels of fair queues. Each job waits in its namespace's queue, and adds a ticket to the queue of
+ * namespaces. When a ticket comes up, the next job of that namespace runs, which need not be the job that added the
+ * ticket.
  */
 import type { ClientAccount } from "./client-accounts.ts";
 import { FairQueue, type Job } from "./fair-queue.ts";
@@ -13,11 +15,11 @@ interface Ticket extends Job {
 
 export class NamespaceQueue<Queued extends Job & { readonly client: ClientAccount }> {
   readonly #tickets: FairQueue<Ticket>;
-  /** Holds only the namespaces that have jobs. */
+  /** The queue of each namespace that has jobs. */
   readonly #jobs = new Map<string, FairQueue<Queued>>();
   readonly #chargedCostMax: number;
 
-  /** No job counts for more than `chargedCostMax`, among namespaces and among clients. */
+  /** A job is charged at most `chargedCostMax`, on both levels. */
   constructor(chargedCostMax = Number.POSITIVE_INFINITY) {
     this.#chargedCostMax = chargedCostMax;
     this.#tickets = new FairQueue(chargedCostMax);
@@ -54,7 +56,7 @@ export class NamespaceQueue<Queued extends Job & { readonly client: ClientAccoun
     return removed;
   }
 
-  /** Works like `FairQueue.runNext`. `run` does not get the jobs of its own namespace from the queue. */
+  /** Works like `FairQueue.runNext`. A nested call from `run` skips the namespace whose job is running. */
   runNext(run: (job: Queued) => number): boolean {
     return this.#tickets.runNext(({ namespace }) => {
       const jobs = this.#jobs.get(namespace);

@@ -1,15 +1,16 @@
 /**
- * Serves the reads of many clients by fair queuing, according to the bytes and the CPU time that they cost: among namespaces first, and then
- * among their clients.
+ * Serves the reads of many clients by fair queuing, according to the bytes and the CPU time that they cost: among
+ * namespaces first, and then among their clients.
  *
- * A read first waits for a majority to confirm the leader, and then in the fair queue. Its answer is built only then, so a waiting
- * read holds no value. A read that has waited so long that its client is about to retry is refused, which leaves the line to reads
- * that clients still wait for.
+ * A read first waits until a majority has confirmed the leader, and then waits in the fair queue. Its answer is built
+ * only when it leaves the queue, so a waiting read holds no value in memory. A read is refused if it has waited so long
+ * that its client is about to retry. That saves the bandwidth for reads that clients still wait for.
  *
  * Invariants:
- * - Renewals never wait. Answers about claims go before the other reads of their namespace, up to `CLAIMS_IN_A_ROW_MAX` at a time,
- *   and alternate with those of other namespaces. A few of them do not wait for the uplink either.
- * - Otherwise reads are served only while the uplink has room, so a heartbeat waits behind few answers.
+ * - Renewals never wait in a queue.
+ * - Reads about claims go before the other (*bulk*) reads of their namespace, up to `CLAIMS_IN_A_ROW_MAX` at a time,
+ *   and alternate with the bulk reads of other namespaces. A few of them are served even when the uplink is full.
+ * - All other reads are served only while the uplink has room, so a heartbeat waits behind few answers.
  * - After `SLICE_MS` of serving, the event loop gets a turn.
  */
 
@@ -32,26 +33,39 @@ import type { Job } from "./fair-queue.ts";
 import { NamespaceQueue } from "./namespace-queue.ts";
 import type { Uplink } from "./uplink.ts";
 
-/** A write takes several turns of the event loop, and waits this long for busy readers in each. */
+/**
+ * How long reads are served before the event loop gets a turn. It is short, because a write needs several turns, and
+ * may wait this long in each of them.
+ */
 export const SLICE_MS = 1;
 
-/** Half of a client's retry timeout. The other half is left for the network. */
+/**
+ * A read that has waited longer than this is refused. It is half of a client's retry timeout, and leaves the other half
+ * for the network.
+ */
 export const SERVED_WITHIN_MS = 500;
 
-/** A client's longest retry timeout. Giving a result up makes the client repeat all its later commands too. */
+/**
+ * How long the result of a command may wait, which is a client's longest retry timeout. Results wait longer than reads,
+ * because dropping one makes the client repeat all its later commands too.
+ */
 const RESULT_SENT_WITHIN_MS = 4000;
 
 /**
- * The limits of the reads that wait. The namespaces share `all` and `renewals`. A client with fewer than `modest` waiting reads may
- * exceed `all` by a quarter. Together they are below the core's limit, so the renewals of another namespace find a place there.
+ * The most reads that may wait. `client` applies to each client, and the namespaces share `all` and `renewals`. A
+ * client with fewer than `modest` waiting reads may exceed `all` by a quarter. The sum stays below the Raft core's
+ * limit of pending reads, so the core still has room for the renewals of another namespace.
  */
 export const WAITING_READS_MAX = { client: 2048, all: 16_384, modest: 8, renewals: 10_240 };
 const MODEST_FACTOR = 1.25;
 
-/** This many answers about claims may pass a full uplink. Thousands of them are bulk traffic too, and would delay heartbeats. */
+/**
+ * This many reads about claims may be served while the uplink is full. There is a limit, because thousands of them
+ * would delay heartbeats like any other traffic.
+ */
 export const CLAIMS_WITHOUT_ROOM_MAX = 16;
 
-/** After this many answers about claims, one other read is served. */
+/** After this many reads about claims in a row, one bulk read is served, so that bulk reads do not starve. */
 export const CLAIMS_IN_A_ROW_MAX = 32;
 
 const TOO_MANY = failureResponse("OVERLOADED", "too many reads are waiting: try again later");
@@ -73,7 +87,7 @@ export interface ReadSchedulerDeps {
   readonly uplink: Pick<Uplink, "hasRoom" | "sent">;
 }
 
-/** A valid renewal is shorter, so the id in a longer one is not worth keeping. */
+/** No valid renewal is longer than this, so a longer query is not decoded for its lease id. */
 const RENEWAL_BYTES_MAX = 256;
 
 const renewedLeaseId = (query: Uint8Array): string | null =>
@@ -90,7 +104,7 @@ export class ReadScheduler {
   #claimsInARow = 0;
   /** The time spent on serving since this scheduler last gave the event loop a turn. */
   #spentMs = 0;
-  /** The reads that were served since the uplink last had room. */
+  /** The number of reads that were served since the uplink last had room. */
   #servedWithoutRoom = 0;
   #isTurnRequested = false;
   #isOpen = false;
@@ -127,7 +141,7 @@ export class ReadScheduler {
     const priority = read.store === undefined ? "bulk" : priorityOf(read.query);
     if (priority === "renewal") client.leaseId = renewedLeaseId(read.query);
     if (priority === "renewal") return this.#renew(client.namespace, read, respond);
-    // A client's other reads cannot take all the places of its queries about claims.
+    // Reads about claims have twice the limit, so a client's bulk reads cannot crowd them out.
     if (this.#isFull(client, priority === "claim" ? 2 : 1)) return this.#refuseAsFull(respond);
     const queue = priority === "claim" ? this.#claims : this.#bulk;
     let wasDequeued = false;
@@ -140,7 +154,8 @@ export class ReadScheduler {
         serve();
       };
       const queuedAtMs = clock.nowMs();
-      // A read that is queued again has waited for the store, and not for this queue.
+      // A held read is queued again after it has waited for a change. That wait was not this queue's, so it gets a new
+      // deadline.
       const deadlineMs = (wasDequeued ? Math.max(heldUntilMs, queuedAtMs) : heldUntilMs) + SERVED_WITHIN_MS;
       this.#schedule(queue, {
         client,
@@ -242,7 +257,7 @@ export class ReadScheduler {
     return refuse(waiting.respond, TOO_LATE);
   }
 
-  /** Returns the cost. */
+  /** Serves a read, and returns what it has cost. */
   #run({ client, serve }: Waiting): number {
     const { clock, uplink } = this.#deps;
     this.#servedWithoutRoom = uplink.hasRoom ? 0 : this.#servedWithoutRoom + 1;
@@ -252,18 +267,19 @@ export class ReadScheduler {
     uplink.sent(client.bytes - bytesBefore);
     this.#spentMs += tookMs;
     client.cpuMs += tookMs;
-    // A garbage collection or a descheduled thread must not cost the client that happened to be served its share.
+    // The charged time is capped, so that a garbage collection or a descheduled thread does not use up the share of
+    // whichever client was being served.
     return REQUEST_COST + (client.bytes - bytesBefore) + Math.min(tookMs, SLICE_MS) * COST_PER_MS;
   }
 }
 
-/** Returns the cost, which is nothing, so that the client keeps its place for the retry. */
+/** Refuses a read, and returns a cost of 0, so that the client's retry is not at a disadvantage in the fair queue. */
 function refuse(respond: Respond, refusal: ClientResponse): number {
   respond(refusal);
   return 0;
 }
 
-/** Replaces a result for which the client has no room by its size. */
+/** If the result exceeds the read's `resultBytesMax`, returns a refusal that states the result's size instead. */
 function fitted(response: ClientResponse, { resultBytesMax = Number.POSITIVE_INFINITY }: ClientRead): ClientResponse {
   if (response.type !== "ok" || response.result.length <= resultBytesMax) return response;
   return {

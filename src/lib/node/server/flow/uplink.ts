@@ -1,29 +1,35 @@
 /**
- * Measures how much of a node's answers is still on its way to the NATS server. Heartbeats use the same connection and wait behind
- * all of it, so further answers are built only while there is room.
+ * Measures how many bytes of a node's answers are still on their way to the NATS server. Heartbeats use the same
+ * connection and wait behind those bytes, so further answers are built only while the window
+ * (`platform/flow-window.ts`) has room.
  *
- * The server answers a ping when it has read everything before the ping. A ping after some answers therefore acknowledges them.
+ * The server answers a ping when it has read everything before the ping. A ping after some answers therefore
+ * acknowledges them.
  *
- * Invariant: only the answers that wait for room are counted. Other traffic, such as the replies to writes, can make the window
- * smaller, but can neither fill it nor keep a probe from ending.
+ * Invariant: the window counts only the answers that are subject to it. Other traffic, such as the replies to writes,
+ * can make the window smaller, but can neither fill it nor keep one of its probes from ending.
  */
 import { FlowWindow } from "../../../platform/flow-window.ts";
 import type { Clock } from "../../../raft/ports/clock.ts";
 import type { NatsLink } from "../../../raft/ports/nats-link.ts";
 
-/** A ping waits for no batch, and a higher gain would only keep heartbeats waiting. */
+/**
+ * The options of the window. The server answers pings at once, so a low gain fills the link. More would only delay
+ * heartbeats.
+ */
 const WINDOW = {
   targetMs: 20,
   gain: 1.5,
   bytesMin: 8 * 1024,
   bytesMax: 1024 * 1024,
   smallBytesMax: 0,
-  // A probe does not drain the log entries on the same line, and a ping behind them would enlarge the window for seconds.
+  // A probe drains only the answers, so its ping may still wait behind log entries on the same connection. That delay
+  // would enlarge the window for seconds, so a slow ping is repeated once.
   probeRepeatsMax: 1,
   isFlightOneMessage: false,
 };
 
-/** A ping follows each such part of the window. The answers that no ping follows therefore never fill the window. */
+/** A ping is sent after every quarter of the window, so that bytes without a ping can never fill the window. */
 const PINGS_PER_WINDOW = 4;
 
 export class Uplink {
@@ -44,14 +50,17 @@ export class Uplink {
     return !this.#window.isProbing && this.#window.admits(this.#unpingedBytes);
   }
 
-  /** Starts measuring afresh. The pings of a connection that was lost may never be answered. */
+  /** Starts again with a new window, because the pings of a lost connection may never be answered. */
   restart(): void {
     this.#window = new FlowWindow(WINDOW);
     this.#unpingedBytes = 0;
-    this.#ping(); // Measures the empty line.
+    this.#ping(); // Measures the delay of the idle connection.
   }
 
-  /** Counts an answer that has been published, or that a microtask will publish which is queued already. */
+  /**
+   * Counts the bytes of an answer. Call this after publishing the answer, or after queueing the microtask that
+   * publishes it.
+   */
   sent(bytes: number): void {
     this.#unpingedBytes += bytes;
     this.#pingIfDue();
