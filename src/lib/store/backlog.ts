@@ -1,9 +1,10 @@
 /**
- * The work that applied entries have left for later turns of the event loop. One entry can end a lease with thousands of keys and
- * claims, and doing that in one turn would cost the leader its own lease.
+ * The work that applied entries have left for later turns of the event loop. One entry can end a lease with thousands
+ * of keys and claims. Removing them all in one turn would delay the heartbeats for so long that the leader would lose
+ * its own lease.
  *
- * Invariant: the state is the same as if the work had been done at once. The entry's result does not depend on the work, and a
- * namespace is neither changed nor read while it has work left.
+ * Invariant: the state is the same as if the work had been done at once. The entry's result does not depend on the
+ * work, and a namespace is neither changed nor read while it has work left.
  */
 
 /** Work that yields after each key, claim or lock. */
@@ -11,7 +12,7 @@ export type Steps<Result = void> = Generator<void, Result, void>;
 
 export const SLICE_STEPS = 64;
 
-/** Returns whether the work is done. */
+/** Runs one slice of `steps`, and returns whether the work is done. */
 function advance(steps: Steps): boolean {
   for (let count = 0; count < SLICE_STEPS; count += 1) if (steps.next().done) return true;
   return false;
@@ -34,7 +35,10 @@ export class Backlog {
     return !this.isEmpty && this.#jobs.some((job) => job.owner === owner);
   }
 
-  /** Runs the first slice at once, unless earlier work of `owner` is left. */
+  /**
+   * Runs the first slice of `steps` at once, and queues the rest. If `owner` has earlier work left, all of it is
+   * queued.
+   */
   add(owner: object, steps: Steps): void {
     if (!this.mayDefer) runToEnd(steps);
     else if (this.has(owner) || !advance(steps)) this.#jobs.push({ owner, steps });
@@ -45,7 +49,7 @@ export class Backlog {
     if (job !== undefined && advance(job.steps)) this.#jobs.shift();
   }
 
-  /** Drops the work, because its state is dropped. */
+  /** Drops all remaining work. Call this only when the state that it belongs to is dropped too. */
   clear(): void {
     this.#jobs.length = 0;
   }

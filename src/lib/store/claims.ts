@@ -32,7 +32,10 @@ export function statusOf(claim: Claim | null): ClaimStatus {
   return claim.token === 0 ? { state: ClaimState.WAITING } : { state: ClaimState.HELD, token: claim.token };
 }
 
-/** The command of feature level 2. While the store has no claim of level 3, its results must stay as released. */
+/**
+ * Executes `Acquire`, the command of feature level 2. Older nodes execute it too, so its results must not change as
+ * long as the store has no claim of level 3.
+ */
 export function applyAcquire(state: StoreState, command: Decoded<Acquire>, revision: number): StoreResult {
   const { claim: id, kind, limit, value } = command;
   checkRange("claim", id, 1, Number.MAX_SAFE_INTEGER);
@@ -81,15 +84,19 @@ function addClaim(state: StoreState, request: NewClaim, ifAvailable: boolean, re
   if (mustWait && ifAvailable) return { claim: { state: ClaimState.BUSY } };
   if (mustWait) checkLimit(state.limits, "waiters", countedWaiters(state, request) + names.length);
   else checkLimit(state.limits, "holders", queues.holderCount + names.length);
-  // The record of a completion is checked now, because it cannot be refused once the work has run.
+  // A `once` stores its name when it completes. Check the quota for that now, because the completion cannot be refused
+  // after the work has run.
   state.checkGrowth(kind === LockKind.ONCE ? storedBytes(name, NO_VALUE) : 0);
   lease.version += 1;
   return { claim: statusOf(queues.add(request, revision)), leaseVersion: lease.version };
 }
 
 /**
- * A waiter is granted even if that exceeds the limit `holders`. Among strict claims it only takes the place of another holder, but
- * otherwise one release can admit thousands. The excess then counts as waiters, so that the sum of both limits bounds all claims.
+ * Returns the number of claims that count against the limit `waiters`.
+ *
+ * A waiter is granted even if that exceeds the limit `holders`. Among strict claims (`lock.ts`), a granted waiter only
+ * replaces another holder. But with shared claims, one release can grant thousands. The excess holders then count as
+ * waiters, so that the sum of both limits still bounds all claims.
  */
 function countedWaiters({ queues, limits }: StoreState, { kind, names, isStrict }: NewClaim): number {
   if (isStrict && queues.lock(kind, names[0])?.hasOnlyStrictClaims !== false) return queues.waiterCount;
@@ -110,10 +117,11 @@ export function release(
   if (claim === null) return { leaseVersion: lease.version };
   const [lock] = claim.locks;
   if (completes) state.complete(lock.name, { ttlMs: keepMs, expiresAtMs: 0 });
-  // Those who wait for a `once` that completes are sent away, and learn of the completion when they ask again.
+  // When a `once` completes, its waiters are removed too. Their clients learn of the completion when they ask again.
   const removed = completes ? [claim, ...lock.waiters] : [claim];
   state.run(state.queues.remove(removed, revision));
-  // A client forgets a removed claim, so it must notice if a rollback brings the claim back.
+  // Raise the version of each affected lease. A client forgets a removed claim, so it must notice if a rollback brings
+  // the claim back.
   for (const each of removed) each.lease.version += 1;
   return { leaseVersion: lease.version };
 }

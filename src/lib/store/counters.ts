@@ -1,4 +1,7 @@
-/** Executes `Increment`. A counter is a key whose value is a whole number in decimal digits, so every other call can read and write it. */
+/**
+ * Executes `Increment`. A counter is an ordinary key whose value is a whole number in decimal digits, so `get` and
+ * `put` work on it too.
+ */
 
 import type { Decoded, Increment, StoreResult } from "../wire/store-codec.ts";
 import { storedBytes } from "./keys/state-machine.ts";
@@ -9,7 +12,7 @@ import { checkFence } from "./transactions.ts";
 
 const COUNTER = /^(0|-?[1-9]\d{0,15})$/;
 
-/** More than the longest counter has. It bounds the work on a large value. */
+/** Only this many bytes of a value are read, which bounds the work on a large value. Every valid counter is shorter. */
 const READ_BYTES_MAX = 32;
 
 export function increment(state: StoreState, command: Decoded<Increment>, revision: number): StoreResult {

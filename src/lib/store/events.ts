@@ -1,4 +1,4 @@
-/** The changes of the built-in store that an operator should find in the log of every node. */
+/** The changes of the built-in store that every node writes to its own log output, for the operator. */
 import type { NamespaceLimits } from "./limits.ts";
 
 export type StoreEvent = { readonly namespace: string } & (

@@ -1,11 +1,12 @@
 /**
  * Names with a TTL, measured on the store's clock.
  *
- * That clock is replicated: it advances only when a leader logs how much time has passed, so a TTL does not start over at a leader
- * change or a restart. A TTL begins at the first such entry after the name was set, because the time that this entry reports may
- * have passed before that.
+ * That clock is replicated: it advances only when a leader logs how much time has passed, so a TTL does not start over
+ * at a leader change or a restart. A TTL begins only at the first such entry after the name was set, because that entry
+ * may report time that passed before the name was set.
  *
- * Invariant: the store's clock never advances by more than the real time between two entries, so a TTL is a lower bound.
+ * Invariant: the store's clock never advances by more than the real time between two entries, so a name never expires
+ * early.
  */
 import type { Steps } from "./backlog.ts";
 import type { ByteString } from "./keys/bytes.ts";
@@ -13,11 +14,11 @@ import { Tree } from "./keys/tree.ts";
 
 export interface Expiry {
   readonly ttlMs: number;
-  /** 0 until the TTL has begun. */
+  /** When the name expires on the store's clock, or 0 if the TTL has not begun yet. */
   readonly expiresAtMs: number;
 }
 
-/** Pads the time, so that the order of the strings is the order of the times. */
+/** Returns the key of a name in `#byTime`. The time is padded with zeros, so that the keys sort by time. */
 const timeKey = (name: ByteString, { expiresAtMs }: Expiry): string =>
   `${String(expiresAtMs).padStart(16, "0")}${name}`;
 
@@ -41,7 +42,10 @@ export class Expiries {
     return this.#byName.get(name) !== null;
   }
 
-  /** Returns what is left of a TTL at `clockMs`, or null if the name has none. It is at least 1 until the name is removed. */
+  /**
+   * Returns the remaining TTL at `clockMs`, or null if the name has no TTL. The result is at least 1 until the name is
+   * removed.
+   */
   remainingMs(name: ByteString, clockMs: number): number | null {
     const expiry = this.#byName.get(name);
     if (expiry === null) return null;
@@ -63,7 +67,10 @@ export class Expiries {
     this.#notBegun.delete(name);
   }
 
-  /** Begins the new TTLs at `clockMs`. Removes and returns up to `countMax` names whose time is over, earliest first. */
+  /**
+   * Begins the TTLs that have not begun yet, at `clockMs`. Then removes and returns up to `countMax` expired names,
+   * earliest first.
+   */
   *advance(clockMs: number, countMax: number): Steps<ByteString[]> {
     for (const [name, ttlMs] of [...this.#notBegun]) {
       this.set(name, { ttlMs, expiresAtMs: clockMs + ttlMs });

@@ -1,14 +1,16 @@
 /**
  * The recent changes of the keys, from which watches are served.
  *
- * The history is a sequence of steps. A step is one transaction or one expired key, and is never split. Only the cursor is replicated
- * state; each node keeps its own ring of the last steps, which is empty after a snapshot is restored.
+ * The history is a sequence of steps. A step is one transaction or one expired key, and is never split. Only the cursor
+ * is replicated state. Each node keeps the latest steps in a ring of its own, which is empty after a snapshot is
+ * restored.
  *
- * The ring is divided into blocks, each of which gets an index by key when a watch first needs one. A watch that is far behind
- * therefore costs a search in each block, and not a look at each change. Writes pay nothing for this.
+ * The ring is divided into blocks, and a block gets an index by key when a watch first needs one. A watch that is far
+ * behind therefore costs one search for each block, instead of a scan of every change. Writes do not update any index.
  *
- * Invariant: a cursor is accepted only if the same changes led to it. A cursor holds a checksum of all earlier steps, so one from
- * before a restore is refused even when the position has been reached again.
+ * Invariant: a cursor is accepted only if it was issued for the same sequence of changes. A cursor holds a checksum of
+ * all earlier steps, so a cursor from before a restore is refused even if the history has reached the same position
+ * again.
  */
 import { crc32 } from "node:zlib";
 import { freeIfLarge } from "../platform/large-buffers.ts";
@@ -37,7 +39,10 @@ export interface WatchMatch {
   readonly changes: readonly StoredChange[];
 }
 
-/** The keys of a block's changes in order, and beside each the position of its step. */
+/**
+ * The index of one block. `keys` holds the changed keys in sorted order, and `positions[n]` is the step that changed
+ * `keys[n]`.
+ */
 interface BlockIndex {
   readonly keys: readonly ByteString[];
   readonly positions: readonly number[];
@@ -45,18 +50,18 @@ interface BlockIndex {
 
 const BLOCK_STEPS = 512;
 
-/** One search in a block's index costs about as much as a look at this many steps. */
+/** The cost of one search in a block's index, as the number of steps that could be scanned in the same time. */
 const SEARCH_STEPS = 8;
 
-/** One search looks at about this many changes at most. */
+/** The approximate limit of changes that one call of `matching` examines, so that it does not block the event loop. */
 export const SEARCHED_CHANGES_MAX = 4096;
 
 const NOTHING = new Uint8Array();
 
-/** A copy in Buffer's pool would keep 8 KiB of unrelated bytes alive. */
+/** Copies a value outside Buffer's pool, where a small copy would keep 8 KiB of unrelated bytes alive. */
 const unpooledCopy = (value: Uint8Array): Uint8Array => (value.length === 0 ? NOTHING : new Uint8Array(value));
 
-/** What a change is taken to cost in memory, besides its key and value. */
+/** The estimated memory of a change, besides its key and value. */
 const CHANGE_OVERHEAD_BYTES = 256;
 
 const sizeOf = ({ changes }: HistoryStep): number =>
@@ -73,7 +78,7 @@ export class History {
   /** The steps by position. The first step has position 1. */
   readonly #ring = new Map<number, HistoryStep>();
   #ringBytes = 0;
-  /** By the position of the block's last step. */
+  /** The indexes of the blocks, by the position of each block's last step. */
   readonly #indexes = new Map<number, BlockIndex>();
   /** The position and the digest just before the oldest step in the ring. */
   #start: { readonly position: number; readonly digest: number };
@@ -94,7 +99,7 @@ export class History {
     return this.#start.position + this.#ring.size;
   }
 
-  /** `position` must be one that `covers` accepts. */
+  /** Returns the cursor for `position`, which `covers` must accept. */
   cursorAt(position: number): Decoded<Cursor> {
     return { history: this.#id, position, digest: (this.#ring.get(position) ?? this.#start).digest };
   }
@@ -113,7 +118,7 @@ export class History {
     for (let step = this.#ring.get(++position); step !== undefined; step = this.#ring.get(++position)) yield step;
   }
 
-  /** Returns the position up to which `matching` can search from `position` in one turn. */
+  /** Returns the last position that `matching` can reach from `position` within `SEARCHED_CHANGES_MAX`. */
   searchEnd(position: number, prefixes: PrefixSet): number {
     let end = position;
     for (let looks = 0; end < this.position && looks < SEARCHED_CHANGES_MAX; ) {
@@ -125,7 +130,10 @@ export class History {
     return end;
   }
 
-  /** Iterates over the steps after `position`, which must be covered, and up to `end` that change a key under one of the prefixes. */
+  /**
+   * Iterates over the steps that change a key in `prefixes`, from just after `position` up to `end`. `covers` must
+   * accept `position`.
+   */
   *matching(position: number, prefixes: PrefixSet, end = this.position): IterableIterator<WatchMatch> {
     for (let first = position + 1; first <= end; ) {
       const last = Math.min(blockEnd(first), end);
@@ -138,10 +146,11 @@ export class History {
     }
   }
 
-  /** Returns the positions from `first` to `last`, which lie in one block, whose steps match. */
+  /** Returns the positions of the matching steps from `first` to `last`. Both must lie in the same block. */
   #candidates(first: number, last: number, prefixes: PrefixSet): number[] {
     const length = last - first + 1;
-    // Building an index looks at the whole block, so only a search of the whole block does that.
+    // Scan if that is cheaper than using the index. Building an index reads the whole block, so only a search of the
+    // whole block builds one.
     if (searchCost(prefixes) >= length || (length < BLOCK_STEPS && !this.#indexes.has(last)))
       return this.#scan(first, last, prefixes);
     const { sorted, keys: exact } = prefixes;
@@ -174,7 +183,10 @@ export class History {
     return index;
   }
 
-  /** Copies the values. Those of the steps that leave the ring are freed, so a reader must not keep a value across this call. */
+  /**
+   * Appends a step with copies of the values, and drops the oldest steps beyond `bytesMax`. The values of dropped steps
+   * are freed, so a reader must not keep a value across this call.
+   */
   add(revision: number, changes: readonly StoredChange[]): void {
     let { digest } = this.cursorAt(this.position);
     for (const { kind, key, value } of changes) {

@@ -13,22 +13,31 @@ import { CLIENT_NAME_BYTES_MAX, LEASE_TTL_MS_MAX, LEASE_TTL_MS_MIN, type StoreLi
 import { checkLimit, checkRange, checkSize, invalid, leaseExpired } from "./refusal.ts";
 
 export interface StoredLease extends Decoded<GrantLease> {
-  /** Counts the commands that changed the lease's claims or keys. A client that has seen a higher count has outlived a rollback. */
+  /**
+   * Counts the commands that changed the lease's claims or keys. If a client has seen a higher count, the store has
+   * been rolled back.
+   */
   version: number;
   readonly keys: Set<ByteString>;
-  /** The operator has evicted the client, so the leader renews the lease no more. */
+  /** True if the operator has evicted the client. The leader then no longer renews the lease. */
   isEvicted: boolean;
-  /** The index of the entry that granted the lease, or 0 if it came from a snapshot. It is not replicated, and gives only the age. */
+  /**
+   * The index of the entry that granted the lease, or 0 if it came from a snapshot. It is not replicated, and serves
+   * only to show the lease's age.
+   */
   readonly revision: number;
 }
 
-/** Orders leases by their clients' names. The keys of one name begin with the key of its empty id, and no others do. */
+/**
+ * Returns the key that sorts leases by client name. The name is quoted, so the key with an empty id is a prefix of
+ * exactly that client's leases.
+ */
 export const leaseOrderKey = ({ client, id }: Pick<StoredLease, "client" | "id">): string =>
   `${JSON.stringify(client)}${id}`;
 
 const LEASE_ID = /^[\x21-\x7e]{16,64}$/;
 
-/** The leader publishes to this subject, so it must have no wildcard, space or empty token. */
+/** A valid presence subject. The leader publishes to it, so it must have no wildcard, space or empty token. */
 const PRESENCE_SUBJECT = /^(?=.{1,256}$)[^\s.*>\p{Cc}]+(\.[^\s.*>\p{Cc}]+)*$/u;
 
 export class Leases {
@@ -40,12 +49,12 @@ export class Leases {
     return this.#byId.size;
   }
 
-  /** In the order in which they were granted. */
+  /** Returns all leases, in the order in which they were granted. */
   all(): IterableIterator<StoredLease> {
     return this.#byId.values();
   }
 
-  /** In the order of `leaseOrderKey`, starting at the key `from`. */
+  /** Returns the leases in the order of `leaseOrderKey`, starting at the key `from`. */
   byClient(from: string): Iterable<readonly [string, StoredLease]> {
     return this.#byClient.from(from);
   }
@@ -54,7 +63,10 @@ export class Leases {
     return this.#byId.get(id) ?? null;
   }
 
-  /** Returns null if the lease has ended, or has lost changes that its client has seen. */
+  /**
+   * Returns the lease that `ref` names. Returns null if the lease has ended, or if a rollback has undone changes that
+   * its client has seen.
+   */
   find(ref: Decoded<LeaseRef> | null): StoredLease | null {
     const lease = ref === null ? null : this.get(ref.id);
     return lease !== null && ref !== null && lease.version >= ref.version ? lease : null;
@@ -86,7 +98,7 @@ export class Leases {
     return lease;
   }
 
-  /** The caller must then remove the keys of the lease. */
+  /** Removes the lease, but not its keys. The caller must remove those. */
   remove(lease: StoredLease): void {
     this.#byId.delete(lease.id);
     this.#byClient.delete(leaseOrderKey(lease));

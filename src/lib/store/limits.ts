@@ -5,15 +5,15 @@ export const CLAIM_VALUE_BYTES_MAX = 1024;
 export const CLIENT_NAME_BYTES_MAX = 256;
 export const LEASE_TTL_MS_MIN = 200;
 export const LEASE_TTL_MS_MAX = 86_400_000;
-/** Ten years. It applies to a key's TTL, and to the time for which a `once` is remembered. */
+/** The longest TTL of a key, and the longest time for which a `once` is remembered: ten years. */
 export const KEY_TTL_MS_MAX = 315_360_000_000;
 /** The most holders of one lock. It is also the limit of a shared claim. */
 export const SEMAPHORE_LIMIT_MAX = 10_000;
-/** The locks that one claim may name. */
+/** The most locks that one claim may name. */
 export const CLAIM_NAMES_MAX = 64;
-/** The watches that share one read. */
+/** The most watches that may share one read. */
 export const WATCH_MANY_PREFIXES_MAX = 1024;
-/** The waiting claims that one query lists. */
+/** The most waiting claims that one query may list. */
 export const AWAITED_CLAIMS_MAX = 50_000;
 
 /** The limits that an operator can change. */
@@ -38,7 +38,10 @@ export interface StoreLimits {
 
 export type LimitName = keyof StoreLimits;
 
-/** A store that already holds keys when it is upgraded starts with `storeBytes` 0. */
+/**
+ * The limits of a new store. A store that already holds keys when it is upgraded gets `storeBytes` 0 instead, which
+ * means no quota.
+ */
 export const DEFAULT_LIMITS: StoreLimits = {
   storeBytes: 2 ** 30,
   leaseTtlMs: 600_000,
@@ -80,14 +83,20 @@ const MIB = 2 ** 20;
 /** The most namespaces besides `default`. */
 export const NAMESPACES_MAX = 1000;
 
-/** These hold in `default` until the operator changes them. Below feature level 3 they are fixed. */
+/**
+ * The operator's limits in the namespace `default`, until the operator changes them. Below feature level 3 they are
+ * fixed.
+ */
 export const DEFAULT_OPERATOR_LIMITS: OperatorLimits = {
   sessions: 10_000,
   resultBytes: 64 * MIB,
   historyBytes: 16 * MIB,
 };
 
-/** A new namespace gets less than `default`, so that several fit into the memory of a node. */
+/**
+ * The limits of a new namespace. They are lower than those of `default`, so that several namespaces fit into the memory
+ * of a node.
+ */
 export const NEW_NAMESPACE_LIMITS: NamespaceLimits = {
   ...DEFAULT_LIMITS,
   storeBytes: 64 * MIB,
@@ -100,7 +109,10 @@ export const NEW_NAMESPACE_LIMITS: NamespaceLimits = {
   historyBytes: 8 * MIB,
 };
 
-/** The lowest `historyBytes` holds the largest transaction. */
+/**
+ * The lowest and the highest value of each limit of a namespace. The lowest `historyBytes` still holds the largest
+ * transaction.
+ */
 export const NAMESPACE_LIMIT_RANGES: Readonly<Record<keyof NamespaceLimits, readonly [number, number]>> = {
   ...LIMIT_RANGES,
   sessions: [1, 100_000],

@@ -10,7 +10,10 @@ import type { Namespace, Namespaces } from "./namespaces.ts";
 const PAGE_BYTES = 64 * 1024;
 /** The most holders, and the most waiters, that are listed for one lock. */
 const LISTED_CLAIMS_MAX = 100;
-/** Names full of control characters end such a list early, so that a page always fits into one NATS message. */
+/**
+ * A list of claims also ends at this size, so that a page always fits into one NATS message. Only names full of control
+ * characters, which JSON escapes, reach it.
+ */
 const LISTED_CLAIMS_BYTES = 96 * 1024;
 
 export interface ListingPage<Item> {
@@ -27,7 +30,7 @@ export interface EntryAge {
   readonly mayBeOlder: boolean;
 }
 
-/** `revision` is 0 if it is not known. */
+/** Returns the age of the entry at `revision`, which is 0 if the entry is not known. */
 export type AgeOf = (revision: number) => EntryAge;
 
 /** A namespace, with its use and its limits. */
@@ -62,11 +65,13 @@ export interface ListedClient extends EntryAge {
   readonly isEvicted: boolean;
 }
 
-/** The age of a holder counts from its grant, and that of a waiter from its request. */
+/**
+ * A holder or a waiter of a lock. The age of a holder counts from its grant, and the age of a waiter from its request.
+ */
 export interface ListedClaim extends EntryAge {
   readonly client: string;
   readonly leaseId: string;
-  /** 0 while the claim waits. */
+  /** The fencing token, or 0 while the claim waits. */
   readonly token: number;
   /** The most holders that the claim tolerates, itself included. */
   readonly limit: number;
@@ -82,7 +87,7 @@ export interface ListedLock {
   readonly waiterCount: number;
 }
 
-/** Ordered by name. */
+/** Lists the namespaces, ordered by name. */
 export function namespacePage(
   namespaces: Namespaces,
   after: string,

@@ -39,7 +39,7 @@ export class LockQueues {
     this.#onChange = onChange;
   }
 
-  /** A claim counts once for each of its locks, here and in `waiterCount`. */
+  /** The number of holders of all locks. A claim counts once for each of its locks, here and in `waiterCount`. */
   get holderCount(): number {
     return this.#holderCount;
   }
@@ -58,7 +58,10 @@ export class LockQueues {
     return this.#pausedUntilMs;
   }
 
-  /** A restored cluster pauses its queues, because holders that it does not know of may still be at work. Call this before `add`. */
+  /**
+   * Grants no claim until `untilMs`. A restored cluster does this, because holders that are missing from its backup may
+   * still be at work. Call this before `add`.
+   */
   pause(untilMs: number): void {
     this.#pausedUntilMs = untilMs;
   }
@@ -103,13 +106,16 @@ export class LockQueues {
     const claim = this.#create(request, token, 0);
     for (const lock of claim.locks) lock.enqueue(claim);
     this.#waiterCount += claim.locks.length;
-    // The claim is the last in each queue, so it cannot make room for another.
+    // Only this claim can become grantable. It is the last in each of its queues, so no other waiter is affected.
     if (this.#mayGrant(claim)) this.#grant(claim, token);
     else for (const lock of claim.locks) this.#contended.add(lock);
     return claim;
   }
 
-  /** Puts a claim of a snapshot back at the end of one queue, and grants nothing. A claim on several names comes once for each name. */
+  /**
+   * Restores a claim from a snapshot to the end of one queue, without granting anything. It is called once for each
+   * name of a claim.
+   */
   load(place: NewClaim, token: number): void {
     const lock = this.#lockFor(place.kind, place.names[0]);
     const known = this.claim(place.lease.id, place.id);
@@ -125,7 +131,10 @@ export class LockQueues {
     }
   }
 
-  /** Removes all `claims` before it grants any waiter, so that none of them is granted on its way out. */
+  /**
+   * Removes `claims`, and then grants the waiters with `token`. All are removed first, so that none of them is granted
+   * just before its removal.
+   */
   *remove(claims: readonly Claim[], token: number): Steps {
     const freed: Lock[] = [];
     for (const claim of claims) {
@@ -168,7 +177,10 @@ export class LockQueues {
     return lock;
   }
 
-  /** Grants all that a change of `locks` allows. The result does not depend on their order, because no grant prevents another. */
+  /**
+   * Grants every waiter that a change of `locks` has unblocked. The order of `locks` does not affect the result,
+   * because no grant prevents another.
+   */
   *#grantWaiters(locks: Iterable<Lock>, token: number): Steps {
     // The loop also visits the locks that are added while it runs.
     const changed = new Set(locks);

@@ -17,12 +17,18 @@ export interface Claim {
   /** The claim holds all of these locks, or waits in all their queues. Only a claim of kind LOCK can have more than one. */
   readonly locks: [Lock, ...Lock[]];
   readonly limit: number;
-  /** True for a claim of feature level 2, which `Acquire` makes. All such claims on one lock have the same limit. */
+  /**
+   * True for a *strict* claim: one made by `Acquire`, the command of feature level 2. All strict claims on one lock
+   * must have the same limit.
+   */
   readonly isStrict: boolean;
   readonly value: Uint8Array;
-  /** The index of the entry that added the claim. It is not replicated: after a snapshot it is the token, or 0. */
+  /**
+   * The index of the entry that added the claim. It is not replicated: a claim from a snapshot has its `token` here
+   * instead.
+   */
   readonly revision: number;
-  /** 0 while the claim waits. */
+  /** The fencing token, or 0 while the claim waits. */
   token: number;
 }
 
@@ -64,12 +70,15 @@ export class Lock {
     return this.#strictCount === this.claimCount;
   }
 
-  /** Whether the holders, with a further one that has `limit`, would not exceed the smallest limit among them. */
+  /** Whether a claim with `limit` could join the holders without exceeding its own limit or any of theirs. */
   hasRoomFor(limit: number): boolean {
     return this.holders.size === 0 || this.holders.size < Math.min(limit, this.limit);
   }
 
-  /** The claims for which a waiter waits: the holders, and a first waiter that keeps others from a lock that is not full. */
+  /**
+   * Returns the claims that make others wait: the holders, and also the first waiter if the lock has room that later
+   * waiters cannot use because of it.
+   */
   blockers(): Claim[] {
     const { first, size } = this.waiters;
     const blocksOthers = first !== undefined && size > 1 && this.hasRoomFor(Number.POSITIVE_INFINITY);

@@ -1,9 +1,9 @@
 /**
- * The namespaces of the built-in store. Each has a state of its own, and they share only the revisions and the memory alarm. The
- * namespace `default` always exists, and holds the data of the feature levels below 3.
+ * The namespaces of the built-in store. Each has a state of its own, and they share only the revisions and the memory
+ * alarm. The namespace `default` always exists, and holds the data of the feature levels below 3.
  *
- * Invariant: a namespace is removed only after all its leases have ended, so a namespace that is created again under the same name
- * grants nothing that a holder of the old one still counts on.
+ * Invariant: a namespace is removed only after all its leases have ended. So if a namespace of the same name is created
+ * later, it cannot grant a lock that a client of the old one still believes it holds.
  */
 import { DEFAULT_NAMESPACE } from "../raft/ports/store.ts";
 import type { Decoded, NamespaceCommand } from "../wire/store-codec.ts";
@@ -20,7 +20,7 @@ export class Namespace {
   /** The index of the entry that created the namespace, or 0 for `default`. */
   readonly id: number;
   readonly state: StoreState;
-  /** From the command that deletes the namespace until its removal. Clients cannot reach it any more. */
+  /** True from the command that deletes the namespace until its removal. Clients can no longer reach it. */
   isDeleting = false;
 
   constructor(name: string, id: number, alarm: SharedAlarm, backlog: Backlog) {
@@ -33,7 +33,9 @@ export class Namespace {
     return { ...this.state.limits, ...this.state.operatorLimits };
   }
 
-  /** Whether nothing but the removal of the data is left of a deletion. */
+  /**
+   * Whether the namespace is being deleted and all its leases have ended, so that only its data remains to be removed.
+   */
   get isDrained(): boolean {
     return this.isDeleting && this.state.leases.size === 0;
   }
@@ -42,7 +44,7 @@ export class Namespace {
 /** The size of a store, as reports give it. A namespace that is being deleted is left out. */
 export interface StoreCounts {
   readonly keys: number;
-  /** Besides `default`. */
+  /** The number of namespaces besides `default`. */
   readonly namespaces: number;
 }
 
@@ -59,12 +61,12 @@ export class Namespaces {
     this.default = this.add(DEFAULT_NAMESPACE, 0);
   }
 
-  /** Includes `default`, and the namespaces that are being deleted. */
+  /** The number of namespaces, including `default` and those that are being deleted. */
   get size(): number {
     return this.#byName.size;
   }
 
-  /** `default` comes first, and the others follow in the order of their creation. */
+  /** Returns all namespaces: `default` first, and the others in the order of their creation. */
   all(): Namespace[] {
     return [...this.#byName.values()];
   }

@@ -52,7 +52,8 @@ function create(
   checkLimitChanges(limits, NAMESPACE_LIMIT_RANGES);
   const namespace = namespaces.add(name, revision);
   namespace.state.setLimits(withLimits(NEW_NAMESPACE_LIMITS, limits));
-  // The cluster that this one was restored from may have had the namespace, with holders that are still at work.
+  // After a restore, the new namespace shares the pause of `default`. The original cluster may have had a namespace of
+  // this name, with holders that are still at work.
   const { pausedMs } = namespaces.default.state;
   if (pausedMs > 0) namespace.state.queues.pause(pausedMs);
   namespaces.changed(namespace);
@@ -60,7 +61,10 @@ function create(
   return limitsResult(namespace);
 }
 
-/** The leader completes the deletion (`Namespaces.applyLeaderCommand`). Deleting a namespace again meanwhile is no error. */
+/**
+ * Marks a namespace as being deleted. The leader completes the deletion (`Namespaces.applyLeaderCommand`). Deleting the
+ * namespace again meanwhile is not an error.
+ */
 function beginDeletion(
   { namespaces, emit }: OperatorContext,
   { namespace: name, id }: Decoded<DeleteNamespace>,
@@ -88,7 +92,10 @@ function setNamespaceLimits(
   return limitsResult(namespace);
 }
 
-/** Evicting a client again is no error while its lease exists. */
+/**
+ * Marks a lease as evicted, and with `now` ends it at once. Evicting a client again is not an error while its lease
+ * exists.
+ */
 function evict(
   { namespaces, revision, emit }: OperatorContext,
   { namespace: name, leaseId, now }: Decoded<EvictClient>,
@@ -104,7 +111,7 @@ function evict(
   return {};
 }
 
-/** `ranges` holds the limits that may be changed. */
+/** Refuses a change that is out of range, or that names a limit which is not in `ranges`. */
 export function checkLimitChanges(
   changes: readonly NamedLimit[],
   ranges: Readonly<Record<string, readonly [number, number]>>,
@@ -116,7 +123,7 @@ export function checkLimitChanges(
   }
 }
 
-/** `changes` must have been checked. A lower limit removes nothing that exists. */
+/** Applies `changes`, which the caller must have checked. Lowering a limit removes nothing that already exists. */
 export function changeLimits(
   namespace: Namespace,
   changes: readonly NamedLimit[],

@@ -13,9 +13,12 @@ export function firstNotBelow(sorted: readonly ByteString[], text: ByteString): 
 }
 
 export class PrefixSet {
-  /** No prefix here begins with another. So the only one that can match a key is the last one that is not above the key. */
+  /**
+   * The prefixes in order, without those that begin with another. So only the last prefix that is not above a key can
+   * match that key.
+   */
   readonly sorted: readonly ByteString[];
-  /** These match only themselves. */
+  /** The single keys, which match only themselves. */
   readonly keys: ReadonlySet<ByteString>;
 
   constructor(prefixes: readonly ByteString[], keys: readonly ByteString[] = []) {
@@ -31,7 +34,7 @@ export class PrefixSet {
   matches(key: ByteString): boolean {
     if (this.keys.has(key)) return true;
     const at = firstNotBelow(this.sorted, key);
-    // V8 looks the index -1 up as a named property, which is far slower.
+    // Avoid the index -1. V8 looks it up as a named property, which is far slower.
     const before = at === 0 ? undefined : this.sorted[at - 1];
     return this.sorted[at] === key || (before !== undefined && key.startsWith(before));
   }

@@ -1,11 +1,17 @@
-/** A radix tree: a changing set of texts that finds the prefixes of a key in one pass over that key, however many texts it has. */
+/**
+ * A set of strings, stored as a radix tree. It finds all its strings that are prefixes of a key in one pass over that
+ * key, however large the set is.
+ */
 
 interface Branch {
   /** The characters between the parent and this branch. */
   label: string;
-  /** The text of the set that ends here, or null. Without one, a branch other than the root has at least two children. */
+  /**
+   * The string of the set that ends here, or null. If it is null, a branch other than the root has at least two
+   * children.
+   */
   text: string | null;
-  /** By the first character of their labels. */
+  /** The children, by the first character of their labels. */
   readonly children: Map<string, Branch>;
 }
 
@@ -42,7 +48,7 @@ export class PrefixTree {
     }
   }
 
-  /** Returns the texts with which `key` begins, shortest first. */
+  /** Returns the strings of the set that are prefixes of `key`, shortest first. */
   prefixesOf(key: string): string[] {
     const prefixes: string[] = [];
     for (const { text } of this.#pathOf(key)) if (text !== null) prefixes.push(text);
@@ -61,7 +67,9 @@ export class PrefixTree {
   }
 }
 
-/** Returns a new parent for `branch`, with the part of its label that `rest` shares. */
+/**
+ * Splits `branch` where its label and `rest` first differ, and returns the new parent, which holds their common prefix.
+ */
 function split(branch: Branch, rest: string): Branch {
   let shared = 0;
   while (branch.label[shared] === rest[shared]) shared += 1;

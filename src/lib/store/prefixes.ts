@@ -8,8 +8,8 @@ import type { KeyWrite, StoreState } from "./state.ts";
 import { checkFence } from "./transactions.ts";
 
 /**
- * One step of a deletion looks at this many keys, with this many bytes, at most. Its changes then fit one result of a watch. All nodes
- * must delete the same keys, so changing a figure needs a new feature level.
+ * The most keys, and the most bytes of keys, that one step of a deletion examines. The changes of a step then fit into
+ * one result of a watch. All nodes must delete the same keys, so changing either number needs a new feature level.
  */
 const STEP_KEYS_MAX = 1000;
 const STEP_BYTES_MAX = 128 * 1024;

@@ -28,7 +28,10 @@ export function resultOrRefusal(execute: () => StoreResult): StoreResult {
   }
 }
 
-/** Sessions keep results, so the wording of a refusal is replicated state. Changing it needs a new feature level. */
+/**
+ * Returns the refusal of an invalid value. Sessions keep results, so its wording is replicated state, and changing it
+ * needs a new feature level.
+ */
 export const invalid = (name: string, value: string | number, allowed: string): Refused =>
   new Refused({
     code: RefusalCode.INVALID,
@@ -37,7 +40,10 @@ export const invalid = (name: string, value: string | number, allowed: string): 
     allowed,
   });
 
-/** Only a query gives a reason, because the result of a command must be the same on nodes of every version. */
+/**
+ * Returns the refusal for a lease that has ended. Only a query may pass a `reason`, because the result of a command
+ * must be the same on nodes of every version.
+ */
 export const leaseExpired = (reason?: "evicted" | "rolledBack"): Refused =>
   new Refused({ code: RefusalCode.LEASE_EXPIRED, ...(reason && { name: reason }) });
 

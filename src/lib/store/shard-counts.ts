@@ -1,6 +1,7 @@
 /**
- * Counts, for the metrics, the failures and the lost replicas of each group of shards. Both show only in ephemeral keys
- * (`_graft/shards/GROUP/...`), which may be gone before the next scrape. The counts are not replicated, and no command reads them.
+ * Counts the failures and the lost replicas of each group of shards, for the metrics. The store shows both only in
+ * ephemeral keys (`_graft/shards/GROUP/...`), which may be gone before the next scrape. The counts are not replicated,
+ * and no command reads them.
  */
 import type { ByteString } from "./keys/bytes.ts";
 
@@ -11,7 +12,7 @@ export interface ShardCount {
 
 const FAILURE_KEY = /^_graft\/shards\/[^/]+\/(?=failures\/)/;
 const REPLICA_KEY = /^_graft\/shards\/[^/]+\/(?=(?:replicas|newcomers)\/)/;
-/** Beyond this, the group that has been quiet for longest is forgotten. */
+/** The most groups that are counted. Beyond this number, the group whose counts changed least recently is forgotten. */
 const GROUPS_MAX = 256;
 
 export class ShardCounts {

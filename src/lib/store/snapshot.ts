@@ -118,7 +118,10 @@ export async function decodeStoreSnapshot(
   return namespaces;
 }
 
-/** `namespaces` is null unless this is the section that holds the shared records. */
+/**
+ * Loads one section into `state`. `namespaces` is given only for the section of `default`, which holds the shared
+ * records.
+ */
 async function loadSection(reader: RecordReader, state: StoreState, namespaces: Namespaces | null): Promise<void> {
   for (let bytes = await reader.next(); bytes !== null && bytes.length > 0; bytes = await reader.next()) {
     const record = storeRecords.decode(bytes);

@@ -28,7 +28,7 @@ import { ShardCounts } from "./shard-counts.ts";
 export interface StoreObserver {
   leaseGranted(lease: StoredLease): void;
   leaseEnded(lease: StoredLease): void;
-  /** The claim was granted or removed. */
+  /** Is called when the claim was granted or removed. */
   claimChanged(claim: Claim): void;
 }
 
@@ -40,9 +40,9 @@ export interface SharedAlarm {
 
 export interface KeyWrite {
   readonly key: ByteString;
-  /** Null deletes the key. */
+  /** The new value, or null to delete the key. */
   readonly value: Uint8Array | null;
-  /** 0 means that the key does not expire. */
+  /** The TTL, or 0 if the key does not expire. */
   readonly ttlMs: number;
   readonly lease: StoredLease | null;
 }
@@ -57,9 +57,9 @@ export class StoreState {
   /** The limits, or null until the store's first command of feature level 2. */
   chosenLimits: StoreLimits | null = null;
   operatorLimits: OperatorLimits = DEFAULT_OPERATOR_LIMITS;
-  /** The time that leaders have logged so far. */
+  /** The store's clock: the sum of the elapsed times that leaders have logged. */
   clockMs = 0;
-  /** Null until the first watch, so that a cluster without watches keeps no history. */
+  /** The recent changes. It is null until the first watch, so that a cluster without watches keeps no history. */
   history: History | null = null;
   readonly #alarm: SharedAlarm;
   readonly #backlog: Backlog;
@@ -83,12 +83,18 @@ export class StoreState {
     this.#backlog = backlog;
   }
 
-  /** Whether an entry has work left here. Until that is done, only the leases' ids and versions may be read. */
+  /**
+   * Whether the backlog holds work for this namespace. Until that is done, only the ids and versions of leases may be
+   * read.
+   */
   get isBusy(): boolean {
     return this.#backlog.has(this);
   }
 
-  /** Does work that may be long. The rest of the entry must not depend on that work, or must go through this method too. */
+  /**
+   * Runs work that may be long, and may leave part of it to the backlog. Whatever the entry does afterwards must either
+   * be independent of that work, or go through this method too.
+   */
   run(steps: Steps): void {
     this.#backlog.add(this, steps);
   }
@@ -124,7 +130,10 @@ export class StoreState {
     if (excess !== null) throw limitRefusal(excess.limit, excess.bytes, excess.allowed);
   }
 
-  /** A change that does not make the store larger is always allowed. */
+  /**
+   * Returns the limit that growing by `growth` bytes would exceed, or null. A change that does not make the store
+   * larger is always allowed.
+   */
   #excessOf(growth: number): { limit: "storeBytes" | "memory"; bytes: number; allowed: number } | null {
     if (growth <= 0) return null;
     const quota = this.chosenLimits?.storeBytes ?? 0;
@@ -133,7 +142,10 @@ export class StoreState {
     return this.#alarm.node === null ? null : { limit: "memory", bytes: growth, allowed: 0 };
   }
 
-  /** Returns no field for a lasting key. `unloggedMs` has passed since the leader last advanced the clock. */
+  /**
+   * Returns a key's remaining TTL and whether it is ephemeral. A permanent key has neither field. `unloggedMs` is the
+   * time since the leader last advanced the store's clock.
+   */
   lifetimeOf(key: ByteString, unloggedMs: number): { ttlMs?: number; ephemeral?: boolean } {
     const ttlMs = this.keyExpiries.remainingMs(key, this.clockMs + unloggedMs);
     return { ...(ttlMs !== null && { ttlMs }), ...(this.leases.hasKey(key) && { ephemeral: true }) };
@@ -169,7 +181,8 @@ export class StoreState {
       revision,
     );
     for (const lease of leases) {
-      // The order of the set depends on how the state was restored. A tree sorts the keys in steps.
+      // Delete the keys in sorted order, because the order of the set differs between nodes, depending on how their
+      // state was restored. A tree can sort them in small steps.
       const sorted = new Tree<true>();
       for (const key of lease.keys) {
         sorted.set(key, true);
@@ -196,13 +209,19 @@ export class StoreState {
       this.#completionBytes -= storedBytes(name, NOTHING);
   }
 
-  /** One step of a deletion. Keys are removed in steps, because an open snapshot saves each one that it has not read. */
+  /**
+   * Removes the first `count` keys of a namespace that is being deleted. The keys cannot be dropped all at once,
+   * because an open snapshot must save each removed key that it has not read yet.
+   */
   *removeFirstKeys(count: number, revision: number): Steps {
     const { items } = this.keys.list({ prefix: "", after: "", limit: count, withValues: false });
     for (const { key } of items) yield* this.#remove(key, ChangeKind.DELETED, revision);
   }
 
-  /** Each write replaces the key's TTL and lease, so an old timer never deletes a new value. */
+  /**
+   * Updates the TTLs, the leases and the history after `writes`. Each write replaces its key's TTL and lease, so an old
+   * TTL never deletes a new value.
+   */
   #written(writes: readonly KeyWrite[], revision: number): void {
     for (const { key, ttlMs, lease } of writes) {
       this.leases.attach(key, lease);

@@ -52,9 +52,9 @@ type SetLimits = (changes: readonly NamedLimit[]) => StoreResult;
 
 export class Store implements ReplicatedStore, GuardedStore {
   readonly backlog = new Backlog();
-  /** A restore replaces this object, which never happens on a leader. */
+  /** All namespaces. Restoring a snapshot replaces this object, but that never happens on a leader. */
   namespaces = new Namespaces(this.backlog);
-  /** Called in the middle of the entry at `index`. */
+  /** Receives the events of the store. It is called while the entry at `index` is being applied. */
   onEvent: ((event: StoreEvent, index: number) => void) | null = null;
 
   readonly kv: StateMachine = {
@@ -62,7 +62,7 @@ export class Store implements ReplicatedStore, GuardedStore {
       const result = this.#settled().keys.apply(command, index);
       return isFullResult(result) ? encodeResult({ type: "invalid" }) : result;
     },
-    // Bytes in another format are refused without a look at the keys.
+    // A query in another format is refused without reading the keys, so it need not wait for the backlog.
     query: (query) => (isKvFormat(query) ? this.#settled() : this.state).keys.query(query),
     snapshot: () => this.#settled().keys.snapshot(),
     restore: async (chunks) => {
@@ -137,7 +137,7 @@ export class Store implements ReplicatedStore, GuardedStore {
     return loggedCommands.encode(node === null ? { endMemoryAlarm: {} } : { raiseMemoryAlarm: { node } });
   }
 
-  /** Counts all namespaces. */
+  /** Returns the memory that all namespaces take together. */
   footprint(): Footprint {
     return { bytes: this.namespaces.sum(({ memoryBytes }) => memoryBytes), heapBytes: 0 };
   }
@@ -166,13 +166,19 @@ export class Store implements ReplicatedStore, GuardedStore {
     this.namespaces = new Namespaces(this.backlog);
   }
 
-  /** Returns the state of a namespace after finishing its work. The driver and the coordinator avoid calls that have to do that. */
+  /**
+   * Returns the state of a namespace, after finishing the backlog if that holds work for it. Finishing it blocks the
+   * event loop, so the driver and the coordinator avoid such calls.
+   */
   #settled({ state }: Namespace = this.namespaces.default): StoreState {
     if (state.isBusy) this.backlog.finish();
     return state;
   }
 
-  /** The caller must have refused a request for any other namespace. */
+  /**
+   * Returns the namespace `name`. The caller must already have refused requests for a namespace that is missing or
+   * being deleted.
+   */
   #reachable(name: string): Namespace {
     const namespace = this.namespaces.reachable(name);
     if (namespace === null) throw new RangeError(`the store has no namespace ${name}`);
@@ -200,7 +206,7 @@ function executeExtended(
   return execute(state, command, revision, setLimits);
 }
 
-/** Executes the bodies of feature level 2. Their results must stay as released. */
+/** Executes the commands of feature level 2. Older nodes execute them too, so their results must not change. */
 function execute(
   state: StoreState,
   command: Decoded<StoreCommand> | null,

@@ -36,7 +36,10 @@ export function transact(state: StoreState, transaction: Decoded<Transaction>, r
   return { transaction: { done: true, revision, previous }, leaseVersion: lease?.version ?? 0 };
 }
 
-/** The token is compared too, because after a rollback the same claim can be granted again at another revision. */
+/**
+ * Refuses the command unless the fence's claim is still held. The token is compared too, because after a rollback the
+ * same claim can be granted again at another revision.
+ */
 export function checkFence({ queues }: StoreState, { leaseId, claim, token }: Decoded<Fence>): void {
   if (token === 0 || queues.claim(leaseId, claim)?.token !== token) throw lockLostRefusal();
 }

@@ -1,8 +1,9 @@
 /**
  * Answers the queries of watches from the store's history (`Watch` and `WatchMany` in proto/store.proto).
  *
- * Invariant: a result holds every change of its prefixes between the query's cursor and its own, or is a reset. Only while a reset
- * is being listed may a change be left out, in favour of a later change of the same key.
+ * Invariant: a result either holds every change of its prefixes between the query's cursor and the result's cursor, or
+ * is a reset, which lists the current keys. Only between the pages of a reset may a change be left out, and only if a
+ * later change of the same key replaces it.
  */
 
 import type { WatchResult } from "../wire/store-codec.ts";
@@ -13,8 +14,8 @@ import type { KvMachine } from "./keys/state-machine.ts";
 import { PrefixSet } from "./prefix-set.ts";
 
 /**
- * A result holds this much, or one step if that is larger. Either fits the smallest message size that a node accepts from its
- * NATS server.
+ * The most bytes in a result, unless a single step is larger. Both sizes fit the smallest message limit that a node
+ * accepts from its NATS server.
  */
 const RESULT_BYTES_MAX = 256 * 1024;
 const ITEM_OVERHEAD_BYTES = 40;
@@ -78,8 +79,9 @@ export interface Listing {
 }
 
 /**
- * Returns a further page of a reset. The keys that were listed are brought up to date by their last changes. That may take the
- * whole message, but does not count against the entries, so the listing advances while listed keys are being rewritten.
+ * Returns a further page of a reset. It holds the last change of each key that earlier pages have listed, and then the
+ * next entries. The changes may take the whole message, but they do not count towards `RESULT_BYTES_MAX`, so the
+ * listing advances even while listed keys keep being rewritten.
  */
 export function nextPage(keys: KvMachine, history: History, listing: Listing): WatchResult {
   const { changes, bytes, end } = lastChanges(history, listing);
@@ -96,7 +98,7 @@ function lastChanges(history: History, { prefix, position, listed, messageBytesM
   const prefixes = new PrefixSet([prefix]);
   let end = history.searchEnd(position, prefixes);
   for (const { position: at, revision, changes } of history.matching(position, prefixes, end)) {
-    // The keys that have not been listed yet come with their current values later.
+    // Skip the keys that have not been listed yet. A later page brings their current values.
     const known = changes.filter(({ key }) => key <= listed);
     let more = 0;
     for (const change of known) {

@@ -14,14 +14,14 @@ import { ByteReader, ByteWriter } from "../../platform/bytes.ts";
 /** The UTF-8 bytes of a key, each as one character from U+0000 to U+00FF. */
 export type ByteString = string;
 
-/** Most keys are ASCII, and are their own byte strings. */
+/** Whether `text` is ASCII, as most keys are. An ASCII text is its own byte string, and needs no conversion. */
 const isAscii = (text: string): boolean => !/[\u0080-\uffff]/.test(text);
 
 export const byteStringOf = (text: string): ByteString =>
   isAscii(text) ? text : Buffer.from(text, "utf8").toString("latin1");
 export const textOf = (key: ByteString): string => (isAscii(key) ? key : Buffer.from(key, "latin1").toString("utf8"));
 
-/** This is enough for every result that holds no value. */
+/** The default size of a writer's buffer. It is enough for every result that holds no value. */
 const INITIAL_CAPACITY_BYTES = 32;
 
 export class KvWriter extends ByteWriter {

@@ -1,16 +1,20 @@
 /**
- * A snapshot of the keys that is read while writes go on. It copies nothing when it begins, and reads the live map in key order.
+ * A snapshot of the keys that is read while writes go on. It copies nothing when it begins, and reads the live map in
+ * key order.
  *
- * Invariant: the snapshot holds exactly the records that existed when it began. It skips a record of a later generation, and it saves an
- * earlier record that is about to be replaced before it has been read. So it takes extra memory only for such records, and only until it
- * has passed them.
+ * Invariant: the snapshot holds exactly the records that existed when it began. It skips records that were written
+ * later, which have a higher generation. If an older record is about to be replaced before it has been read, the
+ * snapshot saves a copy. So it takes extra memory only for such copies, and only until it has read them.
  */
 import { type ByteString, KvWriter } from "./bytes.ts";
 import type { KeyRecord } from "./record.ts";
 import { RecordMap } from "./record-map.ts";
 import { encodeHeader } from "./snapshot.ts";
 
-/** A chunk ends with the first record that brings it to this size. Members hash the lengths of the chunks too, so this must not change. */
+/**
+ * A chunk ends with the first record that brings it to this size. The size must not change, because the hashes that
+ * members compare include the lengths of the chunks.
+ */
 const CHUNK_BYTES = 64 * 1024;
 const CHUNK_SLACK_BYTES = 4096;
 
@@ -19,14 +23,17 @@ export class OpenSnapshot implements IterableIterator<Uint8Array> {
   readonly #live: RecordMap;
   readonly #generation: number;
   readonly #onEnd: () => void;
-  /** Null once the snapshot has ended. */
+  /** The copies of records that were replaced before they were read. It is null once the snapshot has ended. */
   #saved: RecordMap | null = new RecordMap();
-  /** Null once it has been read. */
+  /** The snapshot's header, or null once it has been read. */
   #header: Uint8Array | null;
-  /** All lower keys have been read. */
+  /** The lowest key that has not been read yet. */
   #unreadFrom: ByteString = "";
 
-  /** No record of `live` has a later generation than `generation`, and all that are written from now on must have one. */
+  /**
+   * `generation` must be at least that of every record in `live`, and lower than that of every record written from now
+   * on.
+   */
   constructor(live: RecordMap, generation: number, onEnd: () => void) {
     this.#live = live;
     this.#generation = generation;
@@ -38,7 +45,9 @@ export class OpenSnapshot implements IterableIterator<Uint8Array> {
     return this.#saved?.allocatedBytes ?? 0;
   }
 
-  /** Must be called before a record of the live map is overwritten or deleted. */
+  /**
+   * Saves `record` if the snapshot still needs it. Call this before a record of the live map is overwritten or deleted.
+   */
   beforeChange(record: KeyRecord): void {
     if (record.generation <= this.#generation && record.compare(this.#unreadFrom) >= 0)
       this.#saved?.set(record, this.#generation);

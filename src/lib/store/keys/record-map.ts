@@ -14,11 +14,11 @@ import { bytesToStore, bytesToStoreBody, KeyRecord } from "./record.ts";
 import { type Address, offsetOf, Slabs, slotBytesFor } from "./slabs.ts";
 
 interface Block {
-  /** No key of this block is lower, and all keys of the blocks before it are. */
+  /** All keys of this block are at least this, and all keys of earlier blocks are lower. */
   readonly lowerBound: ByteString;
   readonly addresses: Float64Array;
   length: number;
-  /** No record of this block has an earlier generation. */
+  /** A lower bound for the generations of this block's records. */
   generationMin: number;
 }
 
@@ -57,7 +57,10 @@ export class RecordMap {
     return address === null ? null : this.#record(address);
   }
 
-  /** Returns the number of keys that are at least `from` and lower than `to`. It visits their blocks, and not the keys. */
+  /**
+   * Returns the number of keys that are at least `from` and lower than `to`. It adds up the lengths of blocks, without
+   * visiting each key.
+   */
   count(from: ByteString, to: ByteString): number {
     const [first, last] = [this.#find(from), this.#find(to)];
     let count = last.at - first.at;
@@ -80,7 +83,7 @@ export class RecordMap {
     }
   }
 
-  /** Copies `item`, whose value must not be a view of this map. */
+  /** Stores a copy of `item`. Its value must not be a view into this map. */
   set(item: KvItem, generation: number): void {
     const place = this.#find(item.key);
     const old = place.address;
@@ -96,7 +99,10 @@ export class RecordMap {
     }
   }
 
-  /** Copies the valid body of a record, with generation 0. Returns false, and adds nothing, unless its key is above all others. */
+  /**
+   * Appends a copy of a record's body, which must be valid, with generation 0. Returns false and adds nothing if its
+   * key is not above all others.
+   */
   append(body: Uint8Array): boolean {
     const blockNumber = this.#blocks.length - 1;
     const block = this.#block(blockNumber);
@@ -151,7 +157,8 @@ export class RecordMap {
     block.length += 1;
     this.#size += 1;
     if (block.length < this.#blockLength) return;
-    // A key above all others leaves the block full, so that a restored map wastes no space.
+    // Split the full block in half. But after an append at the very end, move only the new key, so that a map that is
+    // restored in key order has full blocks.
     const isHighest = at === block.length - 1 && blockNumber === this.#blocks.length - 1;
     const kept = isHighest ? at : block.length >>> 1;
     const lowerBound = this.#record(addressAt(block, kept)).key;
@@ -166,7 +173,7 @@ export class RecordMap {
     return least;
   }
 
-  /** Merges a block with the next one. */
+  /** Merges a block with the next one, if either is empty or both together fill at most half a block. */
   #mergeIfSparse(number: number): void {
     const [left, right] = [this.#blocks[number], this.#blocks[number + 1]];
     if (left === undefined || right === undefined) return;
@@ -176,7 +183,7 @@ export class RecordMap {
     this.#blocks.splice(number + 1, 1);
   }
 
-  /** No block may hold `address` any more. */
+  /** Frees a slot that no block refers to any more. If another record moves into the slot, its address is updated. */
   #free(address: Address): void {
     this.#slabs.free(address, (from) => {
       const { block, at } = this.#find(this.#record(from).key);

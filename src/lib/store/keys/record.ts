@@ -13,7 +13,7 @@ import { KEY_BYTES_MAX, type KvItem, VALUE_BYTES_MAX } from "./format.ts";
 const RECORD_AT = 4;
 const KEY_LENGTH_AT = 8;
 const KEY_AT = 10;
-/** The revision and the length of the value, which lie between the key and the value. */
+/** The size of the revision and of the value's length, which lie between the key and the value. */
 const MIDDLE_BYTES = 12;
 /** After this many equal bytes, it is faster to make a string of the key and let V8 compare the rest. */
 const COMPARED_BYTES_MAX = 64;
@@ -25,7 +25,7 @@ export const bytesToStore = ({ key, value }: KvItem): number => KEY_AT + key.len
 export const bytesToStoreBody = (body: Uint8Array): number => KEY_LENGTH_AT + body.length;
 
 const BODY_KEY_AT = KEY_AT - KEY_LENGTH_AT;
-/** The first 16 bits of a revision are below this if it is a safe integer. */
+/** A revision is a safe integer exactly if its first 16 bits are below this. */
 const REVISION_TOP_END = 2 ** 53 / 2 ** 48;
 
 const orderOf = (a: ByteString, b: ByteString): number => (a < b ? -1 : Number(a !== b));
@@ -105,13 +105,13 @@ export class KeyRecord implements KvItem {
     return length < otherLength;
   }
 
-  /** The slot must have `bytesToStoreBody(body)` bytes or more. */
+  /** Writes an encoded body into the slot, which must have at least `bytesToStoreBody(body)` bytes. */
   writeBody(body: Uint8Array, generation: number): void {
     const page = this.#page;
     page.set(body, page.writeUInt32BE(body.length, page.writeUInt32BE(generation, this.#at)));
   }
 
-  /** The slot must have `bytesToStore(item)` bytes or more. */
+  /** Writes `item` into the slot, which must have at least `bytesToStore(item)` bytes. */
   write(item: KvItem, generation: number): void {
     const { key, revision, value } = item;
     const page = this.#page;

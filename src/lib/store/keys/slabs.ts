@@ -1,19 +1,19 @@
 /**
- * Allocates slots of bytes in pages, whose contents the garbage collector does not trace. A size is rounded up by less than a sixteenth,
- * or to 16 bytes, and the pages for one rounded size form a slab.
+ * Allocates slots of bytes in pages, whose contents the garbage collector does not trace. A slot's size is rounded up
+ * to a multiple of 16 bytes, or by less than a sixteenth if it is large. The pages for one rounded size form a slab.
  *
- * Invariant: a slab has no holes. Freeing a slot moves the slab's last slot into its place, so only the last page has unused space.
- * Memory is therefore compacted in steps of one slot, however the sizes change.
+ * Invariant: a slab has no holes. Freeing a slot moves the slab's last slot into its place, so only the last page has
+ * unused space. Memory is therefore compacted one slot at a time, however the sizes change.
  */
 import { freeIfLarge } from "../../platform/large-buffers.ts";
 
 /** The number of a page times PAGE_BYTES_MAX, plus the offset in that page. */
 export type Address = number;
 
-/** A larger slot gets a page to itself. */
+/** The most bytes in a page of several slots. A larger slot gets a page to itself. */
 const PAGE_BYTES_MAX = 64 * 1024;
 const STEP_BYTES_MIN = 16;
-/** There are 2 to this power sizes between a size and its double. */
+/** There are `2 ** STEP_BITS` slot sizes between one power of two and the next. */
 const STEP_BITS = 4;
 
 interface Page {
@@ -51,7 +51,7 @@ export class Slabs {
     return this.#page(address).slotBytes;
   }
 
-  /** The slot holds arbitrary bytes. */
+  /** Allocates a slot of at least `bytes` bytes. Its contents are not initialised. */
   allocate(bytes: number): Address {
     const slotBytes = slotBytesFor(bytes);
     const last = this.#slabs.get(slotBytes)?.at(-1);
@@ -60,7 +60,10 @@ export class Slabs {
     return lastSlotOf(page);
   }
 
-  /** If another slot has to move to `address`, `onMove` is called first, with the address at which that slot still is. */
+  /**
+   * Frees a slot, and moves the slab's last slot into its place. `onMove` is called before that move, with the old
+   * address of the slot that moves.
+   */
   free(address: Address, onMove: (from: Address) => void): void {
     const page = this.#page(address);
     const lastPage = this.#slabs.get(page.slotBytes)?.at(-1) ?? page;
@@ -79,7 +82,10 @@ export class Slabs {
     return page;
   }
 
-  /** The first page of a slab has one slot and each further page twice as many, so that a small store stays small. */
+  /**
+   * Adds a page to a slab. The first page has one slot and each further page twice as many, so that a small store stays
+   * small.
+   */
   #addPage(slotBytes: number): Page {
     const slab = this.#slabs.get(slotBytes) ?? [];
     const slots = Math.max(1, Math.min(1 << Math.min(slab.length, 30), Math.floor(PAGE_BYTES_MAX / slotBytes)));

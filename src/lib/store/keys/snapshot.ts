@@ -53,7 +53,10 @@ export class RecordReader {
   /** The latest chunk, of which `#at` bytes have been read. */
   #chunk: Buffer = Buffer.alloc(0);
   #at = 0;
-  /** Where the chunk lies. Asking the chunk for each record would cost as much as copying the record. */
+  /**
+   * The chunk's `buffer`, with its `byteOffset` in `#chunkAt`. They are cached, because reading them for each record
+   * would cost as much as copying the record.
+   */
   #memory: ArrayBufferLike = this.#chunk.buffer;
   #chunkAt = 0;
 
@@ -72,7 +75,10 @@ export class RecordReader {
     if ((await this.next()) !== null) throw unreadable("it has more records than it announces");
   }
 
-  /** Returns the next record if it has already arrived, and otherwise null. A promise for each record would cost more than the record. */
+  /**
+   * Returns the next record if it lies wholly in the current chunk, and otherwise null. This is faster than `next`,
+   * whose promise costs more than reading the record.
+   */
   take(): Uint8Array | null {
     const start = this.#at + LENGTH_BYTES;
     if (start > this.#chunk.length) return null;

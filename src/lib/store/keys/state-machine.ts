@@ -43,11 +43,11 @@ const KEY_OVERHEAD_BYTES = 256;
 export const storedBytes = (key: ByteString, value: { readonly length: number } | null | undefined): number =>
   value === null || value === undefined ? 0 : key.length + value.length + KEY_OVERHEAD_BYTES;
 
-/** The store that the keys are part of. It takes part in each command that `apply` executes. */
+/** The hooks of the store that contains the keys. `apply` calls them for each command that changes a key. */
 export interface KvOwner {
-  /** Returns the result that refuses a write which adds `bytes`, or null if there is space. */
+  /** Returns the refusal for a write that would add `bytes`, or null if there is space. */
   refuseGrowth(bytes: number): Extract<KvResult, { type: "full" }> | null;
-  /** `value` is null if the key was deleted. */
+  /** Is called after a key has changed. `value` is null if the key was deleted. */
   changed(key: ByteString, value: Uint8Array | null, revision: number): void;
 }
 
@@ -69,7 +69,10 @@ export class KvMachine implements StateMachine {
     return this.#bytes;
   }
 
-  /** The size of the buffers that hold the keys, and the old values that snapshots still need. They lie outside the heap. */
+  /**
+   * The size of the buffers that hold the keys, and the old values that snapshots still need. The buffers lie outside
+   * V8's heap.
+   */
   get allocatedBytes(): number {
     let bytes = this.#records.allocatedBytes;
     for (const snapshot of this.#snapshots) bytes += snapshot.allocatedBytes;
@@ -124,7 +127,7 @@ export class KvMachine implements StateMachine {
     return hash.digest("hex");
   }
 
-  /** The returned value is valid only until the next change. */
+  /** Returns a key's revision and value, or null. The value is a view that is valid only until the next change. */
   get(key: ByteString): Omit<KvItem, "key"> | null {
     const stored = this.#records.get(key);
     return stored && { revision: stored.revision, value: stored.value };
@@ -136,12 +139,12 @@ export class KvMachine implements StateMachine {
     return this.#records.count(prefix, `${prefix}\u0100`);
   }
 
-  /** Writes a key, or deletes it if `value` is null. The owner is not involved. */
+  /** Writes a key, or deletes it if `value` is null. Unlike `apply`, it does not call the owner's hooks. */
   set(key: ByteString, value: Uint8Array | null, revision: number): void {
     this.#replace(key, this.#records.get(key), value, revision);
   }
 
-  /** `stored` is what the key holds now. */
+  /** Replaces `stored`, the key's current record or null, with `value`. A null `value` deletes the key. */
   #replace(key: ByteString, stored: KeyRecord | null, value: Uint8Array | null, revision: number): void {
     this.#bytes += storedBytes(key, value) - storedBytes(key, stored?.value);
     if (stored !== null) for (const snapshot of this.#snapshots) snapshot.beforeChange(stored);
@@ -175,7 +178,7 @@ export class KvMachine implements StateMachine {
     return stored === null ? { type: "absent" } : { type: "found", revision: stored.revision, value: stored.value };
   }
 
-  /** The returned values are valid only until the next change. */
+  /** Returns a page of the keys under `prefix`. The values are views that are valid only until the next change. */
   list({
     prefix,
     after,

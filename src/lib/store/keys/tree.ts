@@ -19,14 +19,17 @@ interface Leaf<V> {
 interface Branch<V> {
   readonly generation: number;
   readonly isLeaf: false;
-  /** `keys[n]` separates child `n` from the one before it, whose keys are all lower. `keys[0]` has no meaning. */
+  /**
+   * `keys[n]` is a lower bound for the keys of child `n`, and all keys of earlier children are below it. `keys[0]` is
+   * not used.
+   */
   readonly keys: string[];
   readonly items: Node<V>[];
 }
 
 type Node<V> = Leaf<V> | Branch<V>;
 
-/** The counter is global, so no two maps share a generation. */
+/** The latest generation. The counter is global, so that no two maps share a generation. */
 let generations = 0;
 
 export class Tree<V> {
@@ -93,7 +96,10 @@ export class Tree<V> {
       }
   }
 
-  /** Returns the new right neighbour of `node`, if `node` had to be split. */
+  /**
+   * Inserts or replaces a key under `node`. Returns the new right neighbour of `node` if that had to be split, and
+   * otherwise null.
+   */
   #insert(node: Node<V>, key: string, value: V): Node<V> | null {
     const place = placeOf(node, key);
     if (!node.isLeaf) {
@@ -107,7 +113,7 @@ export class Tree<V> {
     return node.keys.length > this.#widthMax ? split(node) : null;
   }
 
-  /** The key must exist. */
+  /** Removes `key`, which must exist, from under `node`. */
   #remove(node: Node<V>, key: string): void {
     const place = placeOf(node, key);
     if (!node.isLeaf) {

@@ -2,9 +2,11 @@
  * Runs the handlers of a typed state machine. A command runs on an Immer draft of the state.
  *
  * Invariants:
- * - Whatever a handler or a validator throws or returns, the outcome is a result, and a rejected call leaves the state as it was.
- * - The exception is a command's error that depends on the host (`host-error.ts`). Another node may have executed that command, so
- *   the error is thrown, and stops the node if the command is in the log.
+ * - Whatever a handler or a validator throws or returns, the call gets a result, and a rejected call leaves the state
+ *   as it was.
+ * - The exception is a command that fails with an error that depends on the host (`host-error.ts`). Another node may
+ *   have executed that command successfully, so the error is rethrown. If the command is in the log, this stops the
+ *   node.
  */
 import { Immer } from "immer";
 import { reasonOf } from "../../errors.ts";
@@ -16,10 +18,13 @@ import { canonicalJson, canonicalOrAbsent, type Json, NotJson } from "./json.ts"
 
 export type Handler = (state: unknown, input: unknown) => unknown;
 
-/** Sessions store results, so the text of a rejection is limited. */
+/** The longest text of a rejection. It is limited, because sessions store results. */
 const REASON_CHARACTERS_MAX = 1024;
 
-/** `canonical` freezes its own copy. Immer would also freeze the application's objects that a handler puts into the state. */
+/**
+ * Freezing is left to `canonicalJson`, which freezes its own copy. Immer would also freeze the application's objects
+ * that a handler puts into the state.
+ */
 const immer = new Immer({ autoFreeze: false });
 
 const promised = (source: string): string => `the ${source} returned a promise, but it must be synchronous`;
@@ -49,7 +54,7 @@ export function runMachineCommand(
     const validInput = schema === undefined ? input : validated(schema, input);
     let returned: Json | undefined;
     const changed: unknown = immer.produce<unknown>(state, (draft) => {
-      // The result may refer to drafts, which end with this function.
+      // Copy the result now. It may refer to drafts, which become invalid when this function returns.
       returned = canonicalOrAbsent("result", synchronous("handler", handler(draft, validInput)));
     });
     return { state: canonicalJson("state", changed, state), result: accepted(returned) };
@@ -99,7 +104,7 @@ function rejectionOf(error: unknown): Rejection {
     const errorCode = typeof code === "string" ? { errorCode: code.slice(0, REASON_CHARACTERS_MAX) } : {};
     return { ok: false, cause: "threw", reason, ...errorCode };
   } catch {
-    // For example a draft, which cannot be read once its handler has ended.
+    // Reading the thrown value has failed. It may be a draft, which cannot be read once its handler has ended.
     return { ok: false, cause: "threw", reason: "the handler threw a value that cannot be read" };
   }
 }

@@ -61,7 +61,7 @@ export async function checkDeterminism<Definition extends MachineDefinition>(
   return { state: structuredClone(replayed.state) as never, results: steps.map(outcomeOf) };
 }
 
-/** Fails with the code with which a node would stop. */
+/** Applies a command. If that throws, fails with APPLY_FAILED, the code with which a node would stop. */
 function applied(machine: Machine, command: Uint8Array, index: number): Uint8Array {
   try {
     return machine.apply(command);
@@ -106,7 +106,10 @@ function compare(step: string, name: string, first: unknown, second: unknown): v
   throw new GraftError("NOT_DETERMINISTIC", `two runs of one log differ in ${path} after ${step}`, { step, path });
 }
 
-/** The order of an object's keys counts too, because a handler can read it. */
+/**
+ * Returns the path of the first difference between two values, or null. The order of an object's keys counts too,
+ * because a handler can observe it.
+ */
 function firstDifference(path: string, first: unknown, second: unknown): string | null {
   if (first === second) return null;
   const areArrays = Array.isArray(first) && Array.isArray(second);

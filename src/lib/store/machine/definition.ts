@@ -52,10 +52,16 @@ export interface MachineDefinition<State = unknown, Commands = object, Queries =
 export const COMMANDS_MAX = 256;
 export const NAME_CHARACTERS_MAX = 128;
 
-/** `await` and `JSON.stringify` call these methods on any object, so a client cannot have them. */
+/**
+ * The names that no handler may have. `await` and `JSON.stringify` call these methods on any object, including a typed
+ * client.
+ */
 export const RESERVED_NAMES: readonly string[] = ["then", "toJSON"];
 
-/** The symbol is registered, because the module that defines a machine and the worker that runs it have different copies of this file. */
+/**
+ * Marks a definition. It is a registered symbol, because the module that defines a machine and the worker that runs it
+ * have different copies of this file.
+ */
 const BRAND = Symbol.for("graft-ts.machine");
 
 /**
@@ -99,7 +105,7 @@ export function defineMachine<
   return Object.freeze(branded);
 }
 
-/** Also recognizes a definition that another copy of this package has made. */
+/** Whether `value` comes from `defineMachine`, in this or in another copy of the package. */
 export const isMachineDefinition = (value: unknown): value is MachineDefinition => isRecord(value) && BRAND in value;
 
 export const isHandlerName = (name: unknown): name is string =>

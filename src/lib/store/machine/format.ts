@@ -60,7 +60,10 @@ function decode(bytes: Uint8Array): Readonly<Record<string, unknown>> | null {
 export const encodeCall = (kind: CallKind, name: string, input: unknown): Uint8Array =>
   encode({ [kind]: name, input: canonicalOrAbsent("input", input) });
 
-/** Returns why bytes that lack the form of a call are refused. Sessions store this text, so it must be the same in all versions. */
+/**
+ * Returns the reason for refusing bytes that are not a well-formed call. Sessions store this text, so it must be the
+ * same in all versions.
+ */
 export function malformedCall(kind: CallKind): Problem {
   const form = `{"${kind}": NAME, "input": VALUE}, with a name of 1 to ${NAME_CHARACTERS_MAX} characters`;
   return { problem: `the cluster runs a typed state machine, and a ${kind} must be the JSON ${form}` };
@@ -70,7 +73,7 @@ export function decodeCall(kind: CallKind, bytes: Uint8Array): MachineCall | Pro
   const { [kind]: name, input, ...others } = decode(bytes) ?? {};
   if (!isHandlerName(name) || Object.keys(others).length > 0) return malformedCall(kind);
   try {
-    // JSON.parse accepts any depth, and turns 1e999 into Infinity.
+    // Check the input, because JSON.parse accepts any depth, and turns 1e999 into Infinity.
     canonicalOrAbsent("input", input);
   } catch (error) {
     if (error instanceof NotJson) return { problem: error.message };
@@ -81,7 +84,7 @@ export function decodeCall(kind: CallKind, bytes: Uint8Array): MachineCall | Pro
 
 export const encodeInUse = (names: readonly string[]): Uint8Array => encode({ inUse: names });
 
-/** Returns null if the bytes are anything else. */
+/** Returns the names in an "in use" command, or null if the bytes are anything else. */
 export function decodeInUse(bytes: Uint8Array): readonly string[] | null {
   const names = decode(bytes)?.inUse;
   return Array.isArray(names) && names.every(isHandlerName) ? names : null;
@@ -94,7 +97,7 @@ const REJECTION_START = new TextEncoder().encode('{"ok":false');
 /** Whether an encoded result is a rejection. This is much faster than decoding the result. */
 export const isRejection = (bytes: Uint8Array): boolean => REJECTION_START.every((byte, at) => bytes[at] === byte);
 
-/** Whatever `JSON.parse` returns is a valid `value`. */
+/** Recognises an accepted result. Its `value` needs no check, because whatever `JSON.parse` returns is valid. */
 const isAccepted = shaped<{ readonly ok: true }>({ ok: oneOf(true) });
 const isRejected = shaped<Rejection>({
   ok: oneOf(false),

@@ -1,8 +1,9 @@
 /**
- * Recognizes errors that depend on the host: one node may throw them where another runs the same command to its end.
+ * Recognizes errors that depend on the host: one node may throw them while another runs the same command successfully.
  *
- * A match stops a node, so V8's errors must match in both class and whole message. A handler's own error that quotes a caller's
- * input then never matches. Fixed limits of the engine, such as the longest string, are the same on every node and do not count.
+ * Such an error stops a node, so false matches must be avoided. An error of V8 must match in both its class and its
+ * whole message, so a handler's own error that quotes a caller's input never matches. Fixed limits of the engine, such
+ * as the longest string, are the same on every node and do not count.
  */
 import { types } from "node:util";
 
@@ -17,7 +18,10 @@ const ENGINE_MESSAGES: ReadonlyMap<string, RegExp> = new Map([
 /** The longest chain of causes that is searched. The limit also ends a chain that contains itself. */
 const CAUSES_MAX = 16;
 
-/** Returns `thrown`, or the one of its causes, that reports an exhausted stack, a failed allocation or a failed system call. */
+/**
+ * Searches `thrown` and its causes for an exhausted stack, a failed allocation or a failed system call. Returns that
+ * error, or null.
+ */
 export function hostErrorIn(thrown: unknown): Error | null {
   try {
     let error = thrown;

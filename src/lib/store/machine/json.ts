@@ -1,14 +1,15 @@
 /**
- * Brings values into the one form that a snapshot restores, and refuses those that JSON would change.
+ * Converts values to their *canonical* form, which is the form that a snapshot restores, and refuses values that JSON
+ * would change.
  *
- * Invariant: no handler can tell a canonical value from its restored copy. A canonical value is a frozen tree in which no object
- * occurs twice. Its objects have no prototype, so `__proto__` and `toString` are keys like any other. It holds neither `undefined`
- * nor -0.
+ * Invariant: no handler can tell a canonical value from its restored copy. A canonical value is a frozen tree in which
+ * no object occurs twice. Its objects have no prototype, so `__proto__` and `toString` are keys like any other. It
+ * holds neither `undefined` nor -0.
  */
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
-/** The most objects and arrays inside each other. The limit also stops the walk of a value that contains itself. */
+/** The deepest nesting of objects and arrays. The limit also stops the walk of a value that contains itself. */
 export const DEPTH_MAX = 64;
 export const STRING_CHARACTERS_MAX = 16 * 1024 * 1024;
 
@@ -40,7 +41,7 @@ export const JSON_ALLOWED = `a JSON value (null, a boolean, a finite number, a s
  */
 export const canonicalJson = (name: string, value: unknown, previous?: Json): Json => copy(value, previous, [name]);
 
-/** Works like `canonical`, for an input or a result, which may be absent. */
+/** Works like `canonicalJson`, for an input or a result, which may be absent. */
 export const canonicalOrAbsent = (name: string, value: unknown): Json | undefined =>
   value === undefined ? undefined : canonicalJson(name, value);
 
@@ -97,7 +98,7 @@ function copyObject(object: object, previous: Json | undefined, path: (string | 
   return Object.freeze(result);
 }
 
-/** Also accepts plain objects of another realm, such as a test runner's. */
+/** Whether `object` is a plain object. Those of another realm, such as a test runner's, count too. */
 function isPlain(object: object): boolean {
   const prototype = Object.getPrototypeOf(object);
   if (prototype === null) return true;

@@ -14,7 +14,10 @@ import { canonicalJson, type Json } from "./json.ts";
 import { PLACEHOLDER } from "./placeholder.ts";
 import { readSnapshot, writeSnapshot } from "./snapshot.ts";
 
-/** Unused arguments that take 128 KiB of the stack during a trial, so that a command which passes has room to spare when it is applied. */
+/**
+ * Unused arguments that fill 128 KiB of the stack while the leader tries a command before logging it. A command that
+ * passes this trial thus has stack to spare when it is applied.
+ */
 const STACK_RESERVE: readonly number[] = Array.from({ length: 16 * 1024 }, () => 0);
 
 const WAY_BACK =
@@ -32,7 +35,10 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
   readonly #schemas: ReadonlyMap<string, InputSchema>;
   readonly #hashes: ReadonlyMap<string, string>;
   #state: Json;
-  /** Part of the replicated state. It may hold names that this version of the definition no longer has. */
+  /**
+   * The names of the commands that are in use. They are replicated state, and may include names that this version of
+   * the definition no longer has.
+   */
   #inUse: ReadonlySet<string> = new Set();
   #unused: readonly string[];
 
