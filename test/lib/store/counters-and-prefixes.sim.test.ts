@@ -51,7 +51,7 @@ test.each([
 });
 
 test.each(["", "abc", "1.5", "1e3", " 1", "1\n", "+1", "01", "-0", "9007199254740992", "1".repeat(5000)])(
-  "an increment of the value %# that is no counter is refused, and changes nothing",
+  "an increment of a value that is not a counter is refused, and changes nothing (%#)",
   (value) => {
     const { apply, put, textOf } = rig();
     put("n", value);
@@ -147,7 +147,7 @@ test.each([
   expect([count("p/"), count("")]).toEqual([0, 4]);
 });
 
-test("a deletion leaves the keys that were written after its first step, and passes any number of them", () => {
+test("a deletion keeps the keys that were written after its first step, and continues past any number of them", () => {
   const { apply, put, count } = rig();
   const name = (at: number) => `p/${String(at).padStart(4, "0")}`;
   for (let at = 0; at < 2500; at++) put(name(at));

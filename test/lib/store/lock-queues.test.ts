@@ -32,7 +32,7 @@ function rig() {
     apply,
     acquire: (names: string[], limit = 1, ifAvailable = false) =>
       apply({ acquireLocks: { lease, claim: ++claims, names, limit, ifAvailable } }),
-    /** The command of a released client. */
+    /** Sends `Acquire`, the command of feature level 2, which makes a strict claim. */
     acquireStrict: (name: string, limit = 1) => apply({ acquire: { lease, claim: ++claims, name, limit } }),
     release: (claim: number) => apply({ release: { lease, claim } }),
     holders: () =>
@@ -85,7 +85,7 @@ test("the grant of a shared claim on several names also admits the readers behin
   expect(holders()).toEqual([2, 3]);
 });
 
-test("with different limits, the first waiter is granted when the holders with it do not exceed the smallest limit", () => {
+test("with different limits, the first waiter is granted once it can join the holders without exceeding the smallest limit", () => {
   const { acquire, release, holders } = rig();
   for (const limit of [2, 4, 4, 4, 3]) acquire(["a"], limit);
   const seen = [holders()];
@@ -97,7 +97,7 @@ test("with different limits, the first waiter is granted when the holders with i
   ]);
 });
 
-test("a released client's limit must agree with those of released clients only, also after a snapshot", async () => {
+test("the limit of a strict claim must agree only with those of other strict claims, also after a snapshot", async () => {
   const { acquire, acquireStrict, release, reload } = rig();
   acquire(["a"], 8);
   expect(acquireStrict("a", 4)?.claim?.state).toBe(ClaimState.HELD);
@@ -108,7 +108,7 @@ test("a released client's limit must agree with those of released clients only, 
   expect(acquireStrict("a", 5)?.claim?.state).toBe(ClaimState.HELD);
 });
 
-test("a released command that carries the field of a claim on several names is refused as unknown", () => {
+test("a command of feature level 2 that carries AcquireLocks is refused as unknown", () => {
   const { store } = rig();
   const command = extendedCommands.encode({ acquireLocks: { lease, claim: 1, names: ["a"] } });
   expect(storeResults.decode(store.apply(command, 9))?.refusal).toMatchObject({ name: "command" });
@@ -120,7 +120,7 @@ test.each([
   ["a name twice", ["a", "b", "a"], 1, "name"],
   ["an empty name", ["a", ""], 1, "name"],
   ["a limit above the maximum", ["a"], SHARED + 1, "limit"],
-])("a claim with %s is refused by name, and changes nothing", (_, names, limit, name) => {
+])("a claim with %s is refused with an error that names the field, and changes nothing", (_, names, limit, name) => {
   const { store, acquire } = rig();
   const before = bytesOf(store);
   expect(acquire(names, limit)?.refusal).toMatchObject({ code: RefusalCode.INVALID, name });
@@ -174,7 +174,7 @@ interface ModelClaim {
   holds: boolean;
 }
 
-/** The rule of the manual, on one list of all claims in the order of their arrival. */
+/** Grants claims by the documented rule, on one list of all claims in the order of their arrival. */
 function grantInModel(claims: readonly ModelClaim[]): void {
   for (const [at, claim] of claims.entries())
     claim.holds ||= claim.names.every((name) => {
@@ -183,7 +183,7 @@ function grantInModel(claims: readonly ModelClaim[]): void {
     });
 }
 
-test("random claims, releases and restores from a snapshot grant exactly what the rule of the manual grants", async () => {
+test("after random claims, releases and restores from a snapshot, the holders are exactly those of the documented rule", async () => {
   const step = fc.record({
     action: fc.constantFrom("acquire", "acquire", "strict", "release", "release", "reload"),
     names: fc.shuffledSubarray(["a", "b", "c"], { minLength: 1 }),

@@ -120,7 +120,7 @@ test.each([
   ["condition kind", { transaction: { conditions: [{ key: "a" }] } }],
   ["limit", { setLimits: { limits: [{ name: "__proto__", value: 1 }] } }],
   ["command", {}],
-])("a bad %s is refused by name", (field, bad) => {
+])("a command with a bad %s is refused with an error that names the field", (field, bad) => {
   const { apply } = rig();
   apply({ grantLease: { id: id("x"), ttlMs: 1000 } });
   expect(apply(bad)?.refusal).toMatchObject({ code: RefusalCode.INVALID, name: field });
@@ -138,7 +138,7 @@ test("a waiter whose lease ends together with the holder's is never granted", ()
   ]);
 });
 
-test("a fence needs the claim's own token, which a waiter does not have", () => {
+test("a fence holds only with the token of its own claim, and never for a waiter", () => {
   const { apply } = rig();
   apply({ grantLease: { id: id("x"), ttlMs: 1000 } });
   const acquire = (claim: number) => apply({ acquire: { lease: { id: id("x") }, claim, name: "job" } })?.claim;
@@ -166,7 +166,7 @@ test("a client of version 0.1 is told that its put into a full store changed not
   expect([[...result], store.state.keys.size]).toEqual([[1, 3], 0]);
 });
 
-test("3. when the history ends exactly at a delete, a lagging watcher gets the delete or a reset", () => {
+test("when a delete is about to leave the history, a lagging watcher gets either the delete or a reset", () => {
   const { store, apply, lead } = rig();
   apply({ transaction: { writes: [{ key: "doomed" }] } });
   lead({ history: 1 });

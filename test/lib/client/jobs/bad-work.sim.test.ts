@@ -75,7 +75,7 @@ for (const dies of [false, true])
 
 for (const readsSignal of [false, true])
   test(
-    `work that returns after a blocked loop ${readsSignal ? "runs three times if it has" : "is complete if it has not"} read its signal`,
+    `work that blocks the event loop and then returns ${readsSignal ? "runs three times if it has" : "completes its tick if it has not"} read its signal`,
     onOneNode(async (sim) => {
       const a = replica(sim, EVERY_2_S, async (tick): Promise<unknown> => {
         if (a.ticks.at(-1) === 2) await block(sim, a.client);
@@ -101,7 +101,7 @@ test(
 
 for (const hangs of [false, true])
   test(
-    `at timeoutMs work that ${hangs ? "hangs keeps its claim for drainMs, and" : "returns for its signal"} has failed`,
+    `a run fails at timeoutMs, and ${hangs ? "keeps its claim for drainMs if its work hangs" : "ends at once if its work obeys the signal"}`,
     onOneNode(async (sim) => {
       const errors: unknown[] = [];
       const [, b] = await pair(
@@ -133,7 +133,7 @@ test(
 );
 
 test(
-  "a replica whose work always fails leaves most ticks to a healthy one, and the record has the causes",
+  "a replica whose work always fails leaves most ticks to a healthy one, and the history shows the error with its causes",
   onOneNode(async (sim) => {
     const cause = new AggregateError([new Error("refused")]);
     const [a, b] = await pair(sim, EVERY_2_S, () => Promise.reject(new Error("x".repeat(999), { cause })));
@@ -144,7 +144,7 @@ test(
 );
 
 test(
-  "a replica that has failed once competes again after 4 intervals, although its peer numbers no runs, as in version 0.4.0",
+  "a replica that has failed once leaves last place after 4 intervals, even if its peer stores no run count, as in version 0.4.0",
   onOneNode(async (sim) => {
     let runs = 0;
     const [a] = await pair(sim, { everyMs: 1000 }, () => (++runs === 3 ? Promise.reject(new Error("once")) : null));
@@ -159,7 +159,7 @@ test(
 );
 
 test(
-  "a replica in a crash loop costs a healthy one no tick, and runs the ticks when it is alone",
+  "a replica in a crash loop does not delay a healthy one, and an unproven replica runs the ticks when it is alone",
   onOneNode(async (sim) => {
     const options = { everyMs: 1000, catchUp: "none" } as const;
     const lateMs = [];
@@ -176,7 +176,7 @@ test(
 );
 
 test(
-  "a replica does not queue behind a dead holder, so its own death holds nobody up",
+  "a replica does not queue for a claim that is held, so its own death does not delay the next holder",
   onOneNode(async (sim) => {
     const options = { everyMs: 1000 };
     const holder = replica(sim, options, hang);

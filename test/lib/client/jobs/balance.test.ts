@@ -45,7 +45,7 @@ test.each([
   ["a join", false, "abcdef", [6, 0, 0]],
   ["a departure", false, "ab", [2, 2, 2]],
   ["an early death", true, "ab", [6, 0, 0]],
-])("after %s, a proven replica and two unproven ones have the shares of the rule", (_, afterEarlyDeath, had, sizes) => {
+])("after %s, two unproven replicas get only unassigned shards, and only if no replica died early", (_, afterEarlyDeath, had, sizes) => {
   const shares = [had, "", ""].map((own) => ({
     listed: new Set("abcdef"),
     isProven: own !== "",

@@ -34,7 +34,7 @@ test(
 );
 
 test(
-  "a trigger that the runner has not heard of outlasts the end of its run",
+  "a trigger that is stored during a run still runs, although the runner was not notified of it",
   onOneNode(async (sim) => {
     const a = replica(sim, NIGHTLY, () => sim.sleep(300));
     const operator = sim.client().schedule("job", NIGHTLY);
@@ -81,7 +81,7 @@ test(
 );
 
 test(
-  "a replica that has not heard of a pause begins no tick",
+  "a replica that has missed the notification of a pause still begins no tick",
   onOneNode(async (sim) => {
     const a = replica(sim, EVERY_2_S);
     await untilSecond(sim, 3.7);
@@ -151,7 +151,7 @@ test(
 );
 
 test(
-  "two pauses keep the ticks that were due before and between them",
+  "the ticks that fell due before and between two pauses still run, and only those in the pauses are skipped",
   onOneNode(async (sim) => {
     const operator = sim.client().schedule("job", EVERY_2_S);
     await operator.trigger({ dueAt: new Date(BEGAN_MS) });
@@ -199,7 +199,7 @@ for (const [how, remove, withinMs] of [
   );
 
 test(
-  "a client knows the schedule that it has just started",
+  "status works without the times on a client that has just started the schedule",
   onOneNode(async (sim) => {
     expect(await replica(sim, NIGHTLY).client.schedule("job").status()).toMatchObject(NIGHTLY);
   }),
@@ -207,7 +207,7 @@ test(
 
 for (const transactionOperations of [2, 3])
   test(
-    `a schedule runs, and obeys its operator, with ${transactionOperations} operations in a transaction`,
+    `a schedule runs, pauses, is triggered and is removed when transactionOperations is only ${transactionOperations}`,
     onOneNode(async (sim) => {
       await sim.client().limits.set({ transactionOperations });
       const { client, schedule, ticks } = replica(sim, EVERY_2_S);

@@ -1,4 +1,7 @@
-/** The scheduler's core, against a ledger of ticks that shares no code with it. Times are in ms since 1970. */
+/**
+ * Tests the scheduler's core against a ledger: a model of the ticks that shares no code with the core. Times are in ms
+ * since 1970.
+ */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { begun, ended, newScheduleState, nextStep } from "../../../../src/lib/client/jobs/schedules/core.ts";
@@ -67,8 +70,9 @@ class Driver {
 }
 
 /**
- * The job has one tick in each minute, at a second that new times move. A tick is known by its minute. Events happen in the second half
- * of a minute, so that the ledger knows which ticks have fallen due under any of the times.
+ * A model of what must happen to each tick. The job has one tick in each minute, and new times change only its second,
+ * so the minute identifies a tick. Events happen in the second half of a minute, when that minute's tick has fallen due
+ * under any times.
  */
 class Ledger {
   ticks = new Map();
@@ -129,7 +133,8 @@ function play(catchUp, events) {
     death() {
       end("interrupted");
       isAway = true;
-      // The next replica cannot know that this one has seen a tick for which it had stored nothing.
+      // The dead replica may have seen ticks without storing anything about them, so the next replica may count them as
+      // missed.
       for (const tick of ledger.ticks.values()) tick.mayBeMissed ||= !tick.isOver;
     },
     move() {
@@ -170,7 +175,7 @@ function play(catchUp, events) {
   return { ledger, driver };
 }
 
-test.each(["latest", "all", "none"])("under catchUp %s, every tick is accounted for after any events", (catchUp) => {
+test.each(["latest", "all", "none"])("under catchUp %s, every tick is accounted for after any sequence of events", (catchUp) => {
   const property = fc.property(fc.array(event, { maxLength: 80, size: "max" }), (events) => {
     const { ledger, driver } = play(catchUp, events);
     const skipped = [...ledger.ticks.values()].filter(({ hasBegun }) => !hasBegun);
@@ -202,7 +207,7 @@ test.each([
   ["a daily tick", "@daily", "latest", 10],
   ["a tick that a later one can replace", "* * * * * *", "latest", 3],
   ["a late tick under catchUp all", "* * * * * *", "all", 10],
-])("%s is given up after its default number of starts, of which only the last is alone", (_, cron, catchUp, starts) => {
+])("%s fails after its default number of starts, and only the final one counts as a last start", (_, cron, catchUp, starts) => {
   const driver = new Driver({ cron }, { catchUp });
   const kinds = [];
   for (driver.nowMs = driver.state.nextMs; !driver.state.lastRun?.isFinal; driver.nowMs += 10_000) {
@@ -212,7 +217,7 @@ test.each([
   expect(kinds).toEqual(["first", ...Array(starts - 2).fill("repeated"), "last"]);
 });
 
-test("a last start that has held later ticks up for long is overdue", () => {
+test("a last start becomes overdue when it has delayed later ticks for too long", () => {
   const driver = new Driver({ cron: "* * * * * *" });
   const kinds = [];
   for (driver.nowMs = driver.state.nextMs; !driver.state.lastRun?.isFinal; driver.nowMs += 60_000) {
@@ -222,7 +227,7 @@ test("a last start that has held later ticks up for long is overdue", () => {
   expect(kinds).toEqual(["first", "repeated", "overdue"]);
 });
 
-test("a newcomer leaves a tick that it has missed to the other replicas for 20 s, and then skips it", () => {
+test("a new replica leaves a tick that it has missed to the other replicas for 20 s, and then skips it", () => {
   const driver = new Driver({ cron: "@daily" }, { catchUp: "none" }, at("1T12:00"));
   driver.nowMs = driver.startedMs = at("2T00:00:01");
   expect(driver.check({ decidesAtOnce: false })).toEqual({ type: "sleep", untilMs: at("2T00:00:20") });
@@ -231,14 +236,14 @@ test("a newcomer leaves a tick that it has missed to the other replicas for 20 s
   expect(driver.state.skipped).toBe(1);
 });
 
-test("a pause by an operator whose clock is a day ahead skips only its own ticks", () => {
+test("a pause by an operator whose clock is a day ahead skips only the ticks during the pause", () => {
   const driver = new Driver({ cron: "@hourly" }, { catchUp: "all" }, at("1T00:30"));
   driver.control = { ...NO_CONTROL, pausedMs: at("2T01:30"), resumedMs: at("2T03:30") };
   driver.nowMs = at("1T03:30");
   expect(driver.runUntil(at("1T04:30"))).toEqual(["1T01:00", "1T04:00"].map(at));
 });
 
-test("catchUp all finds the latest 1000 of years of ticks", () => {
+test("after years without a replica, catchUp all begins with the latest 1000 ticks", () => {
   const driver = new Driver({ cron: "* * * * *", timeZone: "Europe/Berlin" }, { catchUp: "all" }, at("1T00:00") - 1e11);
   driver.nowMs = driver.startedMs = at("1T00:00:30");
   expect(driver.check().run.dueMs).toBe(at("1T00:00") - 999 * MINUTE_MS);

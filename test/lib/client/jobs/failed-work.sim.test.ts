@@ -42,7 +42,10 @@ test(
   }),
 );
 
-/** Returns the abort of a tick's signal, whose work throws `afterMs` after `disturb` has kept its failure from being recorded. */
+/**
+ * Runs a tick whose work calls `disturb`, which keeps a failure from being recorded, and throws `afterMs` later.
+ * Returns when and why the work's signal then aborts.
+ */
 async function abortOfUnrecordedFailure(sim, options, disturb, afterMs = 0) {
   let abort = null;
   replica(sim, { everyMs: 10_000, ...options }, async ({ signal, lost }) => {
@@ -115,7 +118,7 @@ test(
 );
 
 test(
-  "the log names the tick of failed work that has changed its dueAt",
+  "the log shows the original dueAt of a failed tick, although the work has changed its copy",
   onOneNode(async (sim) => {
     const logged = [];
     const logger = { debug() {}, info() {}, warn() {}, error: ({ dueAt }) => logged.push(dueAt) };

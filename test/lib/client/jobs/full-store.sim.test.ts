@@ -4,7 +4,7 @@ import { simulated } from "../simulated.ts";
 import { BEGAN_MS, EVERY_2_S, KEY, replica, untilSecond } from "./schedule-replicas.ts";
 
 test(
-  "an existing schedule runs and records its failures in a full store, which still refuses to grow under _graft/",
+  "in a full store an existing schedule runs and records its failures, while other writes that grow under _graft/ are refused",
   simulated(async (sim) => {
     const { kv, limits } = sim.client();
     const a = replica(sim, EVERY_2_S, () => {

@@ -5,7 +5,7 @@ import { hang, onOneNode, replica, untilSecond } from "./schedule-replicas.ts";
 
 const fail = () => Promise.reject(new Error("the database is down"));
 
-/** Its clock is so far ahead that it wins every tick unless it goes last. */
+/** Starts a replica whose clock is so far ahead that it wins every tick unless it goes last. */
 function fastReplica(sim, options, work) {
   const one = replica(sim, options, work);
   one.client.host.setWall(1000);
@@ -36,7 +36,7 @@ test(
 );
 
 test(
-  "after all replicas have failed for long, they share the ticks with a new one within 4 intervals",
+  "after a long failure of all replicas, they share the ticks with a new replica again within 4 intervals",
   onOneNode(async (sim) => {
     const work = () => sim.now < 20_000 && fail();
     const old = [1, 2].map(() => replica(sim, { everyMs: 1000 }, work));
@@ -60,7 +60,7 @@ for (const count of [2, 4])
     }),
   );
 
-/** Starts a replica of the job that never has a place for a run. */
+/** Starts a replica of the job that never runs a tick, because another job occupies its only place under `maxRuns`. */
 async function startBusyPeer(sim, options) {
   const busy = sim.client({ maxRuns: 1, logger: { debug() {}, info() {}, warn() {}, error() {} } });
   const long = busy.schedule("export", { cron: "@yearly" });
@@ -72,7 +72,7 @@ async function startBusyPeer(sim, options) {
 }
 
 test(
-  "a replica that has waited in vain for a busy peer does not wait again for a minute, and so skips few ticks",
+  "after a busy peer has left a run to it, a failing replica omits its extra wait for a minute, and so skips few ticks",
   onOneNode(async (sim) => {
     const options = { everyMs: 500, catchUp: "none" };
     await startBusyPeer(sim, options);
@@ -86,7 +86,7 @@ test(
 );
 
 test(
-  "a job whose four intervals are shorter than the wait for a busy peer skips few ticks too",
+  "beside a busy peer, a job skips few ticks even if four of its intervals are shorter than the extra wait",
   onOneNode(async (sim) => {
     const options = { everyMs: 250, catchUp: "none" };
     await startBusyPeer(sim, options);
@@ -102,7 +102,7 @@ for (const options of [
   { everyMs: 1000, retries: 1, retryDelayMs: 3000 },
 ])
   test(
-    `beside a busy peer, only the first retry after ${options.retryDelayMs} ms waits for the extra second`,
+    `beside a busy peer, with a retryDelayMs of ${options.retryDelayMs}, only the first retry waits an extra second`,
     onOneNode(async (sim) => {
       await startBusyPeer(sim, options);
       const pausesMs = [];
@@ -124,7 +124,7 @@ for (const [brokenCount, aheadMs, options] of [
   [2, 0, { everyMs: 1000, retries: 2, retryDelayMs: 5000 }],
 ] as const)
   test(
-    `each of ${brokenCount} broken replicas, ${aheadMs} ms ahead, leaves its retries after ${options.retryDelayMs} ms to the others`,
+    `with ${brokenCount} broken replicas whose clocks are ${aheadMs} ms ahead and a retryDelayMs of ${options.retryDelayMs}, no replica retries its own failed tick`,
     onOneNode(async (sim) => {
       // Each schedule draws its own order, so several of them give many retries in a short time.
       const names = Array.from({ length: 12 }, (_, at) => `job-${at}`);
@@ -144,7 +144,7 @@ for (const [brokenCount, aheadMs, options] of [
   );
 
 test(
-  "a replica whose retry has been cancelled does not go last for the rest of the pause",
+  "a replica leaves last place when the retry of its failed tick is cancelled",
   onOneNode(async (sim) => {
     const options = { everyMs: 1000, retries: 1, retryDelayMs: 600_000 };
     let runs = 0;

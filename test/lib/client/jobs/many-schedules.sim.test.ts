@@ -5,7 +5,7 @@ import { recordingClient } from "./recording-client.ts";
 import { hang, messagesOf, onOneNode, untilSecond } from "./schedule-replicas.ts";
 
 test(
-  "500 runs that are due together share log entries, begin one in a millisecond, and a paused schedule among them stays out",
+  "500 runs that are due together share log entries and begin at one per millisecond, and a paused schedule does not run",
   onOneNode(async (sim) => {
     const client = sim.client();
     const begun = new Map();
@@ -17,7 +17,7 @@ test(
     const before = sim.committed;
     await untilSecond(sim, 25);
     expect([begun.size, begun.has("7")]).toEqual([500, false]);
-    // Each run takes a claim and releases it. The rest are the starts and the ends.
+    // Each run needs two entries for its claim. The other entries store the starts and the ends, in batches.
     expect(sim.committed - before - 2 * 500).toBeLessThan(200);
     expect((Math.max(...begun.values()) - Math.min(...begun.values())) / 500).toBeCloseTo(1, 0);
     for (const schedule of schedules.slice(480)) expect((await schedule.status()).lastRun.outcome).toBe("succeeded");
@@ -25,7 +25,7 @@ test(
 );
 
 test(
-  "with syncs of 1.2 s, two replicas run each of 1,000 schedules once a tick, and a bystander's puts go on",
+  "with syncs of 1.2 s, two replicas run each tick of 1,000 schedules once, and another client's puts stay timely",
   simulated(async (sim) => {
     const replicas = [recordingClient(sim), recordingClient(sim)];
     const runs = [];
@@ -164,14 +164,14 @@ async function secondOfLastStart(sim, { beforeKill, restartSecond, afterRestart 
 }
 
 test(
-  "the last start of a triggered run holds up the next tick for only the job's patience",
+  "the last start of a triggered run delays the next tick by no more than the job's patience",
   onOneNode(async (sim) => {
     expect(await secondOfLastStart(sim, { beforeKill: (sync) => sync.trigger(), restartSecond: 10 })).toBe(100);
   }),
 );
 
 test(
-  "in a pause, a last start waits as if the next tick were to come",
+  "during a pause, the wait of a last start is limited by the tick that would have come next",
   onOneNode(async (sim) => {
     const beforeKill = (sync) => sync.pause().then(() => sync.trigger());
     expect(await secondOfLastStart(sim, { beforeKill, restartSecond: 110 })).toBe(200);
@@ -179,7 +179,7 @@ test(
 );
 
 test(
-  "a last start is not overdue for the ticks that a pause has skipped",
+  "ticks that a pause has skipped do not make a last start overdue",
   onOneNode(async (sim) => {
     const afterRestart = async (sync) => {
       await sync.pause();
@@ -204,7 +204,7 @@ test(
 );
 
 test(
-  "a job of every minute that crashes its process lets neighbours of 25 s finish",
+  "a job that crashes its process every minute still lets other jobs of 25 s in that process finish",
   onOneNode(async (sim) => {
     const finished = new Set();
     const startReplica = () => {
@@ -229,7 +229,7 @@ test(
 );
 
 test(
-  "triggers that wait run one after another, although a read can overtake the release of the claim",
+  "waiting triggers run one after another without delay, although a read can overtake the release of the claim",
   simulated(async (sim) => {
     const schedule = sim.client({ ttlMs: 20_000 }).schedule("job", { cron: "@yearly" });
     let runs = 0;
@@ -272,7 +272,7 @@ test(
 );
 
 test(
-  "maxRuns limits the runs under way, and a tick that waits for it is not missed, even by the next replica",
+  "maxRuns limits the runs in progress, and a tick that waits for a place still runs, even after a change of replica",
   onOneNode(async (sim) => {
     const [done, counts] = [[], []];
     const start = (client = sim.client({ maxRuns: 2 })) => {
@@ -289,7 +289,7 @@ test(
 );
 
 test(
-  "six replicas need less than four log entries for a run, and an idle schedule of another client hears nothing of them",
+  "six replicas need fewer than four log entries for a run, and a client with another, idle schedule gets no traffic from them",
   onOneNode(async (sim) => {
     const idle = sim.client();
     let runs = 0;

@@ -1,7 +1,10 @@
 import { expect, test } from "vitest";
 import { RunPlaces } from "../../../../src/lib/client/jobs/schedules/run-places.ts";
 
-/** Asks for a place of each kind. `timers` are those that are set, and `called` the owners that got a place later. */
+/**
+ * Requests one place for each of `kinds`. In the result, `atOnce` lists the owners that got a place at once, `called`
+ * those that got one later, and `timers` the timers that are set.
+ */
 function ask(kinds, maxRuns) {
   const timers = new Set();
   const at = (atMs, fire) => {
@@ -36,7 +39,7 @@ test.each([
   expect(called).toEqual(afterFirst);
 });
 
-test("a last start keeps each repeated start away for only as long as that one's patience", () => {
+test("each repeated start waits for a last start no longer than its own patience", () => {
   const { called, advanceTo } = ask(["last", "repeated", "repeated"]);
   advanceTo(14_999);
   expect(called).toEqual([]);
@@ -48,7 +51,7 @@ test("a last start keeps each repeated start away for only as long as that one's
   expect(called).toEqual([1, 2]);
 });
 
-test("an overdue start that joins a last start does not prolong the wait of a repeated start", () => {
+test("an overdue start that begins during a last start does not prolong the wait of a repeated start", () => {
   const { places, called, advanceTo } = ask(["last", "repeated"]);
   advanceTo(10_000);
   expect(places.take({ patienceMs: 15_000, checkSoon() {} }, "overdue")).toBe(true);
@@ -56,7 +59,7 @@ test("an overdue start that joins a last start does not prolong the wait of a re
   expect(called).toEqual([1]);
 });
 
-test("an overdue start keeps a last start away for only that one's patience", () => {
+test("a last start waits for an overdue start no longer than its own patience", () => {
   const { called, advanceTo } = ask(["overdue", "last"]);
   advanceTo(14_999);
   expect(called).toEqual([]);
@@ -64,7 +67,7 @@ test("an overdue start keeps a last start away for only that one's patience", ()
   expect(called).toEqual([1]);
 });
 
-test("a last start waits for an overdue start, although an earlier last start has outlasted its patience", () => {
+test("a last start waits its full patience for an overdue start, even after a long wait for an earlier last start", () => {
   const { places, owners, called, advanceTo } = ask(["last", "last"]);
   advanceTo(100_000);
   places.take({ patienceMs: 15_000, checkSoon() {} }, "overdue");
@@ -100,7 +103,7 @@ test.each([
   expect(timers.size).toBe(0);
 });
 
-test("a last start keeps another last start away until it ends, because that job may be the one that crashes", () => {
+test("a last start waits until another last start has ended, because that job may be the one that crashes", () => {
   const { places, owners, called, advanceTo } = ask(["last", "last"]);
   advanceTo(3_600_000);
   expect([places.take(owners[1], "last"), called]).toEqual([false, []]);

@@ -5,7 +5,7 @@ import { recordingClient } from "./recording-client.ts";
 import { BEGAN_MS, EVERY_2_S, KEY, messagesOf, onOneNode, pair, replica, untilSecond } from "./schedule-replicas.ts";
 
 test(
-  "replicas share the ticks, and a new schedule has no past",
+  "replicas share the ticks, and a new schedule runs no tick from before its creation",
   simulated(async (sim) => {
     await untilSecond(sim, 5);
     const [a, b] = await pair(sim, { ...EVERY_2_S, catchUp: "all" });
@@ -69,7 +69,7 @@ test(
 );
 
 test(
-  "a schedule catches up on a line that allows three round trips between two ticks, but not four",
+  "a schedule catches up when its interval allows three round trips to the cluster, but not four",
   simulated(async (sim) => {
     const [a, b] = await pair(sim, { everyMs: 1000, catchUp: "all" }, () => sim.now < 20_000 && untilSecond(sim, 20));
     for (const { client } of [a, b]) sim.environment.conditions.extraHopMs.set(client.name, 130);
@@ -79,7 +79,7 @@ test(
 );
 
 test(
-  "a schedule whose runs are each short enough, but which falls behind, keeps warning",
+  "a schedule that falls further and further behind keeps warning, although no single run is too long",
   simulated(async (sim) => {
     const a = replica(sim, { everyMs: 1000, catchUp: "all" });
     sim.environment.conditions.extraHopMs.set(a.client.name, 250);
@@ -122,7 +122,7 @@ test(
 );
 
 test(
-  "a completion that arrives after others have gone on does not turn the schedule back",
+  "a completion that arrives after other replicas have run later ticks does not turn the schedule back",
   simulated(async (sim) => {
     const [a, b] = await pair(sim, { ...EVERY_2_S, catchUp: "all" }, () => {
       if (sim.now < 3000) void sim.sleep(7000).then(sim.isolate("c1"));
@@ -198,7 +198,7 @@ test(
 );
 
 test(
-  "a last run in the future is shown and holds the schedule, until its key is deleted",
+  "a last run in the future shows in the status, and blocks the schedule until its key is deleted",
   simulated(async (sim) => {
     const a = replica(sim, EVERY_2_S);
     a.client.host.setWall(3_600_000);
@@ -213,7 +213,7 @@ test(
 );
 
 test(
-  "a replica whose clock is far behind repeats no tick, and passes its turn on",
+  "a replica whose clock is far behind repeats no tick, and leaves all ticks to the other replica",
   simulated(async (sim) => {
     const [a, b] = await pair(sim, { everyMs: 8000 });
     b.client.host.setWall(-3_600_000);
@@ -226,7 +226,7 @@ test(
 const dailyAt = (second: number) => ({ cron: `${20 + second} 13 22 * * *` });
 
 test(
-  "a daily job that is moved earlier runs once, although an old replica had the turn at the new time",
+  "a daily job that is moved earlier runs once, although a replica with the old times still runs at the new time",
   onOneNode(async (sim) => {
     const a = replica(sim, dailyAt(20));
     await untilSecond(sim, 6);
@@ -239,7 +239,7 @@ test(
 );
 
 test(
-  "a daily job that is moved later runs once, although its old time has passed in the deployment",
+  "a daily job that is moved later runs once, although its old time has passed during the deployment",
   onOneNode(async (sim) => {
     const a = replica(sim, dailyAt(5));
     await untilSecond(sim, 3);
@@ -255,7 +255,7 @@ test(
 );
 
 test(
-  "new times are stored at once, run their nearest tick, and do not change back while no tick is near",
+  "new times are stored at once and their nearest tick runs, and a replica with the old times does not change them back",
   onOneNode(async (sim) => {
     const a = replica(sim, { cron: "@daily" });
     await untilSecond(sim, 7);
@@ -280,7 +280,7 @@ test(
 );
 
 test(
-  "a tick from other time zone data does not run again an hour later",
+  "a tick that was computed from other time zone data does not run again an hour later",
   onOneNode(async (sim) => {
     const times = { cron: "22 13 23 * * *", timeZone: "UTC" };
     await sim
@@ -328,7 +328,7 @@ test(
 );
 
 test(
-  "more schedules than may write at once all run their tick, and all stop in an outage",
+  "with more schedules than may start at once, all run their tick, and all can be stopped during an outage",
   onOneNode(async (sim) => {
     const [client, stop, ran] = [recordingClient(sim), new AbortController(), new Set<string>()];
     const runs = Array.from({ length: 300 }, (_, n) =>

@@ -74,7 +74,7 @@ for (const [cause, moving] of [
   );
 
 test(
-  "a shard that comes back while its lost work still runs waits for that work",
+  "a shard that returns to a replica does not start until the work from its lost claim has ended",
   simulated(async (sim) => {
     const a = replica(sim, 1, ({ signal }) => aborted(signal).then(() => sim.sleep(4500)));
     await sim.until(() => a.owned.size === 1);
@@ -181,7 +181,7 @@ for (const lifeMs of [500, 3000])
   );
 
 test(
-  "a rolling deployment puts no replica on probation",
+  "a rolling deployment counts no replica as an early death, so new replicas get their shares quickly",
   onOneNode(async (sim) => {
     for (let [step, old] = [0, replica(sim, 6)]; step < 4; step++) {
       const next = replica(sim, 6);
@@ -357,7 +357,7 @@ test(
 );
 
 test(
-  "a proven replica whose offer as a newcomer is still stored deletes it, and gets its share",
+  "a proven replica deletes its leftover offer under newcomers/, and gets its share",
   simulated(async (sim) => {
     const first = replica(sim, 4);
     await sim.sleep(3000);

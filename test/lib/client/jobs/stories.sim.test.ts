@@ -17,7 +17,8 @@ async function expectToPass(seed) {
 
 const SEEDS = Array.from({ length: repeats(30, 500) }, (_, at) => SEED + at);
 
-// The mutants run only the first stories, which have each disturbance three times.
+// The first 18 stories, which have each disturbance three times, have a title of their own, so that mutants can run
+// only those.
 test.each(SEEDS.slice(0, 18))(
   "healthy jobs spread and complete their ticks in time, in the basic story %i",
   expectToPass,

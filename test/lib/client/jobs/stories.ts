@@ -1,6 +1,7 @@
 /**
- * A service with schedules and shards, as an application for `simulate`. Each seed draws its jobs, its replicas, one disturbance and
- * perhaps an operator. It uses only the public API, with the default options of the client.
+ * A service with schedules and shards, as an application for `simulate`. A *story* is one seed's run of it: the seed
+ * draws the jobs, the replicas, one disturbance and perhaps an operator. It uses only the public API, with the default
+ * options of the client.
  */
 import assert from "node:assert/strict";
 import { once } from "node:events";
@@ -11,11 +12,20 @@ export const STORY_OPTIONS = { replicas: 1, faults: false, forMs: 0, calmMs: 0, 
 const BEGAN_MS = Date.parse(STORY_OPTIONS.startAt);
 /** The hourly, daily and monthly jobs all have their one tick at this time. */
 const TICK_MS = BEGAN_MS + 5000;
-/** A healthy job completes a tick within its own duration and this time after a disturbance: two leases, and the longest wait. */
+/**
+ * After a disturbance, a healthy job completes a tick within its own duration plus this time: two leases and the
+ * longest random wait.
+ */
 const RECOVERY_MS = 32_000;
-/** A replica is proven after 40 s at the latest, and a dead one keeps its shards for a lease. */
+/**
+ * The longest time for which a replica may have no shards: up to 40 s until it is proven, and one lease until a dead
+ * replica's shards are free.
+ */
 const IDLE_MS_MAX = 47_000;
-/** A last start runs apart for at least this long. After that, a job that kills its process can make it fail. */
+/**
+ * Other interrupted ticks wait for a last start for at least this long. After that, a job that kills its process can
+ * make that start fail.
+ */
 const APART_MS = 15_000;
 const STARTS_MAX = 10;
 const SHARDS = 20;
@@ -123,7 +133,7 @@ class Story {
     }
   }
 
-  /** Pauses the job that may skip nothing, often while it is behind, and triggers it in the pause. */
+  /** Pauses the job that has catchUp "all", often while it is behind, and triggers it during the pause. */
   async operate() {
     const job = this.graft.schedule("job 1");
     await sleep(this.rng.between(0, 6000));
@@ -151,7 +161,7 @@ class Story {
 
   script = async ({ graft, replicas }) => {
     Object.assign(this, { graft, replicas });
-    // Each process leaves marks, and a bad release has up to nine processes.
+    // The quota allows for the marks of each process (`roster.ts`). A bad release starts up to nine processes.
     const processes = this.size + (this.disturbance.includes("bad release") ? 9 : 0);
     const storeBytes = 2500 * (this.jobs.length + processes) + 20_000;
     await graft.limits.set({ storeBytes });
@@ -176,7 +186,7 @@ class Story {
   };
 }
 
-/** Whether one replica idles beside another with twice the even share. */
+/** Whether one replica has nothing while another has at least twice the even share. */
 const isLopsided = (shares) =>
   shares.includes(0) && Math.max(...shares) * shares.length >= 2 * shares.reduce((sum, share) => sum + share);
 

@@ -27,7 +27,7 @@ test.each([
     "11-07T04:30",
     ["11-07T05:00", "11-07T06:00", "11-07T07:00"],
   ],
-])("ticks come %s, also when they are caught up", (_, cron, timeZone, from, expected) => {
+])("ticks fall due %s, whether they are found forwards, backwards or by counting", (_, cron, timeZone, from, expected) => {
   const timeOf = (text: string) => Date.parse(`2027-${text}Z`);
   const { after, latest, count } = timetableOf({ cron, timeZone });
   const ticks = expected.map(timeOf);
@@ -45,7 +45,7 @@ test.each([{ everyMs: 2000 }, { cron: "*/2 * * * * *" }])(
   },
 );
 
-test("a gap of years gives the latest tick, and is counted without visiting its ticks", () => {
+test("for a gap of years, the latest tick and the count are found without visiting each tick", () => {
   const { latest, count } = timetableOf({ cron: "* * * * * *" });
   expect([count(1000, 1e12), latest(1e12)]).toEqual([1e9 - 1, 1e12]);
 });
@@ -88,7 +88,7 @@ test.each([
   ["0 9 * * FRIL", "0 9 * * 5L"],
   ["0 0 9 * * 2", "0 9 * * TUE"],
   ["0 9 1-7 * +MON", "0 9 * * MON#1"],
-])("%s means %s without a warning, and so do its stored times", (cron, plain) => {
+])("%s means %s without a warning, also after its times have been stored", (cron, plain) => {
   const { times, warnings } = timetableOf({ cron });
   expect(warnings).toEqual([]);
   for (const each of [{ cron }, times]) expect(firstTicks(each)).toEqual(firstTicks({ cron: plain }));
@@ -138,7 +138,7 @@ test.each([
   ["0 21-06/2 * * *", "0 1,3,5,21,23 * * *"],
   ["0 5 1 JUN,NOV-FEB *", "0 5 1 1,2,6,11,12 *"],
   ["0 0 1 ? * FRI-MON", "0 1 * * 0,1,5,6"],
-])("the refusal of %s offers a form that means %s", async (cron, plain) => {
+])("the error for %s suggests a replacement that means %s", async (cron, plain) => {
   const { values } = await (async () => timetableOf({ cron }))().catch((error) => error);
   expect(firstTicks({ cron: cron.replace(values.part, values.instead) })).toEqual(firstTicks({ cron: plain }));
 });

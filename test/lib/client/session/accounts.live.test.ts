@@ -10,7 +10,7 @@ import { testFolder } from "../../../support/live-cluster.ts";
 
 const { publish, subscribe } = natsConfig({ cluster: "app" }).users[0] ?? expect.unreachable();
 
-/** The node has the permissions that `graft nats-config` prints. */
+/** Returns the server's accounts. The node has the permissions that `graft nats-config` prints. */
 const accounts = (responseType: string): string => `
   accounts {
     NODES {
@@ -88,7 +88,7 @@ describe.for(REAL_SERVERS)("$name", ({ executable, missing }) => {
     },
   );
 
-  test.skipIf(missing)("a client that connects before the cluster starts notices the single replies too", async () => {
+  test.skipIf(missing)("a client that connects before the cluster starts also detects that the export carries only single replies", async () => {
     const { client, start, advice } = await setUp("Singleton");
     const far = await client("far");
     const held = await (await start()).locks.acquire("lock");
@@ -99,7 +99,7 @@ describe.for(REAL_SERVERS)("$name", ({ executable, missing }) => {
     await far.close();
   });
 
-  test.skipIf(missing)("releaseOnDisconnect and namespaces are refused with their cause", async () => {
+  test.skipIf(missing)("from another account, releaseOnDisconnect and namespaces are refused with an error that names the cause", async () => {
     const { client, start } = await setUp("Stream");
     const near = await start();
     const holder = await client("far", { releaseOnDisconnect: true });

@@ -14,7 +14,7 @@ import { nobodysAddress } from "../../../support/live-cluster.ts";
 import { MemoryNats } from "../../../support/memory-nats.ts";
 import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
 
-/** Nobody listens there: who tried to connect would be told so. */
+/** No server listens at this address, so an attempt to connect would fail with NATS_UNREACHABLE. */
 const options = { servers: ["nats://127.0.0.1:1"], name: "test", cluster: "zy" };
 
 test.each<[string, object]>([
@@ -103,7 +103,7 @@ function silentCluster() {
     };
     leader.subscribe("graft.zy.propose", receive, () => undefined);
   };
-  /** All that can happen without time going by has happened. */
+  /** Runs everything that can happen without advancing the clock. */
   const settled = async (): Promise<void> => {
     for (let turn = 0; turn < 100; turn += 1) {
       clock.settle();
@@ -120,7 +120,7 @@ test("closing a client rejects pending reads with CLIENT_CLOSED and sent writes 
   const record = (call: Promise<unknown>): void => void call.catch(({ code }) => codes.push(code));
   record(client.get("a"));
   await settled();
-  expect(clock.alarms).toBe(1); // it waits for a leader
+  expect(clock.alarms).toBe(1); // The read waits for a leader.
   serve();
   record(client.put("a", new Uint8Array(1)));
   record(client.put("b", new Uint8Array(1)));

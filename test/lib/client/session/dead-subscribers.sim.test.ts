@@ -30,7 +30,7 @@ test(
 );
 
 test(
-  "a watch that went to a deaf former leader returns as soon as another call has found the leader",
+  "a watch that went to a silent former leader resumes as soon as another call has found the leader",
   simulated(async (simulation) => {
     const [client, { link }] = [simulation.client(), simulation.client()];
     const seen = follow(client, "key");

@@ -36,7 +36,7 @@ const REPORT: MembersReport = {
 const notLeader = (): Promise<never> => Promise.reject(new GraftError("NOT_LEADER", "n1 does not lead"));
 const never = (): Promise<never> => new Promise(() => undefined);
 
-/** A node that is asked; its door is open. */
+/** Starts a node that listens for requests about members. `asked` records the changes that it receives. */
 async function node(name: string, host: Partial<MembersHost> = {}) {
   const link = await linkTo(name);
   const asked: string[] = [];
@@ -99,7 +99,7 @@ test("a removal succeeds when the leader is slow and another node answers NOT_LE
   let asked = 0;
   let finish = (): void => undefined;
   await node("n1", {
-    // It is asked again, as somebody has to be where nobody but the other has heard.
+    // The client retries after the other node's NOT_LEADER, so the leader receives the removal twice.
     remove: () => {
       asked += 1;
       if (asked === 1)
@@ -175,7 +175,7 @@ test("a plain NATS request in JSON gets a JSON answer, and a malformed one gets 
   expect(await request('{"type":"remove","id":"n3"}')).toEqual({ type: "done" });
   for (const text of ["remove n3", '{"type":"remove"}', '{"type":"remove","id":"n.3"}', "null", "[]", "7"])
     expect(await request(text)).toMatchObject({ type: "error", code: "INVALID_REQUEST" });
-  // Nobody wants to know, or the answer would land among the cluster's own subjects.
+  // The leader ignores a request without a reply subject, or with a reply subject among the cluster's own.
   link.publish("graft.zy.members", Buffer.from('{"type":"remove","id":"n1"}'));
   link.publish("graft.zy.members", Buffer.from('{"type":"remove","id":"n1"}'), "graft.zy.from.n1.all");
   expect(await request("")).toMatchObject({ type: "members" });

@@ -22,7 +22,10 @@ const refusal = (code: ClientErrorCode, message = ""): Reply => ({
 const UNKNOWN = refusal("INVALID_REQUEST", "not a ClientRequest that this node understands (unknownBody)");
 const PUT = encodeCommand({ type: "put", key: "a", value: new Uint8Array() });
 
-/** `answer` gets each request except registrations, and its line. It returns null to leave the request unanswered. */
+/**
+ * Returns a client whose requests, except registrations, go to `answer`, which returns null to leave one unanswered.
+ * `line` describes the request: "1/3 from 2" is client 1, sequence 3 and floor 2.
+ */
 function rig(answer: (line: string, request: ClientRequest) => Reply | null, options = {}) {
   const clock = new VirtualClock();
   const sent: string[] = [];
@@ -91,7 +94,7 @@ test("at most 1024 commands follow the oldest unanswered one, however fast the o
   await all;
 });
 
-test("after a lost command, it and those that came too early are sent again in order", async () => {
+test("a lost command is sent again in order with the later ones that were refused as out of order", async () => {
   const { sent, outcomes, execute } = rig((line) =>
     sent.length > 3 || line.startsWith("1/1") ? ok() : sent.length === 2 ? null : refusal("OUT_OF_ORDER"),
   );
@@ -114,7 +117,7 @@ test("when the session expires, a command with an unanswered copy is uncertain, 
   expect(sent.slice(3)).toEqual(["2/1 from 1", "2/2 from 1"]);
 });
 
-test("a leader of version 0.1 gets one command at a time, and the pipeline returns after the upgrade", async () => {
+test("a leader of version 0.1 gets one command at a time, and pipelining resumes after the upgrade", async () => {
   let isOld = true;
   const { sent, outcomes, execute } = rig((line) => (isOld && line.includes("from") ? UNKNOWN : ok()));
   expect(await outcomes(execute(2), 1100)).toEqual(["ok", "ok"]);
@@ -123,7 +126,7 @@ test("a leader of version 0.1 gets one command at a time, and the pipeline retur
   expect(sent).toEqual(["1/1 from 1", "1/2 from 1", "1/1", "1/2", "1/3 from 3", "1/4 from 3"]);
 });
 
-test("a leader of version 0.1 serves plain keys, and a new feature is refused with its name", async () => {
+test("a leader of version 0.1 serves plain keys, and a new feature is refused with an error that names the leader", async () => {
   const page = ok(1, encodeResult({ type: "page", more: false, items: [] }));
   const { store, outcomes } = rig((line) => (/from|store/.test(line) ? UNKNOWN : page));
   const revoke = store.execute(storeCommands.encode({ revokeLease: { id: "x" } }));
@@ -179,7 +182,7 @@ test("FEATURE_NOT_ENABLED for one custom command does not turn pipelining off", 
   expect(sent).toEqual(["1/1 from 1", "1/2 from 2", "1/3 from 2"]);
 });
 
-test("the time that a loop takes to make thousands of calls does not count against the first of them", async () => {
+test("the first of thousands of calls does not time out while a long loop is still making the others", async () => {
   const { clock, client, outcomes } = rig(() => ok());
   const calls = Array.from({ length: 8192 }, () => {
     clock.freeze(1);
@@ -248,7 +251,7 @@ test("an aborted read rejects with the reason at once, and is not repeated", asy
   expect(sent).toEqual(["read"]);
 });
 
-test("the result of a command is noted before the command that waited for it is encoded", async () => {
+test("the onResult hook of a command runs before the next command is encoded", async () => {
   const { client } = rig(() => ok(), { window: 1 });
   const steps: string[] = [];
   const submit = (name: string) => {
@@ -282,7 +285,7 @@ test("commands that are sent again behind a refused one count as retries for tha
   expect(activity.retries).toEqual({ INVALID_REQUEST: 2 });
 });
 
-test("a refusal is not blamed for the retries of commands that are called after it has ended", async () => {
+test("a refusal does not count as the cause of retries by commands that are called after it has settled", async () => {
   const activity = new SessionActivity("graft", new VirtualClock());
   const answers = [refusal("INVALID_REQUEST"), ok(), refusal("OUT_OF_ORDER"), ok()];
   const { outcomes, execute } = rig(() => answers.shift() ?? null, { activity });

@@ -1,4 +1,4 @@
-/** How the leader shares the log, its line and its CPU time among clients. */
+/** How the leader shares the log, its connection and its CPU time among clients. */
 import { describe, expect, test } from "vitest";
 import { ClientAccount, ClientAccounts } from "../../../../src/lib/node/server/flow/client-accounts.ts";
 import {
@@ -133,7 +133,7 @@ describe("commands", () => {
     expect(scheduler.waitMs).toBe(0);
   });
 
-  test("the retry of a queued command needs no turn of its own, and gets the same answer", () => {
+  test("the retry of a queued command is not admitted separately, and gets the same answer", () => {
     const { scheduler, answers, submit, executeAll, a, b } = rig();
     for (const name of [1, 2]) submit(a, name, 100_000);
     const command = new Uint8Array(100_000).fill(3);
@@ -242,7 +242,7 @@ describe("reads", () => {
     expect(answers.at(-1)).toBe("a get ok");
   });
 
-  test("of a flood of answers about claims, only a few pass a full uplink", () => {
+  test("in a flood of reads about claims, only a few are served while the uplink is full", () => {
     const { clock, uplink, answers, read, makeRoom, a } = rig();
     uplink.hasRoom = false;
     for (let at = 0; at < 100; at++) read(a, "claim");
@@ -252,7 +252,7 @@ describe("reads", () => {
     expect(answers).toHaveLength(100);
   });
 
-  test("a read gets its turn in a flood of answers about claims, and its wait is reported", () => {
+  test("a bulk read is served during a flood of reads about claims, and its wait is reported", () => {
     const { clock, scheduler, uplink, answers, read, makeRoom, a, b } = rig();
     uplink.hasRoom = false;
     for (let at = 0; at < 1000; at++) read(a, "claim");

@@ -20,7 +20,7 @@ const GET = { get: { key: "k" } };
 const RENEWAL = { renewLease: { lease: { id: "l" } } };
 const CLAIM = { awaitClaim: { leaseId: "l", claim: 1 } };
 
-test("a namespace with one client gets as many turns as one with a hundred", () => {
+test("a namespace with one client is served as often as a namespace with a hundred", () => {
   const queue = new NamespaceQueue<{ client: ClientAccount; expectedCost: number }>();
   const lone = newClient("shop");
   for (let at = 0; at < 100; at += 1) queue.push({ client: newClient("flood"), expectedCost: 10 });
@@ -31,7 +31,7 @@ test("a namespace with one client gets as many turns as one with a hundred", () 
   expect([order.length, queue.size]).toEqual([103, 0]);
 });
 
-/** The log never executes anything. */
+/** Returns a scheduler whose log never answers a command. */
 function commandRig() {
   const seen = { admitted: 0, refused: [] as string[] };
   const scheduler = new CommandScheduler(new VirtualClock(), () => {
@@ -53,7 +53,7 @@ test("a namespace that has filled the queue of commands is refused, and another 
   expect(new Set(seen.refused)).toEqual(new Set(["flood"]));
 });
 
-test("small commands under ever new reply subjects cannot fill the log, and those of another namespace still enter it", () => {
+test("a flood of small commands, each with a new reply subject, cannot fill the log or keep another namespace out of it", () => {
   const { seen, submit } = commandRig();
   for (let at = 0; at < 2000; at += 1) submit("flood", 1024);
   const { admitted } = seen;
@@ -100,7 +100,7 @@ function readRig(admit: OnRequest) {
   return { clock, uplink, scheduler, answers, read };
 }
 
-test("reads and renewals under ever new reply subjects leave the core room for those of another namespace", () => {
+test("a flood of reads and renewals, each with a new reply subject, leaves room in the Raft core for another namespace", () => {
   let waiting = 0;
   const { answers, read } = readRig(() => {
     waiting += 1;

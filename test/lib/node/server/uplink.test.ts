@@ -22,7 +22,7 @@ test("log entries ahead of a probe's ping do not lengthen the queue of answers",
   const [BYTES_PER_MS, ENTRIES_MS, pings] = [10_000, 30, []];
   let [nowMs, freeAtMs, longestMs, probes, hasAnswered] = [0, 0, 0, 0, false];
   const flush = () => {
-    // Only a probe lets the line run empty.
+    // The connection is idle only during a probe, so this puts log entries in front of each probe's ping.
     if (nowMs > 1000 && hasAnswered && freeAtMs <= nowMs) [freeAtMs, probes] = [nowMs + ENTRIES_MS, probes + 1];
     hasAnswered = freeAtMs > nowMs && pings.length > 0;
     return new Promise((pong) => pings.push({ atMs: Math.max(nowMs, freeAtMs) + 1, pong }));

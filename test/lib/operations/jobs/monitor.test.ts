@@ -35,7 +35,7 @@ function rig() {
   return { store, time, monitor, put, hold };
 }
 
-test("a schedule is overdue without a replica, but not while it is paused or a live run holds up no tick", () => {
+test("a schedule is overdue if its replica is gone or hangs, but not while it is paused or its run delays no later tick", () => {
   const { monitor, put, hold } = rig();
   const dueMs = NOW_MS - HOUR_MS;
   const running = (followingMs: number) =>
@@ -51,7 +51,7 @@ test("a schedule is overdue without a replica, but not while it is paused or a l
   expect(totals).toMatchObject({ schedules: 5, overdue: 3, paused: 1, failed: 0 });
 });
 
-test("a group has its shards by owner, and counts once beside a key whose name is escaped wrongly", () => {
+test("a group's report lists its shards by owner, and a key with a wrongly escaped name adds no second group", () => {
   const { monitor, put, hold } = rig();
   put("shards/a%25/list", ["eu", "us"]);
   put("shards/a%/list", ["other"]);
@@ -67,7 +67,7 @@ test("a group has its shards by owner, and counts once beside a key whose name i
   ]);
 });
 
-test("3,000 schedules are read in slices and not again at once, and every failure counts although 100 are listed", async () => {
+test("a survey of 3,000 schedules runs in slices and is reused, and counts all failures although it lists only 100", async () => {
   const { store, time, monitor, put } = rig();
   const shop = store.namespaces.add("shop", 1).state;
   for (let at = 0; at < 2850; at += 1) put(`schedules/${at}`, storedState(NOW_MS));

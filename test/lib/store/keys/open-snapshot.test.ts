@@ -31,7 +31,7 @@ function fill(machine: KvMachine, revision: number): KvMachine {
   return machine;
 }
 
-test("snapshots that are read between writes have the released chunks of the state at which each began", () => {
+test("a snapshot that is read between writes shows the state at its beginning, in the same chunks as versions 0.1 and 0.2", () => {
   const key = fc.constantFrom("\0", "1\0", "1\0\0", "\xc3\xa9", ...Array.from({ length: 12 }, (_, at) => String(at)));
   const bytes = fc.constantFrom(null, 0, 5, 22_000, 22_001, 33_000, 70_000);
   const step = fc.oneof(
@@ -66,7 +66,7 @@ test("snapshots that are read between writes have the released chunks of the sta
   );
 });
 
-test("a snapshot keeps one old value for each key that it has not read, and frees it when it has", () => {
+test("a snapshot keeps one old value for each overwritten key that it has not read, and frees the value after reading it", () => {
   const machine = fill(new KvMachine(), 1);
   const bytes = machine.allocatedBytes;
   const chunks = machine.snapshot();

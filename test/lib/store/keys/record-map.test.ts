@@ -6,7 +6,7 @@ import { RecordMap } from "../../../../src/lib/store/keys/record-map.ts";
 
 const NAMES = ["\0", "1\0", "\xff", "\xc3\xa9", ...Array.from({ length: 36 }, (_, at) => String(at))];
 const KIB = 1024;
-/** The revisions cross the end of their lower 32 bits. */
+/** The revisions begin just below 2 ** 32, so that both of their 32-bit halves are tested. */
 const FIRST_REVISION = 2 ** 32 - 50;
 
 const itemOf = (key: string, bytes: number, revision = 1): KvItem => ({
@@ -66,7 +66,7 @@ test("a map with a few small keys takes less than 4 KiB", () => {
   expect(map.allocatedBytes).toBeLessThan(4 * KIB);
 });
 
-test("the memory of a map follows its data when every value changes its size", () => {
+test("the memory of a map stays close to the size of its data when every value changes its size", () => {
   const map = new RecordMap();
   for (const bytes of [256, 3000, 1000, 256]) {
     for (let at = 0; at < 3000; at += 1) map.set(itemOf(keyAt((at * 7) % 3000), bytes), 0);
@@ -82,7 +82,7 @@ test("deleting all but a few scattered keys frees their pages and blocks", () =>
   expect(map.allocatedBytes).toBeLessThan(32 * KIB);
 });
 
-test("keys that arrive in descending order behind a full block share their blocks", () => {
+test("keys that arrive in descending order after a full block do not each get a block of their own", () => {
   const map = new RecordMap();
   for (let at = 0; at < 255; at += 1) map.set(itemOf(keyAt(at), 0), 0);
   for (let at = 2255; at >= 255; at -= 1) map.set(itemOf(keyAt(at), 0), 0);

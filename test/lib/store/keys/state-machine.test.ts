@@ -50,7 +50,7 @@ const list = (machine: KvMachine, prefix = "", after = "", limit = 1000) => {
   return page;
 };
 
-/** What it ought to do, without a tree or bytes. */
+/** A model of the state machine, built on a plain map. */
 class Twin {
   readonly entries = new Map<string, { revision: number; value: Uint8Array }>();
 
@@ -122,7 +122,7 @@ describe("the key-value state machine", () => {
     expect(() => new KvMachine().query(Uint8Array.of(9))).toThrow(expect.objectContaining({ code: "INVALID_OPTION" }));
   });
 
-  test("pages through a prefix: each key once, none of another prefix", () => {
+  test("pages through a prefix, and returns each of its keys once and no other key", () => {
     const machine = machineAfter(
       ["p1", "p2", "p3", "q", "o"].map((name) => ({ type: "put", key: name, value: bytes(name) })),
     );

@@ -56,7 +56,7 @@ test.each<[unknown, unknown, string]>([
   [definition, ["add"], "log[0]"],
   [definition, [["toString"]], "log[0]"],
   [definition, [["add", Number.NaN]], "log[0] input"],
-])("wrong arguments are refused by name (%#)", async (given, log, option) => {
+])("a wrong argument is refused with an error that names it (%#)", async (given, log, option) => {
   const checked = checkDeterminism(given as typeof definition, log as []);
   await expect(checked).rejects.toMatchObject({ code: "INVALID_OPTION", values: { option } });
 });

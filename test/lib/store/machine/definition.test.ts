@@ -22,7 +22,7 @@ test.each<[string, unknown, string, unknown]>([
   ["too many commands", { ...valid, commands: many(COMMANDS_MAX + 1) }, "commands", COMMANDS_MAX + 1],
   ["a schema without a command", { ...valid, schemas: { toString: {} } }, "schemas", "toString"],
   ["a schema of another kind", { ...valid, schemas: { run: { parse() {} } } }, "schemas.run", "an object"],
-])("a definition with %s is refused by name", (_, definition, option, value) => {
+])("a definition with %s is refused with an error that names the wrong part", (_, definition, option, value) => {
   const error = expect.objectContaining({ code: "INVALID_OPTION", values: expect.objectContaining({ option, value }) });
   expect(() => defineMachine(definition as typeof valid)).toThrow(error);
 });
@@ -31,7 +31,7 @@ test("only the result of defineMachine is a definition", () => {
   expect([defineMachine(valid), valid, null].map(isMachineDefinition)).toEqual([true, false, false]);
 });
 
-test("the most commands that a definition may have fit into a heartbeat acknowledgement", () => {
+test("the announcement of the maximum number of commands fits into a heartbeat acknowledgement", () => {
   const { commands } = defineMachine({ ...valid, commands: many(COMMANDS_MAX) });
   expect(announcementOf(Object.keys(commands)).length).toBeLessThanOrEqual(COMMANDS_BYTES_MAX);
 });

@@ -43,13 +43,13 @@ test.each<[string, () => unknown]>([
   ["wraps a stack overflow in its own error", () => wrapped(() => wrapped(recurse))],
   ["cannot allocate a buffer", () => new ArrayBuffer(2 ** 52)],
   ["fails in a system call", () => readFileSync(new URL("no-such-file", import.meta.url))],
-])("a command that %s gives no result and changes nothing", async (_, work) => {
+])("a command that %s fails with an error that depends on the host, and changes nothing", async (_, work) => {
   const { commands, machine } = running(work);
   await expect(commands.run()).rejects.toThrow(DEPENDS_ON_HOST);
   expect(machine.state).toEqual({ count: 0 });
 });
 
-test("a command whose validator overflows the stack gives no result", async () => {
+test("a command whose validator overflows the stack fails with an error that depends on the host", async () => {
   const schema = { "~standard": { version: 1, vendor: "test", validate: () => ({ value: recurse() }) } } as const;
   const { commands } = local(
     defineMachine({ initial: () => ({}), schemas: { run: schema }, commands: { run: () => undefined } }),

@@ -34,7 +34,7 @@ test("any state is restored as it was, however the chunks are cut", async () => 
   await fc.assert(property, { numRuns: 50 });
 });
 
-test("a handler cannot tell a replayed state from a restored one", async () => {
+test("a handler cannot tell a state that was built from the log from one that was restored from a snapshot", async () => {
   const { commands, queries, machine } = local(
     defineMachine({
       initial: (): Record<string, unknown> => ({ a: { n: 1 } }),

@@ -134,7 +134,7 @@ describe("a value that JSON would change", () => {
   });
 });
 
-describe("bytes that are no command", () => {
+describe("bytes that are not a command", () => {
   test.each<[string, Uint8Array | string]>([
     ["nothing", ""],
     ["a put of the key-value store", Uint8Array.of(1, 0, 1, 97, 0xff)],
@@ -203,7 +203,7 @@ describe("a schema", () => {
     );
   };
 
-  test("gives the handler its output", async () => {
+  test("passes its output to the handler", async () => {
     expect(await validating((text) => ({ value: Number(text) })).commands.add("2")).toBe(2);
   });
 
@@ -222,7 +222,7 @@ describe("a schema", () => {
   });
 });
 
-test("a command counts as in use once it is applied or recorded, also after a snapshot", async () => {
+test("a command counts as in use once it has been applied or listed by the leader, also after a snapshot", async () => {
   const definition = defineMachine({ initial: () => ({}), commands: { a() {}, b() {}, c() {} } });
   const { commands, machine } = local(definition);
   await commands.a();
