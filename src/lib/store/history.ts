@@ -22,7 +22,7 @@ import { firstNotBelow, type PrefixSet } from "./prefix-set.ts";
 export interface StoredChange {
   readonly kind: ChangeKind;
   readonly key: ByteString;
-  /** Empty unless the change is a put. */
+  /** The new value. It is empty unless the change is a put. */
   readonly value: Uint8Array;
 }
 

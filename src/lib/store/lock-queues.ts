@@ -73,7 +73,7 @@ export class LockQueues {
     yield* this.#grantWaiters(this.#contended, token);
   }
 
-  /** Returns null if the lock has no claims. */
+  /** Returns a lock, or null if it has no claims. */
   lock(kind: LockKind, name: ByteString): Lock | null {
     return this.#locks.get(keyOf(kind, name));
   }

@@ -28,7 +28,9 @@ const RETRY_PAUSE: Backoff = { firstMs: 1000, maxMs: 30_000 };
  * work, and to the starts of a tick.
  */
 export const FAILURES_MAX = 3;
-/** A replica or a shard's work that has lasted this long is not in a crash loop. */
+/**
+ * A replica, or a call of a shard's work, that has run for this long counts as healthy and not as part of a crash loop.
+ */
 export const HEALTHY_MS = 60_000;
 
 export interface JobDeps extends BatcherDeps {

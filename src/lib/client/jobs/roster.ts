@@ -54,7 +54,7 @@ export class ReplicaRoster {
       await abortablePause(clock, HEALTHY_MS, stop);
       await store.persist(() => kv.delete(young), stop);
     };
-    // A full store refuses the marks, and the job goes on without them.
+    // Errors are ignored. If a full store refuses the marks, the job goes on without them.
     mark().catch(() => undefined);
     onAbort(stop, () => this.task.cleanUp(young, alive));
     const deaths = [...marks.keys()].filter((key) => !marks.has(this.#keyOf("alive", key.split("/").at(-1)))).length;

@@ -108,7 +108,10 @@ export function kvOver(deps: ClientDeps): ClientConnection<KvClient> {
   return { client: new KvClient(storeClientOf(client)), close };
 }
 
-/** A membership change takes two commits, and may have to wait for an election. */
+/**
+ * The default time limit of the members client. A membership change takes two commits, and may have to wait for an
+ * election.
+ */
 const MEMBERS_TIMEOUT_MS = 10_000;
 
 /**

@@ -20,7 +20,7 @@ import { answerFrom, encodeMembersMessage, type MembersAnswer, membersErrorOf } 
 import { isName } from "../../wire/names.ts";
 import { MembersInbox } from "./members-inbox.ts";
 
-/** A frozen leader never answers, so `list` is retried after this time and can reach the next leader. */
+/** How long one attempt of `list` waits. A frozen leader never answers, and a retry can reach the next leader. */
 const LIST_WAIT_MS = 1000;
 /**
  * The wait before a retry. After a NOT_LEADER answer, the real leader also has this long to answer the same request.

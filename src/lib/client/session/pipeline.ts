@@ -299,7 +299,7 @@ export class Pipeline {
     const { session } = round;
     call.sequence ||= ++session.lastSequence;
     this.#queue.noteSent(call);
-    const isOldForm = this.#fallback.usesOldForm(call); // It has no floor, so it suits only the oldest call.
+    const isOldForm = this.#fallback.usesOldForm(call); // The old form has no floor, so only the oldest call uses it.
     const pipelining = { floor: this.#queue.first?.sequence ?? call.sequence, target: call.target };
     const bytes = call.proposal.inSession(session.clientId, call.sequence, isOldForm ? undefined : pipelining);
     if (call.announcements !== transport.leaderAnnouncements) this.#abandonFlight(call);

@@ -74,7 +74,7 @@ export class Reachability {
     const onDown = (reason: string): void =>
       this.setLinkProblem(new GraftError("NATS_LOST", `the connection to NATS was lost: ${reason}`, { reason }));
     link.watch({ onDown, onEnded: (error) => this.setLinkProblem(error), onUp: () => this.setLinkProblem(null) });
-    // The application's own connection may be reconnecting.
+    // The link may be down from the start, if it is the application's own connection and is reconnecting.
     if (link.isUp) this.setLinkProblem(null);
     else onDown("it is not connected now");
   }
@@ -85,7 +85,7 @@ export class Reachability {
     this.onChange();
   }
 
-  /** Notes that a leader has answered a request, with a result or with a refusal that only a leader gives. */
+  /** Notes that a leader has answered a request, even if the answer is a refusal. */
   answered(needsMajority: boolean): void {
     this.#answeredAtMs = this.#clock.nowMs();
     this.#silence = null;

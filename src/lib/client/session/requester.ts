@@ -62,7 +62,7 @@ interface SentMessage {
   readonly subject: string;
   /** The node that the message was addressed to, or null for the queue group. */
   readonly to: string | null;
-  /** A settled request is replaced by null. */
+  /** The requests of the message. A settled request is replaced by null. */
   readonly all: (QueuedRequest | null)[];
   left: number;
 }
@@ -70,7 +70,7 @@ interface SentMessage {
 /** Requests that wait for the discovery of the listener. */
 interface HeldMessage {
   readonly subject: string;
-  /** A settled request is replaced by null. */
+  /** The held requests. A settled request is replaced by null. */
   readonly all: (QueuedRequest | null)[];
 }
 
@@ -372,7 +372,8 @@ export class Requester {
     const answers = sent.all.length === 1 ? null : answersFrom(bytes);
     if (answers === null && !this.#isAnswerTo(sent, bytes)) return;
     if (sent.subject !== this.#discoverySubject) this.#route.answered();
-    // Any other answer applies to the whole batch. A node that does not support batches answers this way.
+    // An answer that is not a batch applies to all requests of the message. A node without support for batches answers
+    // this way.
     if (answers === null) return this.#settleMessage(token, sent, { kind: "reply", bytes });
     for (const { position, response } of answers)
       this.#settleOne(token, sent, position, { kind: "reply", bytes: response });

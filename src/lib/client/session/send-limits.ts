@@ -17,7 +17,7 @@ export class QueueBudget {
   readonly #total: { queuedBytes: number };
   #bytes = 0;
 
-  /** `total` adds up all queues of a client. */
+  /** `total` is shared by all queues of a client, and counts their bytes together. */
   constructor(total = { queuedBytes: 0 }) {
     this.#total = total;
   }

@@ -110,7 +110,7 @@ export class SessionClient implements ProposalClient {
     const { namespace } = this.#deps.transport;
     if (namespace === undefined) return this.#pipeline.submit(proposal, target, signal);
     if (target === "machine") return Promise.reject(machineUnavailable(namespace));
-    // Only the envelope of extended commands can name a namespace.
+    // In a namespace every command is sent as an extended command, because only that envelope can name a namespace.
     return this.#pipeline.submit(proposal, "extended", signal);
   }
 

@@ -4,7 +4,8 @@
  * result. A leader that does not support streams sends one result.
  *
  * Invariant: a result is delivered only if it follows the one that was delivered last. A gap ends the stream. So does a
- * failed attempt after the first result, because repeating the same request would deliver that result again.
+ * failed attempt after the first result, because a retry of the same request would ask for results that were already
+ * delivered.
  */
 import { type AttemptDeps, errorOf, type Outcome, type RetryOptions, repeat } from "./attempts.ts";
 

@@ -47,7 +47,7 @@ export interface ScheduleDetail {
   readonly times: string | number;
   readonly timeZone?: string | undefined;
   readonly nextMs: number;
-  /** Newest first. */
+  /** The latest runs, newest first. */
   readonly runs: readonly RunReport[];
   /** The error of the latest failed run, at a greater length than in `runs`. */
   readonly error: string | null;
@@ -69,9 +69,12 @@ export interface GroupReport extends JobName, Pick<JobTotals, "shards" | "unserv
   readonly failures: readonly { readonly shard: string; readonly error: string }[];
 }
 
-/** The totals count every job. The lists are limited, and begin with the jobs that need attention. */
+/**
+ * The result of a survey. The totals count every job. The lists are limited, and begin with the jobs that need
+ * attention.
+ */
 export interface JobsReport<Schedule = ScheduleReport> {
-  /** The node's wall clock. */
+  /** The time of the survey, on the node's wall clock. */
   readonly atMs: number;
   readonly totals: JobTotals;
   readonly schedules: readonly Schedule[];
@@ -79,7 +82,7 @@ export interface JobsReport<Schedule = ScheduleReport> {
 }
 
 export interface DetailedSchedule extends ScheduleReport {
-  /** Null if the record is damaged. */
+  /** The times and the runs of the schedule, or null if a record is damaged. */
   readonly detail: ScheduleDetail | null;
 }
 

@@ -23,7 +23,7 @@ import type { ScheduleDetail, ScheduleReport } from "./report.ts";
  */
 const RUN_LENGTH_MAX = 8192;
 
-/** Returns null if the schedule has been removed meanwhile. */
+/** Returns the report of the schedule `name`, or null if it has been removed meanwhile. */
 export function* readSchedule(
   { name: namespace, state: store }: Namespace,
   name: string,
@@ -66,7 +66,7 @@ function excusedUntilMs({ lastRun, nextMs }: ScheduleState, isHeld: boolean): nu
   return runState.type === "waiting" ? runState.untilMs : 0;
 }
 
-/** Returns null if a record is damaged. */
+/** Returns the times and the runs of the schedule `name`, or null if a record is damaged. */
 export function* readScheduleDetail(store: StoreState, name: string, nowMs: number): Reading<ScheduleDetail | null> {
   const state = parseScheduleState((yield* readText(store, SCHEDULES_PREFIX + name)) ?? "");
   if (state === null || parseScheduleControl(yield* readText(store, CONTROLS_PREFIX + name)) === null) return null;

@@ -1,12 +1,16 @@
 /**
- * An ordered map of keys to values that needs no object for each key, so that a garbage collection takes no longer with millions of them.
+ * An ordered map of keys to values that needs no object for each key, so that millions of keys do not slow the garbage
+ * collector down.
  *
- * The records lie in slabs, in any order. Their addresses are sorted by key, and divided into blocks: a B+ tree of two levels. A block is
- * split when it is full, and merged with a neighbour when both together fill half a block.
+ * The records lie in slabs (`slabs.ts`), in any order. Their addresses are sorted by key, and divided into blocks: a B+
+ * tree of two levels. A block is split when it is full, and merged with a neighbour when both together fill half a
+ * block. Each record has a *generation*, which tells a snapshot whether the record was written after the snapshot began
+ * (`open-snapshot.ts`).
  *
- * There is no embedded database. `lmdb` and `classic-level` keep files of their own, beyond the simulated disk, and the current
- * `better-sqlite3` needs Node 22. All three would add native code to a client's install. The log and the snapshot already make
- * the state durable, so only an ordered map is needed. Their speed was not compared.
+ * No embedded database is used. `lmdb` and `classic-level` keep files of their own, which the simulated disk cannot
+ * control, and the current `better-sqlite3` needs Node 22. All three would add native code to a client's install. The
+ * log and the snapshot already make the state durable, so only an ordered map is needed. The speed of those databases
+ * was not compared.
  */
 import type { ByteString } from "./bytes.ts";
 import type { KvItem } from "./format.ts";
@@ -27,7 +31,7 @@ interface Place {
   readonly block: Block;
   readonly blockNumber: number;
   readonly at: number;
-  /** Null if the key is absent. */
+  /** The address of the key's record, or null if the key is absent. */
   readonly address: Address | null;
 }
 

@@ -135,7 +135,7 @@ export class KvMachine implements StateMachine {
 
   /** Returns the number of keys that begin with `prefix`, without visiting them. */
   count(prefix: ByteString): number {
-    // The appended character is higher than any byte.
+    // U+0100 is higher than any byte, so the range covers every key with this prefix.
     return this.#records.count(prefix, `${prefix}\u0100`);
   }
 

@@ -47,7 +47,7 @@ export class Tree<V> {
     return this.#size;
   }
 
-  /** The number of nodes on each path. */
+  /** The number of nodes from the root to any leaf. */
   get height(): number {
     let height = 1;
     for (let node = this.#root; !node.isLeaf; node = childAt(node, 0)) height += 1;

@@ -41,8 +41,8 @@ class Rejected extends Error {
 }
 
 /**
- * Returns the next state and the encoded result.
- * @throws the error that depends on the host, if the command fails with one
+ * Runs a command, and returns the next state and the encoded result.
+ * @throws the command's error, if that depends on the host
  */
 export function runMachineCommand(
   handler: Handler,
@@ -67,7 +67,7 @@ export function runMachineCommand(
   }
 }
 
-/** Returns the encoded result. The state is frozen, so the handler cannot change it. */
+/** Runs a query, and returns its encoded result. The state is frozen, so the handler cannot change it. */
 export function runQuery(handler: Handler, state: Json, input: unknown): Uint8Array {
   try {
     return accepted(canonicalOrAbsent("result", synchronous("handler", handler(state, input))));

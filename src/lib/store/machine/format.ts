@@ -106,7 +106,7 @@ const isRejected = shaped<Rejection>({
   errorCode: optional(isText),
 });
 
-/** Returns null if the bytes come from another kind of state machine. */
+/** Decodes a result. Returns null if the bytes come from another kind of state machine. */
 export function decodeMachineResult(bytes: Uint8Array): MachineResult | null {
   const result = decode(bytes);
   return isAccepted(result) || isRejected(result) ? result : null;
@@ -120,7 +120,7 @@ export function valueIn(kind: CallKind, handler: string, bytes: Uint8Array): unk
   const result = decodeMachineResult(bytes);
   if (result === null) {
     const reason = "the cluster's state machine was not made with defineMachine";
-    // That state machine has executed the command's bytes, with unknown effect.
+    // The other kind of state machine has executed the command's bytes with unknown effect, so a command is UNCERTAIN.
     throw new GraftError(kind === "command" ? "UNCERTAIN" : "INVALID_REQUEST", reason, { reason });
   }
   if (result.ok) return result.value;

@@ -30,7 +30,7 @@ export function hostErrorIn(thrown: unknown): Error | null {
       error = error.cause;
     }
   } catch {
-    // A getter of the handler's own error has thrown.
+    // A getter of the handler's own error has thrown. Such an error does not depend on the host.
   }
   return null;
 }

@@ -98,7 +98,7 @@ async function* linesOf(chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>
 /** Builds a canonical value from its triples. */
 class TreeBuilder {
   readonly #roots: Json[] = [];
-  /** The parents that may get more children. The one at index n takes the triples of depth n. */
+  /** The objects and arrays that may still get children. The one at index n receives the triples of depth n. */
   readonly #open: (Json[] | Record<string, Json>)[] = [this.#roots];
 
   add(depth: unknown, key: unknown, value: Json): void {

@@ -74,7 +74,7 @@ describe("the feature level", () => {
     ["a member postpones it", NEW, POSTPONED, NEW, "n3"],
     ["two members postpone it", NEW, POSTPONED, POSTPONED, "n2, n3"],
     ["the leader postpones it", POSTPONED, NEW, NEW, "n1"],
-  ])("gives a request that needs it NOT_LEADER until all members have reported, and then names those that hold it back, if %s", async (_, own, first, second, nodes) => {
+  ])("is named as the cause of a refusal only once all members have reported, and until then the answer is NOT_LEADER, if %s", async (_, own, first, second, nodes) => {
     const rig = await readyLeader({ preferences: own });
     report(rig, "n3", first);
     expect(rig.request(STORE_QUERY).answers).toMatchObject([{ code: "NOT_LEADER" }]);

@@ -84,7 +84,8 @@ export function countTicks(rule: CronRule, fromMs: number, untilMs: number): num
   const count = (from: number, until: number): number => {
     const first = offsetAt(rule, from);
     const last = offsetAt(rule, until);
-    // A fixed time of day is due once, also on a day whose clocks skip or repeat it.
+    // Count in local time if the offset is steady. A fixed time of day can always be counted that way, because it is
+    // due once even on a day whose clocks skip or repeat it.
     if (pattern.isFixedTime || (first === last && until - from <= STEADY_OFFSET_MS))
       return countLocalTicks(pattern, from + first, until + last);
     if (until - from <= 1) return countLocalTicks(pattern, from + last, until + last);

@@ -147,8 +147,8 @@ export class Dispatcher extends JobTask {
     const { context, wallMs } = this.deps;
     const offsetMs = (): number => wallMs() - context.clock.nowMs();
     for (let knownMs = offsetMs(); !this.stop.aborted; await abortablePause(context.clock, SKEW_MS_MAX, this.stop)) {
-      // The age of the lease shows how long the client has been connected. So request a lease even if a full store has
-      // refused the ephemeral keys that would have created one.
+      // The age of the lease shows how long the client has been connected. So the client needs a lease even if a full
+      // store has refused the marks of `roster.ts`.
       context.lease();
       this.publishNames();
       if (Math.abs(offsetMs() - knownMs) < JUMP_MS_MIN) continue;

@@ -98,7 +98,7 @@ export class TickRun {
   async #call(grant: Grant): Promise<void> {
     const { deps, work, settings, stop, onError } = this.#job;
     const triggered = this.#state.lastRun?.trigger !== undefined;
-    const dueAt = new Date(this.#values.dueAt); // The work may change its copy.
+    const dueAt = new Date(this.#values.dueAt); // A copy, because the work may change it.
     const tick = Object.assign(grant, this.#values, { name: settings.name, triggered, dueAt });
     this.#tick = tick;
     // The async wrapper turns a synchronous throw into a rejection, so the `catch` below runs only after `#work` is

@@ -67,13 +67,13 @@ export interface StoredRun extends StoredRunState, Pick<ScheduleRun, "runner" | 
   readonly endedMs: number | null;
   /** The fencing token, which identifies the run. */
   readonly token?: number;
-  /** The first tick after the start. */
+  /** The first tick after the start of this run. A run that lasts beyond it delays the schedule. */
   readonly followingMs?: number;
   /** The id of the trigger that asked for the run. */
   readonly trigger?: string | undefined;
   /** True if the trigger gave an explicit `dueAt`, as a rerun of a failed tick does. */
   readonly isRerun?: boolean | undefined;
-  /** How many starts of this tick have counted towards `maxStarts`. */
+  /** How many runs of this tick have been interrupted in a way that counts towards `maxStarts`. */
   readonly interruptions?: number | undefined;
   /** The position of an ended run in the history, from 1. */
   readonly number?: number | undefined;

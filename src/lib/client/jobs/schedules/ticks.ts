@@ -23,9 +23,9 @@ export interface TickRules {
   readonly catchUp: CatchUp;
   readonly pauses: readonly Pause[];
   readonly nowMs: number;
-  /** When the replica started with `timetable`. */
+  /** When the replica started the schedule with `timetable`. */
   readonly startedMs: number;
-  /** The ticks before this time were missed. */
+  /** Undecided ticks before this time count as missed, so `catchUp` applies to them. */
   readonly missedUntilMs: number;
 }
 
@@ -80,7 +80,7 @@ function storedTimetable(state: ScheduleState, own: Timetable): Timetable {
   try {
     return hasTimesOf(state, own) ? own : timetableOf(state.times);
   } catch {
-    // A later version may have stored times that this one cannot read.
+    // A later version may have stored times that this version cannot read, so use the replica's own.
     return own;
   }
 }

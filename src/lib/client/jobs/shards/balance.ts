@@ -1,4 +1,7 @@
-/** Divides shards evenly among replicas, and moves as few as it can. An unproven replica takes no shard from a proven one. */
+/**
+ * Divides shards evenly among replicas, and moves as few as it can. A replica that is not yet proven (`roster.ts`)
+ * takes no shard from a proven one.
+ */
 
 export interface Share {
   /** The shards that the replica can take. */

@@ -124,8 +124,8 @@ export class ShardPlan<Shard> {
   }
 
   /**
-   * Stores this replica's offer. An empty offer deletes the key, so that an idle replica is not chosen to write the
-   * plan.
+   * Stores this replica's offer. An empty offer deletes the key, so that a replica that offers nothing is not chosen to
+   * write the plan.
    */
   async #writeOffer(key: string, offer: readonly Shard[]): Promise<void> {
     this.#hasJoined = true;
