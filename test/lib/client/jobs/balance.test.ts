@@ -45,12 +45,15 @@ test.each([
   ["a join", false, "abcdef", [6, 0, 0]],
   ["a departure", false, "ab", [2, 2, 2]],
   ["an early death", true, "ab", [6, 0, 0]],
-])("after %s, two unproven replicas get only unassigned shards, and only if no replica died early", (_, afterEarlyDeath, had, sizes) => {
-  const shares = [had, "", ""].map((own) => ({
-    listed: new Set("abcdef"),
-    isProven: own !== "",
-    assigned: new Set(own),
-  }));
-  balance(shares, afterEarlyDeath);
-  expect(shares.map(({ assigned }) => assigned.size)).toEqual(sizes);
-});
+])(
+  "after %s, two unproven replicas get only unassigned shards, and only if no replica died early",
+  (_, afterEarlyDeath, had, sizes) => {
+    const shares = [had, "", ""].map((own) => ({
+      listed: new Set("abcdef"),
+      isProven: own !== "",
+      assigned: new Set(own),
+    }));
+    balance(shares, afterEarlyDeath);
+    expect(shares.map(({ assigned }) => assigned.size)).toEqual(sizes);
+  },
+);

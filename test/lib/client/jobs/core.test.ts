@@ -175,17 +175,22 @@ function play(catchUp, events) {
   return { ledger, driver };
 }
 
-test.each(["latest", "all", "none"])("under catchUp %s, every tick is accounted for after any sequence of events", (catchUp) => {
-  const property = fc.property(fc.array(event, { maxLength: 80, size: "max" }), (events) => {
-    const { ledger, driver } = play(catchUp, events);
-    const skipped = [...ledger.ticks.values()].filter(({ hasBegun }) => !hasBegun);
-    expect([...ledger.ticks.values(), ...ledger.triggers.values()].filter(({ isOver }) => !isOver)).toEqual([]);
-    expect(skipped.filter(({ isPaused, mayBeMissed }) => !isPaused && !(mayBeMissed && catchUp !== "all"))).toEqual([]);
-    expect(driver.state).toMatchObject({ skipped: skipped.length, runs: ledger.starts });
-    expect(driver.control.triggers).toEqual([]);
-  });
-  fc.assert(property, { numRuns: repeats(300, 2000) });
-});
+test.each(["latest", "all", "none"])(
+  "under catchUp %s, every tick is accounted for after any sequence of events",
+  (catchUp) => {
+    const property = fc.property(fc.array(event, { maxLength: 80, size: "max" }), (events) => {
+      const { ledger, driver } = play(catchUp, events);
+      const skipped = [...ledger.ticks.values()].filter(({ hasBegun }) => !hasBegun);
+      expect([...ledger.ticks.values(), ...ledger.triggers.values()].filter(({ isOver }) => !isOver)).toEqual([]);
+      expect(skipped.filter(({ isPaused, mayBeMissed }) => !isPaused && !(mayBeMissed && catchUp !== "all"))).toEqual(
+        [],
+      );
+      expect(driver.state).toMatchObject({ skipped: skipped.length, runs: ledger.starts });
+      expect(driver.control.triggers).toEqual([]);
+    });
+    fc.assert(property, { numRuns: repeats(300, 2000) });
+  },
+);
 
 const at = (time) => Date.parse(`2030-01-0${time}Z`);
 
@@ -207,15 +212,18 @@ test.each([
   ["a daily tick", "@daily", "latest", 10],
   ["a tick that a later one can replace", "* * * * * *", "latest", 3],
   ["a late tick under catchUp all", "* * * * * *", "all", 10],
-])("%s fails after its default number of starts, and only the final one counts as a last start", (_, cron, catchUp, starts) => {
-  const driver = new Driver({ cron }, { catchUp });
-  const kinds = [];
-  for (driver.nowMs = driver.state.nextMs; !driver.state.lastRun?.isFinal; driver.nowMs += 10_000) {
-    kinds.push(driver.check().kind);
-    driver.end("interrupted");
-  }
-  expect(kinds).toEqual(["first", ...Array(starts - 2).fill("repeated"), "last"]);
-});
+])(
+  "%s fails after its default number of starts, and only the final one counts as a last start",
+  (_, cron, catchUp, starts) => {
+    const driver = new Driver({ cron }, { catchUp });
+    const kinds = [];
+    for (driver.nowMs = driver.state.nextMs; !driver.state.lastRun?.isFinal; driver.nowMs += 10_000) {
+      kinds.push(driver.check().kind);
+      driver.end("interrupted");
+    }
+    expect(kinds).toEqual(["first", ...Array(starts - 2).fill("repeated"), "last"]);
+  },
+);
 
 test("a last start becomes overdue when it has delayed later ticks for too long", () => {
   const driver = new Driver({ cron: "* * * * * *" });

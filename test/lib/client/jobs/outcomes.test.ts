@@ -28,8 +28,11 @@ test.each([
     1,
   ],
   ["two reruns of other times", [failed(1), failed(2, RERUN), storedRun(3, RERUN)], "failed", 2, 1],
-])("outcomesOf gives the last outcome, the count of failures and the failed tick after %s", (_, runs, lastOutcome, failures, failedMs) => {
-  let state = storedState(NEXT_MS);
-  for (const lastRun of runs) state = { ...state, ...outcomesOf(state), lastRun };
-  expect(outcomesOf(state)).toMatchObject({ lastOutcome, failures, failedMs });
-});
+])(
+  "outcomesOf gives the last outcome, the count of failures and the failed tick after %s",
+  (_, runs, lastOutcome, failures, failedMs) => {
+    let state = storedState(NEXT_MS);
+    for (const lastRun of runs) state = { ...state, ...outcomesOf(state), lastRun };
+    expect(outcomesOf(state)).toMatchObject({ lastOutcome, failures, failedMs });
+  },
+);

@@ -27,14 +27,17 @@ test.each([
     "11-07T04:30",
     ["11-07T05:00", "11-07T06:00", "11-07T07:00"],
   ],
-])("ticks fall due %s, whether they are found forwards, backwards or by counting", (_, cron, timeZone, from, expected) => {
-  const timeOf = (text: string) => Date.parse(`2027-${text}Z`);
-  const { after, latest, count } = timetableOf({ cron, timeZone });
-  const ticks = expected.map(timeOf);
-  expect([timeOf(from), ...ticks.slice(0, -1)].map(after)).toEqual(ticks);
-  expect(count(timeOf(from), Math.max(...ticks))).toBe(ticks.length);
-  expect(ticks.slice(1).map((ms) => latest(ms - 1))).toEqual(ticks.slice(0, -1));
-});
+])(
+  "ticks fall due %s, whether they are found forwards, backwards or by counting",
+  (_, cron, timeZone, from, expected) => {
+    const timeOf = (text: string) => Date.parse(`2027-${text}Z`);
+    const { after, latest, count } = timetableOf({ cron, timeZone });
+    const ticks = expected.map(timeOf);
+    expect([timeOf(from), ...ticks.slice(0, -1)].map(after)).toEqual(ticks);
+    expect(count(timeOf(from), Math.max(...ticks))).toBe(ticks.length);
+    expect(ticks.slice(1).map((ms) => latest(ms - 1))).toEqual(ticks.slice(0, -1));
+  },
+);
 
 test.each([{ everyMs: 2000 }, { cron: "*/2 * * * * *" }])(
   "a range of %o includes its end but not its start",

@@ -88,29 +88,35 @@ describe.for(REAL_SERVERS)("$name", ({ executable, missing }) => {
     },
   );
 
-  test.skipIf(missing)("a client that connects before the cluster starts also detects that the export carries only single replies", async () => {
-    const { client, start, advice } = await setUp("Singleton");
-    const far = await client("far");
-    const held = await (await start()).locks.acquire("lock");
-    const granted = far.locks.request("lock", () => "granted");
-    await expect.poll(advice).toHaveLength(1);
-    await held.release();
-    expect(await granted).toBe("granted");
-    await far.close();
-  });
+  test.skipIf(missing)(
+    "a client that connects before the cluster starts also detects that the export carries only single replies",
+    async () => {
+      const { client, start, advice } = await setUp("Singleton");
+      const far = await client("far");
+      const held = await (await start()).locks.acquire("lock");
+      const granted = far.locks.request("lock", () => "granted");
+      await expect.poll(advice).toHaveLength(1);
+      await held.release();
+      expect(await granted).toBe("granted");
+      await far.close();
+    },
+  );
 
-  test.skipIf(missing)("from another account, releaseOnDisconnect and namespaces are refused with an error that names the cause", async () => {
-    const { client, start } = await setUp("Stream");
-    const near = await start();
-    const holder = await client("far", { releaseOnDisconnect: true });
-    const refusal = { code: "INVALID_REQUEST", message: expect.stringMatching(/releaseOnDisconnect.*account/) };
-    await expect(holder.locks.acquire("lock")).rejects.toMatchObject(refusal);
-    await expect(holder.election("chair").run(() => {})).rejects.toMatchObject(refusal);
-    await expect(holder.kv.put("key", "", { ephemeral: true })).rejects.toMatchObject(refusal);
-    expect(await near.locks.query()).toEqual([]);
-    await expect((await client("far", { namespace: "shop" })).kv.put("key", "")).rejects.toMatchObject({
-      code: "INVALID_OPTION",
-      message: expect.stringMatching(/shop.*another NATS account/),
-    });
-  });
+  test.skipIf(missing)(
+    "from another account, releaseOnDisconnect and namespaces are refused with an error that names the cause",
+    async () => {
+      const { client, start } = await setUp("Stream");
+      const near = await start();
+      const holder = await client("far", { releaseOnDisconnect: true });
+      const refusal = { code: "INVALID_REQUEST", message: expect.stringMatching(/releaseOnDisconnect.*account/) };
+      await expect(holder.locks.acquire("lock")).rejects.toMatchObject(refusal);
+      await expect(holder.election("chair").run(() => {})).rejects.toMatchObject(refusal);
+      await expect(holder.kv.put("key", "", { ephemeral: true })).rejects.toMatchObject(refusal);
+      expect(await near.locks.query()).toEqual([]);
+      await expect((await client("far", { namespace: "shop" })).kv.put("key", "")).rejects.toMatchObject({
+        code: "INVALID_OPTION",
+        message: expect.stringMatching(/shop.*another NATS account/),
+      });
+    },
+  );
 });

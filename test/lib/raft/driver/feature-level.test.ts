@@ -74,13 +74,16 @@ describe("the feature level", () => {
     ["a member postpones it", NEW, POSTPONED, NEW, "n3"],
     ["two members postpone it", NEW, POSTPONED, POSTPONED, "n2, n3"],
     ["the leader postpones it", POSTPONED, NEW, NEW, "n1"],
-  ])("is named as the cause of a refusal only once all members have reported, and until then the answer is NOT_LEADER, if %s", async (_, own, first, second, nodes) => {
-    const rig = await readyLeader({ preferences: own });
-    report(rig, "n3", first);
-    expect(rig.request(STORE_QUERY).answers).toMatchObject([{ code: "NOT_LEADER" }]);
-    report(rig, "n2", second);
-    expect(rig.request(STORE_QUERY).answers).toMatchObject([{ code: "FEATURE_NOT_ENABLED", nodes }]);
-  });
+  ])(
+    "is named as the cause of a refusal only once all members have reported, and until then the answer is NOT_LEADER, if %s",
+    async (_, own, first, second, nodes) => {
+      const rig = await readyLeader({ preferences: own });
+      report(rig, "n3", first);
+      expect(rig.request(STORE_QUERY).answers).toMatchObject([{ code: "NOT_LEADER" }]);
+      report(rig, "n2", second);
+      expect(rig.request(STORE_QUERY).answers).toMatchObject([{ code: "FEATURE_NOT_ENABLED", nodes }]);
+    },
+  );
 
   test("is refused in the name of a member that stays silent for an election timeout", async () => {
     const rig = await readyLeader({ preferences: NEW });
