@@ -1,8 +1,8 @@
 /** The entry point of `npm run bench`. Some benchmarks start this file again as a subprocess (`BENCH_PROCESSES`). */
 import { firstPositional } from "../src/cli/args/arguments.ts";
-import { runCommand } from "../src/cli/command.ts";
 import { TIMING_COMMAND } from "../src/cli/commands/timing/command.ts";
-import { exitWith, thisProcess } from "../src/cli/this-process.ts";
+import { runCommand } from "../src/cli/framework/command.ts";
+import { exitWith, thisProcess } from "../src/cli/framework/this-process.ts";
 import { npmBenchCommand } from "./npm-command.ts";
 import { BENCH_PROCESSES, BENCHES } from "./registry.ts";
 

@@ -1,10 +1,10 @@
 /** `npm run bench`: all benchmarks of a checkout. Unlike `graft bench`, it prints bare JSON, and exits with 0 after Ctrl-C. */
 import { spawnSync } from "node:child_process";
 import { plainArguments } from "../src/cli/args/arguments.ts";
-import type { CliCommand, ExitCode } from "../src/cli/command.ts";
-import { defineCommand } from "../src/cli/define-command.ts";
 import type { CommandEnvironment } from "../src/cli/environment.ts";
-import { stopSignal, thisProcess } from "../src/cli/this-process.ts";
+import type { CliCommand, ExitCode } from "../src/cli/framework/command.ts";
+import { defineCommand } from "../src/cli/framework/define-command.ts";
+import { stopSignal, thisProcess } from "../src/cli/framework/this-process.ts";
 import { BENCH_PROGRAM } from "./clusters/program.ts";
 import { type Benches, type BenchTask, benchSyntax, measureAndReport } from "./harness/command.ts";
 import { ALL_BENCH_FLAGS } from "./harness/flags.ts";

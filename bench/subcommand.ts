@@ -1,6 +1,6 @@
 /** `graft bench`: the benchmarks of elections and heartbeats, which need nothing but the installed package. */
-import { defineCommand } from "../src/cli/define-command.ts";
-import { stopSignal, thisProcess } from "../src/cli/this-process.ts";
+import { defineCommand } from "../src/cli/framework/define-command.ts";
+import { stopSignal, thisProcess } from "../src/cli/framework/this-process.ts";
 import { electionBench } from "./elections/election.ts";
 import { failover } from "./elections/failover.ts";
 import { figure16 } from "./elections/figure16.ts";

@@ -4,9 +4,9 @@
  */
 
 import { loadavg } from "node:os";
-import type { ExitCode } from "../../src/cli/command.ts";
-import type { CommandDefinition, CommandRun } from "../../src/cli/define-command.ts";
 import type { CommandEnvironment } from "../../src/cli/environment.ts";
+import type { ExitCode } from "../../src/cli/framework/command.ts";
+import type { CommandDefinition, CommandRun } from "../../src/cli/framework/define-command.ts";
 import type { BENCH_EN } from "../../src/i18n/en/bench.ts";
 import { tuneGarbageCollection } from "../../src/lab/cluster/memory.ts";
 import { wrapReport } from "../../src/lab/console/wrap.ts";

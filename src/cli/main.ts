@@ -4,9 +4,9 @@ import { FULL_WIDTH_SPACE, toHalfWidth } from "../lib/platform/full-width.ts";
 import { firstPositional } from "./args/arguments.ts";
 import { clientFlags, NAMESPACE_FLAG } from "./args/client-flags.ts";
 import { COMMON_FLAGS } from "./args/flags.ts";
-import { type CliCommand, runCommand } from "./command.ts";
+import { type CliCommand, runCommand } from "./framework/command.ts";
+import { exitWith, setSignalDefaults, thisProcess } from "./framework/this-process.ts";
 import { loadCommand, loadSubcommands, SUBCOMMAND_NAMES, type SubcommandName } from "./subcommands.ts";
-import { exitWith, setSignalDefaults, thisProcess } from "./this-process.ts";
 
 /** A command, with the name by which it was called and the arguments that are left for it. */
 export interface Selection {

@@ -1,11 +1,11 @@
 /**
- * The table of the subcommands of `graft`. define-command.ts explains how to add one.
+ * The table of the subcommands of `graft`. framework/define-command.ts explains how to add one.
  *
  * A command, with its flags and its help, is loaded only when it is selected. `graft kv`, for example, loads nothing
  * of the lab.
  */
 import { hasOption } from "./args/command-line.ts";
-import type { CliCommand, LoadedSubcommand } from "./command.ts";
+import type { CliCommand, LoadedSubcommand } from "./framework/command.ts";
 
 type LoadCommand = () => Promise<CliCommand>;
 
@@ -19,15 +19,15 @@ interface Subcommand {
 /** The order of the rows is the order of `graft --help`. */
 const SUBCOMMANDS = {
   cluster: {
-    load: async () => (await import("./commands/cluster.ts")).CLUSTER_COMMAND,
+    load: async () => (await import("./commands/cluster/command.ts")).CLUSTER_COMMAND,
     modes: {
-      sentinel: async () => (await import("./commands/sentinel.ts")).SENTINEL_COMMAND,
-      scenario: async () => (await import("./commands/scenario.ts")).scenarioCommand("live"),
+      sentinel: async () => (await import("./commands/cluster/sentinel.ts")).SENTINEL_COMMAND,
+      scenario: async () => (await import("./commands/scenario/command.ts")).scenarioCommand("live"),
     },
   },
-  node: { load: async () => (await import("./commands/node.ts")).NODE_COMMAND },
-  status: { load: async () => (await import("./commands/status.ts")).STATUS_COMMAND },
-  kv: { load: async () => (await import("./commands/kv.ts")).KV_COMMAND },
+  node: { load: async () => (await import("./commands/node/command.ts")).NODE_COMMAND },
+  status: { load: async () => (await import("./commands/manage/status.ts")).STATUS_COMMAND },
+  kv: { load: async () => (await import("./commands/kv/command.ts")).KV_COMMAND },
   lock: { load: async () => (await import("./commands/lock/hold.ts")).LOCK_COMMAND },
   elect: { load: async () => (await import("./commands/lock/hold.ts")).ELECT_COMMAND },
   locks: { load: async () => (await import("./commands/lock/locks.ts")).LOCKS_COMMAND },
@@ -35,16 +35,16 @@ const SUBCOMMANDS = {
   schedules: { load: async () => (await import("./commands/schedule/list.ts")).SCHEDULES_COMMAND },
   job: { load: async () => (await import("./commands/schedule/control.ts")).JOB_COMMAND },
   shards: { load: async () => (await import("./commands/schedule/shards.ts")).SHARDS_COMMAND },
-  members: { load: async () => (await import("./commands/members.ts")).MEMBERS_COMMAND },
+  members: { load: async () => (await import("./commands/manage/members.ts")).MEMBERS_COMMAND },
   namespaces: { load: async () => (await import("./commands/manage/namespaces.ts")).NAMESPACES_COMMAND },
   limits: { load: async () => (await import("./commands/manage/limits.ts")).LIMITS_COMMAND },
   clients: { load: async () => (await import("./commands/manage/clients.ts")).CLIENTS_COMMAND },
   "nats-config": { load: async () => (await import("./commands/nats-config.ts")).NATS_CONFIG_COMMAND },
   dashboard: { load: async () => (await import("./commands/dashboard.ts")).DASHBOARD_COMMAND },
-  backup: { load: async () => (await import("./commands/backup.ts")).BACKUP_COMMAND },
-  verify: { load: async () => (await import("./commands/verify.ts")).VERIFY_COMMAND },
-  restore: { load: async () => (await import("./commands/restore.ts")).RESTORE_COMMAND },
-  rescue: { load: async () => (await import("./commands/rescue.ts")).RESCUE_COMMAND },
+  backup: { load: async () => (await import("./commands/backup/backup.ts")).BACKUP_COMMAND },
+  verify: { load: async () => (await import("./commands/backup/verify.ts")).VERIFY_COMMAND },
+  restore: { load: async () => (await import("./commands/backup/restore.ts")).RESTORE_COMMAND },
+  rescue: { load: async () => (await import("./commands/backup/rescue.ts")).RESCUE_COMMAND },
   simulate: {
     load: async () => (await import("./commands/simulate/command.ts")).CAMPAIGN_COMMAND,
     modes: {
@@ -53,7 +53,7 @@ const SUBCOMMANDS = {
       model: async () => (await import("./commands/simulate/model-command.ts")).MODEL_COMMAND,
       replay: async () => (await import("./commands/simulate/replay-command.ts")).REPLAY_COMMAND,
       sum: async () => (await import("./commands/simulate/sum-command.ts")).SUM_COMMAND,
-      scenario: async () => (await import("./commands/scenario.ts")).scenarioCommand("simulator"),
+      scenario: async () => (await import("./commands/scenario/command.ts")).scenarioCommand("simulator"),
     },
   },
   bench: { load: async () => (await import("../../bench/subcommand.ts")).BENCH_COMMAND },

@@ -4,7 +4,7 @@ import type { Benches, BenchTask } from "../../bench/harness/command.ts";
 import { npmBenchCommand } from "../../bench/npm-command.ts";
 import { BENCHES } from "../../bench/registry.ts";
 import { problemSentence } from "../../src/cli/args/usage.ts";
-import { runCommand } from "../../src/cli/command.ts";
+import { runCommand } from "../../src/cli/framework/command.ts";
 import { translatorFor } from "../../src/i18n/messages.ts";
 
 /** @throws Error with the English message, if the command line is refused */

@@ -1,17 +1,17 @@
 /** Runs each command as main.ts does, but in an environment that the test provides. */
 
-import { type CliCommand, type ExitCode, runCommand } from "../../src/cli/command.ts";
-import { CLUSTER_COMMAND } from "../../src/cli/commands/cluster.ts";
-import { KV_COMMAND } from "../../src/cli/commands/kv.ts";
-import { MEMBERS_COMMAND } from "../../src/cli/commands/members.ts";
-import { NODE_COMMAND } from "../../src/cli/commands/node.ts";
-import { type ScenarioCommandEnvironment, scenarioCommand } from "../../src/cli/commands/scenario.ts";
-import { SENTINEL_COMMAND } from "../../src/cli/commands/sentinel.ts";
+import { CLUSTER_COMMAND } from "../../src/cli/commands/cluster/command.ts";
+import { SENTINEL_COMMAND } from "../../src/cli/commands/cluster/sentinel.ts";
+import { KV_COMMAND } from "../../src/cli/commands/kv/command.ts";
+import { MEMBERS_COMMAND } from "../../src/cli/commands/manage/members.ts";
+import { NODE_COMMAND } from "../../src/cli/commands/node/command.ts";
+import { type ScenarioCommandEnvironment, scenarioCommand } from "../../src/cli/commands/scenario/command.ts";
 import { CAMPAIGN_COMMAND } from "../../src/cli/commands/simulate/command.ts";
 import { MODEL_COMMAND } from "../../src/cli/commands/simulate/model-command.ts";
 import { MUTANTS_COMMAND } from "../../src/cli/commands/simulate/mutants-command.ts";
 import { SUM_COMMAND } from "../../src/cli/commands/simulate/sum-command.ts";
 import type { CommandEnvironment } from "../../src/cli/environment.ts";
+import { type CliCommand, type ExitCode, runCommand } from "../../src/cli/framework/command.ts";
 import type { Language } from "../../src/i18n/language.ts";
 
 interface Writer {

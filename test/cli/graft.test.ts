@@ -4,7 +4,7 @@ import type { EnvVars } from "../../src/cli/args/env-vars.ts";
 import { switchFlag, valueFlag } from "../../src/cli/args/flags.ts";
 import { GivenValues } from "../../src/cli/args/given-values.ts";
 import { allowedText } from "../../src/cli/args/usage.ts";
-import { runCommand } from "../../src/cli/command.ts";
+import { runCommand } from "../../src/cli/framework/command.ts";
 import { select } from "../../src/cli/main.ts";
 import { loadSubcommands } from "../../src/cli/subcommands.ts";
 import { LANGUAGES } from "../../src/i18n/language.ts";

@@ -2,11 +2,11 @@
 import { build, type Plugin } from "esbuild";
 import { describe, expect, test } from "vitest";
 import { FLAGS } from "../../src/cli/args/flags.ts";
-import { runCommand } from "../../src/cli/command.ts";
-import { CLUSTER_COMMAND } from "../../src/cli/commands/cluster.ts";
-import { SENTINEL_COMMAND } from "../../src/cli/commands/sentinel.ts";
+import { CLUSTER_COMMAND } from "../../src/cli/commands/cluster/command.ts";
+import { SENTINEL_COMMAND } from "../../src/cli/commands/cluster/sentinel.ts";
+import { runCommand } from "../../src/cli/framework/command.ts";
+import { VERSION } from "../../src/cli/framework/version.ts";
 import { loadCommand, type SubcommandName } from "../../src/cli/subcommands.ts";
-import { VERSION } from "../../src/cli/version.ts";
 import { CHAOS_LEVELS } from "../../src/lab/chaos/plan.ts";
 import { runMutantsCommand } from "./commands.ts";
 import { FakeStream } from "./fake-environment.ts";
@@ -81,14 +81,17 @@ const withoutLazyImports: Plugin = {
     bundler.onResolve({ filter: /./ }, ({ kind }) => (kind === "dynamic-import" ? { external: true } : null)),
 };
 
-test.each(["kv", "members"])("%s loads nothing of the lab", async (name) => {
+test.each([
+  ["kv", "kv/command.ts", "kv/arguments.ts"],
+  ["members", "manage/members.ts", "manage/members-arguments.ts"],
+])("%s loads nothing of the lab", async (_name, commandFile, argumentsFile) => {
   const { metafile } = await build({
-    entryPoints: ["src/cli/main.ts", `src/cli/commands/${name}.ts`],
+    entryPoints: ["src/cli/main.ts", `src/cli/commands/${commandFile}`],
     ...{ bundle: true, write: false, metafile: true, outdir: "unused", format: "esm", platform: "node" },
     plugins: [withoutLazyImports],
     packages: "external",
   });
   const inputs = Object.keys(metafile.inputs);
-  expect(inputs).toContain(`src/cli/args/${name}-arguments.ts`);
+  expect(inputs).toContain(`src/cli/commands/${argumentsFile}`);
   expect(inputs.filter((path) => path.startsWith("src/lab/"))).toEqual([]);
 });

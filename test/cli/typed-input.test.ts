@@ -2,10 +2,10 @@
 import { describe, expect, test, vi } from "vitest";
 import { parseNatsUrls } from "../../src/cli/args/nats-url.ts";
 import { usageMessage } from "../../src/cli/args/usage.ts";
-import { CLUSTER_COMMAND } from "../../src/cli/commands/cluster.ts";
-import { KV_COMMAND } from "../../src/cli/commands/kv.ts";
-import { MEMBERS_COMMAND } from "../../src/cli/commands/members.ts";
-import { NODE_COMMAND } from "../../src/cli/commands/node.ts";
+import { CLUSTER_COMMAND } from "../../src/cli/commands/cluster/command.ts";
+import { KV_COMMAND } from "../../src/cli/commands/kv/command.ts";
+import { MEMBERS_COMMAND } from "../../src/cli/commands/manage/members.ts";
+import { NODE_COMMAND } from "../../src/cli/commands/node/command.ts";
 import { CAMPAIGN_COMMAND } from "../../src/cli/commands/simulate/command.ts";
 import { translatorFor } from "../../src/i18n/messages.ts";
 import { durationOf, LinkFaults, signedDurationOf } from "../../src/lab/cluster/faults/fault-api.ts";

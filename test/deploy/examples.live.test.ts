@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { variableOf } from "../../src/cli/args/given-values.ts";
-import { NODE_FLAGS } from "../../src/cli/args/node-arguments.ts";
+import { NODE_FLAGS } from "../../src/cli/commands/node/arguments.ts";
 import { testFolder } from "../support/live-cluster.ts";
 import { missingTools, skipNoteFor } from "../support/tools.ts";
 

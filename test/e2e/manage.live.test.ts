@@ -2,7 +2,7 @@
 import { execFile } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { runCommand } from "../../src/cli/command.ts";
+import { runCommand } from "../../src/cli/framework/command.ts";
 import { select } from "../../src/cli/main.ts";
 import { connect } from "../../src/lib/client/connect.ts";
 import { connectOperator } from "../../src/lib/operations/manage/operator.ts";

@@ -1,7 +1,7 @@
 /** The prompt's commands, run against a cluster of worker threads. */
 
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
-import { thisProcess } from "../../src/cli/this-process.ts";
+import { thisProcess } from "../../src/cli/framework/this-process.ts";
 import type { Language } from "../../src/i18n/language.ts";
 import { translatorFor } from "../../src/i18n/messages.ts";
 import { type ChaosOptions, runChaos } from "../../src/lab/chaos/run-chaos.ts";

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect } from "nats";
 import { expect, onTestFinished, test } from "vitest";
-import { thisProcess } from "../../src/cli/this-process.ts";
+import { thisProcess } from "../../src/cli/framework/this-process.ts";
 import type { SentinelViolation } from "../../src/lab/checkers/sentinel/invariants.ts";
 import { type SentinelWatchOptions, watchCluster } from "../../src/lab/checkers/sentinel/watch.ts";
 import { type ClusterOptions, startCluster } from "../../src/lab/cluster/cluster.ts";

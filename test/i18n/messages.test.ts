@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { FLAGS } from "../../src/cli/args/flags.ts";
-import { CLUSTER_COMMAND } from "../../src/cli/commands/cluster.ts";
+import { CLUSTER_COMMAND } from "../../src/cli/commands/cluster/command.ts";
 import { EN } from "../../src/i18n/en/commands.ts";
 import { failureMessage, operatingErrorMessage } from "../../src/i18n/error-message.ts";
 import { environmentLanguage, LANGUAGES } from "../../src/i18n/language.ts";

@@ -23,6 +23,33 @@ const SIMULATOR_LAYERS = ["application", "search", "scenario", "workloads", "fau
 
 const simulatorLayerOf = (path: string) => SIMULATOR_LAYERS.indexOf(path.split("/")[3] ?? "");
 
+const CLI_LAYERS = [
+  "bin",
+  "main.ts",
+  "subcommands.ts",
+  "commands",
+  "framework",
+  "terminal",
+  "environment.ts",
+  "args",
+  "inherited",
+  "svg.ts",
+];
+
+const cliLayerOf = (path: string) => CLI_LAYERS.indexOf(path.split("/")[2] ?? "");
+
+/** The other commands that a command may import. Each file that lies directly in `commands` is a command too. */
+const COMMAND_IMPORTS: Record<string, string[]> = { scenario: ["cluster", "simulate"], schedule: ["lock"] };
+
+const commandOf = (path: string) => /^src\/cli\/commands\/([^/]+)/.exec(path)?.[1];
+
+function importsOtherCommand(from: string, to: string): boolean {
+  const own = commandOf(from);
+  const other = commandOf(to);
+  if (own === undefined || other === undefined) return false;
+  return own !== other && !COMMAND_IMPORTS[own]?.includes(other);
+}
+
 /** The features that each folder of the client may import. Every folder may import the parts that are no feature. */
 const CLIENT_FOLDERS: Record<string, string[]> = {
   jobs: ["jobs", "claims", "kv", "watch"],
@@ -63,6 +90,9 @@ const FILE_RULES: Record<string, (from: string, to: string) => boolean> = {
     within(from, "src/lab/") && within(to, "src/lab/") && labLayerOf(to) < labLayerOf(from),
   "a folder of the simulator imports only the folders below it": (from, to) =>
     within(from, SIMULATOR) && within(to, SIMULATOR) && simulatorLayerOf(to) < simulatorLayerOf(from),
+  "a folder of the command line imports only the folders below it": (from, to) =>
+    within(from, "src/cli/") && within(to, "src/cli/") && cliLayerOf(to) < cliLayerOf(from),
+  "a command imports no other command": importsOtherCommand,
   "the core imports nothing": (from, to) => within(from, ...lib("raft/core/")) && !within(to, ...lib("raft/core/")),
   "ports import only the core": (from, to) =>
     within(from, ...lib("raft/ports/")) && !within(to, ...lib("raft/ports/", "raft/core/", "errors.ts")),
@@ -140,6 +170,11 @@ describe("the source", () => {
     expect(paths.filter((path) => within(path, SIMULATOR) && simulatorLayerOf(path) < 0)).toEqual([]);
   });
 
+  test("has only the known folders in the command line", () => {
+    const paths = sources.map(({ path }) => path);
+    expect(paths.filter((path) => within(path, "src/cli/") && cliLayerOf(path) < 0)).toEqual([]);
+  });
+
   test("has no import cycle", () => {
     expect(cycles([...sources, ...sourcesUnder("bench")])).toEqual([]);
   });
@@ -167,6 +202,10 @@ describe("the checks", () => {
     ["src/lab/x.ts", 'const x = await import("../cli/main.ts");', "not import the commands"],
     ["src/lab/faults/x.ts", 'import type { X } from "../scenario/language/syntax.ts";', "a folder of the lab"],
     ["src/lab/simulator/faults/x.ts", 'import type { X } from "../search/verdict.ts";', "a folder of the simulator"],
+    ["src/cli/args/x.ts", 'import type { X } from "../framework/command.ts";', "a folder of the command line"],
+    ["src/cli/framework/x.ts", 'import "../commands/kv/arguments.ts";', "a folder of the command line"],
+    ["src/cli/commands/lock/x.ts", 'import "../schedule/names.ts";', "no other command"],
+    ["src/cli/commands/x.ts", 'import "./dashboard.ts";', "no other command"],
     ["src/i18n/x.ts", 'import "../lab/y.ts";', "messages import neither"],
     ["src/lib/raft/core/x.ts", 'import type { X } from "../ports/clock.ts";', "imports nothing"],
     ["src/lib/raft/core/x.ts", 'import { randomInt } from "node:crypto";', "no platform"],

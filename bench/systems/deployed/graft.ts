@@ -3,7 +3,7 @@
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { VERSION } from "../../../src/cli/version.ts";
+import { VERSION } from "../../../src/cli/framework/version.ts";
 import { type LoadClient, loadClientOf } from "../../../src/lab/workload/greedy/load-client.ts";
 import { connect } from "../../../src/lib/client/connect.ts";
 import { BENCH_PROGRAM, CLUSTER } from "../../clusters/program.ts";

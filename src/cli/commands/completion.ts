@@ -2,10 +2,10 @@
 import { COMPLETION_EN } from "../../i18n/en/completion.ts";
 import { createTranslator, textsOf } from "../../i18n/messages.ts";
 import { COMPLETION_ZH } from "../../i18n/zh/completion.ts";
-import { completionScript, SHELLS, type Shell } from "../args/completion-script.ts";
-import type { CliCommand, LoadedSubcommand } from "../command.ts";
-import { defineCommand } from "../define-command.ts";
-import { thisProcess } from "../this-process.ts";
+import type { CliCommand, LoadedSubcommand } from "../framework/command.ts";
+import { completionScript, SHELLS, type Shell } from "../framework/completion-script.ts";
+import { defineCommand } from "../framework/define-command.ts";
+import { thisProcess } from "../framework/this-process.ts";
 
 const text = textsOf(createTranslator({ en: COMPLETION_EN, zh: COMPLETION_ZH }));
 

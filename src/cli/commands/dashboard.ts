@@ -8,10 +8,10 @@ import { requestStatus } from "../../lib/operations/operator/status.ts";
 import { required, wholeNumber } from "../args/arguments.ts";
 import { clientFlags, targetOf } from "../args/client-flags.ts";
 import { valueFlag } from "../args/flags.ts";
-import { defineCommand } from "../define-command.ts";
 import type { StoppableEnvironment } from "../environment.ts";
+import { defineCommand } from "../framework/define-command.ts";
+import { thisProcess } from "../framework/this-process.ts";
 import { StopSignals } from "../terminal/stop-signals.ts";
-import { thisProcess } from "../this-process.ts";
 
 const text = textsOf(createTranslator({ en: DASHBOARD_EN, zh: DASHBOARD_ZH }));
 

@@ -10,8 +10,8 @@ import {
 import { parseName, parseOneOf, required } from "../args/arguments.ts";
 import { type Flag, sharedFlags, valueFlag } from "../args/flags.ts";
 import { UsageError } from "../args/usage.ts";
-import { defineCommand, type TypedCommand } from "../define-command.ts";
-import { thisProcess } from "../this-process.ts";
+import { defineCommand, type TypedCommand } from "../framework/define-command.ts";
+import { thisProcess } from "../framework/this-process.ts";
 
 const text = textsOf(createTranslator({ en: NATS_CONFIG_EN, zh: NATS_CONFIG_ZH }));
 

@@ -2,9 +2,9 @@
 import { parseCommandLine } from "../args/arguments.ts";
 import { COMMON_FLAGS, type Flag } from "../args/flags.ts";
 import { type HelpPage, helpText } from "../args/help.ts";
-import type { CliCommand, LoadedSubcommand } from "../command.ts";
-import { knownCommand } from "../define-command.ts";
-import { thisProcess } from "../this-process.ts";
+import type { CliCommand, LoadedSubcommand } from "../framework/command.ts";
+import { knownCommand } from "../framework/define-command.ts";
+import { thisProcess } from "../framework/this-process.ts";
 
 /** `leadingFlags` are accepted before a subcommand. */
 export function overviewCommand(loaded: readonly LoadedSubcommand[], leadingFlags: readonly Flag[]): CliCommand {

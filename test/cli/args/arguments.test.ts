@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { FLAGS } from "../../../src/cli/args/flags.ts";
 import { type UsageProblem, usageMessage } from "../../../src/cli/args/usage.ts";
-import { CLUSTER_COMMAND } from "../../../src/cli/commands/cluster.ts";
+import { CLUSTER_COMMAND } from "../../../src/cli/commands/cluster/command.ts";
 import { translatorFor } from "../../../src/i18n/messages.ts";
 import { DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
 import { runSentinelCommand } from "../commands.ts";

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import type { EnvVars } from "../../../src/cli/args/env-vars.ts";
 import { usageMessage } from "../../../src/cli/args/usage.ts";
-import { CLUSTER_COMMAND } from "../../../src/cli/commands/cluster.ts";
-import { KV_COMMAND } from "../../../src/cli/commands/kv.ts";
+import { CLUSTER_COMMAND } from "../../../src/cli/commands/cluster/command.ts";
+import { KV_COMMAND } from "../../../src/cli/commands/kv/command.ts";
 import { translatorFor } from "../../../src/i18n/messages.ts";
 
 const NATS = ["--nats", "nats://h:1"];

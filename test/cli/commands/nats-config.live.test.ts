@@ -2,8 +2,8 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { runCommand } from "../../../src/cli/command.ts";
 import { NATS_CONFIG_COMMAND } from "../../../src/cli/commands/nats-config.ts";
+import { runCommand } from "../../../src/cli/framework/command.ts";
 import { startNatsServer } from "../../../src/lab/broker/nats-server.ts";
 import { connectNats } from "../../../src/lib/nats/connection.ts";
 import { natsConfig } from "../../../src/lib/operations/nats-config/nats-config.ts";

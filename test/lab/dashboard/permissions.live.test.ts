@@ -1,6 +1,6 @@
 /** What `graft dashboard` shows under the permissions of a real NATS server, and what it says it cannot see. */
 import { expect, onTestFinished, test } from "vitest";
-import { thisProcess } from "../../../src/cli/this-process.ts";
+import { thisProcess } from "../../../src/cli/framework/this-process.ts";
 import { attachDashboard } from "../../../src/lab/dashboard/attached.ts";
 import { type OperatorOptions, openOperatorChannel } from "../../../src/lib/operations/operator/channel.ts";
 import { REAL_SERVERS } from "../../conformance/servers.ts";

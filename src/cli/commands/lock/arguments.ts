@@ -7,7 +7,7 @@ import { clientFlags, NAMESPACE_FLAG, type StoreTarget, storeTargetOf } from "..
 import { durationWithin, parseDuration } from "../../args/duration.ts";
 import { type Flag, switchFlag, valueFlag } from "../../args/flags.ts";
 import { usageError } from "../../args/usage.ts";
-import type { TypedCommand } from "../../define-command.ts";
+import type { TypedCommand } from "../../framework/define-command.ts";
 import type { GuardSettings } from "./guarded-program.ts";
 import { text } from "./text.ts";
 

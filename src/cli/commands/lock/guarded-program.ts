@@ -11,8 +11,8 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { onAbort } from "../../../lib/client/calls/signals.ts";
 import { type Grant, remainingMsOf } from "../../../lib/client/claims/work.ts";
+import { onSignal } from "../../framework/this-process.ts";
 import { INHERITED_DESCRIPTORS, stdioWith } from "../../inherited/descriptors.ts";
-import { onSignal } from "../../this-process.ts";
 import {
   type ClockReading,
   FORWARDED_SIGNALS,

@@ -15,10 +15,10 @@ import { connectWith } from "../../../lib/client/connect.ts";
 import { type Graft, graftOver } from "../../../lib/client/graft.ts";
 import type { Logger } from "../../../lib/raft/ports/log.ts";
 import { storeOptions } from "../../args/client-flags.ts";
-import type { ExitCode } from "../../command.ts";
-import { type CommandRun, defineCommand } from "../../define-command.ts";
+import type { ExitCode } from "../../framework/command.ts";
+import { type CommandRun, defineCommand } from "../../framework/define-command.ts";
+import { onSignal, passOnInterrupt, thisProcess } from "../../framework/this-process.ts";
 import { garbledVariables } from "../../inherited/encoding.ts";
-import { onSignal, passOnInterrupt, thisProcess } from "../../this-process.ts";
 import {
   ELECT_FLAGS,
   electSettingsOf,

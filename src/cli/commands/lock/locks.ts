@@ -8,9 +8,9 @@ import type { Operator } from "../../../lib/operations/manage/operator.ts";
 import { SEMAPHORE_LIMIT_MAX } from "../../../lib/store/limits.ts";
 import type { EntryAge } from "../../../lib/store/listings.ts";
 import { clientFlags, NAMESPACE_FLAG, storeTargetOf } from "../../args/client-flags.ts";
-import { defineCommand } from "../../define-command.ts";
-import { thisProcess } from "../../this-process.ts";
-import { asOperatorOrClient, formatAge, shownOperand } from "../manage/shared.ts";
+import { defineCommand } from "../../framework/define-command.ts";
+import { asOperatorOrClient, formatAge, shownOperand } from "../../framework/operator.ts";
+import { thisProcess } from "../../framework/this-process.ts";
 import { lockTranslator, text } from "./text.ts";
 
 type FoundLock = LockState & { readonly kind: (typeof CLAIM_KINDS)[number] };

@@ -7,10 +7,11 @@ import { optionalFlag, parseName } from "../../args/arguments.ts";
 import { clientFlags, NAMESPACE_FLAG, targetOf } from "../../args/client-flags.ts";
 import { switchFlag } from "../../args/flags.ts";
 import { formatSize } from "../../args/limit-values.ts";
-import type { ExitCode } from "../../command.ts";
-import { type CommandRun, defineCommand } from "../../define-command.ts";
-import { thisProcess } from "../../this-process.ts";
-import { asOperator, formatAge, manageTranslator, shownOperand, manageText as text } from "./shared.ts";
+import type { ExitCode } from "../../framework/command.ts";
+import { type CommandRun, defineCommand } from "../../framework/define-command.ts";
+import { asOperator, formatAge, shownOperand } from "../../framework/operator.ts";
+import { thisProcess } from "../../framework/this-process.ts";
+import { manageTranslator, manageText as text } from "./shared.ts";
 
 const COLUMNS = ["client", "namespace", "ttl", "age", "claims", "requests", "traffic", "lease"] as const;
 

@@ -5,17 +5,10 @@ import { DEFAULT_NAMESPACE } from "../../../lib/raft/ports/store.ts";
 import { isLimitName, type NamespaceLimits, type StoreLimits } from "../../../lib/store/limits.ts";
 import { clientFlags, NAMESPACE_FLAG, type StoreTarget, storeTargetOf } from "../../args/client-flags.ts";
 import { formatLimitValue, formatSize } from "../../args/limit-values.ts";
-import { type CommandRun, defineCommand } from "../../define-command.ts";
-import { thisProcess } from "../../this-process.ts";
-import {
-  asOperator,
-  asOperatorOrClient,
-  LIMIT_NAMES,
-  limitOperands,
-  manageTranslator,
-  manageText as text,
-  warnOfCapacity,
-} from "./shared.ts";
+import { type CommandRun, defineCommand } from "../../framework/define-command.ts";
+import { asOperator, asOperatorOrClient } from "../../framework/operator.ts";
+import { thisProcess } from "../../framework/this-process.ts";
+import { LIMIT_NAMES, limitOperands, manageTranslator, manageText as text, warnOfCapacity } from "./shared.ts";
 
 type Values = Partial<NamespaceLimits>;
 

@@ -8,20 +8,14 @@ import { type ClusterTarget, clientFlags, targetOf } from "../../args/client-fla
 import { switchFlag } from "../../args/flags.ts";
 import { formatSize } from "../../args/limit-values.ts";
 import { usageError } from "../../args/usage.ts";
-import type { ExitCode } from "../../command.ts";
-import { type CommandRun, defineCommand, type TypedCommand } from "../../define-command.ts";
 import type { StoppableEnvironment } from "../../environment.ts";
+import type { ExitCode } from "../../framework/command.ts";
+import { type CommandRun, defineCommand, type TypedCommand } from "../../framework/define-command.ts";
+import { asOperator, shownOperand } from "../../framework/operator.ts";
+import { thisProcess } from "../../framework/this-process.ts";
 import { ProgressBar } from "../../terminal/progress-bar.ts";
 import { StopSignals } from "../../terminal/stop-signals.ts";
-import { thisProcess } from "../../this-process.ts";
-import {
-  asOperator,
-  limitOperands,
-  manageTranslator,
-  shownOperand,
-  manageText as text,
-  warnOfCapacity,
-} from "./shared.ts";
+import { limitOperands, manageTranslator, manageText as text, warnOfCapacity } from "./shared.ts";
 
 type Request =
   | { readonly type: "list" }

@@ -1,57 +1,20 @@
-/** What `graft namespaces`, `limits`, `clients` and `locks` share: their catalog, their connection and their operands. */
+/** What `graft namespaces`, `limits` and `clients` share: their catalog, and the limits that they parse and check. */
 import { MANAGE_EN } from "../../../i18n/en/manage.ts";
-import { formatSpan } from "../../../i18n/format.ts";
 import { createTranslator, textsOf } from "../../../i18n/messages.ts";
 import { suggest } from "../../../i18n/suggest.ts";
-import { clipText, printable } from "../../../i18n/text-width.ts";
 import { MANAGE_ZH } from "../../../i18n/zh/manage.ts";
-import { hasCode } from "../../../lib/client/calls/store-access.ts";
-import { connect } from "../../../lib/client/connect.ts";
-import type { Graft } from "../../../lib/client/graft.ts";
-import { isChannelUnusable } from "../../../lib/operations/manage/leader-requests.ts";
-import { connectOperator, type Operator } from "../../../lib/operations/manage/operator.ts";
+import type { Operator } from "../../../lib/operations/manage/operator.ts";
 import { toHalfWidth } from "../../../lib/platform/full-width.ts";
 import { NAMESPACE_LIMIT_RANGES, type NamespaceLimits } from "../../../lib/store/limits.ts";
-import type { EntryAge } from "../../../lib/store/listings.ts";
-import { type ClusterTarget, connectionOptions, type StoreTarget, storeOptions } from "../../args/client-flags.ts";
 import { formatLimitValue, formatSize, parseLimitValue } from "../../args/limit-values.ts";
 import { usageError } from "../../args/usage.ts";
-import type { CommandRun } from "../../define-command.ts";
+import type { CommandRun } from "../../framework/define-command.ts";
+import { shownOperand } from "../../framework/operator.ts";
 
 export const manageTranslator = createTranslator({ en: MANAGE_EN, zh: MANAGE_ZH });
 export const manageText = textsOf(manageTranslator);
 
 export const LIMIT_NAMES = Object.keys(NAMESPACE_LIMIT_RANGES) as (keyof NamespaceLimits)[];
-
-export async function asOperator<T>(target: ClusterTarget, use: (operator: Operator) => Promise<T>): Promise<T> {
-  const operator = await connectOperator(connectionOptions(target));
-  return use(operator).finally(() => operator.close());
-}
-
-/**
- * For what a client of the namespace can do too. `asClient` runs if the NATS user is not the operator, or the cluster is too old for the
- * operator's request.
- */
-export function asOperatorOrClient<T>(
-  target: StoreTarget,
-  use: (operator: Operator) => Promise<T>,
-  asClient: (graft: Graft) => Promise<T>,
-): Promise<T> {
-  return asOperator(target, (operator) =>
-    use(operator).catch(async (first: unknown) => {
-      if (!isChannelUnusable(first)) throw first;
-      const graft = await connect({ ...storeOptions(target), callTimeoutMs: target.timeoutMs });
-      try {
-        return await asClient(graft);
-      } catch (error) {
-        // The operator is no client, and needs to know why the operator's request has failed.
-        throw hasCode(error, "NATS_REFUSED") && !hasCode(first, "NATS_REFUSED") ? first : error;
-      } finally {
-        await graft.close();
-      }
-    }),
-  );
-}
 
 /** Warns if the quotas exceed the memory. The command has already done its work, so a failure here only costs the warning. */
 export async function warnOfCapacity(run: CommandRun, operator: Operator): Promise<void> {
@@ -68,10 +31,6 @@ export async function warnOfCapacity(run: CommandRun, operator: Operator): Promi
       : translate("capacity.exceeded", { ...values, quota: formatSize(quotaBytes) }),
   );
 }
-
-export const formatAge = ({ ageMs, mayBeOlder }: EntryAge): string => `${mayBeOlder ? ">= " : ""}${formatSpan(ageMs)}`;
-
-export const shownOperand = (text: string): string => clipText(printable(text), 200);
 
 /**
  * Parses operands such as `storeBytes=4GiB`.

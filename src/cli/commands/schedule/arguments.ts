@@ -18,7 +18,7 @@ import { clientFlags } from "../../args/client-flags.ts";
 import { durationWithin } from "../../args/duration.ts";
 import { type Flag, valueFlag } from "../../args/flags.ts";
 import { usageError } from "../../args/usage.ts";
-import type { TypedCommand } from "../../define-command.ts";
+import type { TypedCommand } from "../../framework/define-command.ts";
 import { HOLD_FLAGS, type HoldSettings, holdSettingsOf } from "../lock/arguments.ts";
 import { scheduleText } from "./text.ts";
 

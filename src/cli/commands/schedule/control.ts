@@ -13,9 +13,9 @@ import { optionalFlag } from "../../args/arguments.ts";
 import { clientFlags, NAMESPACE_FLAG, storeOptions, storeTargetOf } from "../../args/client-flags.ts";
 import { switchFlag, valueFlag } from "../../args/flags.ts";
 import { usageError } from "../../args/usage.ts";
-import type { ExitCode } from "../../command.ts";
-import { type CommandRun, defineCommand } from "../../define-command.ts";
-import { thisProcess } from "../../this-process.ts";
+import type { ExitCode } from "../../framework/command.ts";
+import { type CommandRun, defineCommand } from "../../framework/define-command.ts";
+import { thisProcess } from "../../framework/this-process.ts";
 import { refuseJobName } from "./names.ts";
 import { scheduleText, scheduleTranslator } from "./text.ts";
 

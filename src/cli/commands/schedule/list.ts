@@ -17,9 +17,9 @@ import type { StoredEntry } from "../../../lib/client/kv/kv-entry.ts";
 import { textsUnder } from "../../../lib/client/kv/texts.ts";
 import { clientFlags, NAMESPACE_FLAG, storeOptions, storeTargetOf } from "../../args/client-flags.ts";
 import { switchFlag } from "../../args/flags.ts";
-import { reportFailure } from "../../command.ts";
-import { type CommandRun, defineCommand } from "../../define-command.ts";
-import { thisProcess } from "../../this-process.ts";
+import { reportFailure } from "../../framework/command.ts";
+import { type CommandRun, defineCommand } from "../../framework/define-command.ts";
+import { thisProcess } from "../../framework/this-process.ts";
 import { scheduleText, scheduleTranslator } from "./text.ts";
 
 export const SCHEDULES_COMMAND = defineCommand({

@@ -1,8 +1,8 @@
 /** Refuses the name of a job that does not exist. */
 import { suggest } from "../../../i18n/suggest.ts";
-import type { ExitCode } from "../../command.ts";
-import type { CommandRun } from "../../define-command.ts";
-import { shownOperand } from "../manage/shared.ts";
+import type { ExitCode } from "../../framework/command.ts";
+import type { CommandRun } from "../../framework/define-command.ts";
+import { shownOperand } from "../../framework/operator.ts";
 import { scheduleText } from "./text.ts";
 
 const NAMES_MAX = 20;

@@ -14,9 +14,9 @@ import {
 import { textsUnder } from "../../../lib/client/kv/texts.ts";
 import { clientFlags, NAMESPACE_FLAG, storeOptions, storeTargetOf } from "../../args/client-flags.ts";
 import { switchFlag } from "../../args/flags.ts";
-import type { ExitCode } from "../../command.ts";
-import { type CommandRun, defineCommand } from "../../define-command.ts";
-import { thisProcess } from "../../this-process.ts";
+import type { ExitCode } from "../../framework/command.ts";
+import { type CommandRun, defineCommand } from "../../framework/define-command.ts";
+import { thisProcess } from "../../framework/this-process.ts";
 import { refuseJobName } from "./names.ts";
 import { scheduleText, scheduleTranslator } from "./text.ts";
 

@@ -15,8 +15,8 @@ import { addToTally, emptyTally } from "../../../lab/simulator/application/tally
 import { reasonOf } from "../../../lib/errors.ts";
 import { fileName, optionalFlag, required } from "../../args/arguments.ts";
 import { valueFlag } from "../../args/flags.ts";
-import type { CommandRequest, ExitCode } from "../../command.ts";
-import { defineCommand } from "../../define-command.ts";
+import type { CommandRequest, ExitCode } from "../../framework/command.ts";
+import { defineCommand } from "../../framework/define-command.ts";
 import { ProgressBar } from "../../terminal/progress-bar.ts";
 import { openAppRunner } from "./app-runner.ts";
 import { CAMPAIGN_COMMAND, type CampaignCommandEnvironment as Environment } from "./command.ts";

@@ -17,10 +17,10 @@ import { fileName, optionalFlag, parseOneOf } from "../../args/arguments.ts";
 import { durationWithin } from "../../args/duration.ts";
 import { type Flag, switchFlag, valueFlag } from "../../args/flags.ts";
 import { usageError } from "../../args/usage.ts";
-import type { ExitCode } from "../../command.ts";
-import { type CommandRun, defineCommand, type TypedCommand } from "../../define-command.ts";
 import type { CommandEnvironment } from "../../environment.ts";
-import { stopSignal, thisProcess } from "../../this-process.ts";
+import type { ExitCode } from "../../framework/command.ts";
+import { type CommandRun, defineCommand, type TypedCommand } from "../../framework/define-command.ts";
+import { stopSignal, thisProcess } from "../../framework/this-process.ts";
 import {
   numberFlag,
   optionalNumber,

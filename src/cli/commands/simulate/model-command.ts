@@ -11,10 +11,10 @@ import { translatorFor } from "../../../i18n/messages.ts";
 import { CoreText, messageText } from "../../../lab/simulator/environment/core-text.ts";
 import { checkModel, type ModelVerdict, type PathStep } from "../../../lab/simulator/model/check.ts";
 import { switchFlag } from "../../args/flags.ts";
-import type { ExitCode } from "../../command.ts";
-import { type CommandRun, defineCommand } from "../../define-command.ts";
 import type { CommandEnvironment } from "../../environment.ts";
-import { thisProcess } from "../../this-process.ts";
+import type { ExitCode } from "../../framework/command.ts";
+import { type CommandRun, defineCommand } from "../../framework/define-command.ts";
+import { thisProcess } from "../../framework/this-process.ts";
 import { numberFlag, requiredNumber } from "./flags.ts";
 import { SIMULATE_PROGRAM } from "./program.ts";
 

@@ -6,9 +6,9 @@
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { type Flag, switchFlag, valueFlag } from "../../args/flags.ts";
-import { defineCommand } from "../../define-command.ts";
 import type { CommandEnvironment } from "../../environment.ts";
-import { exitWith, thisProcess } from "../../this-process.ts";
+import { defineCommand } from "../../framework/define-command.ts";
+import { exitWith, thisProcess } from "../../framework/this-process.ts";
 import { SIMULATE_PROGRAM } from "./program.ts";
 
 export interface MutantsCommandEnvironment extends CommandEnvironment {

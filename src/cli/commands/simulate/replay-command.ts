@@ -19,10 +19,10 @@ import {
 } from "../../../lib/operations/diagnostics/recorder/recording.ts";
 import { fileName, required } from "../../args/arguments.ts";
 import { switchFlag, valueFlag } from "../../args/flags.ts";
-import type { ExitCode } from "../../command.ts";
-import { type CommandRun, defineCommand } from "../../define-command.ts";
 import type { CommandEnvironment } from "../../environment.ts";
-import { thisProcess } from "../../this-process.ts";
+import type { ExitCode } from "../../framework/command.ts";
+import { type CommandRun, defineCommand } from "../../framework/define-command.ts";
+import { thisProcess } from "../../framework/this-process.ts";
 import { SIMULATE_PROGRAM } from "./program.ts";
 
 export interface ReplayCommandEnvironment extends CommandEnvironment {

@@ -8,9 +8,9 @@ import type { Translate } from "../../../i18n/messages.ts";
 import { reasonOf } from "../../../lib/errors.ts";
 import { RESULT_FILE_BYTES_MAX, readTextFile } from "../../../lib/platform/text-file.ts";
 import { switchFlag } from "../../args/flags.ts";
-import { defineCommand } from "../../define-command.ts";
 import type { CommandEnvironment } from "../../environment.ts";
-import { thisProcess } from "../../this-process.ts";
+import { defineCommand } from "../../framework/define-command.ts";
+import { thisProcess } from "../../framework/this-process.ts";
 import { SIMULATE_PROGRAM } from "./program.ts";
 import { parseSummary, type Summary, summaryText, summed } from "./summary.ts";
 

@@ -9,7 +9,7 @@ import type { GivenValues } from "../../args/arguments.ts";
 import { type ClusterTarget, clientFlags, connectionOptions, targetOf } from "../../args/client-flags.ts";
 import { type Flag, switchFlag } from "../../args/flags.ts";
 import { usageError } from "../../args/usage.ts";
-import type { CommandRun, TypedCommand } from "../../define-command.ts";
+import type { CommandRun, TypedCommand } from "../../framework/define-command.ts";
 import { CONDITION_MS_MAX } from "./arguments.ts";
 import { timingText, timingTranslator } from "./text.ts";
 

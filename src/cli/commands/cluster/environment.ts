@@ -1,0 +1,35 @@
+/** Connects `graft-cluster` to the real process and the lab. The dashboard, chaos and the client load on first use. */
+
+import type { ChaosOptions } from "../../../lab/chaos/run-chaos.ts";
+import { startCluster } from "../../../lab/cluster/cluster.ts";
+import { tuneGarbageCollection } from "../../../lab/cluster/memory.ts";
+import { SIZE_DEFAULT } from "../../../lab/cluster/options.ts";
+import type { ClusterCommandEnvironment } from "../../environment.ts";
+import { suspendGroup, thisProcess } from "../../framework/this-process.ts";
+
+export const clusterEnvironment = (): ClusterCommandEnvironment => ({
+  ...thisProcess,
+  stdin: process.stdin,
+  suspend: suspendGroup,
+  onExit: (callback) => process.on("exit", callback),
+  async openPage(options) {
+    const { openDashboard } = await import("../../../lab/dashboard/server.ts");
+    return openDashboard(options);
+  },
+  async startCluster(options) {
+    tuneGarbageCollection(options.size ?? SIZE_DEFAULT);
+    const cluster = await startCluster(options);
+    return Object.assign(cluster, {
+      lab: cluster,
+      async chaos(chaosOptions: ChaosOptions) {
+        const { runChaos } = await import("../../../lab/chaos/run-chaos.ts");
+        return runChaos(cluster, chaosOptions);
+      },
+      async keyValue(callTimeoutMs: number) {
+        const { connectKv } = await import("../../../lib/client/session/connect.ts");
+        const { nats } = await cluster.access();
+        return connectKv({ ...nats, name: "graft-prompt", cluster: cluster.name, callTimeoutMs });
+      },
+    });
+  },
+});

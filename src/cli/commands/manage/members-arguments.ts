@@ -1,0 +1,33 @@
+/** The subcommands and flags of `graft-members`. */
+
+import type { MembersRequest } from "../../../lib/raft/driver/members-report.ts";
+import { parseName } from "../../args/arguments.ts";
+import { type ClusterTarget, clientFlags, targetOf } from "../../args/client-flags.ts";
+import type { TypedCommand } from "../../framework/define-command.ts";
+
+export type MembersSettings = ClusterTarget & { readonly request: MembersRequest };
+
+export const MEMBERS_SYNTAX = {
+  name: "graft-members",
+  summary: "summary.members",
+  intro: "members.help.intro",
+  subcommands: [
+    { name: "list", synopsis: "list", help: "members.help.command.list" },
+    { name: "remove", synopsis: "remove ID", help: "members.help.command.remove" },
+    { name: "lead", synopsis: "lead [ID]", help: "members.help.command.lead" },
+  ],
+  flags: clientFlags("10s"),
+  examples: [["lead n2", "example.members"]],
+  exit: "members.help.exit",
+  settingsOf: (typed: TypedCommand): MembersSettings => ({ ...targetOf(typed), request: requestOf(typed) }),
+} as const;
+
+function requestOf({ command, operands, badArguments }: TypedCommand): MembersRequest {
+  const [operand, ...more] = operands;
+  const id = operand === undefined ? null : parseName(operand);
+  const isGood = more.length === 0 && (operand === undefined || id !== null);
+  if (command === "list" && operands.length === 0) return { type: "list" };
+  if (command === "remove" && isGood && id !== null) return { type: "remove", id };
+  if (command === "lead" && isGood) return { type: "lead", id };
+  throw badArguments();
+}

@@ -1,0 +1,86 @@
+/** `graft-members`: lists and removes the members of a running cluster, and transfers leadership. */
+
+import { formatSpan } from "../../../i18n/format.ts";
+import type { Translate } from "../../../i18n/messages.ts";
+import { columns, printable } from "../../../i18n/text-width.ts";
+import { connectMembers } from "../../../lib/client/session/connect.ts";
+import type { NatsSecurity } from "../../../lib/node/options.ts";
+import type { MemberReport, MembersReport } from "../../../lib/raft/driver/members-report.ts";
+import { connectionOptions } from "../../args/client-flags.ts";
+import type { CommandEnvironment } from "../../environment.ts";
+import type { ExitCode } from "../../framework/command.ts";
+import { type CommandRun, defineCommand } from "../../framework/define-command.ts";
+import { thisProcess } from "../../framework/this-process.ts";
+import { MEMBERS_SYNTAX, type MembersSettings } from "./members-arguments.ts";
+
+/** The subset of the membership client that the command needs. */
+export interface MembersOperations {
+  list(): Promise<MembersReport>;
+  remove(id: string): Promise<void>;
+  lead(id: string | null): Promise<void>;
+}
+
+export interface MembersTarget extends NatsSecurity {
+  readonly servers: readonly string[];
+  readonly cluster: string;
+  readonly callTimeoutMs: number;
+}
+
+export interface MembersCommandEnvironment extends CommandEnvironment {
+  readonly connect: (target: MembersTarget) => Promise<{ readonly client: MembersOperations; close(): Promise<void> }>;
+}
+
+/**
+ * A member that answers every heartbeat is never silent for this long, unless the heartbeat interval is even longer.
+ */
+const SILENT_MS = 2000;
+
+export const MEMBERS_COMMAND = defineCommand<MembersSettings, MembersCommandEnvironment>({
+  ...MEMBERS_SYNTAX,
+  perform: connectAndPerform,
+  processEnvironment: () => ({
+    ...thisProcess,
+    connect: (target) => connectMembers({ ...target, name: "graft-members" }),
+  }),
+});
+
+async function connectAndPerform(
+  run: CommandRun,
+  settings: MembersSettings,
+  environment: MembersCommandEnvironment,
+): Promise<ExitCode> {
+  const connection = await environment.connect(connectionOptions(settings));
+  try {
+    return await perform(run, connection.client, settings);
+  } finally {
+    await connection.close();
+  }
+}
+
+async function perform(run: CommandRun, client: MembersOperations, { request }: MembersSettings): Promise<ExitCode> {
+  if (request.type === "list") {
+    list(run, await client.list());
+    return 0;
+  }
+  const { type, id } = request;
+  await (type === "remove" ? client.remove(id) : client.lead(id));
+  run.emitJson(type, { id });
+  const text = type === "remove" ? run.translate("members.removed", { node: id }) : run.translate("members.handedOver");
+  run.print(text);
+  return 0;
+}
+
+function list(run: CommandRun, { cluster, term, members, featureLevel, leaseMs }: MembersReport): void {
+  for (const member of members) run.emitJson("member", member);
+  run.emitJson("members", { cluster, term, count: members.length, featureLevel, leaseMs });
+  const rows = members.map((member) => [printable(member.id), described(run.translate, member)] as const);
+  for (const row of columns(rows)) run.print(row.trimStart());
+}
+
+function described(translate: Translate, member: MemberReport): string {
+  const { silentMs, behind } = member;
+  const role = member.role === "learner" ? translate("members.learner") : translate(`role.${member.role}`);
+  if (silentMs >= SILENT_MS) return translate("members.silent", { role, time: formatSpan(silentMs) });
+  if (member.replaying === true) return translate("members.replaying", { role, count: behind ?? 0 });
+  return behind === null || behind === 0 ? role : translate("members.behind", { role, count: behind });
+}

@@ -1,0 +1,146 @@
+/** `graft status`: shows the health of a cluster, once or until it is stopped. The exit code is 0 only if the cluster is healthy. */
+import { failureMessage } from "../../../i18n/error-message.ts";
+import { formatTime } from "../../../i18n/format.ts";
+import { textsOf } from "../../../i18n/messages.ts";
+import { statusTranslator } from "../../../i18n/status-messages.ts";
+import { clipSpans, span } from "../../../lab/cluster/text/span.ts";
+import { isGraftError } from "../../../lib/errors.ts";
+import { openOperatorChannel } from "../../../lib/operations/operator/channel.ts";
+import type { ClusterStatus } from "../../../lib/operations/operator/cluster-status.ts";
+import { requestStatusWithJobs } from "../../../lib/operations/operator/status.ts";
+import { type ClusterTarget, clientFlags, targetOf } from "../../args/client-flags.ts";
+import { switchFlag } from "../../args/flags.ts";
+import type { StoppableEnvironment, WallClockSource } from "../../environment.ts";
+import { type ExitCode, reportFailure } from "../../framework/command.ts";
+import { type CommandRun, defineCommand } from "../../framework/define-command.ts";
+import { thisProcess } from "../../framework/this-process.ts";
+import { failureFields } from "../../terminal/json-lines.ts";
+import { Screen, terminalSize } from "../../terminal/screen.ts";
+import { isShortOfMemory, statusLines } from "../../terminal/status-lines.ts";
+import { StopSignals } from "../../terminal/stop-signals.ts";
+
+export interface StatusSettings extends ClusterTarget {
+  readonly isWatching: boolean;
+}
+
+export interface StatusSource {
+  status(): Promise<ClusterStatus>;
+  close(): Promise<void>;
+}
+
+export interface StatusEnvironment extends StoppableEnvironment, WallClockSource {
+  readonly connect: (target: ClusterTarget) => Promise<StatusSource>;
+}
+
+const WATCH_MS = 1000;
+
+const text = textsOf(statusTranslator);
+
+export const STATUS_COMMAND = defineCommand<StatusSettings, StatusEnvironment>({
+  name: "graft status",
+  summary: text("summary"),
+  intro: text("intro"),
+  flags: clientFlags("2s", switchFlag("watch", { help: text("help.watch") })),
+  flagHelp: { timeout: text("help.timeout") },
+  examples: [["--name billing --watch", text("example")]],
+  exit: text("exit"),
+  settingsOf: (typed) => ({ ...targetOf(typed), isWatching: typed.given.has("watch") }),
+  async perform(run, settings, environment) {
+    const source = await environment.connect(settings);
+    try {
+      return await (settings.isWatching ? watch(run, source, environment) : showOnce(run, source));
+    } catch (error) {
+      if (!isGraftError(error) || error.code !== "NATS_REFUSED") throw error;
+      const exitCode = reportFailure(run, error, environment.nowMs());
+      run.printError(statusTranslator(run.language)("notPermitted", { cluster: settings.name }));
+      return exitCode;
+    } finally {
+      await source.close();
+    }
+  },
+  processEnvironment: () => ({
+    ...thisProcess,
+    async connect({ nats: servers, security, name: cluster, timeoutMs }) {
+      const channel = await openOperatorChannel({ ...security, servers, cluster, name: "graft-status" });
+      return { status: () => requestStatusWithJobs(channel, timeoutMs), close: () => channel.close() };
+    },
+  }),
+});
+
+const exitCodeOf = ({ state }: ClusterStatus): ExitCode => (state === "healthy" ? 0 : 3);
+
+async function showOnce(run: CommandRun, source: StatusSource): Promise<ExitCode> {
+  const status = await source.status();
+  run.emitJson("status", status);
+  run.print(statusLines(status, run.language).join("\n"));
+  return exitCodeOf(status);
+}
+
+/** The outcome of one request during a watch. */
+interface Round {
+  readonly exitCode: ExitCode;
+  readonly json: readonly [type: string, fields: object];
+  readonly lines: readonly string[];
+  /** Two rounds with the same essence differ only in indexes and sizes. */
+  readonly essence: string;
+}
+
+/** A terminal is redrawn, a pipe gets the status whenever more than its numbers change, and `--json` gets every round. */
+async function watch(run: CommandRun, source: StatusSource, environment: StatusEnvironment): Promise<ExitCode> {
+  const stops = new StopSignals(environment, () => undefined);
+  run.stdout.whenBroken(() => stops.requestStop());
+  const screen = run.stdout.isTTY && !run.json ? new Screen(run.stdout, false) : null;
+  const stopped = stops.stop.then(() => null);
+  let last: Round | null = null;
+  let cancel = (): void => undefined;
+  try {
+    for (;;) {
+      const due = new Promise<"due">((resolve) => {
+        cancel = environment.timers.after(WATCH_MS, () => resolve("due"));
+      });
+      const round = await Promise.race([nextRound(run, source), stopped]);
+      if (round === null) break;
+      run.emitJson(...round.json);
+      const lines = [formatTime(environment.wallMs()), ...round.lines];
+      const { columns, rows } = terminalSize(run.stdout);
+      if (screen !== null) screen.draw(lines.slice(0, rows - 1).map((line) => clipSpans([span(line)], columns - 1)));
+      else if (round.essence !== last?.essence) run.print(`${lines.join("\n")}\n`);
+      last = round;
+      if ((await Promise.race([due, stopped])) === null) break;
+    }
+  } finally {
+    cancel();
+    stops.close();
+    screen?.erase();
+  }
+  if (screen !== null && last !== null) run.print(last.lines.join("\n"));
+  return last?.exitCode ?? 130;
+}
+
+/** The connection returns by itself, so a watch outlasts the loss of NATS. */
+async function nextRound({ language }: CommandRun, source: StatusSource): Promise<Round> {
+  try {
+    const status = await source.status();
+    const { state, term, nodes, alarms, lastLeaderChange } = status;
+    const roles = nodes.map(({ id, role, problem, version }) => [id, role, problem, version]);
+    const essence = JSON.stringify([
+      state,
+      term,
+      roles,
+      nodes.map(isShortOfMemory),
+      nodes.map(({ detail }) => detail?.namespaces?.refusedSubject),
+      alarms.map(({ type, node, values }) => [type, node, values.namespace]),
+      lastLeaderChange?.cause,
+      status.jobs,
+    ]);
+    return { exitCode: exitCodeOf(status), json: ["status", status], lines: statusLines(status, language), essence };
+  } catch (error) {
+    if (!isGraftError(error) || error.code !== "NATS_UNREACHABLE") throw error;
+    return {
+      exitCode: 1,
+      json: ["error", failureFields(error)],
+      lines: [failureMessage(language, error)],
+      essence: error.code,
+    };
+  }
+}

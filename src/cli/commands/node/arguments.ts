@@ -1,0 +1,126 @@
+/** The flags of `graft-node`, and the settings that they are parsed to. */
+
+import type { NatsAccess } from "../../../lib/node/options.ts";
+import type { Timing } from "../../../lib/raft/core/types.ts";
+import { MEMORY_LIMIT_BYTES_MIN } from "../../../lib/raft/ports/memory.ts";
+import {
+  clusterNameOf,
+  fileName,
+  type GivenValues,
+  optionalFlag,
+  parseName,
+  parseOneOf,
+  required,
+  serversOf,
+  timingOf,
+  wholeNumber,
+} from "../../args/arguments.ts";
+import { parseDuration, parseWaitMs } from "../../args/duration.ts";
+import type { EnvVars } from "../../args/env-vars.ts";
+import { CLUSTER_SIZE_MAX, type Flag, sharedFlags, valueFlag } from "../../args/flags.ts";
+import { parseLimitValue } from "../../args/limit-values.ts";
+import { NATS_FLAGS } from "../../args/nats-flags.ts";
+import { natsSecurityOf } from "../../args/nats-security.ts";
+import { type SharedRaftSettings, sharedRaftSettingsOf } from "../../args/raft-flags.ts";
+import { UsageError } from "../../args/usage.ts";
+import { type ListenAddress, parseListenAddress } from "./listen-address.ts";
+
+export const NODE_PROGRAM = "graft-node";
+
+export interface NodeCommandSettings {
+  /** Null with protocol `graft`. */
+  readonly raft: RaftSettings | null;
+  readonly name: string;
+  readonly size: number;
+  /** False if `size` is the default. */
+  readonly isSizeGiven: boolean;
+  readonly nats: NatsAccess;
+  readonly dataDir: string;
+  /** Null selects the id that is stored in the data folder, or else the default id. */
+  readonly id: string | null;
+  readonly timing: Timing;
+  /** Null runs the node until it is stopped. */
+  readonly durationMs: number | null;
+  /** Where the probes and metrics are served. Null serves nothing. */
+  readonly listen: ListenAddress | null;
+}
+
+/** The settings that only protocol `raft` has. */
+export interface RaftSettings extends SharedRaftSettings {
+  /** Whether to join an existing cluster and never form a new one. */
+  readonly join: boolean;
+  readonly memoryLimitBytes?: number;
+  readonly leaseMs?: number;
+  readonly priority?: number;
+}
+
+const PRIORITY_MAX = 1_000_000;
+
+const JOIN: Flag = { name: "join", value: null, default: null };
+
+const RAFT_FLAGS = [
+  JOIN,
+  valueFlag("lease", "TIME"),
+  valueFlag("priority", "N", "0"),
+  valueFlag("listen", "HOST:PORT"),
+  valueFlag("memory-limit", "SIZE"),
+  ...sharedFlags("cluster-key-file", "state-machine", "snapshot-every", "feature-level", "record", "log-level"),
+];
+
+export const NODE_FLAGS: readonly Flag[] = [
+  valueFlag("protocol", "raft|graft", "raft"),
+  valueFlag("data", "DIR"),
+  valueFlag("name", "NAME", "graft"),
+  valueFlag("size", "N", "3"),
+  valueFlag("nats", "URL[,URL]", "nats://127.0.0.1:4222"),
+  valueFlag("id", "ID"),
+  ...NATS_FLAGS,
+  ...sharedFlags("election-timeout", "heartbeat"),
+  ...RAFT_FLAGS,
+  ...sharedFlags("duration"),
+];
+
+export function nodeSettingsOf(given: GivenValues, env: EnvVars): NodeCommandSettings {
+  const of = <T>(option: string, parse: (text: string) => T | null): T => required(given, option, parse);
+  if (!given.has("data")) throw new UsageError({ type: "missingValue", option: "data" });
+  const servers = serversOf(given, env);
+  const protocol = of("protocol", parseOneOf(["raft", "graft"] as const));
+  return {
+    raft: protocol === "raft" ? raftSettingsOf(given) : noneOfRaft(given),
+    name: of("name", clusterNameOf(protocol)),
+    size: of("size", wholeNumber(1, CLUSTER_SIZE_MAX)),
+    isSizeGiven: given.has("size"),
+    nats: { servers, ...natsSecurityOf(given, servers, env) },
+    dataDir: of("data", fileName),
+    id: optionalFlag(given, "id", parseName),
+    timing: timingOf(given),
+    durationMs: optionalFlag(given, "duration", parseDuration),
+    listen: protocol === "raft" ? optionalFlag(given, "listen", parseListenAddress) : null,
+  };
+}
+
+const raftSettingsOf = (given: GivenValues): RaftSettings => ({
+  join: given.has("join"),
+  ...(given.has("memory-limit") ? { memoryLimitBytes: required(given, "memory-limit", parseMemoryLimit) } : {}),
+  ...(given.has("lease") && { leaseMs: required(given, "lease", leaseWithin(timingOf(given))) }),
+  ...(given.has("priority") && { priority: required(given, "priority", wholeNumber(0, PRIORITY_MAX)) }),
+  ...sharedRaftSettingsOf(given),
+});
+
+function parseMemoryLimit(text: string): number | null {
+  const bytes = parseLimitValue("memoryLimitBytes", text) ?? 0;
+  return Number.isSafeInteger(bytes) && bytes >= MEMORY_LIMIT_BYTES_MIN ? bytes : null;
+}
+
+const leaseWithin =
+  ({ electionTimeoutMinMs }: Timing) =>
+  (text: string): number | null => {
+    const leaseMs = /^0(m?s)?$/.test(text) ? 0 : parseWaitMs(text);
+    return leaseMs !== null && leaseMs < electionTimeoutMinMs ? leaseMs : null;
+  };
+
+function noneOfRaft(given: GivenValues): null {
+  for (const { name } of RAFT_FLAGS)
+    if (given.typed.has(name)) throw new UsageError({ type: "needsRaft", option: name });
+  return null;
+}

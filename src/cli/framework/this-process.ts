@@ -1,0 +1,114 @@
+/**
+ * The real process, behind the interfaces of environment.ts.
+ *
+ * `performance.now()` counts from the start of the process. `exitWith` flushes both streams and then calls
+ * `process.exit`, because workers may still keep the process alive after a second Ctrl-C.
+ */
+
+import type { CancellableTimers } from "../../lab/dashboard/cancellable-timers.ts";
+import { firstGarbledArgument } from "../inherited/encoding.ts";
+import { detectNohup } from "../inherited/nohup.ts";
+import { StopSignals } from "../terminal/stop-signals.ts";
+
+const ignoresHangup = detectNohup();
+let wasInterrupted = false;
+let passesOnInterrupt = false;
+
+/** Replaces the signal's default action with `listener`, which is not called for a SIGHUP under `nohup`. */
+export function onSignal(signal: NodeJS.Signals, listener: () => void): () => void {
+  const handle = (): void => {
+    wasInterrupted ||= signal === "SIGINT";
+    if (signal !== "SIGHUP" || !ignoresHangup?.()) listener();
+  };
+  process.on(signal, handle);
+  return () => process.off(signal, handle);
+}
+
+/** Corrects what Node does with the signals that a command does not listen to. */
+export function setSignalDefaults(): void {
+  // Node would open a debugger port, through which every user of the host could run code in this process.
+  onSignal("SIGUSR1", () => undefined);
+  if (ignoresHangup === null) return;
+  onSignal("SIGHUP", () => {
+    if (process.listenerCount("SIGHUP") === 1) dieOf("SIGHUP");
+  });
+}
+
+/**
+ * Makes exit code 130 after a SIGINT a death by that signal. A shell shows 130 for both, but it ends its script after
+ * Ctrl-C only if the command has died of the signal.
+ */
+export function passOnInterrupt(): void {
+  passesOnInterrupt = true;
+}
+
+/** Returns only in the init process of a container, which the kernel protects from such signals. */
+function dieOf(signal: NodeJS.Signals): void {
+  // Node makes pipes non-blocking, which affects their other writers, and undoes that only in an orderly exit.
+  for (const stream of [process.stdout, process.stderr])
+    (stream as { _handle?: { setBlocking?(isBlocking: boolean): void } })._handle?.setBlocking?.(true);
+  process.removeAllListeners(signal);
+  process.kill(process.pid, signal);
+}
+
+const timers: CancellableTimers = {
+  after(afterMs, callback) {
+    const timer = setTimeout(callback, afterMs);
+    return () => clearTimeout(timer);
+  },
+  every(periodMs, callback) {
+    const timer = setInterval(callback, periodMs);
+    return () => clearInterval(timer);
+  },
+};
+
+export const thisProcess = {
+  args: process.argv.slice(2),
+  garbledArgument: firstGarbledArgument(process.argv.slice(2)),
+  env: process.env,
+  stdout: process.stdout,
+  stderr: process.stderr,
+  timers,
+  nowMs: (): number => performance.now(),
+  wallMs: (): number => Date.now(),
+  onSignal,
+};
+
+/** Returns a signal that the first stop request aborts. A second request exits the process immediately. */
+export function stopSignal(): AbortSignal {
+  const controller = new AbortController();
+  // A signal may arrive during a simulation, which forbids the usual clock.
+  const nowMs = (): number => process.uptime() * 1000;
+  const stops = new StopSignals({ nowMs, onSignal: thisProcess.onSignal }, () => controller.abort());
+  void stops.kill.then(() => process.exit(130));
+  return controller.signal;
+}
+
+/** Resolves even if the stream is broken. */
+const flushed = (stream: NodeJS.WriteStream): Promise<void> =>
+  new Promise((resolve) => {
+    stream.write("", () => resolve());
+  });
+
+/** A command that a signal has cut short waits only this long for a reader that has stalled. */
+const INTERRUPTED_FLUSH_MS = 1000;
+
+export async function exitWith(exitCode: number): Promise<never> {
+  await new Promise<unknown>((resolve) => {
+    void Promise.all([flushed(process.stdout), flushed(process.stderr)]).then(resolve);
+    if (exitCode === 130) setTimeout(resolve, INTERRUPTED_FLUSH_MS);
+  });
+  if (exitCode === 130 && wasInterrupted && passesOnInterrupt) dieOf("SIGINT");
+  process.exit(exitCode);
+}
+
+/**
+ * Does what a terminal does for Ctrl-Z: stops the whole foreground process group, including npm and its shell, so that
+ * the user's shell returns. If there is no shell to return to, the kernel discards the signal.
+ */
+export function suspendGroup(): void {
+  const listeners = process.listeners("SIGTSTP");
+  process.removeAllListeners("SIGTSTP");
+  process.kill(0, "SIGTSTP");
+  for (const listener of listeners) process.on("SIGTSTP", listener);
+}

@@ -1,0 +1,161 @@
+/** The watchdog of `graft lock`, in virtual time and with a fake process group. */
+import { expect, test } from "vitest";
+import { deadlineOf } from "../../../../src/cli/commands/lock/guarded-program.ts";
+import { later, type ProgramEnd, Watchdog, type WatchdogReport } from "../../../../src/cli/commands/lock/watchdog.ts";
+
+const at = (ms: number) => ({ monotonicMs: ms, wallMs: ms });
+
+/** The grace period is 200 ms. The group ignores every signal, until the test ends it. */
+function setUp(deadlineMs = 1000) {
+  const host = {
+    now: at(0),
+    wakeMs: Number.POSITIVE_INFINITY,
+    groupExists: true,
+    isLive: true,
+    end: (_: ProgramEnd): void => {},
+  };
+  const signals: string[] = [];
+  const reports: WatchdogReport[] = [];
+  const watchdog = new Watchdog({
+    now: () => host.now,
+    spawn(_, onEnd) {
+      host.end = onEnd;
+      return 42;
+    },
+    signalGroup(_, signal) {
+      if (signal !== 0 && host.groupExists) signals.push(`${signal} at ${host.now.monotonicMs}`);
+      return host.groupExists;
+    },
+    hasLiveProcess: () => host.isLive,
+    wakeAfter(afterMs) {
+      host.wakeMs = host.now.monotonicMs + afterMs;
+    },
+    report: (report) => reports.push(report),
+  });
+  const advanceTo = (ms: number): void => {
+    while (host.wakeMs <= ms) {
+      host.now = later(host.now, host.wakeMs - host.now.monotonicMs);
+      host.wakeMs = Number.POSITIVE_INFINITY;
+      watchdog.check();
+    }
+    host.now = later(host.now, ms - host.now.monotonicMs);
+  };
+  watchdog.handle({ type: "run", program: { argv: ["job"], env: {}, descriptors: [], graceMs: 200 } });
+  watchdog.handle({ type: "deadline", deadline: at(deadlineMs) });
+  return { watchdog, host, signals, reports, advanceTo };
+}
+
+const STARTED = { type: "started", pid: 42 };
+
+test("without a new deadline the group gets SIGTERM, and SIGKILL at the deadline", () => {
+  const { host, signals, reports, advanceTo } = setUp();
+  advanceTo(5000);
+  expect([signals, reports]).toEqual([["SIGTERM at 800", "SIGKILL at 1000"], [STARTED]]);
+  host.end({ type: "signalled", signal: "SIGKILL" });
+  expect(reports.at(-1)).toMatchObject({ type: "ended", wasLost: true });
+});
+
+test("a new deadline lets the program run on", () => {
+  const { watchdog, signals, advanceTo } = setUp();
+  advanceTo(700);
+  watchdog.handle({ type: "deadline", deadline: at(1700) });
+  advanceTo(5000);
+  expect(signals).toEqual(["SIGTERM at 1500", "SIGKILL at 1700"]);
+});
+
+test("a late SIGTERM does not move SIGKILL beyond the deadline", () => {
+  const { watchdog, host, signals, advanceTo } = setUp();
+  host.now = at(950);
+  watchdog.check();
+  advanceTo(5000);
+  expect(signals).toEqual(["SIGTERM at 950", "SIGKILL at 1000"]);
+});
+
+test("the group is killed when the host wakes up after the deadline", () => {
+  const { host, signals, advanceTo } = setUp();
+  host.now = { monotonicMs: 0, wallMs: 60_000 };
+  advanceTo(5000);
+  expect(signals).toEqual(["SIGTERM at 250", "SIGKILL at 250"]);
+});
+
+test("the program does not start while too little of the claim is left", () => {
+  const { watchdog, reports } = setUp(150);
+  expect(reports).toEqual([]);
+  watchdog.handle({ type: "deadline", deadline: at(1000) });
+  expect(reports).toEqual([STARTED]);
+});
+
+test("a program that has not started never starts after a loss or a stop signal", () => {
+  for (const request of [{ type: "lost" }, { type: "signal", signal: "SIGINT" }] as const) {
+    const { watchdog, reports } = setUp(150);
+    watchdog.handle(request);
+    watchdog.handle({ type: "deadline", deadline: at(1000) });
+    expect(reports).toMatchObject([{ type: "ended", wasLost: request.type === "lost" }]);
+  }
+});
+
+test("the end is reported only after the processes that the program left behind are killed", () => {
+  const { host, signals, reports, advanceTo } = setUp();
+  host.end({ type: "exited", code: 7 });
+  advanceTo(299);
+  expect(reports).toEqual([STARTED]);
+  advanceTo(300);
+  expect(signals).toEqual(["SIGTERM at 100", "SIGKILL at 300"]);
+  expect(reports.at(-1)).toEqual({
+    type: "ended",
+    end: { type: "exited", code: 7 },
+    wasLost: false,
+    leftProcesses: true,
+  });
+});
+
+test.each([
+  ["is gone", { groupExists: false }],
+  ["is a zombie", { isLive: false }],
+])("a process that %s just after the program's exit was not left behind", (_, change) => {
+  const { host, reports, advanceTo } = setUp();
+  host.end({ type: "exited", code: 0 });
+  advanceTo(50);
+  Object.assign(host, change);
+  advanceTo(5000);
+  expect(reports.at(-1)).toMatchObject({ type: "ended", leftProcesses: false });
+});
+
+test("the wait for the rest of the group does not move the deadline", () => {
+  const { host, signals, advanceTo } = setUp(225);
+  host.end({ type: "exited", code: 0 });
+  advanceTo(5000);
+  expect(signals).toEqual(["SIGTERM at 25", "SIGKILL at 225"]);
+});
+
+test("the end of a program that leaves nothing behind is reported at once", () => {
+  const { host, signals, reports } = setUp();
+  host.groupExists = false;
+  host.end({ type: "exited", code: 0 });
+  expect([signals, reports.at(-1)?.type]).toEqual([[], "ended"]);
+});
+
+test("the death of graft begins the grace period", () => {
+  const { watchdog, signals, advanceTo } = setUp();
+  watchdog.orphaned();
+  advanceTo(5000);
+  expect(signals).toEqual(["SIGTERM at 0", "SIGKILL at 200"]);
+});
+
+test("there is no second grace period if graft is killed after SIGTERM", () => {
+  const { watchdog, signals, advanceTo } = setUp();
+  watchdog.handle({ type: "signal", signal: "SIGTERM" });
+  advanceTo(100);
+  watchdog.orphaned();
+  expect(signals.at(-1)).toBe("SIGKILL at 100");
+});
+
+test("the deadline lies before the end of the claim, even if graft is paused while it computes the deadline", () => {
+  let nowMs = 0;
+  const remainingMs = (): number => {
+    const left = 1000 - nowMs;
+    nowMs += 600;
+    return left;
+  };
+  expect(deadlineOf(remainingMs, 1000, () => at(nowMs))).toEqual(at(950));
+});

@@ -1,0 +1,145 @@
+/** What `graft status` prints and how it exits, for made-up answers and in virtual time. */
+import { expect, test } from "vitest";
+import { STATUS_COMMAND } from "../../../../src/cli/commands/manage/status.ts";
+import { parseListenAddress } from "../../../../src/cli/commands/node/listen-address.ts";
+import { runCommand } from "../../../../src/cli/framework/command.ts";
+import { natsRefused, natsUnreachable } from "../../../../src/lib/nats/errors.ts";
+import type { ClusterStatus } from "../../../../src/lib/operations/operator/cluster-status.ts";
+import { judged, statusOf } from "../../../lib/operations/operator/statuses.ts";
+import { FakeEnvironment, type FakeEnvironmentOptions, jsonLines } from "../../fake-environment.ts";
+
+const healthyAt = (appliedIndex: number) => judged(["n1", "n2", "n3"].map((id) => statusOf(id, { appliedIndex })));
+const alarms = [{ type: "diskFull", node: "n2", message: "", values: {} }] as const;
+const DEGRADED = judged([statusOf("n1"), statusOf("n2", { appliedIndex: 7 }, { alarms })]);
+
+function start(options: FakeEnvironmentOptions, ...answers: (ClusterStatus | Error)[]) {
+  const fake = new FakeEnvironment(options);
+  const status = async (): Promise<ClusterStatus> => {
+    const answer = answers.shift();
+    if (answer instanceof Error) throw answer;
+    return answer ?? new Promise(() => undefined);
+  };
+  const connect = async () => ({ status, close: async () => undefined });
+  return { fake, exitCode: runCommand(STATUS_COMMAND, { ...fake.environment, wallMs: () => 0, connect }) };
+}
+
+test("the table shows every member, and the exit code is 3 unless the cluster is healthy", async () => {
+  const { fake, exitCode } = start({}, DEGRADED);
+  expect(await exitCode).toBe(3);
+  expect(fake.stdout.text.split("\n")).toEqual([
+    "The cluster graft has a leader and a majority, but needs attention. n1 leads term 2.",
+    "",
+    "node  role      term  applied  lag  version  disk  state",
+    "n1    leader    2     10       0    0.2.0    2.0K  ready",
+    "n2    follower  2     7        3    0.2.0    2.0K  ready",
+    "n3    -         -     -        -    -        -     no answer",
+    "",
+    "Store: size 900B of 1GiB, keys 3, leases 1, locks held 2",
+    "ALARM: the disk of n2 is full. Free some space there.",
+    "",
+  ]);
+  expect(await start({}, healthyAt(10)).exitCode).toBe(0);
+});
+
+const memoryAt = (budgetPercent: number) => ({
+  memory: {
+    heapBytes: 2 ** 28,
+    heapLimitBytes: 2 ** 29,
+    residentBytes: 700 * 2 ** 20,
+    residentLimitBytes: 2 ** 30,
+    budgetPercent,
+  },
+});
+
+test.each([
+  [3, "At 100% the store refuses to grow."],
+  [2, "Below feature level 3 nothing keeps the node from running out of memory."],
+])(
+  "at feature level %i, a node at 80 percent of its memory budget gets a warning and stays healthy",
+  async (featureLevel, outlook) => {
+    const statuses = [79, 80, 10].map((percent, at) => statusOf(`n${at + 1}`, { featureLevel }, memoryAt(percent)));
+    const { fake, exitCode } = start({}, judged(statuses));
+    expect(await exitCode).toBe(0);
+    expect(fake.stdout.text.match(/WARNING.*/g)).toEqual([
+      `WARNING: n2 uses 80% of its memory budget (heap 256MiB of 512MiB, resident 700MiB of 1GiB). ${outlook}`,
+    ]);
+  },
+);
+
+test("the memory alarm that all nodes report is shown once, and the exit code is 3", async () => {
+  const alarms = [{ type: "memory", node: "n2", message: "", values: {} }] as const;
+  const { fake, exitCode } = start({}, judged(["n1", "n2", "n3"].map((id) => statusOf(id, {}, { alarms }))));
+  expect(await exitCode).toBe(3);
+  expect(fake.stdout.text.match(/ALARM.*/g)).toEqual([expect.stringContaining("n2 is short of memory")]);
+});
+
+test("the Chinese table is aligned, and text from a node cannot move the cursor", async () => {
+  const { fake, exitCode } = start({ args: ["--lang", "zh"] }, judged([statusOf("n1", {}, { version: "\x1b[2J" })]));
+  await exitCode;
+  expect(fake.stdout.text).toContain(
+    "节点  角色    任期  已应用  落后  版本     磁盘  状态\nn1    领导者  2     10      0     \\x1b[2J  2.0K  就绪\n",
+  );
+});
+
+test.each([[[]], [["--watch"]]])("a user without permission is told what is missing, with %j", async (args) => {
+  const { fake, exitCode } = start(
+    { args: [...args, "--json"] },
+    natsRefused(["nats://a"], "an inbox", "Permissions Violation"),
+  );
+  expect(await exitCode).toBe(1);
+  expect(jsonLines(fake.stdout.text)).toMatchObject([{ type: "error", code: "NATS_REFUSED" }]);
+  expect(fake.stderr.text).toContain("graft-operator.graft.>");
+});
+
+test("a watch in a pipe prints only changes, outlasts the loss of NATS, and exits as its last status does", async () => {
+  const answers = [healthyAt(9), healthyAt(10), natsUnreachable(["nats://a"]), DEGRADED];
+  const { fake, exitCode } = start({ args: ["--watch"] }, ...answers);
+  await fake.settle();
+  await fake.advance(4000);
+  fake.signal("SIGINT");
+  expect(await exitCode).toBe(3);
+  expect(fake.stdout.text.match(/is healthy|no NATS server|needs attention/g)).toEqual([
+    "is healthy",
+    "no NATS server",
+    "needs attention",
+  ]);
+  expect(fake.timersArmed).toBe(0);
+});
+
+test("a watch on a terminal redraws within its width, and leaves the last status and the cursor", async () => {
+  const { fake, exitCode } = start({ args: ["--watch"], terminal: { columns: 30, rows: 24 } }, DEGRADED, healthyAt(10));
+  await fake.settle();
+  expect(fake.stdout.take()).toContain("The cluster graft has a lead…");
+  await fake.advance(1000);
+  fake.stdout.take();
+  fake.signal("SIGINT");
+  expect(await exitCode).toBe(0);
+  expect(fake.stdout.text.split("\x1b[?25h")[1]).toContain("The cluster graft is healthy. n1 leads term 2.");
+});
+
+test("--listen takes a host and a port", () => {
+  expect(["localhost:80", ":9464", "[::1]:0"].map(parseListenAddress)).toEqual([
+    { host: "localhost", port: 80 },
+    { host: null, port: 9464 },
+    { host: "::1", port: 0 },
+  ]);
+  for (const text of ["9464", "localhost", "a:65536", "::1:80", "[a]:80", "http://a:80"])
+    expect(parseListenAddress(text)).toBeNull();
+});
+
+test.each([
+  ["diskSlow", { syncMs: 800 }, "the disk of n1 is slow: a sync has taken 800 ms"],
+  ["diskHung", { syncMs: 30_000 }, "the disk of n1 hangs"],
+  ["commandsQueued", { waitMs: 2_500 }, "commands wait 2.5 s for their turn on n1"],
+  ["readsQueued", { waitMs: 2_500 }, "reads wait 2.5 s for their turn on n1"],
+  [
+    "leaseTooShort",
+    { roundTripMs: 200, leaseMs: 300, advisedLeaseMs: 500, advisedTimeoutMinMs: 750, advisedTimeoutMaxMs: 1500 },
+    "--lease 500 --election-timeout 750-1500",
+  ],
+])("the alarm %s says what slows the cluster", async (type, values, text) => {
+  const slow = statusOf("n1", {}, { alarms: [{ type, node: "n1", message: "", values }] });
+  const { fake, exitCode } = start({}, judged([slow, statusOf("n2"), statusOf("n3")]));
+  expect(await exitCode).toBe(3);
+  expect(fake.stdout.text).toContain(text);
+});

@@ -1,0 +1,171 @@
+/** Runs `graft timing` and the benchmarks with a setting, at the smallest size. */
+import { execFile } from "node:child_process";
+import { mkdtemp, readFile, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { textWidth } from "../../../../src/i18n/text-width.ts";
+import { startCluster } from "../../../../src/lab/cluster/cluster.ts";
+import { imposeConditions } from "../../../../src/lab/timing/live.ts";
+import { STEADY } from "../../../support/live-cluster.ts";
+
+const run = (line: string, ...more: string[]): Promise<{ code: unknown; stdout: string }> =>
+  new Promise((resolve) => {
+    execFile(process.execPath, [...line.split(" "), ...more], (error, stdout) =>
+      resolve({ code: error?.code ?? 0, stdout }),
+    );
+  });
+
+const SMALL = "--duration 5s --trials 1 --threads 1";
+const SLOW = { timeout: 180_000 };
+
+test(
+  "graft timing ends with the flags of the stable setting, checks it live, and writes JSON and a chart",
+  SLOW,
+  async () => {
+    const out = await mkdtemp(join(tmpdir(), "graft timing in a folder with spaces "));
+    onTestFinished(() => rm(out, { recursive: true }));
+    const sweep = "--rtt 100ms --election-timeout 150,1s --heartbeat 50 --live-duration 1s --live-trials 1";
+    const { code, stdout } = await run(`dist/graft.js timing ${SMALL} ${sweep} --lang en --out`, out);
+    expect(stdout).toMatch(/Rule: .* --election-timeout 1000ms-2000ms --heartbeat 50ms\n$/s);
+    const { results, live } = JSON.parse(await readFile(join(out, "timing.json"), "utf8"));
+    expect(results).toMatchObject([{ isStable: false }, { isStable: true }]);
+    expect(live.crash.p50).toBeGreaterThanOrEqual(100);
+    expect(code).toBe(live.isStable ? 0 : 3);
+    expect(stdout.match(/on worker threads/g)).toHaveLength(1);
+    expect(stdout).toContain(`${join(out, "timing.json")}, ${join(out, "timing.svg")}`);
+    expect(live.locksLost).toBe(0);
+    expect(stdout).toContain("ttlMs: 10000");
+    expect((await readFile(join(out, "timing.svg"), "utf8")).match(/[^>]*--election-timeout[^<]*/g)).toEqual([
+      expect.stringMatching(/150ms-300ms.*lease lapses/),
+      expect.stringContaining("[default] --election-timeout 500ms-1000ms"),
+      "--election-timeout 1000ms-2000ms --heartbeat 50ms (recommended)",
+    ]);
+  },
+);
+
+test.each(["en", "zh"])(
+  "a lease that lapses gives two recommendations with their costs, within 100 columns, in %s",
+  SLOW,
+  async (language) => {
+    const { code, stdout } = await run(`dist/graft.js timing ${SMALL} --rtt 400ms --live-trials 0 --lang ${language}`);
+    const [forClients, forLease] = stdout.split("\n\n").slice(-2);
+    expect(code).toBe(0);
+    expect(forClients).toMatch(
+      /7\.5 s.*%.*\n {2}--election-timeout 750ms-1500ms --heartbeat 150ms\n.*(only simulated|只经过模拟)/s,
+    );
+    expect(forLease).toMatch(/isLeader.*10\.0 s.*\n {2}--election-timeout 1000ms-2000ms --heartbeat 100ms\n$/s);
+    expect(
+      Math.max(
+        ...stdout
+          .replace(/graft timing .*/, "")
+          .split("\n")
+          .map(textWidth),
+      ),
+    ).toBeLessThanOrEqual(100);
+  },
+);
+
+test(
+  "the printed command checks the setting for clients live, even if no leader ever holds its lease",
+  SLOW,
+  async () => {
+    const sweep = "--rtt 100ms --sync 1ms --loss 0.1% --pause 0ms --election-timeout 1s --heartbeat 100 --lease 90";
+    const advice = await run(`dist/graft.js timing ${SMALL} ${sweep}`);
+    expect(advice.code).toBe(3);
+    const command = /graft (timing .*)/.exec(advice.stdout)?.[1];
+    const { code, stdout } = await run(`dist/graft.js ${command} ${SMALL} --live-duration 1s --live-trials 1 --json`);
+    const { conditions, live } = JSON.parse(stdout);
+    expect(conditions).toMatchObject({ rttMs: 100, syncMs: 1, loss: 0.001, pauseMs: 0 });
+    expect(live).toMatchObject({ setting: { leaseMs: 90 }, isStable: false, isStableForClients: expect.any(Boolean) });
+    expect(code).toBe(live.isStableForClients ? 0 : 3);
+  },
+);
+
+test.each(["--heartbeat 50,75", "--lease 200,250"])("every setting of %s is simulated", SLOW, async (list) => {
+  const { stdout } = await run(`dist/graft.js timing ${SMALL} ${list} --live-trials 0 --json`);
+  expect(JSON.parse(stdout)).toMatchObject({ recommended: { isStable: true }, skipped: [] });
+});
+
+async function measurable(size: number) {
+  const cluster = await startCluster({ size, timing: STEADY, logLevel: "silent" });
+  onTestFinished(() => cluster.close());
+  await cluster.waitForLeader();
+  const { servers } = (await cluster.access()).nats;
+  const measure = async (...more: string[]) => {
+    const line = `dist/graft.js timing --measure --nats ${servers} ${SMALL} --election-timeout 3s --live-trials 0 --json`;
+    const { code, stdout } = await run(line, ...more);
+    return { exitCode: code, ...JSON.parse(stdout) };
+  };
+  return { cluster, measure };
+}
+
+test(
+  "--measure finds injected delays within a quarter, tries the current setting, and writes nothing",
+  SLOW,
+  async () => {
+    const { cluster, measure } = await measurable(3);
+    await imposeConditions(cluster, { rttMs: 500, syncMs: 400, jitterMs: 0, loss: 0, pauseMs: 0, pauseEveryMs: 0 });
+    await cluster.node("n2").pause(400);
+    const { kv } = await cluster.connect();
+    for (let put = 0; put < 9; put += 1) await kv.put("k", "v");
+    const { lastIndex } = await cluster.node(await cluster.waitForLeader()).report();
+    const { conditions, measured, current } = await measure("--pause", "50ms");
+    expect(Math.abs(conditions.rttMs / 500 - 1)).toBeLessThan(0.25);
+    expect(Math.abs(conditions.syncMs / 400 - 1)).toBeLessThan(0.25);
+    expect(conditions.pauseMs).toBe(50);
+    expect(measured.pause.ms).toBeGreaterThanOrEqual(300);
+    expect(measured.rtt.coveredMs).toBeGreaterThan(9 * 500);
+    expect(current.setting).toEqual({
+      electionTimeoutMinMs: 1500,
+      electionTimeoutMaxMs: 3000,
+      heartbeatMs: 100,
+      leaseMs: 900,
+    });
+    expect(await cluster.node("n1").report()).toMatchObject({ lastIndex });
+  },
+);
+
+test("--measure assumes the defaults for what a new cluster cannot give, and flags replace them", SLOW, async () => {
+  const { cluster, measure } = await measurable(1);
+  expect(await measure("--pause", "0ms")).toMatchObject({
+    exitCode: 0,
+    assumed: ["rtt", "sync"],
+    conditions: { rttMs: 1, syncMs: 0 },
+  });
+  const { servers } = (await cluster.access()).nats;
+  const { stdout } = await run(`dist/graft.js timing --measure --nats ${servers} ${SMALL} --live-trials 0 --lang en`);
+  expect(stdout).toMatch(/Assumed.*\n {2}--rtt 1ms .*Pass --rtt.*\n {2}--sync 0ms .*Pass --sync/);
+  expect(await measure("--rtt", "5ms", "--sync", "1ms", "--pause", "0ms")).toMatchObject({
+    exitCode: 0,
+    nodes: 3,
+    assumed: [],
+  });
+  expect(await measure("--name", "other")).toMatchObject({ exitCode: 1, message: expect.stringContaining("--name") });
+});
+
+test("--measure assumes nothing for a cluster in an outage", SLOW, async () => {
+  const { cluster, measure } = await measurable(2);
+  // After a restart without a link, both nodes answer, and neither has timed a round trip.
+  const leader = cluster.node(await cluster.waitForLeader());
+  await leader.isolate({ forMs: null, force: true });
+  await leader.crash();
+  await leader.restart();
+  expect(await measure()).toMatchObject({ exitCode: 2, message: expect.stringContaining("Pass --rtt") });
+});
+
+test("the timing benchmark says so if no setting works", SLOW, async () => {
+  const result = await run(
+    `dist/bench.js --lang zh timing ${SMALL} --rtt 400ms --election-timeout 500 --heartbeat 100`,
+  );
+  expect(result).toEqual({ code: 3, stdout: expect.stringContaining("没有一组候选配置") });
+});
+
+test.each([
+  ["failover --case nats-lost --trials 1 --rtt 100ms", 100],
+  ["election --trials 1 --nodes 2 --rtt 200ms", 200],
+  ["heartbeat --case idle --trials 2 --nodes 2 --election-timeout 2s-3s --heartbeat 300ms", 200],
+])("%s measures at least %d ms", SLOW, async (line, leastMs) => {
+  const { cases } = JSON.parse((await run(`dist/bench.js ${line} --json`)).stdout);
+  expect(cases[0].max).toBeGreaterThanOrEqual(leastMs);
+});
