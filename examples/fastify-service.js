@@ -29,7 +29,9 @@ app.post("/invoices/:id/pay", (request) => {
   const invoice = `invoice/${request.params.id}`;
   return graft.locks.request(invoice, { signal: AbortSignal.timeout(30_000) }, async ({ lost, kv }) => {
     if (await kv.get(`${invoice}/paid`)) return { paid: "earlier" };
-    await sleep(200, undefined, { signal: lost }); // Stands for the call to a payment provider.
+    // Stands for the call to a payment provider. It needs `invoice` as an idempotency key, because the next holder pays
+    // again if this process dies before the write below.
+    await sleep(200, undefined, { signal: lost });
     await kv.put(`${invoice}/paid`, new Date().toISOString());
     return { paid: "now" };
   });

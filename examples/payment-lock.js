@@ -1,6 +1,7 @@
 /**
- * A lock around a payment: however many processes try to pay an invoice, one pays it. Start
- * `npx graft cluster --port 4222`, then run this in several terminals at once:
+ * A payment under a lock. The lock keeps two processes from paying at the same time, and the idempotency key keeps the
+ * provider from charging again after a crash. Start `npx graft cluster --port 4222`, then run this in several terminals
+ * at once:
  *
  *     node examples/payment-lock.js 42
  */

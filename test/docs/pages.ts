@@ -43,7 +43,7 @@ export const headingsOf = (text: string): { level: number; title: string }[] =>
   }));
 
 /** Returns the anchors that GitHub gives to the headings. A repeated heading gets a number. */
-export function anchorsOf(text: string): string[] {
+function headingAnchorsOf(text: string): string[] {
   const counts = new Map<string, number>();
   return headingsOf(text).map(({ title }) => {
     const anchor = title
@@ -55,6 +55,12 @@ export function anchorsOf(text: string): string[] {
     return count === 0 ? anchor : `${anchor}-${count}`;
   });
 }
+
+/** Returns the anchors of the headings, and those that the page sets itself so that links outlast a heading's wording. */
+export const anchorsOf = (text: string): string[] => [
+  ...headingAnchorsOf(text),
+  ...[...text.matchAll(/^<a id="([^"]+)"><\/a>$/gm)].map(([, anchor = ""]) => anchor),
+];
 
 /** Returns the targets of the links and images that point into the repository. */
 export function localLinksOf(text: string): string[] {

@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { copyFileSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { basename, join } from "node:path";
+import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import * as exported from "../../src/index.ts";
 import { codeBlocksOf, PAGES, ROOT, read } from "./pages.ts";
@@ -38,7 +38,7 @@ const VARIABLES = {
 
 /** These names stand for the reader's own code. */
 const PLACEHOLDERS =
-  `app applyAll callVendor charge handle listener migrate nextJob nextMail onLeaderChange pay refreshCache replaceAll
+  `app applyAll callVendor charge db handle listener migrate nextJob nextMail onLeaderChange pay refreshCache replaceAll
   route send sendInvoices sendMails sendNextInvoice sendNextMail sendReport serve showLeaderBadge sweep`.split(/\s+/);
 
 /** The examples of the API reference name these types without importing them. */
@@ -56,7 +56,7 @@ test("the snippets of all pages compile", () => {
   const snippets = PAGES.flatMap((page) =>
     codeBlocksOf(read(page))
       .filter(({ language }) => language === "js" || language === "ts")
-      .map(({ code }, position) => [`${basename(page, ".md")}-${position + 1}.ts`, code] as const),
+      .map(({ code }, position) => [`${page.replaceAll("/", "-")}-${position + 1}.ts`, code] as const),
   );
   const globals = [
     ...Object.entries(VARIABLES).map(([name, type]) => `const ${name}: ${type};`),

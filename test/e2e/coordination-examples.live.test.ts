@@ -60,6 +60,34 @@ test("payment-lock.js ends without an error if SIGINT interrupts its wait", asyn
   });
 });
 
+test("leader-election.js works in one replica at a time, and another takes over after a stop or a kill", async (context) => {
+  skipOnWindows(context, "signals");
+  const workOf = ({ lines }: Program) => lines.filter((line) => line.includes(" work"));
+  const tokenOf = (replica: Program) => Number(workOf(replica)[0]?.split(" ").at(-1));
+  const candidate = async (name: string, place: number) => {
+    const replica = run("leader-election", name);
+    await expect.poll(() => replica.lines).toContain("the leader is alice");
+    await expect.poll(() => graft.locks.queues("election", "mailer")).toMatchObject([{ waiterCount: place }]);
+    return replica;
+  };
+  const alice = await candidate("alice", 0);
+  const bob = await candidate("bob", 1);
+  const carol = await candidate("carol", 2);
+  await expect.poll(() => workOf(alice)).toHaveLength(1);
+  expect([workOf(bob), workOf(carol)]).toEqual([[], []]);
+
+  expect(await alice.kill("SIGTERM")).toBe(0);
+  expect(workOf(alice)[1]).toBe("alice stops work");
+  await expect.poll(() => tokenOf(bob)).toBeGreaterThan(tokenOf(alice));
+  await expect.poll(() => carol.lines).toContain("the leader is bob");
+  expect(workOf(carol)).toEqual([]);
+
+  await bob.kill("SIGKILL");
+  await expect.poll(() => tokenOf(carol)).toBeGreaterThan(tokenOf(bob));
+  await expect.poll(async () => (await graft.kv.get("mailer/last-worker"))?.string()).toBe("carol");
+  expect(await carol.kill("SIGTERM")).toBe(0);
+});
+
 test("live-config.js follows the configuration, and exits on SIGTERM", async (context) => {
   skipOnWindows(context, "signals");
   await graft.kv.put("config/limit", "10");
