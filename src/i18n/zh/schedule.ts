@@ -113,7 +113,7 @@ export const SCHEDULE_ZH: Readonly<Record<keyof typeof SCHEDULE_EN, string>> = {
   "done.notFailed":
     "没有重跑任何触发点：{name} 只记住最近一个失败的触发点，重跑成功后即清除。其他失败请用 graft job history 查找，再用 --due-at 重跑。",
   "done.paused": "{name} 已暂停。",
-  "done.resumed": "{name} 已恢复。",
+  "done.resumed": "{name} 已结束暂停。",
   "done.cancelled": "已取消 {name} 当前的运行。",
   "done.idle": "{name} 当前没有在运行。",
   "done.removed": "{name} 已删除。若仍有实例在运行它，它会被重新创建。",
