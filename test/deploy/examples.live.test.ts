@@ -71,7 +71,7 @@ test("every alert rule has a case in which it fires, and a row in the manual", (
   expect(alerts).toContain("GraftNoLeader");
   for (const alert of alerts) {
     expect(readFileSync(join(import.meta.dirname, "alerts.test.yml"), "utf8")).toContain(`{alertname="${alert}"`);
-    expect(readFileSync(example("../../docs/monitoring.md"), "utf8")).toContain(`| \`${alert}\` |`);
+    expect(readFileSync(example("../../docs/reference/monitoring.md"), "utf8")).toContain(`| \`${alert}\` |`);
   }
 });
 

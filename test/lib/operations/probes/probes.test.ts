@@ -123,10 +123,10 @@ test("a leader change is counted once, under its final cause or under the one th
   expect(metrics.read()).toMatchObject({ leaderChangesSeen: 2, leaderChanges: { crash: 1, gone: 1 } });
 });
 
-test.each(["monitoring.md", "zh/monitoring.md"])("docs/%s lists every metric", async (page) => {
+test.each(["docs", "docs/zh"])("%s/reference/monitoring.md lists every metric", async (folder) => {
   const text = await probesOver(async () => sampleOf()).metrics();
   const names = [...text.matchAll(/^# TYPE (\w+)/gm)].map(([, name]) => name);
-  const docs = readFileSync(new URL(`../../../../docs/${page}`, import.meta.url), "utf8");
+  const docs = readFileSync(new URL(`../../../../${folder}/reference/monitoring.md`, import.meta.url), "utf8");
   expect(names.length).toBeGreaterThan(20);
   expect(names.filter((name) => !docs.includes(`\`${name}\``))).toEqual([]);
 });
