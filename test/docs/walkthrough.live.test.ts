@@ -1,10 +1,13 @@
 /**
  * Follows the README and the tutorials in both languages, block by block, in a project that has the package.
  *
- * - A `js` block whose first line is `// NAME` is saved under that name.
- * - A line of an `sh` block with the comment `# terminal N` runs until the end, and is then stopped as by Ctrl-C. Any other line
- *   runs to completion, once the programs that are still running have printed something. All must exit with code 0.
- * - The lines of a `text` block must appear in the output of the `sh` block before it. A number at the end of a line may differ.
+ * - A `js` block whose first line is `// NAME` is saved under that name. Other `js` blocks are fragments, which
+ *   `snippets.live.test.ts` compiles.
+ * - A line of an `sh` block with the comment `# terminal N` runs until the page ends or that terminal gets another line,
+ *   which may be `^C`. It is then stopped as by Ctrl-C. Any other line runs to completion, once the programs that are
+ *   still running have printed something. All must exit with code 0.
+ * - The lines of a `text` block must have been printed since the `sh` block before it began. A number at the end of a
+ *   line may differ.
  * - A `console` block is left to `transcripts.live.test.ts`.
  *
  * A free port replaces the default port. `npm run check:package` tests the installation itself.
@@ -12,12 +15,15 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { createConnection } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { findNatsServer, startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { startBroker } from "../../src/lab/broker/server.ts";
+import { startCluster } from "../../src/lab/cluster/cluster.ts";
 import { connect } from "../../src/lib/client/connect.ts";
+import { STEADY } from "../support/live-cluster.ts";
 import { skipOnWindows } from "../support/platform.ts";
 import { POLL } from "../support/poll.ts";
 import { codeBlocksOf, isChinese, ROOT, read } from "./pages.ts";
@@ -78,6 +84,11 @@ function newProject(): string {
   return folder;
 }
 
+function saveProgram(folder: string, code: string): void {
+  const [, name] = /^\/\/ (\S+)\n/.exec(code) ?? [];
+  if (name !== undefined) writeFileSync(join(folder, name), code);
+}
+
 /** Starts the server for the line `nats-server`. The embedded broker stands in where nats-server is not installed. */
 async function startServer(port: number): Promise<void> {
   const server = (await findNatsServer()) === null ? await startBroker({ port }) : await startNatsServer({ port });
@@ -101,10 +112,20 @@ async function follow(page: string, text = read(page)): Promise<{ commands: numb
   const [folder, port] = [newProject(), await freePort()];
   const url = `nats://127.0.0.1:${port}`;
   const env = { NATS_URL: url, TMPDIR: folder, LC_ALL: isChinese(page) ? "zh_CN.UTF-8" : "C" };
-  const open: Terminal[] = [];
-  const programs: Terminal[] = [];
-  let ofLastBlock: Terminal[] = [];
+  /** The commands that are still running, by the number of their terminal. */
+  const open = new Map<string, Terminal>();
+  const programs = new Set<Terminal>();
+  /** Every command, with the length that its output had when the last `sh` block began. */
+  const printedBefore = new Map<Terminal, number>();
   const counts = { commands: 0, outputs: 0 };
+
+  async function stop(number: string): Promise<void> {
+    const terminal = open.get(number);
+    if (terminal === undefined) return;
+    open.delete(number);
+    programs.delete(terminal);
+    await terminal.interrupt();
+  }
 
   async function run(line: string): Promise<void> {
     const [typed = "", comment = ""] = line.split(/ +# /);
@@ -112,32 +133,36 @@ async function follow(page: string, text = read(page)): Promise<{ commands: numb
     if (typed === "nats-server") return startServer(port);
     expect(typed).not.toMatch(/^npm /);
     const command = typed.replace(/^npx graft /, `node node_modules/graft-ts/${PACKAGE.bin.graft} `);
-    const staysOpen = /^(terminal|终端) \d$/.test(comment);
-    if (!staysOpen && open.length > 0) await waitForCluster(url);
+    const [, number = ""] = /^(?:terminal|终端) (\d)$/.exec(comment) ?? [];
+    const staysOpen = number !== "";
+    await stop(number);
+    if (typed === "^C") return;
+    if (!staysOpen && open.size > 0) await waitForCluster(url);
     if (!staysOpen) for (const program of programs) await expect.poll(() => program.output).not.toBe("");
     const terminal = new Terminal(staysOpen ? `exec ${command}` : command, folder, env);
-    ofLastBlock.push(terminal);
+    printedBefore.set(terminal, 0);
     counts.commands++;
-    if (staysOpen && typed.startsWith("node ")) programs.push(terminal);
-    if (staysOpen) open.unshift(terminal);
+    if (staysOpen && typed.startsWith("node ")) programs.add(terminal);
+    if (staysOpen) open.set(number, terminal);
     else await terminal.succeeds();
     if (typed.includes(" --port ")) await waitForCluster(url);
   }
 
   for (const { language, code } of codeBlocksOf(text.replaceAll("4222", String(port)))) {
     const lines = code.trimEnd().split("\n");
-    if (language === "js") writeFileSync(join(folder, code.slice("// ".length, code.indexOf("\n"))), code);
+    if (language === "js") saveProgram(folder, code);
     else if (language === "sh") {
-      ofLastBlock = [];
+      for (const terminal of printedBefore.keys()) printedBefore.set(terminal, terminal.output.length);
       for (const line of lines) await run(line);
     } else if (language !== "console") {
       expect(language).toBe("text");
-      const output = () => withoutLastNumbers(ofLastBlock.map((terminal) => terminal.output).join("\n"));
+      const output = () =>
+        withoutLastNumbers([...printedBefore].map(([{ output }, start]) => output.slice(start)).join("\n"));
       for (const line of lines) await expect.poll(output).toContain(withoutLastNumbers(line));
       counts.outputs++;
     }
   }
-  for (const terminal of open) await terminal.interrupt();
+  for (const number of [...open.keys()].reverse()) await stop(number);
   return counts;
 }
 
@@ -147,16 +172,20 @@ test.each(["README.md", "README.zh-CN.md"])("%s works as it is written", async (
   expect(await follow(page)).toEqual({ commands: 4, outputs: 1 });
 });
 
-test.each(["docs/getting-started.md", "docs/zh/getting-started.md"])("%s works as it is written", async (page) => {
-  expect(await follow(page)).toEqual({ commands: 5, outputs: 2 });
+test.each(
+  ["docs", "docs/zh"].flatMap((folder) => [
+    { page: `${folder}/getting-started.md`, commands: 5, outputs: 2 },
+    { page: `${folder}/locks.md`, commands: 4, outputs: 4 },
+    { page: `${folder}/schedules-and-shards.md`, commands: 11, outputs: 3 },
+  ]),
+)("$page works as it is written", async ({ page, ...counts }) => {
+  expect(await follow(page)).toEqual(counts);
 });
 
 test.each([
   ...["docs", "docs/zh"].flatMap((folder) => [
     { page: `${folder}/client.md`, commands: 2, outputs: 1 },
-    { page: `${folder}/locks.md`, commands: 2, outputs: 1 },
     { page: `${folder}/store.md`, commands: 3, outputs: 1 },
-    { page: `${folder}/schedules-and-shards.md`, commands: 3, outputs: 1 },
   ]),
   { page: "docs/deployment.md", commands: 4, outputs: 0 },
   { page: "docs/zh/deployment.md", commands: 4, outputs: 0 },
@@ -168,6 +197,40 @@ test.each([
   const [task = section] = /^.*?```text\n.*?```/s.exec(section) ?? [];
   expect(await follow(page, task)).toEqual(counts);
 });
+
+test.each(["docs/client.md", "docs/zh/client.md"])(
+  "the HTTP service of %s answers a request that waits for a lock at Ctrl-C, and then exits",
+  async (page) => {
+    const cluster = await startCluster({ size: 1, timing: STEADY, logLevel: "silent" });
+    onTestFinished(() => cluster.close());
+    const graft = await cluster.connect();
+    const folder = newProject();
+    const port = await freePort();
+    for (const { code } of codeBlocksOf(read(page)))
+      saveProgram(folder, code.replace("listen(3000)", `listen(${port}, "127.0.0.1")`));
+    const env = { NATS_URL: (await cluster.access()).nats.servers.join() };
+    const service = new Terminal("exec node server.mjs", folder, env);
+    const isListening = async () => {
+      const socket = createConnection(port, "127.0.0.1");
+      const outcome = await once(socket, "connect").catch(() => null);
+      socket.destroy();
+      return outcome !== null;
+    };
+    await expect.poll(isListening).toBe(true);
+
+    const lock = await graft.locks.acquire("visits");
+    const answered = fetch(`http://127.0.0.1:${port}`);
+    await expect.poll(() => graft.locks.query()).toMatchObject([{ waiterCount: 1 }]);
+    const stopped = service.interrupt();
+    await expect.poll(isListening).toBe(false);
+    await lock.release();
+
+    const response = await answered;
+    expect([response.status, response.headers.get("connection")]).toEqual([200, "close"]);
+    expect(await response.text()).toBe("visit 1");
+    await stopped;
+  },
+);
 
 test("the README's first command, which is `npm start`, elects a leader, and stops on Ctrl-C", async () => {
   const terminal = new Terminal(`exec ${PACKAGE.scripts.start}`, ROOT, { LC_ALL: "C" });
