@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
 import type { Graft } from "../../src/lib/client/graft.ts";
+import { read } from "../docs/pages.ts";
 import { eventually } from "../support/eventually.ts";
 import { STEADY } from "../support/live-cluster.ts";
 import { Program } from "../support/program.ts";
@@ -60,6 +61,27 @@ test("rate-limiter.js allows five of the eight requests of two replicas, and mor
   await next.exited;
   expect(next.lines).toEqual(Array(4).fill("allowed"));
   await expect.poll(() => graft.kv.get("rate/alice")).toBeNull();
+});
+
+test("rate-limiter.js leaves a counter that expires, also if a refund has created it", async () => {
+  const refund = new Program("examples/rate-limiter.js", ["bob", "refund"], { NATS_URL: url, WINDOW_MS: "300" });
+  expect([await refund.exited, refund.lines]).toEqual([0, ["the count is -1"]]);
+  await expect.poll(() => graft.kv.get("rate/bob")).toBeNull();
+});
+
+test("rate-limiter.js allows a refused user again after a reset, and the new counter expires", async () => {
+  const limiter = (...args: string[]) =>
+    new Program("examples/rate-limiter.js", ["carol", ...args], { NATS_URL: url, WINDOW_MS: "300" });
+  await graft.kv.increment("rate/carol", 5, { ttlMs: 600_000 });
+  expect(await limiter("reset").exited).toBe(0);
+  const next = limiter();
+  expect([await next.exited, next.lines]).toEqual([0, Array(4).fill("allowed")]);
+  await expect.poll(() => graft.kv.get("rate/carol")).toBeNull();
+});
+
+test.each(["docs/store.md", "docs/zh/store.md"])("%s shows the functions of rate-limiter.js", (page) => {
+  const [functions] = /^const count = .*?^const reset = .*?$/ms.exec(read("examples/rate-limiter.js")) ?? [];
+  expect(read(page)).toContain(functions ?? expect.unreachable("the example has other functions"));
 });
 
 test("fastify-service.js finishes a request that waits for a lock at SIGTERM, and then exits", async () => {
