@@ -28,4 +28,9 @@ export const RELEASES = {
     script: "scripts/build.mjs",
     bundledWith: ["esbuild", "@jridgewell/sourcemap-codec", "string-width", "uplot"],
   },
+  "0.7.0": {
+    commit: "922fae34283542392f9e8433fa7e6cd3dcc77ebd",
+    script: "scripts/build.mjs",
+    bundledWith: ["esbuild", "@jridgewell/sourcemap-codec", "string-width", "uplot"],
+  },
 };

@@ -6,7 +6,7 @@ import { Program } from "../support/program.ts";
 import { releasedLibrary, releasedMissing, releasedSkipNote } from "./released.ts";
 
 beforeAll(async () => {
-  if (!releasedMissing) await Promise.all(["0.3.0", "0.4.0", "0.5.0", "0.6.0"].map(releasedLibrary));
+  if (!releasedMissing) await Promise.all(["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"].map(releasedLibrary));
 });
 
 test.skipIf(releasedMissing)(`schedules and shards work on a cluster of version 0.3.0${releasedSkipNote}`, async () => {
@@ -74,7 +74,7 @@ test.skipIf(releasedMissing)(
   },
 );
 
-test.skipIf(releasedMissing).each(["0.5.0", "0.6.0"])(
+test.skipIf(releasedMissing).each(["0.5.0", "0.6.0", "0.7.0"])(
   `replicas of version %s and new ones hand a schedule back and forth, and obey each other's requests${releasedSkipNote}`,
   async (release) => {
     const { old, current } = await oldAndNew(release);
@@ -109,7 +109,7 @@ test.skipIf(releasedMissing).each(["0.5.0", "0.6.0"])(
   },
 );
 
-test.skipIf(releasedMissing).each(["0.4.0", "0.5.0", "0.6.0"])(
+test.skipIf(releasedMissing).each(["0.4.0", "0.5.0", "0.6.0", "0.7.0"])(
   `a replica of version %s shares its shards with a new one, and takes one that fails there${releasedSkipNote}`,
   async (release) => {
     const { old, current } = await oldAndNew(release);

@@ -85,7 +85,7 @@ const expectSameState = (cluster: MixedCluster): Promise<void> =>
     expect(hashes).toEqual(IDS.map(() => hashes[0]));
   });
 
-const eachRelease = describe.skipIf(releasedMissing).each(["0.3.0", "0.4.0", "0.5.0", "0.6.0"] as const);
+const eachRelease = describe.skipIf(releasedMissing).each(["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"] as const);
 
 eachRelease(`an upgrade from version %s${releasedSkipNote}`, { timeout: 360_000 }, (release) => {
   beforeAll(() => distOf(release));

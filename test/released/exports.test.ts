@@ -35,6 +35,7 @@ const LATER = Object.entries({
   "0.4.0": "ad1ceb3b",
   "0.5.0": "849bcbbb",
   "0.6.0": "303142b4",
+  "0.7.0": "922fae34",
 }).map(([version, commit]): [string, Names] => [
   version,
   JSON.parse(readFileSync(new URL(`fixtures/${commit}/exports.json`, import.meta.url), "utf8")),

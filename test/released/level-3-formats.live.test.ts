@@ -1,5 +1,5 @@
 /**
- * The current code reads what versions 0.3.0 to 0.6.0 wrote. The fixtures come from `write-level-3-fixtures.mjs` and must never change.
+ * The current code reads what versions 0.3.0 to 0.7.0 wrote. The fixtures come from `write-level-3-fixtures.mjs` and must never change.
  *
  * Namespaces, their sessions, deletions, evictions, counters and all kinds of claims are both in the snapshots and in the logs.
  */
@@ -49,7 +49,7 @@ async function expectState(graft: Graft, entries: readonly string[]): Promise<vo
   expect(await graft.kv.increment("counter")).toBe(15);
 }
 
-describe.each(["93c15a27", "ad1ceb3b", "849bcbbb", "303142b4"])("the release %s", (commit) => {
+describe.each(["93c15a27", "ad1ceb3b", "849bcbbb", "303142b4", "922fae34"])("the release %s", (commit) => {
   const { manifest, dataFolderOf } = fixturesOf<Manifest>(commit);
   const { clusterId, voters } = manifest;
 

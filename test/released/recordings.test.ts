@@ -32,6 +32,7 @@ test.each([
   ["0.4.0", "ad1ceb3b"],
   ["0.5.0", "849bcbbb"],
   ["0.6.0", "303142b4"],
+  ["0.7.0", "922fae34"],
 ])("what version %s recorded of a leader replays bit for bit", (_, commit) => {
   const recording = decodeRecording(fixturesOf(commit).unzipped("recording.graft.gz"));
   expect(replay(recording)).toMatchObject({ steps: recording.header.steps, difference: null, broken: null });
