@@ -1,29 +1,21 @@
 /**
  * A file system into which disk faults can be injected. Without a fault, every call passes straight through. A call
- * first waits for a stuck or slow disk, at most until that fault ends, and then meets the other faults.
- *
- * A full disk refuses all writes to new files, and all but very small writes to existing ones, like a copy-on-write
- * file system. The small writes stand for the space that the log reserves for votes and terms
- * (docs/internals/architecture.md, Storage).
+ * first waits for a stuck or slow disk, at most until that fault ends, and may then fail (`disk-errors.ts`).
  */
 
 import type { File, FileLock, FileSystem, OpenMode } from "../../lib/raft/ports/file-system.ts";
+import { syncError, writeError } from "./disk-errors.ts";
 import { type NodeFaults, syncDelayMs } from "./node-faults.ts";
 import { NO_FAULTS } from "./node-plan.ts";
 import { SlowLine } from "./slow-line.ts";
 
 type DiskFaults = Pick<NodeFaults, "disk" | "tornWrite">;
 
-/** Larger than a batch with a vote, and smaller than a batch with a short command. */
-const RESERVED_SPACE_BYTES = 128;
-const UNFINISHED = /\.new$/;
 const LOG_SEGMENT = /segment-\d+\.log$/;
 
 interface OpenFile {
   path: string;
 }
-
-const failing = (code: string): Error => Object.assign(new Error(`${code}: on purpose`), { code });
 
 export class FaultyFileSystem implements FileSystem {
   readonly #inner: FileSystem;
@@ -97,7 +89,8 @@ export class FaultyFileSystem implements FileSystem {
 
   async #write(file: File, { path }: OpenFile, bytes: Uint8Array, position: number): Promise<void> {
     await new Promise<void>((resolve) => this.#writes.send(resolve));
-    if (this.#disk.full && (UNFINISHED.test(path) || bytes.length > RESERVED_SPACE_BYTES)) throw failing("ENOSPC");
+    const error = writeError(this.#disk, path, bytes.length);
+    if (error !== null) throw error;
     if (this.#tears && LOG_SEGMENT.test(path)) return this.#tear(file, bytes, position);
     return file.write(bytes, position);
   }
@@ -111,7 +104,8 @@ export class FaultyFileSystem implements FileSystem {
 
   async #sync(sync: () => Promise<void>): Promise<void> {
     await new Promise<void>((resolve) => this.#syncs.send(resolve));
-    if (this.#disk.failsFsync) throw failing("EIO");
+    const error = syncError(this.#disk);
+    if (error !== null) throw error;
     return sync();
   }
 }

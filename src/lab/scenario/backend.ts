@@ -9,6 +9,9 @@ import type { MessageType } from "../faults/message-kinds.ts";
 import type { ClientHost } from "../workload/clients/process.ts";
 import type { ScenarioCluster, ScenarioOperation } from "./language/syntax.ts";
 
+/** How long a clog or a disconnect lasts if its statement names no duration. */
+export const INTERRUPTION_MS = 1_000;
+
 export interface ScenarioNode {
   readonly id: string;
   readonly isRunning: boolean;

@@ -9,13 +9,11 @@ import type { LockState } from "../../../lib/client/claims/locks.ts";
 import { outcomeOfError } from "../../workload/client-call.ts";
 import { RecordedClient, type RecordedClientOptions } from "../../workload/clients/recorded-client.ts";
 import { Recorder } from "../../workload/clients/recorder.ts";
-import { type Backend, type Finding, type ScenarioAnswer, UnsupportedAction } from "../backend.ts";
+import { type Backend, type Finding, INTERRUPTION_MS, type ScenarioAnswer, UnsupportedAction } from "../backend.ts";
 import type { ClientCondition, ClientFaultStep, ClientOperation, ClientStart } from "../language/client-syntax.ts";
 import { type ClientView, NamedClient } from "./named-client.ts";
 
 const CALL_TIMEOUT_MS = 9_000;
-/** The default duration of a clog or a disconnect. */
-const INTERRUPTION_MS = 1_000;
 const QUERY_GAP_MS = 10;
 /** News that is not stamped within this time is checked after a later line. */
 const STAMP_MS = 100;

@@ -1,8 +1,6 @@
 /**
  * Injects a scenario's faults into a live cluster. Faults are forced, because a scenario may break the quorum on
  * purpose. A fault that cannot be applied to real workers is refused with a reason.
- *
- * A `full` disk refuses entries at once, whereas the simulated one refuses only new files.
  */
 
 import { isGraftError } from "../../../lib/errors.ts";
@@ -11,7 +9,7 @@ import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { Formation } from "../../../lib/raft/ports/storage.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { Fault } from "../../faults/fault.ts";
-import { UnsupportedAction } from "../backend.ts";
+import { INTERRUPTION_MS, UnsupportedAction } from "../backend.ts";
 import type { LiveClients } from "./clients.ts";
 import type { LiveView } from "./view.ts";
 
@@ -23,8 +21,6 @@ export interface LiveFaultsDeps {
   readonly formation: Formation;
 }
 
-/** The simulator uses the same default. */
-const CONNECTION_LOST_MS = 1_000;
 const AT_ONCE_MS = 50;
 
 export class LiveFaults {
@@ -84,5 +80,5 @@ export class LiveFaults {
  */
 function lifetimeMs(fault: Fault<string>): number | null {
   const forMs = "forMs" in fault ? fault.forMs : null;
-  return forMs ?? (fault.type === "clog" || fault.type === "disconnect" ? CONNECTION_LOST_MS : null);
+  return forMs ?? (fault.type === "clog" || fault.type === "disconnect" ? INTERRUPTION_MS : null);
 }

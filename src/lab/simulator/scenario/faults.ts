@@ -1,8 +1,9 @@
 /** Injects a scenario's faults into the simulator. Each fault takes full effect at the instant of its line. */
 
+import { bitFlipIn, fileToCorrupt } from "../../faults/bit-flip.ts";
 import type { Fault } from "../../faults/fault.ts";
 import { mayTakeDown, nodesOf, split, type TypeIn } from "../../faults/kinds-of-fault.ts";
-import { UnsupportedAction } from "../../scenario/backend.ts";
+import { INTERRUPTION_MS, UnsupportedAction } from "../../scenario/backend.ts";
 import type { SimulatedNode } from "../environment/node.ts";
 import { SimulatedClient } from "../workloads/key-client.ts";
 import type { ScriptEnvironment } from "./environment.ts";
@@ -10,8 +11,6 @@ import { beginNetworkFault } from "./network.ts";
 import { SimulatedNodeFaults } from "./node-faults.ts";
 import type { ScriptRequests } from "./requests.ts";
 
-/** The default duration of a clog or a disconnect. */
-const CLOGGED_MS = 1_000;
 const REPLACE_AGAIN_MS = 2_000;
 const LOAD_KEYS = 5;
 const THINK_MS = 100;
@@ -40,9 +39,9 @@ export class ScriptFaults {
       case "resume":
         return this.#each(fault.nodes, (node) => this.#faultsOf(node).resume());
       case "clog":
-        return this.#each(fault.nodes, ({ name }) => broker.clogHost(name, fault.forMs ?? CLOGGED_MS));
+        return this.#each(fault.nodes, ({ name }) => broker.clogHost(name, fault.forMs ?? INTERRUPTION_MS));
       case "disconnect":
-        return this.#each(fault.nodes, ({ name }) => broker.disconnectHost(name, fault.forMs ?? CLOGGED_MS));
+        return this.#each(fault.nodes, ({ name }) => broker.disconnectHost(name, fault.forMs ?? INTERRUPTION_MS));
       case "rival":
         return this.#environment.addRival(fault.as);
       case "copy":
@@ -176,14 +175,12 @@ function takeDown(node: SimulatedNode, type: TypeIn<"down">): void {
   return type satisfies never;
 }
 
-/** Flips one bit in the middle of the written data of the snapshot, or of the first log segment. */
 function corrupt({ id, name, isUp, files }: SimulatedNode, file: "log" | "snapshot"): void {
   if (isUp) throw new UnsupportedAction(`${name} is running, and a bit can be flipped only while it is down`);
-  const pattern = file === "log" ? /^segment-.*\.log$/ : /^snapshot\.dat$/;
-  const found = files.names(`/data/${id}`).find((one) => pattern.test(one));
+  const found = fileToCorrupt(files.names(`/data/${id}`), file);
   if (found === undefined) throw new UnsupportedAction(`${name} has no ${file}`);
   const path = `/data/${id}/${found}`;
-  const bytes = files.contents(path);
-  const at = Math.floor(bytes.findLastIndex((byte) => byte !== 0) / 2);
-  files.corrupt(path, at, Uint8Array.of((bytes[at] ?? 0) ^ 1));
+  const flip = bitFlipIn(files.contents(path));
+  if (flip === null) throw new UnsupportedAction(`the ${file} of ${name} is empty`);
+  files.corrupt(path, flip.position, flip.bytes);
 }

@@ -2,13 +2,13 @@
  * The lasting faults of one simulated node: those that keep it down or paused, and those of its disk and its clock. They combine as on a
  * live cluster (`faults/node-plan.ts`), and those of the disk and the clock outlast a restart.
  */
+import { syncError, writeError } from "../../faults/disk-errors.ts";
 import type { Fault } from "../../faults/fault.ts";
 import { takesDown } from "../../faults/kinds-of-fault.ts";
 import { type DiskCondition, syncDelayMs } from "../../faults/node-faults.ts";
 import { NO_FAULTS, planFor } from "../../faults/node-plan.ts";
 import { SlowLine } from "../../faults/slow-line.ts";
 import type { FaultTimers } from "../../faults/timers.ts";
-import { diskError } from "../environment/disk.ts";
 import type { SimulatedNode } from "../environment/node.ts";
 
 const halts = ({ type }: Fault<string>): boolean => type === "pause" || type === "suspend";
@@ -73,9 +73,9 @@ export class SimulatedNodeFaults {
   }
 
   #setDisk(disk: DiskCondition): void {
-    this.#node.files.failOperation = ({ type, path }) => {
-      if (disk.full && type === "write" && path.endsWith(".new")) return diskError("ENOSPC");
-      return disk.failsFsync && type === "sync" ? diskError("EIO") : null;
+    this.#node.files.failOperation = ({ type, path, bytes }) => {
+      if (type === "write") return writeError(disk, path, bytes);
+      return type === "sync" || type === "syncFolder" ? syncError(disk) : null;
     };
     this.#syncs.setDelay(syncDelayMs(disk));
   }

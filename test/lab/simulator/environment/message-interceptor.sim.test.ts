@@ -130,18 +130,21 @@ describe("messages", () => {
     expect(received.slice(1)).toEqual(Array.from({ length: 20 }, (_, at) => `n2 ${at + 1}`));
   });
 
-  test.each([false, true])("that are delayed arrive early when the delay is healed (reordering: %s)", async (reorders) => {
-    const { interceptor, received, send, pass } = post();
-    await pass();
-    interceptor.delay({ from: "n1", to: "n2", minMs: 30_000, maxMs: 30_000, reorders });
-    send("n1", "n2", 1);
-    await pass();
-    expect(received).toEqual([]);
-    interceptor.heal();
-    send("n1", "n2", 2);
-    await pass();
-    expect(received).toEqual(["n2 1", "n2 2"]);
-  });
+  test.each([false, true])(
+    "that are delayed arrive early when the delay is healed (reordering: %s)",
+    async (reorders) => {
+      const { interceptor, received, send, pass } = post();
+      await pass();
+      interceptor.delay({ from: "n1", to: "n2", minMs: 30_000, maxMs: 30_000, reorders });
+      send("n1", "n2", 1);
+      await pass();
+      expect(received).toEqual([]);
+      interceptor.heal();
+      send("n1", "n2", 2);
+      await pass();
+      expect(received).toEqual(["n2 1", "n2 2"]);
+    },
+  );
 });
 
 describe("a clock", () => {
